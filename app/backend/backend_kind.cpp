@@ -23,12 +23,12 @@ Capabilities capabilitiesOf(const BackendKind& kind) {
     return std::visit([](const auto& options) { return capabilitiesOf(options); }, kind);
 }
 
-trace::EnsembleSettings settingOf(const BackendKind& kind) {
-    return std::visit([](const auto& options) { return settingOf(options); }, kind);
+trace::EnsembleSettings settingsOf(const BackendKind& kind) {
+    return std::visit([](const auto& options) { return settingsOf(options); }, kind);
 }
 
 QHostAddress listenAddressOf(const BackendKind& kind) {
-    return std::visit([](const auto& options) { return options.listen; }, kind);
+    return std::visit([](const auto& options) { return options.listenAddress; }, kind);
 }
 
 }  // namespace qs::app

@@ -14,7 +14,7 @@ using BackendKind = std::variant<SimulatorBackendOptions, LocalBackendOptions>;
 std::unique_ptr<Backend> makeBackend(const BackendKind& kind);
 Capabilities capabilitiesOf(const BackendKind& kind);
 /// Returns the membership and timeouts that checkers and views need to interpret the backend's trace.
-trace::EnsembleSettings settingOf(const BackendKind& kind);
+trace::EnsembleSettings settingsOf(const BackendKind& kind);
 /// Returns the listen address for clients.
 QHostAddress listenAddressOf(const BackendKind& kind);
 

@@ -6,12 +6,12 @@ namespace qs::app {
 
 SimulatorBackendOptions simulatorOptions(const Options& options, quint16 clientPort) {
     SimulatorBackendOptions simulator;
-    simulator.simulator.protocol = options.protocol;
-    simulator.simulator.voters = options.replicas;
-    simulator.simulator.observers = options.observers;
-    simulator.simulator.seed = options.seed;
+    simulator.config.protocol = options.protocol;
+    simulator.config.voters = options.replicas;
+    simulator.config.observers = options.observers;
+    simulator.config.seed = options.seed;
     simulator.clientPort = clientPort;
-    simulator.listen = options.listen;
+    simulator.listenAddress = options.listenAddress;
     if (options.headless) simulator.busyPortPolicy = BusyPortPolicy::Fail;
     simulator.speed = Speed{options.paused, !options.headless && !options.speed, options.speed.value_or(1.0)};
     return simulator;
@@ -24,19 +24,19 @@ Result<std::optional<LocalBackendOptions>> localOptions(const Options& options, 
         if (!existing) return existing.error();
         ManagedServers out{options.replicas, options.observers, clientPort, options.dataDir,
                            options.extraConfig.join(u'\n')};
-        if (*existing && !options.ensembleChosen) {
+        if (*existing && !options.hasEnsembleOptions) {
             out.voters = (*existing)->membership.voters.size();
             out.observers = (*existing)->membership.observers.size();
         }
         if (*existing && !options.clientPort && (*existing)->clientPort != 0) out.clientPort = (*existing)->clientPort;
         if (*existing && options.extraConfig.isEmpty()) out.extraConfig = (*existing)->extraConfig;
         if (options.productionTimeouts) out.extraConfig = withProductionTimeouts(out.extraConfig, true);
-        return Out(LocalBackendOptions{out, replicaProgram(), options.detach, options.listen});
+        return Out(LocalBackendOptions{out, replicaProgramPath(), options.detach, options.listenAddress});
     }
-    if (options.configs.isEmpty()) return Out();
-    const auto set = openServerSet(options.configs);
+    if (options.configsDir.isEmpty()) return Out();
+    const auto set = openServerSet(options.configsDir);
     if (!set) return set.error();
-    return Out(LocalBackendOptions{*set, replicaProgram(), options.detach});
+    return Out(LocalBackendOptions{*set, replicaProgramPath(), options.detach});
 }
 
 }  // namespace qs::app

@@ -7,11 +7,11 @@
 namespace qs::app {
 
 void printDiagnostic(const QString& line) {
-    std::fprintf(stderr, "%s\n", printable(line.toStdString()).c_str());
+    std::fprintf(stderr, "%s\n", toPrintable(line.toStdString()).c_str());
 }
 
 void printError(std::string_view message) {
-    std::fprintf(stderr, "quorumscope: %s\n", printable(message).c_str());
+    std::fprintf(stderr, "quorumscope: %s\n", toPrintable(message).c_str());
 }
 
 int failWith(std::string_view message, int exitCode) {
@@ -21,7 +21,7 @@ int failWith(std::string_view message, int exitCode) {
 
 void escapeQtMessages() {
     qInstallMessageHandler([](QtMsgType type, const QMessageLogContext& context, const QString& message) {
-        std::fprintf(stderr, "%s\n", printableLines(qFormatLogMessage(type, context, message).toStdString()).c_str());
+        std::fprintf(stderr, "%s\n", toPrintableLines(qFormatLogMessage(type, context, message).toStdString()).c_str());
     });
 }
 

@@ -10,9 +10,10 @@ namespace qs::app {
 void printDiagnostic(const QString& line);
 /// Writes "quorumscope: ", `message` and a line feed.
 void printError(std::string_view message);
-/// Prints the error and returns `exitCode`. The default means bad input or a write error.
+/// Prints the error and returns `exitCode`. The default exit code indicates bad input or a write error.
 int failWith(std::string_view message, int exitCode = 2);
-/// Escapes Qt's own warnings from now on. They can quote file names and text from servers.
+/// Installs a handler that escapes control characters in Qt's warnings, which can quote file names and text from
+/// servers.
 void escapeQtMessages();
 
 }  // namespace qs::app

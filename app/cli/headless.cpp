@@ -12,7 +12,7 @@ namespace {
 
 constexpr int CannotWrite = 2;
 
-/// Stores the result of the scenario `play` in `report`.
+/// Runs the backend. If `play` is set, plays that scenario and stores its result in `report`.
 int run(const BackendKind& kind, const QString& traceFile, bool asDaemon, const std::optional<scenario::Scenario>& play,
         std::optional<scenario::Report>& report) {
     std::unique_ptr<TraceFile> trace;
@@ -23,7 +23,7 @@ int run(const BackendKind& kind, const QString& traceFile, bool asDaemon, const 
         if (const auto* managed = local ? std::get_if<ManagedServers>(&local->servers) : nullptr) {
             if (const auto error = ServerFiles::claimDirectory(managed->directory)) return failWith(error->message());
         }
-        trace = std::make_unique<TraceFile>(traceFile, settingOf(kind));
+        trace = std::make_unique<TraceFile>(traceFile, settingsOf(kind));
         if (!trace->errorString().isEmpty()) return failWith(trace->errorString().toStdString());
     }
     HeadlessRun run(kind, std::move(trace), asDaemon, play);
@@ -31,7 +31,7 @@ int run(const BackendKind& kind, const QString& traceFile, bool asDaemon, const 
     const int status = QCoreApplication::exec();
     run.stop();
     report = run.report();
-    return status == 0 && (run.traceFailed() || run.streamFailed()) ? CannotWrite : status;
+    return status == 0 && (run.hasTraceWriteError() || run.hasStandardStreamError()) ? CannotWrite : status;
 }
 
 }  // namespace
@@ -46,9 +46,9 @@ int playHeadless(const std::vector<HeadlessScenario>& branches, const QString& t
     int worst = 0;
     for (const HeadlessScenario& branch : branches) {
         std::optional<scenario::Report> report;
-        const int status = run(branch.kind, traceFile, false, branch.scenario, report);
-        if (QuitSignals::received() != 0 && (!report || &branch != &branches.back()))
-            return failWith("interrupted before the scenario finished", 128 + QuitSignals::received());
+        const int status = run(branch.backend, traceFile, false, branch.scenario, report);
+        if (QuitSignals::lastSignalNumber() != 0 && (!report || &branch != &branches.back()))
+            return failWith("interrupted before the scenario finished", 128 + QuitSignals::lastSignalNumber());
         if (!report) return status;
         worst = std::max(worst, status);
         played.push_back({branch.scenario, *report});

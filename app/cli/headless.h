@@ -26,8 +26,8 @@ int runHeadless(const BackendKind& kind, const QString& traceFile, bool asDaemon
 
 /// One branch of a scenario and the backend that plays it.
 struct HeadlessScenario {
-    BackendKind kind;
-    scenario::Scenario scenario;  ///< the simulator's options also contain it
+    BackendKind backend;
+    scenario::Scenario scenario;  ///< the simulator's options must contain the same scenario
 };
 /// Plays the branches in order and writes a report to `junit`. Returns the worst exit status, using the codes of
 /// runHeadless() and `quorumscope-sim run` (1 for a failed step, 3 for an invariant violation). If SIGINT or SIGTERM

@@ -41,7 +41,7 @@ int writeAll(const QByteArray& bytes) {
         if (count > 0) done += count;
         if (count < 0 && errno != EINTR && errno != EAGAIN) return errno;
         if (done == bytes.size()) break;
-        if (QuitSignals::received() != 0) return EINTR;
+        if (QuitSignals::lastSignalNumber() != 0) return EINTR;
         pollfd output{STDOUT_FILENO, POLLOUT, 0};  // The parent process may have made the descriptor non-blocking.
         ::poll(&output, 1, -1);
     }
@@ -60,11 +60,11 @@ HeadlessRun::HeadlessRun(const BackendKind& kind, std::unique_ptr<TraceFile> tra
       m_host(advertisedHost(listenAddressOf(kind))),
       m_warning(exposureWarning(listenAddressOf(kind))),
       m_attached(capabilitiesOf(kind).runsInBackground),
-      m_isLeaderless(settingOf(kind).protocol == Protocol::Eventual) {
+      m_isLeaderless(settingsOf(kind).protocol == Protocol::Eventual) {
     connectEnsemble();
     if (asDaemon) {
         const QString directory = directoryOf(std::get<LocalBackendOptions>(kind));
-        m_daemonServer = std::make_unique<DaemonServer>(directory, settingOf(kind), m_backend, m_dispatcher);
+        m_daemonServer = std::make_unique<DaemonServer>(directory, settingsOf(kind), m_backend, m_dispatcher);
         connect(m_daemonServer.get(), &DaemonServer::shutdownRequested, this, [this] { finish(0); });
     }
     if (m_scenario) {
@@ -76,9 +76,9 @@ HeadlessRun::HeadlessRun(const BackendKind& kind, std::unique_ptr<TraceFile> tra
 }
 
 void HeadlessRun::connectInput() {
-    connect(&m_input, &LineInput::lineRead, this, &HeadlessRun::takeLine);
+    connect(&m_input, &LineInput::lineRead, this, &HeadlessRun::enqueueLine);
     connect(&m_input, &LineInput::lineTooLong, this, [this] {
-        m_lines.enqueue(QByteArray(LineInput::MaxLine + 1, ' '));
+        m_lines.enqueue(QByteArray(LineInput::MaxLineBytes + 1, ' '));
         proceed();
     });
     connect(&m_input, &LineInput::failed, this, [this](int error) {
@@ -97,10 +97,10 @@ void HeadlessRun::playWith(const BackendKind& kind) {
     m_input.setEnabled(false);
     const auto end = [this](const scenario::Report& report) { endPlay(report); };
     connect(&m_backend.backend(), &Backend::scenarioEnded, this, end);
-    if (capabilitiesOf(kind).playsScenarios) return;
-    m_localRunner = std::make_unique<LocalScenarioRunner>(*m_scenario, settingOf(kind), m_dispatcher, end);
+    if (capabilitiesOf(kind).canPlayScenarios) return;
+    m_localRunner = std::make_unique<LocalScenarioRunner>(*m_scenario, settingsOf(kind), m_dispatcher, end);
     connect(&m_backend.backend(), &Backend::clientResponseReceived, this,
-            [this](const client::NamedResponse& response) { m_localRunner->observe(response); });
+            [this](const client::ResponseWithClientName& response) { m_localRunner->observe(response); });
 }
 
 void HeadlessRun::endPlay(const scenario::Report& report) {
@@ -125,7 +125,7 @@ void HeadlessRun::connectEnsemble() {
     connect(backend, &Backend::failed, this, [this](const Text& text) {
         if (m_finished) return;
         printDiagnostic(QStringLiteral("quorumscope: the ensemble stopped: ") + QString::fromStdString(text.english));
-        // After the response to the command that caused the failure.
+        // Deferred, so that the response to the command that caused the failure is printed first.
         QTimer::singleShot(0, this, [this] { finish(1); });
     });
 }
@@ -148,7 +148,7 @@ void HeadlessRun::stop() {
     QCoreApplication::sendPostedEvents(this, QEvent::MetaCall);
 }
 
-void HeadlessRun::takeLine(const QByteArray& text) {
+void HeadlessRun::enqueueLine(const QByteArray& text) {
     const QByteArray trimmed = text.trimmed();
     if (trimmed.isEmpty() || trimmed.startsWith('#')) return;
     m_lines.enqueue(trimmed);
@@ -175,18 +175,18 @@ void HeadlessRun::handle(const QByteArray& text) {
         respond(true, QString::fromUtf8(Help));
     } else if (text == "status") {
         m_busy = true;
-        m_dispatcher.reportStatus(answered());
-    } else if (text.size() > LineInput::MaxLine) {
-        respond(false, QStringLiteral("command too long (limit: %1 bytes)").arg(LineInput::MaxLine));
+        m_dispatcher.reportStatus(makeResponseCallback());
+    } else if (text.size() > LineInput::MaxLineBytes) {
+        respond(false, QStringLiteral("command too long (limit: %1 bytes)").arg(LineInput::MaxLineBytes));
     } else if (const auto command = command::parse(text.toStdString()); command.ok()) {
         m_busy = true;
-        m_dispatcher.execute(command.value(), trace::CommandSource::User, answered());
+        m_dispatcher.execute(command.value(), trace::CommandSource::User, makeResponseCallback());
     } else {
         respond(false, QString::fromStdString(command.error().message()));
     }
 }
 
-CommandDispatcher::ResponseCallback HeadlessRun::answered() {
+CommandDispatcher::ResponseCallback HeadlessRun::makeResponseCallback() {
     return [this](bool ok, const Text& text) {
         m_busy = false;
         respond(ok, QString::fromStdString(text.english));
@@ -216,7 +216,7 @@ void HeadlessRun::onBatch(const trace::BatchPtr& batch) {
     for (const trace::Violation& violation : batch->violations) {
         printDiagnostic(QStringLiteral("invariant %1 violated at record %2: %3")
                             .arg(QString::fromStdString(violation.checkerId))
-                            .arg(violation.record)
+                            .arg(violation.recordSeq)
                             .arg(QString::fromStdString(violation.text.english)));
     }
     if (m_localRunner) m_localRunner->observe(*batch);
@@ -236,10 +236,10 @@ void HeadlessRun::respond(bool ok, const QString& text) {
     print(line.trimmed());
 }
 
-/// A command session ends when its output can no longer be written. A scenario continues, because its exit code reports
-/// the result.
+/// An interactive run ends if its output cannot be written. A scenario continues, because its exit code reports the
+/// result.
 void HeadlessRun::print(const QString& line) {
-    const int error = writeAll(QByteArray::fromStdString(printableLines(line.toStdString()) + '\n'));
+    const int error = writeAll(QByteArray::fromStdString(toPrintableLines(line.toStdString()) + '\n'));
     if (error == 0) return;
     failStream("write to standard output", error);
     if (!m_scenario) finish(0);

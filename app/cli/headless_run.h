@@ -33,9 +33,9 @@ public:
     /// Returns the scenario's result, or nullopt if there was no scenario or it did not finish.
     const std::optional<scenario::Report>& report() const { return m_report; }
     /// Returns true if the trace could not be written. The result is final only after stop().
-    bool traceFailed() const { return m_traceFailed; }
+    bool hasTraceWriteError() const { return m_traceFailed; }
     /// Returns true if standard input could not be read or standard output could not be written.
-    bool streamFailed() const { return m_streamFailed; }
+    bool hasStandardStreamError() const { return m_streamFailed; }
 
 private:
     static constexpr int MaxWaitingLines = 1000;
@@ -44,12 +44,12 @@ private:
     void connectInput();
     void playWith(const BackendKind& kind);
     void endPlay(const scenario::Report& report);
-    void takeLine(const QByteArray& text);
+    void enqueueLine(const QByteArray& text);
     /// Processes queued lines until one has to wait for the backend. Nothing is processed until the ensemble is
     /// serving.
     void proceed();
     void handle(const QByteArray& text);
-    CommandDispatcher::ResponseCallback answered();
+    CommandDispatcher::ResponseCallback makeResponseCallback();
     void onEndpoints(const QList<Endpoint>& endpoints);
     void serve();
     void onBatch(const trace::BatchPtr& batch);
@@ -69,7 +69,7 @@ private:
     const QString m_host;       ///< address for clients, without the port
     const QString m_warning;    ///< set if other computers can connect
     const bool m_attached;      ///< a daemon manages the cluster, and this process only sends commands
-    const bool m_isLeaderless;  ///< the ensemble serves immediately and has no leader
+    const bool m_isLeaderless;  ///< the protocol has no leader, so the ensemble serves immediately
     QuitSignals m_quit;
     /// Queued lines. A null entry marks the end of input.
     QQueue<QByteArray> m_lines;

@@ -23,7 +23,7 @@ bool isJunitReport(const QString& path) {
 }
 
 bool renameInDirectory(const io::DirectoryEntry& entry, const std::string& from, const std::string& to) {
-    return ::renameat(entry.directory(), from.c_str(), entry.directory(), to.c_str()) == 0;
+    return ::renameat(entry.directoryFd(), from.c_str(), entry.directoryFd(), to.c_str()) == 0;
 }
 
 }  // namespace
@@ -32,7 +32,7 @@ QString JunitFile::renameEarlierReport() {
     if (!isJunitReport(m_path)) return {};
     Result<io::DirectoryEntry> file = io::DirectoryEntry::resolve(nativePath(m_path));
     if (!file) return QString::fromStdString(file.error().message());
-    if (file->isDescriptor()) return {};  // The caller may have opened it for appending.
+    if (file->isFdLink()) return {};  // The parent process may have opened the descriptor for appending.
     if (!renameInDirectory(*file, file->name(), file->name() + EarlierReportSuffix))
         return m_path + QStringLiteral(": cannot replace the earlier report: ") +
                QString::fromLocal8Bit(std::strerror(errno));

@@ -19,8 +19,8 @@ public:
 
     /// Renames an earlier report. Returns an error message, or an empty string on success.
     [[nodiscard]] QString renameEarlierReport();
-    /// Saves the report and deletes the earlier one. If the save fails, the earlier report gets its name back. Returns
-    /// an error message, or an empty string on success.
+    /// Saves the report and deletes the earlier one. If the save fails, the earlier report is restored. Returns an
+    /// error message, or an empty string on success.
     [[nodiscard]] QString save(const std::string& xml);
 
 private:

@@ -38,7 +38,7 @@ void LineInput::splitLines() {
         QByteArray text = m_pending.mid(from, end - from);
         if (text.endsWith('\r')) text.chop(1);
         from = end + 1;
-        if (m_skipping || text.size() > MaxLine) {
+        if (m_skipping || text.size() > MaxLineBytes) {
             m_skipping = false;
             emit lineTooLong();
         } else {
@@ -46,7 +46,7 @@ void LineInput::splitLines() {
         }
     }
     m_pending.remove(0, from);
-    if (m_pending.size() > MaxLine) {
+    if (m_pending.size() > MaxLineBytes) {
         m_skipping = true;
         m_pending.clear();
     }

@@ -10,7 +10,7 @@ namespace qs::app {
 class LineInput : public QObject {
     Q_OBJECT
 public:
-    static constexpr qsizetype MaxLine = 64 << 10;
+    static constexpr qsizetype MaxLineBytes = 64 << 10;
 
     /// Does not take ownership of `descriptor`.
     explicit LineInput(int descriptor, QObject* parent = nullptr);
@@ -21,7 +21,7 @@ public:
 signals:
     /// A line was read. `text` excludes the line break, which is optional on the last line.
     void lineRead(const QByteArray& text);
-    /// A line of more than MaxLine bytes was skipped.
+    /// A line of more than MaxLineBytes bytes was skipped.
     void lineTooLong();
     /// The input has ended.
     void ended();

@@ -20,10 +20,10 @@ public:
     explicit ClusterProbe(const LocalScenarioRunner& runner) : m_runner(runner) {}
 
     const trace::Tables& tables() const override { return m_runner.m_tables; }
-    std::vector<NodeId> nodes(const command::Selection& selection) const override {
-        command::NodeRoles roles{m_runner.m_setting.membership, leader(), {}, {}};
+    std::vector<NodeId> nodes(const command::NodeSelection& selection) const override {
+        command::NodeRoles roles{m_runner.m_settings.membership, leader(), {}, {}};
         for (const auto& [id, node] : m_runner.m_state.nodes())
-            if (node.alive && node.zab.role == trace::Role::Following) roles.following.insert(id);
+            if (node.alive && node.zab.role == trace::Role::Following) roles.followers.insert(id);
         const auto found = command::select(roles, selection);
         return found ? *found : std::vector<NodeId>();
     }
@@ -44,34 +44,34 @@ public:
         std::optional<trace::TxnRef> history;
         for (const auto& [id, node] : m_runner.m_state.nodes()) {
             if (!node.alive) continue;
-            if (!serving(id) || (history && *history != node.history)) return false;
-            history = node.history;
+            if (!serving(id) || (history && *history != node.lastAppliedTxn)) return false;
+            history = node.lastAppliedTxn;
         }
         return leader() && history;
     }
     bool hasClient(const std::string& name) const override {
         return std::ranges::any_of(m_runner.m_state.clients(), [&](const auto& client) {
             const SessionId session = client.second.session;
-            return session &&
-                   (m_runner.m_requests.externalName(session) == name || m_runner.m_requests.clientOf(session) == name);
+            return session && (m_runner.m_requests.externalName(session) == name ||
+                               m_runner.m_requests.builtInClientOf(session) == name);
         });
     }
-    std::vector<std::string> clients() const override {
+    std::vector<std::string> clientNames() const override {
         std::vector<std::string> out;
         for (const auto& [connection, client] : m_runner.m_state.clients()) {
             if (!client.session) continue;
             const std::string& external = m_runner.m_requests.externalName(client.session);
-            const std::string& name = external.empty() ? m_runner.m_requests.clientOf(client.session) : external;
+            const std::string& name = external.empty() ? m_runner.m_requests.builtInClientOf(client.session) : external;
             if (!name.empty()) out.push_back(name);
         }
         return out;
     }
-    const PaxosRules& paxos() const override { return m_runner.m_setting.paxos; }
+    const PaxosRules& paxosRules() const override { return m_runner.m_settings.paxosRules; }
     std::string status() const override {
         std::string out;
         for (const auto& [id, node] : m_runner.m_state.nodes())
-            out += (out.empty() ? "" : "; ") +
-                   trace::formatNodeStatus(id, role(id), node.zab.epoch, node.logged, node.serving, node.frozen);
+            out += (out.empty() ? "" : "; ") + trace::formatNodeStatus(id, role(id), node.zab.epoch,
+                                                                       node.lastLoggedZxid, node.serving, node.frozen);
         return out;
     }
 
@@ -79,23 +79,24 @@ private:
     const LocalScenarioRunner& m_runner;
 };
 
-LocalScenarioRunner::LocalScenarioRunner(scenario::Scenario scenario, const trace::EnsembleSettings& setting,
+LocalScenarioRunner::LocalScenarioRunner(scenario::Scenario scenario, const trace::EnsembleSettings& settings,
                                          CommandDispatcher& dispatcher, FinishedCallback onFinished)
     : m_scenario(std::move(scenario)),
-      m_setting(setting),
+      m_settings(settings),
       m_dispatcher(dispatcher),
       m_onFinished(std::move(onFinished)),
-      m_histories(setting.firstSequence),
-      m_state(setting, m_tables, m_histories) {}
+      m_histories(settings.firstSequenceNumber),
+      m_state(settings, m_tables, m_histories) {}
 
 std::string LocalScenarioRunner::validate(const scenario::Scenario& scenario) {
     using namespace scenario;
     if (scenario.config.protocol != Protocol::Zab) return scenario.file + ": a local cluster supports only ZAB";
-    command::Bindings names;  // It does not matter here which nodes the names refer to.
+    command::NodeBindings names;  // It does not matter here which nodes the names refer to.
     for (const Step& step : scenario.steps) {
         const std::string location = scenario.file + ":" + std::to_string(step.line) + ": ";
-        if (const auto* leader = std::get_if<ExpectLeader>(&step.action)) names.emplace(leader->as, NodeId{1});
-        if (const auto* doStep = std::get_if<Do>(&step.action)) {
+        if (const auto* leader = std::get_if<ExpectLeader>(&step.action))
+            names.emplace(leader->leaderBindingName, NodeId{1});
+        if (const auto* doStep = std::get_if<RunCommand>(&step.action)) {
             const auto command = command::parse(doStep->text, names);
             if (const Text reason = command ? localUnsupportedReason(*command) : Text(); !reason.empty())
                 return location + reason.english;
@@ -103,8 +104,8 @@ std::string LocalScenarioRunner::validate(const scenario::Scenario& scenario) {
         const Action& action = step.action;
         if (std::holds_alternative<HandleEvents>(action))
             return location + "this step requires the simulator, because a local cluster runs in real time";
-        if (std::holds_alternative<Ask>(action) || std::holds_alternative<Task>(action) ||
-            std::holds_alternative<Explain>(action))
+        if (std::holds_alternative<AskQuestion>(action) || std::holds_alternative<AssignTask>(action) ||
+            std::holds_alternative<ShowExplanation>(action))
             return location + "lessons require the simulator, because a local cluster runs in real time";
     }
     return {};
@@ -123,11 +124,11 @@ void LocalScenarioRunner::observe(const trace::Batch& batch) {
     }
     m_queued.insert(m_queued.end(), batch.records.begin(), batch.records.end());
     m_receivedUpTo = std::max(m_receivedUpTo, batch.endTime);
-    if (!batch.checkers.empty()) m_checks = batch.checkers;
+    if (!batch.checkerStatuses.empty()) m_checks = batch.checkerStatuses;
     proceed();
 }
 
-void LocalScenarioRunner::observe(const client::NamedResponse& response) {
+void LocalScenarioRunner::observe(const client::ResponseWithClientName& response) {
     m_evaluator.observe({response});
     proceed();
 }
@@ -151,7 +152,7 @@ void LocalScenarioRunner::proceed() {
         }
         const trace::Record record = m_queued.front();
         m_queued.pop_front();
-        if (m_unseen.empty()) m_evaluator.resolveNodesBefore(nextOn(), ClusterProbe(*this));
+        if (m_unseen.empty()) m_evaluator.resolveNodesBeforeEvent(nextOn(), ClusterProbe(*this));
         m_state.apply(record);
         m_unseen.push_back(record);
         m_now = std::max(m_now, record.at);
@@ -169,9 +170,9 @@ void LocalScenarioRunner::checkCommandIssued(const trace::Record& record) {
 }
 
 /// Returns the `on` step that the next record could complete.
-const scenario::On* LocalScenarioRunner::nextOn() const {
+const scenario::WaitForEvent* LocalScenarioRunner::nextOn() const {
     for (std::size_t i = m_next; i < m_scenario.steps.size(); ++i)
-        if (const auto* on = std::get_if<scenario::On>(&m_scenario.steps[i].action)) return on;
+        if (const auto* on = std::get_if<scenario::WaitForEvent>(&m_scenario.steps[i].action)) return on;
     return nullptr;
 }
 
@@ -192,11 +193,11 @@ void LocalScenarioRunner::runSteps() {
 LocalScenarioRunner::Progress LocalScenarioRunner::attempt(const scenario::Action& action) {
     using namespace scenario;
     if (const auto* delay = std::get_if<Delay>(&action)) {
-        const VirtualTime due = delay->absolute ? delay->time : m_stepStart + delay->time;
+        const VirtualTime due = delay->isAbsolute ? delay->time : m_stepStart + delay->time;
         return m_now >= due ? Progress::Done : Progress::Waiting;
     }
-    if (const auto* doStep = std::get_if<Do>(&action)) return execute(*doStep);
-    if (const auto* by = std::get_if<By>(&action)) m_source = by->source;
+    if (const auto* doStep = std::get_if<RunCommand>(&action)) return execute(*doStep);
+    if (const auto* by = std::get_if<SetCommandSource>(&action)) m_source = by->source;
     if (!StepEvaluator::canEvaluate(action)) return Progress::Done;
     const auto done = m_evaluator.isDone(action, ClusterProbe(*this), m_checks);
     if (!done) {
@@ -207,9 +208,9 @@ LocalScenarioRunner::Progress LocalScenarioRunner::attempt(const scenario::Actio
     return done && *done ? Progress::Done : Progress::Waiting;
 }
 
-LocalScenarioRunner::Progress LocalScenarioRunner::execute(const scenario::Do& step) {
-    if (m_timesDone == step.times) return Progress::Done;
-    const auto command = command::parse(step.text, m_evaluator.names());
+LocalScenarioRunner::Progress LocalScenarioRunner::execute(const scenario::RunCommand& step) {
+    if (m_timesDone == step.repeatCount) return Progress::Done;
+    const auto command = command::parse(step.text, m_evaluator.bindings());
     if (!command) {
         fail(step.text + ": " + command.error().message());
         return Progress::Waiting;
@@ -232,12 +233,13 @@ void LocalScenarioRunner::fail(const std::string& reason) {
     if (m_finished) return;
     m_finished = true;
     const std::string location = m_scenario.file + ":" + std::to_string(m_scenario.steps[m_next].line);
-    m_onFinished({m_next, Error{location, reason}, m_checks, m_evaluator.violations(m_checks), m_now, true});
+    m_onFinished(
+        {m_next, Error{location, reason}, m_checks, m_evaluator.unexpectedViolationCount(m_checks), m_now, true});
 }
 
 void LocalScenarioRunner::finish() {
     m_finished = true;
-    m_onFinished({m_next, std::nullopt, m_checks, m_evaluator.violations(m_checks), m_now, true});
+    m_onFinished({m_next, std::nullopt, m_checks, m_evaluator.unexpectedViolationCount(m_checks), m_now, true});
 }
 
 }  // namespace qs::app

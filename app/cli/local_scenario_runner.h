@@ -1,5 +1,5 @@
-// Plays a scenario against a local cluster in real time. Events are read from the cluster's trace, so a step runs as
-// soon as its event has been reported, rather than at the same instant as in the simulator.
+// Plays a scenario against a local cluster in real time. Events are read from the cluster's trace, so a step runs
+// shortly after the event that triggers it. In the simulator, it would run at the same instant.
 #pragma once
 
 #include <deque>
@@ -19,7 +19,7 @@ public:
     using FinishedCallback = std::function<void(const scenario::Report&)>;
     /// `onFinished` is called once, when the last step completes or a step fails. validate() must accept the scenario,
     /// and `dispatcher` must outlive this object.
-    LocalScenarioRunner(scenario::Scenario scenario, const trace::EnsembleSettings& setting,
+    LocalScenarioRunner(scenario::Scenario scenario, const trace::EnsembleSettings& settings,
                         CommandDispatcher& dispatcher, FinishedCallback onFinished);
 
     /// Returns "FILE:LINE: reason" if a local cluster cannot play the scenario, or an empty string if it can.
@@ -29,7 +29,7 @@ public:
     /// Call this for every batch of the run.
     void observe(const trace::Batch& batch);
     /// Call this for every response to a built-in client.
-    void observe(const client::NamedResponse& response);
+    void observe(const client::ResponseWithClientName& response);
 
 private:
     class ClusterProbe;
@@ -39,15 +39,15 @@ private:
     void proceed();
     void runSteps();
     Progress attempt(const scenario::Action& action);
-    Progress execute(const scenario::Do& step);
+    Progress execute(const scenario::RunCommand& step);
     void checkCommandIssued(const trace::Record& record);
     bool hasTimedOut(VirtualTime timeout) const { return m_now >= m_stepStart + timeout; }
-    const scenario::On* nextOn() const;
+    const scenario::WaitForEvent* nextOn() const;
     void fail(const std::string& reason);
     void finish();
 
     const scenario::Scenario m_scenario;
-    const trace::EnsembleSettings m_setting;
+    const trace::EnsembleSettings m_settings;
     CommandDispatcher& m_dispatcher;
     const FinishedCallback m_onFinished;
     scenario::StepEvaluator m_evaluator;
@@ -64,7 +64,7 @@ private:
     std::size_t m_next = 0;
     VirtualTime m_stepStart;  ///< when the current step was first attempted
     bool m_started = false;   ///< the current step has been attempted at least once
-    int m_timesDone = 0;      ///< how often the current step's command has been executed
+    int m_timesDone = 0;      ///< number of times the current step's command has been executed
     trace::CommandSource m_source = trace::CommandSource::Scenario;
     bool m_awaitingResponse = false;
     std::optional<std::string> m_executed;  ///< a command that was sent but has not appeared in the trace yet

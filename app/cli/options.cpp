@@ -29,7 +29,7 @@ std::optional<QSize> parseSize(const QString& text) {
     return fits ? std::optional(size) : std::nullopt;
 }
 
-/// The values that an option accepts. `store` returns false if the value is not among them.
+/// Parses and stores an option's value. `store` returns false if the value is invalid.
 struct OptionValue {
     std::function<bool(const QString&)> store;
     QString expected = {};  ///< describes the accepted values in the error message
@@ -73,7 +73,7 @@ OptionValue parsedBy(Out& out, std::optional<Out> (*parse)(const QString&), cons
     return {store, expected};
 }
 
-/// Throws the error that CLI11 throws for an invalid command line, unless `condition` holds.
+/// Throws CLI::ValidationError with `message` if `condition` is false.
 void requireThat(bool condition, const QString& message) {
     if (!condition) throw CLI::ValidationError(message.toStdString());
 }
@@ -108,7 +108,7 @@ private:
 ArgumentParser::ArgumentParser() {
     Options& out = m_options;
     const auto address = [&out](const QString& text) {
-        return out.listen.setAddress(text) && out.listen.protocol() == QAbstractSocket::IPv4Protocol;
+        return out.listenAddress.setAddress(text) && out.listenAddress.protocol() == QAbstractSocket::IPv4Protocol;
     };
     const auto speed = [&out](const QString& text) {
         out.speed = text.toDouble();
@@ -123,7 +123,7 @@ ArgumentParser::ArgumentParser() {
     addFlag("-h,--help", "Show this help and exit", m_help);
     addFlag("-v,--version", "Show the version and exit", m_version);
     addOption("FILE", "", "Scenario or saved run to play, or the subcommand 'compare'", anyText(m_file));
-    addOption("COMPARISON", "", "Comparison file for the 'compare' subcommand", anyText(out.comparison));
+    addOption("COMPARISON", "", "Comparison file for the 'compare' subcommand", anyText(out.comparisonPath));
     auto* headless = addFlag("--headless", "Run without a GUI and read commands from standard input", out.headless);
     addOption("--backend", "BACKEND", "sim (the simulator, default) or local (a local cluster of server processes)",
               oneOf(m_backend, {u"sim"_s, u"local"_s}));
@@ -145,7 +145,7 @@ ArgumentParser::ArgumentParser() {
               {speed, u"a number from 0.001 to 1000"_s});
     auto* dataDir = addOption("--data-dir", "DIR", "With --backend local: the data directory", anyText(out.dataDir));
     addOption("--configs", "DIR", "With --backend local: start servers from the existing zoo.cfg files in DIR",
-              anyText(out.configs));
+              anyText(out.configsDir));
     addOption("--set", "KEY=VALUE",
               "With --data-dir: add a line to zoo.cfg; may be repeated.\n"
               "Pass secrets in the environment variable QUORUMSCOPE_SET instead",
@@ -162,24 +162,25 @@ ArgumentParser::ArgumentParser() {
             "To reattach, start quorumscope with the same directory",
             out.detach);
     addOption("--trace", "FILE", "With --headless: write the trace to FILE", anyText(out.traceFile))->needs(headless);
-    addOption("--junit", "OUT", "With --headless FILE: write the result as JUnit XML", fileName(out.junit))
+    addOption("--junit", "OUT", "With --headless FILE: write the result as JUnit XML", fileName(out.junitReportPath))
         ->needs(headless);
     addOption("--report", "OUT.html", "With --headless compare FILE: write the report as HTML or PDF",
-              fileName(out.report));
-    addOption("--scenario", "FILE", "Same as FILE", anyText(out.scenario));
+              fileName(out.reportPath));
+    addOption("--scenario", "FILE", "Same as FILE", anyText(out.scenarioPath));
     auto* paused = addFlag("--paused", "Start paused", out.paused)->excludes(headless);
     addOption("--connect", "HOST:PORT,.../PATH",
-              "Connect to a running ZooKeeper ensemble (read-only until you allow changes)", anyText(out.connect));
+              "Connect to a running ZooKeeper ensemble (read-only until you allow changes)",
+              anyText(out.connectString));
     auto* screenshot = addOption("--screenshot", "OUT.png", "Render the window to a PNG file, without a display",
-                                 fileName(out.screenshot));
+                                 fileName(out.screenshotPath));
     auto* at = addOption("--at", "T", "With --screenshot: the virtual time, such as 3s or 2500ms",
-                         parsedBy(out.at, parseDuration, u"a time such as 3s or 2500ms"_s));
+                         parsedBy(out.screenshotTime, parseDuration, u"a time such as 3s or 2500ms"_s));
     screenshot->needs(at->needs(screenshot))->excludes(headless)->excludes(paused);
     addOption("--size", "WxH", "With --screenshot: the window size (default: 1440x900)",
-              parsedBy(out.size, parseSize, u"WIDTHxHEIGHT from 640x480 to 7680x4320"_s))
+              parsedBy(out.screenshotSize, parseSize, u"WIDTHxHEIGHT from 640x480 to 7680x4320"_s))
         ->needs(screenshot);
     addOption("--worksheet", "OUT.pdf", "Export a lesson's questions and answers to a PDF file",
-              fileName(out.worksheet))
+              fileName(out.worksheetPath))
         ->excludes(screenshot);
     addOption("--theme", "THEME", "light or dark", oneOf(out.theme, {u"light"_s, u"dark"_s}));
     addOption("--language", "LANGUAGE", "en or zh_CN", oneOf(out.language, {u"en"_s, u"zh_CN"_s}));
@@ -225,9 +226,10 @@ ParsedArguments ArgumentParser::parse(const QStringList& arguments) {
         // --help and --version take precedence over invalid values, but not over unknown options.
         const bool informational = m_help || m_version;
         if (m_app.remaining_size() > 0 || !informational) {
-            const CLI::results_t& junit = m_app.get_option("--junit")->results();
-            return BadArguments{QString::fromStdString(renamedArgumentError(m_app.remaining(), error.what())),
-                                junit.empty() || informational ? QString() : QString::fromStdString(junit.back())};
+            const CLI::results_t& junitReportPath = m_app.get_option("--junit")->results();
+            return BadArguments{
+                QString::fromStdString(renamedArgumentError(m_app.remaining(), error.what())),
+                junitReportPath.empty() || informational ? QString() : QString::fromStdString(junitReportPath.back())};
         }
     }
     if (m_help) return HelpRequested{m_app.help()};
@@ -249,13 +251,13 @@ void ArgumentParser::checkBackend() {
     if (m_backend == u"sim") {
         forbid({"--detach", "--configs", "--data-dir"}, u"the simulator; add --backend local"_s);
     } else {
-        requireThat(!out.dataDir.isEmpty() || !out.configs.isEmpty(),
+        requireThat(!out.dataDir.isEmpty() || !out.configsDir.isEmpty(),
                     u"--backend local requires --data-dir DIR or --configs DIR"_s);
         forbid({"--seed", "--speed", "--paused"}, u"--backend local, which runs in real time"_s);
         requireThat(out.headless || !(given("FILE") || given("--scenario")),
                     u"playing a scenario with --backend local requires --headless"_s);
     }
-    if (!out.configs.isEmpty()) {
+    if (!out.configsDir.isEmpty()) {
         forbid({"--data-dir", "--replicas", "--observers", "--client-port", "--listen", "FILE", "--scenario"},
                u"--configs, whose files define the ensemble"_s);
     }
@@ -268,7 +270,7 @@ void ArgumentParser::checkBackend() {
     const int nodes = out.replicas + out.observers;
     requireThat(port + nodes - 1 <= MaxPort,
                 u"--client-port %1 is too high for %2 replicas; the highest port is 65535"_s.arg(port).arg(nodes));
-    out.ensembleChosen = given("--replicas") || given("--observers") || given("--seed") || given("--protocol");
+    out.hasEnsembleOptions = given("--replicas") || given("--observers") || given("--seed") || given("--protocol");
 }
 
 void ArgumentParser::checkFiles() {
@@ -277,14 +279,15 @@ void ArgumentParser::checkFiles() {
     if (compares) {
         requireThat(out.headless && m_file == u"compare" && given("COMPARISON") && given("--report"),
                     u"to write a report, use --headless compare FILE --report OUT.html"_s);
-        out.scenario.clear();
+        out.scenarioPath.clear();
     } else {
-        requireThat(!given("COMPARISON"), u"unexpected argument '%1'; only one FILE is allowed"_s.arg(out.comparison));
+        requireThat(!given("COMPARISON"),
+                    u"unexpected argument '%1'; only one FILE is allowed"_s.arg(out.comparisonPath));
         requireThat(!given("FILE") || !given("--scenario"), u"use either FILE or --scenario, not both"_s);
-        if (given("FILE")) out.scenario = m_file;
-        requireThat(!given("--junit") || !out.scenario.isEmpty(), u"--junit requires a scenario"_s);
+        if (given("FILE")) out.scenarioPath = m_file;
+        requireThat(!given("--junit") || !out.scenarioPath.isEmpty(), u"--junit requires a scenario"_s);
     }
-    const QString& input = compares ? out.comparison : out.scenario;
+    const QString& input = compares ? out.comparisonPath : out.scenarioPath;
     for (const char* name : {"--trace", "--junit", "--report", "--screenshot", "--worksheet"}) {
         if (!given(name)) continue;
         const QString output = QString::fromStdString(m_app.get_option(name)->results().back());
@@ -292,7 +295,7 @@ void ArgumentParser::checkFiles() {
         requireThat(!std::filesystem::equivalent(nativePath(input), nativePath(output), missing),
                     u"%1 would overwrite the input file %2"_s.arg(QLatin1String(name), input));
     }
-    if (out.scenario.isEmpty()) {
+    if (out.scenarioPath.isEmpty()) {
         requireThat(!given("--screenshot"), u"--screenshot requires --scenario FILE"_s);
         requireThat(!given("--worksheet"), u"--worksheet requires a lesson FILE"_s);
     } else {
@@ -303,9 +306,9 @@ void ArgumentParser::checkFiles() {
 
 void ArgumentParser::checkConnect() const {
     if (!given("--connect")) return;
-    if (const auto address = client::parseConnectString(m_options.connect.toStdString()); !address) {
+    if (const auto address = client::parseConnectString(m_options.connectString.toStdString()); !address) {
         const QString error = QString::fromStdString(address.error().message());
-        requireThat(false, u"--connect '%1': %2"_s.arg(m_options.connect, error));
+        requireThat(false, u"--connect '%1': %2"_s.arg(m_options.connectString, error));
     }
     for (const CLI::Option* option : m_app.parse_order()) {
         const std::string name = option->get_name();

@@ -50,7 +50,7 @@ QuitSignals::~QuitSignals() {
     ::close(pipeEnds[1]);
 }
 
-int QuitSignals::received() {
+int QuitSignals::lastSignalNumber() {
     return receivedSignal;
 }
 

@@ -13,8 +13,9 @@ public:
     explicit QuitSignals(QObject* parent = nullptr);
     ~QuitSignals() override;
 
-    /// Returns the number of the last signal that the most recent QuitSignals received, or 0 if it received none.
-    static int received();
+    /// Returns the number of the last signal received since the most recent QuitSignals was created, or 0 if there was
+    /// none.
+    static int lastSignalNumber();
 
 signals:
     void quitRequested();

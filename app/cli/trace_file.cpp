@@ -4,7 +4,7 @@
 
 namespace qs::app {
 
-TraceFile::TraceFile(const QString& name, const trace::EnsembleSettings& setting) : m_writer(m_bytes, setting) {
+TraceFile::TraceFile(const QString& name, const trace::EnsembleSettings& settings) : m_writer(m_bytes, settings) {
     if (auto created = io::OutputFile::create(nativePath(name))) {
         m_file.emplace(std::move(created).value());
     } else {

@@ -15,7 +15,7 @@ class TraceFile {
 public:
     /// Prepares to write the file `name`. Check errorString() for failure. An existing file stays intact until the
     /// first batch has been written.
-    TraceFile(const QString& name, const trace::EnsembleSettings& setting);
+    TraceFile(const QString& name, const trace::EnsembleSettings& settings);
 
     /// Appends the batch. Returns false on a write error; see errorString().
     bool write(const trace::Batch& batch);

@@ -5,25 +5,26 @@ namespace qs::app {
 
 struct Capabilities {
     /// Time is virtual, so the user can pause it, step through it and change its speed (TimeControl).
-    bool timeControl = false;
+    bool hasTimeControl = false;
     /// The run can be saved as a scenario that reproduces it (RunRecorder).
-    bool savesRuns = false;
+    bool canSaveRuns = false;
     /// The backend executes a scenario itself. Otherwise the caller must send the steps as commands.
-    bool playsScenarios = false;
+    bool canPlayScenarios = false;
     /// The trace contains every client request, including reads that set no watch.
     bool tracesAllReads = false;
     /// The nodes and their data exist only in memory, so a crash or a write needs no confirmation.
     bool inMemory = false;
     /// Each node writes a log file.
-    bool serverLogs = false;
+    bool hasServerLogs = false;
     /// The servers keep running after the application exits (DaemonControl).
     bool runsInBackground = false;
 
     bool operator==(const Capabilities&) const = default;
 };
 
-/// Also applies to views that show a simulated run without a backend, such as screenshots.
+/// The simulator's capabilities. They also apply to views that show a simulated run without a backend, such as
+/// screenshots.
 inline constexpr Capabilities SimulatorCapabilities{
-    .timeControl = true, .savesRuns = true, .playsScenarios = true, .tracesAllReads = true, .inMemory = true};
+    .hasTimeControl = true, .canSaveRuns = true, .canPlayScenarios = true, .tracesAllReads = true, .inMemory = true};
 
 }  // namespace qs::app

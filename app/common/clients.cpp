@@ -5,7 +5,7 @@
 
 namespace qs::app {
 
-QList<Endpoint> withEarlierPorts(QList<Endpoint> endpoints, const QList<Endpoint>& before) {
+QList<Endpoint> withLastKnownPorts(QList<Endpoint> endpoints, const QList<Endpoint>& before) {
     for (Endpoint& each : endpoints) {
         const auto had = std::ranges::find(before, each.node, &Endpoint::node);
         if (each.port == 0 && had != before.end()) each.port = had->port;

@@ -17,7 +17,7 @@ struct Endpoint {
 
 /// Fills in the port from `before` for each replica that is not currently listening. A client needs all addresses to
 /// find the ensemble after a crash.
-QList<Endpoint> withEarlierPorts(QList<Endpoint> endpoints, const QList<Endpoint>& before);
+QList<Endpoint> withLastKnownPorts(QList<Endpoint> endpoints, const QList<Endpoint>& before);
 
 /// Returns a connect string such as "127.0.0.1:2181,127.0.0.1:2182", in node order. Omits nodes that are not listening.
 QString connectString(QList<Endpoint> endpoints, const QString& host = QStringLiteral("127.0.0.1"));

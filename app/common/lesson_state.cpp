@@ -5,18 +5,18 @@ namespace qs::app {
 using Stage = LessonPosition::Stage;
 
 const LessonPage* LessonState::page() const {
-    return m_position.page == 0 ? nullptr : &m_lesson.pages.at(m_position.page - 1);
+    return m_position.pageNumber == 0 ? nullptr : &m_lesson.pages.at(m_position.pageNumber - 1);
 }
 
 void LessonState::setPosition(const LessonPosition& position) {
     if (position == m_position) return;
-    if (position.page != m_position.page) m_guess = -1;
+    if (position.pageNumber != m_position.pageNumber) m_guess = -1;
     m_position = position;
     m_continuePending = false;
     emit changed();
 }
 
-void LessonState::choose(int choice) {
+void LessonState::selectChoice(int choice) {
     if (m_position.stage != Stage::Question && m_position.stage != Stage::Task) return;
     m_guess = choice;
     emit changed();
@@ -33,7 +33,7 @@ bool LessonState::canContinue() const {
            (m_position.stage == Stage::Question && m_guess >= 0 && page()->task.text.empty());
 }
 
-void LessonState::next() {
+void LessonState::advance() {
     if (canContinue()) requestContinue();
 }
 

@@ -1,5 +1,6 @@
 // The state of the current lesson: its pages, the position and the student's guess. The session sets the position.
-// Views read it, set the guess and request the next stage. A view that is created late still sees the complete state.
+// Views read the state, set the guess and request the next stage. A view that is created late still sees the complete
+// state.
 #pragma once
 
 #include <QObject>
@@ -27,14 +28,14 @@ public:
     /// Returns the current page, or null before the first page.
     const LessonPage* page() const;
     /// Returns the index of the student's choice on this page, or -1 if there is none yet.
-    int guess() const { return m_guess; }
+    int selectedChoiceIndex() const { return m_guess; }
 
     void setPosition(const LessonPosition& position);
     /// Does nothing once the answer has been revealed. If the page has a task, choosing advances to the task.
-    void choose(int choice);
-    /// Returns true if next() may be called: any required guess has been made and the task is done.
+    void selectChoice(int choice);
+    /// Returns true if advance() may be called: any required guess has been made and the task is done.
     bool canContinue() const;
-    void next();
+    void advance();
 
 signals:
     void changed();

@@ -26,11 +26,11 @@ QString abbreviated(const QString& text, qsizetype maxLength) {
     return head + u'…' + tail;
 }
 
-QString buttonText(const QString& name) {
+QString toButtonText(const QString& name) {
     return abbreviated(name).simplified().replace(u'&', QLatin1String("&&"));
 }
 
-QString wrappable(const QString& text, qsizetype maxLength) {
+QString toWrappableText(const QString& text, qsizetype maxLength) {
     QString shortened = abbreviated(QString(text).remove(ZeroWidthSpace), maxLength);
     qsizetype linesLeft = maxLength / LineLength;
     const auto excess =

@@ -7,7 +7,7 @@
 namespace qs::app {
 
 /// Marks the end of a segment of a long line in LongLineEdit. The code point is unassigned and has no glyph.
-inline constexpr QChar LinePieceMark{0xfff8};
+inline constexpr QChar LineSegmentMarker{0xfff8};
 
 /// Names and paths longer than this are elided in titles, buttons and menus.
 inline constexpr qsizetype MaxNameLength = 60;
@@ -16,10 +16,10 @@ inline constexpr qsizetype MaxNameLength = 60;
 QString abbreviated(const QString& text, qsizetype maxLength = MaxNameLength);
 
 /// Returns `name` for use in a menu item, button or tab: abbreviated, on one line, and with each ampersand escaped.
-QString buttonText(const QString& name);
+QString toButtonText(const QString& name);
 
-/// Returns `text` prepared for word wrapping. Shortens it to `maxLength` code units, counting each line break as a full
-/// line, and inserts zero-width spaces into long words. The function is idempotent.
-QString wrappable(const QString& text, qsizetype maxLength);
+/// Returns `text` prepared for word wrapping. Shortens the text to `maxLength` code units and inserts zero-width spaces
+/// into long words. Each line break counts as a full line of characters. The function is idempotent.
+QString toWrappableText(const QString& text, qsizetype maxLength);
 
 }  // namespace qs::app

@@ -2,11 +2,11 @@
 
 namespace qs::app {
 
-bool RunGoal::metBy(const trace::Record& record) const {
+bool RunGoal::isMetBy(const trace::Record& record) const {
     const bool nodeMatches = !node || record.node == node;
     switch (kind) {
         case Kind::Event:
-            return nodeMatches && record.event.index() == event;
+            return nodeMatches && record.event.index() == eventTypeIndex;
         case Kind::RoleChange: {
             // Every role starts in one of these phases and never returns to it.
             const auto* changed = trace::as<trace::RoleChanged>(record);

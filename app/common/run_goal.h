@@ -11,7 +11,7 @@ namespace qs::app {
 struct RunGoal {
     enum class Kind {
         Time,         ///< virtual time has reached `time`
-        Event,        ///< a record of type `event` occurred
+        Event,        ///< a record with type index `eventTypeIndex` occurred
         RoleChange,   ///< a replica changed its role (phase changes do not count)
         Committed,    ///< a leader committed `zxid`
         Violation,    ///< an invariant was violated
@@ -19,23 +19,23 @@ struct RunGoal {
     };
     Kind kind = Kind::Time;
     VirtualTime time = {};
-    std::size_t event = 0;  ///< for Event, the index in the trace::Event variant
-    NodeId node = {};       ///< for Event and RoleChange, the replica to match, or null for any
+    std::size_t eventTypeIndex = 0;  ///< for Event, the index in the trace::Event variant
+    NodeId node = {};                ///< for Event and RoleChange, the replica to match, or null for any
     Zxid zxid = {};
     bool fullSpeed = true;  ///< run as fast as possible, ignoring the speed setting
 
     /// Returns true if the record meets the goal. Always false for Time, Violation and ScenarioEnd, which do not depend
     /// on a single record.
-    bool metBy(const trace::Record& record) const;
+    bool isMetBy(const trace::Record& record) const;
     bool operator==(const RunGoal&) const = default;
 };
 
 /// Returns a goal for the next event of type E at `node`, or at any replica if `node` is null.
 template <class E>
-RunGoal next(NodeId node = {}) {
+RunGoal nextEventGoal(NodeId node = {}) {
     RunGoal goal;
     goal.kind = RunGoal::Kind::Event;
-    goal.event = trace::Event(E{}).index();
+    goal.eventTypeIndex = trace::Event(E{}).index();
     goal.node = node;
     return goal;
 }

@@ -4,7 +4,7 @@
 
 namespace qs::app {
 
-bool slow_motion::isRoutine(const trace::Record& record) {
+bool slow_motion::isHeartbeatOrTimerRecord(const trace::Record& record) {
     if (const auto* sent = trace::as<trace::MessageSent>(record)) return trace::isHeartbeat(sent->kind);
     if (const auto* received = trace::as<trace::MessageReceived>(record)) return trace::isHeartbeat(received->kind);
     return trace::as<trace::TimerSet>(record) || trace::as<trace::TimerFired>(record);

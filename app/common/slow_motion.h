@@ -9,17 +9,17 @@
 namespace qs::app::slow_motion {
 
 /// How long a write message or an election message is in flight on screen.
-inline constexpr double WriteUs = 800'000;
-inline constexpr double ElectionUs = 1'200'000;
+inline constexpr double WriteMessageDurationUs = 800'000;
+inline constexpr double ElectionMessageDurationUs = 1'200'000;
 /// How long the run pauses at a commit. Otherwise the remaining ACKs would arrive immediately, hiding the fact that a
 /// quorum is enough.
-inline constexpr qint64 CommitUs = 1'000'000;
+inline constexpr qint64 CommitPauseUs = 1'000'000;
 /// How long the run pauses when a Paxos proposer adopts a previously accepted value. This is the key step of the
 /// protocol, and the next messages would immediately replace its caption.
-inline constexpr qint64 ValueAdoptedUs = 5'000'000;
+inline constexpr qint64 ValueAdoptedPauseUs = 5'000'000;
 
 /// Returns true for heartbeat and timer records, which no view needs to show promptly.
-bool isRoutine(const trace::Record& record);
+bool isHeartbeatOrTimerRecord(const trace::Record& record);
 /// Returns true if the record commits a write before all `voters` have acknowledged it.
 bool isEarlyCommit(const trace::Record& record, int voters);
 /// Returns true if a Paxos proposer proposes a value that was reported in a promise.

@@ -9,9 +9,9 @@ namespace qs::app {
 struct Speed {
     bool paused = false;
     bool automatic = true;  ///< slow motion while messages are in flight, and real time otherwise
-    double factor = 1.0;    ///< virtual time per unit of real time unless automatic; must be positive
-    /// Each message waits for the user to deliver it. Requires `paused`. No timer expires, because virtual time is
-    /// stopped, but disks, connections and clients complete their work immediately.
+    double factor = 1.0;    ///< virtual time per unit of real time; must be positive; ignored if `automatic` is set
+    /// Each message waits for the user to deliver it. Requires `paused`. Virtual time is stopped, so no timer expires.
+    /// Disks, connections and clients complete their work immediately.
     bool manualDelivery = false;
     bool pausesAtCaptions = false;  ///< the GUI pauses the run at each new caption
     bool operator==(const Speed&) const = default;

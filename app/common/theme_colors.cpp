@@ -8,16 +8,16 @@ Theme themeFor(Scheme scheme) {
     t.scheme = scheme;
     t.background = pick(0xf3f5f8, 0x141a22);
     t.surface = pick(0xffffff, 0x1a212b);
-    t.raised = pick(0xfbfcfe, 0x222b37);
+    t.raisedSurface = pick(0xfbfcfe, 0x222b37);
     t.border = pick(0xcfd7e1, 0x3a4656);
-    t.edge = pick(0xaab6c4, 0x506074);
+    t.controlBorder = pick(0xaab6c4, 0x506074);
     t.grid = pick(0xe6eaf0, 0x2a3340);
     t.link = pick(0x8794a5, 0x6b7b8f);
     t.text = pick(0x18222f, 0xe8eef5);
-    t.muted = pick(0x536173, 0xa5b3c3);
+    t.mutedText = pick(0x536173, 0xa5b3c3);
     t.accent = pick(0x1a66c9, 0x5aa9ff);
-    t.onAccent = pick(0xffffff, 0x0b1624);
-    t.soft = pick(0xe7f0fc, 0x1c3048);
+    t.textOnAccent = pick(0xffffff, 0x0b1624);
+    t.selectionBackground = pick(0xe7f0fc, 0x1c3048);
     t.leading = pick(0xa85300, 0xffb545);
     t.following = pick(0x42566c, 0xb4c4d6);
     t.observing = pick(0x6d4bb3, 0xbba5f2);
@@ -40,9 +40,9 @@ Theme themeFor(Scheme scheme) {
     t.goodSoft = pick(0xe9f5f0, 0x18312b);
     t.badSoft = pick(0xfbeeed, 0x37262a);
     t.clientSoft = pick(0xf9edf4, 0x3a2533);
-    t.goodSide = pick(0xf0f8f5, 0x1a2b2b);
-    t.lookingSide = pick(0xfbf8ec, 0x282925);
-    t.badSide = pick(0xfcf4f3, 0x2b252c);
+    t.quorumSideBackground = pick(0xf0f8f5, 0x1a2b2b);
+    t.electingSideBackground = pick(0xfbf8ec, 0x282925);
+    t.noQuorumSideBackground = pick(0xfcf4f3, 0x2b252c);
     return t;
 }
 

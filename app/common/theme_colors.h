@@ -10,18 +10,18 @@ enum class Scheme { Light, Dark };
 
 struct Theme {
     Scheme scheme = Scheme::Light;
-    QColor background;  ///< background of the window
-    QColor surface;     ///< background of the canvas and of lists
-    QColor raised;      ///< background of cards and nodes on a surface
-    QColor border;      ///< panel borders
-    QColor edge;        ///< button and field borders
-    QColor grid;        ///< faint lines on a surface
-    QColor link;        ///< lines between nodes
+    QColor background;     ///< background of the window
+    QColor surface;        ///< background of the canvas and of lists
+    QColor raisedSurface;  ///< background of cards and nodes on a surface
+    QColor border;         ///< panel borders
+    QColor controlBorder;  ///< button and field borders
+    QColor grid;           ///< faint lines on a surface
+    QColor link;           ///< lines between nodes
     QColor text;
-    QColor muted;   ///< secondary text
-    QColor accent;  ///< interactive and selected items, and the focus indicator
-    QColor onAccent;
-    QColor soft;  ///< selection background
+    QColor mutedText;  ///< secondary text
+    QColor accent;     ///< interactive and selected items, and the focus indicator
+    QColor textOnAccent;
+    QColor selectionBackground;  ///< selection background
 
     QColor leading;
     QColor following;
@@ -42,7 +42,7 @@ struct Theme {
     QColor bad;   ///< a violated invariant or an active fault
     QColor idle;  ///< an invariant that has not been exercised yet
 
-    /// Background fills for text and borders in the color of the same name.
+    /// Background tints, each paired with the foreground color of the same base name.
     QColor leadingSoft;
     QColor followingSoft;
     QColor lookingSoft;
@@ -50,9 +50,9 @@ struct Theme {
     QColor badSoft;
     QColor clientSoft;
     /// Backgrounds for the sides of a partition: has quorum, electing a leader, and no quorum.
-    QColor goodSide;
-    QColor lookingSide;
-    QColor badSide;
+    QColor quorumSideBackground;
+    QColor electingSideBackground;
+    QColor noQuorumSideBackground;
 
     bool isDark() const { return scheme == Scheme::Dark; }
 };

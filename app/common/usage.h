@@ -8,8 +8,8 @@
 namespace qs::app {
 
 struct ProcessUsage {
-    double cores = 0;  ///< CPU seconds per second; 0.5 is half a core
-    qint64 bytes = 0;  ///< resident memory
+    double cpuCores = 0;       ///< CPU seconds per second; 0.5 is half a core
+    qint64 residentBytes = 0;  ///< resident memory
     bool operator==(const ProcessUsage&) const = default;
 };
 

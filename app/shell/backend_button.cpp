@@ -12,14 +12,14 @@ namespace qs::app {
 using namespace Qt::StringLiterals;
 
 QString BackendButton::bugDescription() const {
-    switch (m_run.index.setting().variant) {
+    switch (m_run.index.settings().variant) {
         case ProtocolVariant::None:
             return {};
         case ProtocolVariant::EarlyAck:
             return tr("Injected bug: followers acknowledge a write before it is on disk.");
         case ProtocolVariant::IgnoreAccepted:
             return tr("Injected bug: a promise does not report the acceptor's accepted value.");
-        case ProtocolVariant::Forgetful:
+        case ProtocolVariant::VolatilePromises:
             return tr("Injected bug: acceptors forget their promises when they crash.");
         case ProtocolVariant::HalfQuorum:
             return tr("Injected bug: half of the acceptors count as a quorum.");
@@ -29,15 +29,15 @@ QString BackendButton::bugDescription() const {
 
 BackendButton::BackendButton(const WindowInfo& info, const Run& run, RunFiles& files) : m_info(info), m_run(run) {
     setObjectName(u"backendButton"_s);
-    const int nodes = run.index.membership().all().size();
+    const int nodes = run.index.membership().allMembers().size();
     setText(info.capabilities.inMemory ? tr("Simulator: ZAB, %n node(s)", nullptr, nodes)
                                        : tr("Local cluster: ZAB, %n node(s)", nullptr, nodes));
-    const PaxosRules& roles = run.index.setting().paxos;
-    if (!roles.all().empty())
+    const PaxosRules& roles = run.index.settings().paxosRules;
+    if (!roles.allNodes().empty())
         setText(roles.proposers == roles.acceptors ? tr("Simulator: Paxos, %n node(s)", nullptr, nodes)
                                                    : tr("Simulator: Paxos, 3 roles"));
-    if (run.index.live().isLeaderless())
-        setText(run.index.setting().store.isAlwaysAvailable()
+    if (run.index.liveState().isLeaderless())
+        setText(run.index.settings().storeRules.isAlwaysAvailable()
                     ? tr("Simulator: AP store, %n node(s)", nullptr, nodes)
                     : tr("Simulator: leaderless, %n node(s)", nullptr, nodes));
     if (!bugDescription().isEmpty()) setText(tr("%1 - bug enabled").arg(text()));
@@ -59,13 +59,14 @@ BackendButton::BackendButton(const WindowInfo& info, const Run& run, RunFiles& f
 bool BackendButton::event(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QToolButton::event(event);
     const TraceIndex& index = m_run.index;
-    const QString kind = m_info.capabilities.timeControl
+    const QString kind = m_info.capabilities.hasTimeControl
                              ? tr("The nodes are simulated in this process using virtual time. The same seed and "
                                   "commands always produce the same run.")
                              : tr("The nodes are server processes on this computer and run in real time.");
     const QString now = ensembleStatusText(index);
     QToolTip::showText(static_cast<QHelpEvent*>(event)->globalPos(),
-                       QStringList{now, m_info.badge(), kind, bugDescription()}.join(u"\n\n"_s).trimmed(), this);
+                       QStringList{now, m_info.backendSummary(), kind, bugDescription()}.join(u"\n\n"_s).trimmed(),
+                       this);
     return true;
 }
 

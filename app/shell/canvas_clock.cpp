@@ -12,13 +12,13 @@ void CanvasClock::setSpeed(double speed, qint64 wallUs) {
     m_speed = speed;
 }
 
-void CanvasClock::batchArrived(VirtualTime upTo, qint64 wallUs) {
-    m_known = upTo;
+void CanvasClock::onBatchReceived(VirtualTime endTime, qint64 wallUs) {
+    m_known = endTime;
     m_knownAtUs = wallUs;
 }
 
 VirtualTime CanvasClock::displayTimeAt(qint64 wallUs) {
-    const qint64 ahead = isExtrapolating() ? std::clamp<qint64>(wallUs - m_knownAtUs, 0, MaxAheadUs) : 0;
+    const qint64 ahead = isExtrapolating() ? std::clamp<qint64>(wallUs - m_knownAtUs, 0, MaxExtrapolationUs) : 0;
     const VirtualTime extrapolated{m_known.us + static_cast<std::int64_t>(static_cast<double>(ahead) * m_speed)};
     m_shown = std::max(m_shown, extrapolated);
     return m_shown;

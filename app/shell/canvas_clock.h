@@ -1,7 +1,6 @@
-// Extrapolates the virtual time shown in the topology view between trace batches, so that messages move smoothly. It
-// does not extrapolate at real-time speed or faster. There, a newly sent message can slow the simulation down, and the
-// view would draw that message too far along its path until time catches up. The caller passes in the wall time; this
-// class reads no clock.
+// Extrapolates the virtual time shown in the topology view between trace batches, so that messages move smoothly.
+// Extrapolation is off at real-time speed or faster, because a new message can suddenly slow the simulation down and
+// would then be drawn too far along its path. The caller passes in the wall time; this class reads no clock.
 #pragma once
 
 #include <QtGlobal>
@@ -13,13 +12,13 @@ namespace qs::app {
 class CanvasClock {
 public:
     /// The maximum extrapolation past the last batch, in wall-clock microseconds.
-    static constexpr qint64 MaxAheadUs = 50'000;
+    static constexpr qint64 MaxExtrapolationUs = 50'000;
 
     /// `speed` is in virtual seconds per real second, or 0 while paused. `wallUs` is the current monotonic time in
     /// microseconds.
     void setSpeed(double speed, qint64 wallUs);
-    /// `upTo` is the virtual time at the end of the batch.
-    void batchArrived(VirtualTime upTo, qint64 wallUs);
+    /// `endTime` is the virtual time at the end of the batch.
+    void onBatchReceived(VirtualTime endTime, qint64 wallUs);
     /// Returns whether the displayed time advances between batches.
     bool isExtrapolating() const { return m_speed > 0 && m_speed < 1; }
     /// Returns the virtual time to display. It never decreases.

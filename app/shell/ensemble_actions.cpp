@@ -13,7 +13,7 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-EnsembleActions::EnsembleActions(const WindowInfo& info, const Context& context, FaultHistory& history,
+EnsembleActions::EnsembleActions(const WindowInfo& info, const ViewContext& context, FaultHistory& history,
                                  PlaybackController& playback, std::function<void()> writeNext, QWidget& window)
     : QObject(&window),
       m_info(info),
@@ -24,14 +24,14 @@ EnsembleActions::EnsembleActions(const WindowInfo& info, const Context& context,
       m_window(window),
       m_faultTrigger(new FaultTrigger(playback, context.sink, context.run.index, context.live, this)) {}
 
-void EnsembleActions::addUndoTo(QMenu& menu) {
+void EnsembleActions::addUndoActionsTo(QMenu& menu) {
     m_undo = menu.addAction(tr("&Undo"), QKeySequence::Undo);
     m_redo = menu.addAction(tr("&Redo"), QKeySequence::Redo);
     m_undo->setObjectName(u"undoFault"_s);
     m_redo->setObjectName(u"redoFault"_s);
     if (m_info.challenge.kind == Challenge::Kind::None) return connectFaultHistory();
     m_undo->setText(tr("Und&o last move"));
-    setCanUndoMove(m_info.challenge.replaced != nullptr);
+    setCanUndoMove(m_info.challenge.previousAttempt != nullptr);
     connect(m_undo, &QAction::triggered, &m_context.live, &LiveStatus::undoMoveRequested);
     m_redo->setVisible(false);
 }
@@ -42,19 +42,19 @@ void EnsembleActions::setCanUndoMove(bool enabled) {
 
 void EnsembleActions::connectFaultHistory() {
     connect(m_undo, &QAction::triggered, this, [this] {
-        stepHistory(&FaultHistory::undo, m_history.undoKillsNode(),
-                    tr("Undoing %1 will kill at least one server process.").arg(commandLabel(m_history.undoText())));
+        stepHistory(&FaultHistory::undo, m_history.undoWouldKillNode(),
+                    tr("Undoing %1 will kill at least one server process.").arg(labelForCommand(m_history.undoText())));
     });
     connect(m_redo, &QAction::triggered, this, [this] {
-        stepHistory(&FaultHistory::redo, m_history.redoKillsNode(),
-                    tr("Redoing %1 will kill at least one server process.").arg(commandLabel(m_history.redoText())));
+        stepHistory(&FaultHistory::redo, m_history.redoWouldKillNode(),
+                    tr("Redoing %1 will kill at least one server process.").arg(labelForCommand(m_history.redoText())));
     });
     const auto refresh = [this] {
         const bool live = m_context.run.index.isLive();
         m_undo->setEnabled(live && m_history.canUndo());
         m_redo->setEnabled(live && m_history.canRedo());
-        m_undo->setText(m_history.canUndo() ? tr("&Undo: %1").arg(commandLabel(m_history.undoText())) : tr("&Undo"));
-        m_redo->setText(m_history.canRedo() ? tr("&Redo: %1").arg(commandLabel(m_history.redoText())) : tr("&Redo"));
+        m_undo->setText(m_history.canUndo() ? tr("&Undo: %1").arg(labelForCommand(m_history.undoText())) : tr("&Undo"));
+        m_redo->setText(m_history.canRedo() ? tr("&Redo: %1").arg(labelForCommand(m_history.redoText())) : tr("&Redo"));
     };
     connect(&m_history, &FaultHistory::changed, this, refresh);
     connect(&m_context.run.index, &TraceIndex::cursorChanged, this, refresh);
@@ -80,17 +80,17 @@ void EnsembleActions::addCommandsTo(QMenu& menu) {
     menu.addActions(m_playback.actions());
     menu.addAction(m_playback.recordAction());
     menu.addSeparator();
-    const bool isPaxos = m_context.run.index.setting().protocol == Protocol::Paxos;
+    const bool isPaxos = m_context.run.index.settings().protocol == Protocol::Paxos;
     menu.addAction(isPaxos ? tr("&Propose next value") : tr("&Write next value"), QKeySequence(u"Ctrl+Shift+W"_s), this,
                    m_writeNext);
     if (!isPaxos) {
         addCommand(tr("Crash &leader"), QKeySequence(u"Ctrl+Shift+L"_s), command::Kill{{NodeSelector::leader()}});
         QAction* atAck =
             menu.addAction(tr("Crash leader at next &ACK"), m_faultTrigger, &FaultTrigger::killLeaderAtNextAck);
-        QAction* votes =
-            menu.addAction(tr("W&ithhold the best candidate's votes"), m_faultTrigger, &FaultTrigger::withholdBestVote);
+        QAction* votes = menu.addAction(tr("W&ithhold the best candidate's votes"), m_faultTrigger,
+                                        &FaultTrigger::holdBestCandidateVotes);
         for (QAction* action : {atAck, votes})
-            action->setVisible(m_info.capabilities.timeControl);
+            action->setVisible(m_info.capabilities.hasTimeControl);
         addCommand(tr("F&reeze leader"), {}, command::Freeze{{NodeSelector::leader()}});
     }
     addCommand(tr("Restart all crashe&d nodes"), QKeySequence(u"Ctrl+Shift+R"_s),
@@ -110,10 +110,10 @@ void EnsembleActions::confirmStopServers() {
     if (response == QMessageBox::Ok) emit stopServersRequested();
 }
 
-void EnsembleActions::addKeysTo(PresenterMode& presenter) {
+void EnsembleActions::addShortcutsTo(PresenterMode& presenter) {
     using command::NodeSelector;
     const auto submit = [this](const command::Command& what) { return [this, what] { m_context.sink.submit(what); }; };
-    const std::initializer_list<PresenterMode::Key> keys{
+    const std::initializer_list<PresenterMode::Shortcut> keys{
         {Qt::Key_Period, tr("Pause or resume (also Space)"), [this] { m_playback.pauseAction()->trigger(); }},
         {Qt::Key_Right, tr("Pause, then step to the next message"), [this] { m_playback.step(); }},
         {Qt::Key_W, tr("Write the next value"), m_writeNext},
@@ -124,11 +124,11 @@ void EnsembleActions::addKeysTo(PresenterMode& presenter) {
         {Qt::Key_H, tr("Heal all links"), submit(command::HealAll{})},
         {Qt::Key_L, tr("Crash the leader at its next ACK"), [this] { m_faultTrigger->killLeaderAtNextAck(); }},
         {Qt::Key_V, tr("Hold the best candidate's votes until another node wins"),
-         [this] { m_faultTrigger->withholdBestVote(); }},
+         [this] { m_faultTrigger->holdBestCandidateVotes(); }},
         {Qt::Key_D, tr("Disarm the fault trigger"), [this] { m_faultTrigger->disarm(); }},
         {Qt::Key_N, tr("Add a caption (saved in recordings)"), [this] { promptForNarration(); }}};
-    for (const PresenterMode::Key& key : keys)
-        presenter.addKey(key);
+    for (const PresenterMode::Shortcut& key : keys)
+        presenter.addShortcut(key);
 }
 
 void EnsembleActions::promptForNarration() {

@@ -5,7 +5,7 @@
 #include <QObject>
 #include <functional>
 
-#include "app/model/run/context.h"
+#include "app/model/run/view_context.h"
 #include "app/shell/window_info.h"
 
 class QAction;
@@ -22,14 +22,14 @@ class EnsembleActions : public QObject {
     Q_OBJECT
 public:
     /// `writeNext` writes or proposes the next value. `window` owns this object and its dialogs.
-    EnsembleActions(const WindowInfo& info, const Context& context, FaultHistory& history, PlaybackController& playback,
-                    std::function<void()> writeNext, QWidget& window);
+    EnsembleActions(const WindowInfo& info, const ViewContext& context, FaultHistory& history,
+                    PlaybackController& playback, std::function<void()> writeNext, QWidget& window);
 
     /// Adds Undo and Redo. In a challenge, Undo reverts a move instead of a fault.
-    void addUndoTo(QMenu& menu);
+    void addUndoActionsTo(QMenu& menu);
     void addCommandsTo(QMenu& menu);
-    void addKeysTo(PresenterMode& presenter);
-    /// Enables or disables Undo in a challenge. Requires: addUndoTo() has been called.
+    void addShortcutsTo(PresenterMode& presenter);
+    /// Enables or disables Undo in a challenge. Requires: addUndoActionsTo() has been called.
     void setCanUndoMove(bool enabled);
 
 signals:
@@ -44,7 +44,7 @@ private:
     void promptForNarration();
 
     const WindowInfo& m_info;
-    const Context& m_context;
+    const ViewContext& m_context;
     FaultHistory& m_history;
     PlaybackController& m_playback;
     const std::function<void()> m_writeNext;

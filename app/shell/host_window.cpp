@@ -41,7 +41,7 @@ void HostWindow::setContent(QWidget& content) {
     if (focused) focused->setFocus();
 }
 
-void HostWindow::storeGeometry() const {
+void HostWindow::saveGeometryToSettings() const {
     QSettings().setValue(GeometryKey, saveGeometry());
 }
 

@@ -19,11 +19,11 @@ public:
     /// Replaces the hosted window with `content`. The first call shows this window with its saved geometry. Requires:
     /// the caller deletes `content` before this window.
     void setContent(QWidget& content);
-    void storeGeometry() const;
+    void saveGeometryToSettings() const;
     const std::shared_ptr<SharedComparison>& comparison() const { return m_comparison; }
     /// Returns whether the previous main window was in presenter mode, so that the next one can restore it.
-    bool wasPresenting() const { return m_wasPresenting; }
-    void setWasPresenting(bool was) { m_wasPresenting = was; }
+    bool wasInPresenterMode() const { return m_wasPresenting; }
+    void setWasInPresenterMode(bool was) { m_wasPresenting = was; }
     /// Launches another instance of the application next to this window.
     void openNewWindow() const;
 

@@ -50,13 +50,13 @@ void LanguageManager::setLanguage(const QString& name) {
     emit languageChanged();
 }
 
-QList<std::pair<QString, QString>> LanguageManager::choices() {
+QList<std::pair<QString, QString>> LanguageManager::availableLanguages() {
     return {{QString(), tr("&System default")}, {u"en"_s, u"&English"_s}, {u"zh_CN"_s, u"简体中文(&C)"_s}};
 }
 
-void LanguageManager::addTo(QMenu& menu) {
+void LanguageManager::addActionsTo(QMenu& menu) {
     auto* group = new QActionGroup(&menu);
-    for (const auto& [name, title] : choices()) {
+    for (const auto& [name, title] : availableLanguages()) {
         QAction* action = menu.addAction(title, this, [this, name = name] { setLanguage(name); });
         action->setCheckable(true);
         action->setChecked(name == m_name);

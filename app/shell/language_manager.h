@@ -25,10 +25,10 @@ public:
 
     void setLanguage(const QString& name);
     /// Returns "en" or "zh_CN", or an empty string for the system language.
-    QString name() const { return m_name; }
+    QString languageName() const { return m_name; }
     /// Returns (name, menu title) pairs. Each language's title is written in that language.
-    static QList<std::pair<QString, QString>> choices();
-    void addTo(QMenu& menu);
+    static QList<std::pair<QString, QString>> availableLanguages();
+    void addActionsTo(QMenu& menu);
 
 signals:
     void languageChanged();

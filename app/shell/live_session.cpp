@@ -41,26 +41,27 @@ QString EnsembleSink::disabledReason(const command::Command& command) const {
     return sentence;
 }
 
-LiveSession::LiveSession(const BackendKind& backendOptions, HostWindow& screen, ThemeManager& theme,
-                         LanguageManager& language, Reopen reopen, StartMode startMode, std::optional<quint16> port)
+LiveSession::LiveSession(const BackendKind& backendOptions, HostWindow& hostWindow, ThemeManager& theme,
+                         LanguageManager& language, ReopenCallback reopen, StartMode startMode,
+                         std::optional<quint16> port)
     : m_handle(makeBackend(backendOptions)),
       m_sink(m_handle),
-      m_run(settingOf(backendOptions)),
+      m_run(settingsOf(backendOptions)),
       m_info(windowInfoFor(backendOptions)),
       m_initialOptions(initialOptionsOf(backendOptions)),
       m_port(port),
-      m_screen(screen),
+      m_hostWindow(hostWindow),
       m_reopen(std::move(reopen)),
       m_theme(theme),
       m_language(language) {
-    m_info.comparison = screen.comparison();
+    m_info.comparison = hostWindow.comparison();
     m_wall.start();
     connectBackendSignals();
     if (startMode == StartMode::Immediately)
         start();  // the ensemble runs while the window is built; its signals are queued
     openWindow();
     m_window->restoreLayout();
-    if (m_info.challenge.kind != Challenge::Kind::None) m_window->frame().panels().setOpenPanels({u"inbox"_s});
+    if (m_info.challenge.kind != Challenge::Kind::None) m_window->frame().panelColumn().setOpenPanels({u"inbox"_s});
     if (startMode == StartMode::OnDemand) m_window->frame().open(u"start"_s);
     if (m_info.lesson) m_window->frame().open(u"learn"_s);
     restorePresenterMode();
@@ -73,13 +74,14 @@ LiveSession::LiveSession(const BackendKind& backendOptions, HostWindow& screen, 
     // language.
     connect(&language, &LanguageManager::languageChanged, this, &LiveSession::rebuild, Qt::QueuedConnection);
     std::visit([this](const auto& options) { startBackend(options); }, backendOptions);
-    if (const QString warning = exposureWarning(m_info.listen); !warning.isEmpty()) emit m_live.noticePosted(warning);
+    if (const QString warning = exposureWarning(m_info.listenAddress); !warning.isEmpty())
+        emit m_live.noticePosted(warning);
 }
 
 /// Restores presenter mode if the previous main window was using it. The new window must be shown first, because
 /// unpolished widgets would not pick up the larger font.
 void LiveSession::restorePresenterMode() {
-    if (!m_screen.wasPresenting()) return;
+    if (!m_hostWindow.wasInPresenterMode()) return;
     QTimer::singleShot(0, m_window.get(), [this] { m_window->presenter().setOn(true); });
 }
 
@@ -89,9 +91,9 @@ void LiveSession::start() {
 }
 
 void LiveSession::saveLayout() {
-    m_screen.setWasPresenting(m_window->presenter().isOn());
+    m_hostWindow.setWasInPresenterMode(m_window->presenter().isOn());
     m_window->saveLayout();
-    m_screen.storeGeometry();
+    m_hostWindow.saveGeometryToSettings();
 }
 
 void LiveSession::stopEnsemble() {
@@ -104,10 +106,10 @@ void LiveSession::startBackend(const SimulatorBackendOptions& simulator) {
     m_live.setSpeedSetting(simulator.speed);
     if (simulator.scenario) {
         if (!simulator.scenario->file.empty())
-            m_window->files().addRecent(QString::fromStdString(simulator.scenario->file), simulator.replay);
+            m_window->runFiles().addRecentFile(QString::fromStdString(simulator.scenario->file), simulator.isReplay);
         m_run.markAsReplay(lastExternalConnection(*simulator.scenario));
     }
-    m_isReplaying = simulator.replay && simulator.challenge.kind == Challenge::Kind::None;
+    m_isReplaying = simulator.isReplay && simulator.challenge.kind == Challenge::Kind::None;
     if (m_isReplaying) emit m_live.noticePosted(MainWindow::tr("Replaying the run..."));
     if (simulator.branchCount > 1)
         emit m_live.noticePosted(MainWindow::tr("Playing the first of %n branches. Use File > Open to select another.",
@@ -135,14 +137,14 @@ void LiveSession::updateDisplayTime() {
 }
 
 void LiveSession::openWindow() {
-    m_live.setHintedStep({});
-    auto window = std::make_unique<MainWindow>(m_info, Context{m_run, m_sink, m_live}, m_theme, m_language);
+    m_live.setHintedCommand({});
+    auto window = std::make_unique<MainWindow>(m_info, ViewContext{m_run, m_sink, m_live}, m_theme, m_language);
     if (m_window) window->takeUnsavedTextFrom(*m_window);
     m_window = std::move(window);
     connectWindowSignals();
-    m_window->files().setInitialOptions(m_initialOptions);
-    m_window->files().setPort(m_port);
-    connect(&m_window->frame(), &WindowFrame::opened, this, [this](const Workspace& workspace) {
+    m_window->runFiles().setInitialOptions(m_initialOptions);
+    m_window->runFiles().setClientPortOverride(m_port);
+    connect(&m_window->frame(), &WindowFrame::workspaceOpened, this, [this](const Workspace& workspace) {
         if (!workspace.showsEnsemble || m_started) return;
         start();
         // The user may have changed the speed on the Start tab.
@@ -154,16 +156,16 @@ void LiveSession::openWindow() {
         saveLayout();
         QApplication::quit();
     });
-    m_screen.setContent(*m_window);
+    m_hostWindow.setContent(*m_window);
 }
 
 void LiveSession::rebuild() {
     saveLayout();
-    const bool settings = m_window->settingsShown();
-    const QString znode = m_run.state.znodePath();
-    const int workspace = m_window->frame().current();
+    const bool settings = m_window->isSettingsDialogOpen();
+    const QString znode = m_run.viewState.selectedZnode();
+    const int workspace = m_window->frame().currentIndex();
     openWindow();
-    m_run.state.selectZnode(znode);  // a new window selects the root
+    m_run.viewState.selectZnode(znode);  // a new window selects the root
     m_window->restoreLayout();
     m_window->frame().open(workspace);
     restorePresenterMode();
@@ -171,7 +173,7 @@ void LiveSession::rebuild() {
 }
 
 void LiveSession::showFailure(const Text& why) {
-    m_live.setFailure(translated(why));
+    m_live.setFailureReason(translated(why));
 }
 
 void LiveSession::connectBackendSignals() {
@@ -183,7 +185,7 @@ void LiveSession::connectBackendSignals() {
     connect(&backend, &Backend::speedChanged, this, [this](double speed, const Text& why) {
         m_clock.setSpeed(speed, wallUs());
         SpeedStatus now = m_live.speed();
-        now.current = speed;
+        now.currentSpeed = speed;
         now.reason = why;
         m_live.setSpeed(now);
         updateDisplayTime();
@@ -193,7 +195,7 @@ void LiveSession::connectBackendSignals() {
         if (waits)
             emit m_live.noticePosted(
                 MainWindow::tr("An external client is waiting because the simulation is slowed down. Click the speed "
-                               "button for real time."));
+                               "button to run in real time."));
     });
     connect(&backend, &Backend::commandFinished, this, [this](const QString& command, bool ok, const Text& text) {
         const QString message = translated(text);
@@ -212,21 +214,21 @@ void LiveSession::connectBackendSignals() {
     connect(&backend, &Backend::rateMeasured, this, [this](double records, double realTime) {
         SpeedStatus now = m_live.speed();
         now.recordsPerSecond = records;
-        now.measured = realTime;
+        now.measuredSpeed = realTime;
         m_live.setSpeed(now);
     });
     connect(&backend, &Backend::leaderChanged, this, [this](NodeId leader) {
-        if (leader) m_window->files().saveClusterDefaults();
+        if (leader) m_window->runFiles().saveClusterDefaults();
     });
     connect(&backend, &Backend::usageMeasured, &m_live, &LiveStatus::setUsage);
     connect(&backend, &Backend::goalReached, this, &LiveSession::stopAt);
-    connect(&backend, &Backend::runReported, this, [this](const QString& text) {
+    connect(&backend, &Backend::runScenarioReady, this, [this](const QString& text) {
         if (m_nextAttempt) return startNextAttempt(text);
         if (m_isUndoPending) return undoLastMove(text);
-        m_window->files().save(text);
+        m_window->runFiles().save(text);
     });
     connect(&m_live, &LiveStatus::undoMoveRequested, this, [this] {
-        if (!std::exchange(m_isUndoPending, true)) m_handle.call(&RunRecorder::reportRun, {});
+        if (!std::exchange(m_isUndoPending, true)) m_handle.call(&RunRecorder::requestRunScenario, {});
     });
     connect(&backend, &Backend::failed, this, &LiveSession::showFailure);
     connect(&backend, &Backend::startFailed, this, &LiveSession::showFailure);
@@ -234,7 +236,7 @@ void LiveSession::connectBackendSignals() {
         if (m_info.lesson) m_info.lesson->setPosition(place);
     });
     connect(&backend, &Backend::endpointsChanged, &m_live, &LiveStatus::setEndpoints);
-    connect(&backend, &Backend::clientsChanged, &m_live, &LiveStatus::setClients);
+    connect(&backend, &Backend::clientsChanged, &m_live, &LiveStatus::setExternalClients);
 }
 
 void LiveSession::connectWindowSignals() {
@@ -259,35 +261,37 @@ void LiveSession::connectWindowSignals() {
         connect(lesson, &LessonState::taskRequested, m_window.get(),
                 [resumeAndCall] { resumeAndCall(&LessonControl::performTask); });
     }
-    const RunFiles& files = m_window->files();
-    connect(&files, &RunFiles::newWindowRequested, this, [this] { m_screen.openNewWindow(); });
+    const RunFiles& files = m_window->runFiles();
+    connect(&files, &RunFiles::newWindowRequested, this, [this] { m_hostWindow.openNewWindow(); });
     connect(&files, &RunFiles::scenarioTextRequested, this,
-            [this] { m_handle.call(&RunRecorder::reportRun, m_info.title); });
+            [this] { m_handle.call(&RunRecorder::requestRunScenario, m_info.title); });
     // Queued, because the receiver may delete the window, and with it `files`, which emits this signal.
     connect(&files, &RunFiles::openRequested, this, &LiveSession::switchTo, Qt::QueuedConnection);
 }
 
-/// Requests the run before turning recording off, because setRecording(false) discards the recording's start position.
+/// Fetches the recorded run before turning recording off, because setRecording(false) discards the recording's start
+/// position.
 void LiveSession::setRecording(bool on) {
-    if (!on) m_handle.call(&RunRecorder::reportRun, m_info.title);
+    if (!on) m_handle.call(&RunRecorder::requestRunScenario, m_info.title);
     m_handle.call(&RunRecorder::setRecording, on);
 }
 
 /// Starting a new challenge attempt can be undone, so the moves of the current attempt are fetched first.
 void LiveSession::switchTo(const OpenRequest& what) {
     const auto* next = std::get_if<Challenge>(&what);
-    const bool isAttempt = m_info.challenge.kind != Challenge::Kind::None && m_live.failure().isEmpty();
+    const bool isAttempt = m_info.challenge.kind != Challenge::Kind::None && m_live.failureReason().isEmpty();
     if (!next || !isAttempt) return m_reopen(what);
     const bool isRequested = m_nextAttempt.has_value();
     m_nextAttempt = *next;
-    if (!isRequested) m_handle.call(&RunRecorder::reportRun, {});
+    if (!isRequested) m_handle.call(&RunRecorder::requestRunScenario, {});
 }
 
 void LiveSession::startNextAttempt(const QString& run) {
     const scenario::Scenario moves = scenario::parse(run.toStdString(), {}).value();
     const bool isPlayed = !m_info.challenge.showsSolution && withoutLastMove(moves);
-    m_nextAttempt->replaced = isPlayed ? std::make_shared<const ReplayedTry>(ReplayedTry{m_info.challenge, moves})
-                                       : m_info.challenge.replaced;
+    m_nextAttempt->previousAttempt =
+        isPlayed ? std::make_shared<const ReplayedAttempt>(ReplayedAttempt{m_info.challenge, moves})
+                 : m_info.challenge.previousAttempt;
     m_reopen(*m_nextAttempt);
 }
 
@@ -295,14 +299,16 @@ void LiveSession::undoLastMove(const QString& run) {
     const Challenge& current = m_info.challenge;
     const auto moves =
         current.showsSolution ? std::nullopt : withoutLastMove(scenario::parse(run.toStdString(), {}).value());
-    if (!moves && current.replaced) return m_reopen(*current.replaced);
+    if (!moves && current.previousAttempt) return m_reopen(*current.previousAttempt);
     if (!moves) {
         m_isUndoPending = false;
         return emit m_live.noticePosted(MainWindow::tr("There is no move to undo."));
     }
-    const auto isBy = [](const scenario::Step& step) { return std::holds_alternative<scenario::By>(step.action); };
+    const auto isBy = [](const scenario::Step& step) {
+        return std::holds_alternative<scenario::SetCommandSource>(step.action);
+    };
     if (std::ranges::all_of(moves->steps, isBy)) return m_reopen(m_info.challenge);
-    m_reopen(ReplayedTry{m_info.challenge, *moves});
+    m_reopen(ReplayedAttempt{m_info.challenge, *moves});
 }
 
 /// Applies one batch and schedules the next for a later event loop iteration. At full speed another batch is always
@@ -319,7 +325,7 @@ void LiveSession::applyNextBatch() {
     m_window->appendBatch(*batch);
     if (m_live.speedSetting().pausesAtCaptions && !batch->records.empty())
         m_handle.call(&TimeControl::resumeAfter, batch->records.back().seq);
-    m_clock.batchArrived(batch->endTime, wallUs());
+    m_clock.onBatchReceived(batch->endTime, wallUs());
     updateDisplayTime();
 }
 
@@ -327,11 +333,11 @@ void LiveSession::stopAt(quint64 record) {
     while (!m_batches.empty())
         applyNextBatch();
     m_window->playback().handleGoalReached();
-    if (m_live.speedSetting().paused && m_run.index.records().contains(record)) m_run.state.selectRecord(record);
+    if (m_live.speedSetting().paused && m_run.index.records().contains(record)) m_run.viewState.selectRecord(record);
     if (!std::exchange(m_isReplaying, false)) return;
     m_run.markSaved();
     const bool needsNoClientHint =
-        m_run.clients.requests.clients().empty() || !m_run.index.live().recipes().clients().empty();
+        m_run.clients.requests.clients().empty() || !m_run.index.liveState().recipes().clients().empty();
     emit m_live.noticePosted(needsNoClientHint
                                  ? MainWindow::tr("The run is paused where you left it. Press Space to continue.")
                                  : MainWindow::tr("The run is paused where you left it. Press Space to continue. From "

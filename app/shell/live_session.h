@@ -43,16 +43,17 @@ class LiveSession : public QObject {
 public:
     /// Called when the user selects another ensemble or file. The callee ends this session and opens a new one. The
     /// call is made from a queued event, never from inside one of the window's widgets.
-    using Reopen = std::function<void(const OpenRequest& what)>;
+    using ReopenCallback = std::function<void(const OpenRequest& request)>;
 
     /// When the ensemble starts. With OnDemand, the window shows the Start tab, and the ensemble starts when the user
     /// opens a workspace that needs it.
     enum class StartMode { Immediately, OnDemand };
 
-    /// Shows the main window in `screen`. `port` is the client port from the command line. Requires: `screen`, `theme`
-    /// and `language` outlive the session.
-    LiveSession(const BackendKind& backendOptions, HostWindow& screen, ThemeManager& theme, LanguageManager& language,
-                Reopen reopen, StartMode startMode = StartMode::Immediately, std::optional<quint16> port = {});
+    /// Shows the main window in `hostWindow`. `port` is the client port from the command line. Requires: `hostWindow`,
+    /// `theme` and `language` outlive the session.
+    LiveSession(const BackendKind& backendOptions, HostWindow& hostWindow, ThemeManager& theme,
+                LanguageManager& language, ReopenCallback reopen, StartMode startMode = StartMode::Immediately,
+                std::optional<quint16> port = {});
     ~LiveSession() override;
 
     MainWindow& window() { return *m_window; }
@@ -89,12 +90,14 @@ private:
     WindowInfo m_info;
     LaunchOptions m_initialOptions;
     const std::optional<quint16> m_port;  ///< The client port from the command line.
-    HostWindow& m_screen;
+    HostWindow& m_hostWindow;
     bool m_started = false;
-    bool m_isReplaying = false;              ///< Whether a saved run is still being replayed.
-    bool m_isUndoPending = false;            ///< Whether the run was requested in order to undo its last move.
-    std::optional<Challenge> m_nextAttempt;  ///< Starts once the backend has returned the run.
-    Reopen m_reopen;
+    bool m_isReplaying = false;  ///< Whether a saved run is still being replayed.
+    /// Whether the run's scenario text was requested in order to undo the last move.
+    bool m_isUndoPending = false;
+    /// The attempt to start once the backend has returned the current run's scenario text.
+    std::optional<Challenge> m_nextAttempt;
+    ReopenCallback m_reopen;
     ThemeManager& m_theme;
     LanguageManager& m_language;
     std::unique_ptr<MainWindow> m_window;

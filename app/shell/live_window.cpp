@@ -25,8 +25,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// After a local cluster was used, the next launch opens on the Start tab. An empty simulator on the same ports would
-/// look as if the cluster had lost its data.
+/// Saves whether the next launch starts a simulator immediately. After a local cluster, it opens on the Start tab
+/// instead, because an empty simulator on the same ports would look as if the cluster had lost its data.
 void saveStartupMode(const BackendKind& backendOptions) {
     QSettings().setValue(u"window/started"_s, capabilitiesOf(backendOptions).inMemory);
 }
@@ -38,9 +38,9 @@ struct UiSettings {
         QApplication::setWindowIcon(QIcon(u":/quorumscope.svg"_s));
         theme.setTheme(options.theme.isEmpty() ? QSettings().value(u"window/theme"_s).toString() : options.theme);
         QObject::connect(&theme, &ThemeManager::themeChanged, &theme,
-                         [this] { QSettings().setValue(u"window/theme"_s, theme.name()); });
+                         [this] { QSettings().setValue(u"window/theme"_s, theme.themeName()); });
         QObject::connect(&language, &LanguageManager::languageChanged, &language,
-                         [this] { QSettings().setValue(u"window/language"_s, language.name()); });
+                         [this] { QSettings().setValue(u"window/language"_s, language.languageName()); });
     }
 
     LanguageManager language;
@@ -49,17 +49,18 @@ struct UiSettings {
 
 }  // namespace
 
-int runWindow(const Options& options) {
+int runGuiApplication(const Options& options) {
     UiSettings ui(options);
     SimulatorBackendOptions simulator =
         simulatorOptions(options, options.clientPort.value_or(Preferences().clientPort()));
-    if (!options.scenario.isEmpty()) {
-        const auto branches = readBranches(options.scenario);
+    if (!options.scenarioPath.isEmpty()) {
+        const auto branches = readBranches(options.scenarioPath);
         if (!branches) return failWith(branches.error().message());
         simulator.scenario = branches->front();
         simulator.branchCount = branches->size();
-        simulator.page = isLesson(*simulator.scenario) ? 1 : 0;
-        const Text problem = portRangeError(simulator.clientPort, simulator.scenario->config.membership().all().size());
+        simulator.lessonPage = isLesson(*simulator.scenario) ? 1 : 0;
+        const Text problem =
+            portRangeError(simulator.clientPort, simulator.scenario->config.membership().allMembers().size());
         if (options.clientPort && !problem.empty()) return failWith(problem.english);
     }
     const auto local = localOptions(options, simulator.clientPort);
@@ -68,7 +69,7 @@ int runWindow(const Options& options) {
     std::optional<quint16> port = options.clientPort;  // until the user selects another port
     HostWindow screen;
     std::unique_ptr<LiveSession> session;
-    const LiveSession::Reopen reopen = [&](const OpenRequest& what) {
+    const LiveSession::ReopenCallback reopen = [&](const OpenRequest& what) {
         const auto* wanted = std::get_if<EnsembleOptions>(&what);
         if (wanted && wanted->clientPort != 0 && wanted->clientPort != port) port.reset();
         backendOptions = backendOptionsFor(what, simulator);
@@ -82,16 +83,16 @@ int runWindow(const Options& options) {
     };
     const bool startsImmediately = QSettings().value(u"window/started"_s).toBool();
     saveStartupMode(backendOptions);
-    const bool chosen = options.ensembleChosen || simulator.scenario || *local;
+    const bool chosen = options.hasEnsembleOptions || simulator.scenario || *local;
     session = std::make_unique<LiveSession>(
         backendOptions, screen, ui.theme, ui.language, reopen,
         startsImmediately || chosen ? LiveSession::StartMode::Immediately : LiveSession::StartMode::OnDemand, port);
     return QApplication::exec();
 }
 
-int runAttached(const Options& options) {
+int runGuiForExternalEnsemble(const Options& options) {
     const UiSettings ui(options);
-    openAttachWindow(options.connect);
+    openAttachWindow(options.connectString);
     return QApplication::exec();
 }
 

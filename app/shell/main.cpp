@@ -52,15 +52,15 @@ void maskSecret(char* argument) {
 
 /// Plays each branch of a scenario headless, in the simulator or on a local cluster.
 int play(Options options, quint16 port, JunitFile& junit) {
-    const auto branches = readBranches(options.scenario);
+    const auto branches = readBranches(options.scenarioPath);
     if (!branches) return failWith(branches.error().message());
     const qs::scenario::Scenario& first = branches->front();
     options.replicas = first.config.voters;
     options.observers = first.config.observers;
-    options.ensembleChosen = true;
+    options.hasEnsembleOptions = true;
     const auto local = localOptions(options, port);
     if (!local) return failWith(local.error().message());
-    const std::string file = options.scenario.toStdString();
+    const std::string file = options.scenarioPath.toStdString();
     if (branches->size() > 1 && !options.traceFile.isEmpty())
         return failWith(file +
                         ": cannot write a trace for a scenario with several branches; select one with quorumscope-sim "
@@ -83,7 +83,7 @@ int play(Options options, quint16 port, JunitFile& junit) {
 int headless(int argc, char** argv, const Options& options, JunitFile& junit) {
     const QCoreApplication application(argc, argv);
     const quint16 port = options.clientPort.value_or(SimulatorBackendOptions{}.clientPort);
-    if (!options.scenario.isEmpty()) return play(options, port, junit);
+    if (!options.scenarioPath.isEmpty()) return play(options, port, junit);
     const auto local = localOptions(options, port);
     if (!local) return failWith(local.error().message());
     BackendKind backendOptions = simulatorOptions(options, port);
@@ -103,18 +103,18 @@ int headless(int argc, char** argv, const Options& options, JunitFile& junit) {
 int report(const Options& options) {
     const LanguageManager language(options.language);
     applyTheme(lightTheme());
-    const QString problem = runAndWriteReport(options.comparison, options.report);
+    const QString problem = runAndWriteReport(options.comparisonPath, options.reportPath);
     return problem.isEmpty() ? 0 : failWith(problem.toStdString());
 }
 
 /// Renders the main window at one virtual time of a scenario to a PNG file. No display, clock or thread is involved, so
 /// the image is reproducible. Returns 0 on success, 1 if the file cannot be written, or 2 for an invalid scenario.
 int renderScreenshot(const Options& options) {
-    const auto scene =
-        SnapshotWindow::open({options.scenario, options.at, options.theme, options.language, options.size});
+    const auto scene = SnapshotWindow::open(
+        {options.scenarioPath, options.screenshotTime, options.theme, options.language, options.screenshotSize});
     if (!scene) return failWith(scene.error().message());
     const QPixmap image = (*scene)->window().grab();
-    const QString problem = saveFile(options.screenshot, [&image](QIODevice& out) { image.save(&out, "PNG"); });
+    const QString problem = saveFile(options.screenshotPath, [&image](QIODevice& out) { image.save(&out, "PNG"); });
     return problem.isEmpty() ? 0 : failWith(problem.toStdString(), 1);
 }
 
@@ -122,13 +122,13 @@ int renderScreenshot(const Options& options) {
 /// scenario is invalid or has no questions.
 int printWorksheet(const Options& options) {
     const LanguageManager language(options.language);
-    const auto scenario = readScenario(options.scenario, qs::io::Pipes::Allow);
+    const auto scenario = readScenario(options.scenarioPath, qs::io::PipePolicy::Allow);
     if (!scenario) return failWith(scenario.error().message());
-    const Lesson lesson{options.scenario, scenario->name, lessonPages(*scenario)};
+    const Lesson lesson{options.scenarioPath, scenario->name, lessonPages(*scenario)};
     if (lesson.pages.empty())
-        return failWith(options.scenario.toStdString() +
+        return failWith(options.scenarioPath.toStdString() +
                         ": cannot create a worksheet because the scenario has no questions");
-    const QString problem = saveWorksheet(lesson, options.worksheet);
+    const QString problem = saveWorksheet(lesson, options.worksheetPath);
     return problem.isEmpty() ? 0 : failWith(problem.toStdString(), 1);
 }
 
@@ -136,7 +136,7 @@ int printWorksheet(const Options& options) {
 /// answer this, because it contains aliases such as "Sans Serif" even if no font is installed.
 bool hasFontFor(const QString& language) {
     const LanguageManager choice(language);
-    const QString translatedSample = LanguageManager::choices().first().second;
+    const QString translatedSample = LanguageManager::availableLanguages().first().second;
     const QFontMetrics metrics(QApplication::font());
     return std::ranges::all_of(translatedSample, [&](QChar letter) { return metrics.inFont(letter); });
 }
@@ -148,8 +148,8 @@ int render(int argc, char** argv, const Options& options) {
     if (!hasFontFor(options.language))
         return failWith(
             "no font is installed for this language; on Debian, install fonts-dejavu-core and fonts-noto-cjk");
-    if (!options.report.isEmpty()) return report(options);
-    return options.worksheet.isEmpty() ? renderScreenshot(options) : printWorksheet(options);
+    if (!options.reportPath.isEmpty()) return report(options);
+    return options.worksheetPath.isEmpty() ? renderScreenshot(options) : printWorksheet(options);
 }
 
 /// Returns whether no display is configured. Qt would abort in that case, so the caller prints an error instead.
@@ -162,14 +162,14 @@ int window(int argc, char** argv, const Options& options) {
     if (displayMissing()) return failWith("no display: set DISPLAY, or use --headless or --screenshot");
     const QApplication application(argc, argv);
     importIniSettings();
-    return options.connect.isEmpty() ? runWindow(options) : runAttached(options);
+    return options.connectString.isEmpty() ? runGuiApplication(options) : runGuiForExternalEnsemble(options);
 }
 
 int run(int argc, char** argv, const Options& options, JunitFile& junit) {
     std::signal(SIGPIPE, SIG_IGN);  // A closed pipe is a write error. It must not kill the window or the servers.
-    if (!options.report.isEmpty()) return render(argc, argv, options);
+    if (!options.reportPath.isEmpty()) return render(argc, argv, options);
     if (options.headless) return headless(argc, argv, options, junit);
-    if (!options.worksheet.isEmpty() || !options.screenshot.isEmpty()) return render(argc, argv, options);
+    if (!options.worksheetPath.isEmpty() || !options.screenshotPath.isEmpty()) return render(argc, argv, options);
     return window(argc, argv, options);
 }
 
@@ -181,9 +181,9 @@ int dispatch(int argc, char** argv, const ParsedArguments& parsed) {
         std::fputs(help ? help->text.c_str() : "quorumscope " QS_VERSION "\n", stdout);
         return 0;
     }
-    JunitFile junit(options ? options->junit : bad->junit);
+    JunitFile junit(options ? options->junitReportPath : bad->junitReportPath);
     if (const QString problem = junit.renameEarlierReport(); !problem.isEmpty()) return failWith(problem.toStdString());
-    return options ? run(argc, argv, *options, junit) : failWith(bad->line.toStdString());
+    return options ? run(argc, argv, *options, junit) : failWith(bad->message.toStdString());
 }
 
 }  // namespace

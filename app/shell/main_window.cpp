@@ -64,13 +64,13 @@ QWidget* makeTimeRow(QWidget* buttons, Qt::Alignment alignment, QWidget* view, c
 /// Returns the goal of running until a recipe client first acquires the lock, becomes leader or reads a result.
 RunGoal firstResultOf(command::Recipe recipe) {
     const bool isQueue = recipe == command::Recipe::Lock || recipe == command::Recipe::Election;
-    return isQueue ? next<trace::ClientLockChanged>() : next<trace::ClientLearned>();
+    return isQueue ? nextEventGoal<trace::ClientLockChanged>() : nextEventGoal<trace::ClientLearned>();
 }
 
 }  // namespace
 
-MainWindow::MainWindow(const WindowInfo& info, const Context& context, ThemeManager& theme, LanguageManager& language,
-                       QWidget* parent)
+MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, ThemeManager& theme,
+                       LanguageManager& language, QWidget* parent)
     : QMainWindow(parent),
       m_info(info),
       m_theme(theme),
@@ -80,14 +80,14 @@ MainWindow::MainWindow(const WindowInfo& info, const Context& context, ThemeMana
       m_history(new FaultHistory(context.sink, m_run.index.records(), m_run.clients.requests, this)),
       m_sink(*m_history, m_run.index),
       m_context{context.run, m_sink, context.live},
-      m_playback(new PlaybackController(m_run.index, m_run.state, m_live, *this)),
+      m_playback(new PlaybackController(m_run.index, m_run.viewState, m_live, *this)),
       m_actions(new EnsembleActions(
           m_info, m_context, *m_history, *m_playback, [this] { writeNext(); }, *this)),
       m_writer(new Writer(m_context, *this)),
       m_proposing(new ProposeController(m_context, this)),
       m_narrator(new Narrator(m_context, this)),
       m_files(new RunFiles(m_run, m_preferences, *this)),
-      m_timeline(themed(new TimelinePanel(m_run.index, m_run.state), m_live)),
+      m_timeline(bindTheme(new TimelinePanel(m_run.index, m_run.viewState), m_live)),
       m_frame(makeFrame()),
       m_presenter(new PresenterMode(*this, *m_frame)) {
     setObjectName(u"mainWindow"_s);
@@ -97,9 +97,9 @@ MainWindow::MainWindow(const WindowInfo& info, const Context& context, ThemeMana
     resize(DefaultSize.boundedTo(maxSizeOnScreen(*this)));
     m_timeline->setClients(m_run.clients);
     m_live.setCapabilities(info.capabilities);
-    m_files->setSavingDisabled(!info.capabilities.savesRuns);
-    if (info.lesson) m_files->setIsLesson();
-    if (info.challenge.kind != Challenge::Kind::None) m_files->setIsAttempt();
+    m_files->setSavingDisabled(!info.capabilities.canSaveRuns);
+    if (info.lesson) m_files->markAsLesson();
+    if (info.challenge.kind != Challenge::Kind::None) m_files->markAsChallengeAttempt();
     new EnterKeyFilter(this);
     connect(&m_sink, &LiveCommandSink::rejected, &m_live, &LiveStatus::noticePosted);
     connect(m_files, &RunFiles::noticePosted, &m_live, &LiveStatus::noticePosted);
@@ -108,7 +108,7 @@ MainWindow::MainWindow(const WindowInfo& info, const Context& context, ThemeMana
     connect(&m_live, &LiveStatus::failed, this, [this] { m_files->setSavingDisabled(true); });
     connect(&m_live, &LiveStatus::connectionsChanged, this, [this] { m_files->setEndpoints(m_live.endpoints()); });
     connect(&m_live, &LiveStatus::challengeRequested, m_files, &RunFiles::startChallenge);
-    connect(&m_run.state, &ViewState::cursorChanged, this, &MainWindow::seekToCursor);
+    connect(&m_run.viewState, &ViewState::cursorChanged, this, &MainWindow::seekToCursor);
     connect(&m_run.index, &TraceIndex::updated, this, [this] { m_history->readNewRecords(); });
     connect(&m_run.index, &TraceIndex::updated, this, &MainWindow::refreshBadges);
     connect(&m_run.index, &TraceIndex::cursorChanged, this, &MainWindow::refreshBadges);
@@ -124,11 +124,11 @@ MainWindow::MainWindow(const WindowInfo& info, const Context& context, ThemeMana
     addWorkspaces();
     const WindowMenus::Targets targets{*m_frame,     *m_panels, *m_actions,    *m_files, *m_narrator, *m_timeline,
                                        *m_presenter, m_live,    m_preferences, m_theme,  m_language};
-    const bool hasZnodes = m_run.index.setting().protocol != Protocol::Paxos;
+    const bool hasZnodes = m_run.index.settings().protocol != Protocol::Paxos;
     const auto* menus = new WindowMenus(*this, targets, m_info.lesson.get(), hasZnodes);
     connect(menus, &WindowMenus::settingsRequested, this, &MainWindow::showSettings);
     connect(m_actions, &EnsembleActions::stopServersRequested, this, &MainWindow::stopClusterRequested);
-    m_files->setUnsavedTextCheck([this] { return m_panels->znodes().unsavedChangesText(); });
+    m_files->setUnsavedEditsProvider([this] { return m_panels->znodePanel().unsavedChangesText(); });
     m_frame->currentView()->setFocus();
 }
 
@@ -138,22 +138,23 @@ MainWindow::~MainWindow() {
 }
 
 WindowFrame* MainWindow::makeFrame() {
-    auto* bar = new CaptionBar({m_narrator->backAction(), m_narrator->forwardAction(), m_narrator->whyAction(),
+    auto* bar = new CaptionBar({m_narrator->backAction(), m_narrator->forwardAction(), m_narrator->explainAction(),
                                 m_narrator->goToLiveAction(), m_playback->pauseAtCaptionsAction()});
     const auto updateCaption = [this, bar] {
-        const Narrator::Text& text = m_narrator->captionText();
+        const Narrator::CaptionParts& text = m_narrator->captionText();
         bar->setCaption({text.title, text.description, text.explanation});
         // A lesson has its own questions.
-        const bool showsTopic = !m_info.lesson && !m_run.index.captions().isUserInControl(m_run.index.shown().seq());
-        bar->setTopic(showsTopic ? translated(m_info.question) : QString());
+        const bool showsTopic =
+            !m_info.lesson && !m_run.index.captions().isLastCommandFromUser(m_run.index.shownState().seq());
+        bar->setRunQuestion(showsTopic ? translated(m_info.question) : QString());
     };
     connect(m_narrator, &Narrator::changed, bar, updateCaption);
     updateCaption();
-    auto* band = new TimeBand(m_run.index, m_run.state);
+    auto* band = new TimeBand(m_run.index, m_run.viewState);
     band->setClients(m_run.clients);
     auto* controls = new TimeControls(m_run.index, m_live, *m_playback);
     QWidget* time = makeTimeRow(controls, Qt::AlignVCenter, band, {RowMargin, 0, 0, 0});
-    QWidget* lanes = makeTimeRow(m_timeline->tools(), Qt::AlignTop, m_timeline, {RowMargin, 8, RowMargin, 8});
+    QWidget* lanes = makeTimeRow(m_timeline->toolBar(), Qt::AlignTop, m_timeline, {RowMargin, 8, RowMargin, 8});
     auto* frame = new WindowFrame(bar, lanes, time, this);
     time->setFocusProxy(band);
     connect(band, &TimeBand::diagramRequested, frame, &WindowFrame::toggleDiagram);
@@ -164,7 +165,7 @@ WindowFrame* MainWindow::makeFrame() {
 
 /// Adds the workspaces in tab order.
 void MainWindow::addWorkspaces() {
-    m_frame->setCorner(new BackendButton(m_info, m_run, *m_files));
+    m_frame->setCornerWidget(new BackendButton(m_info, m_run, *m_files));
     const auto makeStart = [this] {
         StartPage* page = makeStartPage(*m_files, nullptr);
         connect(page, &StartPage::comparisonRequested, this, [this] { m_frame->open(u"compare"_s); });
@@ -177,25 +178,25 @@ void MainWindow::addWorkspaces() {
                     [this] { m_frame->open(u"explore"_s); }, [this] { m_playback->setPaused(false); },
                     [this](command::Recipe recipe) { m_playback->fastForwardTo(firstResultOf(recipe)); }});
     m_frame->addWorkspace(
-        learnWorkspace(m_context, m_info.lesson.get(), makeLearnController(*m_files, explore.createView, recipes)));
+        learnWorkspace(m_context, m_info.lesson.get(), makeLearnHooks(*m_files, explore.createView, recipes)));
     m_frame->addWorkspace(explore);
     m_frame->addWorkspace(compareWorkspace(m_live, m_info.comparison,
                                            [this](const scenario::Scenario& run) { m_files->continueRun(run); }));
     constexpr int DefaultVoters = 3;
-    const bool isZab = m_run.index.setting().protocol == Protocol::Zab;
+    const bool isZab = m_run.index.settings().protocol == Protocol::Zab;
     const auto startZab = [this] { m_files->startSimulator(DefaultVoters); };
     m_frame->addWorkspace(isZab ? recipes : recipesPlaceholderWorkspace(startZab));
-    const DebugHooks debug{advertisedHost(m_info.listen),
-                           [this] { return m_frame->panels().releasePanel(u"znodes"_s); },
-                           [this](const std::string& path) { m_panels->znodes().expandTo(path); },
+    const DebugHooks debug{advertisedHost(m_info.listenAddress),
+                           [this] { return m_frame->panelColumn().releasePanel(u"znodes"_s); },
+                           [this](const std::string& path) { m_panels->znodePanel().revealZnode(path); },
                            [this](const std::string& path) {
                                m_frame->open(u"recipes"_s);
                                qobject_cast<RecipePage*>(m_frame->currentView())->showLock(path);
                            }};
     m_frame->addWorkspace(isZab ? debugWorkspace(m_context, debug) : debugPlaceholderWorkspace(startZab));
-    connect(m_frame, &WindowFrame::opened, this, [this](const Workspace& workspace) {
+    connect(m_frame, &WindowFrame::workspaceOpened, this, [this](const Workspace& workspace) {
         const bool hasLocks = workspace.name == u"recipes"_s || workspace.name == u"debug"_s;
-        findChild<TimeBand*>()->setShowHolders(hasLocks);
+        findChild<TimeBand*>()->setShowLockHolders(hasLocks);
         m_narrator->dismissStaleNotice();
     });
     m_frame->open(u"explore"_s);
@@ -204,14 +205,14 @@ void MainWindow::addWorkspaces() {
 /// Starts the recipe's clients and fast-forwards to their first result. Does nothing while a scenario is playing.
 void MainWindow::startRecipe(const command::RunRecipe& recipe) {
     if (!m_info.title.text.empty()) return;
-    m_run.markAutomatic(recipe);
+    m_run.markCommandAsAutomatic(recipe);
     m_context.sink.submit(recipe);
     m_playback->fastForwardTo(firstResultOf(recipe.recipe));
 }
 
 void MainWindow::writeNext() {
-    if (m_run.index.setting().protocol == Protocol::Paxos) return m_proposing->proposeNext();
-    m_writer->writeNext();
+    if (m_run.index.settings().protocol == Protocol::Paxos) return m_proposing->proposeNext();
+    m_writer->writeNextValue();
 }
 
 void MainWindow::updateAppearance() {
@@ -244,11 +245,11 @@ void MainWindow::appendBatch(const trace::Batch& batch) {
 /// Seeks the trace to the cursor that the user set in a view.
 void MainWindow::seekToCursor() {
     TraceIndex& index = m_run.index;
-    const auto& cursor = m_run.state.cursor();
+    const auto& cursor = m_run.viewState.cursor();
     if (!cursor) {
         index.goLive();
-    } else if (index.records().contains(cursor->record)) {
-        index.seekToRecord(cursor->record);
+    } else if (index.records().contains(cursor->recordSeq)) {
+        index.seekToRecord(cursor->recordSeq);
     } else {
         index.seekToTime(cursor->time);
     }
@@ -259,8 +260,8 @@ void MainWindow::restoreLayout() {
     m_frame->body().setPanelWidth(settings.value(u"window/panelWidth"_s, FrameBody::DefaultPanelWidth).toInt());
     m_frame->setDiagramHeight(settings.value(u"window/lanesHeight"_s).toInt());
     QStringList open = settings.value(u"window/panels"_s).toStringList();
-    open.removeIf([this](const QString& name) { return !m_frame->panels().isAvailable(name); });
-    if (!open.isEmpty()) m_frame->panels().setOpenPanels(open);
+    open.removeIf([this](const QString& name) { return !m_frame->panelColumn().isAvailable(name); });
+    if (!open.isEmpty()) m_frame->panelColumn().setOpenPanels(open);
 }
 
 void MainWindow::saveLayout() {
@@ -275,7 +276,7 @@ void MainWindow::closeEvent(QCloseEvent* event) {
     // While closed() is emitted, the application quits and closes its windows. That second close event is accepted.
     event->setAccepted(m_isClosing);
     if (m_isClosing) return;
-    m_files->confirmEnd([this] {
+    m_files->confirmEndRun([this] {
         if (!closeAttachWindows()) return;
         const QScopedValueRollback guard(m_isClosing, true);  // another window can still cancel the shutdown
         emit closed();

@@ -6,8 +6,8 @@
 #include <QMainWindow>
 #include <QPointer>
 
-#include "app/model/run/context.h"
 #include "app/model/run/live_command_sink.h"
+#include "app/model/run/view_context.h"
 #include "app/shell/language_manager.h"
 #include "app/shell/preferences.h"
 #include "app/shell/theme_manager.h"
@@ -33,7 +33,7 @@ class MainWindow : public QMainWindow {
 public:
     /// Shows any records that the run already has. Requires: `theme`, `language` and everything in `context` outlive
     /// the window.
-    MainWindow(const WindowInfo& info, const Context& context, ThemeManager& theme, LanguageManager& language,
+    MainWindow(const WindowInfo& info, const ViewContext& context, ThemeManager& theme, LanguageManager& language,
                QWidget* parent = nullptr);
     ~MainWindow() override;
 
@@ -43,7 +43,7 @@ public:
     void appendBatch(const trace::Batch& batch);
 
     void showSettings();
-    bool settingsShown() const { return !m_settings.isNull(); }
+    bool isSettingsDialogOpen() const { return !m_settings.isNull(); }
 
     void restoreLayout();
     /// Leaves presenter mode first, so that its layout is not saved.
@@ -52,7 +52,7 @@ public:
     WindowFrame& frame() { return *m_frame; }
     PresenterMode& presenter() { return *m_presenter; }
     PlaybackController& playback() { return *m_playback; }
-    RunFiles& files() { return *m_files; }
+    RunFiles& runFiles() { return *m_files; }
 
 signals:
     /// Emitted when the user closes the window and RunFiles has confirmed that the run can end.
@@ -81,7 +81,7 @@ private:
     LiveStatus& m_live;
     FaultHistory* m_history;
     LiveCommandSink m_sink;
-    const Context m_context;  ///< Shared by all views, whose commands go through m_sink.
+    const ViewContext m_context;  ///< Shared by all views, whose commands go through m_sink.
     PlaybackController* m_playback;
     EnsembleActions* m_actions;
     Writer* m_writer;

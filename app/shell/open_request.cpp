@@ -10,11 +10,11 @@ namespace {
 /// after a rejection, so that the user never has to wait for a timer.
 SimulatorBackendOptions challengeOptions(const Challenge& challenge) {
     SimulatorBackendOptions out;
-    out.simulator.protocol = Protocol::Paxos;
-    out.simulator.variant = challenge.variant;
-    out.simulator.paxos.rules = PaxosRules::withSeparateRoles(2, challenge.acceptorsUnder(challenge.variant), 1);
-    out.simulator.paxos.rules.variant = challenge.variant;
-    out.simulator.paxos.backoff = Backoff::None;
+    out.config.protocol = Protocol::Paxos;
+    out.config.variant = challenge.variant;
+    out.config.paxosSettings.rules = PaxosRules::withSeparateRoles(2, challenge.acceptorCountFor(challenge.variant), 1);
+    out.config.paxosSettings.rules.variant = challenge.variant;
+    out.config.paxosSettings.backoff = Backoff::None;
     out.clientPort = 0;
     out.speed.paused = out.speed.manualDelivery = true;
     out.challenge = challenge;
@@ -24,30 +24,30 @@ SimulatorBackendOptions challengeOptions(const Challenge& challenge) {
 BackendKind resolveOptions(const OpenRequest& what, SimulatorBackendOptions before) {
     if (const auto* local = std::get_if<LocalBackendOptions>(&what)) {
         LocalBackendOptions servers = reattachIfRunning(*local);
-        if (std::holds_alternative<ManagedServers>(servers.servers)) servers.listen = before.listen;
+        if (std::holds_alternative<ManagedServers>(servers.servers)) servers.listenAddress = before.listenAddress;
         return servers;
     }
     if (const auto* challenge = std::get_if<Challenge>(&what)) return challengeOptions(*challenge);
-    if (const auto* moves = std::get_if<ReplayedTry>(&what)) {
+    if (const auto* moves = std::get_if<ReplayedAttempt>(&what)) {
         SimulatorBackendOptions game = challengeOptions(moves->challenge);
         game.scenario = moves->scenario;
-        game.replay = true;
+        game.isReplay = true;
         return game;
     }
     if (const auto* file = std::get_if<ScenarioFile>(&what)) {
         before.scenario = file->scenario;
-        before.replay = file->replay;
-        before.page = isLesson(file->scenario) ? file->page : 0;
+        before.isReplay = file->shouldReplay;
+        before.lessonPage = isLesson(file->scenario) ? file->startPage : 0;
         before.speed.paused = false;  // start playing immediately
         return before;
     }
     const auto& wanted = std::get<EnsembleOptions>(what);
-    before.simulator = wanted.simulator;
+    before.config = wanted.simulatorConfig;
     before.scenario.reset();
-    before.replay = false;
-    before.page = 0;
+    before.isReplay = false;
+    before.lessonPage = 0;
     before.clientPort = wanted.clientPort;
-    before.speed.paused = wanted.paused;
+    before.speed.paused = wanted.startsPaused;
     return before;
 }
 
@@ -58,13 +58,13 @@ LocalBackendOptions reattachIfRunning(LocalBackendOptions servers) {
     return servers;
 }
 
-BackendKind backendOptionsFor(const OpenRequest& what, SimulatorBackendOptions& last) {
-    BackendKind out = resolveOptions(what, last);
+BackendKind backendOptionsFor(const OpenRequest& request, SimulatorBackendOptions& lastOptions) {
+    BackendKind out = resolveOptions(request, lastOptions);
     const auto* simulator = std::get_if<SimulatorBackendOptions>(&out);
     if (!simulator || simulator->challenge.kind != Challenge::Kind::None) return out;
-    const quint16 port = last.clientPort;
-    last = *simulator;
-    if (last.simulator.protocol == Protocol::Paxos) last.clientPort = port;  // Paxos has no client port
+    const quint16 port = lastOptions.clientPort;
+    lastOptions = *simulator;
+    if (lastOptions.config.protocol == Protocol::Paxos) lastOptions.clientPort = port;  // Paxos has no client port
     return out;
 }
 

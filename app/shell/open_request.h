@@ -13,24 +13,24 @@ namespace qs::app {
 
 struct ScenarioFile {
     scenario::Scenario scenario;
-    bool replay = false;   ///< Whether to replay the file up to the point at which it was saved.
-    std::size_t page = 1;  ///< The page on which a lesson starts.
+    bool shouldReplay = false;  ///< Whether to replay the file up to the point at which it was saved.
+    std::size_t startPage = 1;  ///< The page on which a lesson starts.
 };
 
 /// A challenge attempt to replay up to an earlier move.
-struct ReplayedTry {
+struct ReplayedAttempt {
     Challenge challenge;
     scenario::Scenario scenario;  ///< The moves to replay, from CommandLog::text().
 };
 
-using OpenRequest = std::variant<EnsembleOptions, LocalBackendOptions, ScenarioFile, Challenge, ReplayedTry>;
+using OpenRequest = std::variant<EnsembleOptions, LocalBackendOptions, ScenarioFile, Challenge, ReplayedAttempt>;
 
 /// Enables background mode if a daemon is already running these servers, so that they are reattached instead of
 /// restarted.
 LocalBackendOptions reattachIfRunning(LocalBackendOptions servers);
-/// Returns the backend options for `what`. Settings that `what` does not specify come from `last`, the options of the
-/// previous simulator: the speed, the listen address and, for a scenario, the client port. Opening a simulator updates
-/// `last`.
-BackendKind backendOptionsFor(const OpenRequest& what, SimulatorBackendOptions& last);
+/// Returns the backend options for `request`. Unspecified settings come from `lastOptions`, the options of the previous
+/// simulator: the speed, the listen address and, for a scenario, the client port. Opening a simulator updates
+/// `lastOptions`.
+BackendKind backendOptionsFor(const OpenRequest& request, SimulatorBackendOptions& lastOptions);
 
 }  // namespace qs::app

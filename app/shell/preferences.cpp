@@ -35,7 +35,7 @@ void Preferences::setReducedMotion(bool on) {
     if (std::exchange(m_reducedMotion, on) != on) saveSetting(MotionKey, on);
 }
 
-void Preferences::setAskBeforeEnding(bool on) {
+void Preferences::setConfirmBeforeEndingRun(bool on) {
     if (std::exchange(m_askBeforeEnding, on) != on) saveSetting(AskKey, on);
 }
 

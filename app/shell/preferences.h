@@ -15,8 +15,8 @@ public:
     bool reducedMotion() const { return m_reducedMotion; }
     void setReducedMotion(bool on);
     /// Returns whether to ask for confirmation before ending a run with unsaved changes.
-    bool askBeforeEnding() const { return m_askBeforeEnding; }
-    void setAskBeforeEnding(bool on);
+    bool confirmBeforeEndingRun() const { return m_askBeforeEnding; }
+    void setConfirmBeforeEndingRun(bool on);
     /// Returns the client port of replica 1, from 1 to 65535. The --client-port option overrides it.
     quint16 clientPort() const { return m_clientPort; }
     void setClientPort(quint16 port);

@@ -32,12 +32,12 @@ void PresenterMode::setOn(bool on) {
     } else {
         leave();
     }
-    emit changed(on);
+    emit toggled(on);
 }
 
-bool PresenterMode::isActive(const Key& key) const {
-    const Workspace& open = m_frame.workspaces().at(m_frame.current());
-    return key.workspace.isEmpty() ? open.hasTimeBar || !key.needsRun : key.workspace == open.name;
+bool PresenterMode::isActive(const Shortcut& key) const {
+    const Workspace& open = m_frame.workspaces().at(m_frame.currentIndex());
+    return key.workspace.isEmpty() ? open.hasTimeBar || !key.requiresRunWorkspace : key.workspace == open.name;
 }
 
 void PresenterMode::enter() {
@@ -72,7 +72,7 @@ bool PresenterMode::eventFilter(QObject* watched, QEvent* event) {
     // Shift is allowed, because some keyboard layouts need it to type a character such as "?".
     const auto modifiers = key->modifiers() & ~(Qt::KeypadModifier | Qt::ShiftModifier);
     if (!ours || modifiers != Qt::NoModifier) return QObject::eventFilter(watched, event);
-    for (const Key& each : m_keys) {
+    for (const Shortcut& each : m_keys) {
         if (each.key != key->key() || !isActive(each)) continue;
         event->accept();
         if (press && !key->isAutoRepeat()) each.action();

@@ -17,26 +17,26 @@ class WindowFrame;
 class PresenterMode : public QObject {
     Q_OBJECT
 public:
-    struct Key {
+    struct Shortcut {
         int key;              ///< A Qt::Key, with no modifier other than Shift.
         QString description;  ///< Shown in the keyboard shortcuts dialog.
         std::function<void()> action;
-        bool needsRun = true;    ///< Whether the key works only in workspaces that show the run.
-        QString workspace = {};  ///< If set, the key works only in this workspace.
+        bool requiresRunWorkspace = true;  ///< Whether the key works only in workspaces that show the run.
+        QString workspace = {};            ///< If set, the key works only in this workspace.
     };
 
     PresenterMode(QMainWindow& window, WindowFrame& frame);
     ~PresenterMode() override;
 
-    void addKey(const Key& key) { m_keys.append(key); }
-    const QList<Key>& keys() const { return m_keys; }
+    void addShortcut(const Shortcut& key) { m_keys.append(key); }
+    const QList<Shortcut>& shortcuts() const { return m_keys; }
     /// Returns whether the key is active in the current workspace.
-    bool isActive(const Key& key) const;
+    bool isActive(const Shortcut& key) const;
     bool isOn() const { return m_on; }
     void setOn(bool on);
 
 signals:
-    void changed(bool on);
+    void toggled(bool on);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -47,7 +47,7 @@ private:
 
     QMainWindow& m_window;
     WindowFrame& m_frame;
-    QList<Key> m_keys;
+    QList<Shortcut> m_keys;
     bool m_on = false;
     std::unique_ptr<ScopedFontScale> m_largeFont;
     /// The window state, focus widget and timeline height to restore on exit.

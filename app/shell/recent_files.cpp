@@ -26,15 +26,15 @@ void RecentFiles::store() const {
     for (int i = 0; i < m_files.size(); ++i) {
         settings.setArrayIndex(i);
         settings.setValue(u"path"_s, m_files.at(i).path);
-        settings.setValue(u"repeat"_s, m_files.at(i).replay);
-        settings.setValue(u"seconds"_s, m_files.at(i).seconds);
+        settings.setValue(u"repeat"_s, m_files.at(i).isSavedRun);
+        settings.setValue(u"seconds"_s, m_files.at(i).durationSeconds);
     }
 }
 
 void RecentFiles::add(const QString& path, bool replay, qint64 seconds) {
     const QString absolute = QFileInfo(path).absoluteFilePath();
     for (const RecentFile& each : m_files)
-        if (each.path == absolute && seconds == 0) seconds = each.seconds;
+        if (each.path == absolute && seconds == 0) seconds = each.durationSeconds;
     m_files.removeIf([&](const RecentFile& each) { return each.path == absolute; });
     m_files.prepend({absolute, replay, seconds});
     if (m_files.size() > MaxFiles) m_files.resize(MaxFiles);

@@ -8,9 +8,9 @@
 namespace qs::app {
 
 struct RecentFile {
-    QString path;         ///< An absolute path.
-    bool replay = false;  ///< True for a saved run, false for a scenario.
-    qint64 seconds = 0;   ///< The virtual duration of a saved run, or 0 if unknown.
+    QString path;                ///< An absolute path.
+    bool isSavedRun = false;     ///< True for a saved run, false for a scenario.
+    qint64 durationSeconds = 0;  ///< The virtual duration of a saved run, or 0 if unknown.
     bool operator==(const RecentFile&) const = default;
 };
 

@@ -43,11 +43,11 @@ void RunFiles::createNewActions() {
     auto* simulator = new QAction(tr("&New ensemble..."), this);
     simulator->setShortcut(QKeySequence(u"Ctrl+Shift+N"_s));
     simulator->setToolTip(tr("Choose the nodes, seed and timing of a simulated ensemble"));
-    connect(simulator, &QAction::triggered, this, &RunFiles::chooseNew);
+    connect(simulator, &QAction::triggered, this, &RunFiles::promptForNewEnsemble);
     auto* servers = new QAction(tr("New &local cluster..."), this);
     servers->setShortcut(QKeySequence(u"Ctrl+Alt+N"_s));
     servers->setToolTip(tr("Run server processes on this machine, with data in a folder that you choose"));
-    connect(servers, &QAction::triggered, this, [this] { chooseLocal(); });
+    connect(servers, &QAction::triggered, this, [this] { promptForLocalCluster(); });
     auto* window = new QAction(tr("New &window"), this);
     window->setToolTip(tr("Start another ensemble in a new window while this one keeps running"));
     connect(window, &QAction::triggered, this, &RunFiles::newWindowRequested);
@@ -79,10 +79,10 @@ QList<QAction*> RunFiles::addSaveActionsTo(QMenu& menu) {
         m_afterSave = {};
         emit scenarioTextRequested();
     });
-    // With other protocols, this shortcut saves a znode's data.
+    // For ZAB and the AP store, the standard Save shortcut saves a znode's data instead.
     if (isPaxos()) m_save->setShortcuts({m_save->shortcut(), QKeySequence::Save});
     m_save->setEnabled(!m_savingDisabled);
-    m_save->setToolTip(tr("Save the seed and commands as a scenario file that replays the run up to now"));
+    m_save->setToolTip(tr("Save the seed and commands as a scenario file that replays the run up to this point"));
     m_export = menu.addAction(tr("Export &zoo.cfg files..."), this, &RunFiles::exportConfigs);
     m_export->setObjectName(u"exportConfigs"_s);
     m_export->setEnabled(false);
@@ -103,14 +103,15 @@ void RunFiles::fillRecent() {
     const QStringList names = uniqueDisplayNames(paths);
     for (int i = 0; i < names.size(); ++i) {
         const RecentFile& file = m_files.files().at(i);
-        const QString name = buttonText(names.at(i));
+        const QString name = toButtonText(names.at(i));
         const QString title =
-            file.replay ? tr("&%1  %2 (run)").arg(i + 1).arg(name) : tr("&%1  %2").arg(i + 1).arg(name);
-        // Queued, because openRecent() rebuilds this menu if the file is missing, which deletes the triggered action.
+            file.isSavedRun ? tr("&%1  %2 (run)").arg(i + 1).arg(name) : tr("&%1  %2").arg(i + 1).arg(name);
+        // Queued, because openRecentFile() rebuilds this menu if the file is missing, which deletes the triggered
+        // action.
         QAction* action = m_recent->addAction(title);
         action->setToolTip(QDir::toNativeSeparators(file.path));
         connect(
-            action, &QAction::triggered, this, [this, file] { openRecent(file); }, Qt::QueuedConnection);
+            action, &QAction::triggered, this, [this, file] { openRecentFile(file); }, Qt::QueuedConnection);
     }
     m_recent->addSeparator();
     QAction* clear = m_recent->addAction(tr("C&lear list"));
@@ -122,7 +123,7 @@ void RunFiles::fillRecent() {
         },
         Qt::QueuedConnection);
     m_recent->setEnabled(!names.isEmpty());
-    emit recentChanged();
+    emit recentFilesChanged();
 }
 
 // --- Profiles ------------------------------------------------------------------------------------------------------
@@ -131,7 +132,7 @@ void RunFiles::setInitialOptions(const LaunchOptions& ensemble) {
     m_initialOptions = ensemble;
     const auto* local = std::get_if<LocalBackendOptions>(&ensemble);
     const auto* simulator = std::get_if<EnsembleOptions>(&ensemble);
-    const bool hasServers = simulator ? simulator->simulator.protocol == Protocol::Zab
+    const bool hasServers = simulator ? simulator->simulatorConfig.protocol == Protocol::Zab
                                       : std::holds_alternative<ManagedServers>(local->servers);
     if (m_export) m_export->setEnabled(hasServers);
     if (m_profiles) fillProfiles();
@@ -146,10 +147,10 @@ void RunFiles::fillProfiles() {
     m_removeProfile->clear();
     m_profiles->addMenu(m_removeProfile);
     m_profiles->addSeparator();
-    const QStringList names = Profiles().names();
+    const QStringList names = ProfileStore().names();
     m_removeProfile->setEnabled(!names.isEmpty());
     for (const QString& name : names) {
-        const QString title = buttonText(name);
+        const QString title = toButtonText(name);
         // Queued, because the receivers may rebuild this menu and delete the triggered action.
         connect(
             m_profiles->addAction(title), &QAction::triggered, this, [this, name] { openProfile(name); },
@@ -157,7 +158,7 @@ void RunFiles::fillProfiles() {
         connect(
             m_removeProfile->addAction(title), &QAction::triggered, this,
             [this, name] {
-                Profiles().remove(name);
+                ProfileStore().remove(name);
                 fillProfiles();
                 emit noticePosted(tr("Removed profile %1").arg(name));
             },
@@ -174,7 +175,7 @@ void RunFiles::askProfileName() {
     connect(box, &QInputDialog::textValueSelected, this, [this](const QString& text) {
         const QString name = text.simplified();
         if (name.isEmpty() || !m_initialOptions) return;
-        const QString problem = Profiles().save(name, *m_initialOptions);
+        const QString problem = ProfileStore().save(name, *m_initialOptions);
         fillProfiles();
         if (!problem.isEmpty()) return void(QMessageBox::warning(&m_window, tr("Not saved"), problem));
         emit noticePosted(tr("Saved profile %1").arg(name));
@@ -183,7 +184,7 @@ void RunFiles::askProfileName() {
 }
 
 void RunFiles::openProfile(const QString& name) {
-    const auto ensemble = Profiles().read(name);
+    const auto ensemble = ProfileStore().load(name);
     QString problem;
     if (!ensemble) {
         problem = QString::fromStdString(ensemble.error().message());
@@ -195,14 +196,14 @@ void RunFiles::openProfile(const QString& name) {
         QMessageBox::warning(&m_window, tr("Cannot start profile"), problem);
         return;
     }
-    std::visit([this](const auto& what) { confirmEnd([this, what] { emit openRequested(what); }); }, *ensemble);
+    std::visit([this](const auto& what) { confirmEndRun([this, what] { emit openRequested(what); }); }, *ensemble);
 }
 
 void RunFiles::exportConfigs() {
     const QString folder = QFileDialog::getExistingDirectory(
         &m_window, tr("Select an empty folder for the zoo.cfg files"), lastUsedFolder());
     if (folder.isEmpty() || !m_initialOptions) return;
-    const auto written = exportServers(folder, *m_initialOptions);
+    const auto written = exportServerConfigs(folder, *m_initialOptions);
     if (!written) {
         QMessageBox::warning(&m_window, tr("Export failed"), QString::fromStdString(written.error().message()));
         return;
@@ -213,14 +214,14 @@ void RunFiles::exportConfigs() {
 
 // --- Files ---------------------------------------------------------------------------------------------------------
 
-void RunFiles::addRecent(const QString& file, bool replay, qint64 seconds) {
+void RunFiles::addRecentFile(const QString& file, bool replay, qint64 seconds) {
     m_files.add(file, replay, seconds);
     rememberFolderOf(file);
     fillRecent();
 }
 
-void RunFiles::openRecent(const RecentFile& file) {
-    if (QFileInfo::exists(file.path)) return open(file.path, file.replay);
+void RunFiles::openRecentFile(const RecentFile& file) {
+    if (QFileInfo::exists(file.path)) return open(file.path, file.isSavedRun);
     m_files.remove(file.path);
     fillRecent();
     auto* box = new QMessageBox(QMessageBox::Warning, tr("File not found"),
@@ -230,24 +231,24 @@ void RunFiles::openRecent(const RecentFile& file) {
     box->open();
 }
 
-void RunFiles::chooseNew() {
+void RunFiles::promptForNewEnsemble() {
     if (m_dialog) return m_dialog->activateWindow();
-    EnsembleOptions defaults = lastEnsemble(QSettings());
+    EnsembleOptions defaults = loadEnsembleOptions(QSettings());
     // Do not reuse the last settings if they are for a different protocol than the current run.
     const auto* open = m_initialOptions ? std::get_if<EnsembleOptions>(&*m_initialOptions) : nullptr;
-    if (open && open->simulator.protocol != defaults.simulator.protocol) {
-        defaults.simulator = {};
-        defaults.simulator.protocol = open->simulator.protocol;
+    if (open && open->simulatorConfig.protocol != defaults.simulatorConfig.protocol) {
+        defaults.simulatorConfig = {};
+        defaults.simulatorConfig.protocol = open->simulatorConfig.protocol;
     }
     if (defaults.clientPort != 0) defaults.clientPort = defaultPort();
     m_dialog = new NewEnsembleDialog(defaults, &m_window);
     m_dialog->setAttribute(Qt::WA_DeleteOnClose);
-    m_dialog->setUnsaved(hasUnsaved());
+    m_dialog->setHasUnsavedChanges(hasUnsaved());
     connect(m_dialog, &NewEnsembleDialog::saveRequested, this, &RunFiles::scenarioTextRequested);
     connect(m_dialog, &QDialog::accepted, this, [this] {
         const EnsembleOptions chosen = m_dialog->options();
         QSettings settings;
-        rememberEnsemble(settings, chosen);
+        saveEnsembleOptions(settings, chosen);
         if (chosen.clientPort != 0 && chosen.clientPort != defaultPort())
             m_preferences.setClientPort(chosen.clientPort);
         confirmDisconnectClients(
@@ -256,9 +257,9 @@ void RunFiles::chooseNew() {
     m_dialog->open();
 }
 
-ClosingRun RunFiles::closingRun() const {
+CurrentRunResources RunFiles::closingRun() const {
     const auto* local = m_initialOptions ? std::get_if<LocalBackendOptions>(&*m_initialOptions) : nullptr;
-    ClosingRun out;
+    CurrentRunResources out;
     if (local && local->detach) return out;
     if (local) out.folder = directoryOf(*local);
     const auto* managed = local ? std::get_if<ManagedServers>(&local->servers) : nullptr;
@@ -270,7 +271,7 @@ ClosingRun RunFiles::closingRun() const {
     const auto* set = local ? std::get_if<ServerSet>(&local->servers) : nullptr;
     if (!set) return out;
     for (const auto& [server, entry] : set->servers)
-        out.ports.insert({entry.ports.client, entry.ports.quorum, entry.ports.election});
+        out.ports.insert({entry.ports.clientPort, entry.ports.quorumPort, entry.ports.electionPort});
     return out;
 }
 
@@ -281,12 +282,12 @@ void RunFiles::saveClusterDefaults() {
     QSettings().setValue(u"local/keepRunning"_s, local->detach);
 }
 
-void RunFiles::chooseLocal(bool skipDialog) {
+void RunFiles::promptForLocalCluster(bool skipDialog) {
     if (m_local) return m_local->activateWindow();
-    const ClosingRun closing = closingRun();
+    const CurrentRunResources closing = closingRun();
     const quint16 preferredPort = defaultPort();
     ManagedServers defaults;
-    const quint16 free = findFreeBlock(preferredPort, defaults.voters + defaults.observers, closing.ports);
+    const quint16 free = findFreePortBlock(preferredPort, defaults.voters + defaults.observers, closing.ports);
     defaults.clientPort = free == 0 ? preferredPort : free;
     defaults.directory = QSettings().value(u"local/folder"_s, defaultFolder()).toString();
     auto* dialog =
@@ -298,7 +299,7 @@ void RunFiles::chooseLocal(bool skipDialog) {
         // Do not make a port the default if it was suggested only because the default port was busy.
         const auto* managed = std::get_if<ManagedServers>(&chosen.servers);
         if (managed && managed->clientPort != offered) m_preferences.setClientPort(managed->clientPort);
-        confirmEnd([this, chosen] { emit openRequested(chosen); });
+        confirmEndRun([this, chosen] { emit openRequested(chosen); });
     });
     if (skipDialog) return dialog->accept();
     dialog->open();
@@ -306,22 +307,22 @@ void RunFiles::chooseLocal(bool skipDialog) {
 
 void RunFiles::startSimulator(int voters) {
     EnsembleOptions wanted;
-    wanted.simulator.voters = voters;
+    wanted.simulatorConfig.voters = voters;
     wanted.clientPort = defaultPort();
-    confirmEnd([this, wanted] { emit openRequested(wanted); });
+    confirmEndRun([this, wanted] { emit openRequested(wanted); });
 }
 
 void RunFiles::startPaxos() {
     EnsembleOptions wanted;
-    wanted.simulator.protocol = Protocol::Paxos;
+    wanted.simulatorConfig.protocol = Protocol::Paxos;
     wanted.clientPort = 0;
-    confirmEnd([this, wanted] { emit openRequested(wanted); });
+    confirmEndRun([this, wanted] { emit openRequested(wanted); });
 }
 
 void RunFiles::startChallenge(const Challenge& challenge) {
     const auto open = [this, challenge] { emit openRequested(challenge); };
     if (m_isAttempt) return confirmDiscardEdits(open);
-    confirmEnd(open);
+    confirmEndRun(open);
 }
 
 void RunFiles::chooseFile(bool replay) {
@@ -344,7 +345,7 @@ void RunFiles::open(const QString& file, bool replay, std::size_t page) {
             return;
         }
         chooseBranch(*scenario, m_window, [this, replay, page](const scenario::Scenario& branch) {
-            confirmEnd([this, what = ScenarioFile{branch, replay, page}] { emit openRequested(what); });
+            confirmEndRun([this, what = ScenarioFile{branch, replay, page}] { emit openRequested(what); });
         });
     };
     delete m_loader;
@@ -355,17 +356,18 @@ void RunFiles::open(const QString& file, bool replay, std::size_t page) {
 }
 
 void RunFiles::continueRun(const scenario::Scenario& run) {
-    confirmEnd([this, what = ScenarioFile{run, true}] { emit openRequested(what); },
-               tr("The run on the Explore tab will be lost. The comparison is not affected. You can save the run as a "
-                  "scenario file and replay it later."));
+    confirmEndRun(
+        [this, what = ScenarioFile{run, true}] { emit openRequested(what); },
+        tr("The run on the Explore tab will be lost. The comparison is not affected. You can save the run as a "
+           "scenario file and replay it later."));
 }
 
-void RunFiles::confirmEnd(std::function<void()> onConfirmed, const QString& question) {
+void RunFiles::confirmEndRun(std::function<void()> onConfirmed, const QString& question) {
     // Check for unsaved edits last, because the user can keep typing while the run is being saved.
     auto leave = [this, onConfirmed = std::move(onConfirmed)] {
         confirmDisconnectClients([this, onConfirmed] { confirmDiscardEdits(onConfirmed); });
     };
-    if (!hasUnsaved() || !m_preferences.askBeforeEnding()) return leave();
+    if (!hasUnsaved() || !m_preferences.confirmBeforeEndingRun()) return leave();
     m_onEndConfirmed = std::move(leave);
     askToEndRun(question);
 }
@@ -374,7 +376,7 @@ QStringList RunFiles::affectedClients() const {
     const auto* local = m_initialOptions ? std::get_if<LocalBackendOptions>(&*m_initialOptions) : nullptr;
     if (!local || local->detach) return {};
     QStringList out;
-    for (const auto& [connection, client] : m_run.index.live().clients())
+    for (const auto& [connection, client] : m_run.index.liveState().clients())
         if (client.external && client.session) out << shortSessionName(client.session, m_run.clients.requests);
     out.sort();
     return out;
@@ -383,7 +385,7 @@ QStringList RunFiles::affectedClients() const {
 void RunFiles::confirmDisconnectClients(std::function<void()> onConfirmed) {
     constexpr int MaxListed = 5;
     const QStringList programs = affectedClients();
-    if (programs.isEmpty() || !m_preferences.askBeforeEnding()) return onConfirmed();
+    if (programs.isEmpty() || !m_preferences.confirmBeforeEndingRun()) return onConfirmed();
     QString names = programs.mid(0, MaxListed).join(tr(", "));
     if (programs.size() > MaxListed) names += u" ..."_s;
     const QString text = tr("%n client(s) still connected: %1.", nullptr, static_cast<int>(programs.size())).arg(names);
@@ -436,7 +438,7 @@ void RunFiles::askToEndRun(const QString& question) {
         ignoreSecondClick();
         const QAbstractButton* button = box->clickedButton();
         const bool isConfirmed = button == save || button == discard;
-        if (isConfirmed && dontAskAgain->isChecked()) m_preferences.setAskBeforeEnding(false);
+        if (isConfirmed && dontAskAgain->isChecked()) m_preferences.setConfirmBeforeEndingRun(false);
         auto onConfirmed = std::exchange(m_onEndConfirmed, {});
         if (button == discard) return onConfirmed();
         if (button != save) return;
@@ -458,8 +460,8 @@ void RunFiles::save(const QString& text) {
         return;
     }
     m_run.markSaved();
-    if (m_dialog) m_dialog->setUnsaved(false);
-    addRecent(file, true, m_run.index.live().now().ms() / 1000);
+    if (m_dialog) m_dialog->setHasUnsavedChanges(false);
+    addRecentFile(file, true, m_run.index.liveState().now().ms() / 1000);
     emit noticePosted(tr("Saved: %1").arg(file));
     if (onConfirmed) onConfirmed();
 }

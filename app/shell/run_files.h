@@ -40,7 +40,7 @@ public:
     /// is called.
     void setInitialOptions(const LaunchOptions& ensemble);
     /// Sets the client port from the command line, which replaces the default port.
-    void setPort(std::optional<quint16> port) { m_port = port; }
+    void setClientPortOverride(std::optional<quint16> port) { m_port = port; }
     /// Sets the client ports of the running ensemble, which the next ensemble can reuse.
     void setEndpoints(const QList<Endpoint>& endpoints) { m_endpoints = endpoints; }
 
@@ -48,51 +48,51 @@ public:
     void continueRun(const scenario::Scenario& run);
 
     /// Sets the function that lists the znodes with unsaved edits. It returns an empty string if there are none.
-    void setUnsavedTextCheck(std::function<QString()> unsavedTexts) { m_unsavedTexts = std::move(unsavedTexts); }
+    void setUnsavedEditsProvider(std::function<QString()> unsavedTexts) { m_unsavedTexts = std::move(unsavedTexts); }
 
-    /// Calls `onConfirmed` once the current run can end, unless the user cancels. If Preferences::askBeforeEnding() is
-    /// set, the user must first save or discard an unsaved run and confirm stopping servers that still have clients.
-    /// Discarding unsaved znode edits always needs confirmation. `question` replaces the default prompt when the run is
-    /// not the one on screen.
-    void confirmEnd(std::function<void()> onConfirmed, const QString& question = {});
-    /// Saves `text`, the run in scenario format, to a file that the user selects. A pending confirmEnd() then
+    /// Calls `onConfirmed` once the current run can end, unless the user cancels. If
+    /// Preferences::confirmBeforeEndingRun() is set, the user must first save or discard an unsaved run. The user must
+    /// then also confirm stopping servers that still have clients. Discarding unsaved znode edits always needs
+    /// confirmation. `question` replaces the default prompt when the run is not the one on screen.
+    void confirmEndRun(std::function<void()> onConfirmed, const QString& question = {});
+    /// Saves `text`, the run in scenario format, to a file that the user selects. A pending confirmEndRun() then
     /// continues.
     void save(const QString& text);
     /// Adds a file to the recent files. `replay` marks a saved run, and `seconds` is its virtual duration, or 0 if
     /// unknown.
-    void addRecent(const QString& file, bool replay, qint64 seconds = 0);
+    void addRecentFile(const QString& file, bool replay, qint64 seconds = 0);
     const QList<RecentFile>& recentFiles() const { return m_files.files(); }
     /// Makes the running cluster's folder the default. This is called only once the cluster is serving, so that a
     /// folder that fails to start never becomes the default.
     void saveClusterDefaults();
 
     /// The following functions replace the current run. Those whose names start with "choose" show a dialog first.
-    void chooseNew();
+    void promptForNewEnsemble();
     /// With `skipDialog`, starts the cluster with the default options, and shows the dialog only if they are invalid.
-    void chooseLocal(bool skipDialog = false);
+    void promptForLocalCluster(bool skipDialog = false);
     void chooseFile(bool replay);
     /// Reads the file before ending the current run, so that an invalid file leaves the run intact. Large files are
     /// read in the background, and another call cancels the read. `page` is the page on which a lesson starts.
     void open(const QString& file, bool replay, std::size_t page = 1);
-    void openRecent(const RecentFile& file);
+    void openRecentFile(const RecentFile& file);
     /// Starts a simulated ensemble with `voters` voters and default settings.
     void startSimulator(int voters);
     /// Starts a Paxos ensemble with two proposers, three acceptors and one learner.
     void startPaxos();
     /// Starts an attempt at the challenge.
     void startChallenge(const Challenge& challenge);
-    /// Disables saving, so that the run ends without confirmation. This applies to a local cluster, which a scenario
-    /// cannot replay, and to a simulation stopped by an internal error, which has already saved its commands. Unsaved
+    /// Disables saving, so that the run ends without confirmation. Use this for a local cluster, which cannot be
+    /// replayed from a scenario, and after an internal error, because the commands are already saved by then. Unsaved
     /// znode edits still need confirmation.
     void setSavingDisabled(bool savingDisabled);
     /// Marks the run as a lesson, which ends without confirmation because it can always be replayed.
-    void setIsLesson() { m_isLesson = true; }
+    void markAsLesson() { m_isLesson = true; }
     /// Marks the run as a challenge attempt, so that starting another attempt needs no confirmation.
-    void setIsAttempt() { m_isAttempt = true; }
+    void markAsChallengeAttempt() { m_isAttempt = true; }
 
 signals:
-    void recentChanged();
-    void openRequested(const qs::app::OpenRequest& what);
+    void recentFilesChanged();
+    void openRequested(const qs::app::OpenRequest& request);
     /// Requests a new window with a separate run.
     void newWindowRequested();
     /// Requests the run in scenario format. The receiver responds by calling save().
@@ -117,8 +117,8 @@ private:
     void exportConfigs();
     quint16 defaultPort() const { return m_port.value_or(m_preferences.clientPort()); }
     /// Returns the ports and folder that the current run releases when it ends.
-    ClosingRun closingRun() const;
-    bool isPaxos() const { return m_run.index.setting().protocol == Protocol::Paxos; }
+    CurrentRunResources closingRun() const;
+    bool isPaxos() const { return m_run.index.settings().protocol == Protocol::Paxos; }
     bool hasUnsaved() const { return m_run.hasUnsavedChanges() && !m_savingDisabled && !m_isLesson; }
     void askToEndRun(const QString& question);
     /// Returns the names of the external clients that are connected to servers that stop with the run.

@@ -16,7 +16,8 @@ constexpr int DialogDelayMs = 300;  ///< No dialog is shown for faster loads.
 
 }  // namespace
 
-ScenarioLoader::ScenarioLoader(const QString& file, QWidget& window, Done done) : m_done(std::move(done)) {
+ScenarioLoader::ScenarioLoader(const QString& file, QWidget& window, LoadedCallback onLoaded)
+    : m_done(std::move(onLoaded)) {
     m_dialog = new QProgressDialog(tr("Reading %1").arg(abbreviated(QFileInfo(file).fileName())), tr("&Cancel"), 0, 100,
                                    &window);
     m_dialog->setObjectName(QStringLiteral("readingFile"));
@@ -29,7 +30,7 @@ ScenarioLoader::ScenarioLoader(const QString& file, QWidget& window, Done done) 
     connect(&m_progressTimer, &QTimer::timeout, this, [this] { m_dialog->setValue(m_percent); });
     m_progressTimer.start(PollIntervalMs);
     m_thread.reset(QThread::create([this, file] {
-        m_scenario = readScenario(file, io::Pipes::Refuse, [this](int percent) {
+        m_scenario = readScenario(file, io::PipePolicy::Refuse, [this](int percent) {
             m_percent = percent;
             return m_keepReading.load();
         });
@@ -49,8 +50,8 @@ void ScenarioLoader::finish() {
     m_thread->wait();
     handoff::acquireFence();
     m_progressTimer.stop();
-    delete m_dialog;  // delete it now, or it could appear next to a dialog that `done` opens
-    const Done done = m_keepReading ? m_done : Done();
+    delete m_dialog;  // delete the dialog now, or it could appear next to one that the callback opens
+    const LoadedCallback done = m_keepReading ? m_done : LoadedCallback();
     const Result<scenario::Scenario> scenario = std::move(*m_scenario);
     deleteLater();
     if (done) done(scenario);

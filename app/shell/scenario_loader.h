@@ -21,17 +21,17 @@ namespace qs::app {
 class ScenarioLoader : public QObject {
     Q_OBJECT
 public:
-    using Done = std::function<void(const Result<scenario::Scenario>& scenario)>;
-    /// Starts loading. When the file has been read, calls `done` and deletes this object. If the user cancels, `done`
-    /// is not called. `window` is the parent of the dialog.
-    ScenarioLoader(const QString& file, QWidget& window, Done done);
-    /// Cancels loading without calling `done`.
+    using LoadedCallback = std::function<void(const Result<scenario::Scenario>& scenario)>;
+    /// Starts loading. When the file has been read, calls `onLoaded` and deletes this object. If the user cancels,
+    /// `onLoaded` is not called. `window` is the parent of the dialog.
+    ScenarioLoader(const QString& file, QWidget& window, LoadedCallback onLoaded);
+    /// Cancels loading without calling `onLoaded`.
     ~ScenarioLoader() override;
 
 private:
     void finish();
 
-    const Done m_done;
+    const LoadedCallback m_done;
     QPointer<QProgressDialog> m_dialog;
     QTimer m_progressTimer;  ///< Polls m_percent.
     std::atomic<int> m_percent = 0;

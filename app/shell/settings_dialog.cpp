@@ -22,8 +22,8 @@ SettingsDialog::SettingsDialog(Preferences& preferences, ThemeManager& theme, La
       m_preferences(preferences),
       m_theme(theme),
       m_language(language),
-      m_themes(makeComboBox(ThemeManager::choices(), u"settingsTheme"_s, tr("Theme"))),
-      m_languages(makeComboBox(LanguageManager::choices(), u"settingsLanguage"_s, tr("Language"))),
+      m_themes(makeComboBox(ThemeManager::availableThemes(), u"settingsTheme"_s, tr("Theme"))),
+      m_languages(makeComboBox(LanguageManager::availableLanguages(), u"settingsLanguage"_s, tr("Language"))),
       m_motion(new QCheckBox(tr("Reduced &motion"), this)),
       m_ask(new QCheckBox(tr("&Ask before ending an unsaved run"), this)),
       m_port(new QSpinBox(this)) {
@@ -35,7 +35,8 @@ SettingsDialog::SettingsDialog(Preferences& preferences, ThemeManager& theme, La
     m_port->setRange(1, std::numeric_limits<quint16>::max());
     m_port->setAccessibleName(tr("First client port"));
     m_port->setToolTip(
-        tr("Port for node 1 of the next ensemble. Other nodes use the following ports. --client-port overrides this."));
+        tr("Client port for node 1 of the next ensemble you start. The other nodes use consecutive ports. The "
+           "--client-port option overrides this setting."));
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
     auto* form = new QFormLayout(this);
     form->addRow(tr("&Theme"), m_themes);
@@ -47,7 +48,7 @@ SettingsDialog::SettingsDialog(Preferences& preferences, ThemeManager& theme, La
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(m_themes, &QComboBox::activated, this, [this] { m_theme.setTheme(m_themes->currentData().toString()); });
     connect(m_motion, &QCheckBox::toggled, &m_preferences, &Preferences::setReducedMotion);
-    connect(m_ask, &QCheckBox::toggled, &m_preferences, &Preferences::setAskBeforeEnding);
+    connect(m_ask, &QCheckBox::toggled, &m_preferences, &Preferences::setConfirmBeforeEndingRun);
     connect(m_port, &QSpinBox::valueChanged, &m_preferences,
             [this](int port) { m_preferences.setClientPort(static_cast<quint16>(port)); });
     connect(m_languages, &QComboBox::activated, this,
@@ -70,10 +71,10 @@ QComboBox* SettingsDialog::makeComboBox(const QList<std::pair<QString, QString>>
 }
 
 void SettingsDialog::refresh() {
-    m_themes->setCurrentIndex(m_themes->findData(m_theme.name()));
-    m_languages->setCurrentIndex(m_languages->findData(m_language.name()));
+    m_themes->setCurrentIndex(m_themes->findData(m_theme.themeName()));
+    m_languages->setCurrentIndex(m_languages->findData(m_language.languageName()));
     m_motion->setChecked(m_preferences.reducedMotion());
-    m_ask->setChecked(m_preferences.askBeforeEnding());
+    m_ask->setChecked(m_preferences.confirmBeforeEndingRun());
     if (m_port->value() != m_preferences.clientPort()) m_port->setValue(m_preferences.clientPort());
 }
 

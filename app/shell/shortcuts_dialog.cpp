@@ -32,7 +32,7 @@ ShortcutsDialog::ShortcutsDialog(QWidget* parent) : QDialog(parent) {
     resize(QSize(em * 34, em * 36).boundedTo(maxSizeOnScreen(*this)));
 }
 
-void ShortcutsDialog::collect(const QList<QAction*>& actions, KeyList& keys) {
+void ShortcutsDialog::collect(const QList<QAction*>& actions, ShortcutList& keys) {
     for (const QAction* action : actions) {
         if (action->menu()) {
             collect(action->menu()->actions(), keys);
@@ -45,44 +45,46 @@ void ShortcutsDialog::collect(const QList<QAction*>& actions, KeyList& keys) {
     }
 }
 
-void ShortcutsDialog::addAllKeys(const QMenuBar& menus, const PresenterMode& presenter) {
-    KeyList presenterKeys;
-    for (const PresenterMode::Key& key : presenter.keys())
+void ShortcutsDialog::addAllSections(const QMenuBar& menus, const PresenterMode& presenter) {
+    ShortcutList presenterKeys;
+    for (const PresenterMode::Shortcut& key : presenter.shortcuts())
         if (presenter.isOn() ? presenter.isActive(key) : key.workspace.isEmpty())
             presenterKeys.append({QKeySequence(key.key).toString(QKeySequence::NativeText), key.description});
-    if (presenter.isOn()) addKeys(tr("Presenter mode"), presenterKeys);
-    KeyList menuKeys;
+    if (presenter.isOn()) addSection(tr("Presenter mode"), presenterKeys);
+    ShortcutList menuKeys;
     collect(menus.actions(), menuKeys);
-    addKeys(tr("Menus"), menuKeys);
-    addKeys(tr("Topology view"), {{tr("Arrow keys"), tr("Select a node or link")},
-                                  {tr("Ctrl+K, Ctrl+Shift+K"), tr("Crash or restart the selected node")},
-                                  {tr("Ctrl+X, Ctrl+H"), tr("Cut or heal the selected link, or all of a node's links")},
-                                  {tr("+, -, 0"), tr("Zoom in, zoom out, fit to view")},
-                                  {tr("Shift+Arrow keys"), tr("Pan the view")}});
-    addKeys(tr("Lessons"),
-            {{tr("1 to 4"), tr("Select an answer")}, {tr("Page Down"), tr("Do it for me, or continue")}});
-    addKeys(tr("Sidebar"), {{tr("Up, Down"), tr("Previous or next panel")},
-                            {tr("Enter"), tr("Open or close the panel")},
-                            {tr("Shift+click"), tr("Open below the current panel")},
-                            {tr("Esc"), tr("Return to the topology view")}});
-    addKeys(tr("Transaction log"), {{tr("Arrow keys"), tr("Select a node and transaction")},
-                                    {tr("Enter"), tr("Go to the time of the cell's last change")},
-                                    {tr("+, -, End"), tr("Widen, narrow, follow the latest entry")}});
-    addKeys(tr("Timeline"), {{tr("Left, Right"), tr("Previous or next marker")},
-                             {tr("Home, End"), tr("Go to the start, go to live")},
-                             {tr("Enter"), tr("Open or close the sequence diagram")}});
-    addKeys(tr("Sequence diagram"), {{tr("Left, Right"), tr("Previous or next event in the lane")},
-                                     {tr("Ctrl+Left, Ctrl+Right"), tr("Go to the event's cause or effect")},
-                                     {tr("Enter"), tr("Go to the event in all views")},
-                                     {tr("+, -, Home, End"), tr("Zoom in, zoom out, go to the start, follow live")}});
-    addKeys(tr("Charts"),
-            {{tr("+, -, 0"), tr("Zoom in, zoom out, reset zoom")}, {tr("Left, Right"), tr("Pan while zoomed in")}});
-    addKeys(tr("Znodes"), {{tr("Ctrl+F, Ctrl+Shift+F, Ctrl+L"), tr("Filter, search the subtree, enter a path")},
-                           {tr("F8, Shift+F8"), tr("Next or previous difference between two nodes")}});
-    if (!presenter.isOn()) addKeys(tr("Presenter mode"), presenterKeys);
+    addSection(tr("Menus"), menuKeys);
+    addSection(tr("Topology view"),
+               {{tr("Arrow keys"), tr("Select a node or link")},
+                {tr("Ctrl+K, Ctrl+Shift+K"), tr("Crash or restart the selected node")},
+                {tr("Ctrl+X, Ctrl+H"), tr("Cut or heal the selected link, or all of a node's links")},
+                {tr("+, -, 0"), tr("Zoom in, zoom out, fit to view")},
+                {tr("Shift+Arrow keys"), tr("Pan the view")}});
+    addSection(tr("Lessons"),
+               {{tr("1 to 4"), tr("Select an answer")}, {tr("Page Down"), tr("Do it for me, or continue")}});
+    addSection(tr("Sidebar"), {{tr("Up, Down"), tr("Previous or next panel")},
+                               {tr("Enter"), tr("Open or close the panel")},
+                               {tr("Shift+click"), tr("Open below the current panel")},
+                               {tr("Esc"), tr("Return to the topology view")}});
+    addSection(tr("Transaction log"), {{tr("Arrow keys"), tr("Select a node and transaction")},
+                                       {tr("Enter"), tr("Go to the time of the cell's last change")},
+                                       {tr("+, -, End"), tr("Widen or narrow the cells, follow the latest entry")}});
+    addSection(tr("Timeline"), {{tr("Left, Right"), tr("Previous or next marker")},
+                                {tr("Home, End"), tr("Go to the start, go to live")},
+                                {tr("Enter"), tr("Open or close the sequence diagram")}});
+    addSection(tr("Sequence diagram"),
+               {{tr("Left, Right"), tr("Previous or next event in the lane")},
+                {tr("Ctrl+Left, Ctrl+Right"), tr("Go to the event's cause or effect")},
+                {tr("Enter"), tr("Go to the event in all views")},
+                {tr("+, -, Home, End"), tr("Zoom in, zoom out, go to the start, follow live")}});
+    addSection(tr("Charts"),
+               {{tr("+, -, 0"), tr("Zoom in, zoom out, reset zoom")}, {tr("Left, Right"), tr("Pan while zoomed in")}});
+    addSection(tr("Znodes"), {{tr("Ctrl+F, Ctrl+Shift+F, Ctrl+L"), tr("Filter, search the subtree, enter a path")},
+                              {tr("F8, Shift+F8"), tr("Next or previous difference between two nodes")}});
+    if (!presenter.isOn()) addSection(tr("Presenter mode"), presenterKeys);
 }
 
-void ShortcutsDialog::addKeys(const QString& title, const KeyList& keys) {
+void ShortcutsDialog::addSection(const QString& title, const ShortcutList& keys) {
     auto* head = new Label(title, this);
     QFont bold = head->font();
     bold.setBold(true);

@@ -14,17 +14,17 @@ class PresenterMode;
 class ShortcutsDialog : public QDialog {
     Q_OBJECT
 public:
-    using KeyList = QList<std::pair<QString, QString>>;  ///< (shortcut, description) pairs.
+    using ShortcutList = QList<std::pair<QString, QString>>;  ///< (shortcut, description) pairs.
 
     explicit ShortcutsDialog(QWidget* parent);
 
     /// Adds the sections for the menus, the views and presenter mode.
-    void addAllKeys(const QMenuBar& menus, const PresenterMode& presenter);
+    void addAllSections(const QMenuBar& menus, const PresenterMode& presenter);
     /// Adds one section.
-    void addKeys(const QString& title, const KeyList& keys);
+    void addSection(const QString& title, const ShortcutList& keys);
 
 private:
-    static void collect(const QList<QAction*>& actions, KeyList& keys);
+    static void collect(const QList<QAction*>& actions, ShortcutList& keys);
 
     QVBoxLayout* m_column;
 };

@@ -7,32 +7,33 @@
 
 namespace qs::app {
 
-Result<std::unique_ptr<SnapshotWindow>> SnapshotWindow::open(const Setting& setting) {
-    const LessonPosition& lesson = setting.lesson;
-    const auto played = lesson.page > 0 ? playLesson(setting.scenario, lesson.page, lesson.stage)
-                                        : playScenario(setting.scenario, setting.at);
+Result<std::unique_ptr<SnapshotWindow>> SnapshotWindow::open(const Settings& settings) {
+    const LessonPosition& lesson = settings.lessonPosition;
+    const auto played = lesson.pageNumber > 0 ? playLesson(settings.scenarioPath, lesson.pageNumber, lesson.stage)
+                                              : playScenario(settings.scenarioPath, settings.time);
     if (!played) return played.error();
-    return std::unique_ptr<SnapshotWindow>(new SnapshotWindow(*played, setting));
+    return std::unique_ptr<SnapshotWindow>(new SnapshotWindow(*played, settings));
 }
 
-SnapshotWindow::SnapshotWindow(const PlayedScenario& played, const Setting& setting)
-    : m_language(setting.language), m_run(played.setting) {
-    m_theme.setTheme(setting.theme);
-    const QString folder = setting.logs.empty() ? QString() : QFileInfo(setting.logs.begin()->second).path();
-    const Capabilities capabilities = setting.logs.empty() ? SimulatorCapabilities : Capabilities{.serverLogs = true};
-    WindowInfo info{played.name, played.seed, folder, setting.logs, capabilities, played.question};
+SnapshotWindow::SnapshotWindow(const PlayedScenario& played, const Settings& settings)
+    : m_language(settings.language), m_run(played.settings) {
+    m_theme.setTheme(settings.theme);
+    const QString folder = settings.logFiles.empty() ? QString() : QFileInfo(settings.logFiles.begin()->second).path();
+    const Capabilities capabilities =
+        settings.logFiles.empty() ? SimulatorCapabilities : Capabilities{.hasServerLogs = true};
+    WindowInfo info{played.name, played.seed, folder, settings.logFiles, capabilities, played.question};
     if (!played.pages.empty())
-        info.lesson = std::make_shared<LessonState>(Lesson{setting.scenario, played.name, played.pages});
-    m_window = std::make_unique<MainWindow>(info, Context{m_run, m_sink, m_live}, m_theme, m_language);
-    if (setting.size.isValid()) m_window->resize(setting.size);
+        info.lesson = std::make_shared<LessonState>(Lesson{settings.scenarioPath, played.name, played.pages});
+    m_window = std::make_unique<MainWindow>(info, ViewContext{m_run, m_sink, m_live}, m_theme, m_language);
+    if (settings.size.isValid()) m_window->resize(settings.size);
     m_window->show();
     QApplication::processEvents();
     if (QWidget* focused = QApplication::focusWidget()) focused->clearFocus();
     m_window->appendBatch(played.batch);
-    m_live.setDisplayTime(info.lesson ? played.batch.endTime : setting.at);
+    m_live.setDisplayTime(info.lesson ? played.batch.endTime : settings.time);
     if (info.lesson) {
-        info.lesson->setPosition({played.position.page, LessonPosition::Stage::Question});
-        info.lesson->choose(setting.guess);
+        info.lesson->setPosition({played.position.pageNumber, LessonPosition::Stage::Question});
+        info.lesson->selectChoice(settings.studentAnswer);
         info.lesson->setPosition(played.position);
         m_window->frame().open(QStringLiteral("learn"));
     }

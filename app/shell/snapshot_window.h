@@ -6,7 +6,7 @@
 #include <memory>
 
 #include "app/backend/simulator/scenario_file.h"
-#include "app/model/run/context.h"
+#include "app/model/run/view_context.h"
 #include "app/shell/language_manager.h"
 #include "app/shell/main_window.h"
 #include "app/shell/theme_manager.h"
@@ -16,19 +16,19 @@ namespace qs::app {
 
 class SnapshotWindow {
 public:
-    struct Setting {
-        QString scenario;  ///< The path of the scenario file.
-        VirtualTime at;
-        QString theme;                        ///< A theme name, or empty for the system theme.
-        QString language;                     ///< A language name, or empty for the system language.
-        QSize size = {};                      ///< The window size in pixels, or invalid for the default size.
-        std::map<NodeId, QString> logs = {};  ///< See WindowInfo. If set, the nodes appear as a local cluster.
-        /// The lesson page and stage to play to instead of `at`. Ignored if the page is 0.
-        LessonPosition lesson = {};
-        int guess = 0;  ///< The student's answer on that page.
+    struct Settings {
+        QString scenarioPath;  ///< The path of the scenario file.
+        VirtualTime time;
+        QString theme;                            ///< A theme name, or empty for the system theme.
+        QString language;                         ///< A language name, or empty for the system language.
+        QSize size = {};                          ///< The window size in pixels, or invalid for the default size.
+        std::map<NodeId, QString> logFiles = {};  ///< See WindowInfo. If set, the nodes appear as a local cluster.
+        /// The lesson page and stage at which to stop. It overrides `time` unless the page is 0.
+        LessonPosition lessonPosition = {};
+        int studentAnswer = 0;  ///< The student's answer on that page.
     };
     /// Returns an error if the scenario cannot be read. Syntax errors include the line and column.
-    static Result<std::unique_ptr<SnapshotWindow>> open(const Setting& setting);
+    static Result<std::unique_ptr<SnapshotWindow>> open(const Settings& settings);
 
     MainWindow& window() const { return *m_window; }
     Run& run() { return m_run; }
@@ -37,7 +37,7 @@ public:
     void settle();
 
 private:
-    SnapshotWindow(const PlayedScenario& played, const Setting& setting);
+    SnapshotWindow(const PlayedScenario& played, const Settings& settings);
 
     /// Ignores all commands, because nothing is running.
     class Sink : public CommandSink {

@@ -23,10 +23,11 @@ public:
         StartContent out;
         const QHash<QString, QString> topics = searchKeywords();
         for (const BuiltInScenario& each : listBuiltInScenarios()) {
-            const int pages = static_cast<int>(each.pages);
-            const int done = pages > 0 ? pagesDone(each.file) : 0;
-            out.questions.append({translated(each.question), translated(each.name), each.file, topics.value(each.file),
-                                  pages, progressText(done, pages), done > 0 && done >= pages});
+            const int pages = static_cast<int>(each.pageCount);
+            const int done = pages > 0 ? completedPageCount(each.file) : 0;
+            out.builtInScenarios.append({translated(each.question), translated(each.name), each.file,
+                                         topics.value(each.file), pages, progressText(done, pages),
+                                         done > 0 && done >= pages});
         }
         QStringList paths;
         for (const RecentFile& file : recent)
@@ -37,7 +38,7 @@ public:
             if (QFileInfo(paths.at(i)).path() == builtInFolder) continue;  // already listed with the questions
             QString name = names.at(i);
             if (name.endsWith(u".scenario")) name.chop(9);
-            out.files.append({name, descriptionOf(recent.at(i)), paths.at(i)});
+            out.recentFiles.append({name, descriptionOf(recent.at(i)), paths.at(i)});
         }
         return out;
     }
@@ -45,47 +46,49 @@ public:
 private:
     static QString descriptionOf(const RecentFile& file) {
         constexpr qint64 Minute = 60;
-        if (!file.replay) return tr("scenario");
-        if (file.seconds == 0) return tr("run");
-        if (file.seconds < Minute) return tr("run, %1 s").arg(file.seconds);
-        return tr("run, %1 min").arg((file.seconds + Minute / 2) / Minute);
+        if (!file.isSavedRun) return tr("scenario");
+        if (file.durationSeconds == 0) return tr("run");
+        if (file.durationSeconds < Minute) return tr("run, %1 s").arg(file.durationSeconds);
+        return tr("run, %1 min").arg((file.durationSeconds + Minute / 2) / Minute);
     }
 };
 
 }  // namespace
 
-LearnHooks makeLearnController(RunFiles& files, const std::function<QWidget*()>& makeView, const Workspace& lock) {
+LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& makeView, const Workspace& lockWorkspace) {
     const auto list = [] {
         QList<LessonList::Entry> out;
         for (const BuiltInScenario& each : listBuiltInScenarios())
-            if (each.pages > 0) out.append({translated(each.question), each.file, static_cast<int>(each.pages)});
+            if (each.pageCount > 0)
+                out.append({translated(each.question), each.file, static_cast<int>(each.pageCount)});
         return out;
     };
     const auto open = [&files](const QString& file, int page) {
         files.open(file, false, static_cast<std::size_t>(page));
     };
-    return {list, open, makeView, lock};
+    return {list, open, makeView, lockWorkspace};
 }
 
 StartPage* makeStartPage(RunFiles& files, QWidget* parent) {
     auto* page = new StartPage(StartContentBuilder::content(files.recentFiles()), parent);
-    QObject::connect(page, &StartPage::questionSelected, &files, [&files](const QString& file) {
+    QObject::connect(page, &StartPage::scenarioSelected, &files, [&files](const QString& file) {
         const auto scenario = readScenario(file);
         const int pages = scenario ? static_cast<int>(lessonPages(*scenario).size()) : 0;
-        files.open(file, false, static_cast<std::size_t>(resumePage(file, pages)));
+        files.open(file, false, static_cast<std::size_t>(pageToResume(file, pages)));
     });
     QObject::connect(page, &StartPage::fileSelected, &files, [&files](const QString& path) {
         const auto recent = files.recentFiles();
         const auto file = std::ranges::find(recent, path, &RecentFile::path);
-        if (file != recent.end()) files.openRecent(*file);
+        if (file != recent.end()) files.openRecentFile(*file);
     });
     QObject::connect(page, &StartPage::ensembleRequested, &files, &RunFiles::startSimulator);
     QObject::connect(page, &StartPage::paxosRequested, &files, &RunFiles::startPaxos);
-    QObject::connect(page, &StartPage::customEnsembleRequested, &files, &RunFiles::chooseNew);
-    QObject::connect(page, &StartPage::localClusterRequested, &files, [&files] { files.chooseLocal(true); });
-    QObject::connect(page, &StartPage::customClusterRequested, &files, [&files] { files.chooseLocal(false); });
+    QObject::connect(page, &StartPage::customEnsembleRequested, &files, &RunFiles::promptForNewEnsemble);
+    QObject::connect(page, &StartPage::localClusterRequested, &files, [&files] { files.promptForLocalCluster(true); });
+    QObject::connect(page, &StartPage::customClusterRequested, &files,
+                     [&files] { files.promptForLocalCluster(false); });
     QObject::connect(page, &StartPage::connectRequested, page, [page] { showConnectDialog(page->window()); });
-    QObject::connect(&files, &RunFiles::recentChanged, page,
+    QObject::connect(&files, &RunFiles::recentFilesChanged, page,
                      [page, &files] { page->setContent(StartContentBuilder::content(files.recentFiles())); });
     QObject::connect(page, &StartPage::openRequested, &files, [&files] { files.chooseFile(false); });
     return page;

@@ -10,8 +10,8 @@ class StartPage;
 
 /// Requires: `files` outlives the page.
 StartPage* makeStartPage(RunFiles& files, QWidget* parent);
-/// Returns the built-in lessons and callbacks for the Learn tab. `makeView` creates the view of the run. For `lock`,
-/// see LearnHooks.
-LearnHooks makeLearnController(RunFiles& files, const std::function<QWidget*()>& makeView, const Workspace& lock);
+/// Returns the built-in lessons and callbacks for the Learn tab. `makeView` creates the view of the run. For
+/// `lockWorkspace`, see LearnHooks.
+LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& makeView, const Workspace& lockWorkspace);
 
 }  // namespace qs::app

@@ -18,16 +18,16 @@ void ThemeManager::setTheme(const QString& name) {
     emit themeChanged(m_theme);
 }
 
-QList<std::pair<QString, QString>> ThemeManager::choices() {
+QList<std::pair<QString, QString>> ThemeManager::availableThemes() {
     return {{u"system"_s, tr("&System default")}, {u"light"_s, tr("&Light")}, {u"dark"_s, tr("&Dark")}};
 }
 
-void ThemeManager::addTo(QMenu& menu) {
+void ThemeManager::addActionsTo(QMenu& menu) {
     auto* group = new QActionGroup(&menu);
-    for (const auto& [name, title] : choices()) {
+    for (const auto& [name, title] : availableThemes()) {
         QAction* action = menu.addAction(title, this, [this, name = name] { setTheme(name); });
         action->setCheckable(true);
-        const auto refresh = [this, action, name = name] { action->setChecked(name == this->name()); };
+        const auto refresh = [this, action, name = name] { action->setChecked(name == this->themeName()); };
         group->addAction(action);
         connect(this, &ThemeManager::themeChanged, action, refresh);
         refresh();

@@ -19,11 +19,11 @@ public:
     /// Applies the theme to the application and emits themeChanged(). `name` is "system", "light" or "dark". Any other
     /// value is treated as "system".
     void setTheme(const QString& name);
-    QString name() const { return m_name; }
+    QString themeName() const { return m_name; }
     const Theme& theme() const { return m_theme; }
     /// Returns (name, menu title) pairs, with titles in the current language.
-    static QList<std::pair<QString, QString>> choices();
-    void addTo(QMenu& menu);
+    static QList<std::pair<QString, QString>> availableThemes();
+    void addActionsTo(QMenu& menu);
 
 signals:
     void themeChanged(const qs::app::Theme& theme);

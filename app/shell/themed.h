@@ -6,7 +6,7 @@
 namespace qs::app {
 
 template <class View>
-View* themed(View* view, const LiveStatus& live) {
+View* bindTheme(View* view, const LiveStatus& live) {
     const auto applyTheme = [view, &live] { view->setTheme(live.appearance().theme); };
     QObject::connect(&live, &LiveStatus::appearanceChanged, view, applyTheme);
     applyTheme();

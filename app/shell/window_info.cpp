@@ -8,8 +8,8 @@ namespace qs::app {
 
 namespace {
 
-/// Returns the file name for a saved run, because the user chose it, and for an unnamed scenario. Otherwise returns the
-/// scenario's name.
+/// Returns the window title for a scenario. This is the file name for a saved run or an unnamed scenario, and the
+/// scenario's name otherwise.
 BilingualText titleOf(const scenario::Scenario& scenario, bool isRun) {
     if ((!isRun || scenario.file.empty()) && !scenario.name.text.empty()) return scenario.name;
     return {QFileInfo(QString::fromStdString(scenario.file)).completeBaseName().toStdString()};
@@ -17,7 +17,7 @@ BilingualText titleOf(const scenario::Scenario& scenario, bool isRun) {
 
 }  // namespace
 
-QString WindowInfo::badge() const {
+QString WindowInfo::backendSummary() const {
     if (capabilities.runsInBackground) return MainWindow::tr("Local cluster (background) - %1").arg(folder);
     return capabilities.inMemory ? MainWindow::tr("Simulator - seed %1").arg(seed)
                                  : MainWindow::tr("Local cluster - %1").arg(folder);
@@ -26,10 +26,10 @@ QString WindowInfo::badge() const {
 WindowInfo windowInfoFor(const BackendKind& backendOptions) {
     WindowInfo out;
     out.capabilities = capabilitiesOf(backendOptions);
-    out.listen = listenAddressOf(backendOptions);
+    out.listenAddress = listenAddressOf(backendOptions);
     if (const auto* local = std::get_if<LocalBackendOptions>(&backendOptions)) {
         out.folder = directoryOf(*local);
-        out.logs = logFilesOf(*local);
+        out.logFiles = logFilesOf(*local);
         return out;
     }
     const auto& simulator = std::get<SimulatorBackendOptions>(backendOptions);
@@ -37,9 +37,9 @@ WindowInfo windowInfoFor(const BackendKind& backendOptions) {
     out.challenge = simulator.challenge;
     if (!simulator.scenario) return out;
     const scenario::Scenario& scenario = *simulator.scenario;
-    out.title = titleOf(scenario, simulator.replay);
+    out.title = titleOf(scenario, simulator.isReplay);
     out.question = scenario.question;
-    if (simulator.page > 0)
+    if (simulator.lessonPage > 0)
         out.lesson = std::make_shared<LessonState>(
             Lesson{QString::fromStdString(scenario.file), titleOf(scenario, false), scenario::lessonPages(scenario)});
     return out;

@@ -12,19 +12,19 @@
 namespace qs::app {
 
 struct WindowInfo {
-    BilingualText title;             ///< The scenario name, or empty if no scenario is playing.
-    quint64 seed = 0;                ///< The simulation seed, or 0 for a local cluster.
-    QString folder;                  ///< The folder of the zoo.cfg files, or empty for the simulator.
-    std::map<NodeId, QString> logs;  ///< The log file of each server process.
+    BilingualText title;                 ///< The scenario name, or empty if no scenario is playing.
+    quint64 seed = 0;                    ///< The simulation seed, or 0 for a local cluster.
+    QString folder;                      ///< The folder of the zoo.cfg files, or empty for the simulator.
+    std::map<NodeId, QString> logFiles;  ///< The log file of each server process.
     Capabilities capabilities = SimulatorCapabilities;
-    BilingualText question = {};                   ///< The question that the scenario answers. May be empty.
-    Challenge challenge = {};                      ///< The challenge being played, if any.
-    std::shared_ptr<LessonState> lesson = {};      ///< The lesson being played, or null.
-    QHostAddress listen{QHostAddress::LocalHost};  ///< The listen address for external clients.
-    /// The comparison, which outlives this ensemble.
+    BilingualText question = {};                          ///< The question that the scenario answers. May be empty.
+    Challenge challenge = {};                             ///< The challenge being played, if any.
+    std::shared_ptr<LessonState> lesson = {};             ///< The lesson being played, or null.
+    QHostAddress listenAddress{QHostAddress::LocalHost};  ///< The listen address for external clients.
+    /// The state of the Compare tab, which outlives this ensemble.
     std::shared_ptr<SharedComparison> comparison = std::make_shared<SharedComparison>();
     /// Returns the backend type with its seed or folder, such as "Simulator - seed 1", in the UI language.
-    QString badge() const;
+    QString backendSummary() const;
 };
 
 WindowInfo windowInfoFor(const BackendKind& backendOptions);

@@ -44,19 +44,19 @@ WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const Less
     addEditMenu();
     QMenu* ensemble = bar->addMenu(tr("E&nsemble"));
     m_runActions.addAction(ensemble->menuAction());
-    targets.ensemble.addCommandsTo(*ensemble);
+    targets.ensembleActions.addCommandsTo(*ensemble);
     if (hasZnodes) {
         m_znodeMenu = bar->addMenu(tr("&Znode"));
         m_znodeMenu->setToolTipsVisible(true);
-        m_znodeMenu->addActions(targets.panels.znodes().znodeActions());
+        m_znodeMenu->addActions(targets.panels.znodePanel().znodeActions());
     }
     addViewMenu();
     addHelpMenu();
-    connect(&targets.frame, &WindowFrame::opened, this, &WindowMenus::updateFor);
-    updateFor(targets.frame.workspaces().at(targets.frame.current()));
+    connect(&targets.frame, &WindowFrame::workspaceOpened, this, &WindowMenus::updateFor);
+    updateFor(targets.frame.workspaces().at(targets.frame.currentIndex()));
     // The shortcuts must also work in presenter mode, which hides the menu bar, and in detached panels.
     window.addActions(bar->actions());
-    connect(&targets.frame.panels(), &PanelColumn::windowOpened, this,
+    connect(&targets.frame.panelColumn(), &PanelColumn::windowOpened, this,
             [bar](QWidget* panel) { panel->addActions(bar->actions()); });
 }
 
@@ -96,10 +96,10 @@ void WindowMenus::exportWorksheet(const Lesson& lesson) {
 
 void WindowMenus::addEditMenu() {
     QMenu& menu = *m_window.menuBar()->addMenu(tr("&Edit"));
-    m_targets.ensemble.addUndoTo(menu);
+    m_targets.ensembleActions.addUndoActionsTo(menu);
     for (QAction* action : menu.actions())
         m_runActions.addAction(action);
-    connect(&m_targets.panels, &WindowPanels::canUndoMoveChanged, &m_targets.ensemble,
+    connect(&m_targets.panels, &WindowPanels::canUndoMoveChanged, &m_targets.ensembleActions,
             &EnsembleActions::setCanUndoMove);
     menu.addSeparator();
     m_find = menu.addAction(tr("&Find"), QKeySequence::Find, this, &WindowMenus::find);
@@ -113,7 +113,7 @@ void WindowMenus::addViewMenu() {
     QMenu& menu = *m_window.menuBar()->addMenu(tr("&View"));
     for (int i = 0; i < m_targets.frame.workspaces().size(); ++i) {
         const Workspace& workspace = m_targets.frame.workspaces().at(i);
-        menu.addAction(workspace.title, QKeySequence(u"Ctrl+%1"_s.arg(workspace.number)), this,
+        menu.addAction(workspace.title, QKeySequence(u"Ctrl+%1"_s.arg(workspace.shortcutDigit)), this,
                        [this, i] { m_targets.frame.open(i); });
     }
     QMenu* panels = menu.addMenu(tr("P&anels"));
@@ -124,12 +124,12 @@ void WindowMenus::addViewMenu() {
     lanes->setChecked(m_targets.frame.diagramHeight() > 0);
     connect(&m_targets.frame, &WindowFrame::diagramToggled, lanes, &QAction::setChecked);
     QAction* line = menu.addAction(tr("&Console"), QKeySequence(Qt::Key_F6), this, [this] {
-        m_targets.frame.panels().open(u"events"_s);
-        m_targets.panels.events().console().focusInput();
+        m_targets.frame.panelColumn().open(u"events"_s);
+        m_targets.panels.eventsPanel().console().focusInput();
     });
     menu.addSeparator();
     const QList<QAction*> navigation{m_targets.narrator.backAction(), m_targets.narrator.forwardAction(),
-                                     m_targets.narrator.whyAction(), m_targets.narrator.goToLiveAction()};
+                                     m_targets.narrator.explainAction(), m_targets.narrator.goToLiveAction()};
     menu.addActions(navigation);
     for (QAction* each : navigation + QList{lanes})
         m_runActions.addAction(each);
@@ -148,21 +148,22 @@ void WindowMenus::addViewMenu() {
     const auto refresh = [this, reducedMotion] { reducedMotion->setChecked(m_targets.preferences.reducedMotion()); };
     connect(&m_targets.preferences, &Preferences::changed, reducedMotion, refresh);
     refresh();
-    m_targets.theme.addTo(*menu.addMenu(tr("&Theme")));
-    m_targets.language.addTo(*menu.addMenu(tr("La&nguage")));
+    m_targets.theme.addActionsTo(*menu.addMenu(tr("&Theme")));
+    m_targets.language.addActionsTo(*menu.addMenu(tr("La&nguage")));
 }
 
 void WindowMenus::addPanelsTo(QMenu& menu) {
     int number = 0;
-    for (const Panel& panel : m_targets.frame.panels().panels()) {
-        QAction* action = menu.addAction(tr("&%1  %2").arg(++number).arg(panel.title), this,
-                                         [this, name = panel.name] { m_targets.frame.panels().toggle(name, false); });
+    for (const Panel& panel : m_targets.frame.panelColumn().panels()) {
+        QAction* action = menu.addAction(tr("&%1  %2").arg(++number).arg(panel.title), this, [this, name = panel.name] {
+            m_targets.frame.panelColumn().toggle(name, false);
+        });
         action->setCheckable(true);
         action->setEnabled(panel.disabledReason.isEmpty());
         const auto refresh = [this, action, name = panel.name] {
-            action->setChecked(m_targets.frame.panels().openPanels().contains(name));
+            action->setChecked(m_targets.frame.panelColumn().openPanels().contains(name));
         };
-        connect(&m_targets.frame.panels(), &PanelColumn::changed, action, refresh);
+        connect(&m_targets.frame.panelColumn(), &PanelColumn::openPanelsChanged, action, refresh);
         refresh();
     }
 }
@@ -180,43 +181,44 @@ void WindowMenus::addHelpMenu() {
 
 void WindowMenus::addPresenterKeys() {
     const auto comparison = [this] { return m_window.findChild<ComparePage*>(); };
-    for (const ComparePage::PresenterKey& key : ComparePage::presenterKeys())
-        m_targets.presenter.addKey(
+    for (const ComparePage::PresenterShortcut& key : ComparePage::presenterShortcuts())
+        m_targets.presenter.addShortcut(
             {key.key, key.description, [comparison, key] { key.handler(*comparison()); }, false, u"compare"_s});
     const auto updateComparison = [this, comparison] {
         if (ComparePage* page = comparison()) page->setPresenterMode(m_targets.presenter.isOn());
     };
-    connect(&m_targets.presenter, &PresenterMode::changed, this, updateComparison);
-    connect(&m_targets.frame, &WindowFrame::opened, this, updateComparison);
-    m_targets.ensemble.addKeysTo(m_targets.presenter);
-    const std::initializer_list<PresenterMode::Key> keys{
+    connect(&m_targets.presenter, &PresenterMode::toggled, this, updateComparison);
+    connect(&m_targets.frame, &WindowFrame::workspaceOpened, this, updateComparison);
+    m_targets.ensembleActions.addShortcutsTo(m_targets.presenter);
+    const std::initializer_list<PresenterMode::Shortcut> keys{
         {Qt::Key_E, tr("Show the sequence diagram, or switch its axis between time and events"),
          [this] {
-             m_targets.frame.diagramHeight() > 0 ? m_targets.timeline.toggleAxis() : m_targets.frame.toggleDiagram();
+             m_targets.frame.diagramHeight() > 0 ? m_targets.timeline.toggleAxisMode()
+                                                 : m_targets.frame.toggleDiagram();
          }},
         {Qt::Key_S, tr("Toggle the spotlight on the selection"),
          [this] {
-             if (canvas()) canvas()->setSpotlight(!canvas()->hasSpotlight());
+             if (canvas()) canvas()->setSpotlightEnabled(!canvas()->isSpotlightEnabled());
          }},
         {Qt::Key_Question, tr("Show keyboard shortcuts"), [this] { showShortcuts(); }, false},
         {Qt::Key_Escape, tr("Exit presenter mode"), [this] { m_targets.presenter.setOn(false); }, false}};
-    for (const PresenterMode::Key& key : keys)
-        m_targets.presenter.addKey(key);
-    connect(&m_targets.presenter, &PresenterMode::changed, this, [this](bool on) {
+    for (const PresenterMode::Shortcut& key : keys)
+        m_targets.presenter.addShortcut(key);
+    connect(&m_targets.presenter, &PresenterMode::toggled, this, [this](bool on) {
         if (on) return emit m_targets.live.noticePosted(tr("Presenter mode: press ? for shortcuts or Esc to exit."));
         m_targets.narrator.dismissNotice();
         for (TopologyCanvas* each : m_window.findChildren<TopologyCanvas*>())
-            each->setSpotlight(false);
+            each->setSpotlightEnabled(false);
     });
 }
 
 /// Searches in the focused view, or in the events if that view has no search.
 void WindowMenus::find() {
     for (QWidget* at = QApplication::focusWidget(); at; at = at->parentWidget())
-        if (auto* here = dynamic_cast<Searchable*>(at)) return here->find();
-    if (auto* here = dynamic_cast<Searchable*>(m_targets.frame.currentView())) return here->find();
-    m_targets.frame.panels().open(u"events"_s);
-    m_targets.panels.events().list().find();
+        if (auto* here = dynamic_cast<Searchable*>(at)) return here->focusSearchField();
+    if (auto* here = dynamic_cast<Searchable*>(m_targets.frame.currentView())) return here->focusSearchField();
+    m_targets.frame.panelColumn().open(u"events"_s);
+    m_targets.panels.eventsPanel().list().focusSearchField();
 }
 
 /// Zooms the focused text editor, or otherwise the topology view. Does nothing while a line edit has focus.
@@ -237,12 +239,12 @@ void WindowMenus::togglePresenterMode() {
     QWidget* view = m_targets.frame.currentView();
     auto* lessons = qobject_cast<LessonList*>(view);
     if (!lessons) lessons = view->findChild<LessonList*>();
-    if (m_targets.presenter.isOn() && lessons && lessons->isVisible()) lessons->openHighlighted();
+    if (m_targets.presenter.isOn() && lessons && lessons->isVisible()) lessons->openHighlightedLesson();
 }
 
 void WindowMenus::showShortcuts() {
     ShortcutsDialog sheet(&m_window);
-    sheet.addAllKeys(*m_window.menuBar(), m_targets.presenter);
+    sheet.addAllSections(*m_window.menuBar(), m_targets.presenter);
     sheet.exec();
 }
 

@@ -30,7 +30,7 @@ public:
     struct Targets {
         WindowFrame& frame;
         WindowPanels& panels;
-        EnsembleActions& ensemble;
+        EnsembleActions& ensembleActions;
         RunFiles& files;
         Narrator& narrator;
         TimelinePanel& timeline;

@@ -7,7 +7,7 @@
 #include "app/backend/net/listen_address.h"
 #include "app/shell/themed.h"
 #include "app/views/clients/clients_panel.h"
-#include "app/views/faults/fault_panel.h"
+#include "app/views/faults/active_fault_list.h"
 #include "app/views/faults/faults_panel.h"
 #include "app/views/history/charts/charts_panel.h"
 #include "app/views/history/events/command_console.h"
@@ -26,15 +26,15 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-WindowPanels::WindowPanels(const WindowInfo& info, const Context& context, WindowFrame& frame)
+WindowPanels::WindowPanels(const WindowInfo& info, const ViewContext& context, WindowFrame& frame)
     : QObject(&frame),
       m_info(info),
       m_context(context),
       m_index(context.run.index),
-      m_state(context.run.state),
+      m_state(context.run.viewState),
       m_live(context.live),
       m_frame(frame),
-      m_column(frame.panels()) {
+      m_column(frame.panelColumn()) {
     m_frame.setPanels(describePanels());
     connect(&m_state, &ViewState::panelRequested, this, &WindowPanels::reveal);
     // The timeline goes live when the user leaves the panel in which a record was selected.
@@ -45,17 +45,18 @@ WindowPanels::WindowPanels(const WindowInfo& info, const Context& context, Windo
     });
 }
 
-ZnodePanel& WindowPanels::znodes() {
+ZnodePanel& WindowPanels::znodePanel() {
     return *static_cast<ZnodePanel*>(m_column.panel(u"znodes"_s));
 }
 
-EventsPanel& WindowPanels::events() {
+EventsPanel& WindowPanels::eventsPanel() {
     return *static_cast<EventsPanel*>(m_column.panel(u"events"_s));
 }
 
 void WindowPanels::takeUnsavedTextFrom(WindowPanels& previous) {
-    znodes().takeUnsavedEditsFrom(previous.znodes());
-    if (previous.m_column.isCreated(u"events"_s)) events().console().copyInputFrom(previous.events().console());
+    znodePanel().takeUnsavedEditsFrom(previous.znodePanel());
+    if (previous.m_column.isCreated(u"events"_s))
+        eventsPanel().console().copyInputFrom(previous.eventsPanel().console());
 }
 
 void WindowPanels::reveal(const QString& name) {
@@ -64,17 +65,17 @@ void WindowPanels::reveal(const QString& name) {
 }
 
 QWidget* WindowPanels::makeZnodes() {
-    auto* panel = themed(new ZnodePanel(m_index, m_state, m_context.run.clients, m_context.sink), m_live);
+    auto* panel = bindTheme(new ZnodePanel(m_index, m_state, m_context.run.clients, m_context.sink), m_live);
     connect(panel, &ZnodePanel::statusMessage, &m_live, &LiveStatus::noticePosted);
     connect(&m_live, &LiveStatus::refreshRequested, panel, &ZnodePanel::refreshNow);
     connect(&m_live, &LiveStatus::commandFinished, panel, &ZnodePanel::handleCommandResult);
     const auto updatePaused = [this, panel] {
-        panel->setPaused(m_live.speedSetting().paused && m_live.capabilities().timeControl);
+        panel->setPaused(m_live.speedSetting().paused && m_live.capabilities().hasTimeControl);
     };
     connect(&m_live, &LiveStatus::playbackChanged, panel, updatePaused);
     updatePaused();
     connect(panel, &ZnodePanel::showRequested, this, [this] { reveal(u"znodes"_s); });
-    connect(panel, &ZnodePanel::sessionRequested, this, [this](SessionId session) {
+    connect(panel, &ZnodePanel::showSessionRequested, this, [this](SessionId session) {
         m_state.selectClient(m_context.run.clients.requests.nameOf(session));
         if (!hasRail()) return;  // The workspace itself shows the sessions.
         m_column.open(u"clients"_s);
@@ -84,10 +85,10 @@ QWidget* WindowPanels::makeZnodes() {
 }
 
 QWidget* WindowPanels::makeClients() {
-    auto* panel = new ClientsPanel(m_context, advertisedHost(m_info.listen));
+    auto* panel = new ClientsPanel(m_context, advertisedHost(m_info.listenAddress));
     connect(panel, &ClientsPanel::znodeSelected, this, [this](const std::string& path) {
         m_column.open(u"znodes"_s);
-        znodes().expandTo(path);
+        znodePanel().revealZnode(path);
     });
     return panel;
 }
@@ -105,25 +106,25 @@ QWidget* WindowPanels::makeMessages() {
         emit canUndoMoveChanged(box->canUndo());
         connect(box, &ChallengeBox::canUndoChanged, this, &WindowPanels::canUndoMoveChanged);
         inbox->addFooter(box);
-        connect(box, &ChallengeBox::wonChanged, inbox, [inbox](bool isWon) { inbox->setMessagesVisible(!isWon); });
+        connect(box, &ChallengeBox::winStateChanged, inbox, [inbox](bool isWon) { inbox->setMessagesVisible(!isWon); });
     }
-    if (m_info.challenge.showsSolution) inbox->hideManualDelivery();
+    if (m_info.challenge.showsSolution) inbox->hideManualDeliverySwitch();
     return inbox;
 }
 
 QWidget* WindowPanels::makeCharts() {
-    auto* panel = themed(new ChartsPanel(m_index, m_state), m_live);
+    auto* panel = bindTheme(new ChartsPanel(m_index, m_state), m_live);
     connect(panel, &ChartsPanel::statusMessage, &m_live, &LiveStatus::noticePosted);
     connect(&m_live, &LiveStatus::refreshRequested, panel, &ChartsPanel::refreshNow);
     return panel;
 }
 
 QWidget* WindowPanels::makeInvariants() {
-    auto* panel = themed(new InvariantsPanel, m_live);
+    auto* panel = bindTheme(new InvariantsPanel, m_live);
     panel->setTraceIndex(m_index);
     connect(panel, &InvariantsPanel::jumpRequested, this, [this](std::uint64_t record) {
         m_column.open(u"events"_s);
-        events().list().showRecord(record);
+        eventsPanel().list().showRecord(record);
     });
     return panel;
 }
@@ -133,8 +134,9 @@ QList<Panel> WindowPanels::describePanels() {
         return static_cast<int>(activeFaults(m_index).size()) + (m_live.armedTrigger().isEmpty() ? 0 : 1);
     };
     const auto violated = [this] {
-        const auto& checks = m_index.checks();
-        return static_cast<int>(std::ranges::count_if(checks, [](const auto& each) { return each.violations > 0; }));
+        const auto& checks = m_index.checkerStatuses();
+        return static_cast<int>(
+            std::ranges::count_if(checks, [](const auto& each) { return each.violationCount > 0; }));
     };
     QList<Panel> panels{
         {u"znodes"_s, tr("Znodes"), Icon::Znodes, tr("Browse and edit the ensemble's data"),
@@ -146,12 +148,12 @@ QList<Panel> WindowPanels::describePanels() {
         {u"inbox"_s, tr("Messages"), Icon::Messages, tr("Pending messages and timers"),
          [this] { return makeMessages(); }},
         {u"logs"_s, tr("Transaction log"), Icon::TransactionLog, tr("The transactions in each node's log"),
-         [this] { return themed(new LogGrid(m_index, m_state), m_live); }},
+         [this] { return bindTheme(new LogGrid(m_index, m_state), m_live); }},
         {u"events"_s, tr("Events"), Icon::Events, tr("The event log and the console"),
          [this] { return new EventsPanel(m_context); }},
         {u"charts"_s, tr("Charts"), Icon::Charts, tr("Throughput, latency and other metrics"),
          [this] { return makeCharts(); }},
-        {u"promises"_s, tr("Invariants"), Icon::Invariants, tr("The checked invariants and any violations"),
+        {u"promises"_s, tr("Invariants"), Icon::Invariants, tr("Invariant checks and any violations"),
          [this] { return makeInvariants(); }, violated}};
     if (isPaxos()) {
         const std::map<QString, QString> reasons{
@@ -162,20 +164,20 @@ QList<Panel> WindowPanels::describePanels() {
                 panel.disabledReason = found->second;
             if (panel.name == u"logs"_s) {
                 panel.title = tr("Ballots");
-                panel.tip = tr("What each acceptor has promised and accepted");
-                panel.create = [this] { return themed(new BallotGrid(m_index, m_state), m_live); };
+                panel.toolTip = tr("What each acceptor has promised and accepted");
+                panel.createWidget = [this] { return bindTheme(new BallotGrid(m_index, m_state), m_live); };
             }
         }
     }
-    if (m_index.live().isLeaderless()) {
+    if (m_index.liveState().isLeaderless()) {
         for (Panel& panel : panels)
             if (panel.name == u"znodes"_s || panel.name == u"logs"_s)
-                panel.disabledReason = tr("In an AP store, each node has its own data. Use a client to read it.");
+                panel.disabledReason = tr("In an AP store, each node has its own data. Use a client to read the data.");
     }
-    if (m_info.capabilities.serverLogs) {
+    if (m_info.capabilities.hasServerLogs) {
         panels.append({u"serverLogs"_s, tr("Server logs"), Icon::ServerLogs,
                        tr("The log output of each server process"),
-                       [this] { return themed(new ServerLogPanel(m_info.logs, m_state), m_live); }});
+                       [this] { return bindTheme(new ServerLogPanel(m_info.logFiles, m_state), m_live); }});
     }
     return panels;
 }

@@ -3,7 +3,7 @@
 
 #include <QObject>
 
-#include "app/model/run/context.h"
+#include "app/model/run/view_context.h"
 #include "app/shell/window_info.h"
 #include "app/ui/frame/window_frame.h"
 
@@ -16,11 +16,11 @@ class WindowPanels : public QObject {
     Q_OBJECT
 public:
     /// Adds the panels to `frame`, which takes ownership of this object. `info` and `context` must outlive the panels.
-    WindowPanels(const WindowInfo& info, const Context& context, WindowFrame& frame);
+    WindowPanels(const WindowInfo& info, const ViewContext& context, WindowFrame& frame);
 
     // These two functions create the panel if it does not exist yet.
-    ZnodePanel& znodes();
-    EventsPanel& events();
+    ZnodePanel& znodePanel();
+    EventsPanel& eventsPanel();
     /// Takes over the unsaved text from the panels of a window that is about to be deleted.
     void takeUnsavedTextFrom(WindowPanels& previous);
 
@@ -38,11 +38,11 @@ private:
     QWidget* makeInvariants();
     /// Opens the panel, switching to the Explore tab first if the current workspace has no sidebar.
     void reveal(const QString& name);
-    bool hasRail() const { return m_frame.workspaces().at(m_frame.current()).hasRail; }
-    bool isPaxos() const { return m_index.setting().protocol == Protocol::Paxos; }
+    bool hasRail() const { return m_frame.workspaces().at(m_frame.currentIndex()).hasRail; }
+    bool isPaxos() const { return m_index.settings().protocol == Protocol::Paxos; }
 
     const WindowInfo& m_info;
-    const Context& m_context;
+    const ViewContext& m_context;
     TraceIndex& m_index;
     ViewState& m_state;
     LiveStatus& m_live;

@@ -16,7 +16,7 @@ struct Ballot {
     std::uint64_t value = 0;
     /// Requires: NodeId::canBeTraced().
     static Ballot of(std::uint32_t round, NodeId proposer) {
-        return Ballot{std::uint64_t{round} << 8U | proposer.byte()};
+        return Ballot{std::uint64_t{round} << 8U | proposer.toByte()};
     }
     std::uint32_t round() const { return static_cast<std::uint32_t>(value >> 8U); }
     NodeId proposer() const { return NodeId::fromByte(static_cast<std::uint8_t>(value)); }

@@ -11,7 +11,7 @@ struct BilingualText {
     bool operator==(const BilingualText&) const = default;
 
     /// Returns the Chinese text, falling back to English.
-    const std::string& chineseOrDefault() const { return chinese.empty() ? text : chinese; }
+    const std::string& chineseOrEnglish() const { return chinese.empty() ? text : chinese; }
 };
 
 }  // namespace qs

@@ -13,11 +13,11 @@ namespace qs {
 class FairQueue {
 public:
     /// An amount of work, in any unit that is small compared with a time slice.
-    using Work = std::uint64_t;
+    using WorkUnits = std::uint64_t;
 
-    /// Enqueues `connection`. It reaches the front after each other connection has been charged `expected`. Requires:
-    /// the connection is not already queued.
-    void push(ConnectionId connection, Work expected) { m_waiting.emplace(m_served + expected, connection); }
+    /// Enqueues `connection`, which must not already be queued. The connection reaches the front once each of the other
+    /// connections has been charged `expected` units of work.
+    void push(ConnectionId connection, WorkUnits expected) { m_waiting.emplace(m_served + expected, connection); }
     /// Requires: !empty().
     ConnectionId front() const { return m_waiting.begin()->second; }
     /// Removes and returns front().
@@ -26,14 +26,14 @@ public:
         std::erase_if(m_waiting, [connection](const auto& each) { return each.second == connection; });
     }
     /// Accounts for the work done for a connection after it was popped.
-    void charge(Work done) { m_served += 1 + done / (1 + m_waiting.size()); }
+    void charge(WorkUnits done) { m_served += 1 + done / (1 + m_waiting.size()); }
     bool empty() const { return m_waiting.empty(); }
     std::size_t size() const { return m_waiting.size(); }
 
 private:
     /// Keyed by the value of m_served at which the connection becomes due.
-    std::multimap<Work, ConnectionId> m_waiting;
-    Work m_served = 0;  ///< The work that each connection would have received under ideal fair sharing.
+    std::multimap<WorkUnits, ConnectionId> m_waiting;
+    WorkUnits m_served = 0;  ///< The work that each connection would have received under ideal fair sharing.
 };
 
 }  // namespace qs

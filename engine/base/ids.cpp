@@ -70,7 +70,7 @@ std::string toHex(Zxid z) {
     return fmt::format("{:#x}", z.value);
 }
 
-std::optional<SessionId> parseSession(std::string_view text) {
+std::optional<SessionId> parseSessionId(std::string_view text) {
     std::uint64_t value = 0;
     if (text.substr(0, 2) != "0x" || !parseWhole(text.substr(2), value, 16) || value == 0) return std::nullopt;
     return SessionId{static_cast<std::int64_t>(value)};

@@ -14,21 +14,21 @@
 
 namespace qs {
 
-/// A server ID (sid) from 0 to 255, or None. None sorts before all sids. A traced ensemble can use only sids 1 to
-/// MaxTraced, because trace records store node sets as 64-bit masks and None as 0.
+/// A server ID (sid) from 0 to 255, or None, which sorts before all sids. A traced ensemble can use only sids 1 to
+/// MaxTraceableId, because trace records store a node set as a 64-bit mask and encode None as 0.
 struct NodeId {
     static constexpr std::uint16_t None = 256;
     static constexpr std::uint8_t Max = 255;
-    static constexpr std::uint8_t MaxTraced = 63;
+    static constexpr std::uint8_t MaxTraceableId = 63;
     std::uint16_t value = None;
 
     bool operator==(const NodeId&) const = default;
     std::strong_ordering operator<=>(const NodeId& other) const { return rank() <=> other.rank(); }
     explicit operator bool() const { return value != None; }
 
-    bool canBeTraced() const { return value >= 1 && value <= MaxTraced; }
+    bool canBeTraced() const { return value >= 1 && value <= MaxTraceableId; }
     /// Returns the sid as one byte, or 0 for None. Requires: the ID is None or canBeTraced().
-    std::uint8_t byte() const { return *this ? static_cast<std::uint8_t>(value) : std::uint8_t{0}; }
+    std::uint8_t toByte() const { return *this ? static_cast<std::uint8_t>(value) : std::uint8_t{0}; }
     static NodeId fromByte(std::uint8_t byte) { return byte == 0 ? NodeId{} : NodeId{byte}; }
 
 private:
@@ -71,7 +71,7 @@ struct ConnectionId {
 class NodeSet {
 public:
     NodeSet() = default;
-    /// Constructs a set from a bit mask in which bit n represents node n, up to MaxTraced.
+    /// Constructs a set from a bit mask in which bit n represents node n, up to MaxTraceableId.
     explicit NodeSet(std::uint64_t bits) : m_words{bits} {}
     /// Returns the set that contains only `n`.
     static NodeSet of(NodeId n) {
@@ -85,7 +85,7 @@ public:
     int size() const;
     bool empty() const { return *this == NodeSet(); }
     void clear() { m_words = {}; }
-    /// Returns a bit mask in which bit n represents node n. Sids above MaxTraced are omitted.
+    /// Returns a bit mask in which bit n represents node n. Sids above MaxTraceableId are omitted.
     std::uint64_t bits() const { return m_words[0]; }
     NodeSet intersect(const NodeSet& other) const;
     NodeSet unite(const NodeSet& other) const;
@@ -109,7 +109,7 @@ std::string toString(Zxid z);       ///< "2:17"
 std::string toString(SessionId s);  ///< "0x100001640c40000"
 std::string toHex(Zxid z);          ///< "0x200000011", as ZooKeeper prints it
 /// Parses the output of toString(). Returns nullopt if `text` is not a session ID.
-std::optional<SessionId> parseSession(std::string_view text);
+std::optional<SessionId> parseSessionId(std::string_view text);
 /// Parses "epoch:counter" or "0x...". Returns nullopt for any other text.
 std::optional<Zxid> parseZxid(std::string_view text);
 

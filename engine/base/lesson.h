@@ -11,17 +11,17 @@
 namespace qs {
 
 /// One option of a multiple-choice question.
-struct Choice {
+struct LessonChoice {
     BilingualText label;
     BilingualText feedback = {};  ///< Explains why the choice is wrong. Empty for the correct choice.
     bool isCorrect() const { return feedback.text.empty(); }
-    bool operator==(const Choice&) const = default;
+    bool operator==(const LessonChoice&) const = default;
 };
 
 struct LessonPage {
     BilingualText question;
-    std::vector<Choice> choices;  ///< Exactly one is correct.
-    BilingualText task;           ///< Empty if the page has no task.
+    std::vector<LessonChoice> choices;  ///< Exactly one is correct.
+    BilingualText task;                 ///< Empty if the page has no task.
     BilingualText explanation;
 };
 
@@ -34,10 +34,10 @@ struct LessonPosition {
         Finished,     ///< All pages are complete, and the simulation runs freely.
         Failed,       ///< The run diverged from what the lesson expects, so the lesson cannot continue.
     };
-    std::size_t page = 0;  ///< The 1-based page number, or 0 outside a lesson and before the first question.
+    std::size_t pageNumber = 0;  ///< The 1-based page number, or 0 outside a lesson and before the first question.
     Stage stage = Stage::Playing;
-    /// In Stage::Task, the commands that complete the task, using node numbers.
-    std::vector<std::string> task = {};
+    /// In Stage::Task, the commands that complete the task. They refer to nodes by number.
+    std::vector<std::string> taskCommands = {};
     bool operator==(const LessonPosition&) const = default;
 };
 

@@ -26,7 +26,7 @@ struct Membership {
     bool isQuorum(NodeSet acks) const;
     /// Whether the voters in `acks` form a quorum from which no voter can be removed.
     bool isMinimalQuorum(NodeSet acks) const;
-    NodeSet all() const { return voters.unite(observers); }
+    NodeSet allMembers() const { return voters.unite(observers); }
     /// Returns an error message if the weights or groups are invalid, or an empty text otherwise.
     Text validate() const;
     /// Returns an ensemble with voters 1 to `voterCount`, followed by the observers.

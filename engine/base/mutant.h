@@ -17,7 +17,7 @@ struct Mutant {
     std::string_view references = {};
     /// The ensemble size at which the mutant is equivalent to the correct engine, and why. Empty if there is no such
     /// size.
-    std::string_view equivalent = {};
+    std::string_view equivalenceNote = {};
 };
 
 /// Returns all mutants in a fixed order. The list is empty except in the mutant build.
@@ -25,12 +25,12 @@ const std::vector<Mutant>& mutants();
 /// Makes `name` the only active mutant, or deactivates all mutants if `name` is empty. Returns false and changes
 /// nothing if the name is unknown.
 bool activateMutant(std::string_view name);
-bool mutantActive(std::string_view name);
+bool isMutantActive(std::string_view name);
 
 }  // namespace qs
 
 #ifdef QS_MUTANTS
-#define QS_MUTANT(name) ::qs::mutantActive(#name)
+#define QS_MUTANT(name) ::qs::isMutantActive(#name)
 #else
 #define QS_MUTANT(name) false
 #endif

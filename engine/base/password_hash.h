@@ -5,6 +5,6 @@
 
 namespace qs {
 
-enum class PasswordHash : std::uint8_t { Sha1, Sha256, Sha512 };
+enum class PasswordHashAlgorithm : std::uint8_t { Sha1, Sha256, Sha512 };
 
 }  // namespace qs

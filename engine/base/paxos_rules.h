@@ -26,7 +26,7 @@ struct PaxosRules {
     NodeSet proposers;
     NodeSet acceptors;
     NodeSet learners;
-    ProtocolVariant variant = ProtocolVariant::None;  ///< Must be a variant that hasVariant() allows for Paxos.
+    ProtocolVariant variant = ProtocolVariant::None;  ///< Must be a variant that supportsVariant() allows for Paxos.
 
     /// Gives each node one role. Nodes are numbered from 1: first proposers, then acceptors, then learners.
     static PaxosRules withSeparateRoles(int proposers, int acceptors, int learners);
@@ -38,7 +38,7 @@ struct PaxosRules {
     /// Returns the node's role and its number within that role, such as "P1", "A2" or "L1". Returns only the node ID if
     /// the node has no role or if roles are combined.
     std::string nameOf(NodeId node) const;
-    NodeSet all() const { return proposers.unite(acceptors).unite(learners); }
+    NodeSet allNodes() const { return proposers.unite(acceptors).unite(learners); }
     bool operator==(const PaxosRules&) const = default;
 };
 

@@ -30,7 +30,7 @@ class PersistentMap {
     static constexpr bool HasInlineKey = std::is_same_v<K, std::string>;
 
 public:
-    /// The type through which keys are exposed.
+    /// The key type that is passed to and returned from the map.
     using Key = std::conditional_t<HasInlineKey, std::string_view, const K&>;
     class Builder;
 
@@ -48,7 +48,8 @@ public:
         return nullptr;
     }
 
-    /// Returns a mutable pointer to the value of `key`, or null. Clones any shared nodes on the path to it.
+    /// Returns a mutable pointer to the value for `key`, or null if there is none. Clones any shared nodes between the
+    /// root and that entry.
     template <class Q>
     V* findForWrite(const Q& key) {
         // One walk is enough if no node on the path is shared.

@@ -30,7 +30,8 @@ public:
         Chunks& list = detachChunkList();
         if ((m_offset + m_size) % ChunkSize == 0) {
             list.push_back(std::make_shared<Chunk>());
-            if (m_size > 0) list.back()->reserve(ChunkSize);  // Short sequences skip this to save memory.
+            // The first chunk is not preallocated, which saves memory for short sequences.
+            if (m_size > 0) list.back()->reserve(ChunkSize);
         }
         detach(list.back()).push_back(std::move(value));
         ++m_size;

@@ -35,11 +35,11 @@ std::string escapeUnprintable(std::string_view text, bool keepLineFeeds) {
 
 }  // namespace
 
-std::string printable(std::string_view text) {
+std::string toPrintable(std::string_view text) {
     return escapeUnprintable(text, false);
 }
 
-std::string printableLines(std::string_view text) {
+std::string toPrintableLines(std::string_view text) {
     return escapeUnprintable(text, true);
 }
 
@@ -50,7 +50,7 @@ PrintableFilter::~PrintableFilter() {
 }
 
 std::streamsize PrintableFilter::xsputn(const char* text, std::streamsize size) {
-    const std::string escaped = printableLines({text, static_cast<std::size_t>(size)});
+    const std::string escaped = toPrintableLines({text, static_cast<std::size_t>(size)});
     const auto length = static_cast<std::streamsize>(escaped.size());
     return m_target->sputn(escaped.data(), length) == length ? size : 0;
 }

@@ -9,18 +9,18 @@ namespace qs {
 
 /// Returns `text` as one line of valid UTF-8. Replaces each byte of the following with \xHH: invalid UTF-8, control
 /// characters (C0, DEL and C1), and the noncharacters U+FFFE and U+FFFF, which XML forbids.
-std::string printable(std::string_view text);
-/// Like printable(), but keeps line feeds.
-std::string printableLines(std::string_view text);
+std::string toPrintable(std::string_view text);
+/// Like toPrintable(), but keeps line feeds.
+std::string toPrintableLines(std::string_view text);
 
 /// Serializes an nlohmann::json value as one line of printable ASCII. Invalid UTF-8 becomes U+FFFD. Use this instead
 /// of dump(), which throws on invalid UTF-8 and does not escape DEL and C1.
 template <class Json>
-std::string printableJson(const Json& value) {
+std::string toPrintableJson(const Json& value) {
     return value.dump(-1, ' ', true, Json::error_handler_t::replace);
 }
 
-/// Passes everything written to a stream through printableLines() for the lifetime of this object. Each write is
+/// Passes everything written to a stream through toPrintableLines() for the lifetime of this object. Each write is
 /// escaped separately, so a character must not be split across two writes.
 class PrintableFilter : private std::streambuf {
 public:

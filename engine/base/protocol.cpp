@@ -21,18 +21,18 @@ std::string_view toString(ProtocolVariant v) {
     return enumName(v, Names);
 }
 
-std::optional<ProtocolVariant> parseVariant(std::string_view text) {
+std::optional<ProtocolVariant> parseProtocolVariant(std::string_view text) {
     return parseEnum<ProtocolVariant>(text);
 }
 
-bool hasVariant(Protocol protocol, ProtocolVariant variant) {
+bool supportsVariant(Protocol protocol, ProtocolVariant variant) {
     switch (variant) {
         case ProtocolVariant::None:
             return true;
         case ProtocolVariant::EarlyAck:
             return protocol == Protocol::Zab;
         case ProtocolVariant::IgnoreAccepted:
-        case ProtocolVariant::Forgetful:
+        case ProtocolVariant::VolatilePromises:
         case ProtocolVariant::HalfQuorum:
             return protocol == Protocol::Paxos;
     }

@@ -25,14 +25,14 @@ enum class ProtocolVariant : std::uint8_t {
     EarlyAck,  ///< ZAB: a follower acknowledges a proposal before it is on disk.
     /// Paxos: promises omit the accepted value, so every proposer proposes its own value.
     IgnoreAccepted,
-    Forgetful,   ///< Paxos: acceptors do not persist their promises.
-    HalfQuorum,  ///< Paxos: half of the acceptors count as a quorum.
+    VolatilePromises,  ///< Paxos: acceptors do not persist their promises.
+    HalfQuorum,        ///< Paxos: half of the acceptors count as a quorum.
 };
 
 std::string_view toString(ProtocolVariant v);  ///< "none", "early-ack" ...
 /// Inverse of toString(); nullopt for any other text.
-std::optional<ProtocolVariant> parseVariant(std::string_view text);
+std::optional<ProtocolVariant> parseProtocolVariant(std::string_view text);
 /// Whether `variant` applies to `protocol`.
-bool hasVariant(Protocol protocol, ProtocolVariant variant);
+bool supportsVariant(Protocol protocol, ProtocolVariant variant);
 
 }  // namespace qs

@@ -6,7 +6,7 @@
 
 namespace qs {
 
-std::string renamedArgumentError(const std::vector<std::string>& arguments, std::string_view otherwise) {
+std::string renamedArgumentError(const std::vector<std::string>& arguments, std::string_view fallbackMessage) {
     static constexpr std::pair<std::string_view, std::string_view> Renamed[] = {
         {"--world", "--backend"}, {"--keep-running", "--detach"}, {"--inputs", "--record-inputs"},
         {"swarm", "fuzz"},        {"explore", "model-check"},     {"operators", "fuzz-ops"}};
@@ -14,7 +14,7 @@ std::string renamedArgumentError(const std::vector<std::string>& arguments, std:
         for (const auto& [before, now] : Renamed)
             if (argument.substr(0, argument.find('=')) == before)
                 return fmt::format("{} has been renamed to {}", before, now);
-    return std::string(otherwise);
+    return std::string(fallbackMessage);
 }
 
 }  // namespace qs

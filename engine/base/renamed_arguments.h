@@ -1,4 +1,4 @@
-// Tells users of an old command-line spelling which spelling replaced it.
+// Reports renamed command-line options and subcommands, so that users of an old name learn the new one.
 #pragma once
 
 #include <string>
@@ -7,8 +7,8 @@
 
 namespace qs {
 
-/// Returns a message that names the current spelling of the first renamed option or subcommand among `arguments`, or
-/// `otherwise` if there is none. `arguments` are those that the parser did not recognize.
-std::string renamedArgumentError(const std::vector<std::string>& arguments, std::string_view otherwise);
+/// Returns a message that gives the new name of the first renamed option or subcommand in `arguments`, or
+/// `fallbackMessage` if there is none. `arguments` lists the arguments that the parser did not recognize.
+std::string renamedArgumentError(const std::vector<std::string>& arguments, std::string_view fallbackMessage);
 
 }  // namespace qs

@@ -17,7 +17,7 @@ public:
     void ref() { m_count.fetch_add(1, std::memory_order_relaxed); }
     /// Returns true if this was the last reference.
     bool release() { return m_count.fetch_sub(1, std::memory_order_acq_rel) == 1; }
-    /// Whether the caller holds the only reference. The object must not be modified otherwise.
+    /// Whether the caller holds the only reference. A shared object must not be modified.
     bool isUnique() const { return m_count.load(std::memory_order_acquire) == 1; }
 
 private:

@@ -25,7 +25,8 @@ struct Text {
     /// Formats the English text. makeText() in phrases.h is a shorthand. Requires: one part per placeholder.
     Text(Phrase phraseId, std::vector<Text> arguments);
 
-    // These are recursive, so inlining them would add much code wherever a Text or an Error is used.
+    // These members recurse through `parts`, so they are defined out of line to avoid code bloat wherever a Text or an
+    // Error is used.
     Text(const Text& other);
     Text(Text&& other) noexcept = default;
     Text& operator=(const Text& other);

@@ -17,9 +17,10 @@ struct TimeLimits {
 
     VirtualTime initTimeout() const { return VirtualTime{tick.us * initLimit}; }
     VirtualTime syncTimeout() const { return VirtualTime{tick.us * syncLimit}; }
-    /// Returns the maximum time from the last fault until a quorum follows a leader. It allows one notification
-    /// interval and three attempts: one already in progress, one based on stale votes, and one that succeeds.
-    VirtualTime electionBound() const {
+    /// Returns the maximum time from the last fault until a quorum follows a leader. The bound allows for one
+    /// notification interval and three election attempts: one already in progress, one based on stale votes, and one
+    /// that succeeds.
+    VirtualTime maxElectionTime() const {
         constexpr std::int64_t Attempts = 3;
         return maxNotificationInterval + VirtualTime{Attempts * (initTimeout() + finalizeWait + connectTimeout).us};
     }

@@ -1,5 +1,5 @@
-// The timers of a replica. At most one of each kind runs at a time. They are defined in base because both commands and
-// traces refer to them.
+// The timers of a replica. At most one timer of each kind runs at a time. The enum is defined in base because both
+// commands and traces refer to it.
 #pragma once
 
 #include <cstdint>

@@ -18,25 +18,26 @@ namespace {
 using tree::ErrorCode;
 using tree::Perm;
 
-/// Checks each write once, against the identities that the client had when its server received the request, and the
-/// ACLs after all earlier transactions (committed or outstanding at the leader). Checks each read against the ACL at
-/// the zxid in its reply. Skips decisions that depend on the client's address. Watch events are covered by S-16.
+/// Checks each write against the identities that the client had when its server received the request. The relevant ACL
+/// is the one in effect after all earlier transactions, including those outstanding at the leader. Checks each read
+/// against the ACL at the zxid in its reply. Skips decisions that depend on the client's address. Watch events are
+/// covered by S-16.
 class AccessControl : public TreeChecker {
 public:
-    explicit AccessControl(SharedTree tree)
+    explicit AccessControl(CommittedTreePtr tree)
         : TreeChecker(
               "S-18", "Access control",
-              "A read or write succeeds only if the znode's ACL permits it, and fails with NoAuth only if it does not. "
-              "Password hashes are visible only with ADMIN permission.",
+              "A read or write succeeds only if the znode's ACL permits it, and fails with NoAuth only if the ACL "
+              "denies it. Password hashes are visible only with ADMIN permission.",
               std::move(tree),
-              ReadOnlyServers::kinds() | ConnectionIdentities::kinds() |
+              ReadOnlyServers::eventTypes() | ConnectionIdentities::eventTypes() |
                   trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn, trace::ClientDisconnected>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
         m_readOnly.update(r);
         m_identities.update(r);
-        forEachNewCommit(r, [&](const CommittedTree::Step& step) { checkWrite(r, *tables.txn(step.txn)); });
+        forEachNewCommit(r, [&](const CommittedTree::CommittedTxn& step) { checkWrite(r, *tables.txn(step.txn)); });
         if (const auto* call = trace::as<trace::ClientCall>(r)) {
             onCall(*call, tables.text(call->path));
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
@@ -52,8 +53,8 @@ public:
 
 private:
     struct Call {
-        /// The opcode, or 0 if the client reused the xid before the earlier write was committed. Neither write is
-        /// checked then.
+        /// The opcode, or 0 if the client reused the xid before the earlier write was committed. In that case, neither
+        /// write is checked.
         std::int32_t code = 0;
         std::string path;
         IdentityHashes identities;
@@ -68,9 +69,9 @@ private:
         const bool reads = code == opcode::Exists || code == opcode::GetData || code == opcode::GetAcl ||
                            code == opcode::GetChildren || code == opcode::GetChildren2;
         if (reads) m_reads[{call.connection, call.xid}] = path;
-        if (!opcode::writes(code) || code == opcode::CloseSession) return;
+        if (!opcode::isWrite(code) || code == opcode::CloseSession) return;
         const auto [it, isNew] = m_writes.try_emplace({call.session, call.xid});
-        it->second = {isNew ? code : 0, path, m_identities.of(call.connection)};
+        it->second = {isNew ? code : 0, path, m_identities.identitiesOf(call.connection)};
     }
 
     // --- Writes ----------------------------------------------------------------------------------------------------
@@ -94,7 +95,7 @@ private:
     static std::optional<RequiredPermission> requiredPermission(std::int32_t code, const std::string& path) {
         const auto parent = [&] { return std::string(tree::parentPath(path)); };
         if (path.size() < 2 && code != opcode::SetData && code != opcode::SetAcl) return std::nullopt;
-        if (opcode::creates(code)) return RequiredPermission{parent(), Perm::Create};
+        if (opcode::isCreate(code)) return RequiredPermission{parent(), Perm::Create};
         if (code == opcode::Delete) return RequiredPermission{parent(), Perm::Delete};
         if (code == opcode::SetData) return RequiredPermission{path, Perm::Write};
         if (code == opcode::SetAcl) return RequiredPermission{path, Perm::Admin};
@@ -126,15 +127,16 @@ private:
     /// `succeeded` is true if the write took effect, and false if it was rejected with NoAuth.
     void verify(const trace::Record& r, const tree::Txn& txn, const RequiredPermission& required,
                 const IdentityHashes& identities, bool succeeded) {
-        const CommittedTree::Node* node = m_tree->find(required.path, CommittedTree::before(txn.zxid));
+        const CommittedTree::CommittedZnodeState* node =
+            m_tree->findZnode(required.path, CommittedTree::precedingZxid(txn.zxid));
         if (!node) return;
-        const std::optional<bool> permitted = permits(node->znode.acl, required.perm, identities);
+        const std::optional<bool> permitted = aclPermits(node->znode.acl, required.perm, identities);
         if (!permitted) return;
-        evaluated(isRestricted(node->znode.acl));
+        recordEvaluation(isRestrictedAcl(node->znode.acl));
         if (*permitted == succeeded) return;
         const std::string what = txnName(txn.body);
-        violated(r, succeeded ? makeText<Phrase::WriteNotPermitted>(txn.zxid, what, txn.session, required.path)
-                              : makeText<Phrase::WriteRefused>(txn.zxid, what, txn.session, required.path));
+        reportViolation(r, succeeded ? makeText<Phrase::WriteNotPermitted>(txn.zxid, what, txn.session, required.path)
+                                     : makeText<Phrase::WriteRefused>(txn.zxid, what, txn.session, required.path));
     }
 
     // --- Reads -----------------------------------------------------------------------------------------------------
@@ -142,34 +144,34 @@ private:
     void checkRead(const trace::Record& r, const trace::ClientReturn& response, const std::string& path) {
         const bool refused = response.error == ErrorCode::NoAuth;
         if (response.error != ErrorCode::Ok && !refused) return;
-        const CommittedTree::Node* node = m_tree->find(path, response.zxid);
+        const CommittedTree::CommittedZnodeState* node = m_tree->findZnode(path, response.zxid);
         if (!node) return;
-        const IdentityHashes& identities = m_identities.of(response.connection);
+        const IdentityHashes& identities = m_identities.identitiesOf(response.connection);
         const tree::AclList& acl = node->znode.acl;
         const std::optional<bool> administers =
-            response.opcode == opcode::GetAcl ? permits(acl, Perm::Admin, identities) : std::optional(false);
-        const std::optional<bool> reads = permits(acl, Perm::Read, identities);
+            response.opcode == opcode::GetAcl ? aclPermits(acl, Perm::Admin, identities) : std::optional(false);
+        const std::optional<bool> reads = aclPermits(acl, Perm::Read, identities);
         if (!administers || !reads) return;
         const bool admin = *administers;
-        evaluated(isRestricted(acl));
+        recordEvaluation(isRestrictedAcl(acl));
         if ((admin || *reads) == refused) {
             const std::string what = trace::opcodeName(response.opcode);
-            violated(r, refused ? makeText<Phrase::ReadRefused>(what, path, response.session)
-                                : makeText<Phrase::ReadNotPermitted>(what, path, response.session));
+            reportViolation(r, refused ? makeText<Phrase::ReadRefused>(what, path, response.session)
+                                       : makeText<Phrase::ReadNotPermitted>(what, path, response.session));
         } else if (!refused && response.opcode == opcode::GetAcl && response.content != aclContent(*node, admin)) {
-            violated(r, admin ? makeText<Phrase::AclWrong>(path, response.session)
-                              : makeText<Phrase::AclNotRedacted>(path, response.session));
+            reportViolation(r, admin ? makeText<Phrase::AclWrong>(path, response.session)
+                                     : makeText<Phrase::AclNotRedacted>(path, response.session));
         }
     }
 
-    static std::uint64_t aclContent(const CommittedTree::Node& node, bool admin) {
+    static std::uint64_t aclContent(const CommittedTree::CommittedZnodeState& node, bool admin) {
         std::vector<tree::Acl> shown = *node.znode.acl;
         for (tree::Acl& a : shown) {
             if (!admin && a.scheme == "digest") a.id.replace(a.id.find(':'), std::string::npos, ":x");
         }
         tree::ContentHash h;
-        h.acl(shown);
-        h.stat(tree::statOf(node.znode));
+        h.addAcl(shown);
+        h.addStat(tree::statOf(node.znode));
         return h.value();
     }
 
@@ -181,7 +183,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> accessControl(SharedTree tree) {
+std::unique_ptr<Checker> makeAccessControlChecker(CommittedTreePtr tree) {
     return makeChecker<AccessControl>(std::move(tree));
 }
 

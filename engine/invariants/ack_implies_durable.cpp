@@ -31,30 +31,31 @@ public:
     }
 
 private:
-    /// Reports a transaction from an earlier epoch that becomes durable after currentEpoch. In between, the node could
-    /// have won an election with that currentEpoch but an incomplete history (ZOOKEEPER-4643). There are two legal
-    /// cases. If acceptedEpoch is above currentEpoch, a newer leader may be sending older transactions that the node
-    /// lacks. Or the node may be in m_diskLost.
+    /// Reports a transaction from an earlier epoch that becomes durable after currentEpoch does. Between the two
+    /// writes, the node could win an election with an incomplete history (ZOOKEEPER-4643). There are two legal
+    /// exceptions:
+    /// - acceptedEpoch is above currentEpoch, so a newer leader may be sending transactions that the node lacks.
+    /// - The node has lost its disk (m_diskLost).
     void onPersisted(const trace::Record& r, const trace::Persisted& e) {
-        if (e.what != trace::DurableKind::Txn) return;
-        const DurableLogs::Log& disk = m_disks->of(r.node);
+        if (e.what != trace::PersistedKind::Txn) return;
+        const DurableLogs::Log& disk = m_disks->logOf(r.node);
         const Epoch current = disk.currentEpoch;
         const bool joined = current > Epoch{} && current == disk.acceptedEpoch && !m_diskLost.contains(r.node);
-        evaluated(joined);
+        recordEvaluation(joined);
         if (joined && e.zxid.epoch() < current) {
-            violated(r, makeText<Phrase::HistoryPersistedAfterEpoch>(r.node, e.zxid, current));
+            reportViolation(r, makeText<Phrase::HistoryPersistedAfterEpoch>(r.node, e.zxid, current));
         }
     }
     void onAck(const trace::Record& r, Zxid zxid, const trace::Tables& tables) {
-        evaluated(true);
+        recordEvaluation(true);
         if (zxid.counter() == 0) {
             m_diskLost.erase(r.node);
-            const Epoch current = m_disks->of(r.node).currentEpoch;
+            const Epoch current = m_disks->logOf(r.node).currentEpoch;
             if (current < zxid.epoch()) {
-                violated(r, makeText<Phrase::AcksEpochNotOnDisk>(r.node, zxid.epoch(), current));
+                reportViolation(r, makeText<Phrase::AcksEpochNotOnDisk>(r.node, zxid.epoch(), current));
             }
         } else if (!m_disks->find(r.node, zxid, tables)) {
-            violated(r, makeText<Phrase::AcksNotOnDisk>(r.node, zxid));
+            reportViolation(r, makeText<Phrase::AcksNotOnDisk>(r.node, zxid));
         }
     }
 
@@ -65,7 +66,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> ackImpliesDurable(const Membership& membership) {
+std::unique_ptr<Checker> makeAckImpliesDurableChecker(const Membership& membership) {
     return makeChecker<AckImpliesDurable>(membership);
 }
 

@@ -15,7 +15,7 @@ class Agreement : public Checker {
 public:
     Agreement()
         : Checker("Z-03", "Agreement",
-                  "For any two nodes, the sequence of transactions delivered by one is a prefix of the other's.",
+                  "For any two nodes, one node's sequence of delivered transactions is a prefix of the other's.",
                   trace::EventTypeSet::of<trace::Applied, trace::TreeReset, trace::ServingStarted,
                                           trace::ServingStopped, trace::NodeKilled>()) {}
 
@@ -52,13 +52,13 @@ private:
     void verify(const trace::Record& r, Delivered& d, const trace::Tables& tables) {
         for (; d.checked < d.list.size() && !d.diverged; ++d.checked) {
             const trace::TxnRef mine = d.list[d.checked];
-            evaluated(d.checked < m_order.size());
+            recordEvaluation(d.checked < m_order.size());
             if (d.checked == m_order.size()) {
                 m_order.push_back(mine);
             } else if (m_order[d.checked] != mine) {
                 d.diverged = true;
-                violated(r, makeText<Phrase::DeliveryOrderDiffers>(r.node, text(mine, tables), d.checked + 1,
-                                                                   text(m_order[d.checked], tables)));
+                reportViolation(r, makeText<Phrase::DeliveryOrderDiffers>(r.node, text(mine, tables), d.checked + 1,
+                                                                          text(m_order[d.checked], tables)));
             }
         }
     }
@@ -73,7 +73,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> agreement() {
+std::unique_ptr<Checker> makeAgreementChecker() {
     return makeChecker<Agreement>();
 }
 

@@ -9,23 +9,23 @@ namespace {
 
 class AtomicMulti : public TreeChecker {
 public:
-    explicit AtomicMulti(SharedTree tree)
+    explicit AtomicMulti(CommittedTreePtr tree)
         : TreeChecker(
               "S-04", "Multi is atomic",
               "Every replica applies all operations of a multi under one zxid, or none of them if the multi failed.",
-              std::move(tree), ReplicaDigests::kinds()) {}
+              std::move(tree), ReplicaDigests::eventTypes()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
-        const CommittedTree::Step* step = nullptr;
+        const CommittedTree::CommittedTxn* step = nullptr;
         const auto found = m_digests.update(r, tables, *m_tree, step);
         if (found == ReplicaDigests::Comparison::Skipped) return;
         const auto* multi = std::get_if<tree::MultiTxn>(&tables.txn(step->txn)->body);
         if (!multi) return;
-        evaluated(multi->parts.size() > 1);
+        recordEvaluation(multi->parts.size() > 1);
         if (found != ReplicaDigests::Comparison::Diverged) return;
-        violated(r, multi->failed() ? makeText<Phrase::FailedMultiApplied>(r.node, step->zxid)
-                                    : makeText<Phrase::MultiPartiallyApplied>(r.node, step->zxid));
+        reportViolation(r, multi->failed() ? makeText<Phrase::FailedMultiApplied>(r.node, step->zxid)
+                                           : makeText<Phrase::MultiPartiallyApplied>(r.node, step->zxid));
     }
 
 private:
@@ -34,7 +34,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> atomicMulti(SharedTree tree) {
+std::unique_ptr<Checker> makeAtomicMultiChecker(CommittedTreePtr tree) {
     return makeChecker<AtomicMulti>(std::move(tree));
 }
 

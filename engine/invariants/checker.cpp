@@ -10,7 +10,7 @@
 namespace qs::check {
 
 std::string txnName(const tree::TxnBody& body) {
-    const std::string kind(tree::kindName(body));
+    const std::string kind(tree::txnTypeName(body));
     const std::string_view path = tree::pathOf(body);
     return path.empty() ? kind : kind + " " + std::string(path);
 }
@@ -20,27 +20,27 @@ std::string txnName(trace::TxnRef txn, const trace::Tables& tables) {
     return known ? txnName(known->body) : "txn";
 }
 
-SharedState::SharedState(const trace::EnsembleSettings& setting)
-    : tree(makeCommittedTree(setting.firstSequence)), logs(std::make_shared<DurableLogs>()) {}
+SharedGhostState::SharedGhostState(const trace::EnsembleSettings& settings)
+    : tree(makeCommittedTree(settings.firstSequenceNumber)), logs(std::make_shared<DurableLogs>()) {}
 
-SharedState SharedState::copy() const {
-    SharedState out = *this;
+SharedGhostState SharedGhostState::copy() const {
+    SharedGhostState out = *this;
     out.tree = std::make_shared<CommittedTree>(*tree);
     out.logs = std::make_shared<DurableLogs>(*logs);
     return out;
 }
 
 Checker::Checker(std::string_view id, std::string_view name, std::string_view description,
-                 const trace::EventTypeSet& kinds)
-    : m_status{id, name, description}, m_kinds(kinds) {}
+                 const trace::EventTypeSet& eventTypes)
+    : m_status{id, name, description}, m_eventTypes(eventTypes) {}
 
-void Checker::evaluated(bool premise) {
-    ++m_status.evaluated;
-    if (premise) ++m_status.premiseTrue;
+void Checker::recordEvaluation(bool premise) {
+    ++m_status.evaluationCount;
+    if (premise) ++m_status.exercisedCount;
 }
 
-void Checker::violated(const trace::Record& record, Text text) {
-    ++m_status.violations;
+void Checker::reportViolation(const trace::Record& record, Text text) {
+    ++m_status.violationCount;
     m_violations.push_back({std::string(m_status.id), record.seq, std::move(text)});
 }
 
@@ -52,89 +52,90 @@ namespace {
 
 using Checkers = std::vector<std::unique_ptr<Checker>>;
 
-void addZabCheckers(const trace::EnsembleSettings& setting, Checkers& out) {
-    const Membership& membership = setting.membership;
-    const TimeLimits& limits = setting.limits;
-    out.push_back(singleLeaderPerEpoch());
-    out.push_back(integrity());
-    out.push_back(agreement());
-    out.push_back(localPrimaryOrder(setting.startCounter));
-    out.push_back(globalPrimaryOrder());
-    out.push_back(primaryIntegrity());
-    out.push_back(leaderCompleteness());
-    out.push_back(commitConsistency());
-    out.push_back(historyConsistency(membership));
-    out.push_back(commitIsQuorumDurable(membership));
-    out.push_back(ackImpliesDurable(membership));
-    out.push_back(durableEpochs());
-    out.push_back(logBeforeApply(membership));
-    out.push_back(commitDurability(membership));
-    out.push_back(zxidDiscipline(setting.startCounter));
-    out.push_back(noLogGaps());
-    out.push_back(memoryMatchesLog());
-    out.push_back(serveAfterQuorum(membership));
-    out.push_back(elections(membership, limits));
-    out.push_back(messageLegality(membership));
-    out.push_back(fifo());
-    out.push_back(liveness(membership, limits));
+void addZabCheckers(const trace::EnsembleSettings& settings, Checkers& out) {
+    const Membership& membership = settings.membership;
+    const TimeLimits& limits = settings.timeLimits;
+    out.push_back(makeSingleLeaderPerEpochChecker());
+    out.push_back(makeIntegrityChecker());
+    out.push_back(makeAgreementChecker());
+    out.push_back(makeLocalPrimaryOrderChecker(settings.initialZxidCounter));
+    out.push_back(makeGlobalPrimaryOrderChecker());
+    out.push_back(makePrimaryIntegrityChecker());
+    out.push_back(makeLeaderCompletenessChecker());
+    out.push_back(makeCommitConsistencyChecker());
+    out.push_back(makeHistoryConsistencyChecker(membership));
+    out.push_back(makeCommitIsQuorumDurableChecker(membership));
+    out.push_back(makeAckImpliesDurableChecker(membership));
+    out.push_back(makeDurableEpochsChecker());
+    out.push_back(makeLogBeforeApplyChecker(membership));
+    out.push_back(makeCommitDurabilityChecker(membership));
+    out.push_back(makeZxidDisciplineChecker(settings.initialZxidCounter));
+    out.push_back(makeNoLogGapsChecker());
+    out.push_back(makeMemoryMatchesLogChecker());
+    out.push_back(makeServeAfterQuorumChecker(membership));
+    out.push_back(makeElectionsChecker(membership, limits));
+    out.push_back(makeMessageLegalityChecker(membership));
+    out.push_back(makeFifoChecker());
+    out.push_back(makeLivenessChecker(membership, limits));
 }
 
-void addPaxosCheckers(const trace::EnsembleSettings& setting, Checkers& out) {
-    out.push_back(singleChosenValue(setting.paxos));
-    out.push_back(validity(setting.paxos));
-    out.push_back(monotonicPromises(setting.paxos));
-    out.push_back(promisesHonored(setting.paxos));
-    out.push_back(oneValuePerBallot());
-    out.push_back(proposalsAreSafe(setting));
-    out.push_back(accuratePromises(setting.paxos));
-    out.push_back(learnerSafety(setting.paxos));
-    out.push_back(lostStateReported(setting.paxos));
-    out.push_back(soleProposerProgress(setting));
+void addPaxosCheckers(const trace::EnsembleSettings& settings, Checkers& out) {
+    out.push_back(makeSingleChosenValueChecker(settings.paxosRules));
+    out.push_back(makeValidityChecker(settings.paxosRules));
+    out.push_back(makeMonotonicPromisesChecker(settings.paxosRules));
+    out.push_back(makePromisesHonoredChecker(settings.paxosRules));
+    out.push_back(makeOneValuePerBallotChecker());
+    out.push_back(makeProposalsAreSafeChecker(settings));
+    out.push_back(makeAccuratePromisesChecker(settings.paxosRules));
+    out.push_back(makeLearnerSafetyChecker(settings.paxosRules));
+    out.push_back(makeLostStateReportedChecker(settings.paxosRules));
+    out.push_back(makeSoleProposerProgressChecker(settings));
 }
 
-void addStoreCheckers(const trace::EnsembleSettings& setting, Checkers& out) {
-    out.push_back(lastWriterWins());
-    out.push_back(convergence(setting));
-    out.push_back(noResurrection());
-    out.push_back(durableWrites());
-    out.push_back(latestLocalRead());
-    if (setting.store.isAlwaysAvailable()) out.push_back(availability(setting));
-    out.push_back(readWriteQuorums(setting));
-    out.push_back(noLostUpdates(setting));
+void addStoreCheckers(const trace::EnsembleSettings& settings, Checkers& out) {
+    out.push_back(makeLastWriterWinsChecker());
+    out.push_back(makeConvergenceChecker(settings));
+    out.push_back(makeNoResurrectionChecker());
+    out.push_back(makeDurableWritesChecker());
+    out.push_back(makeLatestLocalReadChecker());
+    if (settings.storeRules.isAlwaysAvailable()) out.push_back(makeAvailabilityChecker(settings));
+    out.push_back(makeReadWriteQuorumsChecker(settings));
+    out.push_back(makeNoLostUpdatesChecker(settings));
 }
 
-void addServiceCheckers(const SharedTree& tree, Checkers& out) {
-    out.push_back(linearizableWrites(tree));
-    out.push_back(singleSystemImage());
-    out.push_back(consistentPrefixReads(tree));
-    out.push_back(atomicMulti(tree));
-    out.push_back(reliability(tree));
-    out.push_back(znodeVersions(tree));
-    out.push_back(sequentialNames(tree));
-    out.push_back(sessionLifetime());
-    out.push_back(ephemeralsEndWithSession(tree));
-    out.push_back(watchesFireOnce());
-    out.push_back(eventsBeforeResponses());
-    out.push_back(eventsInOrder());
-    out.push_back(noEventWithoutCause());
-    out.push_back(noEventLost(tree));
-    out.push_back(eventsNeedRead(tree));
-    out.push_back(accessControl(tree));
+void addServiceCheckers(const CommittedTreePtr& tree, Checkers& out) {
+    out.push_back(makeLinearizableWritesChecker(tree));
+    out.push_back(makeSingleSystemImageChecker());
+    out.push_back(makeConsistentPrefixReadsChecker(tree));
+    out.push_back(makeAtomicMultiChecker(tree));
+    out.push_back(makeReliabilityChecker(tree));
+    out.push_back(makeZnodeVersionsChecker(tree));
+    out.push_back(makeSequentialNamesChecker(tree));
+    out.push_back(makeSessionLifetimeChecker());
+    out.push_back(makeEphemeralsEndWithSessionChecker(tree));
+    out.push_back(makeWatchesFireOnceChecker());
+    out.push_back(makeEventsBeforeResponsesChecker());
+    out.push_back(makeEventsInOrderChecker());
+    out.push_back(makeNoEventWithoutCauseChecker());
+    out.push_back(makeNoEventLostChecker(tree));
+    out.push_back(makeEventsRequireReadPermissionChecker(tree));
+    out.push_back(makeAccessControlChecker(tree));
 }
 
 }  // namespace
 
-std::vector<std::unique_ptr<Checker>> makeCheckers(const trace::EnsembleSettings& setting, const SharedState& shared) {
+std::vector<std::unique_ptr<Checker>> makeCheckers(const trace::EnsembleSettings& settings,
+                                                   const SharedGhostState& shared) {
     Checkers out;
-    switch (setting.protocol) {
+    switch (settings.protocol) {
         case Protocol::Zab:
-            addZabCheckers(setting, out);
+            addZabCheckers(settings, out);
             break;
         case Protocol::Paxos:
-            addPaxosCheckers(setting, out);
+            addPaxosCheckers(settings, out);
             return out;  // Paxos has no ZooKeeper clients.
         case Protocol::Eventual:
-            addStoreCheckers(setting, out);
+            addStoreCheckers(settings, out);
             return out;  // The AP store does not provide ZooKeeper's guarantees.
     }
     addServiceCheckers(shared.tree, out);
@@ -144,17 +145,17 @@ std::vector<std::unique_ptr<Checker>> makeCheckers(const trace::EnsembleSettings
 }
 
 std::vector<trace::CheckerStatus> initialStatuses(Protocol protocol) {
-    trace::EnsembleSettings setting{Membership::ofSize(3, 0)};
-    setting.protocol = protocol;
-    return Suite(setting).statuses();
+    trace::EnsembleSettings settings{Membership::ofSize(3, 0)};
+    settings.protocol = protocol;
+    return CheckerSuite(settings).statuses();
 }
 
-Suite::Suite(const trace::EnsembleSettings& setting) : m_shared(setting) {
-    for (auto& check : makeCheckers(setting, m_shared))
+CheckerSuite::CheckerSuite(const trace::EnsembleSettings& settings) : m_shared(settings) {
+    for (auto& check : makeCheckers(settings, m_shared))
         add(std::move(check));
 }
 
-Suite::Suite(const Suite& other)
+CheckerSuite::CheckerSuite(const CheckerSuite& other)
     : m_shared(other.m_shared.copy()),
       m_served(other.m_served),
       m_partial(other.m_partial),
@@ -166,18 +167,18 @@ Suite::Suite(const Suite& other)
     }
 }
 
-void Suite::add(std::unique_ptr<Checker> check) {
-    for (std::size_t kind = 0; kind < trace::EventTypeSet::Count; ++kind)
-        if (check->kinds().contains(kind)) m_observers[kind].push_back(m_checkers.size());
+void CheckerSuite::add(std::unique_ptr<Checker> check) {
+    for (std::size_t kind = 0; kind < trace::EventTypeSet::EventTypeCount; ++kind)
+        if (check->eventTypes().contains(kind)) m_observers[kind].push_back(m_checkers.size());
     m_checkers.push_back(std::move(check));
 }
 
-void Suite::trackOutOfModelFault(const trace::Record& r, const trace::Tables& tables) {
+void CheckerSuite::trackOutOfModelFault(const trace::Record& r, const trace::Tables& tables) {
     if (!m_outOfModelFault.empty()) return;
     if (const auto* lost = trace::as<trace::DiskLost>(r)) {
         m_outOfModelFault = makeText<Phrase::FaultAtNode>(tables.translatableText(lost->reason), tables.nameOf(r.node));
     } else if (const auto* dropped = trace::as<trace::MessageDropped>(r)) {
-        if (dropped->reason == trace::DropReason::Lost && !trace::isLossy(dropped->channel))
+        if (dropped->reason == trace::DropReason::DroppedByCommand && !trace::isLossy(dropped->channel))
             m_outOfModelFault = makeText<Phrase::MessagesLost>();
     } else if (const auto* repeated = trace::as<trace::MessageDuplicated>(r)) {
         if (!trace::isLossy(repeated->channel)) m_outOfModelFault = makeText<Phrase::MessagesDuplicated>();
@@ -185,10 +186,10 @@ void Suite::trackOutOfModelFault(const trace::Record& r, const trace::Tables& ta
     m_outOfModelSeq = r.seq;
 }
 
-void Suite::observe(trace::Batch& batch, const trace::Tables& tables) {
-    static const trace::EventTypeSet servingKinds = OldestServed::kinds();
+void CheckerSuite::observe(trace::Batch& batch, const trace::Tables& tables) {
+    static const trace::EventTypeSet servingKinds = OldestServedZxid::eventTypes();
     for (const trace::TxnEntry& entry : batch.txns)
-        m_partial = m_partial || entry.state;
+        m_partial = m_partial || entry.treeAfterTxn;
     for (const trace::Record& record : batch.records) {
         if (m_partial) break;
         trackOutOfModelFault(record, tables);
@@ -199,30 +200,30 @@ void Suite::observe(trace::Batch& batch, const trace::Tables& tables) {
     m_shared.tree->pruneBefore(m_served.zxid());
     for (const auto& check : m_checkers) {
         for (auto& violation : check->takeViolations()) {
-            if (!m_outOfModelFault.empty() && violation.record > m_outOfModelSeq)
+            if (!m_outOfModelFault.empty() && violation.recordSeq > m_outOfModelSeq)
                 violation.text = makeText<Phrase::AfterFault>(violation.text, m_outOfModelFault);
             batch.violations.push_back(std::move(violation));
         }
     }
     // Sort by record. Violations of the same record stay in checker order.
     std::stable_sort(batch.violations.begin(), batch.violations.end(),
-                     [](const trace::Violation& a, const trace::Violation& b) { return a.record < b.record; });
-    batch.checkers = statuses();
+                     [](const trace::Violation& a, const trace::Violation& b) { return a.recordSeq < b.recordSeq; });
+    batch.checkerStatuses = statuses();
 }
 
-std::vector<trace::CheckerStatus> Suite::statuses() const {
+std::vector<trace::CheckerStatus> CheckerSuite::statuses() const {
     std::vector<trace::CheckerStatus> out;
     for (const auto& check : m_checkers) {
         out.push_back(check->status());
-        if (m_partial) out.back().evaluated = out.back().premiseTrue = 0;
+        if (m_partial) out.back().evaluationCount = out.back().exercisedCount = 0;
     }
     return out;
 }
 
-std::uint64_t Suite::violations() const {
+std::uint64_t CheckerSuite::violationCount() const {
     std::uint64_t out = 0;
     for (const auto& check : m_checkers)
-        out += check->status().violations;
+        out += check->status().violationCount;
     return out;
 }
 

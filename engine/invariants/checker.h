@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/invariants/oldest_served.h"
+#include "engine/invariants/oldest_served_zxid.h"
 #include "engine/trace/record/batch.h"
 #include "engine/trace/record/ensemble_settings.h"
 #include "engine/trace/record/event_type_set.h"
@@ -18,11 +18,11 @@ namespace qs::check {
 class CommittedTree;
 class DurableLogs;
 
-/// Ghost state that the checkers of one Suite share, because building it accounts for most of their work.
-struct SharedState {
+/// Ghost state that is shared by the checkers of one Suite, because it is expensive to build.
+struct SharedGhostState {
     /// Creates the initial state.
-    explicit SharedState(const trace::EnsembleSettings& setting);
-    SharedState copy() const;
+    explicit SharedGhostState(const trace::EnsembleSettings& settings);
+    SharedGhostState copy() const;
 
     std::shared_ptr<CommittedTree> tree;
     std::shared_ptr<DurableLogs> logs;
@@ -37,15 +37,15 @@ std::string txnName(trace::TxnRef txn, const trace::Tables& tables);
 class Checker {
 public:
     virtual ~Checker() = default;
-    /// Checks one record. The caller may skip records whose event type is not in kinds().
+    /// Checks one record. The caller may skip records whose event type is not in eventTypes().
     virtual void observe(const trace::Record& record, const trace::Tables& tables) = 0;
     /// Implemented by makeChecker().
     virtual std::unique_ptr<Checker> clone() const = 0;
     /// Sets the ghost state that is shared within the Suite. Does nothing for a checker that does not use it. Must be
     /// called on every clone, which otherwise shares the original's state.
-    virtual void setSharedState(const SharedState&) {}
+    virtual void setSharedState(const SharedGhostState&) {}
     const trace::CheckerStatus& status() const { return m_status; }
-    const trace::EventTypeSet& kinds() const { return m_kinds; }
+    const trace::EventTypeSet& eventTypes() const { return m_eventTypes; }
     /// Returns the violations found since the previous call.
     std::vector<trace::Violation> takeViolations();
 
@@ -53,13 +53,13 @@ protected:
     /// The strings must be literals at the call site, because CheckerStatus stores only views and
     /// tests/tidy/translations.py extracts them from there.
     Checker(std::string_view id, std::string_view name, std::string_view description,
-            const trace::EventTypeSet& kinds = trace::EventTypeSet::all());
-    void evaluated(bool premise);
-    void violated(const trace::Record& record, Text text);
+            const trace::EventTypeSet& eventTypes = trace::EventTypeSet::all());
+    void recordEvaluation(bool premise);
+    void reportViolation(const trace::Record& record, Text text);
 
 private:
     trace::CheckerStatus m_status;
-    trace::EventTypeSet m_kinds;
+    trace::EventTypeSet m_eventTypes;
     std::vector<trace::Violation> m_violations;
 };
 
@@ -75,42 +75,43 @@ std::unique_ptr<Checker> makeChecker(Arguments&&... arguments) {
 
 /// Creates the checkers for an ensemble, ordered by ID. The protocol checkers come first. They are followed by the
 /// service checkers, which work with any protocol that records Committed, Applied, and client requests and responses.
-std::vector<std::unique_ptr<Checker>> makeCheckers(const trace::EnsembleSettings& setting, const SharedState& shared);
+std::vector<std::unique_ptr<Checker>> makeCheckers(const trace::EnsembleSettings& settings,
+                                                   const SharedGhostState& shared);
 
 /// Returns the initial statuses of a protocol's checkers for a three-node ensemble.
 std::vector<trace::CheckerStatus> initialStatuses(Protocol protocol);
 
 /// A set of checkers applied to one ensemble's trace.
-class Suite {
+class CheckerSuite {
 public:
     /// Uses the checkers from makeCheckers().
-    explicit Suite(const trace::EnsembleSettings& setting);
-    Suite(const Suite& other);
-    Suite(Suite&&) = default;
-    Suite& operator=(Suite&&) = default;
+    explicit CheckerSuite(const trace::EnsembleSettings& settings);
+    CheckerSuite(const CheckerSuite& other);
+    CheckerSuite(CheckerSuite&&) = default;
+    CheckerSuite& operator=(CheckerSuite&&) = default;
 
-    /// Passes the batch's records to the checkers in order, and stores the violations and statuses in the batch. A
-    /// violation that follows a fault outside the fault model (verification.md 3) says so in its message. No records
-    /// are checked once isPartial() is true.
+    /// Passes the batch's records to the checkers in order, and stores the violations and statuses in the batch. If a
+    /// fault outside the fault model (verification.md, section 3) preceded a violation, the violation's message
+    /// mentions that fault. No records are checked once isPartial() is true.
     void observe(trace::Batch& batch, const trace::Tables& tables);
-    /// Returns the status of every checker. If isPartial() is true, CheckerStatus::evaluated and
+    /// Returns the status of every checker. If isTracePartial() is true, CheckerStatus::evaluated and
     /// CheckerStatus::premiseTrue are 0, but earlier violations are retained.
     std::vector<trace::CheckerStatus> statuses() const;
-    /// Returns true if the trace is missing the beginning of the ensemble's history. This happens if tracing started
-    /// later and a node has that part only as a snapshot.
-    bool isPartial() const { return m_partial; }
-    std::uint64_t violations() const;
+    /// Returns true if the trace is missing the beginning of the ensemble's history. This happens if a node starts from
+    /// a snapshot that predates the trace.
+    bool isTracePartial() const { return m_partial; }
+    std::uint64_t violationCount() const;
 
 private:
     void add(std::unique_ptr<Checker> check);
     void trackOutOfModelFault(const trace::Record& record, const trace::Tables& tables);
 
-    SharedState m_shared;
-    OldestServed m_served;
+    SharedGhostState m_shared;
+    OldestServedZxid m_served;
     std::vector<std::unique_ptr<Checker>> m_checkers;
     /// For each event type in trace::Event, the indices of the checkers that observe it.
-    std::array<std::vector<std::size_t>, trace::EventTypeSet::Count> m_observers;
-    bool m_partial = false;             ///< see isPartial()
+    std::array<std::vector<std::size_t>, trace::EventTypeSet::EventTypeCount> m_observers;
+    bool m_partial = false;             ///< see isTracePartial()
     Text m_outOfModelFault;             ///< describes the first fault outside the fault model, if any
     std::uint64_t m_outOfModelSeq = 0;  ///< sequence number of that fault's record
 };

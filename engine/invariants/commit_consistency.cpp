@@ -12,7 +12,7 @@ class CommitConsistency : public Checker {
 public:
     CommitConsistency()
         : Checker("Z-09", "Commit consistency",
-                  "A node that serves in an epoch has delivered that epoch's entire initial history.",
+                  "A node serves clients in an epoch only after delivering that epoch's entire initial history.",
                   trace::EventTypeSet::of<trace::EpochEstablished, trace::ServingStarted>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
@@ -21,10 +21,10 @@ public:
         } else if (const auto* serving = trace::as<trace::ServingStarted>(r)) {
             const auto initial = m_initial.find(serving->epoch);
             if (initial == m_initial.end()) return;  // Z-19 reports serving in an epoch that is not established.
-            evaluated(static_cast<bool>(initial->second));
-            if (isPrefix(initial->second, serving->txn, tables)) return;
-            violated(r, makeText<Phrase::ServesWithoutHistory>(r.node, serving->epoch, serving->zxid,
-                                                               tables.zxid(initial->second)));
+            recordEvaluation(static_cast<bool>(initial->second));
+            if (isHistoryPrefix(initial->second, serving->txn, tables)) return;
+            reportViolation(r, makeText<Phrase::ServesWithoutHistory>(r.node, serving->epoch, serving->zxid,
+                                                                      tables.zxid(initial->second)));
         }
     }
 
@@ -34,7 +34,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> commitConsistency() {
+std::unique_ptr<Checker> makeCommitConsistencyChecker() {
     return makeChecker<CommitConsistency>();
 }
 

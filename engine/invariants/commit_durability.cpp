@@ -9,15 +9,16 @@ namespace qs::check {
 
 namespace {
 
-/// Removing a committed transaction is legal in one case: the leader chooses TRUNC or SNAP for a learner while the
-/// transaction is uncommitted, and commits it before the learner removes it from disk. A quorum must then have the
-/// transaction without that learner, and the leader resends it.
+/// Removing a committed transaction is legal in one case. The leader chose TRUNC or SNAP for a learner while the
+/// transaction was uncommitted, and committed the transaction before the learner removed it. The transaction must then
+/// be durable on a quorum that excludes this learner. The leader resends it later.
 class CommitDurability : public LogChecker {
 public:
     explicit CommitDurability(const Membership& membership)
-        : LogChecker("Z-15", "Commit durability",
-                     "A TRUNC or SNAP never removes a transaction that was already committed when the leader chose it.",
-                     CommittedOrder::kinds() | trace::EventTypeSet::of<trace::SyncChosen, trace::NodeKilled>()),
+        : LogChecker(
+              "Z-15", "Commit durability",
+              "A TRUNC or SNAP never removes a transaction that was already committed when the leader began the sync.",
+              CommittedOrder::eventTypes() | trace::EventTypeSet::of<trace::SyncChosen, trace::NodeKilled>()),
           m_membership(membership) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
@@ -27,17 +28,17 @@ public:
         if (trace::as<trace::NodeKilled>(r)) m_committedAtSync.erase(r.node);
         m_disks->observe(r, tables);
         const auto* e = trace::as<trace::Persisted>(r);
-        if (!e || (e->what != trace::DurableKind::Truncation && e->what != trace::DurableKind::Snapshot)) return;
-        const TxnList& before = m_disks->before().txns;
-        evaluated(!before.empty());
+        if (!e || (e->what != trace::PersistedKind::Truncation && e->what != trace::PersistedKind::Snapshot)) return;
+        const TxnList& before = m_disks->previousState().txns;
+        recordEvaluation(!before.empty());
         for (std::size_t i = 0; i < before.size(); ++i) {
             const trace::TxnRef ref = before[i];
             const std::size_t committed = m_committed.find(ref);
-            if (committed == m_committed.size() || m_disks->holds(r.node, ref, tables)) continue;
+            if (committed == m_committed.size() || m_disks->contains(r.node, ref, tables)) continue;
             const auto atSync = m_committedAtSync.find(r.node);
             const bool syncChosenEarlier = atSync != m_committedAtSync.end() && atSync->second <= committed;
             if (syncChosenEarlier && isQuorumDurable(ref, tables)) continue;
-            violated(r, makeText<Phrase::RemovesCommitted>(r.node, tables.zxid(ref), txnName(ref, tables)));
+            reportViolation(r, makeText<Phrase::RemovesCommitted>(r.node, tables.zxid(ref), txnName(ref, tables)));
             return;
         }
     }
@@ -46,7 +47,7 @@ private:
     bool isQuorumDurable(trace::TxnRef ref, const trace::Tables& tables) const {
         NodeSet holders;
         for (const NodeId n : m_membership.voters.nodes())
-            if (m_disks->holds(n, ref, tables)) holders.insert(n);
+            if (m_disks->contains(n, ref, tables)) holders.insert(n);
         return m_membership.isQuorum(holders);
     }
 
@@ -58,7 +59,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> commitDurability(const Membership& membership) {
+std::unique_ptr<Checker> makeCommitDurabilityChecker(const Membership& membership) {
     return makeChecker<CommitDurability>(membership);
 }
 

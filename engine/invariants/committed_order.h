@@ -1,6 +1,6 @@
-// Ghost state: the transactions in commit order, from leaders' commit decisions and from the initial histories of
-// epochs. A history that does not extend this order is ignored here; Z-08 checks whether it contradicts the order.
-// Source: verification.md 2, the committed list C.
+// Ghost state: the transactions in commit order, built from the leaders' commits and the initial history of each epoch.
+// A history that does not extend this order is ignored here. Z-08 checks whether such a history contradicts the order.
+// Source: verification.md, section 2 (the committed list C).
 #pragma once
 
 #include <vector>
@@ -12,7 +12,9 @@ namespace qs::check {
 
 class CommittedOrder {
 public:
-    static trace::EventTypeSet kinds() { return trace::EventTypeSet::of<trace::Committed, trace::EpochEstablished>(); }
+    static trace::EventTypeSet eventTypes() {
+        return trace::EventTypeSet::of<trace::Committed, trace::EpochEstablished>();
+    }
     /// Returns the transactions that `record` commits for the first time, oldest first. Empty for most records.
     const std::vector<trace::TxnRef>& advance(const trace::Record& record, const trace::Tables& tables);
 

@@ -22,9 +22,10 @@ SessionId ownerOf(const tree::Txn& txn, const tree::CreateTxn& b) {
         case tree::ZnodeKind::Ephemeral:
             return txn.session;
         case tree::ZnodeKind::Container:
-            return SessionId{static_cast<std::int64_t>(tree::ContainerOwner)};
+            return SessionId{static_cast<std::int64_t>(tree::ContainerEphemeralOwner)};
         case tree::ZnodeKind::Ttl:
-            return SessionId{static_cast<std::int64_t>(tree::TtlOwner | static_cast<std::uint64_t>(b.ttlMs))};
+            return SessionId{
+                static_cast<std::int64_t>(tree::TtlEphemeralOwnerMask | static_cast<std::uint64_t>(b.ttlMs))};
     }
     return {};
 }
@@ -32,23 +33,23 @@ SessionId ownerOf(const tree::Txn& txn, const tree::CreateTxn& b) {
 }  // namespace
 
 CommittedTree::CommittedTree(std::int32_t firstSequence) {
-    Node fresh;
+    CommittedZnodeState fresh;
     fresh.exists = true;
     fresh.znode.data = tree::Data("");
     fresh.znode.acl = tree::openAcl();
     storeVersion("/zookeeper/quota", {}, fresh);
-    Node config = fresh;
+    CommittedZnodeState config = fresh;
     config.znode.acl = tree::readOnlyAcl();
     config.znode.aversion = -1;
     storeVersion("/zookeeper/config", {}, config);
-    Node system = fresh;
+    CommittedZnodeState system = fresh;
     system.znode.childCount = 2;
-    system.childNames = tree::nameHash("config") + tree::nameHash("quota");
+    system.childNamesHash = tree::nameHash("config") + tree::nameHash("quota");
     storeVersion("/zookeeper", {}, system);
-    Node root = fresh;
+    CommittedZnodeState root = fresh;
     root.znode.childCount = 1;
     root.znode.cversion = firstSequence;
-    root.childNames = tree::nameHash("zookeeper");
+    root.childNamesHash = tree::nameHash("zookeeper");
     storeVersion("/", {}, root);
 }
 
@@ -60,12 +61,12 @@ void CommittedTree::advance(const trace::Record& record, const trace::Tables& ta
 }
 
 void CommittedTree::commit(trace::TxnRef ref, const tree::Txn& txn, std::uint64_t record) {
-    Step step;
+    CommittedTxn step;
     step.txn = ref;
     step.zxid = txn.zxid;
-    step.record = record;
+    step.recordSeq = record;
     apply(txn, txn.body, step);
-    step.digest = m_digest;
+    step.treeDigest = m_digest;
     m_steps.push_back(step);
 }
 
@@ -76,20 +77,20 @@ std::size_t CommittedTree::stepsBefore(Zxid zxid) const {
     return partitionPoint(m_steps.size(), [&](std::size_t i) { return m_steps[i].zxid < zxid; });
 }
 
-const CommittedTree::Step* CommittedTree::step(Zxid zxid) const {
+const CommittedTree::CommittedTxn* CommittedTree::findTxn(Zxid zxid) const {
     const std::size_t index = stepsBefore(zxid);
     return index < m_steps.size() && m_steps[index].zxid == zxid ? &m_steps[index] : nullptr;
 }
 
-const CommittedTree::Step* CommittedTree::step(trace::TxnRef txn, const trace::Tables& tables) const {
-    const Step* found = txn ? step(tables.zxid(txn)) : nullptr;
+const CommittedTree::CommittedTxn* CommittedTree::findTxn(trace::TxnRef txn, const trace::Tables& tables) const {
+    const CommittedTxn* found = txn ? findTxn(tables.zxid(txn)) : nullptr;
     return found && found->txn == txn ? found : nullptr;
 }
 
-void CommittedTree::pruneBefore(Zxid served) {
+void CommittedTree::pruneBefore(Zxid oldestServed) {
     constexpr std::size_t PruneBatchSize = 1'024;
-    if (m_steps.size() < MinSteps + PruneBatchSize) return;
-    const std::size_t count = std::min(m_steps.size() - MinSteps, stepsBefore(served));
+    if (m_steps.size() < MinRetainedTxns + PruneBatchSize) return;
+    const std::size_t count = std::min(m_steps.size() - MinRetainedTxns, stepsBefore(oldestServed));
     if (count < PruneBatchSize) return;
     m_oldest = m_steps[count - 1].zxid;
     m_prunedSteps += count;
@@ -106,17 +107,18 @@ std::size_t CommittedTree::countUpTo(const Versions& versions, Zxid zxid) {
     return partitionPoint(versions.size(), [&](std::size_t i) { return versions[i].zxid <= zxid; });
 }
 
-const CommittedTree::Node* CommittedTree::find(std::string_view path, Zxid zxid) const {
+const CommittedTree::CommittedZnodeState* CommittedTree::findZnode(std::string_view path, Zxid zxid) const {
     const Versions* versions = m_paths.find(path);
     if (!versions) return nullptr;
     const std::size_t count = countUpTo(*versions, zxid);
     if (count == 0) return nullptr;
-    const Node& node = (*versions)[count - 1].node;
+    const CommittedZnodeState& node = (*versions)[count - 1].node;
     return node.exists ? &node : nullptr;
 }
 
-std::vector<const CommittedTree::Node*> CommittedTree::between(std::string_view path, Zxid from, Zxid to) const {
-    std::vector<const Node*> out;
+std::vector<const CommittedTree::CommittedZnodeState*> CommittedTree::statesBetween(std::string_view path, Zxid from,
+                                                                                    Zxid to) const {
+    std::vector<const CommittedZnodeState*> out;
     const Versions* versions = m_paths.find(path);
     if (!versions) return out;
     for (std::size_t i = countUpTo(*versions, from), end = countUpTo(*versions, to); i < end; ++i)
@@ -126,17 +128,17 @@ std::vector<const CommittedTree::Node*> CommittedTree::between(std::string_view 
 
 // --- Applying transactions
 
-const CommittedTree::Node* CommittedTree::current(std::string_view path) const {
+const CommittedTree::CommittedZnodeState* CommittedTree::current(std::string_view path) const {
     const Versions* versions = m_paths.find(path);
     return versions && versions->back().node.exists ? &versions->back().node : nullptr;
 }
 
-void CommittedTree::put(const std::string& path, Zxid zxid, Node node) {
-    if (const Node* earlier = current(path)) m_digest -= tree::digestOf(path, earlier->znode);
+void CommittedTree::put(const std::string& path, Zxid zxid, CommittedZnodeState node) {
+    if (const CommittedZnodeState* earlier = current(path)) m_digest -= tree::digestOf(path, earlier->znode);
     storeVersion(path, zxid, std::move(node));
 }
 
-void CommittedTree::storeVersion(const std::string& path, Zxid zxid, Node node) {
+void CommittedTree::storeVersion(const std::string& path, Zxid zxid, CommittedZnodeState node) {
     if (node.exists) m_digest += tree::digestOf(path, node.znode);
     if (Versions* versions = m_paths.findForWrite(path)) {
         if (versions->back().zxid == zxid) versions->truncate(versions->size() - 1);
@@ -150,7 +152,7 @@ void CommittedTree::storeVersion(const std::string& path, Zxid zxid, Node node) 
     m_paths.insertOrAssign(path, std::move(first));
 }
 
-void CommittedTree::apply(const tree::Txn& txn, const tree::TxnBody& body, Step& step) {
+void CommittedTree::apply(const tree::Txn& txn, const tree::TxnBody& body, CommittedTxn& step) {
     std::visit(overload{
                    [&](const tree::CreateTxn& b) { create(txn, b, step); },
                    [&](const tree::DeleteTxn& b) { remove(txn, b.path); },
@@ -165,10 +167,10 @@ void CommittedTree::apply(const tree::Txn& txn, const tree::TxnBody& body, Step&
                body);
 }
 
-void CommittedTree::create(const tree::Txn& txn, const tree::CreateTxn& b, Step& step) {
+void CommittedTree::create(const tree::Txn& txn, const tree::CreateTxn& b, CommittedTxn& step) {
     const std::string parentPath(tree::parentPath(b.path));
-    if (const Node* parent = current(parentPath)) {
-        Node next = *parent;
+    if (const CommittedZnodeState* parent = current(parentPath)) {
+        CommittedZnodeState next = *parent;
         next.znode.cversion = increment(next.znode.cversion);
         if (b.parentCversion != next.znode.cversion) step.versionsValid = false;
         // Adopt the transaction's value, so that a wrong version is reported only once.
@@ -176,11 +178,11 @@ void CommittedTree::create(const tree::Txn& txn, const tree::CreateTxn& b, Step&
         next.znode.pzxid = txn.zxid;
         if (!current(b.path)) {
             ++next.znode.childCount;
-            next.childNames += tree::nameHash(tree::baseName(b.path));
+            next.childNamesHash += tree::nameHash(tree::baseName(b.path));
         }
         put(parentPath, txn.zxid, std::move(next));
     }
-    Node node;
+    CommittedZnodeState node;
     node.exists = true;
     node.znode.data = b.data;
     node.znode.acl = b.acl;
@@ -193,25 +195,25 @@ void CommittedTree::create(const tree::Txn& txn, const tree::CreateTxn& b, Step&
 }
 
 void CommittedTree::remove(const tree::Txn& txn, const std::string& path) {
-    const Node* node = current(path);
+    const CommittedZnodeState* node = current(path);
     if (!node) return;
     if (node->znode.kind == tree::ZnodeKind::Ephemeral) m_ephemerals.erase(std::make_pair(node->znode.owner, path));
-    put(path, txn.zxid, Node{});
+    put(path, txn.zxid, CommittedZnodeState{});
     m_removed.push_back({txn.zxid, path});
     const std::string parentPath(tree::parentPath(path));
-    const Node* parent = current(parentPath);
+    const CommittedZnodeState* parent = current(parentPath);
     if (!parent) return;
-    Node next = *parent;
+    CommittedZnodeState next = *parent;
     next.znode.pzxid = txn.zxid;
     --next.znode.childCount;
-    next.childNames -= tree::nameHash(tree::baseName(path));
+    next.childNamesHash -= tree::nameHash(tree::baseName(path));
     put(parentPath, txn.zxid, std::move(next));
 }
 
-void CommittedTree::setData(const tree::Txn& txn, const tree::SetDataTxn& b, Step& step) {
-    const Node* node = current(b.path);
+void CommittedTree::setData(const tree::Txn& txn, const tree::SetDataTxn& b, CommittedTxn& step) {
+    const CommittedZnodeState* node = current(b.path);
     if (!node) return;
-    Node next = *node;
+    CommittedZnodeState next = *node;
     if (b.version != increment(next.znode.version)) step.versionsValid = false;
     next.znode.version = b.version;
     next.znode.data = b.data;
@@ -220,22 +222,22 @@ void CommittedTree::setData(const tree::Txn& txn, const tree::SetDataTxn& b, Ste
     put(b.path, txn.zxid, std::move(next));
 }
 
-void CommittedTree::setAcl(const tree::Txn& txn, const tree::SetAclTxn& b, Step& step) {
-    const Node* node = current(b.path);
+void CommittedTree::setAcl(const tree::Txn& txn, const tree::SetAclTxn& b, CommittedTxn& step) {
+    const CommittedZnodeState* node = current(b.path);
     if (!node) return;
-    Node next = *node;
+    CommittedZnodeState next = *node;
     if (b.version != increment(next.znode.aversion)) step.versionsValid = false;
     next.znode.aversion = b.version;
     next.znode.acl = b.acl;
     put(b.path, txn.zxid, std::move(next));
 }
 
-void CommittedTree::multi(const tree::Txn& txn, const tree::MultiTxn& b, Step& step) {
+void CommittedTree::multi(const tree::Txn& txn, const tree::MultiTxn& b, CommittedTxn& step) {
     tree::ContentHash results;
     const bool failed = b.failed();
     for (const tree::TxnPart& part : b.parts) {
         if (const auto* error = std::get_if<tree::ErrorTxn>(&part)) {
-            results.part(error->code, true, {}, nullptr);
+            results.addMultiResult(error->code, true, {}, nullptr);
             continue;
         }
         const bool checks = std::holds_alternative<tree::CheckTxn>(part);
@@ -243,11 +245,12 @@ void CommittedTree::multi(const tree::Txn& txn, const tree::MultiTxn& b, Step& s
         const auto* create = std::get_if<tree::CreateTxn>(&part);
         const auto* set = std::get_if<tree::SetDataTxn>(&part);
         tree::Stat stat;
-        if (const Node* node = set && !failed ? current(set->path) : nullptr) stat = tree::statOf(node->znode);
-        results.part(tree::ErrorCode::Ok, failed, create ? std::string_view(create->path) : std::string_view(),
-                     set ? &stat : nullptr);
+        if (const CommittedZnodeState* node = set && !failed ? current(set->path) : nullptr)
+            stat = tree::statOf(node->znode);
+        results.addMultiResult(tree::ErrorCode::Ok, failed,
+                               create ? std::string_view(create->path) : std::string_view(), set ? &stat : nullptr);
     }
-    step.results = results.value();
+    step.multiResultsHash = results.value();
 }
 
 void CommittedTree::closeSession(const tree::Txn& txn, const tree::CloseSessionTxn& b) {

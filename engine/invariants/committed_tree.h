@@ -19,22 +19,22 @@ namespace qs::check {
 
 class CommittedTree {
 public:
-    struct Node {
+    struct CommittedZnodeState {
         bool exists = false;
         tree::Znode znode;
-        std::uint64_t childNames = 0;  ///< sum of the hashes of the children's names
+        std::uint64_t childNamesHash = 0;  ///< sum of the hashes of the children's names
     };
     /// One committed transaction.
-    struct Step {
+    struct CommittedTxn {
         trace::TxnRef txn;
         Zxid zxid;
-        std::uint64_t record = 0;   ///< sequence number of the record that committed the transaction
-        std::uint64_t digest = 0;   ///< digest of the tree after the transaction
-        std::uint64_t results = 0;  ///< hash of a multi's results, or 0 for other transactions
+        std::uint64_t recordSeq = 0;         ///< sequence number of the record that committed the transaction
+        std::uint64_t treeDigest = 0;        ///< digest of the tree after the transaction
+        std::uint64_t multiResultsHash = 0;  ///< hash of a multi's results, or 0 for other transactions
         bool versionsValid = true;  ///< each version in the transaction is the znode's previous version plus one
     };
 
-    static trace::EventTypeSet kinds() { return CommittedOrder::kinds(); }
+    static trace::EventTypeSet eventTypes() { return CommittedOrder::eventTypes(); }
 
     /// `firstSequence` is the number of the first sequential znode under "/".
     explicit CommittedTree(std::int32_t firstSequence);
@@ -42,10 +42,10 @@ public:
     /// checkers can share one tree.
     void advance(const trace::Record& record, const trace::Tables& tables);
 
-    /// Discards the states before `served`, which no server can return anymore, but keeps at least the latest MinSteps
-    /// transactions. `served` is the lowest last-applied zxid of any serving server.
-    void pruneBefore(Zxid served);
-    static constexpr std::size_t MinSteps = 4'096;
+    /// Discards the states before `oldestServed`, which is the lowest last-applied zxid of any serving server. Always
+    /// keeps the latest MinRetainedTxns transactions.
+    void pruneBefore(Zxid oldestServed);
+    static constexpr std::size_t MinRetainedTxns = 4'096;
 
     /// Calls f(step) for each committed transaction in order, starting at index `from`, until f returns false. Returns
     /// the index at which it stopped. Indices start at 0 with the very first transaction, and pruned transactions are
@@ -56,42 +56,42 @@ public:
             if (!f(m_steps[from - m_prunedSteps])) break;
         return from;
     }
-    /// Returns the step with exactly this zxid, or null if no such transaction is committed.
-    const Step* step(Zxid zxid) const;
-    /// Returns the transaction's step, or null if it is not committed.
-    const Step* step(trace::TxnRef txn, const trace::Tables& tables) const;
+    /// Returns the committed transaction with this zxid, or null if there is none.
+    const CommittedTxn* findTxn(Zxid zxid) const;
+    /// Returns the entry for this transaction, or null if it is not committed.
+    const CommittedTxn* findTxn(trace::TxnRef txn, const trace::Tables& tables) const;
     /// Returns the znode's state as of `zxid`, or null if it did not exist.
-    const Node* find(std::string_view path, Zxid zxid) const;
+    const CommittedZnodeState* findZnode(std::string_view path, Zxid zxid) const;
     /// Returns the znode's states after each change in the range (from, to], oldest first. A deletion yields a state
     /// with `exists` set to false.
-    std::vector<const Node*> between(std::string_view path, Zxid from, Zxid to) const;
+    std::vector<const CommittedZnodeState*> statesBetween(std::string_view path, Zxid from, Zxid to) const;
 
-    static Zxid before(Zxid zxid) { return Zxid{zxid.value == 0 ? 0 : zxid.value - 1}; }
+    static Zxid precedingZxid(Zxid zxid) { return Zxid{zxid.value == 0 ? 0 : zxid.value - 1}; }
 
 private:
     struct Version {
         Zxid zxid;
-        Node node;
+        CommittedZnodeState node;
     };
     using Versions = PersistentVector<Version>;
 
     void commit(trace::TxnRef ref, const tree::Txn& txn, std::uint64_t record);
-    void apply(const tree::Txn& txn, const tree::TxnBody& body, Step& step);
-    void create(const tree::Txn& txn, const tree::CreateTxn& b, Step& step);
+    void apply(const tree::Txn& txn, const tree::TxnBody& body, CommittedTxn& step);
+    void create(const tree::Txn& txn, const tree::CreateTxn& b, CommittedTxn& step);
     void remove(const tree::Txn& txn, const std::string& path);
-    void setData(const tree::Txn& txn, const tree::SetDataTxn& b, Step& step);
-    void setAcl(const tree::Txn& txn, const tree::SetAclTxn& b, Step& step);
-    void multi(const tree::Txn& txn, const tree::MultiTxn& b, Step& step);
+    void setData(const tree::Txn& txn, const tree::SetDataTxn& b, CommittedTxn& step);
+    void setAcl(const tree::Txn& txn, const tree::SetAclTxn& b, CommittedTxn& step);
+    void multi(const tree::Txn& txn, const tree::MultiTxn& b, CommittedTxn& step);
     void closeSession(const tree::Txn& txn, const tree::CloseSessionTxn& b);
-    const Node* current(std::string_view path) const;
-    void put(const std::string& path, Zxid zxid, Node node);
-    void storeVersion(const std::string& path, Zxid zxid, Node node);
+    const CommittedZnodeState* current(std::string_view path) const;
+    void put(const std::string& path, Zxid zxid, CommittedZnodeState node);
+    void storeVersion(const std::string& path, Zxid zxid, CommittedZnodeState node);
     static std::size_t countUpTo(const Versions& versions, Zxid zxid);
     std::size_t stepsBefore(Zxid zxid) const;
 
     CommittedOrder m_order;
     std::uint64_t m_seen = 0;  ///< sequence number of the last record passed to advance()
-    PersistentVector<Step> m_steps;
+    PersistentVector<CommittedTxn> m_steps;
     std::size_t m_prunedSteps = 0;
     Zxid m_oldest;  ///< zxid of the last pruned transaction; all later states are known
     /// Deleted znodes whose versions are still stored, with the zxid of each deletion.
@@ -101,8 +101,8 @@ private:
     std::uint64_t m_digest = 0;
 };
 
-using SharedTree = std::shared_ptr<CommittedTree>;
-inline SharedTree makeCommittedTree(std::int32_t firstSequence = 0) {
+using CommittedTreePtr = std::shared_ptr<CommittedTree>;
+inline CommittedTreePtr makeCommittedTree(std::int32_t firstSequence = 0) {
     return std::make_shared<CommittedTree>(firstSequence);
 }
 

@@ -15,14 +15,14 @@ namespace {
 /// earlier reply on the same connection. S-02 compares the connections of a session, and S-18 checks NoAuth errors.
 class ConsistentPrefixReads : public TreeChecker {
 public:
-    explicit ConsistentPrefixReads(SharedTree tree)
+    explicit ConsistentPrefixReads(CommittedTreePtr tree)
         : TreeChecker(
               "S-03", "Consistent prefix reads",
               "A read returns the state after all transactions up to the zxid in its response. A sync covers every "
               "transaction that the leader had committed when the sync was issued.",
               std::move(tree),
-              ReadOnlyServers::kinds() | trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn,
-                                                                 trace::ClientDisconnected, trace::Committed>()) {}
+              ReadOnlyServers::eventTypes() | trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn,
+                                                                      trace::ClientDisconnected, trace::Committed>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
@@ -62,7 +62,7 @@ private:
             // A server may reject an invalid path before it reads any znode.
             const bool refused = tree::validatePath(path) && response.error != tree::ErrorCode::Ok;
             const bool readsZnode = response.error != tree::ErrorCode::NoAuth && !refused;
-            if (readsZnode && !isSystem(path)) checkRead(r, response, path, c.last);
+            if (readsZnode && !isSystemPath(path)) checkRead(r, response, path, c.last);
         }
         if (const auto sync = c.syncs.extract(response.xid); sync && response.error == tree::ErrorCode::Ok)
             checkSync(r, response.zxid, sync.mapped());
@@ -72,35 +72,35 @@ private:
     /// A server that follows a deposed leader cannot know what a newer leader has committed.
     void checkSync(const trace::Record& r, Zxid reached, Zxid committed) {
         const bool sameLeader = reached.epoch() == committed.epoch();
-        evaluated(sameLeader);
+        recordEvaluation(sameLeader);
         if (!sameLeader || reached >= committed) return;
-        violated(r, makeText<Phrase::SyncTooEarly>(reached, committed));
+        reportViolation(r, makeText<Phrase::SyncTooEarly>(reached, committed));
     }
 
     void checkRead(const trace::Record& r, const trace::ClientReturn& response, const std::string& path, Zxid last) {
-        const CommittedTree::Node* node = m_tree->find(path, response.zxid);
-        evaluated(node != nullptr);
+        const CommittedTree::CommittedZnodeState* node = m_tree->findZnode(path, response.zxid);
+        recordEvaluation(node != nullptr);
         const std::string what = trace::opcodeName(response.opcode);
         if (response.zxid < last) {
-            violated(r, makeText<Phrase::ReadNotMonotonic>(what, path, response.zxid, last));
+            reportViolation(r, makeText<Phrase::ReadNotMonotonic>(what, path, response.zxid, last));
         } else if (!wasCommittedAt(r, response.zxid)) {
-            violated(r, makeText<Phrase::ReadNotCommitted>(what, path, response.zxid));
+            reportViolation(r, makeText<Phrase::ReadNotCommitted>(what, path, response.zxid));
         } else if (!node) {
             if (response.error != tree::ErrorCode::NoNode)
-                violated(r, makeText<Phrase::ReadOfNonexistentZnode>(what, path, response.error, response.zxid));
+                reportViolation(r, makeText<Phrase::ReadOfNonexistentZnode>(what, path, response.error, response.zxid));
         } else if (response.error != tree::ErrorCode::Ok) {
-            violated(r, makeText<Phrase::ReadMissesZnode>(what, path, response.error, response.zxid));
+            reportViolation(r, makeText<Phrase::ReadMissesZnode>(what, path, response.error, response.zxid));
         } else if (response.content != contentOf(response.opcode, *node)) {
-            violated(r, makeText<Phrase::ReadWrong>(what, path, response.zxid));
+            reportViolation(r, makeText<Phrase::ReadWrong>(what, path, response.zxid));
         }
     }
 
-    static std::uint64_t contentOf(std::int32_t code, const CommittedTree::Node& node) {
+    static std::uint64_t contentOf(std::int32_t code, const CommittedTree::CommittedZnodeState& node) {
         tree::ContentHash h;
-        if (code == opcode::GetData) h.data(node.znode.data);
+        if (code == opcode::GetData) h.addData(node.znode.data);
         if (code == opcode::GetChildren || code == opcode::GetChildren2)
-            h.names(node.childNames, static_cast<std::size_t>(node.znode.childCount));
-        if (code != opcode::GetChildren) h.stat(tree::statOf(node.znode));
+            h.addChildNames(node.childNamesHash, static_cast<std::size_t>(node.znode.childCount));
+        if (code != opcode::GetChildren) h.addStat(tree::statOf(node.znode));
         return h.value();
     }
 
@@ -111,7 +111,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> consistentPrefixReads(SharedTree tree) {
+std::unique_ptr<Checker> makeConsistentPrefixReadsChecker(CommittedTreePtr tree) {
     return makeChecker<ConsistentPrefixReads>(std::move(tree));
 }
 

@@ -17,40 +17,40 @@ bool DurableLogs::observe(const trace::Record& record, const trace::Tables& tabl
         return true;
     }
     switch (e->what) {
-        case trace::DurableKind::Txn: {
+        case trace::PersistedKind::Txn: {
             const bool follows = tables.previous(e->txn) == (txns.empty() ? trace::TxnRef{} : txns.back());
             if (follows && log.validLength == txns.size()) ++log.validLength;
             txns.push_back(e->txn);
             break;
         }
-        case trace::DurableKind::Truncation:
+        case trace::PersistedKind::Truncation:
             m_before.txns = txns;
             while (!txns.empty() && tables.zxid(txns.back()) > e->zxid)
                 txns.truncate(txns.size() - 1);
             log.validLength = std::min(log.validLength, txns.size());
             break;
-        case trace::DurableKind::Snapshot:
+        case trace::PersistedKind::Snapshot:
             m_before.txns = std::exchange(txns, TxnList::historyOf(e->txn, tables));
             log.validLength = txns.size();
             break;
-        case trace::DurableKind::AcceptedEpoch:
+        case trace::PersistedKind::AcceptedEpoch:
             log.acceptedEpoch = e->epoch;
             break;
-        case trace::DurableKind::CurrentEpoch:
+        case trace::PersistedKind::CurrentEpoch:
             log.currentEpoch = e->epoch;
             break;
     }
     return true;
 }
 
-const DurableLogs::Log& DurableLogs::of(NodeId node) const {
+const DurableLogs::Log& DurableLogs::logOf(NodeId node) const {
     static const Log empty;
     const auto it = m_logs.find(node);
     return it == m_logs.end() ? empty : it->second;
 }
 
 trace::TxnRef DurableLogs::find(NodeId node, Zxid zxid, const trace::Tables& tables) const {
-    const Log& log = of(node);
+    const Log& log = logOf(node);
     const std::size_t index =
         log.txns.countWhile(log.validLength, [&](trace::TxnRef each) { return tables.zxid(each) < zxid; });
     if (index == log.validLength) return {};
@@ -58,7 +58,7 @@ trace::TxnRef DurableLogs::find(NodeId node, Zxid zxid, const trace::Tables& tab
     return tables.zxid(found) == zxid ? found : trace::TxnRef{};
 }
 
-bool DurableLogs::holds(NodeId node, trace::TxnRef txn, const trace::Tables& tables) const {
+bool DurableLogs::contains(NodeId node, trace::TxnRef txn, const trace::Tables& tables) const {
     return txn && find(node, tables.zxid(txn), tables) == txn;
 }
 

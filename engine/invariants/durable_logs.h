@@ -31,15 +31,15 @@ public:
         TxnList txns;  ///< set only before a truncation or a snapshot
     };
 
-    static trace::EventTypeSet kinds() { return trace::EventTypeSet::of<trace::DiskLost, trace::Persisted>(); }
-    /// Applies one record, and returns true if its type is in kinds(). After DiskLost, the disk counts as empty.
+    static trace::EventTypeSet eventTypes() { return trace::EventTypeSet::of<trace::DiskLost, trace::Persisted>(); }
+    /// Applies one record, and returns true if its type is in eventTypes(). After DiskLost, the disk counts as empty.
     /// Repeated calls with the same record change nothing, so several checkers can share the logs.
     bool observe(const trace::Record& record, const trace::Tables& tables);
     /// Returns the node's log, which is empty if the node has written nothing.
-    const Log& of(NodeId node) const;
-    /// Returns the previous state of the log that the last relevant record changed.
-    const PreviousState& before() const { return m_before; }
-    bool holds(NodeId node, trace::TxnRef txn, const trace::Tables& tables) const;
+    const Log& logOf(NodeId node) const;
+    /// Returns the state of the most recently changed log before that change.
+    const PreviousState& previousState() const { return m_before; }
+    bool contains(NodeId node, trace::TxnRef txn, const trace::Tables& tables) const;
     /// Returns the transaction with this zxid in the valid prefix of the node's log, or a null reference.
     trace::TxnRef find(NodeId node, Zxid zxid, const trace::Tables& tables) const;
 

@@ -10,25 +10,25 @@ DurableVersions::Version DurableVersions::versionOf(trace::TxnRef txn, const tra
             std::holds_alternative<tree::DeleteTxn>(content.body)};
 }
 
-void DurableVersions::erase(Server& server, const std::string& path, Zxid version) {
+void DurableVersions::erase(DurableServerState& server, const std::string& path, Zxid version) {
     const auto znode = server.znodes.find(path);
     if (znode == server.znodes.end()) return;
     std::erase_if(znode->second, [&](const Version& each) {
         if (each.zxid != version) return false;
         server.digest -= each.hash;
-        if (!each.isDeletion) server.live -= each.hash;
+        if (!each.isDeletion) server.liveDigest -= each.hash;
         return true;
     });
     if (znode->second.empty()) server.znodes.erase(znode);
 }
 
-void DurableVersions::insert(Server& server, const std::string& path, const Version& version) {
+void DurableVersions::insert(DurableServerState& server, const std::string& path, const Version& version) {
     Versions& versions = server.znodes[path];
     if (std::ranges::find(versions, version.zxid, &Version::zxid) != versions.end()) return;
     const auto later = std::ranges::find_if(versions, [&](const Version& each) { return version.isBefore(each); });
     versions.insert(later, version);
     server.digest += version.hash;
-    if (!version.isDeletion) server.live += version.hash;
+    if (!version.isDeletion) server.liveDigest += version.hash;
 }
 
 void DurableVersions::observe(const trace::Record& r, const trace::Tables& tables) {
@@ -39,42 +39,42 @@ void DurableVersions::observe(const trace::Record& r, const trace::Tables& table
     const trace::TxnRef txn = kept ? kept->txn : purges->txn;
     const std::string path(tree::pathOf(tables.txn(txn)->body));
     const Version version = versionOf(txn, tables);
-    Server& server = m_servers[r.node];
+    DurableServerState& server = m_servers[r.node];
     if (kept) {
         erase(server, path, kept->replaced);
         insert(server, path, version);
         return;
     }
     erase(server, path, version.zxid);
-    const auto [purged, isNew] = server.purged.try_emplace(path, version);
+    const auto [purged, isNew] = server.purgedTombstones.try_emplace(path, version);
     if (!isNew && purged->second.isBefore(version)) purged->second = version;
 }
 
-const DurableVersions::Server& DurableVersions::of(NodeId node) const {
-    static const Server none;
+const DurableVersions::DurableServerState& DurableVersions::serverState(NodeId node) const {
+    static const DurableServerState none;
     const auto it = m_servers.find(node);
     return it == m_servers.end() ? none : it->second;
 }
 
 const DurableVersions::Versions& DurableVersions::versions(NodeId node, std::string_view path) const {
     static const Versions none;
-    const auto& znodes = of(node).znodes;
+    const auto& znodes = serverState(node).znodes;
     const auto it = znodes.find(path);
     return it == znodes.end() ? none : it->second;
 }
 
-const DurableVersions::Version* DurableVersions::find(NodeId node, std::string_view path) const {
+const DurableVersions::Version* DurableVersions::newestVersion(NodeId node, std::string_view path) const {
     const Versions& all = versions(node, path);
     return all.empty() ? nullptr : &all.back();
 }
 
-const DurableVersions::Version* DurableVersions::purged(NodeId node, std::string_view path) const {
-    const auto& purged = of(node).purged;
+const DurableVersions::Version* DurableVersions::purgedTombstone(NodeId node, std::string_view path) const {
+    const auto& purged = serverState(node).purgedTombstones;
     const auto it = purged.find(path);
     return it == purged.end() ? nullptr : &it->second;
 }
 
-bool DurableVersions::isAnywhere(std::string_view path, Zxid version) const {
+bool DurableVersions::isOnAnyServer(std::string_view path, Zxid version) const {
     return std::ranges::any_of(m_servers, [&](const auto& server) {
         const auto it = server.second.znodes.find(path);
         return it != server.second.znodes.end() &&

@@ -29,35 +29,35 @@ public:
     };
     /// Sorted by timestamp, newest last. Multiple entries are siblings.
     using Versions = std::vector<Version>;
-    struct Server {
-        std::map<std::string, Versions, std::less<>> znodes;  ///< by path; no entry is empty
-        std::map<std::string, Version, std::less<>> purged;   ///< tombstones that the server has purged
-        std::uint64_t digest = 0;                             ///< sum of the hashes in `znodes`
-        std::uint64_t live = 0;                               ///< the same sum without tombstones
+    struct DurableServerState {
+        std::map<std::string, Versions, std::less<>> znodes;           ///< by path; no entry is empty
+        std::map<std::string, Version, std::less<>> purgedTombstones;  ///< tombstones that the server has purged
+        std::uint64_t digest = 0;                                      ///< sum of the hashes in `znodes`
+        std::uint64_t liveDigest = 0;  ///< sum of the hashes in `znodes`, excluding tombstones
     };
 
     static Version versionOf(trace::TxnRef txn, const trace::Tables& tables);
-    static trace::EventTypeSet kinds() {
+    static trace::EventTypeSet eventTypes() {
         return trace::EventTypeSet::of<trace::VersionStored, trace::TombstonePurged, trace::DiskLost>();
     }
     void observe(const trace::Record& r, const trace::Tables& tables);
 
-    const Server& of(NodeId node) const;
+    const DurableServerState& serverState(NodeId node) const;
     /// Returns the znode's versions on the server's disk, which may be none.
     const Versions& versions(NodeId node, std::string_view path) const;
     /// Returns the newest version, or null if there is none.
-    const Version* find(NodeId node, std::string_view path) const;
+    const Version* newestVersion(NodeId node, std::string_view path) const;
     /// Returns the znode's tombstone that the server has purged, or null if there is none.
-    const Version* purged(NodeId node, std::string_view path) const;
+    const Version* purgedTombstone(NodeId node, std::string_view path) const;
 
     /// Returns true if any server has this version of the znode.
-    bool isAnywhere(std::string_view path, Zxid version) const;
+    bool isOnAnyServer(std::string_view path, Zxid version) const;
 
 private:
-    static void erase(Server& server, const std::string& path, Zxid version);
-    static void insert(Server& server, const std::string& path, const Version& version);
+    static void erase(DurableServerState& server, const std::string& path, Zxid version);
+    static void insert(DurableServerState& server, const std::string& path, const Version& version);
 
-    std::map<NodeId, Server> m_servers;
+    std::map<NodeId, DurableServerState> m_servers;
 };
 
 }  // namespace qs::check

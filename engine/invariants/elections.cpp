@@ -16,10 +16,11 @@ using trace::Role;
 class Elections : public LogChecker {
 public:
     Elections(const Membership& membership, const TimeLimits& limits)
-        : LogChecker("Z-20", "Elections",
-                     "A node votes for itself with its persisted epoch and zxid, and leads only with a quorum of "
-                     "matching votes. Rounds increase, and no node follows a non-leader for longer than initLimit.",
-                     trace::EventTypeSet::all()),
+        : LogChecker(
+              "Z-20", "Elections",
+              "A node votes for itself with its persisted epoch and zxid, and leads only with a quorum of matching "
+              "votes. Election rounds increase, and no node follows a non-leader for longer than initLimit.",
+              trace::EventTypeSet::all()),
           m_membership(membership),
           m_limits(limits) {}
 
@@ -88,9 +89,9 @@ private:
         if (e.voteFor == r.node) onOwnVote(r, e, tables);
         const bool joined = !node.hasVoted && e.round > 0 && node.joinableBefore.contains(e.round - 1);
         const bool grows = node.hasVoted ? e.round >= node.round : e.round > node.round || joined;
-        evaluated(node.round > 0);
+        recordEvaluation(node.round > 0);
         if (!grows) {
-            violated(r, makeText<Phrase::RoundDecreased>(r.node, e.round, node.round));
+            reportViolation(r, makeText<Phrase::RoundDecreased>(r.node, e.round, node.round));
         }
         node.round = e.round;
         node.hasVoted = true;
@@ -98,11 +99,12 @@ private:
     }
 
     void onOwnVote(const trace::Record& r, const trace::VoteChanged& vote, const trace::Tables& tables) {
-        const DurableLogs::Log& log = m_disks->of(r.node);
+        const DurableLogs::Log& log = m_disks->logOf(r.node);
         const Zxid last = log.txns.empty() ? Zxid{} : tables.zxid(log.txns.back());
-        evaluated(log.currentEpoch > Epoch{});
+        recordEvaluation(log.currentEpoch > Epoch{});
         if (vote.peerEpoch == log.currentEpoch && vote.zxid == last) return;
-        violated(r, makeText<Phrase::VoteDiffersFromDisk>(r.node, vote.peerEpoch, vote.zxid, log.currentEpoch, last));
+        reportViolation(
+            r, makeText<Phrase::VoteDiffersFromDisk>(r.node, vote.peerEpoch, vote.zxid, log.currentEpoch, last));
     }
 
     void onRole(const trace::Record& r, Node& node, const trace::RoleChanged& e) {
@@ -116,15 +118,15 @@ private:
         } else if (e.role == Role::Leading && e.phase == Phase::Discovery) {
             onWon(r, node);
         } else if (follows && e.phase == Phase::Discovery) {
-            evaluated(node.isTimely());
+            recordEvaluation(node.isTimely());
             if (node.isTimely()) node.leaderDeadline = r.at + m_limits.initTimeout();
         }
     }
 
-    /// Checks a node that has started to lead. It needs a quorum of votes for it with the same epoch. Votes from
-    /// LOOKING peers and from peers that already have a leader both count.
+    /// Checks that a new leader has a quorum of votes with the same epoch. Votes count whether the peer is LOOKING or
+    /// already has a leader.
     void onWon(const trace::Record& r, const Node& node) {
-        evaluated(true);
+        recordEvaluation(true);
         NodeSet best;
         for (const Epoch epoch : epochsFor(r.node, node)) {
             NodeSet agree;
@@ -136,7 +138,7 @@ private:
             if (m_membership.isQuorum(agree)) return;
             if (agree.size() > best.size()) best = agree;
         }
-        violated(r, makeText<Phrase::LeaderWithoutVoteQuorum>(r.node, best.size(), m_membership.voters.size()));
+        reportViolation(r, makeText<Phrase::LeaderWithoutVoteQuorum>(r.node, best.size(), m_membership.voters.size()));
     }
     static std::set<Epoch> epochsFor(NodeId leader, const Node& node) {
         std::set<Epoch> out;
@@ -150,11 +152,11 @@ private:
 
     void reportLeaderTimeout(const trace::Record& r, Node& node) {
         node.leaderDeadline = VirtualTime::never();
-        violated(r, makeText<Phrase::WaitsForLeaderTooLong>(r.node, m_limits.initTimeout()));
+        reportViolation(r, makeText<Phrase::WaitsForLeaderTooLong>(r.node, m_limits.initTimeout()));
     }
 
     /// Tracks the faults that exempt a node from initLimit: being frozen or slow, clock drift, or held timers. A crash
-    /// clears the node's votes and its freeze, but not the other faults.
+    /// clears the node's votes and unfreezes it. The other faults persist.
     void trackFaults(const trace::Record& r, Node& node) {
         if (trace::as<trace::NodeFrozen>(r)) node.frozen = true;
         if (trace::as<trace::NodeThawed>(r)) node.frozen = false;
@@ -178,7 +180,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> elections(const Membership& membership, const TimeLimits& limits) {
+std::unique_ptr<Checker> makeElectionsChecker(const Membership& membership, const TimeLimits& limits) {
     return makeChecker<Elections>(membership, limits);
 }
 

@@ -13,15 +13,15 @@ namespace {
 /// Derives each session's ephemeral znodes from the committed transactions, independently of the engine's tree.
 class EphemeralsEndWithSession : public TreeChecker {
 public:
-    explicit EphemeralsEndWithSession(SharedTree tree)
+    explicit EphemeralsEndWithSession(CommittedTreePtr tree)
         : TreeChecker("S-09", "Ephemeral cleanup",
                       "Closing a session deletes exactly that session's ephemeral znodes, in one transaction, on every "
                       "replica.",
-                      std::move(tree), ReplicaDigests::kinds()) {}
+                      std::move(tree), ReplicaDigests::eventTypes()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
-        forEachNewCommit(r, [&](const CommittedTree::Step& step) {
+        forEachNewCommit(r, [&](const CommittedTree::CommittedTxn& step) {
             const tree::Txn& txn = *tables.txn(step.txn);
             if (const auto* close = std::get_if<tree::CloseSessionTxn>(&txn.body)) {
                 verify(r, txn, *close);
@@ -29,12 +29,12 @@ public:
                 trackEphemerals(txn);
             }
         });
-        const CommittedTree::Step* step = nullptr;
+        const CommittedTree::CommittedTxn* step = nullptr;
         const auto found = m_digests.update(r, tables, *m_tree, step);
         if (found != ReplicaDigests::Comparison::Diverged) return;
         const tree::Txn& txn = *tables.txn(step->txn);
         if (!std::holds_alternative<tree::CloseSessionTxn>(txn.body)) return;
-        violated(r, makeText<Phrase::WrongTreeAfterClose>(txn.session, txn.zxid, r.node));
+        reportViolation(r, makeText<Phrase::WrongTreeAfterClose>(txn.session, txn.zxid, r.node));
     }
 
 private:
@@ -62,13 +62,14 @@ private:
         const Paths own = std::move(m_owned[txn.session]);
         m_owned.erase(txn.session);
         const Paths named(close.paths.begin(), close.paths.end());
-        evaluated(!own.empty());
+        recordEvaluation(!own.empty());
         for (const std::string& path : own) {
-            if (!named.contains(path)) violated(r, makeText<Phrase::CloseLeavesEphemeral>(txn.session, txn.zxid, path));
+            if (!named.contains(path))
+                reportViolation(r, makeText<Phrase::CloseLeavesEphemeral>(txn.session, txn.zxid, path));
         }
         for (const std::string& path : named) {
             if (!own.contains(path))
-                violated(r, makeText<Phrase::CloseDeletesUnownedZnode>(txn.session, txn.zxid, path));
+                reportViolation(r, makeText<Phrase::CloseDeletesUnownedZnode>(txn.session, txn.zxid, path));
         }
     }
 
@@ -78,7 +79,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> ephemeralsEndWithSession(SharedTree tree) {
+std::unique_ptr<Checker> makeEphemeralsEndWithSessionChecker(CommittedTreePtr tree) {
     return makeChecker<EphemeralsEndWithSession>(std::move(tree));
 }
 

@@ -16,12 +16,12 @@ namespace {
 /// existed neither before nor after the change are skipped, because setWatches sends such events for deleted znodes.
 class EventsNeedRead : public TreeChecker {
 public:
-    explicit EventsNeedRead(SharedTree tree)
-        : TreeChecker("S-16", "Watch events need READ",
-                      "A client never receives a watch event for a znode that it may not read, either on a change or "
-                      "after reconnecting.",
+    explicit EventsNeedRead(CommittedTreePtr tree)
+        : TreeChecker("S-16", "Watch events require READ",
+                      "A client never receives a watch event for a znode that it lacks permission to read, even after "
+                      "reconnecting.",
                       std::move(tree),
-                      ReadOnlyServers::kinds() | ConnectionIdentities::kinds() |
+                      ReadOnlyServers::eventTypes() | ConnectionIdentities::eventTypes() |
                           trace::EventTypeSet::of<trace::Applied, trace::TreeReset, trace::WatchFired>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
@@ -40,18 +40,19 @@ public:
 private:
     void verify(const trace::Record& r, const trace::WatchFired& fired, const std::string& path) {
         const Zxid at = m_lastApplied[r.node];
-        std::vector<const CommittedTree::Node*> states = m_tree->between(path, CommittedTree::before(at), at);
-        states.push_back(m_tree->find(path, CommittedTree::before(at)));
-        std::erase_if(states, [](const CommittedTree::Node* n) { return !n || !n->exists; });
+        std::vector<const CommittedTree::CommittedZnodeState*> states =
+            m_tree->statesBetween(path, CommittedTree::precedingZxid(at), at);
+        states.push_back(m_tree->findZnode(path, CommittedTree::precedingZxid(at)));
+        std::erase_if(states, [](const CommittedTree::CommittedZnodeState* n) { return !n || !n->exists; });
         if (states.empty()) return;
-        const IdentityHashes& identities = m_identities.of(fired.connection);
-        const auto guarded = [](const CommittedTree::Node* n) { return isRestricted(n->znode.acl); };
-        const auto readable = [&](const CommittedTree::Node* n) {
-            return permits(n->znode.acl, tree::Perm::Read, identities).value_or(true);
+        const IdentityHashes& identities = m_identities.identitiesOf(fired.connection);
+        const auto guarded = [](const CommittedTree::CommittedZnodeState* n) { return isRestrictedAcl(n->znode.acl); };
+        const auto readable = [&](const CommittedTree::CommittedZnodeState* n) {
+            return aclPermits(n->znode.acl, tree::Perm::Read, identities).value_or(true);
         };
-        evaluated(std::ranges::any_of(states, guarded));
+        recordEvaluation(std::ranges::any_of(states, guarded));
         if (!std::ranges::any_of(states, readable)) {
-            violated(r, makeText<Phrase::EventWithoutReadPermission>(fired.session, path));
+            reportViolation(r, makeText<Phrase::EventWithoutReadPermission>(fired.session, path));
         }
     }
 
@@ -62,7 +63,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> eventsNeedRead(SharedTree tree) {
+std::unique_ptr<Checker> makeEventsRequireReadPermissionChecker(CommittedTreePtr tree) {
     return makeChecker<EventsNeedRead>(std::move(tree));
 }
 

@@ -42,25 +42,25 @@ private:
     using Direction = std::pair<std::uint32_t, NodeId>;  ///< a connection and the sending node
 
     void onReceived(const trace::Record& r, const trace::MessageReceived& e) {
-        evaluated(true);
+        recordEvaluation(true);
         const auto known = m_connections.find(e.sent);
         if (known == m_connections.end()) {
-            violated(r, makeText<Phrase::ArrivesTwice>(e.kind, e.from, r.node));
+            reportViolation(r, makeText<Phrase::ArrivesTwice>(e.kind, e.from, r.node));
             return;
         }
         const Direction direction{known->second, e.from};
         m_connections.erase(known);
         if (m_closed.contains({direction.first, r.node}))
-            violated(r, makeText<Phrase::ArrivesAfterClose>(e.kind, e.from, r.node));
-        if (m_copies.erase(e.sent) > 0) violated(r, makeText<Phrase::ArrivesTwice>(e.kind, e.from, r.node));
+            reportViolation(r, makeText<Phrase::ArrivesAfterClose>(e.kind, e.from, r.node));
+        if (m_copies.erase(e.sent) > 0) reportViolation(r, makeText<Phrase::ArrivesTwice>(e.kind, e.from, r.node));
         if (m_lost.contains(direction)) {
-            violated(r, makeText<Phrase::ArrivesAfterLoss>(e.kind, e.from, r.node));
+            reportViolation(r, makeText<Phrase::ArrivesAfterLoss>(e.kind, e.from, r.node));
         }
         const std::deque<std::uint64_t>& waiting = m_directions[direction];
         if (std::find(waiting.begin(), waiting.end(), e.sent) == waiting.end()) {
-            violated(r, makeText<Phrase::ReceivedUnsentMessage>(e.kind, r.node, e.from));
+            reportViolation(r, makeText<Phrase::ReceivedUnsentMessage>(e.kind, r.node, e.from));
         } else if (waiting.front() != e.sent) {
-            violated(r, makeText<Phrase::MessageReordered>(e.kind, e.from, r.node, waiting.front()));
+            reportViolation(r, makeText<Phrase::MessageReordered>(e.kind, e.from, r.node, waiting.front()));
         }
         removeMessage(direction, e.sent);
     }
@@ -69,7 +69,7 @@ private:
         const auto known = m_connections.find(e.sent);
         if (known == m_connections.end()) return;
         // The record's node is the sender only for Lost. Otherwise the sender is unknown, so search both directions.
-        if (e.reason == trace::DropReason::Lost) {
+        if (e.reason == trace::DropReason::DroppedByCommand) {
             m_lost.insert({known->second, r.node});
             removeMessage({known->second, r.node}, e.sent);
         } else {
@@ -100,7 +100,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> fifo() {
+std::unique_ptr<Checker> makeFifoChecker() {
     return makeChecker<Fifo>();
 }
 

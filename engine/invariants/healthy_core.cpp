@@ -15,7 +15,8 @@ bool HealthyCore::observe(const trace::Record& r, const trace::Tables& tables) {
     return isFault;
 }
 
-/// Returns true if the command counts as a fault. All commands do, except `client ...` and those of external clients.
+/// Returns true if the command counts as a fault. This applies to every command except `client ...` commands and those
+/// from external clients.
 bool HealthyCore::onCommand(const trace::CommandIssued& command, const trace::Tables& tables) {
     return command.source != trace::CommandSource::ExternalClient && !tables.text(command.text).starts_with("client ");
 }
@@ -81,7 +82,7 @@ bool HealthyCore::isLinkHealthy(NodeId a, NodeId b) const {
 
 NodeSet HealthyCore::reachableFrom(NodeId node) const {
     NodeSet out;
-    for (const NodeId other : m_membership.all().nodes())
+    for (const NodeId other : m_membership.allMembers().nodes())
         if (of(other).isHealthy() && (other == node || isLinkHealthy(node, other))) out.insert(other);
     return out;
 }
@@ -90,7 +91,7 @@ NodeSet HealthyCore::reachableFrom(NodeId node) const {
 bool HealthyCore::isClosed(NodeSet core) const {
     for (const NodeId inside : core.nodes()) {
         if (core.intersect(reachableFrom(inside)) != core) return false;
-        for (const NodeId other : m_membership.all().nodes()) {
+        for (const NodeId other : m_membership.allMembers().nodes()) {
             if (core.contains(other) || of(other).isSilent()) continue;
             if (!m_cut.contains({other, inside})) return false;
         }

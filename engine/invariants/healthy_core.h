@@ -1,5 +1,5 @@
-// Determines the part of an ensemble that no active fault affects, using only the fault records. The liveness checker
-// considers only this core. Source: verification.md Z-23.
+// Computes the healthy core, which is the part of an ensemble that no active fault affects. It uses only the fault
+// records. The liveness checker considers only this core. Source: verification.md Z-23.
 #pragma once
 
 #include <map>
@@ -17,8 +17,9 @@ public:
     /// Applies one record, and returns true if it injects or clears a fault. The liveness deadlines are measured from
     /// the last such record.
     bool observe(const trace::Record& record, const trace::Tables& tables);
-    /// Returns the time of the last fault. A clog counts until its scheduled end, even if a command clears it earlier.
-    VirtualTime quietSince() const { return m_quietSince; }
+    /// Returns the time of the last fault. A stalled link counts as a fault until the scheduled end of the stall, even
+    /// if a command clears it earlier.
+    VirtualTime lastFaultTime() const { return m_quietSince; }
 
     /// Returns the core, or an empty set if there is none. The core contains a quorum of voters. Its nodes are healthy,
     /// reach each other without delay, and receive no messages from any other node.

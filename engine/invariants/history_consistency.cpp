@@ -9,9 +9,9 @@ namespace qs::check {
 
 namespace {
 
-/// A leader counts as synchronized from its synchronization phase, and a follower from its NEWLEADER ack, until it is
-/// LOOKING again or crashes. Two prospective leaders can have the same epoch, so only nodes with the same epoch and
-/// leader are compared.
+/// A leader counts as synchronized once it enters the synchronization phase, and a follower once it acknowledges
+/// NEWLEADER. This ends when the node crashes or returns to LOOKING. Two prospective leaders can have the same epoch,
+/// so only nodes with the same epoch and leader are compared.
 class HistoryConsistency : public LogChecker {
 public:
     explicit HistoryConsistency(const Membership& membership)
@@ -50,16 +50,16 @@ private:
         if (mine == m_synced.end()) return;
         for (const auto& [other, with] : m_synced) {
             if (other == r.node || with != mine->second) continue;
-            const DurableLogs::Log& a = m_disks->of(r.node);
-            const DurableLogs::Log& b = m_disks->of(other);
+            const DurableLogs::Log& a = m_disks->logOf(r.node);
+            const DurableLogs::Log& b = m_disks->logOf(other);
             const std::size_t common = std::min(a.txns.size(), b.txns.size());
-            evaluated(common > 0);
+            recordEvaluation(common > 0);
             const bool related = common == 0 || (a.validLength >= common && b.validLength >= common &&
                                                  a.txns[common - 1] == b.txns[common - 1]);
             if (related) continue;
-            violated(r,
-                     makeText<Phrase::DisksDiffer>(r.node, other, with.second, with.first, common,
-                                                   tables.zxid(a.txns[common - 1]), tables.zxid(b.txns[common - 1])));
+            reportViolation(
+                r, makeText<Phrase::DisksDiffer>(r.node, other, with.second, with.first, common,
+                                                 tables.zxid(a.txns[common - 1]), tables.zxid(b.txns[common - 1])));
             return;
         }
     }
@@ -70,7 +70,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> historyConsistency(const Membership& membership) {
+std::unique_ptr<Checker> makeHistoryConsistencyChecker(const Membership& membership) {
     return makeChecker<HistoryConsistency>(membership);
 }
 

@@ -2,7 +2,7 @@
 
 namespace qs::check {
 
-bool isPrefix(trace::TxnRef a, trace::TxnRef b, const trace::Tables& tables) {
+bool isHistoryPrefix(trace::TxnRef a, trace::TxnRef b, const trace::Tables& tables) {
     const Zxid end = tables.zxid(a);
     while (b && tables.zxid(b) > end)
         b = tables.previous(b);

@@ -8,6 +8,6 @@ namespace qs::check {
 
 /// Returns true if the history that ends at `a` is a prefix of the one that ends at `b`. Runs in time linear in the
 /// distance between them.
-bool isPrefix(trace::TxnRef a, trace::TxnRef b, const trace::Tables& tables);
+bool isHistoryPrefix(trace::TxnRef a, trace::TxnRef b, const trace::Tables& tables);
 
 }  // namespace qs::check

@@ -11,13 +11,13 @@ void ConnectionIdentities::update(const trace::Record& record) {
     if (const auto* e = trace::as<trace::ClientDisconnected>(record)) m_hashes.erase(e->connection);
 }
 
-const IdentityHashes& ConnectionIdentities::of(ConnectionId connection) const {
+const IdentityHashes& ConnectionIdentities::identitiesOf(ConnectionId connection) const {
     static const IdentityHashes nobody;
     const auto it = m_hashes.find(connection);
     return it == m_hashes.end() ? nobody : it->second;
 }
 
-std::optional<bool> permits(const tree::AclList& acl, tree::Perm perm, const IdentityHashes& identities) {
+std::optional<bool> aclPermits(const tree::AclList& acl, tree::Perm perm, const IdentityHashes& identities) {
     if (acl->empty()) return true;
     const auto hasIdentity = [&](std::uint64_t identity) {
         return std::ranges::find(identities, identity) != identities.end();

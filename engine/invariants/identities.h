@@ -16,11 +16,11 @@ using IdentityHashes = std::vector<std::uint64_t>;  ///< values of tree::identit
 
 class ConnectionIdentities {
 public:
-    static trace::EventTypeSet kinds() {
+    static trace::EventTypeSet eventTypes() {
         return trace::EventTypeSet::of<trace::Authenticated, trace::ClientDisconnected>();
     }
     void update(const trace::Record& record);
-    const IdentityHashes& of(ConnectionId connection) const;
+    const IdentityHashes& identitiesOf(ConnectionId connection) const;
 
 private:
     std::map<ConnectionId, IdentityHashes> m_hashes;
@@ -28,9 +28,9 @@ private:
 
 /// Returns whether `acl` grants `perm` to a client with these identities, or nullopt if that depends on the client's
 /// address, which is not in the trace. An empty ACL grants everything.
-std::optional<bool> permits(const tree::AclList& acl, tree::Perm perm, const IdentityHashes& identities);
+std::optional<bool> aclPermits(const tree::AclList& acl, tree::Perm perm, const IdentityHashes& identities);
 /// Returns true unless `acl` is the open ACL, which grants everything to everyone.
-inline bool isRestricted(const tree::AclList& acl) {
+inline bool isRestrictedAcl(const tree::AclList& acl) {
     return acl != tree::openAcl() && *acl != *tree::openAcl();
 }
 

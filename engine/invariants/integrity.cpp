@@ -12,8 +12,9 @@ namespace {
 class Integrity : public Checker {
 public:
     Integrity()
-        : Checker("Z-02", "Integrity", "A node delivers a transaction only if the leader of its epoch proposed it.",
-                  trace::EventTypeSet::of<trace::Proposed, trace::Applied>() | PreexistingTxns::kinds()) {}
+        : Checker("Z-02", "Integrity",
+                  "A node delivers a transaction only if the leader of that transaction's epoch proposed it.",
+                  trace::EventTypeSet::of<trace::Proposed, trace::Applied>() | PreexistingTxns::eventTypes()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* proposed = trace::as<trace::Proposed>(r)) {
@@ -21,9 +22,10 @@ public:
         } else if (const trace::TxnRef before = m_initialDisk.observe(r)) {
             m_proposed.insert(before);
         } else if (const auto* applied = trace::as<trace::Applied>(r)) {
-            evaluated(true);
+            recordEvaluation(true);
             if (m_proposed.contains(applied->txn)) return;
-            violated(r, makeText<Phrase::AppliedUnproposedTxn>(r.node, applied->zxid, txnName(applied->txn, tables)));
+            reportViolation(
+                r, makeText<Phrase::AppliedUnproposedTxn>(r.node, applied->zxid, txnName(applied->txn, tables)));
         }
     }
 
@@ -34,7 +36,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> integrity() {
+std::unique_ptr<Checker> makeIntegrityChecker() {
     return makeChecker<Integrity>();
 }
 

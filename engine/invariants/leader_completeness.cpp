@@ -13,8 +13,8 @@ class LeaderCompleteness : public Checker {
 public:
     LeaderCompleteness()
         : Checker("Z-08", "Leader completeness",
-                  "Every transaction committed in an epoch is in the initial history of all later epochs, even if it "
-                  "is committed late.",
+                  "Every transaction committed in an epoch is in the initial history of all later epochs, even if a "
+                  "deposed leader commits it late.",
                   trace::EventTypeSet::of<trace::EpochEstablished, trace::Committed>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
@@ -31,7 +31,7 @@ private:
         if (later != m_initial.end()) verify(r, e.txn, *later, tables);
         const auto earlier = m_initial.lower_bound(e.epoch);
         if (earlier != m_initial.begin()) verify(r, std::prev(earlier)->second, {e.epoch, e.txn}, tables);
-        // This epoch can already have commits only if its number is reused after a disk loss.
+        // A newly established epoch has earlier commits only if its number was reused after a disk loss.
         const auto committed = m_committed.upper_bound(e.epoch);
         if (committed != m_committed.begin()) verify(r, std::prev(committed)->second, {e.epoch, e.txn}, tables);
         m_initial.try_emplace(e.epoch, e.txn);
@@ -43,10 +43,10 @@ private:
     }
     void verify(const trace::Record& r, trace::TxnRef required, const std::pair<Epoch, trace::TxnRef>& initial,
                 const trace::Tables& tables) {
-        evaluated(static_cast<bool>(required));
-        if (isPrefix(required, initial.second, tables)) return;
-        violated(r, makeText<Phrase::EpochMissingCommittedTxn>(initial.first, tables.zxid(required),
-                                                               txnName(required, tables)));
+        recordEvaluation(static_cast<bool>(required));
+        if (isHistoryPrefix(required, initial.second, tables)) return;
+        reportViolation(r, makeText<Phrase::EpochMissingCommittedTxn>(initial.first, tables.zxid(required),
+                                                                      txnName(required, tables)));
     }
 
     std::map<Epoch, trace::TxnRef> m_initial;    ///< last transaction of the initial history of each epoch
@@ -55,7 +55,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> leaderCompleteness() {
+std::unique_ptr<Checker> makeLeaderCompletenessChecker() {
     return makeChecker<LeaderCompleteness>();
 }
 

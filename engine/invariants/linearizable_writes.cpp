@@ -17,23 +17,23 @@ namespace {
 /// observes, so it constrains more pairs of writes.
 class LinearizableWrites : public TreeChecker {
 public:
-    explicit LinearizableWrites(SharedTree tree)
+    explicit LinearizableWrites(CommittedTreePtr tree)
         : TreeChecker(
               "S-01", "Linearizable writes",
               "Every write response matches a committed transaction. A write that starts after another has completed "
               "gets a higher zxid.",
               std::move(tree),
-              ReadOnlyServers::kinds() | trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn,
-                                                                 trace::ClientDisconnected, trace::Proposed>()) {}
+              ReadOnlyServers::eventTypes() | trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn,
+                                                                      trace::ClientDisconnected, trace::Proposed>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
         m_readOnly.update(r);
         if (const auto* call = trace::as<trace::ClientCall>(r)) {
-            if (opcode::writes(call->opcode)) m_calls[{call->connection, call->xid}] = {m_completed, m_proposed};
+            if (opcode::isWrite(call->opcode)) m_calls[{call->connection, call->xid}] = {m_completed, m_proposed};
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
             const auto it = m_calls.find({response->connection, response->xid});
-            if (it == m_calls.end() || !opcode::writes(response->opcode)) return;
+            if (it == m_calls.end() || !opcode::isWrite(response->opcode)) return;
             if (!m_readOnly.contains(r.node)) verify(r, *response, it->second, tables);
             m_calls.erase(it);
         } else if (const auto* proposed = trace::as<trace::Proposed>(r)) {
@@ -52,44 +52,45 @@ private:
 
     void verify(const trace::Record& r, const trace::ClientReturn& response, const Call& before,
                 const trace::Tables& tables) {
-        evaluated(before.completed > Zxid{});
+        recordEvaluation(before.completed > Zxid{});
         const std::string what = trace::opcodeName(response.opcode);
         if (response.zxid <= before.completed) {
-            violated(r, makeText<Phrase::WriteOrderedBeforeCompleted>(what, response.session, response.zxid,
-                                                                      before.completed));
+            reportViolation(r, makeText<Phrase::WriteOrderedBeforeCompleted>(what, response.session, response.zxid,
+                                                                             before.completed));
         }
         // A server that follows an old leader may be unaware of a newer leader's proposals.
         if (response.zxid <= before.proposed && response.zxid.epoch() == before.proposed.epoch())
-            violated(r, makeText<Phrase::WriteProposedBeforeInvoked>(what, response.session, response.zxid));
+            reportViolation(r, makeText<Phrase::WriteProposedBeforeInvoked>(what, response.session, response.zxid));
         m_completed = std::max(m_completed, response.zxid);
-        const CommittedTree::Step* step = m_tree->step(response.zxid);
-        if (!step || step->record > r.seq) {
-            violated(r, makeText<Phrase::WriteNotCommitted>(what, response.session, response.zxid));
+        const CommittedTree::CommittedTxn* step = m_tree->findTxn(response.zxid);
+        if (!step || step->recordSeq > r.seq) {
+            reportViolation(r, makeText<Phrase::WriteNotCommitted>(what, response.session, response.zxid));
             return;
         }
         const tree::Txn& txn = *tables.txn(step->txn);
         if (txn.session != response.session || txn.cxid != response.xid) {
-            violated(r, makeText<Phrase::WriteZxidMismatch>(what, response.session, response.zxid));
+            reportViolation(r, makeText<Phrase::WriteZxidMismatch>(what, response.session, response.zxid));
         } else if (!matches(response, txn, *step)) {
-            violated(r, makeText<Phrase::WriteResultWrong>(what, response.session, response.error, response.zxid,
-                                                           txnName(txn.body)));
+            reportViolation(r, makeText<Phrase::WriteResultWrong>(what, response.session, response.error, response.zxid,
+                                                                  txnName(txn.body)));
         }
     }
 
-    bool matches(const trace::ClientReturn& response, const tree::Txn& txn, const CommittedTree::Step& step) const {
+    bool matches(const trace::ClientReturn& response, const tree::Txn& txn,
+                 const CommittedTree::CommittedTxn& step) const {
         if (const auto* refused = std::get_if<tree::ErrorTxn>(&txn.body)) return response.error == refused->code;
         if (response.error != tree::ErrorCode::Ok) return false;
         const std::string_view path = tree::pathOf(txn.body);
-        if (isSystem(path)) return true;
-        if (response.opcode == opcode::Multi) return response.content == step.results;
+        if (isSystemPath(path)) return true;
+        if (response.opcode == opcode::Multi) return response.content == step.multiResultsHash;
         tree::ContentHash expected;
-        if (opcode::creates(response.opcode)) expected.text(path);
+        if (opcode::isCreate(response.opcode)) expected.addText(path);
         const bool hasStat = response.opcode == opcode::SetData || response.opcode == opcode::SetAcl ||
-                             (opcode::creates(response.opcode) && response.opcode != opcode::Create);
+                             (opcode::isCreate(response.opcode) && response.opcode != opcode::Create);
         if (hasStat) {
-            const CommittedTree::Node* node = m_tree->find(path, txn.zxid);
+            const CommittedTree::CommittedZnodeState* node = m_tree->findZnode(path, txn.zxid);
             if (!node) return false;
-            expected.stat(tree::statOf(node->znode));
+            expected.addStat(tree::statOf(node->znode));
         }
         return response.content == expected.value();
     }
@@ -102,7 +103,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> linearizableWrites(SharedTree tree) {
+std::unique_ptr<Checker> makeLinearizableWritesChecker(CommittedTreePtr tree) {
     return makeChecker<LinearizableWrites>(std::move(tree));
 }
 

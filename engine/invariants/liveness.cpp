@@ -12,9 +12,9 @@ namespace qs::check {
 namespace {
 
 /// Checks the healthy core (healthy_core.h) at deadlines after the last fault. At the first deadline,
-/// TimeLimits::electionBound(), all nodes in the core must be serving in the same epoch. Further deadlines follow every
-/// syncLimit. At each one, every node must have kept serving, applied everything that the leader had applied at the
-/// previous deadline, and responded to all requests received by then.
+/// TimeLimits::maxElectionTime(), all nodes in the core must be serving in the same epoch. Further deadlines follow
+/// every syncLimit. At each one, every node must have kept serving, applied everything that the leader had applied at
+/// the previous deadline, and responded to all requests received by then.
 ///
 /// If the core converges with no outstanding requests before the first deadline, the invariant counts as evaluated
 /// immediately. Nothing is guaranteed if messages or disks are too slow for initLimit or syncLimit.
@@ -22,8 +22,8 @@ class Liveness : public Checker {
 public:
     Liveness(const Membership& membership, const TimeLimits& limits)
         : Checker("Z-23", "Liveness",
-                  "Once a quorum is free of faults and outside interference, it elects a leader in bounded time, its "
-                  "members converge, and every request gets a response."),
+                  "Once a quorum is free of faults and of interference from other nodes, it elects a leader in bounded "
+                  "time. The quorum's members converge, and every request gets a response."),
           m_faults(membership),
           m_limits(limits) {}
 
@@ -38,10 +38,10 @@ public:
             m_pastFirstDeadline = false;
             m_maxLatency = m_maxWriteLatency = {};
             m_measured = 0;
-            m_due = m_faults.quietSince() + m_limits.electionBound();
+            m_due = m_faults.lastFaultTime() + m_limits.maxElectionTime();
             m_done = m_core.empty();
-        } else if (moved && !m_done && r.at >= m_faults.quietSince() && isSettled()) {
-            evaluated(true);
+        } else if (moved && !m_done && r.at >= m_faults.lastFaultTime() && isSettled()) {
+            recordEvaluation(true);
             m_done = true;
         }
     }
@@ -88,7 +88,7 @@ private:
     /// Measures message latency within the core, sampling one message at a time.
     void measureLatency(const trace::Record& r) {
         if (const auto* sent = trace::as<trace::MessageSent>(r)) {
-            if (m_measured != 0 || sent->channel != trace::Channel::Quorum || r.at < m_faults.quietSince()) return;
+            if (m_measured != 0 || sent->channel != trace::Channel::Quorum || r.at < m_faults.lastFaultTime()) return;
             if (!m_core.contains(r.node) || !m_core.contains(sent->to)) return;
             m_measured = r.seq;
             m_sentAt = r.at;
@@ -100,14 +100,14 @@ private:
             if (dropped->sent == m_measured) m_measured = 0;
         }
     }
-    /// Measures the core's disk latency, from the record that caused a write until the write is durable. If the cause
-    /// is no longer buffered, the oldest buffered time is used.
+    /// Measures the core's disk latency, from the record that caused a write until the write is durable. If that record
+    /// is no longer in m_times, the oldest time in m_times is used.
     void measureDisk(const trace::Record& r) {
         m_times.resize(TimeBufferSize);
         m_times[r.seq % TimeBufferSize] = r.at;
         if (!trace::as<trace::Persisted>(r) || r.cause == 0 || !m_core.contains(r.node)) return;
         const VirtualTime begun = m_times[(r.seq - r.cause < TimeBufferSize ? r.cause : r.seq + 1) % TimeBufferSize];
-        if (begun >= m_faults.quietSince()) m_maxWriteLatency = std::max(m_maxWriteLatency, r.at - begun);
+        if (begun >= m_faults.lastFaultTime()) m_maxWriteLatency = std::max(m_maxWriteLatency, r.at - begun);
     }
     /// Returns true if the timeouts are long enough for the measured latencies. Joining a leader takes eight sequential
     /// messages and two writes on each side. A ping waits up to half a tick and then makes a round trip. A request
@@ -169,7 +169,7 @@ private:
 
     void verify(const trace::Record& r, const trace::Tables& tables) {
         if (m_core.empty() || !canKeepLeader()) {
-            evaluated(false);
+            recordEvaluation(false);
             m_done = true;
             m_due = VirtualTime::never();
         } else if (m_pastFirstDeadline) {
@@ -189,28 +189,31 @@ private:
         m_gaveUp.clear();
     }
     void checkElected(const trace::Record& r) {
-        evaluated(true);
+        recordEvaluation(true);
         m_done = true;
         m_pastFirstDeadline = true;
         const Node* leader = leaderOfCore();
         if (!leader) {
-            violated(r, makeText<Phrase::NoCommonEpoch>(coreText(), m_faults.quietSince(), m_limits.electionBound()));
+            reportViolation(
+                r, makeText<Phrase::NoCommonEpoch>(coreText(), m_faults.lastFaultTime(), m_limits.maxElectionTime()));
         }
         startPeriod(leader);
     }
     void checkProgress(const trace::Record& r, const trace::Tables& tables) {
-        evaluated(true);
-        const VirtualTime since = m_faults.quietSince();
+        recordEvaluation(true);
+        const VirtualTime since = m_faults.lastFaultTime();
         for (const NodeId n : m_core.nodes()) {
             const Node& node = m_nodes[n];
             if (m_stoppedServing.contains(n))
-                return violated(r, makeText<Phrase::StopsServing>(coreText(), since, n, m_previousDeadline));
-            if (!isPrefix(m_common, node.applied, tables))
-                return violated(r, makeText<Phrase::MissingCommittedTxns>(coreText(), since, n, m_previousDeadline));
-            if (m_gaveUp.contains(n)) return violated(r, makeText<Phrase::ClientTimedOut>(coreText(), since, n));
+                return reportViolation(r, makeText<Phrase::StopsServing>(coreText(), since, n, m_previousDeadline));
+            if (!isHistoryPrefix(m_common, node.applied, tables))
+                return reportViolation(
+                    r, makeText<Phrase::MissingCommittedTxns>(coreText(), since, n, m_previousDeadline));
+            if (m_gaveUp.contains(n)) return reportViolation(r, makeText<Phrase::ClientTimedOut>(coreText(), since, n));
             for (const auto& [connection, pending] : node.pending) {
                 if (pending.front() <= m_previousDeadline)
-                    return violated(r, makeText<Phrase::RequestStillPending>(coreText(), since, n, pending.front()));
+                    return reportViolation(
+                        r, makeText<Phrase::RequestStillPending>(coreText(), since, n, pending.front()));
             }
         }
     }
@@ -238,7 +241,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> liveness(const Membership& membership, const TimeLimits& limits) {
+std::unique_ptr<Checker> makeLivenessChecker(const Membership& membership, const TimeLimits& limits) {
     return makeChecker<Liveness>(membership, limits);
 }
 

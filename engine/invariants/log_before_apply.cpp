@@ -15,8 +15,8 @@ class LogBeforeApply : public Checker {
 public:
     explicit LogBeforeApply(const Membership& membership)
         : Checker("Z-14", "Log before apply",
-                  "A voter applies a transaction only after appending it to its own log or receiving it in a snapshot.",
-                  trace::EventTypeSet::of<trace::TxnLogged, trace::Applied>() | PreexistingTxns::kinds()),
+                  "A voter applies only transactions that it has appended to its own log or received in a snapshot.",
+                  trace::EventTypeSet::of<trace::TxnLogged, trace::Applied>() | PreexistingTxns::eventTypes()),
           m_membership(membership) {}
 
     void observe(const trace::Record& r, const trace::Tables&) override {
@@ -26,9 +26,9 @@ public:
             m_accepted[r.node].insert(before);
         } else if (const auto* applied = trace::as<trace::Applied>(r)) {
             if (!m_membership.voters.contains(r.node)) return;
-            evaluated(true);
+            recordEvaluation(true);
             if (m_accepted[r.node].contains(applied->txn)) return;
-            violated(r, makeText<Phrase::AppliedUnloggedTxn>(r.node, applied->zxid));
+            reportViolation(r, makeText<Phrase::AppliedUnloggedTxn>(r.node, applied->zxid));
         }
     }
 
@@ -40,7 +40,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> logBeforeApply(const Membership& membership) {
+std::unique_ptr<Checker> makeLogBeforeApplyChecker(const Membership& membership) {
     return makeChecker<LogBeforeApply>(membership);
 }
 

@@ -8,13 +8,13 @@ namespace qs::check {
 
 class LogChecker : public Checker {
 public:
-    void setSharedState(const SharedState& shared) override { m_disks = shared.logs; }
+    void setSharedState(const SharedGhostState& shared) override { m_disks = shared.logs; }
 
 protected:
-    /// `kinds` lists the event types that the checker observes in addition to those of DurableLogs.
+    /// `eventTypes` lists the event types that the checker observes in addition to those of DurableLogs.
     LogChecker(std::string_view id, std::string_view name, std::string_view description,
-               const trace::EventTypeSet& kinds)
-        : Checker(id, name, description, kinds | DurableLogs::kinds()) {}
+               const trace::EventTypeSet& eventTypes)
+        : Checker(id, name, description, eventTypes | DurableLogs::eventTypes()) {}
 
     std::shared_ptr<DurableLogs> m_disks = std::make_shared<DurableLogs>();
 };

@@ -27,7 +27,7 @@ public:
         m_disks->observe(r, tables);
         if (const auto* persisted = trace::as<trace::Persisted>(r)) {
             auto& waiting = m_waiting[r.node];
-            const bool txn = persisted->what == trace::DurableKind::Txn;
+            const bool txn = persisted->what == trace::PersistedKind::Txn;
             if (txn && !waiting.empty() && waiting.front() == persisted->txn) waiting.pop_front();
         } else if (const auto* logged = trace::as<trace::TxnLogged>(r)) {
             m_waiting[r.node].push_back(logged->txn);
@@ -40,12 +40,12 @@ public:
 
 private:
     void onServing(const trace::Record& r, const trace::ServingStarted& e, const trace::Tables& tables) {
-        evaluated(static_cast<bool>(e.txn));
+        recordEvaluation(static_cast<bool>(e.txn));
         if (!e.txn) return;
         if (!replayReaches(r.node, e.txn, tables)) {
-            violated(r, makeText<Phrase::ServesBeyondLog>(r.node, e.zxid));
+            reportViolation(r, makeText<Phrase::ServesBeyondLog>(r.node, e.zxid));
         } else if (const auto digest = digestAt(e.txn, tables); digest && *digest != e.digest) {
-            violated(r, makeText<Phrase::TreeDiffersFromLog>(r.node, e.zxid));
+            reportViolation(r, makeText<Phrase::TreeDiffersFromLog>(r.node, e.zxid));
         }
     }
 
@@ -61,8 +61,8 @@ private:
     }
 
     bool replayReaches(NodeId node, trace::TxnRef end, const trace::Tables& tables) {
-        if (m_disks->holds(node, end, tables)) return true;
-        const DurableLogs::Log& log = m_disks->of(node);
+        if (m_disks->contains(node, end, tables)) return true;
+        const DurableLogs::Log& log = m_disks->logOf(node);
         if (log.validLength != log.txns.size()) return false;
         trace::TxnRef at = log.txns.empty() ? trace::TxnRef{} : log.txns.back();
         for (const trace::TxnRef next : m_waiting[node]) {
@@ -78,7 +78,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> memoryMatchesLog() {
+std::unique_ptr<Checker> makeMemoryMatchesLogChecker() {
     return makeChecker<MemoryMatchesLog>();
 }
 

@@ -196,7 +196,7 @@ private:
     void onDropped(const trace::MessageDropped& e) {
         const auto sent = m_sent.find(e.sent);
         if (sent == m_sent.end()) return;
-        if (e.reason == trace::DropReason::Lost && sent->second.connection != 0)
+        if (e.reason == trace::DropReason::DroppedByCommand && sent->second.connection != 0)
             m_lossy.insert(sent->second.connection);
         m_sent.erase(sent);
     }
@@ -218,25 +218,27 @@ private:
     /// Checks the message that the node has finished handling.
     void checkHandled(const trace::Record& r, Node& node) {
         node.handling = 0;
-        evaluated(node.expected != Outcome::Unchecked);
+        recordEvaluation(node.expected != Outcome::Unchecked);
         const bool byContents = node.refusal == RejectReason::LowEpoch ||
                                 (node.refusal == RejectReason::Inconsistent && mayBeInvalid(node.kind));
         switch (node.expected) {
             case Outcome::Handled:
                 if (node.refusal && !byContents)
-                    violated(r, makeText<Phrase::RejectedValidMessage>(r.node, node.kind, node.from,
-                                                                       Text(phraseOf(*node.refusal), {})));
+                    reportViolation(r, makeText<Phrase::RejectedValidMessage>(r.node, node.kind, node.from,
+                                                                              Text(phraseOf(*node.refusal), {})));
                 break;
             case Outcome::Refused:
                 if (!node.refusal)
-                    violated(r, makeText<Phrase::AcceptedUnexpectedMessage>(r.node, node.kind, node.from));
+                    reportViolation(r, makeText<Phrase::AcceptedUnexpectedMessage>(r.node, node.kind, node.from));
                 break;
             case Outcome::Illegal:
-                violated(r, node.refusal ? makeText<Phrase::ReceivedUnexpectedMessage>(r.node, node.kind, node.from)
-                                         : makeText<Phrase::AcceptedUnexpectedMessage>(r.node, node.kind, node.from));
+                reportViolation(r, node.refusal
+                                       ? makeText<Phrase::ReceivedUnexpectedMessage>(r.node, node.kind, node.from)
+                                       : makeText<Phrase::AcceptedUnexpectedMessage>(r.node, node.kind, node.from));
                 break;
             case Outcome::Replied:
-                if (!node.replied) violated(r, makeText<Phrase::NoReplyToLookingPeer>(r.node, node.kind, node.from));
+                if (!node.replied)
+                    reportViolation(r, makeText<Phrase::NoReplyToLookingPeer>(r.node, node.kind, node.from));
                 break;
             case Outcome::Unchecked:
                 break;
@@ -252,7 +254,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> messageLegality(const Membership& membership) {
+std::unique_ptr<Checker> makeMessageLegalityChecker(const Membership& membership) {
     return makeChecker<MessageLegality>(membership);
 }
 

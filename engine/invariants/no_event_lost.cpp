@@ -18,12 +18,12 @@ namespace {
 /// (verification.md 2, notes on S-14 and S-16).
 class NoEventLost : public TreeChecker {
 public:
-    explicit NoEventLost(SharedTree tree)
+    explicit NoEventLost(CommittedTreePtr tree)
         : TreeChecker("S-14", "No lost watch events",
                       "When a client reconnects and restores its watches, each watch fires if the client missed a "
-                      "change, and is set again otherwise.",
+                      "change; otherwise, the watch is set again.",
                       std::move(tree),
-                      ReadOnlyServers::kinds() | ConnectionIdentities::kinds() |
+                      ReadOnlyServers::eventTypes() | ConnectionIdentities::eventTypes() |
                           trace::EventTypeSet::of<trace::WatchRestored, trace::WatchSet, trace::WatchFired,
                                                   trace::ClientReturn, trace::ClientDisconnected>()) {}
 
@@ -38,7 +38,7 @@ public:
         } else if (const auto* fired = trace::as<trace::WatchFired>(r)) {
             recordOutcome(fired->connection, fired->path, Outcome::Fired);
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
-            if (opcode::setsWatches(response->opcode) && !m_readOnly.contains(r.node)) verify(r, *response, tables);
+            if (opcode::isSetWatches(response->opcode) && !m_readOnly.contains(r.node)) verify(r, *response, tables);
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
             m_replays.erase(gone->connection);
         }
@@ -68,23 +68,24 @@ private:
 
     void checkOne(const trace::Record& r, const trace::ClientReturn& response, const RestoredWatch& restored,
                   const std::string& path) {
-        if (isSystem(path)) return;
-        const CommittedTree::Node* node = m_tree->find(path, response.zxid);
+        if (isSystemPath(path)) return;
+        const CommittedTree::CommittedZnodeState* node = m_tree->findZnode(path, response.zxid);
         const bool due = mustFire(restored.watch, node);
-        evaluated(due);
+        recordEvaluation(due);
         if (!restored.outcome) {
             const bool mayRead =
-                !node ||
-                permits(node->znode.acl, tree::Perm::Read, m_identities.of(response.connection)).value_or(false);
-            if (mayRead) violated(r, makeText<Phrase::WatchNotRestored>(response.session, restored.watch.zxid, path));
+                !node || aclPermits(node->znode.acl, tree::Perm::Read, m_identities.identitiesOf(response.connection))
+                             .value_or(false);
+            if (mayRead)
+                reportViolation(r, makeText<Phrase::WatchNotRestored>(response.session, restored.watch.zxid, path));
         } else if (*restored.outcome == Outcome::Set && due) {
-            violated(r, makeText<Phrase::ChangeNotNotified>(response.session, restored.watch.zxid, path));
+            reportViolation(r, makeText<Phrase::ChangeNotNotified>(response.session, restored.watch.zxid, path));
         }
     }
 
     /// Returns true if the watch must fire immediately. `node` is the znode's current state, or null if it does not
     /// exist.
-    static bool mustFire(const trace::WatchRestored& watch, const CommittedTree::Node* node) {
+    static bool mustFire(const trace::WatchRestored& watch, const CommittedTree::CommittedZnodeState* node) {
         switch (watch.kind) {
             case tree::WatchKind::DataWatch:
                 return !node || node->znode.mzxid > watch.zxid;
@@ -106,7 +107,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> noEventLost(SharedTree tree) {
+std::unique_ptr<Checker> makeNoEventLostChecker(CommittedTreePtr tree) {
     return makeChecker<NoEventLost>(std::move(tree));
 }
 

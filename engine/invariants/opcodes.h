@@ -25,15 +25,15 @@ inline constexpr std::int32_t CloseSession = -11;
 inline constexpr std::int32_t SetWatches = 101;
 inline constexpr std::int32_t SetWatches2 = 105;
 
-inline bool creates(std::int32_t code) {
+inline bool isCreate(std::int32_t code) {
     return code == Create || code == Create2 || code == CreateContainer || code == CreateTtl;
 }
 /// Returns true for requests that become a transaction, even if the leader rejects them.
-inline bool writes(std::int32_t code) {
-    return creates(code) || code == Delete || code == SetData || code == SetAcl || code == Multi || code == Reconfig ||
+inline bool isWrite(std::int32_t code) {
+    return isCreate(code) || code == Delete || code == SetData || code == SetAcl || code == Multi || code == Reconfig ||
            code == DeleteContainer || code == CloseSession;
 }
-inline bool setsWatches(std::int32_t code) {
+inline bool isSetWatches(std::int32_t code) {
     return code == SetWatches || code == SetWatches2;
 }
 

@@ -41,11 +41,11 @@ public:
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         const auto* accepted = trace::as<trace::ValueAccepted>(r);
         if (!accepted || !m_chosen.recordAcceptance(r.node, *accepted)) return;
-        evaluated(true);
+        recordEvaluation(true);
         if (!m_first) m_first = accepted->value;
         if (*m_first == accepted->value) return;
-        violated(r, makeText<Phrase::TwoValuesChosen>(tables.text(accepted->value), accepted->ballot,
-                                                      tables.text(*m_first)));
+        reportViolation(r, makeText<Phrase::TwoValuesChosen>(tables.text(accepted->value), accepted->ballot,
+                                                             tables.text(*m_first)));
     }
 
 private:
@@ -64,9 +64,9 @@ public:
         if (const auto* offered = trace::as<trace::ValueSubmitted>(r)) m_offered.insert(offered->value);
         const auto* accepted = trace::as<trace::ValueAccepted>(r);
         if (!accepted || !m_chosen.recordAcceptance(r.node, *accepted)) return;
-        evaluated(true);
+        recordEvaluation(true);
         if (!m_offered.contains(accepted->value))
-            violated(r, makeText<Phrase::ChosenUnproposed>(tables.text(accepted->value)));
+            reportViolation(r, makeText<Phrase::ChosenUnproposed>(tables.text(accepted->value)));
     }
 
 private:
@@ -79,8 +79,7 @@ class LearnerSafety : public Checker {
 public:
     explicit LearnerSafety(const PaxosRules& rules)
         : Checker("P-08", "Learner safety",
-                  "A node learns a value only after it has been chosen, and never learns a different one, even after a "
-                  "restart.",
+                  "A node learns only a chosen value, and never learns two different values, even across restarts.",
                   trace::EventTypeSet::of<trace::ValueAccepted, trace::ValueLearned>()),
           m_rules(rules),
           m_chosen(rules) {}
@@ -89,13 +88,14 @@ public:
         if (const auto* accepted = trace::as<trace::ValueAccepted>(r)) m_chosen.recordAcceptance(r.node, *accepted);
         const auto* learned = trace::as<trace::ValueLearned>(r);
         if (!learned) return;
-        evaluated(true);
+        recordEvaluation(true);
         const std::string& value = tables.text(learned->value);
         const auto [first, isNew] = m_learned.try_emplace(r.node, learned->value);
         if (!m_chosen.values().contains(learned->value)) {
-            violated(r, makeText<Phrase::LearnedUnchosenValue>(m_rules.nameOf(r.node), value));
+            reportViolation(r, makeText<Phrase::LearnedUnchosenValue>(m_rules.nameOf(r.node), value));
         } else if (first->second != learned->value) {
-            violated(r, makeText<Phrase::LearnedTwoValues>(m_rules.nameOf(r.node), value, tables.text(first->second)));
+            reportViolation(
+                r, makeText<Phrase::LearnedTwoValues>(m_rules.nameOf(r.node), value, tables.text(first->second)));
         }
     }
 
@@ -107,13 +107,13 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> singleChosenValue(const PaxosRules& rules) {
+std::unique_ptr<Checker> makeSingleChosenValueChecker(const PaxosRules& rules) {
     return makeChecker<SingleChosenValue>(rules);
 }
-std::unique_ptr<Checker> validity(const PaxosRules& rules) {
+std::unique_ptr<Checker> makeValidityChecker(const PaxosRules& rules) {
     return makeChecker<Validity>(rules);
 }
-std::unique_ptr<Checker> learnerSafety(const PaxosRules& rules) {
+std::unique_ptr<Checker> makeLearnerSafetyChecker(const PaxosRules& rules) {
     return makeChecker<LearnerSafety>(rules);
 }
 

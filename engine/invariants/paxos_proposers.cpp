@@ -26,9 +26,10 @@ public:
 private:
     void verify(const trace::Record& r, Ballot ballot, trace::TextRef value, const trace::Tables& tables) {
         const auto [first, isNew] = m_values.try_emplace(ballot, value);
-        evaluated(!isNew);
+        recordEvaluation(!isNew);
         if (first->second != value)
-            violated(r, makeText<Phrase::BallotHasTwoValues>(ballot, tables.text(first->second), tables.text(value)));
+            reportViolation(
+                r, makeText<Phrase::BallotHasTwoValues>(ballot, tables.text(first->second), tables.text(value)));
     }
 
     std::map<Ballot, trace::TextRef> m_values;
@@ -37,20 +38,20 @@ private:
 /// Requires a true majority, even with the `half` variant.
 class ProposalsAreSafe : public Checker {
 public:
-    explicit ProposalsAreSafe(const trace::EnsembleSettings& setting)
+    explicit ProposalsAreSafe(const trace::EnsembleSettings& settings)
         : Checker("P-06", "Proposals are safe",
-                  "A proposer must propose the value of the highest-numbered proposal in a quorum of promises, or any "
-                  "value if they report none.",
-                  PaxosVotes::kinds() | trace::EventTypeSet::of<trace::ValueProposed>()),
-          m_rules(setting.paxos),
-          m_membership(setting.membership) {}
+                  "A proposer must adopt the value of the highest-numbered proposal reported by a quorum of acceptors. "
+                  "If none is reported, the proposer may use any value.",
+                  PaxosVotes::eventTypes() | trace::EventTypeSet::of<trace::ValueProposed>()),
+          m_rules(settings.paxosRules),
+          m_membership(settings.membership) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_votes.observe(r);
         const auto* proposed = trace::as<trace::ValueProposed>(r);
         if (!proposed) return;
-        evaluated(static_cast<bool>(proposed->reporter));
-        if (!isSafe(*proposed)) violated(r, describeViolation(r.node, *proposed, tables));
+        recordEvaluation(static_cast<bool>(proposed->reporter));
+        if (!isSafe(*proposed)) reportViolation(r, describeViolation(r.node, *proposed, tables));
     }
 
 private:
@@ -63,7 +64,7 @@ private:
         NodeId voter;
         const NodeSet promised = promisedUpTo(proposed.ballot, proposed.ballot);
         for (const NodeId each : promised.nodes())
-            if (const auto report = m_votes.of(each).reportFor(proposed.ballot);
+            if (const auto report = m_votes.acceptorState(each).proposalToReport(proposed.ballot);
                 report && report->first > highest.first)
                 std::tie(highest, voter) = std::pair(*report, each);
         if (!highest.first || !m_membership.isQuorum(promised))
@@ -74,8 +75,8 @@ private:
     /// Returns true if some quorum has promised the ballot and the highest proposal that it reports has this value.
     bool isSafe(const trace::ValueProposed& proposed) const {
         std::map<Ballot, trace::TextRef> reports{{Ballot{}, proposed.value}};
-        for (const auto& [node, acceptor] : m_votes.all())
-            if (const auto report = acceptor.reportFor(proposed.ballot)) reports.insert(*report);
+        for (const auto& [node, acceptor] : m_votes.acceptors())
+            if (const auto report = acceptor.proposalToReport(proposed.ballot)) reports.insert(*report);
         return std::ranges::any_of(reports, [&](const auto& report) {
             return report.second == proposed.value &&
                    m_membership.isQuorum(promisedUpTo(report.first, proposed.ballot));
@@ -84,9 +85,9 @@ private:
     /// Returns the acceptors that have promised the ballot and report no proposal above `highest`.
     NodeSet promisedUpTo(Ballot highest, Ballot ballot) const {
         NodeSet out;
-        for (const auto& [node, acceptor] : m_votes.all()) {
-            const auto report = acceptor.reportFor(ballot);
-            if (acceptor.promised >= ballot && (!report || report->first <= highest)) out.insert(node);
+        for (const auto& [node, acceptor] : m_votes.acceptors()) {
+            const auto report = acceptor.proposalToReport(ballot);
+            if (acceptor.promisedBallot >= ballot && (!report || report->first <= highest)) out.insert(node);
         }
         return out;
     }
@@ -100,16 +101,16 @@ private:
 /// a quorum. Two competing proposers can livelock forever.
 class SoleProposerProgress : public Checker {
 public:
-    explicit SoleProposerProgress(const trace::EnsembleSettings& setting)
+    explicit SoleProposerProgress(const trace::EnsembleSettings& settings)
         : Checker(
               "P-13", "Termination",
               "A sole proposer that can reach a quorum and is free of faults learns the chosen value in bounded time."),
-          m_rules(setting.paxos),
-          m_faults(setting.membership),
-          m_membership(setting.membership) {
+          m_rules(settings.paxosRules),
+          m_faults(settings.membership),
+          m_membership(settings.membership) {
         // Each acceptor may reject one ballot, and each ballot may need to resend a lost message.
-        const std::int64_t ballots = setting.membership.voters.size() + 2;
-        m_timeout.us = ballots * (4 * setting.limits.tick.us + 3 * setting.limits.connectTimeout.us);
+        const std::int64_t ballots = settings.membership.voters.size() + 2;
+        m_timeout.us = ballots * (4 * settings.timeLimits.tick.us + 3 * settings.timeLimits.connectTimeout.us);
     }
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
@@ -119,7 +120,7 @@ public:
         update(r);
         const bool another = trace::as<trace::BallotStarted>(r) && !m_waiting.contains(r.node);
         if (disturbed || another || before != m_waiting) {
-            m_since = std::max(r.at, m_faults.quietSince());
+            m_since = std::max(r.at, m_faults.lastFaultTime());
             m_checked = false;
         }
     }
@@ -130,7 +131,7 @@ private:
         if (const auto* read = trace::as<trace::VotesRead>(r); read && read->isFaulty) m_faulty.insert(r.node);
         if (trace::as<trace::ValueAccepted>(r)) m_faulty.erase(r.node);
         if (trace::as<trace::ValueLearned>(r)) {
-            if (m_waiting.contains(r.node)) evaluated(m_waiting.size() == 1);
+            if (m_waiting.contains(r.node)) recordEvaluation(m_waiting.size() == 1);
             m_waiting.erase(r.node);
             m_learned.insert(r.node);
         }
@@ -145,7 +146,7 @@ private:
         const NodeId proposer = m_waiting.nodes().front();
         const NodeSet core = m_faults.nodes();
         if (!core.contains(proposer) || !m_membership.isQuorum(core.without(m_faulty))) return;
-        violated(r, makeText<Phrase::UndecidedTooLong>(m_rules.nameOf(proposer), toString(r.at - m_since)));
+        reportViolation(r, makeText<Phrase::UndecidedTooLong>(m_rules.nameOf(proposer), toString(r.at - m_since)));
     }
 
     PaxosRules m_rules;
@@ -156,19 +157,19 @@ private:
     NodeSet m_learned;       ///< nodes that have learned the chosen value
     NodeSet m_faulty;        ///< acceptors that cannot read their accepted proposal
     VirtualTime m_since;     ///< time of the last fault, change to m_waiting, or competing ballot
-    bool m_checked = false;  ///< since m_since
+    bool m_checked = false;  ///< the deadline has been checked since m_since
 };
 
 }  // namespace
 
-std::unique_ptr<Checker> oneValuePerBallot() {
+std::unique_ptr<Checker> makeOneValuePerBallotChecker() {
     return makeChecker<OneValuePerBallot>();
 }
-std::unique_ptr<Checker> proposalsAreSafe(const trace::EnsembleSettings& setting) {
-    return makeChecker<ProposalsAreSafe>(setting);
+std::unique_ptr<Checker> makeProposalsAreSafeChecker(const trace::EnsembleSettings& settings) {
+    return makeChecker<ProposalsAreSafe>(settings);
 }
-std::unique_ptr<Checker> soleProposerProgress(const trace::EnsembleSettings& setting) {
-    return makeChecker<SoleProposerProgress>(setting);
+std::unique_ptr<Checker> makeSoleProposerProgressChecker(const trace::EnsembleSettings& settings) {
+    return makeChecker<SoleProposerProgress>(settings);
 }
 
 }  // namespace qs::check

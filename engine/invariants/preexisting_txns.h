@@ -9,7 +9,7 @@ namespace qs::check {
 
 class PreexistingTxns {
 public:
-    static trace::EventTypeSet kinds() {
+    static trace::EventTypeSet eventTypes() {
         return trace::EventTypeSet::of<trace::NodeStarted, trace::Persisted, trace::TreeReset>();
     }
 
@@ -21,7 +21,7 @@ public:
         } else if (trace::as<trace::TreeReset>(r)) {
             m_reading.erase(r.node);  // The node has finished loading its disk.
         } else if (const auto* durable = trace::as<trace::Persisted>(r)) {
-            if (m_reading.contains(r.node) && durable->what == trace::DurableKind::Txn) return durable->txn;
+            if (m_reading.contains(r.node) && durable->what == trace::PersistedKind::Txn) return durable->txn;
         }
         return {};
     }

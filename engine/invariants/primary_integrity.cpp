@@ -14,8 +14,8 @@ class PrimaryIntegrity : public Checker {
 public:
     PrimaryIntegrity()
         : Checker("Z-07", "Primary integrity",
-                  "Before a leader first broadcasts, it has every transaction from earlier epochs that any node ever "
-                  "delivers.",
+                  "Before its first broadcast, a leader has every transaction from earlier epochs that any node has "
+                  "delivered or will deliver.",
                   trace::EventTypeSet::of<trace::Proposed, trace::Applied, trace::ServingStarted, trace::ServingStopped,
                                           trace::NodeKilled>()) {}
 
@@ -53,11 +53,11 @@ private:
             if (tables.zxid(ref).epoch() >= epoch) continue;
             any = true;
             if (primary.has(ref)) continue;
-            violated(r, makeText<Phrase::LeaderMissingDeliveredTxn>(primary.leader, epoch, tables.zxid(ref),
-                                                                    txnName(ref, tables)));
+            reportViolation(r, makeText<Phrase::LeaderMissingDeliveredTxn>(primary.leader, epoch, tables.zxid(ref),
+                                                                           txnName(ref, tables)));
             break;
         }
-        evaluated(any);
+        recordEvaluation(any);
     }
 
     void deliver(const trace::Record& r, trace::TxnRef ref, const trace::Tables& tables) {
@@ -65,11 +65,11 @@ private:
         m_delivered.insert(ref);
         m_order.push_back(ref);
         const auto later = m_primaries.upper_bound(tables.zxid(ref).epoch());
-        evaluated(later != m_primaries.end());
+        recordEvaluation(later != m_primaries.end());
         for (auto it = later; it != m_primaries.end(); ++it) {
             if (it->second.has(ref)) continue;
-            violated(r, makeText<Phrase::DeliveredTxnMissingFromLeader>(it->second.leader, it->first, tables.zxid(ref),
-                                                                        txnName(ref, tables)));
+            reportViolation(r, makeText<Phrase::DeliveredTxnMissingFromLeader>(it->second.leader, it->first,
+                                                                               tables.zxid(ref), txnName(ref, tables)));
             return;
         }
     }
@@ -82,7 +82,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> primaryIntegrity() {
+std::unique_ptr<Checker> makePrimaryIntegrityChecker() {
     return makeChecker<PrimaryIntegrity>();
 }
 

@@ -31,9 +31,9 @@ public:
             m_nodes[r.node] = lastAppliedAt(reset->txn, tables);
         } else if (const auto* applied = trace::as<trace::Applied>(r)) {
             std::uint32_t& last = m_nodes[r.node].try_emplace(applied->zxid.epoch(), m_start).first->second;
-            evaluated(applied->zxid.counter() > m_start + 1);
+            recordEvaluation(applied->zxid.counter() > m_start + 1);
             if (applied->zxid.counter() != last + 1) {
-                violated(r, makeText<Phrase::ApplyGap>(r.node, applied->zxid, last));
+                reportViolation(r, makeText<Phrase::ApplyGap>(r.node, applied->zxid, last));
             }
             last = applied->zxid.counter();
         }
@@ -55,9 +55,9 @@ public:
             m_epochs[r.node] = tables.zxid(reset->txn).epoch();
         } else if (const auto* applied = trace::as<trace::Applied>(r)) {
             Epoch& epoch = m_epochs[r.node];
-            evaluated(epoch > Epoch{} && applied->zxid.epoch() != epoch);
+            recordEvaluation(epoch > Epoch{} && applied->zxid.epoch() != epoch);
             if (applied->zxid.epoch() < epoch) {
-                violated(r, makeText<Phrase::AppliesEarlierEpoch>(r.node, applied->zxid, epoch));
+                reportViolation(r, makeText<Phrase::AppliesEarlierEpoch>(r.node, applied->zxid, epoch));
             }
             epoch = applied->zxid.epoch();
         }
@@ -69,10 +69,10 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> localPrimaryOrder(std::uint32_t startCounter) {
+std::unique_ptr<Checker> makeLocalPrimaryOrderChecker(std::uint32_t startCounter) {
     return makeChecker<LocalPrimaryOrder>(startCounter);
 }
-std::unique_ptr<Checker> globalPrimaryOrder() {
+std::unique_ptr<Checker> makeGlobalPrimaryOrderChecker() {
     return makeChecker<GlobalPrimaryOrder>();
 }
 

@@ -25,12 +25,12 @@ public:
 
 private:
     void verify(const trace::Record& r, trace::TxnRef txn, const trace::Tables& tables) {
-        evaluated(static_cast<bool>(txn));
+        recordEvaluation(static_cast<bool>(txn));
         if (!txn) return;  // An empty history is trivially durable.
         NodeSet durable;
         std::string where;
         for (const NodeId n : m_membership.voters.nodes()) {
-            if (!m_disks->holds(n, txn, tables)) continue;
+            if (!m_disks->contains(n, txn, tables)) continue;
             durable.insert(n);
             where += (where.empty() ? "" : ",") + toString(n);
         }
@@ -40,11 +40,11 @@ private:
         const int voters = m_membership.voters.size();
         const bool commits = trace::as<trace::Committed>(r) != nullptr;
         if (where.empty()) {
-            violated(r, commits ? makeText<Phrase::CommitNotDurable>(r.node, zxid, what, voters)
-                                : makeText<Phrase::EpochHistoryNotDurable>(r.node, zxid, what, voters));
+            reportViolation(r, commits ? makeText<Phrase::CommitNotDurable>(r.node, zxid, what, voters)
+                                       : makeText<Phrase::EpochHistoryNotDurable>(r.node, zxid, what, voters));
         } else {
-            violated(r, commits ? makeText<Phrase::CommitNotOnQuorum>(r.node, zxid, what, voters, where)
-                                : makeText<Phrase::EpochHistoryNotOnQuorum>(r.node, zxid, what, voters, where));
+            reportViolation(r, commits ? makeText<Phrase::CommitNotOnQuorum>(r.node, zxid, what, voters, where)
+                                       : makeText<Phrase::EpochHistoryNotOnQuorum>(r.node, zxid, what, voters, where));
         }
     }
 
@@ -53,7 +53,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> commitIsQuorumDurable(const Membership& membership) {
+std::unique_ptr<Checker> makeCommitIsQuorumDurableChecker(const Membership& membership) {
     return makeChecker<CommitIsQuorumDurable>(membership);
 }
 

@@ -8,7 +8,9 @@ namespace qs::check {
 
 class ReadOnlyServers {
 public:
-    static trace::EventTypeSet kinds() { return trace::EventTypeSet::of<trace::ReadOnlyChanged, trace::NodeKilled>(); }
+    static trace::EventTypeSet eventTypes() {
+        return trace::EventTypeSet::of<trace::ReadOnlyChanged, trace::NodeKilled>();
+    }
     void update(const trace::Record& record) {
         const auto* changed = trace::as<trace::ReadOnlyChanged>(record);
         if (changed && changed->on) m_nodes.insert(record.node);

@@ -21,8 +21,8 @@ struct State {
     auto operator<=>(const State&) const = default;
 };
 
-/// Returns the state after `op`, or nullopt if `op` cannot have its result in the state `before`. An operation with an
-/// Unknown result is tried only where it changes the state.
+/// Returns the state after `op`, or nullopt if the result of `op` is impossible in the state `before`. An operation
+/// with an Unknown result is tried only if it would change the state.
 std::optional<State> applyOp(const State& before, const RegisterOp& op) {
     const bool versionFits = op.version == -1 || op.version == before.version;
     Result result = Result::Ok;
@@ -69,8 +69,8 @@ public:
         };
         std::vector<Event> events;
         for (std::size_t i = 0; i < ops.size(); ++i) {
-            events.push_back({ops[i].invoked, false, i});
-            if (ops[i].result != Result::Unknown) events.push_back({ops[i].returned, true, i});
+            events.push_back({ops[i].invokedAt, false, i});
+            if (ops[i].result != Result::Unknown) events.push_back({ops[i].returnedAt, true, i});
         }
         std::sort(events.begin(), events.end());
         std::size_t open = 0;
@@ -188,19 +188,19 @@ private:
 
 }  // namespace
 
-Linearizability checkRegister(const std::vector<RegisterOp>& ops, const SearchBudget& budget) {
-    Search search(ops, budget.steps);
-    if (search.maxOpen() > budget.concurrent) return Linearizability::Undecided;
+Linearizability checkRegisterLinearizability(const std::vector<RegisterOp>& ops, const SearchBudget& budget) {
+    Search search(ops, budget.maxSteps);
+    if (search.maxOpen() > budget.maxConcurrentOps) return Linearizability::Undecided;
     return search.run();
 }
 
 RegisterHistory::Verdict RegisterHistory::verify(const SearchBudget& budget) const {
     Verdict out;
     for (const auto& [name, ops] : m_ops) {
-        ++out.checked;
-        const Linearizability one = checkRegister(ops, budget);
-        if (one == Linearizability::Undecided) ++out.undecided;
-        if (one == Linearizability::Violated && out.firstViolated.empty()) out.firstViolated = name;
+        ++out.checkedCount;
+        const Linearizability one = checkRegisterLinearizability(ops, budget);
+        if (one == Linearizability::Undecided) ++out.undecidedCount;
+        if (one == Linearizability::Violated && out.firstViolatingRegister.empty()) out.firstViolatingRegister = name;
     }
     return out;
 }

@@ -24,31 +24,31 @@ struct RegisterOp {
     std::string value;  ///< the value written or read
     /// The expected version for Set and Delete (-1 for any), or the version read (-1 if unknown)
     std::int32_t version = -1;
-    VirtualTime invoked;
+    VirtualTime invokedAt;
     /// When the operation returned. Ignored if the result is Unknown, because such an operation may take effect at any
-    /// time after `invoked`, or never.
-    VirtualTime returned = VirtualTime::never();
+    /// time after `invokedAt`, or never.
+    VirtualTime returnedAt = VirtualTime::never();
 };
 
 enum class Linearizability : std::uint8_t { Holds, Violated, Undecided };
 
 struct SearchBudget {
-    std::uint64_t steps = 200'000;  ///< a longer search returns Undecided
-    std::size_t concurrent = 200;   ///< a history with more concurrent operations returns Undecided
+    std::uint64_t maxSteps = 200'000;    ///< a longer search returns Undecided
+    std::size_t maxConcurrentOps = 200;  ///< a history with more concurrent operations returns Undecided
 };
 
 /// Checks the operations on one register, which may be given in any order. An operation that returns at the instant
 /// when another is invoked is concurrent with it.
-Linearizability checkRegister(const std::vector<RegisterOp>& ops, const SearchBudget& budget = {});
+Linearizability checkRegisterLinearizability(const std::vector<RegisterOp>& ops, const SearchBudget& budget = {});
 
 /// The histories of many registers, by name.
 class RegisterHistory {
 public:
     void add(const std::string& name, RegisterOp op) { m_ops[name].push_back(std::move(op)); }
     struct Verdict {
-        std::uint64_t checked = 0;
-        std::uint64_t undecided = 0;
-        std::string firstViolated;  ///< the first register whose history is not linearizable, or empty
+        std::uint64_t checkedCount = 0;
+        std::uint64_t undecidedCount = 0;
+        std::string firstViolatingRegister;  ///< the first register whose history is not linearizable, or empty
     };
     Verdict verify(const SearchBudget& budget = {}) const;
 

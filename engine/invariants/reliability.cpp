@@ -16,28 +16,30 @@ namespace {
 /// completed, requests with that cxid are not checked.
 class Reliability : public TreeChecker {
 public:
-    explicit Reliability(SharedTree tree)
-        : TreeChecker("S-05", "Reliability",
-                      "An acknowledged write is committed and persists in every later epoch. A rejected write never "
-                      "takes effect.",
-                      std::move(tree),
-                      ReadOnlyServers::kinds() | trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn>()) {}
+    explicit Reliability(CommittedTreePtr tree)
+        : TreeChecker(
+              "S-05", "Reliability",
+              "An acknowledged write is committed and persists in every later epoch. A rejected write never "
+              "takes effect.",
+              std::move(tree),
+              ReadOnlyServers::eventTypes() | trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
         m_readOnly.update(r);
-        forEachNewCommit(r, [&](const CommittedTree::Step& step) { onCommitted(r, step, *tables.txn(step.txn)); });
+        forEachNewCommit(r,
+                         [&](const CommittedTree::CommittedTxn& step) { onCommitted(r, step, *tables.txn(step.txn)); });
         if (const auto* call = trace::as<trace::ClientCall>(r)) {
-            if (opcode::writes(call->opcode) && !m_readOnly.contains(r.node)) onCall({call->session, call->xid});
+            if (opcode::isWrite(call->opcode) && !m_readOnly.contains(r.node)) onCall({call->session, call->xid});
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
-            if (opcode::writes(response->opcode) && !m_readOnly.contains(r.node)) onResponse(r, *response);
+            if (opcode::isWrite(response->opcode) && !m_readOnly.contains(r.node)) onResponse(r, *response);
         } else if (const auto* e = trace::as<trace::EpochEstablished>(r)) {
             // An older epoch may be established late by delayed acks, and need not contain m_lastAcked. The epoch of
             // m_lastAcked itself can be established again if its number is reused after a disk loss.
             const bool later = m_lastAcked && e->epoch >= m_lastAckedZxid.epoch();
-            evaluated(later);
-            if (later && !isPrefix(m_lastAcked, e->txn, tables)) {
-                violated(r, makeText<Phrase::EpochMissingAckedWrite>(e->epoch, tables.zxid(m_lastAcked)));
+            recordEvaluation(later);
+            if (later && !isHistoryPrefix(m_lastAcked, e->txn, tables)) {
+                reportViolation(r, makeText<Phrase::EpochMissingAckedWrite>(e->epoch, tables.zxid(m_lastAcked)));
             }
         }
     }
@@ -59,7 +61,7 @@ private:
         m_requests[key] = fresh;
     }
 
-    void onCommitted(const trace::Record& r, const CommittedTree::Step& step, const tree::Txn& txn) {
+    void onCommitted(const trace::Record& r, const CommittedTree::CommittedTxn& step, const tree::Txn& txn) {
         const auto it = m_requests.find({txn.session, txn.cxid});
         if (it == m_requests.end()) return;
         Request& request = it->second;
@@ -77,12 +79,12 @@ private:
         Request& request = it->second;
         request.open = false;
         if (request.ambiguous) return;
-        evaluated(true);
+        recordEvaluation(true);
         if (response.error != tree::ErrorCode::Ok) {
             request.rejected = true;
             if (request.effect) reportRejectedButApplied(r, key, response.zxid);
         } else if (!request.txn) {
-            violated(r, makeText<Phrase::AckedWriteNotCommitted>(key.second, key.first));
+            reportViolation(r, makeText<Phrase::AckedWriteNotCommitted>(key.second, key.first));
         } else {
             if (response.zxid > m_lastAckedZxid) m_lastAcked = request.txn;
             m_lastAckedZxid = std::max(m_lastAckedZxid, response.zxid);
@@ -91,7 +93,7 @@ private:
     }
 
     void reportRejectedButApplied(const trace::Record& r, const Key& key, Zxid zxid) {
-        violated(r, makeText<Phrase::RejectedWriteCommitted>(key.second, key.first, zxid));
+        reportViolation(r, makeText<Phrase::RejectedWriteCommitted>(key.second, key.first, zxid));
     }
 
     std::map<Key, Request> m_requests;
@@ -102,7 +104,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> reliability(SharedTree tree) {
+std::unique_ptr<Checker> makeReliabilityChecker(CommittedTreePtr tree) {
     return makeChecker<Reliability>(std::move(tree));
 }
 

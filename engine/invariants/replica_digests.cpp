@@ -3,14 +3,14 @@
 namespace qs::check {
 
 ReplicaDigests::Comparison ReplicaDigests::update(const trace::Record& record, const trace::Tables& tables,
-                                                  const CommittedTree& tree, const CommittedTree::Step*& step) {
+                                                  const CommittedTree& tree, const CommittedTree::CommittedTxn*& step) {
     if (trace::as<trace::TreeReset>(record) || trace::as<trace::NodeStarted>(record)) m_diverged[record.node] = false;
     const auto* applied = trace::as<trace::Applied>(record);
     if (!applied) return Comparison::Skipped;
     bool& diverged = m_diverged[record.node];
-    step = diverged ? nullptr : tree.step(applied->txn, tables);
+    step = diverged ? nullptr : tree.findTxn(applied->txn, tables);
     if (!step) return Comparison::Skipped;
-    diverged = applied->digest != step->digest;
+    diverged = applied->digest != step->treeDigest;
     return diverged ? Comparison::Diverged : Comparison::Same;
 }
 

@@ -15,12 +15,12 @@ public:
         Same,
         Diverged,  ///< the first mismatch; update() then returns Skipped until the tree is replaced
     };
-    static trace::EventTypeSet kinds() {
+    static trace::EventTypeSet eventTypes() {
         return trace::EventTypeSet::of<trace::TreeReset, trace::NodeStarted, trace::Applied>();
     }
     /// Checks one record. Sets `step` to the applied transaction unless the result is Skipped.
     Comparison update(const trace::Record& record, const trace::Tables& tables, const CommittedTree& tree,
-                      const CommittedTree::Step*& step);
+                      const CommittedTree::CommittedTxn*& step);
 
 private:
     std::map<NodeId, bool> m_diverged;

@@ -14,7 +14,7 @@ namespace {
 /// A create counts as sequential if the created path is longer than the requested one.
 class SequentialNames : public TreeChecker {
 public:
-    explicit SequentialNames(SharedTree tree)
+    explicit SequentialNames(CommittedTreePtr tree)
         : TreeChecker("S-07", "Sequence numbers increase",
                       "Sequence numbers under a parent strictly increase for the lifetime of that parent. After "
                       "2147483647 they wrap to negative values.",
@@ -22,9 +22,9 @@ public:
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
-        forEachNewCommit(r, [&](const CommittedTree::Step& step) { verify(r, *tables.txn(step.txn)); });
+        forEachNewCommit(r, [&](const CommittedTree::CommittedTxn& step) { verify(r, *tables.txn(step.txn)); });
         const auto* call = trace::as<trace::ClientCall>(r);
-        if (!call || !opcode::creates(call->opcode)) return;
+        if (!call || !opcode::isCreate(call->opcode)) return;
         const auto [it, isNew] = m_pending.try_emplace({call->session, call->xid}, tables.text(call->path));
         if (!isNew) it->second.clear();
     }
@@ -44,18 +44,18 @@ private:
         const auto* create = std::get_if<tree::CreateTxn>(&txn.body);
         if (!create || create->path == prefix || !create->path.starts_with(prefix)) return;
         const std::string parentPath(tree::parentPath(create->path));
-        const CommittedTree::Node* node = m_tree->find(parentPath, txn.zxid);
+        const CommittedTree::CommittedZnodeState* node = m_tree->findZnode(parentPath, txn.zxid);
         if (!node) return;
         std::int32_t number = 0;
         const bool wellFormed = parse(std::string_view(create->path).substr(prefix.size()), number);
         const auto [it, isFirst] = m_parents.try_emplace(parentPath, Parent{node->znode.czxid, number});
         Parent& parent = it->second;
         const bool sameParent = !isFirst && parent.czxid == node->znode.czxid;
-        evaluated(sameParent);
+        recordEvaluation(sameParent);
         if (!wellFormed) {
-            violated(r, makeText<Phrase::SequenceSuffixMissing>(create->path));
+            reportViolation(r, makeText<Phrase::SequenceSuffixMissing>(create->path));
         } else if (sameParent && !isAfter(number, parent.last)) {
-            violated(r, makeText<Phrase::SequenceNotNext>(create->path, parent.last));
+            reportViolation(r, makeText<Phrase::SequenceNotNext>(create->path, parent.last));
         }
         parent = {node->znode.czxid, number};
     }
@@ -77,7 +77,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> sequentialNames(SharedTree tree) {
+std::unique_ptr<Checker> makeSequentialNamesChecker(CommittedTreePtr tree) {
     return makeChecker<SequentialNames>(std::move(tree));
 }
 

@@ -12,9 +12,10 @@ namespace {
 class ServeAfterQuorum : public LogChecker {
 public:
     explicit ServeAfterQuorum(const Membership& membership)
-        : LogChecker("Z-19", "Quorum before serving",
-                     "No node serves in an epoch until a quorum of voters has acknowledged that epoch's leader.",
-                     trace::EventTypeSet::of<trace::MessageSent, trace::ServingStarted>()),
+        : LogChecker(
+              "Z-19", "Quorum before serving",
+              "No node serves clients in an epoch until a quorum of voters has acknowledged that epoch's leader.",
+              trace::EventTypeSet::of<trace::MessageSent, trace::ServingStarted>()),
           m_membership(membership) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
@@ -30,14 +31,14 @@ public:
 private:
     /// The leader does not send itself an ack. Its durable currentEpoch counts as one.
     void onServing(const trace::Record& r, Epoch epoch) {
-        evaluated(true);
+        recordEvaluation(true);
         NodeSet& acks = m_acks[epoch];
         const bool leader = !m_served.contains(epoch);  // The leader is the first node to serve in an epoch.
-        if (leader && m_disks->of(r.node).currentEpoch == epoch) acks.insert(r.node);
+        if (leader && m_disks->logOf(r.node).currentEpoch == epoch) acks.insert(r.node);
         m_served.insert(epoch);
         if (m_membership.isQuorum(acks)) return;
-        violated(r, makeText<Phrase::ServesWithoutAcks>(r.node, epoch, acks.intersect(m_membership.voters).size(),
-                                                        m_membership.voters.size()));
+        reportViolation(r, makeText<Phrase::ServesWithoutAcks>(
+                               r.node, epoch, acks.intersect(m_membership.voters).size(), m_membership.voters.size()));
     }
 
     Membership m_membership;
@@ -47,7 +48,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> serveAfterQuorum(const Membership& membership) {
+std::unique_ptr<Checker> makeServeAfterQuorumChecker(const Membership& membership) {
     return makeChecker<ServeAfterQuorum>(membership);
 }
 

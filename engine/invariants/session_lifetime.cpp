@@ -14,7 +14,7 @@ public:
     SessionLifetime()
         : Checker("S-08", "Session lifetime",
                   "A session is created only once, and none of its writes are committed after it is closed or expires.",
-                  CommittedOrder::kinds()) {}
+                  CommittedOrder::eventTypes()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         for (const trace::TxnRef ref : m_order.advance(r, tables))
@@ -26,11 +26,11 @@ private:
         if (!txn.session || std::holds_alternative<tree::ErrorTxn>(txn.body)) return;
         const bool begins = std::holds_alternative<tree::CreateSessionTxn>(txn.body);
         const bool isClosed = m_closed.contains(txn.session.value);
-        evaluated(!m_closed.empty());
+        recordEvaluation(!m_closed.empty());
         if (begins && (isClosed || !m_open.insert(txn.session).second)) {
-            violated(r, makeText<Phrase::SessionCreatedTwice>(txn.session, txn.zxid));
+            reportViolation(r, makeText<Phrase::SessionCreatedTwice>(txn.session, txn.zxid));
         } else if (isClosed) {
-            violated(r, makeText<Phrase::CommittedAfterClose>(txn.session, txn.zxid, txnName(txn.body)));
+            reportViolation(r, makeText<Phrase::CommittedAfterClose>(txn.session, txn.zxid, txnName(txn.body)));
         }
         if (!std::holds_alternative<tree::CloseSessionTxn>(txn.body)) return;
         m_closed.insert(txn.session.value);
@@ -39,12 +39,13 @@ private:
 
     CommittedOrder m_order;
     std::set<SessionId> m_open;
-    RangeSet<std::int64_t> m_closed;  ///< compact, because each server assigns consecutive session IDs
+    /// a RangeSet is compact here, because each server assigns consecutive session IDs.
+    RangeSet<std::int64_t> m_closed;
 };
 
 }  // namespace
 
-std::unique_ptr<Checker> sessionLifetime() {
+std::unique_ptr<Checker> makeSessionLifetimeChecker() {
     return makeChecker<SessionLifetime>();
 }
 

@@ -17,9 +17,9 @@ public:
         const auto* e = trace::as<trace::EpochEstablished>(r);
         if (!e) return;
         const auto [it, isNew] = m_leaders.try_emplace(e->epoch, r.node, r.seq);
-        evaluated(m_leaders.size() > 1 || !isNew);
+        recordEvaluation(m_leaders.size() > 1 || !isNew);
         if (isNew) return;
-        violated(r, makeText<Phrase::SecondLeader>(e->epoch, r.node, it->second.first, it->second.second));
+        reportViolation(r, makeText<Phrase::SecondLeader>(e->epoch, r.node, it->second.first, it->second.second));
     }
 
 private:
@@ -29,7 +29,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> singleLeaderPerEpoch() {
+std::unique_ptr<Checker> makeSingleLeaderPerEpochChecker() {
     return makeChecker<SingleLeaderPerEpoch>();
 }
 

@@ -37,9 +37,9 @@ public:
         const auto it = m_seen.find(e->session);
         if (it == m_seen.end() || it->second.connection != e->connection) return;
         Seen& seen = it->second;
-        evaluated(seen.moved && seen.zxid > Zxid{});
+        recordEvaluation(seen.moved && seen.zxid > Zxid{});
         if (e->zxid < seen.zxid) {
-            violated(r, makeText<Phrase::SeesOlderState>(e->session, e->zxid, seen.zxid));
+            reportViolation(r, makeText<Phrase::SeesOlderState>(e->session, e->zxid, seen.zxid));
         }
         seen.zxid = std::max(seen.zxid, e->zxid);
         seen.moved = false;
@@ -58,7 +58,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> singleSystemImage() {
+std::unique_ptr<Checker> makeSingleSystemImageChecker() {
     return makeChecker<SingleSystemImage>();
 }
 

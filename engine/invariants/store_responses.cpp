@@ -22,8 +22,9 @@ class DurableWrites : public Checker {
 public:
     DurableWrites()
         : Checker("A-05", "Durable writes",
-                  "An acknowledged write is on its server's disk, and stays there until a later write replaces it.",
-                  DurableVersions::kinds() |
+                  "An acknowledged write is on the disk of the server that acknowledged it, and stays there until a "
+                  "later write replaces it.",
+                  DurableVersions::eventTypes() |
                       trace::EventTypeSet::of<trace::ClientReturn, trace::VersionsRead, trace::NodeKilled>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
@@ -34,9 +35,9 @@ public:
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
             if (response->error == tree::ErrorCode::Ok && changesZnode(response->opcode)) verify(r, *response);
         } else if (const auto* read = trace::as<trace::VersionsRead>(r)) {
-            evaluated(read->count > 0);
-            if (read->digest != m_versions.of(r.node).digest)
-                violated(r, makeText<Phrase::RestartLosesVersions>(r.node));
+            recordEvaluation(read->count > 0);
+            if (read->digest != m_versions.serverState(r.node).digest)
+                reportViolation(r, makeText<Phrase::RestartLosesVersions>(r.node));
         } else if (trace::as<trace::NodeKilled>(r)) {
             std::erase_if(m_written, [&](const Request& request) { return std::get<NodeId>(request) == r.node; });
         }
@@ -47,10 +48,10 @@ private:
     using Request = std::tuple<NodeId, SessionId, std::int32_t>;
 
     void verify(const trace::Record& r, const trace::ClientReturn& response) {
-        evaluated(true);
+        recordEvaluation(true);
         if (m_written.erase({r.node, response.session, response.xid}) > 0) return;
-        violated(r,
-                 makeText<Phrase::AckedUnpersistedWrite>(r.node, trace::opcodeName(response.opcode), response.session));
+        reportViolation(
+            r, makeText<Phrase::AckedUnpersistedWrite>(r.node, trace::opcodeName(response.opcode), response.session));
     }
 
     DurableVersions m_versions;
@@ -62,9 +63,9 @@ class LatestLocalRead : public Checker {
 public:
     LatestLocalRead()
         : Checker("A-06", "Latest local version",
-                  "A read returns the version with the latest timestamp on its server's disk. Reads are monotonic as "
+                  "A read returns the latest version on the disk of the server that handles it. Reads are monotonic as "
                   "long as the client stays on the same server.",
-                  DurableVersions::kinds() |
+                  DurableVersions::eventTypes() |
                       trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn, trace::ClientDisconnected>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
@@ -97,25 +98,25 @@ private:
         stat.ctimeMs = stat.mtimeMs = version.timeMs;
         stat.dataLength = static_cast<std::int32_t>(data.length());
         tree::ContentHash hash;
-        hash.data(data);
-        hash.stat(stat);
+        hash.addData(data);
+        hash.addStat(stat);
         return hash.value();
     }
 
     void verify(const trace::Record& r, const trace::ClientReturn& response, const std::string& path,
                 const trace::Tables& tables) {
         if (response.error != tree::ErrorCode::Ok && response.error != tree::ErrorCode::NoNode) return;
-        const auto& znodes = m_versions.of(r.node).znodes;
+        const auto& znodes = m_versions.serverState(r.node).znodes;
         const auto below = znodes.lower_bound(path + "/");
         const bool isLeaf = below == znodes.end() || !below->first.starts_with(path + "/");
-        const DurableVersions::Version* newest = m_versions.find(r.node, path);
-        evaluated(isLeaf && newest);
+        const DurableVersions::Version* newest = m_versions.newestVersion(r.node, path);
+        recordEvaluation(isLeaf && newest);
         if (!isLeaf || !newest) return;
         DurableVersions::Versions shown = m_versions.versions(r.node, path);
         std::erase_if(shown, [](const DurableVersions::Version& version) { return version.isDeletion; });
         const bool exists = response.error == tree::ErrorCode::Ok;
         const bool right = exists ? !shown.empty() && response.content == contentOf(shown, tables) : shown.empty();
-        if (!right) violated(r, makeText<Phrase::ReadNotLatestVersion>(r.node, path, newest->zxid));
+        if (!right) reportViolation(r, makeText<Phrase::ReadNotLatestVersion>(r.node, path, newest->zxid));
     }
 
     DurableVersions m_versions;
@@ -124,18 +125,19 @@ private:
 
 class Availability : public Checker {
 public:
-    explicit Availability(const trace::EnsembleSettings& setting)
+    explicit Availability(const trace::EnsembleSettings& settings)
         : Checker("A-07", "Availability",
                   "A running server responds promptly to every request, even if it cannot reach any other server."),
-          m_faults(setting.membership),
-          m_timeout{10 * setting.limits.connectTimeout.us} {}
+          m_faults(settings.membership),
+          m_timeout{10 * settings.timeLimits.connectTimeout.us} {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_faults.observe(r, tables);
         if (const auto* call = trace::as<trace::ClientCall>(r)) {
             m_open[r.node][{call->connection, call->xid}] = r.at;
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
-            if (m_open[r.node].erase({response->connection, response->xid}) > 0) evaluated(m_faults.isHealthy(r.node));
+            if (m_open[r.node].erase({response->connection, response->xid}) > 0)
+                recordEvaluation(m_faults.isHealthy(r.node));
         } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
             std::erase_if(m_open[r.node], [&](const auto& c) { return c.first.first == gone->connection; });
         } else if (trace::as<trace::NodeKilled>(r)) {
@@ -156,7 +158,7 @@ private:
                 ++it;
                 continue;
             }
-            violated(r, makeText<Phrase::ResponseOverdue>(r.node, toString(it->second)));
+            reportViolation(r, makeText<Phrase::ResponseOverdue>(r.node, toString(it->second)));
             it = open->second.erase(it);
         }
     }
@@ -170,14 +172,15 @@ private:
 
 class ReadWriteQuorums : public Checker {
 public:
-    explicit ReadWriteQuorums(const trace::EnsembleSettings& setting)
-        : Checker("A-09", "Read and write quorums",
-                  "An acknowledged write is durable on a write quorum. A read returns data at least as recent as some "
-                  "read quorum had when the read began.",
-                  DurableVersions::kinds() | trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn,
-                                                                     trace::ClientDisconnected, trace::NodeKilled>()),
-          m_rules(setting.store),
-          m_servers(setting.membership.all().nodes()) {}
+    explicit ReadWriteQuorums(const trace::EnsembleSettings& settings)
+        : Checker(
+              "A-09", "Read and write quorums",
+              "An acknowledged write is durable on a write quorum. A read returns data at least as recent as what some "
+              "read quorum held when the read began.",
+              DurableVersions::eventTypes() | trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn,
+                                                                      trace::ClientDisconnected, trace::NodeKilled>()),
+          m_rules(settings.storeRules),
+          m_servers(settings.membership.allMembers().nodes()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_versions.observe(r, tables);
@@ -226,23 +229,24 @@ private:
         PendingRead& pending = m_pending[call.connection][call.xid];
         pending.path = tables.text(call.path);
         for (const NodeId server : m_servers)
-            if (const DurableVersions::Version* version = m_versions.find(server, pending.path))
+            if (const DurableVersions::Version* version = m_versions.newestVersion(server, pending.path))
                 pending.newest.emplace(server, *version);
     }
 
     /// A lost disk counts toward the quorum, because the servers are not at fault for losing the write.
     void checkWrite(const trace::Record& r, const trace::ClientReturn& response) {
         const auto written = m_written.extract({r.node, response.session, response.xid});
-        evaluated(!written.empty() && response.error == tree::ErrorCode::Ok);
+        recordEvaluation(!written.empty() && response.error == tree::ErrorCode::Ok);
         if (written.empty() || response.error != tree::ErrorCode::Ok) return;
         const auto& [path, version] = written.mapped();
         const auto covers = [&v = version](const DurableVersions::Version* own) { return own && !own->isBefore(v); };
         const auto holders = std::ranges::count_if(m_servers, [&, &p = path](NodeId server) {
-            return m_lost.contains(server) || covers(m_versions.find(server, p)) ||
-                   covers(m_versions.purged(server, p));
+            return m_lost.contains(server) || covers(m_versions.newestVersion(server, p)) ||
+                   covers(m_versions.purgedTombstone(server, p));
         });
         if (holders < m_rules.writeQuorum)
-            violated(r, makeText<Phrase::WriteQuorumNotMet>(r.node, version.zxid, path, static_cast<int>(holders)));
+            reportViolation(r,
+                            makeText<Phrase::WriteQuorumNotMet>(r.node, version.zxid, path, static_cast<int>(holders)));
     }
 
     void checkRead(const trace::Record& r, const trace::ClientReturn& response) {
@@ -251,17 +255,17 @@ private:
         const auto pending = connection->second.extract(response.xid);
         if (pending.empty()) return;
         const auto& [path, newest] = pending.mapped();
-        const DurableVersions::Version* shown = m_versions.find(r.node, path);
-        if (!shown) shown = m_versions.purged(r.node, path);
-        evaluated(!newest.empty());
+        const DurableVersions::Version* shown = m_versions.newestVersion(r.node, path);
+        if (!shown) shown = m_versions.purgedTombstone(r.node, path);
+        recordEvaluation(!newest.empty());
         const auto newer = std::ranges::count_if(newest, [&, &p = path](const auto& had) {
-            const DurableVersions::Version* forgotten = m_versions.purged(had.first, p);
+            const DurableVersions::Version* forgotten = m_versions.purgedTombstone(had.first, p);
             const bool isForgotten = forgotten && !forgotten->isBefore(had.second);
             return !isForgotten && (!shown || shown->isBefore(had.second));
         });
         const auto others = std::ssize(m_servers) - newer;
         if (others < m_rules.readQuorum && m_lost.empty())
-            violated(r, makeText<Phrase::ReadQuorumNotMet>(r.node, path, static_cast<int>(others)));
+            reportViolation(r, makeText<Phrase::ReadQuorumNotMet>(r.node, path, static_cast<int>(others)));
     }
 
     StoreRules m_rules;
@@ -275,12 +279,12 @@ private:
 
 class NoLostUpdates : public Checker {
 public:
-    explicit NoLostUpdates(const trace::EnsembleSettings& setting)
+    explicit NoLostUpdates(const trace::EnsembleSettings& settings)
         : Checker("A-10", "No lost updates",
-                  "When concurrent writes are kept as siblings, a version is discarded only after a client that has "
-                  "read it overwrites it.",
-                  DurableVersions::kinds() | trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn>()),
-          m_keepsSiblings(setting.store.keepsSiblings) {}
+                  "When concurrent writes are kept as siblings, a version is discarded only if a client reads it and "
+                  "then overwrites it.",
+                  DurableVersions::eventTypes() | trace::EventTypeSet::of<trace::ClientCall, trace::ClientReturn>()),
+          m_keepsSiblings(settings.storeRules.keepsSiblings) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (!m_keepsSiblings) return;  // Last-writer-wins mode.
@@ -293,9 +297,9 @@ public:
             const auto isReplacement = [&](const DurableVersions::Version& v) {
                 return dependsOn(v.zxid, kept->replaced);
             };
-            evaluated(true);
+            recordEvaluation(true);
             if (std::ranges::none_of(m_versions.versions(r.node, path), isReplacement))
-                violated(r, makeText<Phrase::DroppedUnreadVersion>(r.node, kept->replaced, path));
+                reportViolation(r, makeText<Phrase::DroppedUnreadVersion>(r.node, kept->replaced, path));
         } else if (const auto* call = trace::as<trace::ClientCall>(r)) {
             if (call->opcode == opcode::GetData) m_pending[{call->connection, call->xid}] = tables.text(call->path);
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
@@ -353,20 +357,20 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> durableWrites() {
+std::unique_ptr<Checker> makeDurableWritesChecker() {
     return makeChecker<DurableWrites>();
 }
-std::unique_ptr<Checker> latestLocalRead() {
+std::unique_ptr<Checker> makeLatestLocalReadChecker() {
     return makeChecker<LatestLocalRead>();
 }
-std::unique_ptr<Checker> availability(const trace::EnsembleSettings& setting) {
-    return makeChecker<Availability>(setting);
+std::unique_ptr<Checker> makeAvailabilityChecker(const trace::EnsembleSettings& settings) {
+    return makeChecker<Availability>(settings);
 }
-std::unique_ptr<Checker> noLostUpdates(const trace::EnsembleSettings& setting) {
-    return makeChecker<NoLostUpdates>(setting);
+std::unique_ptr<Checker> makeNoLostUpdatesChecker(const trace::EnsembleSettings& settings) {
+    return makeChecker<NoLostUpdates>(settings);
 }
-std::unique_ptr<Checker> readWriteQuorums(const trace::EnsembleSettings& setting) {
-    return makeChecker<ReadWriteQuorums>(setting);
+std::unique_ptr<Checker> makeReadWriteQuorumsChecker(const trace::EnsembleSettings& settings) {
+    return makeChecker<ReadWriteQuorums>(settings);
 }
 
 }  // namespace qs::check

@@ -14,9 +14,9 @@ class LastWriterWins : public Checker {
 public:
     LastWriterWins()
         : Checker("A-01", "Last writer wins",
-                  "A server exposes the newest version of a znode that it has received, so servers that have received "
-                  "the same writes have the same data.",
-                  DurableVersions::kinds() |
+                  "Each server serves the newest znode version it has received, so servers that have received the same "
+                  "writes have the same data.",
+                  DurableVersions::eventTypes() |
                       trace::EventTypeSet::of<trace::MessageSent, trace::MessageReceived, trace::MessageDropped>()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
@@ -38,10 +38,10 @@ private:
         const std::string path(tree::pathOf(tables.txn(kept.txn)->body));
         const DurableVersions::Versions& own = m_versions.versions(r.node, path);
         const auto before = std::ranges::find(own, kept.replaced, &DurableVersions::Version::zxid);
-        evaluated(before != own.end());
+        recordEvaluation(before != own.end());
         const auto version = DurableVersions::versionOf(kept.txn, tables);
         if (before != own.end() && version.isBefore(*before))
-            violated(r, makeText<Phrase::VersionRegressed>(r.node, version.zxid, path, before->zxid));
+            reportViolation(r, makeText<Phrase::VersionRegressed>(r.node, version.zxid, path, before->zxid));
     }
 
     void onSent(const trace::Record& r, const trace::MessageSent& sent, const trace::Tables& tables) {
@@ -52,9 +52,9 @@ private:
         const auto version = DurableVersions::versionOf(write.mapped(), tables);
         const std::string path(tree::pathOf(tables.txn(version.txn)->body));
         const auto covers = [&](const DurableVersions::Version* own) { return own && !own->isBefore(version); };
-        evaluated(true);
-        if (!covers(m_versions.find(r.node, path)) && !covers(m_versions.purged(r.node, path)))
-            violated(r, makeText<Phrase::AckedUnpersistedVersion>(r.node, version.zxid, path));
+        recordEvaluation(true);
+        if (!covers(m_versions.newestVersion(r.node, path)) && !covers(m_versions.purgedTombstone(r.node, path)))
+            reportViolation(r, makeText<Phrase::AckedUnpersistedVersion>(r.node, version.zxid, path));
     }
 
     DurableVersions m_versions;
@@ -67,16 +67,17 @@ class NoResurrection : public Checker {
 public:
     NoResurrection()
         : Checker("A-04", "No resurrection", "A deleted znode reappears only through a write with a later timestamp.",
-                  DurableVersions::kinds()) {}
+                  DurableVersions::eventTypes()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (const auto* kept = trace::as<trace::VersionStored>(r)) {
             const std::string path(tree::pathOf(tables.txn(kept->txn)->body));
-            const DurableVersions::Version* deletion = m_versions.purged(r.node, path);
+            const DurableVersions::Version* deletion = m_versions.purgedTombstone(r.node, path);
             const auto version = DurableVersions::versionOf(kept->txn, tables);
-            evaluated(deletion != nullptr);
+            recordEvaluation(deletion != nullptr);
             if (deletion && !version.isDeletion && version.isBefore(*deletion))
-                violated(r, makeText<Phrase::DeletedZnodeResurrected>(path, r.node, version.zxid, deletion->zxid));
+                reportViolation(r,
+                                makeText<Phrase::DeletedZnodeResurrected>(path, r.node, version.zxid, deletion->zxid));
         }
         m_versions.observe(r, tables);
     }
@@ -87,12 +88,12 @@ private:
 
 class Convergence : public Checker {
 public:
-    explicit Convergence(const trace::EnsembleSettings& setting)
+    explicit Convergence(const trace::EnsembleSettings& settings)
         : Checker("A-02", "Eventual consistency",
                   "Once faults and writes stop, all servers converge to the same data in bounded time."),
-          m_limits(setting.limits),
-          m_all(setting.membership.all()),
-          m_faults(setting.membership) {}
+          m_limits(settings.timeLimits),
+          m_all(settings.membership.allMembers()),
+          m_faults(settings.membership) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         if (!m_checked && r.at > m_since + timeout()) verify(r);
@@ -101,7 +102,7 @@ public:
         const auto* kept = trace::as<trace::VersionStored>(r);
         const bool isNew = kept && tables.zxid(kept->txn).epoch().value == r.node.value;
         if (!disturbed && !isNew) return;
-        m_since = std::max(r.at, m_faults.quietSince());
+        m_since = std::max(r.at, m_faults.lastFaultTime());
         m_checked = false;
     }
 
@@ -112,7 +113,7 @@ private:
         constexpr std::int64_t ZnodesPerTick = 32;
         std::size_t maxZnodes = 0;
         for (const NodeId node : m_all.nodes())
-            maxZnodes = std::max(maxZnodes, m_versions.of(node).znodes.size());
+            maxZnodes = std::max(maxZnodes, m_versions.serverState(node).znodes.size());
         const std::int64_t ticks = 8 + static_cast<std::int64_t>(maxZnodes) / ZnodesPerTick;
         return VirtualTime{ticks * m_limits.tick.us + 20 * m_limits.connectTimeout.us};
     }
@@ -120,12 +121,12 @@ private:
     void verify(const trace::Record& r) {
         m_checked = true;
         const bool allHealthy = m_faults.nodes() == m_all;
-        evaluated(allHealthy);
+        recordEvaluation(allHealthy);
         if (!allHealthy) return;
         const std::vector<NodeId> nodes = m_all.nodes();
         for (const NodeId node : nodes) {
-            if (m_versions.of(node).live == m_versions.of(nodes.front()).live) continue;
-            return violated(
+            if (m_versions.serverState(node).liveDigest == m_versions.serverState(nodes.front()).liveDigest) continue;
+            return reportViolation(
                 r, makeText<Phrase::NotConverged>(toString(m_since), toString(r.at - m_since), node, nodes.front()));
         }
     }
@@ -135,19 +136,19 @@ private:
     HealthyCore m_faults;
     DurableVersions m_versions;
     VirtualTime m_since;     ///< time of the last fault or client write
-    bool m_checked = false;  ///< since m_since
+    bool m_checked = false;  ///< convergence has been checked since m_since
 };
 
 }  // namespace
 
-std::unique_ptr<Checker> lastWriterWins() {
+std::unique_ptr<Checker> makeLastWriterWinsChecker() {
     return makeChecker<LastWriterWins>();
 }
-std::unique_ptr<Checker> noResurrection() {
+std::unique_ptr<Checker> makeNoResurrectionChecker() {
     return makeChecker<NoResurrection>();
 }
-std::unique_ptr<Checker> convergence(const trace::EnsembleSettings& setting) {
-    return makeChecker<Convergence>(setting);
+std::unique_ptr<Checker> makeConvergenceChecker(const trace::EnsembleSettings& settings) {
+    return makeChecker<Convergence>(settings);
 }
 
 }  // namespace qs::check

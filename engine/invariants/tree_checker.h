@@ -1,5 +1,5 @@
-// Base class for checkers that use the committed tree. The tree is shared within a Suite, because building it accounts
-// for most of their work.
+// Base class for checkers that use the committed tree. The tree is shared within a Suite, because it is expensive to
+// build.
 #pragma once
 
 #include "engine/invariants/checker.h"
@@ -9,19 +9,19 @@ namespace qs::check {
 
 class TreeChecker : public Checker {
 public:
-    void setSharedState(const SharedState& shared) override { m_tree = shared.tree; }
+    void setSharedState(const SharedGhostState& shared) override { m_tree = shared.tree; }
 
 protected:
-    /// `kinds` lists the event types that the checker observes in addition to those of CommittedTree.
-    TreeChecker(std::string_view id, std::string_view name, std::string_view description, SharedTree tree,
-                const trace::EventTypeSet& kinds)
-        : Checker(id, name, description, kinds | CommittedTree::kinds()), m_tree(std::move(tree)) {}
+    /// `eventTypes` lists the event types that the checker observes in addition to those of CommittedTree.
+    TreeChecker(std::string_view id, std::string_view name, std::string_view description, CommittedTreePtr tree,
+                const trace::EventTypeSet& eventTypes)
+        : Checker(id, name, description, eventTypes | CommittedTree::eventTypes()), m_tree(std::move(tree)) {}
 
     /// Calls f(step) for each transaction committed at or before `record` that this checker has not visited yet.
     template <class F>
     void forEachNewCommit(const trace::Record& record, F&& f) {
-        m_next = m_tree->forEachFrom(m_next, [&](const CommittedTree::Step& step) {
-            const bool isFresh = step.record <= record.seq;
+        m_next = m_tree->forEachFrom(m_next, [&](const CommittedTree::CommittedTxn& step) {
+            const bool isFresh = step.recordSeq <= record.seq;
             if (isFresh) f(step);
             return isFresh;
         });
@@ -30,14 +30,14 @@ protected:
     /// which marks the start of an epoch and has no transaction.
     bool wasCommittedAt(const trace::Record& record, Zxid zxid) const {
         if (zxid.counter() == 0) return true;
-        const CommittedTree::Step* step = m_tree->step(zxid);
-        return step && step->record <= record.seq;
+        const CommittedTree::CommittedTxn* step = m_tree->findTxn(zxid);
+        return step && step->recordSeq <= record.seq;
     }
     /// Returns true for the /zookeeper subtree, where servers change znodes without a transaction (configuration, quota
     /// usage).
-    static bool isSystem(std::string_view path) { return path == "/zookeeper" || path.starts_with("/zookeeper/"); }
+    static bool isSystemPath(std::string_view path) { return path == "/zookeeper" || path.starts_with("/zookeeper/"); }
 
-    SharedTree m_tree;
+    CommittedTreePtr m_tree;
 
 private:
     std::size_t m_next = 0;

@@ -17,7 +17,7 @@ WatchTracker::Verdict WatchTracker::update(const trace::Record& r, const trace::
     } else if (const auto* change = trace::as<trace::Applied>(r)) {
         if (const tree::TxnPtr& txn = tables.txn(change->txn)) applied(r.node, *txn);
     } else if (const auto* call = trace::as<trace::ClientCall>(r)) {
-        if (opcode::setsWatches(call->opcode)) ++m_connections[call->connection].setWatchesCalls;
+        if (opcode::isSetWatches(call->opcode)) ++m_connections[call->connection].setWatchesCalls;
     } else if (const auto* gone = trace::as<trace::ClientDisconnected>(r)) {
         m_connections.erase(gone->connection);
     } else if (trace::as<trace::NodeKilled>(r)) {
@@ -49,7 +49,7 @@ WatchTracker::Verdict WatchTracker::classifyResponse(const trace::ClientReturn& 
     const auto it = m_connections.find(e.connection);
     if (it == m_connections.end()) return Verdict::Irrelevant;
     Connection& c = it->second;
-    if (opcode::setsWatches(e.opcode) && c.setWatchesCalls > 0) --c.setWatchesCalls;
+    if (opcode::isSetWatches(e.opcode) && c.setWatchesCalls > 0) --c.setWatchesCalls;
     if (!c.due.empty()) {
         path = c.due.begin()->path;
         return Verdict::EarlyResponse;
@@ -186,7 +186,7 @@ public:
 
 protected:
     WatchChecker(std::string_view id, std::string_view name, std::string_view description)
-        : Checker(id, name, description, WatchTracker::kinds()) {}
+        : Checker(id, name, description, WatchTracker::eventTypes()) {}
     virtual void verify(const trace::Record& r, Verdict j, const std::string& path) = 0;
 
 private:
@@ -200,8 +200,8 @@ public:
 
     void verify(const trace::Record& r, Verdict j, const std::string& path) override {
         if (!wasDue(j) && j != Verdict::Duplicate) return;
-        evaluated(true);
-        if (j == Verdict::Duplicate) violated(r, makeText<Phrase::WatchFiresAgain>(path));
+        recordEvaluation(true);
+        if (j == Verdict::Duplicate) reportViolation(r, makeText<Phrase::WatchFiresAgain>(path));
     }
 };
 
@@ -213,9 +213,9 @@ public:
     }
 
     void verify(const trace::Record& r, Verdict j, const std::string& path) override {
-        if (j == Verdict::Response || j == Verdict::EarlyResponse) evaluated(true);
+        if (j == Verdict::Response || j == Verdict::EarlyResponse) recordEvaluation(true);
         if (j == Verdict::EarlyResponse) {
-            violated(r, makeText<Phrase::ResponseBeforeEvent>(r.node, path));
+            reportViolation(r, makeText<Phrase::ResponseBeforeEvent>(r.node, path));
         }
     }
 };
@@ -229,9 +229,9 @@ public:
 
     void verify(const trace::Record& r, Verdict j, const std::string& path) override {
         if (!wasDue(j)) return;
-        evaluated(true);
+        recordEvaluation(true);
         if (j == Verdict::OutOfOrder) {
-            violated(r, makeText<Phrase::EventReordered>(path));
+            reportViolation(r, makeText<Phrase::EventReordered>(path));
         }
     }
 };
@@ -244,23 +244,23 @@ public:
 
     void verify(const trace::Record& r, Verdict j, const std::string& path) override {
         if (!wasDue(j) && j != Verdict::Spurious) return;
-        evaluated(true);
-        if (j == Verdict::Spurious) violated(r, makeText<Phrase::SpuriousEvent>(path));
+        recordEvaluation(true);
+        if (j == Verdict::Spurious) reportViolation(r, makeText<Phrase::SpuriousEvent>(path));
     }
 };
 
 }  // namespace
 
-std::unique_ptr<Checker> watchesFireOnce() {
+std::unique_ptr<Checker> makeWatchesFireOnceChecker() {
     return makeChecker<WatchesFireOnce>();
 }
-std::unique_ptr<Checker> eventsBeforeResponses() {
+std::unique_ptr<Checker> makeEventsBeforeResponsesChecker() {
     return makeChecker<EventsBeforeResponses>();
 }
-std::unique_ptr<Checker> eventsInOrder() {
+std::unique_ptr<Checker> makeEventsInOrderChecker() {
     return makeChecker<EventsInOrder>();
 }
-std::unique_ptr<Checker> noEventWithoutCause() {
+std::unique_ptr<Checker> makeNoEventWithoutCauseChecker() {
     return makeChecker<NoEventWithoutCause>();
 }
 

@@ -1,7 +1,8 @@
-// Tracks the watch events that each connection must receive, derived from the trace rather than from the servers' watch
-// tables. WatchSet arms a watch, WatchRemoved disarms it, an applied change makes an event due, and WatchFired shows
-// that the event was sent. Source: ZooKeeper 3.8 programmer's guide, watches; zookeeper-protocol.md 2.6, and 9.24 for
-// the single mode that a connection has per path and table.
+// Tracks the watch events that each connection must receive. They are derived from the trace, not from the servers'
+// watch tables. WatchSet arms a watch, and WatchRemoved disarms it. An applied change makes an event due, and
+// WatchFired shows that the event was sent.
+// Source: ZooKeeper 3.8 programmer's guide, watches; zookeeper-protocol.md, sections 2.6 and 9.24 (a connection has one
+// watch mode per path and table).
 #pragma once
 
 #include <map>
@@ -21,11 +22,11 @@ public:
         OutOfOrder,     ///< an event that was due, but was sent before an earlier transaction's event
         Replay,         ///< an unchecked event: a setWatches is in progress, or the path has a restricted ACL
         Duplicate,      ///< a second event from a one-shot watch
-        Spurious,       ///< an event although no watched znode changed
+        Spurious,       ///< an event for which no watched znode changed
         Response,       ///< a reply while no event is due
         EarlyResponse,  ///< a reply that was sent before a due event
     };
-    static trace::EventTypeSet kinds() {
+    static trace::EventTypeSet eventTypes() {
         return trace::EventTypeSet::of<trace::WatchSet, trace::WatchRemoved, trace::Applied, trace::ClientCall,
                                        trace::ClientDisconnected, trace::NodeKilled, trace::WatchFired,
                                        trace::ClientReturn>();

@@ -11,28 +11,29 @@ namespace {
 /// /zookeeper. That subtree is exempt because servers write configuration and quota usage there without a transaction.
 class ZnodeVersions : public TreeChecker {
 public:
-    explicit ZnodeVersions(SharedTree tree)
+    explicit ZnodeVersions(CommittedTreePtr tree)
         : TreeChecker("S-06", "Znode versions",
                       "Each change increments the corresponding version, cversion or aversion by one. On every "
                       "replica, mzxid and pzxid are the zxids of the last data change and the last child change.",
-                      std::move(tree), ReplicaDigests::kinds()) {}
+                      std::move(tree), ReplicaDigests::eventTypes()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
-        forEachNewCommit(r, [&](const CommittedTree::Step& step) {
+        forEachNewCommit(r, [&](const CommittedTree::CommittedTxn& step) {
             const tree::Txn& txn = *tables.txn(step.txn);
             if (std::holds_alternative<tree::ErrorTxn>(txn.body)) return;
-            evaluated(true);
+            recordEvaluation(true);
             if (!step.versionsValid) {
-                violated(r, makeText<Phrase::CounterWrong>(step.zxid, txnName(txn.body)));
+                reportViolation(r, makeText<Phrase::CounterWrong>(step.zxid, txnName(txn.body)));
             }
         });
-        const CommittedTree::Step* step = nullptr;
+        const CommittedTree::CommittedTxn* step = nullptr;
         const auto found = m_digests.update(r, tables, *m_tree, step);
         if (found == ReplicaDigests::Comparison::Skipped) return;
-        evaluated(true);
+        recordEvaluation(true);
         if (found == ReplicaDigests::Comparison::Diverged) {
-            violated(r, makeText<Phrase::ZnodesDiffer>(step->zxid, txnName(tables.txn(step->txn)->body), r.node));
+            reportViolation(r,
+                            makeText<Phrase::ZnodesDiffer>(step->zxid, txnName(tables.txn(step->txn)->body), r.node));
         }
     }
 
@@ -42,7 +43,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> znodeVersions(SharedTree tree) {
+std::unique_ptr<Checker> makeZnodeVersionsChecker(CommittedTreePtr tree) {
     return makeChecker<ZnodeVersions>(std::move(tree));
 }
 

@@ -19,13 +19,13 @@ public:
         const auto* e = trace::as<trace::Proposed>(r);
         if (!e) return;
         std::uint32_t& last = m_last.try_emplace(e->zxid.epoch(), m_start).first->second;
-        evaluated(last > m_start);
+        recordEvaluation(last > m_start);
         if (registerZxid(e->zxid, e->txn) != e->txn) {
-            violated(r, makeText<Phrase::DuplicateZxid>(e->zxid));
+            reportViolation(r, makeText<Phrase::DuplicateZxid>(e->zxid));
         } else if (e->zxid.counter() == UINT32_MAX) {
-            violated(r, makeText<Phrase::ProposesLastCounter>(r.node, e->zxid));
+            reportViolation(r, makeText<Phrase::ProposesLastCounter>(r.node, e->zxid));
         } else if (e->zxid.counter() != last + 1) {
-            violated(r, makeText<Phrase::ProposalGap>(r.node, e->zxid, last));
+            reportViolation(r, makeText<Phrase::ProposalGap>(r.node, e->zxid, last));
         }
         last = e->zxid.counter();
     }
@@ -61,7 +61,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> zxidDiscipline(std::uint32_t startCounter) {
+std::unique_ptr<Checker> makeZxidDisciplineChecker(std::uint32_t startCounter) {
     return makeChecker<ZxidDiscipline>(startCounter);
 }
 

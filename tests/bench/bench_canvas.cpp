@@ -22,7 +22,7 @@ public:
 
 trace::Batch busyEnsemble(const Membership& membership, int messages) {
     test::Batches b;
-    for (const NodeId n : membership.all().nodes())
+    for (const NodeId n : membership.allMembers().nodes())
         b.add({}, n.value, trace::NodeStarted{1});
     constexpr trace::MessageKind Kinds[] = {trace::MessageKind::Proposal, trace::MessageKind::Ack,
                                             trace::MessageKind::Commit, trace::MessageKind::Notification,
@@ -36,7 +36,7 @@ trace::Batch busyEnsemble(const Membership& membership, int messages) {
         if (auto* vote = std::get_if<trace::SentVote>(&m.content)) vote->voteFor = NodeId{3};
         b.add(VirtualTime::ofMs(i), from, m);
     }
-    for (const NodeId n : membership.all().nodes())
+    for (const NodeId n : membership.allMembers().nodes())
         b.add(VirtualTime::ofMs(messages), n.value,
               trace::TimerSet{TimerKind::LeaderTimeout, VirtualTime::ofMs(messages + 5000)});
     return b.take();

@@ -58,7 +58,7 @@ constexpr VirtualTime FaultDuration = VirtualTime::ofMs(8000);
 class Load {
 public:
     explicit Load(std::uint64_t seed, bool checksOn) : m_rng(seed), m_simulator(makeConfig(seed)) {
-        if (checksOn) m_suite.emplace(m_simulator.setting());
+        if (checksOn) m_suite.emplace(m_simulator.ensembleSettings());
         advance(VirtualTime::ofMs(2000));
         for (int i = 1; i <= Clients; ++i)
             execute("client c" + std::to_string(i) + " at all");
@@ -84,7 +84,7 @@ public:
     std::uint64_t records() const { return m_records; }
     std::uint64_t committed() const { return m_committed; }
     std::uint64_t faults() const { return m_faults; }
-    std::uint64_t violations() const { return m_suite ? m_suite->violations() : 0; }
+    std::uint64_t violations() const { return m_suite ? m_suite->violationCount() : 0; }
     VirtualTime now() const { return m_simulator.now(); }
 
 private:
@@ -122,7 +122,7 @@ private:
 
     Rng m_rng;
     sim::Simulator m_simulator;
-    std::optional<check::Suite> m_suite;
+    std::optional<check::CheckerSuite> m_suite;
     std::map<std::string, bool> m_created;
     std::uint64_t m_operations = 0;
     std::uint64_t m_records = 0;

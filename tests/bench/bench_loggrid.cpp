@@ -35,7 +35,7 @@ public:
         const std::uint32_t snapshot = Transactions - Detailed;
         for (int n = 1; n <= Replicas; ++n) {
             add(n, trace::NodeStarted{1});
-            add(n, trace::Persisted{trace::DurableKind::Snapshot, {}, {snapshot}, zxid(snapshot)});
+            add(n, trace::Persisted{trace::PersistedKind::Snapshot, {}, {snapshot}, zxid(snapshot)});
             add(n, trace::TreeReset{{snapshot}, zxid(snapshot)});
         }
         add(1, trace::EpochEstablished{zxid(snapshot).epoch(), {snapshot}, 0});
@@ -57,7 +57,7 @@ private:
         add(1, trace::Proposed{t, z});
         for (int n = 1; n <= Replicas; ++n) {
             add(n, trace::TxnLogged{t, z});
-            add(n, trace::Persisted{trace::DurableKind::Txn, {}, t, z});
+            add(n, trace::Persisted{trace::PersistedKind::Txn, {}, t, z});
             add(1, trace::ProposalAcked{NodeId{static_cast<std::uint8_t>(n)}, z});
         }
         add(1, trace::Committed{t, z, 0});
@@ -85,8 +85,8 @@ private slots:
         const double begin = cpuMs();
         m_index.append(run);
         QTRY_COMPARE_WITH_TIMEOUT(m_grid.logIndex().columns().size(), std::size_t{Transactions}, 60'000);
-        QTRY_COMPARE_WITH_TIMEOUT(m_grid.logIndex().committedAt({Transactions}, m_index.records().size()) != 0, true,
-                                  60'000);
+        QTRY_COMPARE_WITH_TIMEOUT(m_grid.logIndex().commitRecordSeqOf({Transactions}, m_index.records().size()) != 0,
+                                  true, 60'000);
         qInfo("loading the run into the index and the grid: %.0f ms", cpuMs() - begin);
         m_grid.resize(1200, 300);
         m_grid.setTheme(darkTheme());

@@ -31,10 +31,10 @@ double timeOf(Work work) {
 void readAllMetrics(const System& system, VirtualTime deadline) {
     const History& history = system.history();
     QVERIFY(availabilityOf(history, deadline, {}, system.simulator().now()).overall.succeeded > 20'000);
-    QVERIFY(classifyConsistency(history, system.lineage()) != Consistency::Linearizable);
+    QVERIFY(classifyConsistency(history, system.lineage()) != ConsistencyLevel::Linearizable);
     QVERIFY(countStaleReads(history).count > 0);
-    QVERIFY(atRisk(history, system.lineage(), system.partitions().back().sides).empty());
-    QCOMPARE(countLostWrites(history, system.lineage(), system.partitions()).toNothing, 0U);
+    QVERIFY(writesAtRisk(history, system.lineage(), system.partitions().back().sides).empty());
+    QCOMPARE(countLostWrites(history, system.lineage(), system.partitions()).lostWithoutOverwrite, 0U);
     for (const bool ofWrites : {true, false})
         QVERIFY(latencyOf(history, ofWrites).count > 10'000);
 }
@@ -47,10 +47,10 @@ private slots:
     void metricsAreFasterThanSimulation() {
         const Plan plan = parsePlan(Busy, "busy").value();
         Comparison comparison(plan);
-        const double simulating = timeOf([&] { comparison.runUntil(plan.end); });
+        const double simulating = timeOf([&] { comparison.runUntil(plan.endTime); });
         double analyzing = 0;
         for (const System& system : comparison.systems()) {
-            const double seconds = timeOf([&] { readAllMetrics(system, plan.load.deadline); });
+            const double seconds = timeOf([&] { readAllMetrics(system, plan.workload.deadline); });
             const auto operations = static_cast<double>(system.history().size());
             QCOMPARE(operations, 30'000.0);
             qInfo("all metrics on %.0f operations: %.3f s, %.0f per second", operations, seconds, operations / seconds);

@@ -82,7 +82,7 @@ private slots:
         Frames scrolls;
         for (const AxisMode mode : {AxisMode::Time, AxisMode::Events}) {
             m_view->setAxisMode(mode);
-            m_view->fit();
+            m_view->zoomToFit();
             for (int zoom = 0; zoom < 60; ++zoom) {
                 m_view->setTheme(darkTheme());  // discards all cached images
                 for (int i = 0; i <= Scrolls; ++i) {

@@ -124,10 +124,10 @@ ZnodePanel& showZnode(LiveSession& session, const std::string& path) {
     QFETCH(QString, panel);
     WindowFrame& frame = session.window().frame();
     frame.open(workspace);
-    if (!panel.isEmpty()) frame.panels().setOpenPanels({u"znodes"_s, panel});
+    if (!panel.isEmpty()) frame.panelColumn().setOpenPanels({u"znodes"_s, panel});
     auto& out = *session.window().findChild<ZnodePanel*>();
     out.refreshNow();
-    out.expandTo(path);
+    out.revealZnode(path);
     return out;
 }
 
@@ -197,7 +197,7 @@ private slots:
             static_cast<unsigned long long>(seen), rate, static_cast<double>(longestNs) / 1e6, longestCpu,
             static_cast<long long>(iterations), static_cast<unsigned long long>(maxAtOnce), full);
         QVERIFY(seen >= Records);
-        QVERIFY(session.run().index.live().leader());
+        QVERIFY(session.run().index.liveState().leader());
         // The backend pauses while nine batches are queued for the GUI. A batch has about 10,000 records.
         QVERIFY2(maxAtOnce <= 150'000, "the backend runs too far ahead of the GUI");
         QVERIFY2(full < 250, "one million records must use less than 250 MB");

@@ -56,7 +56,7 @@ struct Fixture {
         panel.show();
         if (!QTest::qWaitForWindowExposed(&panel)) qFatal("the window never appeared");
         panel.refreshNow();
-        panel.expandTo("/folder");
+        panel.revealZnode("/folder");
         QCoreApplication::processEvents();
     }
     QModelIndex folder() const { return view->currentIndex(); }
@@ -305,7 +305,7 @@ private slots:
         using enum Qt::Key;
         test::FakeZooKeeperServer server;
         RemoteClient client(client::parseConnectString(server.address().toStdString()).value());
-        RemoteZnodes znodes(client, {});
+        RemoteZnodePanel znodes(client, {});
         Typist typist(znodes);
         auto* view = znodes.findChild<QTreeView*>(u"attachTree"_s);
         const auto* model = static_cast<const ZnodeTreeModel*>(view->model());
@@ -364,7 +364,7 @@ private slots:
         b.panel.refreshNow();
         Typist typist(b.panel, &b);
         b.view->setFocus();
-        b.panel.expandTo("/值0");
+        b.panel.revealZnode("/值0");
         typist.press("arrows between values", b.view, {Key_Down, Key_Down, Key_Up});
         QVERIFY2(typist.takeMaxBlocks() <= 40'000, "arrow key cost must not grow with the size of the value");
         auto* text = b.panel.findChild<DataEdit*>(u"znodeData"_s);
@@ -411,8 +411,8 @@ private slots:
             typist.act("Pretty again", [pretty] { pretty->click(); });
         }
         std::unique_ptr<MergeDialog> merge;
-        const MergeSides sides{value.toStdString(), value.toStdString() + " ", theirs};
-        const DataView view{detectFormat(theirs), canBeFormatted(theirs)};
+        const MergeInputs sides{value.toStdString(), value.toStdString() + " ", theirs};
+        const DataDisplayOptions view{detectFormat(theirs), isSingleLineJson(theirs)};
         typist.act("opening a merge", [&] {
             merge = std::make_unique<MergeDialog>(u"/值1"_s, sides, view);
             merge->show();
@@ -448,7 +448,7 @@ private slots:
         b.panel.refreshNow();
         Typist typist(b.panel, &b);
         b.view->setFocus();
-        b.panel.expandTo("/值0");
+        b.panel.revealZnode("/值0");
         typist.press("arrows between values", b.view, {Key_Down, Key_Down, Key_Up});
         auto* text = b.panel.findChild<QPlainTextEdit*>(u"znodePrettyData"_s);
         typist.act(
@@ -516,14 +516,14 @@ private slots:
                 box->setCurrentIndex(box->findData(node));
                 emit box->activated(box->currentIndex());
             };
-            typist.act(title, action, [source] { return !source->comparing() || source->comparison().hasResult(); });
+            typist.act(title, action, [source] { return !source->isComparing() || source->comparison().hasResult(); });
         };
         typist.press("expanding the znode", b.view, {Key_Right});
         choose("comparing with a lagging node", u"znodeOther"_s, 2);
         QCOMPARE(source->comparison().diff().kindOf("/folder/新-7919"), DifferenceKind::OnlyLeft);
         typist.press("stepping through differences", b.view, {Key_F8, Key_F8, Key_End, Key_F8});
         choose("comparing with an empty node", u"znodeOther"_s, 3);
-        QVERIFY(source->comparison().diff().countBelow("/folder") >= 300'000);
+        QVERIFY(source->comparison().diff().differenceCountBelow("/folder") >= 300'000);
         typist.press("stepping through differences", b.view, {Key_F8, Key_F8, Key_End, Key_F8});
         choose("ending the comparison", u"znodeOther"_s, 0);
         choose("showing another node", u"znodeReplica"_s, 2);

@@ -15,7 +15,7 @@ bool hasWrittenForm(const codec::Request& request) {
 void formatRequest(std::string_view payload) {
     const auto frame = codec::decodeRequest(payload);
     if (!frame || !hasWrittenForm(frame->request)) return;
-    codec::FrameReader reader(2 * codec::MaxFrame);
+    codec::FrameReader reader(2 * codec::MaxRequestFrameBytes);
     reader.feed(codec::encodeRequest(frame->xid, frame->request));
     const auto written = reader.next();
     QS_CHECK(written.has_value());

@@ -51,7 +51,7 @@ void addPiece(storage::Files& files, unsigned kind, std::string_view bytes) {
     const auto named = [&](std::string_view prefix) -> std::string& { return files[storage::nameOf(prefix, zxid)]; };
     const auto log = [&](std::string_view prefix) -> std::string& {
         std::string& file = named(prefix);
-        if (file.empty()) file = codec::logHeader();
+        if (file.empty()) file = codec::encodeLogHeader();
         return file;
     };
     switch (kind & 15U) {

@@ -43,14 +43,15 @@ std::vector<scenario::Scenario> scenarios(const std::filesystem::path& root, Cor
             std::ostringstream text;
             text << std::ifstream(entry.path(), std::ios::binary).rdbuf();
             texts.add(text.str());
-            for (scenario::Scenario& s : scenario::expandBranches(scenario::parse(text.str(), entry.path().string()).value()))
+            for (scenario::Scenario& s :
+                 scenario::expandBranches(scenario::parse(text.str(), entry.path().string()).value()))
                 out.push_back(std::move(s));
         }
     }
     return out;
 }
 
-std::string piece(unsigned kind, std::string_view bytes) {
+std::string pieceNumber(unsigned kind, std::string_view bytes) {
     std::string out{static_cast<char>(kind), static_cast<char>(bytes.size() / 256),
                     static_cast<char>(bytes.size() % 256)};
     return out.append(bytes);
@@ -60,20 +61,20 @@ std::string piece(unsigned kind, std::string_view bytes) {
 void addDisk(Corpus& disk, const std::vector<trace::TxnEntry>& txns) {
     tree::Tree tree;
     std::string directory(1, '\0');
-    directory += piece(0, "1") + piece(1, "1");
+    directory += pieceNumber(0, "1") + pieceNumber(1, "1");
     for (const trace::TxnEntry& entry : txns) {
         const std::string bytes = codec::encodeTxn(*entry.txn);
         disk.add("\1" + bytes);
         if (entry.txn->zxid <= tree.lastZxid() || entry.txn->zxid.epoch() != Epoch{1}) continue;
         tree.apply(*entry.txn);
-        directory += piece(7, bytes);
+        directory += pieceNumber(7, bytes);
         disk.add(directory);
     }
     const std::string snapshot = codec::encodeSnapshot(tree);
     disk.add("\2" + snapshot);
     for (const unsigned kind : {2U, 3U})
-        disk.add(directory + piece(kind, snapshot));
-    disk.add(directory + piece(5, ""));
+        disk.add(directory + pieceNumber(kind, snapshot));
+    disk.add(directory + pieceNumber(5, ""));
 }
 
 /// Adds server-to-server packets, both individually and as one sequence.
@@ -146,7 +147,7 @@ void make(const std::filesystem::path& folder, const std::filesystem::path& root
     Corpus traces(folder, "fuzz_trace");
     Corpus disk(folder, "fuzz_disk");
     Corpus peers(folder, "fuzz_peer_bytes");
-    Corpus inputs(folder, "fuzz_inputs");
+    Corpus onInputFrame(folder, "fuzz_inputs");
     for (scenario::Scenario& s : scenarios(root, scenarioCorpus)) {
         for (const scenario::Step& step : s.steps) {
             if (const auto* command = std::get_if<scenario::Do>(&step.action)) commands.add(command->text);
@@ -163,7 +164,7 @@ void make(const std::filesystem::path& folder, const std::filesystem::path& root
         if (!batch.txns.empty() && batch.txns.size() < 6) addPeers(peers, batch.txns);
         if (!batch.txns.empty() && batch.txns.size() < 6) addInputs(inputs, batch.txns);
     }
-    Corpus configs(folder, "fuzz_zoo_config");
+    Corpus configsDir(folder, "fuzz_zoo_config");
     configs.add(
         "tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/d\nclientPort=2181\nserver.1=a:1:2\n"
         "server.2=[::1]:1:2:observer;[::1]:3\nserver.3=c:1:2:participant;4\ngroup.1=1:3\nweight.1=2\n");

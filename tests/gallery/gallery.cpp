@@ -58,7 +58,7 @@ QWidget* wholeWindow(SnapshotWindow& scene) {
 /// Captures the whole window with one panel open. `before` prepares the panel's content.
 Arrange panel(const QString& name, const std::function<void(SnapshotWindow&)>& before = {}) {
     return [=](SnapshotWindow& scene) -> QWidget* {
-        scene.window().frame().panels().open(name);
+        scene.window().frame().panelColumn().open(name);
         scene.settle();
         if (before) before(scene);
         return &scene.window();
@@ -74,9 +74,9 @@ QWidget* presenterMode(SnapshotWindow& scene) {
 }
 
 QWidget* presenterModeWithSpotlight(SnapshotWindow& scene) {
-    scene.run().state.selectNode(NodeId{2});
+    scene.run().viewState.selectNode(NodeId{2});
     QWidget* window = presenterMode(scene);
-    for (const PresenterMode::Key& key : scene.window().presenter().keys())
+    for (const PresenterMode::Shortcut& key : scene.window().presenter().shortcuts())
         if (key.key == Qt::Key_S && scene.window().presenter().isActive(key)) key.action();
     return window;
 }
@@ -101,10 +101,10 @@ Arrange dialog(Args... args) {
 
 /// Shows the Start tab with three recent files.
 QWidget* startPage(SnapshotWindow& scene) {
-    RunFiles& files = scene.window().files();
-    files.addRecent(u"/runs/Same crash, two outcomes.scenario"_s, false);
-    files.addRecent(u"/runs/Lock with 50 clients.scenario"_s, true, 40);
-    files.addRecent(u"/runs/Friday workshop.scenario"_s, true, 120);
+    RunFiles& files = scene.window().runFiles();
+    files.addRecentFile(u"/runs/Same crash, two outcomes.scenario"_s, false);
+    files.addRecentFile(u"/runs/Lock with 50 clients.scenario"_s, true, 40);
+    files.addRecentFile(u"/runs/Friday workshop.scenario"_s, true, 120);
     scene.window().frame().open(u"start"_s);
     scene.window().activateWindow();
     return &scene.window();
@@ -122,7 +122,7 @@ Arrange recipe(const QString& name) {
 
 /// Shows two stacked panels.
 QWidget* twoPanels(SnapshotWindow& scene) {
-    scene.window().frame().panels().setOpenPanels({u"inbox"_s, u"logs"_s});
+    scene.window().frame().panelColumn().setOpenPanels({u"inbox"_s, u"logs"_s});
     return &scene.window();
 }
 
@@ -139,7 +139,7 @@ Arrange comparison(ComparisonPhase what) {
             if (name) page->findChild<QAbstractButton*>(QLatin1String(name))->click();
             for (const auto& [speed, ms] :
                  {std::pair(8.0, forMs - 2500), std::pair(1.0, forMs - 250), std::pair(0.2, forMs)}) {
-                page->comparison().setSpeed(speed);
+                page->comparisonThread().setSpeed(speed);
                 while (!page->displayedState() ||
                        page->displayedState()->now < from + VirtualTime::ofMs(std::max(ms, 0)))
                     QApplication::processEvents(QEventLoop::WaitForMoreEvents);
@@ -155,7 +155,7 @@ Arrange comparison(ComparisonPhase what) {
             press("compareCut", 12'000);
         }
         if (what == ComparisonPhase::Healed) press("compareHeal", 10'000);
-        page->comparison().setRunning(false);
+        page->comparisonThread().setRunning(false);
         QTimer animation;
         animation.setSingleShot(true);
         animation.start(600);
@@ -191,16 +191,16 @@ void connectClient(SnapshotWindow& scene) {
 
 /// Selects the last event of the event list in all views.
 void selectLast(SnapshotWindow& scene) {
-    const EventLogModel& log = scene.run().log;
+    const EventLogModel& log = scene.run().eventLog;
     const QModelIndex last = log.index(log.rowCount() - 1, 0);
-    scene.run().state.selectRecord(log.data(last, EventLogModel::SeqRole).toULongLong());
+    scene.run().viewState.selectRecord(log.data(last, EventLogModel::SeqRole).toULongLong());
 }
 
 /// Selects a znode and a tab of its details.
 std::function<void(SnapshotWindow&)> details(const QString& path, int tab) {
     return [=](SnapshotWindow& scene) {
         scene.window().findChild<QTreeView*>(u"znodeTree"_s)->expandToDepth(2);
-        scene.run().state.selectZnode(path);
+        scene.run().viewState.selectZnode(path);
         scene.window().findChild<QTabWidget*>(u"znodeDetails"_s)->setCurrentIndex(tab);
     };
 }
@@ -395,9 +395,9 @@ QWidget* debugging(SnapshotWindow& scene) {
     scene.live().setEndpoints({{NodeId{1}, 2181}, {NodeId{2}, 2182}, {NodeId{3}, 2183}});
     scene.window().frame().open(u"debug"_s);
     scene.settle();
-    scene.run().state.selectClient("billing");
+    scene.run().viewState.selectClient("billing");
     scene.window().findChild<QTreeView*>(u"znodeTree"_s)->expandToDepth(2);
-    scene.run().state.selectZnode(u"/config/billing"_s);
+    scene.run().viewState.selectZnode(u"/config/billing"_s);
     return &scene.window();
 }
 
@@ -454,9 +454,9 @@ QList<Shot> shots() {
                {u"new-ensemble-chinese-dark"_s, overview, 172, dialog<NewEnsembleDialog>(EnsembleOptions{}), u"dark"_s,
                 u"zh_CN"_s},
                {u"run-until"_s, overview, 172, dialog<RunUntilDialog>(NodeSet(0b1110), VirtualTime::ofMs(1500))},
-               {u"new-servers"_s, overview, 172, dialog<LocalClusterDialog>(servers, false, ClosingRun{})},
-               {u"new-servers-chinese-dark"_s, overview, 172, dialog<LocalClusterDialog>(servers, false, ClosingRun{}),
-                u"dark"_s, u"zh_CN"_s},
+               {u"new-servers"_s, overview, 172, dialog<LocalClusterDialog>(servers, false, CurrentRunResources{})},
+               {u"new-servers-chinese-dark"_s, overview, 172,
+                dialog<LocalClusterDialog>(servers, false, CurrentRunResources{}), u"dark"_s, u"zh_CN"_s},
                {u"start-minimum"_s, overview, 172, startPage, u"dark"_s, u"en"_s, {1024, 640}},
                {u"start-search"_s, overview, 172, startSearch},
                {u"start-demos"_s, overview, 172, startDemos, u"light"_s, u"en"_s, {1280, 720}},

@@ -17,7 +17,7 @@ int main(int argc, char** argv) {
     QCoreApplication program(argc, argv);
     const QStringList arguments = QCoreApplication::arguments();
     QTextStream out(stdout);
-    std::optional<Tls> tls;
+    std::optional<TlsOptions> tls;
     if (arguments.size() > 3) {
         const LoadedTls loaded = loadTls({true, arguments.value(3), arguments.value(4), arguments.value(5)}, {});
         if (!loaded.error.isEmpty()) {

@@ -41,5 +41,5 @@ int main(int argc, char** argv) {
         if (!entry.data.isEmpty()) out << "; " << entry.data;
         out << '\n';
     }
-    return lock.isLock ? 0 : 1;
+    return lock.isLockQueue ? 0 : 1;
 }

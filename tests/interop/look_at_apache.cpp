@@ -25,17 +25,19 @@ private slots:
         const LoadedTls loaded =
             loadTls({true, folder + u"/ca.pem"_s, folder + u"/client.pem"_s, folder + u"/client.key"_s}, {});
         QCOMPARE(loaded.error, QString());
-        open(Connection{qEnvironmentVariable("QS_SERVERS")}, loaded.tls);
+        open(SavedConnection{qEnvironmentVariable("QS_SERVERS")}, loaded.tls);
         QTRY_VERIFY_WITH_TIMEOUT(childNamesOf("/").contains(u"many"_s), WaitTimeoutMs);
     }
     void cleanup() { delete m_window; }
 
     void showsRoleAndMetricsOfEachServer() {
-        QTRY_COMPARE_WITH_TIMEOUT(columnOf("attachServers", ServerTable::Role).count(u"follower"_s), 2, WaitTimeoutMs);
-        QTRY_COMPARE_WITH_TIMEOUT(columnOf("attachServers", ServerTable::Role).count(u"leader"_s), 1, WaitTimeoutMs);
-        for (const QString& znodes : columnOf("attachServers", ServerTable::Znodes))
+        QTRY_COMPARE_WITH_TIMEOUT(columnOf("attachServers", ServerTableModel::Role).count(u"follower"_s), 2,
+                                  WaitTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(columnOf("attachServers", ServerTableModel::Role).count(u"leader"_s), 1,
+                                  WaitTimeoutMs);
+        for (const QString& znodes : columnOf("attachServers", ServerTableModel::Znodes))
             QVERIFY2(QLocale().toInt(znodes) > Many, qPrintable(znodes));
-        for (const auto column : {ServerTable::Zxid, ServerTable::Latency, ServerTable::Connections})
+        for (const auto column : {ServerTableModel::Zxid, ServerTableModel::Latency, ServerTableModel::Connections})
             QVERIFY(!columnOf("attachServers", column).contains(QString()));
     }
 
@@ -90,7 +92,8 @@ private slots:
 
     void showsEphemeralCountsAndWhitelistHint() {
         showSessions();
-        QTRY_VERIFY_WITH_TIMEOUT(columnOf("attachSessions", SessionTable::Ephemerals).contains(u"1"_s), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(columnOf("attachSessions", SessionTableModel::Ephemerals).contains(u"1"_s),
+                                 WaitTimeoutMs);
         const QString hint = part<QLabel>("sessionSilent")->text();
         QVERIFY2(hint.contains(u"4lw.commands.whitelist="_s), qPrintable(hint));
         QVERIFY2(hint.contains(qEnvironmentVariable("QS_SERVERS").section(u',', 2)), qPrintable(hint));

@@ -127,13 +127,13 @@ private slots:
                     explained += position.stage == Stage::Explanation ? 1 : 0;
                     runner.continueLesson();
                 } else if (first > 1) {
-                    runner.doTask();
+                    runner.completeTaskForStudent();
                 } else {
-                    for (const std::string& text : position.task) {
+                    for (const std::string& text : position.taskCommands) {
                         const auto command = command::parse(text);
                         const command::Command resolved = scenario::resolveSelectors(*command, runner.simulator());
                         QVERIFY(runner.simulator().execute(*command, trace::CommandSource::User).ok());
-                        runner.collect();
+                        runner.collectTrace();
                         runner.onUserCommand(resolved);
                     }
                     QVERIFY2(runner.lessonPosition().stage == Stage::Playing, "task completion was not detected");
@@ -150,7 +150,7 @@ private slots:
         int pages = 0;
         for (const QFileInfo& file : QDir(Source + "/resources/scenarios").entryInfoList({"*.scenario"})) {
             for (const LessonPage& page : scenario::lessonPages(read(file.filePath()))) {
-                const auto right = std::ranges::find_if(page.choices, &Choice::isCorrect);
+                const auto right = std::ranges::find_if(page.choices, &LessonChoice::isCorrect);
                 ++rightAt.at(static_cast<std::size_t>(right - page.choices.begin()));
                 ++pages;
             }
@@ -185,7 +185,7 @@ private slots:
         texts.insert(texts.end(), s.branches.begin(), s.branches.end());
         std::size_t textCount = 0;
         for (const scenario::Step& step : s.steps) {
-            const auto* say = std::get_if<scenario::Say>(&step.action);
+            const auto* say = std::get_if<scenario::ShowCaption>(&step.action);
             if (!say) continue;
             texts.push_back(say->text);
             ++textCount;
@@ -193,7 +193,7 @@ private slots:
         for (const LessonPage& page : scenario::lessonPages(s)) {
             texts.insert(texts.end(), {page.question, page.explanation});
             if (!page.task.text.empty()) texts.push_back(page.task);
-            for (const Choice& each : page.choices) {
+            for (const LessonChoice& each : page.choices) {
                 texts.push_back(each.label);
                 if (!each.isCorrect()) texts.push_back(each.feedback);
             }
@@ -210,7 +210,7 @@ private slots:
             QVERIFY((s.name.chinese + s.question.chinese).find("Paxos") != std::string::npos);
         }
         const bool verified = std::any_of(s.steps.begin(), s.steps.end(), [](const auto& step) {
-            return std::holds_alternative<scenario::Verify>(step.action);
+            return std::holds_alternative<scenario::VerifyInvariants>(step.action);
         });
         QVERIFY2(verified, "no verify");
     }

@@ -21,7 +21,7 @@ class TstScrubbing : public QObject {
     Q_OBJECT
 
     static QString seen(const TraceIndex& index) {
-        return test::summaryOf(index.shown()) + statusSentence(index.shown(), index.membership());
+        return test::summaryOf(index.shownState()) + statusSentence(index.shownState(), index.membership());
     }
 
 private slots:
@@ -30,7 +30,7 @@ private slots:
         const int runs = qEnvironmentVariableIsSet("QS_RUNS") ? qEnvironmentVariableIntValue("QS_RUNS") : 100;
         for (std::uint64_t seed = first; seed < first + static_cast<std::uint64_t>(runs); ++seed) {
             test::RandomRun random(seed);
-            TraceIndex index(random.run.simulator().setting());
+            TraceIndex index(random.run.simulator().ensembleSettings());
             std::map<VirtualTime, QString> live;
             while (const auto batch = random.advance()) {
                 // History shows the state at the end of an instant, so discard a sample if more records arrive for its

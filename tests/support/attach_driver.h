@@ -28,7 +28,7 @@ class AttachDriver {
 protected:
     static constexpr int WaitTimeoutMs = 30'000;
 
-    void open(const app::Connection& connection, const std::optional<app::Tls>& tls = {}) {
+    void open(const app::SavedConnection& connection, const std::optional<app::TlsOptions>& tls = {}) {
         m_window = new app::AttachWindow(connection, tls);
         m_window->show();
         m_tree = part<QTreeView>("attachTree");

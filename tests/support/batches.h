@@ -26,7 +26,7 @@ public:
         trace::MessageSent m{};
         m.to = NodeId{static_cast<std::uint8_t>(to)};
         m.kind = kind;
-        trace::setContentFor(m);
+        trace::ensureContentMatchesKind(m);
         const auto number = [&](auto& content) {
             if constexpr (requires { content.zxid; }) content.zxid = zxid;
         };

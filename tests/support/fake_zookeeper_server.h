@@ -64,7 +64,7 @@ private:
                                          : codec::encodeConnectResponse({30'000, SessionId{1}, {}});
                                  if (!stallsChildRequests || childRequests == 0) send(*socket, frame);
                              }
-                             if (frames.broken()) respondToFourLetterWord(*socket);
+                             if (frames.isBroken()) respondToFourLetterWord(*socket);
                          });
     }
 

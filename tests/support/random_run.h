@@ -171,19 +171,20 @@ private:
         switch (m_rng.below(6)) {
             case 0:
             case 1:
-                execute(command::ConnectionOpen{connection, NodeId{static_cast<std::uint8_t>(1 + m_rng.below(3))}});
-                execute(command::ConnectionSend{connection, handshake()});
+                execute(
+                    command::OpenClientConnection{connection, NodeId{static_cast<std::uint8_t>(1 + m_rng.below(3))}});
+                execute(command::SendClientBytes{connection, handshake()});
                 break;
             case 2:
             case 3:
-                execute(command::ConnectionSend{connection, createOf(++m_xid, "/o", m_rng.below(4))});
+                execute(command::SendClientBytes{connection, createOf(++m_xid, "/o", m_rng.below(4))});
                 break;
             case 4:
-                execute(command::ConnectionSend{connection, frame(bigEndian(m_rng.next(), 8))}, true);
+                execute(command::SendClientBytes{connection, frame(bigEndian(m_rng.next(), 8))}, true);
                 break;
             default:
                 execute(command::NameClient{connection, "outside"});
-                execute(command::ConnectionClose{connection});
+                execute(command::CloseClientConnection{connection});
         }
     }
 

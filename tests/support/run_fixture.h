@@ -4,16 +4,16 @@
 #include <QStringList>
 #include <QTest>
 
-#include "app/model/run/context.h"
+#include "app/model/run/view_context.h"
 #include "engine/simulation/simulator/simulator.h"
 
 namespace qs::app {
 
 struct RunFixture : CommandSink {
     sim::Simulator simulator;
-    Run run{simulator.setting()};
+    Run run{simulator.ensembleSettings()};
     LiveStatus live;
-    Context context{run, *this, live};
+    ViewContext context{run, *this, live};
     QStringList lines;  ///< Commands submitted so far, as text.
 
     explicit RunFixture(int voters = 3) : simulator(configOf(voters)) { pass(3000); }

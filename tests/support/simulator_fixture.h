@@ -14,7 +14,8 @@ namespace qs::app {
 class SimulatorFixture : public CommandSink {
 public:
     explicit SimulatorFixture(int voters = 3, int observers = 0) : SimulatorFixture(configOf(voters, observers)) {}
-    explicit SimulatorFixture(const sim::SimulatorConfig& config) : simulator(config), index(simulator.setting()) {
+    explicit SimulatorFixture(const sim::SimulatorConfig& config)
+        : simulator(config), index(simulator.ensembleSettings()) {
         pass(3000);
     }
 

@@ -21,14 +21,14 @@ struct SlowMotionPlayer {
         clock.setSpeed(app::Speed{});
         const qint64 begin = wallUs;
         for (; !done() && wallUs - begin < MaxUs; wallUs += TickUs) {
-            clock.grant(TickUs);
+            clock.addBudget(TickUs);
             while (!done()) {
                 const VirtualTime now = simulator.now();
                 clock.updateSpeed(simulator.activity(), now);
-                const VirtualTime until = clock.reachableTime(now);
+                const VirtualTime until = clock.budgetEndTime(now);
                 if (until == now) break;
                 simulator.runUntil(std::max(now, std::min(until, simulator.nextEventAt().value_or(until))));
-                clock.spend(simulator.now() - now);
+                clock.spendBudget(simulator.now() - now);
                 const trace::Batch batch = simulator.takeBatch();
                 clock.observe(batch.records);
                 take(batch);

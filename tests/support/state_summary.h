@@ -17,19 +17,22 @@ inline QString summaryOf(const app::ClusterState& state) {
                    .arg(node.serving)
                    .arg(static_cast<int>(node.zab.role))
                    .arg(node.zab.epoch.value)
-                   .arg(node.logged.value)
+                   .arg(node.lastLoggedZxid.value)
                    .arg(node.tree.digest())
-                   .arg(node.history.index);
-        out += QStringLiteral(" %1 %2 %3").arg(node.cost.us).arg(node.clockOffset.us).arg(node.zab.vote.zxid.value);
-        for (const trace::DiskChanged& fault : node.disk.changes())
+                   .arg(node.lastAppliedTxn.index);
+        out += QStringLiteral(" %1 %2 %3")
+                   .arg(node.processingDelay.us)
+                   .arg(node.clockOffset.us)
+                   .arg(node.zab.vote.zxid.value);
+        for (const trace::DiskChanged& fault : node.disk.toEvents())
             out += QStringLiteral(" d%1 %2").arg(static_cast<int>(fault.state)).arg(fault.factor);
         for (const auto& [kind, timer] : node.timers)
             out += QStringLiteral(" t%1").arg(timer.due.us);
     }
     for (const auto& [seq, flight] : state.inFlightMessages())
-        out += QStringLiteral("|f%1 %2 %3").arg(seq).arg(flight.held).arg(flight.fraction(state.now()));
+        out += QStringLiteral("|f%1 %2 %3").arg(seq).arg(flight.held).arg(flight.progressAt(state.now()));
     for (const app::ProposalState& p : state.zab().proposals())
-        out += QStringLiteral("|p%1 %2 %3").arg(p.zxid.value).arg(p.acked.bits()).arg(p.committed);
+        out += QStringLiteral("|p%1 %2 %3").arg(p.zxid.value).arg(p.ackedBy.bits()).arg(p.isCommitted);
     for (const auto& [id, client] : state.clients())
         out += QStringLiteral("|s%1 %2 %3").arg(id.value).arg(client.node.value).arg(client.session.value);
     const auto link = [](const auto& ends) {

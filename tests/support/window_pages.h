@@ -18,7 +18,7 @@ inline void makeSmall(app::SnapshotWindow& scene) {
 /// Calls `visit` once for each panel while it is open, and once for each page of each tab widget in it.
 template <class Look>
 void eachPage(app::SnapshotWindow& scene, Look visit) {
-    app::PanelColumn& panels = scene.window().frame().panels();
+    app::PanelColumn& panels = scene.window().frame().panelColumn();
     for (const app::Panel& panel : panels.panels()) {
         panels.open(panel.name);
         scene.settle();

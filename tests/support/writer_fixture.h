@@ -16,8 +16,8 @@ struct WriterFixture : RunFixture {
     using RunFixture::RunFixture;
     /// Returns the last request of the single client pinned to the node.
     RequestOutcome lastAt(NodeId node) const {
-        for (const PlacedClient& client : clientsAt(run.index.live(), run.clients.requests))
-            if (client.node == node && client.last) return *client.last;
+        for (const PlacedClient& client : clientsAt(run.index.liveState(), run.clients.requests))
+            if (client.node == node && client.lastRequest) return *client.lastRequest;
         return {};
     }
     std::string hello() const {

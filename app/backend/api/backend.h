@@ -30,7 +30,8 @@ namespace qs::app {
 class Backend : public QObject {
     Q_OBJECT
 public:
-    /// A backend emits no batches while more than this many are unacknowledged. The simulator also stops its clock.
+    /// The backend stops emitting batches while the number of unacknowledged batches exceeds this limit. The simulator
+    /// also stops its clock.
     static constexpr int MaxUnackedBatches = 8;
 
     virtual void start() = 0;
@@ -61,9 +62,9 @@ signals:
     void batchReady(qs::trace::BatchPtr batch);
     void commandFinished(const QString& command, bool ok, const qs::Text& text);
     void statusReported(const QString& text);
-    /// A built-in client has received a response. Only emitted without Capabilities::playsScenarios.
-    void clientResponseReceived(const qs::client::NamedResponse& response);
-    /// Only emitted with Capabilities::playsScenarios.
+    /// A built-in client has received a response. Only emitted without Capabilities::canPlayScenarios.
+    void clientResponseReceived(const qs::client::ResponseWithClientName& response);
+    /// Only emitted with Capabilities::canPlayScenarios.
     void scenarioEnded(const qs::scenario::Report& report);
     void endpointsChanged(const QList<qs::app::Endpoint>& endpoints);
     void clientsChanged(const QList<qs::app::ExternalClient>& clients);
@@ -74,15 +75,15 @@ signals:
     void speedChanged(double speed, const qs::Text& reason);
     /// `delayed` is true if slow motion delays the response to an external client by more than one real second.
     void externalClientDelayed(bool delayed);
-    /// Emitted up to twice a second. `measured` is the measured number of virtual seconds per real second.
-    void rateMeasured(double recordsPerSecond, double realTime);
+    /// Emitted up to twice a second. `measuredSpeed` is in virtual seconds per real second.
+    void rateMeasured(double recordsPerSecond, double measuredSpeed);
     /// Emitted once a second by backends with server processes, with one entry for each running process.
     void usageMeasured(const QList<qs::app::ReplicaUsage>& usage);
-    /// The backend has paused at the goal of TimeControl::runUntil() or at the end of a replay. `record` is the
+    /// The backend has paused at the goal of TimeControl::runUntil() or at the end of a replay. `recordSeq` is the
     /// sequence number of the record that met the goal, or 0 if no single record did.
-    void goalReached(quint64 record);
-    /// The result of RunRecorder::reportRun(): a scenario that reproduces the run up to now.
-    void runReported(const QString& text);
+    void goalReached(quint64 recordSeq);
+    /// The result of RunRecorder::requestRunScenario(): a scenario that reproduces the run up to now.
+    void runScenarioReady(const QString& text);
     /// The backend could not start because a port is in use or its directory or configuration is unusable. `text` is a
     /// one-line message, which may suggest the next free port range.
     void startFailed(const qs::Text& text);

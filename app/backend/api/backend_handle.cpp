@@ -34,7 +34,7 @@ BackendHandle::BackendHandle(std::unique_ptr<Backend> backend)
     // batchReady is omitted because Backend::emitBatch() calls handoff::releaseFence() for each batch.
     releaseOnEmit(*m_backend, &Backend::commandFinished, &Backend::statusReported, &Backend::endpointsChanged,
                   &Backend::clientsChanged, &Backend::leaderChanged, &Backend::speedChanged, &Backend::rateMeasured,
-                  &Backend::usageMeasured, &Backend::goalReached, &Backend::runReported, &Backend::startFailed,
+                  &Backend::usageMeasured, &Backend::goalReached, &Backend::runScenarioReady, &Backend::startFailed,
                   &Backend::failed, &Backend::logged, &Backend::scenarioInterrupted, &Backend::lessonAdvanced);
     QCoreApplication::instance()->installEventFilter(m_acquireFilter.get());
     m_thread.setObjectName(QStringLiteral("ensemble"));

@@ -21,7 +21,7 @@ public:
     /// Use the backend directly only to connect signals and to call its thread-safe functions.
     Backend& backend() { return *m_backend; }
 
-    /// Queues a call on the backend's thread, as in `call(&TimeControl::setPace, pace)`. Does nothing if the backend
+    /// Queues a call on the backend's thread, as in `call(&TimeControl::setSpeed, speed)`. Does nothing if the backend
     /// does not implement the interface.
     template <class Interface, class... Parameters>
     void call(void (Interface::*method)(Parameters...), std::decay_t<Parameters>... arguments) {

@@ -12,7 +12,7 @@ namespace qs::app {
 
 class CommandDispatcher : public QObject {
 public:
-    /// `backend` must outlive this object and must receive all commands and status requests through it.
+    /// `backend` must outlive the dispatcher. All commands and status requests must go through the dispatcher.
     explicit CommandDispatcher(BackendHandle& backend);
 
     using ResponseCallback = std::function<void(bool ok, const Text& text)>;

@@ -16,13 +16,13 @@ public:
     virtual ~TimeControl() = default;
 
     virtual void setSpeed(const Speed& speed) = 0;
-    /// Reports that the UI has processed the trace up to sequence number `record`. While Speed::pausesAtCaptions is
-    /// set, the simulation pauses after each record that may produce a caption until this function is called.
-    virtual void resumeAfter(quint64 record) = 0;
+    /// Reports that the UI has processed the trace up to `recordSeq`. If Speed::pausesAtCaptions is set, the simulation
+    /// waits for this call after each record that may produce a caption.
+    virtual void resumeAfter(quint64 recordSeq) = 0;
     /// Executes the pending requests of external clients and then the next event. Does nothing unless paused.
     virtual void stepEvent() = 0;
-    /// Executes events until a node receives a message other than a heartbeat or a session opening. Does not advance
-    /// time if that would take more than one virtual second. Does nothing unless paused.
+    /// Executes events until a node receives a message, not counting heartbeats and messages that open a session. If no
+    /// such message arrives within one virtual second, time does not advance. Does nothing unless paused.
     virtual void stepMessage() = 0;
     /// Runs until the goal is met, then pauses and emits Backend::goalReached(). setSpeed() cancels the goal.
     virtual void runUntil(const RunGoal& goal) = 0;
@@ -44,10 +44,10 @@ class RunRecorder {
 public:
     virtual ~RunRecorder() = default;
 
-    /// Emits Backend::runReported() with a scenario called `name`, unless the backend has ended.
-    virtual void reportRun(const BilingualText& name) = 0;
-    /// While recording is on, reportRun() marks its start with a comment. The comment precedes the first command since
-    /// this call that did not come from an external client.
+    /// Emits Backend::runScenarioReady() with a scenario called `name`. Does nothing if the backend has stopped.
+    virtual void requestRunScenario(const BilingualText& name) = 0;
+    /// While recording is on, requestRunScenario() adds a comment to the scenario where the recording starts. This is
+    /// at the first command after this call, not counting commands from external clients.
     virtual void setRecording(bool on) = 0;
     /// Adds a caption to the run, like the scenario step `say`.
     virtual void showCaption(const QString& caption) = 0;

@@ -25,8 +25,8 @@ namespace {
 
 constexpr int RetryIntervalMs = 16;
 constexpr qint64 MaxAttempts = 20'000 / RetryIntervalMs;  ///< connection attempts while a new daemon starts
-/// Maximum number of connection attempts after the new daemon has exited. It exits if another daemon already manages
-/// the cluster, and that daemon may still accept the connection.
+/// Maximum number of connection attempts after the launched daemon has exited. A daemon exits if another daemon already
+/// manages the cluster, so a later attempt may still succeed.
 constexpr qint64 MaxAttemptsAfterExit = 4'000 / RetryIntervalMs;
 constexpr int SilenceWarningMs = 2'000;  ///< a warning is logged if Hello does not arrive within this time
 constexpr qint64 MaxDaemonLogBytes = qint64{1} << 20;
@@ -42,15 +42,15 @@ QStringList argumentsFor(const LocalBackendOptions& options) {
     if (!managed) return out << u"--configs"_s << directoryOf(options);
     out << u"--data-dir"_s << managed->directory << u"--replicas"_s << QString::number(managed->voters)
         << u"--observers"_s << QString::number(managed->observers) << u"--client-port"_s
-        << QString::number(managed->clientPort) << u"--listen"_s << options.listen.toString();
-    // The lines can contain secrets, so they are passed in the environment. The empty --set keeps the daemon from
-    // reusing the lines that are stored in the directory.
+        << QString::number(managed->clientPort) << u"--listen"_s << options.listenAddress.toString();
+    // The extra zoo.cfg lines can contain secrets, so they are passed in the environment. The empty --set prevents the
+    // daemon from reusing the lines stored in the data directory.
     return out << u"--set"_s << QString();
 }
 
 }  // namespace
 
-DaemonBackend::DaemonBackend(const LocalBackendOptions& options) : m_options(options), m_suite(settingOf(options)) {}
+DaemonBackend::DaemonBackend(const LocalBackendOptions& options) : m_options(options), m_suite(settingsOf(options)) {}
 
 DaemonBackend::~DaemonBackend() {
     if (m_socket) m_socket->disconnect(this);
@@ -95,7 +95,7 @@ void DaemonBackend::launchDaemon() {
     const QString directory = directoryOf(m_options);
     std::optional<Error> unsafe =
         managed ? ServerFiles::claimDirectory(directory) : io::checkTrustedPath(nativePath(directory));
-    if (!unsafe) unsafe = io::checkOwnedTree(nativePath(daemonLogPath()));
+    if (!unsafe) unsafe = io::checkDirectoryTreeOwnership(nativePath(daemonLogPath()));
     if (unsafe) return failWithReason(unsafe->message());
     QProcess daemon;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
@@ -131,7 +131,7 @@ void DaemonBackend::onRefused() {
 }
 
 void DaemonBackend::onDisconnected() {
-    if (m_state == State::Connected) return onRefused();  // the daemon was already exiting when it accepted
+    if (m_state == State::Connected) return onRefused();  // the daemon accepted the connection while it was exiting
     const bool expected = m_state == State::Stopping;
     while (readOnce()) {
     }
@@ -149,7 +149,7 @@ void DaemonBackend::failWithReason(const Text& reason) {
 }
 
 void DaemonBackend::completeNextRequest(bool ok, const Text& text) {
-    const QString command = m_pending.isEmpty() ? QString() : m_pending.dequeue().redacted;
+    const QString command = m_pending.isEmpty() ? QString() : m_pending.dequeue().redactedCommand;
     if (command.isEmpty()) {
         emit statusReported(QString::fromStdString(text.english));
     } else {
@@ -179,7 +179,8 @@ void DaemonBackend::stopCluster() {
     m_socket->write(daemon_protocol::encode(daemon_protocol::Shutdown{}));
 }
 
-/// The daemon needs the command's plaintext password. The response is logged, so it contains only the hash.
+/// The daemon needs the plaintext password. The copy of the command in commandFinished() is logged, so it contains only
+/// the hash.
 void DaemonBackend::execute(const command::Command& command, trace::CommandSource) {
     sendRequest(
         {QString::fromStdString(command::format(command)), QString::fromStdString(command::formatRedacted(command))});
@@ -236,10 +237,10 @@ bool DaemonBackend::handleMessage(const daemon_protocol::Message& message) {
             },
             [this](const daemon_protocol::Trace& m) { return handleTrace(m); },
             [this](const daemon_protocol::Response& m) { return completeNextRequest(m.ok, m.text), true; },
-            [this](const daemon_protocol::Endpoints& m) { return emit endpointsChanged(m.endpoints), true; },
-            [this](const daemon_protocol::Leader& m) { return emit leaderChanged(m.leader), true; },
-            [this](const daemon_protocol::Rate& m) { return emit rateMeasured(m.records, 1.0), true; },
-            [this](const daemon_protocol::Usage& m) { return emit usageMeasured(m.usage), true; },
+            [this](const daemon_protocol::EndpointsUpdate& m) { return emit endpointsChanged(m.endpoints), true; },
+            [this](const daemon_protocol::LeaderUpdate& m) { return emit leaderChanged(m.leader), true; },
+            [this](const daemon_protocol::RecordRate& m) { return emit rateMeasured(m.recordsPerSecond, 1.0), true; },
+            [this](const daemon_protocol::UsageReport& m) { return emit usageMeasured(m.usage), true; },
             [this](const daemon_protocol::LogLine& m) { return emit logged(m.text), true; },
             [this](const daemon_protocol::TraceUnavailable& m) { return emit logged(m.reason), true; },
             [this](const daemon_protocol::ClusterFailed& m) { return failWithReason(m.reason), false; },
@@ -254,13 +255,13 @@ bool DaemonBackend::handleTrace(const daemon_protocol::Trace& message) {
         auto reader = trace::StreamReader::open(m_sections);
         if (!reader) return failWithReason(reader.error().message()), false;
         m_reader = std::move(reader).value();
-        if (m_reader->settings().membership != settingOf(m_options).membership)
+        if (m_reader->settings().membership != settingsOf(m_options).membership)
             return failWithReason(qs::makeText<Phrase::ClusterMembershipDiffers>(directoryOf(m_options).toStdString())),
                    false;
     } else {
         m_reader->continueWith(m_sections);
     }
-    m_batch.endTime = message.upTo;
+    m_batch.endTime = message.endTime;
     for (;;) {
         auto batch = m_reader->next(RecordsPerBatch);
         if (!batch) return failWithReason(batch.error().message()), false;

@@ -49,8 +49,8 @@ private:
     bool handleTrace(const daemon_protocol::Trace& message);
     void flushTrace();
     struct PendingRequest {
-        QString command;   ///< empty for a status request
-        QString redacted;  ///< the command with any password hashed
+        QString command;          ///< empty for a status request
+        QString redactedCommand;  ///< the command with any password hashed
     };
 
     void sendRequest(const PendingRequest& request);
@@ -71,7 +71,7 @@ private:
     trace::Batch m_batch;  ///< trace data that has been read but not yet emitted
     VirtualTime m_emittedUpTo;
     trace::Tables m_tables;
-    check::Suite m_suite;
+    check::CheckerSuite m_suite;
     QQueue<PendingRequest> m_pending;  ///< requests that are waiting for a response
 };
 

@@ -13,8 +13,8 @@ namespace qs::app::daemon_protocol {
 
 namespace {
 
-/// Guards against corrupt length fields. No Trace message can be larger, because this is also the daemon's limit for
-/// the whole trace.
+/// Guards against corrupt length fields. The daemon has the same limit for the whole trace, so no valid message is
+/// larger.
 constexpr qint64 MaxMessageBytes = qint64{512} << 20;
 constexpr QDataStream::Version StreamVersion = QDataStream::Qt_6_0;
 
@@ -31,7 +31,7 @@ public:
             m_out << value;
         }
     }
-    void operator()(const NodeId& value) { m_out << quint8{value.byte()}; }
+    void operator()(const NodeId& value) { m_out << quint8{value.toByte()}; }
     void operator()(const VirtualTime& value) { m_out << qint64{value.us}; }
     /// Writes the phrase name followed by its arguments, or by the literal text if there is no phrase.
     void operator()(const Text& text) {
@@ -83,7 +83,7 @@ public:
     }
 
 private:
-    /// Maximum nesting depth of phrases. A response uses nesting to join the errors of up to 63 servers.
+    /// Maximum nesting depth of phrases. One response can nest the error messages of up to 63 servers.
     static constexpr int MaxTextDepth = 64;
 
     Text readText(int depth) {

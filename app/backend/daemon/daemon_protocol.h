@@ -25,7 +25,7 @@ struct Hello {
 /// Sections of a trace stream (engine/trace/stream/stream_writer.h). The first Trace of a connection begins with the
 /// stream's header.
 struct Trace {
-    VirtualTime upTo;     ///< the trace is complete up to this time
+    VirtualTime endTime;  ///< the trace is complete up to this time
     QByteArray sections;  ///< may be empty
     bool operator==(const Trace&) const = default;
 };
@@ -35,21 +35,21 @@ struct Response {
     Text text;
     bool operator==(const Response&) const = default;
 };
-struct Endpoints {
+struct EndpointsUpdate {
     QList<Endpoint> endpoints;
-    bool operator==(const Endpoints&) const = default;
+    bool operator==(const EndpointsUpdate&) const = default;
 };
-struct Leader {
+struct LeaderUpdate {
     NodeId leader;
-    bool operator==(const Leader&) const = default;
+    bool operator==(const LeaderUpdate&) const = default;
 };
-struct Rate {
-    double records = 0;  ///< trace records per real second
-    bool operator==(const Rate&) const = default;
+struct RecordRate {
+    double recordsPerSecond = 0;  ///< trace records per real second
+    bool operator==(const RecordRate&) const = default;
 };
-struct Usage {
+struct UsageReport {
     QList<ReplicaUsage> usage;
-    bool operator==(const Usage&) const = default;
+    bool operator==(const UsageReport&) const = default;
 };
 struct LogLine {
     Text text;
@@ -77,8 +77,8 @@ struct Shutdown {
     bool operator==(const Shutdown&) const = default;
 };
 
-using Message = std::variant<Hello, Trace, Response, Endpoints, Leader, Rate, Usage, LogLine, TraceUnavailable,
-                             ClusterFailed, Request, Shutdown>;
+using Message = std::variant<Hello, Trace, Response, EndpointsUpdate, LeaderUpdate, RecordRate, UsageReport, LogLine,
+                             TraceUnavailable, ClusterFailed, Request, Shutdown>;
 
 QByteArray encode(Message message);
 

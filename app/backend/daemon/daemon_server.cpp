@@ -31,9 +31,9 @@ bool isSameUser(const QLocalSocket& socket) {
 
 }  // namespace
 
-DaemonServer::DaemonServer(const QString& directory, const trace::EnsembleSettings& setting, BackendHandle& backend,
+DaemonServer::DaemonServer(const QString& directory, const trace::EnsembleSettings& settings, BackendHandle& backend,
                            CommandDispatcher& dispatcher, qint64 maxBytes)
-    : m_directory(directory), m_dispatcher(dispatcher), m_spool(directory, setting, maxBytes) {
+    : m_directory(directory), m_dispatcher(dispatcher), m_spool(directory, settings, maxBytes) {
     m_server.setSocketOptions(QLocalServer::UserAccessOption);
     connect(&m_server, &QLocalServer::newConnection, this, &DaemonServer::accept);
     connect(&m_socketCheckTimer, &QTimer::timeout, this, &DaemonServer::restoreSocketFile);
@@ -47,9 +47,9 @@ DaemonServer::DaemonServer(const QString& directory, const trace::EnsembleSettin
         broadcast(m_leader);
     });
     connect(from, &Backend::rateMeasured, this,
-            [this](double records, double) { broadcast(daemon_protocol::Rate{records}); });
+            [this](double records, double) { broadcast(daemon_protocol::RecordRate{records}); });
     connect(from, &Backend::usageMeasured, this,
-            [this](const QList<ReplicaUsage>& usage) { broadcast(daemon_protocol::Usage{usage}); });
+            [this](const QList<ReplicaUsage>& usage) { broadcast(daemon_protocol::UsageReport{usage}); });
     connect(from, &Backend::logged, this, [this](const Text& line) { broadcast(daemon_protocol::LogLine{line}); });
     connect(from, &Backend::failed, this,
             [this](const Text& reason) { broadcast(daemon_protocol::ClusterFailed{reason}); });
@@ -144,7 +144,7 @@ void DaemonServer::handleRequestMessage(QLocalSocket* socket, const daemon_proto
     if (!request) return socket->abort();
     if (request->command.isEmpty()) return m_dispatcher.reportStatus(respond);
     const auto command = command::parse(request->command.toStdString());
-    if (!command) {  // reportStatus() queues this response behind the earlier ones.
+    if (!command) {  // reportStatus() is used only to queue the error behind earlier responses.
         const Text reason = command.error().message();
         return m_dispatcher.reportStatus([respond, reason](bool, const Text&) { respond(false, reason); });
     }

@@ -18,12 +18,12 @@ namespace qs::app {
 class DaemonServer : public QObject {
     Q_OBJECT
 public:
-    /// Maximum size of the stored trace. A GUI needs more memory than this to load the whole trace.
+    /// Maximum size of the stored trace. A GUI that loads a trace of this size needs even more memory.
     static constexpr qint64 MaxTraceBytes = qint64{512} << 20;
 
-    /// `directory` is the cluster's directory (see folderOf()), where the trace is also stored. `maxBytes` limits the
-    /// size of the stored trace. `backend` and `dispatcher` must outlive this object.
-    DaemonServer(const QString& directory, const trace::EnsembleSettings& setting, BackendHandle& backend,
+    /// `directory` is the cluster's directory (see directoryOf()), where the trace is also stored. `maxBytes` limits
+    /// the size of the stored trace. `backend` and `dispatcher` must outlive this object.
+    DaemonServer(const QString& directory, const trace::EnsembleSettings& settings, BackendHandle& backend,
                  CommandDispatcher& dispatcher, qint64 maxBytes = MaxTraceBytes);
     ~DaemonServer() override;
 
@@ -32,8 +32,8 @@ public:
     Text listen();
     /// Stops accepting connections. Existing connections stay open.
     void close();
-    /// Stores the next batch and sends it to all GUIs. If the batch cannot be stored, they receive an error message and
-    /// no further trace data.
+    /// Stores the next batch and sends it to all GUIs. If the batch cannot be stored, the GUIs receive an error message
+    /// and no further trace data.
     void feed(const trace::Batch& batch);
 
 signals:
@@ -60,8 +60,8 @@ private:
     QTimer m_socketCheckTimer;          ///< periodically checks that the socket file still exists
     std::unique_ptr<QLockFile> m_lock;  ///< ensures that there is only one daemon per directory
     std::map<QLocalSocket*, Subscriber> m_subscribers;
-    daemon_protocol::Endpoints m_endpoints;
-    daemon_protocol::Leader m_leader;
+    daemon_protocol::EndpointsUpdate m_endpoints;
+    daemon_protocol::LeaderUpdate m_leader;
 };
 
 }  // namespace qs::app

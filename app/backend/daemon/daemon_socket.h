@@ -10,9 +10,8 @@ namespace qs::app {
 /// per-user directory in /tmp. Returns an empty string if neither directory is private to this user.
 QString daemonSocketPath(const QString& directory);
 
-/// Returns the path of the existing socket file for the cluster in `directory`, or an empty string if there is none. It
-/// may be in /tmp even if daemonSocketPath() is in XDG_RUNTIME_DIR, because the daemon may have started without that
-/// variable.
+/// Returns the path of the existing socket file for the cluster in `directory`, or an empty string if there is none.
+/// The path can differ from daemonSocketPath() if the daemon was started without XDG_RUNTIME_DIR.
 QString findDaemonSocket(const QString& directory);
 /// Returns true if a daemon for the cluster in `directory` accepts connections. Blocks for at most one second.
 bool isDaemonRunning(const QString& directory);

@@ -8,8 +8,8 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-TraceSpool::TraceSpool(const QString& directory, const trace::EnsembleSettings& setting, qint64 maxBytes)
-    : m_file(directory + u"/trace-XXXXXX"_s), m_maxBytes(maxBytes), m_writer(m_sections, setting) {}
+TraceSpool::TraceSpool(const QString& directory, const trace::EnsembleSettings& settings, qint64 maxBytes)
+    : m_file(directory + u"/trace-XXXXXX"_s), m_maxBytes(maxBytes), m_writer(m_sections, settings) {}
 
 bool TraceSpool::append(const trace::Batch& batch) {
     if (!m_error.empty()) return false;

@@ -14,7 +14,7 @@ class TraceSpool {
 public:
     /// `directory` must exist by the first append(). If the trace would exceed `maxBytes`, the whole trace is
     /// discarded.
-    TraceSpool(const QString& directory, const trace::EnsembleSettings& setting, qint64 maxBytes);
+    TraceSpool(const QString& directory, const trace::EnsembleSettings& settings, qint64 maxBytes);
 
     /// Stores the batch. Returns false if the trace is no longer being stored; see error().
     bool append(const trace::Batch& batch);

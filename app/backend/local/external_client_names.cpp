@@ -40,14 +40,15 @@ void ExternalClientNames::forget(SessionId session) {
 }
 
 std::string ExternalClientNames::assignName(ConnectionId connection, const PeerProgram& program,
-                                            const ProgramNames::UseOf& useOf) {
+                                            const ProgramNames::NameStatusLookup& statusOf) {
     const SessionId session = m_connections.at(connection).session;
     if (const auto known = m_names.find(session); known != m_names.end()) return known->second;
-    // The trace lags behind. A session that was opened before a client was isolated must not take over that client's
-    // name.
-    std::string name = m_programs.choose(program, [&](const std::string& each) {
-        command::ClientNameStatus use = useOf(each);
-        if (use.isExternal && !m_connections.at(connection).isolatedAtOpen.contains(each)) use.fault.cutFrom = {};
+    // The trace is processed with a delay, so this session may predate the isolation of a client. In that case, it must
+    // not take over the isolated client's name.
+    std::string name = m_programs.chooseName(program, [&](const std::string& each) {
+        command::ClientNameStatus use = statusOf(each);
+        if (use.isExternal && !m_connections.at(connection).isolatedAtOpen.contains(each))
+            use.fault.unreachableNodes = {};
         return use;
     });
     forget(sessionOf(name));

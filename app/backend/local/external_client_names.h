@@ -18,25 +18,26 @@ public:
 
     /// Processes the next trace records. Returns the connections whose sessions have no name yet.
     std::vector<ConnectionId> update(const trace::Batch& batch, const trace::Tables& tables);
-    /// Assigns the name that ProgramNames chooses to the connection's client, and returns it. The connection must have
-    /// been returned by update().
-    std::string assignName(ConnectionId connection, const PeerProgram& program, const ProgramNames::UseOf& useOf);
+    /// Assigns a name to the connection's client and returns the name, which ProgramNames chooses. The connection must
+    /// have been returned by update().
+    std::string assignName(ConnectionId connection, const PeerProgram& program,
+                           const ProgramNames::NameStatusLookup& statusOf);
     /// Renames the client and returns its previous name. Requires isConnected(connection) and !isReserved(name).
     std::string rename(ConnectionId connection, const std::string& name);
 
-    bool has(const std::string& name) const { return m_byName.contains(name); }
+    bool contains(const std::string& name) const { return m_byName.contains(name); }
     /// Returns true if the name is in use or reserved for a program that may reconnect.
-    bool isReserved(const std::string& name) const { return has(name) || m_programs.isReserved(name); }
+    bool isReserved(const std::string& name) const { return contains(name) || m_programs.isReserved(name); }
     /// Returns true if the connection is open and its client has a name.
     bool isConnected(ConnectionId connection) const;
     /// Returns true if the session has been opened or resumed by any client and has not ended.
-    bool isOpen(SessionId session) const { return m_open.contains(session); }
+    bool isSessionOpen(SessionId session) const { return m_open.contains(session); }
     /// Returns a null ID if there is no such client.
     SessionId sessionOf(const std::string& name) const;
     /// Returns the node that the client is connected to, or a null ID if it is disconnected.
     NodeId nodeOf(const std::string& name) const;
     /// Returns the number of external connections.
-    std::size_t size() const { return m_connections.size(); }
+    std::size_t connectionCount() const { return m_connections.size(); }
 
 private:
     struct Connection {
@@ -50,7 +51,7 @@ private:
     std::map<ConnectionId, Connection> m_connections;  ///< open external connections
     std::map<SessionId, std::string> m_names;          ///< names of open sessions
     std::map<std::string, SessionId> m_byName;         ///< the reverse of m_names
-    std::set<SessionId> m_open;                        ///< see isOpen()
+    std::set<SessionId> m_open;                        ///< see isSessionOpen()
     std::set<std::string> m_isolated;                  ///< isolated clients, according to the trace so far
     ProgramNames m_programs;
 };

@@ -26,19 +26,19 @@ bool isManagedKey(std::string_view key) {
 Result<ExtraConfig> parseExtraConfig(const QString& text) {
     const std::string lines = text.toStdString();
     for (const config::Property& each : config::readProperties(lines)) {
-        if (isManagedKey(config::bareKey(each.key)))
+        if (isManagedKey(config::stripZooKeeperPrefix(each.key)))
             return Error{SourceName + (":" + std::to_string(each.line)),
                          each.key + " is managed by Quorumscope and cannot be overridden"};
     }
     const auto read = config::parseZooConfig(lines + "\ndataDir=/d\nclientPort=2181\n", SourceName);
     if (!read) return read.error();
     ExtraConfig out;
-    for (const config::Warning& each : read->warnings)
+    for (const config::ConfigWarning& each : read->warnings)
         out.warnings << QString::fromStdString(each.message());
     const bool setsTickTime = std::ranges::any_of(config::readProperties(lines), [](const config::Property& each) {
-        return config::bareKey(each.key) == "tickTime";
+        return config::stripZooKeeperPrefix(each.key) == "tickTime";
     });
-    if (setsTickTime) out.limits.tick = read->tick;
+    if (setsTickTime) out.limits.tick = read->tickTime;
     if (read->initLimit != 0) out.limits.initLimit = read->initLimit;
     if (read->syncLimit != 0) out.limits.syncLimit = read->syncLimit;
     if (read->finalizeWait) out.limits.finalizeWait = *read->finalizeWait;

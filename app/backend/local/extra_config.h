@@ -22,8 +22,8 @@ struct ExtraConfig {
 /// key that Quorumscope manages, such as the server list, ports or data directories.
 Result<ExtraConfig> parseExtraConfig(const QString& text);
 
-/// Returns production timeout settings. They match Apache's zoo_sample.cfg (sessions of 4 to 40 s) and the failover
-/// time of Apache ZooKeeper after a leader crash (zookeeper-protocol.md 4).
+/// Returns the production timeout settings as zoo.cfg lines. They match Apache's zoo_sample.cfg (sessions of 4 to 40 s)
+/// and the failover time of Apache ZooKeeper after a leader crash (zookeeper-protocol.md, section 4).
 QStringList productionTimeouts();
 /// Returns true if the text contains all production timeout settings.
 bool hasProductionTimeouts(const QString& text);

@@ -27,7 +27,7 @@ constexpr int SessionTicks = 8;
 
 }  // namespace
 
-QString replicaProgram() {
+QString replicaProgramPath() {
     return QCoreApplication::applicationDirPath() + u"/quorumscope-replica"_s;
 }
 
@@ -38,12 +38,12 @@ QString directoryOf(const LocalBackendOptions& options) {
 std::map<NodeId, QString> logFilesOf(const LocalBackendOptions& options) {
     const auto* set = std::get_if<ServerSet>(&options.servers);
     std::map<NodeId, QString> out;
-    for (const NodeId server : settingOf(options).membership.all().nodes())
-        out[server] = set ? set->servers.at(server).log : ServerFiles::logPath(directoryOf(options), server);
+    for (const NodeId server : settingsOf(options).membership.allMembers().nodes())
+        out[server] = set ? set->servers.at(server).logPath : ServerFiles::logPath(directoryOf(options), server);
     return out;
 }
 
-trace::EnsembleSettings settingOf(const LocalBackendOptions& options) {
+trace::EnsembleSettings settingsOf(const LocalBackendOptions& options) {
     trace::EnsembleSettings out{};
     if (const auto* managed = std::get_if<ManagedServers>(&options.servers)) {
         const auto lines = parseExtraConfig(managed->extraConfig);
@@ -53,25 +53,25 @@ trace::EnsembleSettings settingOf(const LocalBackendOptions& options) {
         out = {set.membership, set.limits};
     }
     // The checkers allow one extra tick, because a process may be delayed on a busy machine.
-    ++out.limits.initLimit;
-    ++out.limits.syncLimit;
+    ++out.timeLimits.initLimit;
+    ++out.timeLimits.syncLimit;
     return out;
 }
 
 LocalBackend::LocalBackend(const LocalBackendOptions& options)
     : m_options(options),
       m_responses(ControlAckTimeout),
-      m_trace(settingOf(options), std::bind_front(&LocalBackend::onBatch, this), this),
-      m_servers(settingOf(options).membership, m_trace, m_responses, this) {
+      m_trace(settingsOf(options), std::bind_front(&LocalBackend::onBatch, this), this),
+      m_servers(settingsOf(options).membership, m_trace, m_responses, this) {
     connect(&m_trace, &TraceSource::logged, this, &LocalBackend::logged);
     connect(&m_trace, &TraceSource::rateMeasured, this, &LocalBackend::rateMeasured);
     connect(&m_servers, &ServerSupervisor::leaderChanged, this, &LocalBackend::leaderChanged);
     connect(&m_servers, &ServerSupervisor::endpointsChanged, this, &LocalBackend::endpointsChanged);
     connect(&m_servers, &ServerSupervisor::usageMeasured, this, &LocalBackend::usageMeasured);
-    connect(&m_servers, &ServerSupervisor::exited, this, [this](const Text& message) {
+    connect(&m_servers, &ServerSupervisor::serverExited, this, [this](const Text& message) {
         if (m_stopped) return;
         if (!m_servers.hasFailedToStart()) return emit logged(message);
-        stop();  // The configuration, the disks or the ports are probably at fault.
+        stop();  // The likely cause is a configuration, disk or port problem.
         emit failed(message);
     });
     connect(&m_frameTimer, &QTimer::timeout, this, [this] {
@@ -89,7 +89,7 @@ void LocalBackend::start() {
         m_stopped = true;
         return;
     }
-    for (const NodeId server : m_servers.membership().all().nodes()) {
+    for (const NodeId server : m_servers.membership().allMembers().nodes()) {
         if (const Text error = m_servers.start(server); !error.empty()) {
             stop();
             emit failed(error);
@@ -128,32 +128,32 @@ bool LocalBackend::prepare(const ManagedServers& managed) {
                                                        {},
                                                        false,
                                                        managed.extraConfig,
-                                                       m_options.listen.toString()});
+                                                       m_options.listenAddress.toString()});
     if (!files) return reject(files.error());
     const ServerEntries entries = files->servers();
-    m_servers.create(m_options.program, entries, std::move(files).value());
+    m_servers.createServers(m_options.programPath, entries, std::move(files).value());
     return true;
 }
 
 bool LocalBackend::prepare(const ServerSet& set) {
     for (const auto& [server, entry] : set.servers) {
-        for (const quint16 port : {entry.ports.client, entry.ports.quorum, entry.ports.election}) {
-            if (port == 0 || findFreeBlock(port, 1) == port) continue;
-            emit startFailed(qs::makeText<Phrase::ServerPortInUse>(entry.config.toStdString(), port, server));
+        for (const quint16 port : {entry.ports.clientPort, entry.ports.quorumPort, entry.ports.electionPort}) {
+            if (port == 0 || findFreePortBlock(port, 1) == port) continue;
+            emit startFailed(qs::makeText<Phrase::ServerPortInUse>(entry.configPath.toStdString(), port, server));
             return false;
         }
     }
-    m_servers.create(m_options.program, set.servers);
+    m_servers.createServers(m_options.programPath, set.servers);
     return true;
 }
 
 std::optional<std::vector<ServerPorts>> LocalBackend::choosePorts(const ManagedServers& managed) {
-    const int count = m_servers.membership().all().size();
-    if (const PortBlock clients = probeBlock(managed.clientPort, count); clients.busyPort != 0) {
+    const int count = m_servers.membership().allMembers().size();
+    if (const PortBlock clients = probePortBlock(managed.clientPort, count); clients.busyPort != 0) {
         emit startFailed(portInUseText(clients, count));
         return std::nullopt;
     }
-    const quint16 peers = findFreeBlock(managed.clientPort + count, 2 * count);
+    const quint16 peers = findFreePortBlock(managed.clientPort + count, 2 * count);
     if (peers == 0) {
         emit startFailed(qs::makeText<Phrase::NoPortsForServers>(2 * count, managed.clientPort + count, MaxPort));
         return std::nullopt;
@@ -168,26 +168,26 @@ std::optional<std::vector<ServerPorts>> LocalBackend::choosePorts(const ManagedS
 }
 
 void LocalBackend::startClients() {
-    const auto timeoutMs = static_cast<std::int32_t>(SessionTicks * settingOf(m_options).limits.tick.ms());
-    LocalClients* clients =
-        &m_clients.emplace([this](NodeId server) { return m_servers.clientPort(server); },
-                           localConnectAddress(m_options.listen), timeoutMs, m_servers.membership().all().nodes());
+    const auto timeoutMs = static_cast<std::int32_t>(SessionTicks * settingsOf(m_options).timeLimits.tick.ms());
+    LocalClients* clients = &m_clients.emplace([this](NodeId server) { return m_servers.clientPort(server); },
+                                               localConnectAddress(m_options.listenAddress), timeoutMs,
+                                               m_servers.membership().allMembers().nodes());
     m_target.emplace(m_servers, m_trace, *clients);
     connect(clients, &LocalClients::aboutToConnect, this,
             [this](const std::string& client, NodeId server, quint16 port) {
                 m_trace.collector().registerClient(client, server, port);
             });
-    connect(clients, &LocalClients::aboutToStep, this, [this](const std::string& client) {
-        if (m_trace.cause() != 0) m_trace.collector().expectClientStep(client, m_trace.cause());
+    connect(clients, &LocalClients::aboutToRunRecipeStep, this, [this](const std::string& client) {
+        if (m_trace.cause() != 0) m_trace.collector().expectRecipeClientStep(client, m_trace.cause());
     });
-    connect(clients, &LocalClients::traceEvent, this, [this](const recipe::RecipeClients::RecordEvent& note) {
+    connect(clients, &LocalClients::eventOccurred, this, [this](const recipe::RecipeClients::RecordEvent& note) {
         m_trace.collector().addEvent(monotonicNow(), note.event, {note.text, note.detail}, m_trace.cause());
     });
     connect(clients, &LocalClients::responseReceived, this,
-            [this](const client::NamedResponse& response, SessionId session) {
+            [this](const client::ResponseWithClientName& response, SessionId session) {
                 if (response.zxid != Zxid{})
                     m_trace.write({}, {trace::ResponseReceived{session, response.error, response.zxid}});
-                if (m_clients->recipes().has(response.client)) return;
+                if (m_clients->recipes().contains(response.client)) return;
                 if (response.withdrawn || response.connectionLoss) m_target->recordAbandonedRequest(response);
                 emit logged(client::formatResponse(response));
                 emit clientResponseReceived(response);
@@ -215,7 +215,7 @@ void LocalBackend::execute(const command::Command& command, trace::CommandSource
 void LocalBackend::reportStatus() {
     m_responses.enqueue([this] {
         emit statusReported(m_servers.empty() ? u"the cluster is not running"_s
-                                              : QString::fromStdString(m_servers.status()));
+                                              : QString::fromStdString(m_servers.statusText()));
     });
 }
 

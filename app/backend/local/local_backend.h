@@ -1,6 +1,5 @@
 // The local cluster backend. Starts, monitors and stops server processes on this machine and injects faults into them.
-// It runs in real time. The trace merges the records from the servers' control channels with the commands executed
-// here.
+// It runs in real time. Its trace combines the servers' records with the commands that the backend executes.
 #pragma once
 
 #include <QHostAddress>
@@ -16,7 +15,7 @@
 namespace qs::app {
 
 /// Returns the path of quorumscope-replica, which is in the same directory as this executable.
-QString replicaProgram();
+QString replicaProgramPath();
 
 /// Servers whose configuration Quorumscope generates.
 struct ManagedServers {
@@ -31,10 +30,10 @@ struct ManagedServers {
 struct LocalBackendOptions {
     /// A ServerSet describes existing servers, whose configuration files are used unchanged.
     std::variant<ManagedServers, ServerSet> servers;
-    QString program = replicaProgram();  ///< path of quorumscope-replica
-    bool detach = false;                 ///< a daemon manages the servers; see DaemonBackend
-    /// The listen address for clients. A ServerSet specifies its own.
-    QHostAddress listen{QHostAddress::LocalHost};
+    QString programPath = replicaProgramPath();  ///< path of quorumscope-replica
+    bool detach = false;                         ///< a daemon manages the servers; see DaemonBackend
+    /// The listen address for clients. Ignored for a ServerSet, whose zoo.cfg files specify the address.
+    QHostAddress listenAddress{QHostAddress::LocalHost};
 };
 
 /// Returns the directory that contains the servers' configuration files.
@@ -43,9 +42,9 @@ QString directoryOf(const LocalBackendOptions& options);
 std::map<NodeId, QString> logFilesOf(const LocalBackendOptions& options);
 /// Returns the membership and timeouts that checkers and views need to interpret the trace. initLimit and syncLimit are
 /// one tick longer than configured.
-trace::EnsembleSettings settingOf(const LocalBackendOptions& options);
+trace::EnsembleSettings settingsOf(const LocalBackendOptions& options);
 inline Capabilities capabilitiesOf(const LocalBackendOptions& options) {
-    return {.serverLogs = true, .runsInBackground = options.detach};
+    return {.hasServerLogs = true, .runsInBackground = options.detach};
 }
 
 class LocalBackend : public Backend {

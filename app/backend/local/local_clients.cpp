@@ -11,7 +11,7 @@
 
 namespace qs::app {
 
-/// Recipe clients get a random suffix, because the servers still have the znodes of earlier runs.
+/// Recipe clients use a random name suffix, because the servers may still have znodes from earlier runs.
 LocalClients::LocalClients(PortLookup portOf, const QHostAddress& host, std::int32_t timeoutMs,
                            std::vector<NodeId> servers, QObject* parent)
     : QObject(parent),
@@ -22,19 +22,19 @@ LocalClients::LocalClients(PortLookup portOf, const QHostAddress& host, std::int
       m_recipeClients('-' + QString::number(QRandomGenerator::global()->generate(), 36).toStdString()) {}
 LocalClients::~LocalClients() = default;
 
-executor::ClientInfo LocalClients::info(const std::string& client) const {
+executor::ClientInfo LocalClients::clientInfo(const std::string& client) const {
     executor::ClientInfo out;
     const auto it = m_clients.find(client);
     if (it == m_clients.end()) return out;
     const ClientSocket& socket = *it->second.socket;
-    out.builtIn = &it->second.startedBy;
-    out.process = {socket.state(), socket.machine().closed()};
+    out.startCommand = &it->second.startedBy;
+    out.process = {socket.state(), socket.stateMachine().closed()};
     out.connected = socket.connected();
-    out.session = socket.machine().session();
+    out.session = socket.stateMachine().session();
     return out;
 }
 
-void LocalClients::start(const command::ClientStart& command, std::vector<NodeId> servers) {
+void LocalClients::startClient(const command::StartClient& command, std::vector<NodeId> servers) {
     QS_CHECK(!m_clients.contains(command.name));
     const auto addressOf = [this](NodeId server) { return ServerEndpoint{m_host.toString(), m_portOf(server)}; };
     const client::ClientConfig config = client::configOf(command, std::move(servers), m_timeoutMs);
@@ -44,7 +44,7 @@ void LocalClients::start(const command::ClientStart& command, std::vector<NodeId
     connect(socket, &ClientSocket::aboutToConnect, this, [this, name = command.name](NodeId server, quint16 fromPort) {
         emit aboutToConnect(name, server, fromPort);
     });
-    connect(socket, &ClientSocket::stepped, this,
+    connect(socket, &ClientSocket::inputProcessed, this,
             [this, name = command.name](const client::Effects& effects) { handleClientEffects(name, effects); });
     socket->start();
 }
@@ -53,7 +53,7 @@ void LocalClients::sendRequest(const command::ClientRequest& command) {
     m_clients.at(command.client).socket->submit(client::requestOf(command));
 }
 
-void LocalClients::reset(const command::ResetClient& command) {
+void LocalClients::resetConnection(const command::ResetClient& command) {
     m_clients.at(command.client).socket->breakConnection();
 }
 
@@ -61,8 +61,8 @@ void LocalClients::closeAll(const QDeadlineTimer& deadline) {
     std::vector<ClientSocket*> closing;
     for (const auto& [name, client] : m_clients) {
         ClientSocket& socket = *client.socket;
-        if (socket.state() != trace::ClientProcessState::Running || !socket.machine().established()) continue;
-        disconnect(&socket, &ClientSocket::stepped, this, nullptr);  // Prevents the recipe from continuing.
+        if (socket.state() != trace::ClientProcessState::Running || !socket.stateMachine().established()) continue;
+        disconnect(&socket, &ClientSocket::inputProcessed, this, nullptr);  // Prevents the recipe from continuing.
         client::Request close;
         close.verb = client::Verb::Close;
         socket.submit(close);
@@ -74,7 +74,7 @@ void LocalClients::closeAll(const QDeadlineTimer& deadline) {
 
 /// Reports the responses and advances the client's recipe.
 void LocalClients::handleClientEffects(const std::string& client, const client::Effects& effects) {
-    const client::Client& machine = m_clients.at(client).socket->machine();
+    const client::Client& machine = m_clients.at(client).socket->stateMachine();
     recipe::RecipeClients::Effects recipeEffects;
     for (const client::Effect& effect : effects) {
         if (const auto* response = std::get_if<client::Response>(&effect))
@@ -87,7 +87,8 @@ void LocalClients::handleClientEffects(const std::string& client, const client::
 
 // --- Recipes and processes -------------------------------------------------------------------------------------------
 
-Text LocalClients::run(const command::RunRecipe& command, const std::function<bool(const std::string&)>& isTaken) {
+Text LocalClients::runRecipe(const command::RunRecipe& command,
+                             const std::function<bool(const std::string&)>& isTaken) {
     recipe::RecipeClients::Effects effects;
     Text response = m_recipeClients.run(command, isTaken, effects);
     applyEffects(effects);
@@ -115,9 +116,9 @@ void LocalClients::applyAction(const std::string& name, command::ClientAction::K
         case Thaw:
             reportState(name, trace::ClientProcessState::Running);
             client.thaw();
-            m_recipeClients.thaw(name, client.machine().established(), effects);
+            m_recipeClients.thaw(name, client.stateMachine().established(), effects);
             applyEffects(std::exchange(effects, {}));
-            client.catchUp();
+            client.processBacklog();
             m_recipeClients.applySettings(name, effects);
             break;
     }
@@ -125,31 +126,33 @@ void LocalClients::applyAction(const std::string& name, command::ClientAction::K
 }
 
 void LocalClients::reportState(const std::string& client, trace::ClientProcessState state) {
-    emit traceEvent({trace::Event{trace::ClientChanged{{}, state}}, client});
+    emit eventOccurred({trace::Event{trace::ClientChanged{{}, state}}, client});
 }
 
 void LocalClients::applyEffects(const recipe::RecipeClients::Effects& effects) {
     for (const recipe::RecipeClients::Effect& effect : effects) {
         std::visit(
             overload{
-                [&](const recipe::RecipeClients::Start& e) {
-                    emit aboutToStep(e.client);
-                    start({e.client, {{command::NodeSelector::all()}}}, m_servers);
+                [&](const recipe::RecipeClients::StartRecipeClient& e) {
+                    emit aboutToRunRecipeStep(e.client);
+                    startClient({e.client, {{command::NodeSelector::all()}}}, m_servers);
                 },
-                [&](const recipe::RecipeClients::Submit& e) {
-                    emit aboutToStep(e.client);
+                [&](const recipe::RecipeClients::SubmitClientRequest& e) {
+                    emit aboutToRunRecipeStep(e.client);
                     m_clients.at(e.client).socket->submit(e.request);
                 },
                 [&](const recipe::RecipeClients::ScheduleWork& e) {
                     QTimer::singleShot(std::chrono::milliseconds(recipe::Lock::WriteInterval.ms()), this, [this, e] {
                         recipe::RecipeClients::Effects next;
-                        m_recipeClients.work(e.client, e.token, m_clients.at(e.client).socket->machine().established(),
-                                             next);
+                        m_recipeClients.doWork(e.client, e.token,
+                                               m_clients.at(e.client).socket->stateMachine().established(), next);
                         applyEffects(next);
                     });
                 },
-                [&](const recipe::RecipeClients::Kill& e) { applyAction(e.client, command::ClientAction::Kind::Kill); },
-                [&](const recipe::RecipeClients::RecordEvent& e) { emit traceEvent(e); },
+                [&](const recipe::RecipeClients::KillRecipeClient& e) {
+                    applyAction(e.client, command::ClientAction::Kind::Kill);
+                },
+                [&](const recipe::RecipeClients::RecordEvent& e) { emit eventOccurred(e); },
             },
             effect);
     }

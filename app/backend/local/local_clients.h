@@ -28,14 +28,14 @@ public:
                  QObject* parent = nullptr);
     ~LocalClients() override;
 
-    executor::ClientInfo info(const std::string& client) const;
+    executor::ClientInfo clientInfo(const std::string& client) const;
     const recipe::RecipeClients& recipes() const { return m_recipeClients; }
     /// The next five functions require a command that the executor has validated.
-    void start(const command::ClientStart& command, std::vector<NodeId> servers);
+    void startClient(const command::StartClient& command, std::vector<NodeId> servers);
     void sendRequest(const command::ClientRequest& command);
-    void reset(const command::ResetClient& command);
-    /// Returns the result of recipe::RecipeClients::run().
-    Text run(const command::RunRecipe& command, const std::function<bool(const std::string&)>& isTaken);
+    void resetConnection(const command::ResetClient& command);
+    /// Returns the result of recipe::RecipeClients::runRecipe().
+    Text runRecipe(const command::RunRecipe& command, const std::function<bool(const std::string&)>& isTaken);
     void applyAction(const std::string& name, command::ClientAction::Kind action);
     /// Closes the sessions of all running clients, so that their ephemeral znodes do not outlive this process. Blocks
     /// until `deadline` at the latest. Call this once, at shutdown.
@@ -44,16 +44,16 @@ public:
 signals:
     /// `client` is about to connect to `server` from the local port `fromPort`.
     void aboutToConnect(const std::string& client, qs::NodeId server, quint16 fromPort);
-    void responseReceived(const qs::client::NamedResponse& response, qs::SessionId session);
+    void responseReceived(const qs::client::ResponseWithClientName& response, qs::SessionId session);
     /// `client` is about to execute a step of its recipe.
-    void aboutToStep(const std::string& client);
+    void aboutToRunRecipeStep(const std::string& client);
     /// Reports a client event that should be recorded in the trace.
-    void traceEvent(const qs::recipe::RecipeClients::RecordEvent& what);
+    void eventOccurred(const qs::recipe::RecipeClients::RecordEvent& what);
 
 private:
     /// A client, and the command that started it.
     struct Client {
-        command::ClientStart startedBy;
+        command::StartClient startedBy;
         std::unique_ptr<ClientSocket> socket;
     };
 

@@ -13,7 +13,8 @@ Result<Text> LocalFaultTarget::execute(const command::Command& command, trace::C
     if (disk && disk->kind == command::DiskFault::Kind::Wipe && !m_servers.files())
         return Error{{}, makeText<Phrase::CannotWipeExternalData>()};
     const auto* request = std::get_if<command::ClientRequest>(&command);
-    if (request && request->hashed && client(request->client).builtIn && !recipes().has(request->client))
+    if (request && request->isPasswordHashed && client(request->client).startCommand &&
+        !recipes().contains(request->client))
         return Error{{}, makeText<Phrase::PasswordIsHashed>(request->data.substr(0, request->data.find(':')))};
     Result<Text> response = executor::Executor(*this, command, source).execute();
     m_trace.setCause(0);
@@ -24,14 +25,14 @@ Result<Text> LocalFaultTarget::execute(const command::Command& command, trace::C
 
 command::NodeRoles LocalFaultTarget::standing() const {
     command::NodeRoles out{m_servers.membership(), m_servers.leader(), {}, {}};
-    for (const NodeId id : out.membership.all().nodes())
-        if (m_servers.process(id).status().role == trace::Role::Following) out.following.insert(id);
+    for (const NodeId id : out.membership.allMembers().nodes())
+        if (m_servers.process(id).status().role == trace::Role::Following) out.followers.insert(id);
     return out;
 }
 
 executor::NodeInfo LocalFaultTarget::node(NodeId id) const {
     const ServerProcess& process = m_servers.process(id);
-    return {process.alive(), process.frozen(), m_disks.contains(id) && m_disks.at(id).any()};
+    return {process.alive(), process.frozen(), m_disks.contains(id) && m_disks.at(id).hasAnyFault()};
 }
 
 Text LocalFaultTarget::start(NodeId id) {
@@ -42,11 +43,11 @@ Text LocalFaultTarget::start(NodeId id) {
     }
     for (const auto& [link, delay] : m_delays)
         if (link.second == id) faults.emplace_back(control::DelayLink{link.first, delay});
-    for (const trace::DiskChanged& change : m_disks[id].changes())
+    for (const trace::DiskChanged& change : m_disks[id].toEvents())
         faults.emplace_back(control::SetDiskFault{change});
     for (const auto& [name, fault] : m_clientFaults)
         for (const SessionId session : fault.sessions)
-            faults.emplace_back(control::SetClientFault{session, fault.cutFrom.contains(id), fault.delay});
+            faults.emplace_back(control::SetClientFault{session, fault.unreachableNodes.contains(id), fault.delay});
     return m_servers.start(id, faults);
 }
 
@@ -56,7 +57,7 @@ void LocalFaultTarget::changeDisk(NodeId id, trace::DiskChanged change) {
     m_trace.write(id, {change});
 }
 
-/// Wipes the disk, which is the only damage that localUnsupportedReason() allows.
+/// Wipes the disk. localUnsupportedReason() rejects all other kinds of disk damage.
 Text LocalFaultTarget::damageDisk(NodeId id, const command::DiskFault&) {
     Text error = m_servers.files()->wipe(id).toStdString();
     if (error.empty()) m_trace.write(id, {trace::DiskDamaged{{}, true}, nullptr, makeText<Phrase::DiskWiped>()});
@@ -94,19 +95,18 @@ bool LocalFaultTarget::healOtherFaults() {
 // --- Clients -------------------------------------------------------------------------------------------------------
 
 executor::ClientInfo LocalFaultTarget::client(const std::string& name) const {
-    executor::ClientInfo info = m_clients.info(name);
-    info.external = m_external.has(name);
-    if (info.external) info.connected = static_cast<bool>(m_external.nodeOf(name));
-    if (!info.builtIn) info.session = m_external.sessionOf(name);
+    executor::ClientInfo info = m_clients.clientInfo(name);
+    info.isExternal = m_external.contains(name);
+    if (info.isExternal) info.connected = static_cast<bool>(m_external.nodeOf(name));
+    if (!info.startCommand) info.session = m_external.sessionOf(name);
     if (const auto it = m_clientFaults.find(name); it != m_clientFaults.end()) info.fault = it->second;
     return info;
 }
 
-/// A client may learn its session ID before the session's record is published, so this publishes the latest records
-/// first.
+/// Publishes the latest records first, because a client may learn its session ID before the trace reports the session.
 bool LocalFaultTarget::hasSession(SessionId session) {
-    if (!m_external.isOpen(session)) m_trace.publish(monotonicNow());
-    return m_external.isOpen(session);
+    if (!m_external.isSessionOpen(session)) m_trace.publish(monotonicNow());
+    return m_external.isSessionOpen(session);
 }
 
 void LocalFaultTarget::submit(const command::ClientRequest& request) {
@@ -114,16 +114,17 @@ void LocalFaultTarget::submit(const command::ClientRequest& request) {
     m_clients.sendRequest(request);
 }
 
-void LocalFaultTarget::recordAbandonedRequest(const client::NamedResponse& response) {
+void LocalFaultTarget::recordAbandonedRequest(const client::ResponseWithClientName& response) {
     NodeSet running;
-    for (const NodeId id : m_servers.membership().all().nodes())
+    for (const NodeId id : m_servers.membership().allMembers().nodes())
         if (node(id).alive && !node(id).frozen) running.insert(id);
-    const trace::AbandonReason outcome = client::outcomeOf(response, m_servers.membership(), running, m_cuts);
-    m_trace.write(response.server, {trace::RequestAbandoned{{}, response.request, outcome}, nullptr, response.client});
+    const trace::AbandonReason outcome = client::abandonReasonOf(response, m_servers.membership(), running, m_cuts);
+    m_trace.write(response.server,
+                  {trace::RequestAbandoned{{}, response.requestNumber, outcome}, nullptr, response.client});
 }
 
 void LocalFaultTarget::resetClient(const command::ResetClient& reset) {
-    if (!m_external.has(reset.client)) return m_clients.reset(reset);
+    if (!m_external.contains(reset.client)) return m_clients.resetConnection(reset);
     m_servers.send(m_external.nodeOf(reset.client), control::DropClient{m_external.sessionOf(reset.client)});
 }
 
@@ -136,11 +137,11 @@ void LocalFaultTarget::trackClients(const trace::Batch& batch) {
     for (const ConnectionId unnamed : m_external.update(batch, m_trace.collector().tables())) {
         const auto from = m_trace.collector().clientEndpoint(unnamed);
         PeerProgram program;
-        if (from && m_external.size() <= MaxProgramLookups)
+        if (from && m_external.connectionCount() <= MaxProgramLookups)
             program = findPeerProgram(from->second, m_servers.clientPort(from->first));
         const std::string name = m_external.assignName(unnamed, program, [this](const std::string& candidate) {
             const executor::ClientInfo info = client(candidate);
-            return command::ClientNameStatus{info.builtIn != nullptr, info.external, info.fault};
+            return command::ClientNameStatus{info.startCommand != nullptr, info.isExternal, info.fault};
         });
         record(command::format(command::NameClient{unnamed, name}), trace::CommandSource::ExternalClient);
     }
@@ -169,16 +170,16 @@ void LocalFaultTarget::setClientFault(const std::string& name, const command::Cl
     if (const SessionId session = client(name).session) active.sessions.insert(session);
     for (const SessionId session : active.sessions)
         sendFault(session, fault);
-    if (!fault.any()) m_clientFaults.erase(name);
+    if (!fault.isActive()) m_clientFaults.erase(name);
 }
 
 void LocalFaultTarget::recordFault(const std::string& name, const command::ClientFault& fault) {
-    m_trace.write({}, {trace::ClientLinkChanged{{}, fault.cutFrom.bits(), fault.delay}, nullptr, name});
+    m_trace.write({}, {trace::ClientLinkChanged{{}, fault.unreachableNodes.bits(), fault.delay}, nullptr, name});
 }
 
 void LocalFaultTarget::sendFault(SessionId session, const command::ClientFault& fault) {
-    for (const NodeId id : m_servers.membership().all().nodes())
-        m_servers.send(id, control::SetClientFault{session, fault.cutFrom.contains(id), fault.delay});
+    for (const NodeId id : m_servers.membership().allMembers().nodes())
+        m_servers.send(id, control::SetClientFault{session, fault.unreachableNodes.contains(id), fault.delay});
 }
 
 }  // namespace qs::app

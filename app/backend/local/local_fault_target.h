@@ -19,7 +19,7 @@ public:
     /// Names each external client that has opened a session, and applies client faults to new sessions.
     void trackClients(const trace::Batch& batch);
     /// Records why a request of a built-in client ended without a response.
-    void recordAbandonedRequest(const client::NamedResponse& response);
+    void recordAbandonedRequest(const client::ResponseWithClientName& response);
 
 private:
     using Link = executor::Link;
@@ -51,14 +51,14 @@ private:
     bool hasSession(SessionId session) override;
     bool isOpen(ConnectionId connection) const override { return m_external.isConnected(connection); }
     bool isNameTaken(const std::string& name, trace::CommandSource) const override {
-        return client(name).builtIn || m_external.isReserved(name);
+        return client(name).startCommand || m_external.isReserved(name);
     }
-    void startClient(const command::ClientStart& start, std::vector<NodeId> servers) override {
-        m_clients.start(start, std::move(servers));
+    void startClient(const command::StartClient& start, std::vector<NodeId> servers) override {
+        m_clients.startClient(start, std::move(servers));
     }
     void submit(const command::ClientRequest& request) override;
     Text runRecipe(const command::RunRecipe& recipe) override {
-        return m_clients.run(recipe, [this](const std::string& name) { return client(name).exists(); });
+        return m_clients.runRecipe(recipe, [this](const std::string& name) { return client(name).exists(); });
     }
     void actOnClient(const std::string& name, command::ClientAction::Kind act) override {
         m_clients.applyAction(name, act);

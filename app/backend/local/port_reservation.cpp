@@ -20,7 +20,7 @@ int bindTo(quint16 port) {
     // Connections of the crashed server may linger on the port, so binding requires SO_REUSEADDR.
     setReuse(1);
     const bool bound = ::bind(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
-    // If the option stayed set, another program that also sets it could listen on the port.
+    // Clear SO_REUSEADDR. Otherwise another program that sets the option could listen on the port.
     setReuse(0);
     if (bound) return fd;
     ::close(fd);

@@ -37,13 +37,13 @@ std::optional<ProcessUsage> ProcessMonitor::sample(qint64 pid) {
     if (!now) return std::nullopt;
     const auto at = std::chrono::steady_clock::now();
     const std::chrono::duration<double> since = at - m_sampledAt;
-    ProcessUsage out{0, static_cast<qint64>(now->pages) * ::sysconf(_SC_PAGESIZE)};
+    ProcessUsage out{0, static_cast<qint64>(now->residentPages) * ::sysconf(_SC_PAGESIZE)};
     if (pid == m_pid && since.count() > 0) {
-        const auto seconds = static_cast<double>(now->ticks - m_ticks) / static_cast<double>(::sysconf(_SC_CLK_TCK));
-        out.cores = seconds / since.count();
+        const auto seconds = static_cast<double>(now->cpuTicks - m_ticks) / static_cast<double>(::sysconf(_SC_CLK_TCK));
+        out.cpuCores = seconds / since.count();
     }
     m_pid = pid;
-    m_ticks = now->ticks;
+    m_ticks = now->cpuTicks;
     m_sampledAt = at;
     return out;
 }

@@ -12,8 +12,8 @@ namespace qs::app {
 
 /// A snapshot of a process's counters.
 struct ProcessCounters {
-    quint64 ticks = 0;  ///< user and system CPU time of all threads, in units of 1/sysconf(_SC_CLK_TCK) s
-    quint64 pages = 0;  ///< resident memory, in pages
+    quint64 cpuTicks = 0;       ///< user and system CPU time of all threads, in units of 1/sysconf(_SC_CLK_TCK) s
+    quint64 residentPages = 0;  ///< resident memory, in pages
     bool operator==(const ProcessCounters&) const = default;
     /// Parses the contents of /proc/PID/stat. Returns nullopt if they are malformed.
     static std::optional<ProcessCounters> parse(std::string_view text);

@@ -10,8 +10,7 @@ void ResponseQueue::enqueue(std::function<void()> respond, std::function<void(No
     deliverReady();
 }
 
-/// Also clears expectations that no response is attached to yet, because the acknowledgment may arrive before the next
-/// command.
+/// Also updates m_expectedAcks, because an acknowledgment may arrive before the next enqueue().
 void ResponseQueue::acknowledge(NodeId process, std::uint64_t count) {
     const auto forgetDone = [&](SequenceNumbers& awaited) {
         const auto it = awaited.find(process);

@@ -1,5 +1,5 @@
-// Delivers command responses in submission order. Each response is held until all server processes have acknowledged
-// the control commands that it caused, or until a timeout expires.
+// Delivers command responses in submission order. A response is held until the servers have acknowledged all control
+// commands sent for that command, or until a timeout expires.
 #pragma once
 
 #include <QDeadlineTimer>
@@ -20,9 +20,9 @@ public:
 
     /// Makes the next response wait until `process` has acknowledged its control commands up to `sequence`.
     void expectAck(NodeId process, std::uint64_t sequence) { m_expectedAcks[process] = sequence; }
-    /// Calls `respond` once all earlier responses have been delivered and every acknowledgment registered with
-    /// expectAck() since the previous enqueue() has arrived. On timeout, calls `onTimeout` instead, with one of the
-    /// late processes. `onTimeout` may be omitted if no acknowledgment is expected.
+    /// Queues a response. `respond` is called after all earlier responses, once the expected acknowledgments have
+    /// arrived. These are the ones registered with expectAck() since the previous enqueue(). On timeout, `onTimeout` is
+    /// called instead, with the ID of a late process. `onTimeout` may be omitted if no acknowledgment is expected.
     void enqueue(std::function<void()> respond, std::function<void(NodeId late)> onTimeout = {});
     /// Records that `process` has executed its first `count` control commands.
     void acknowledge(NodeId process, std::uint64_t count);

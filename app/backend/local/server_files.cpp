@@ -32,12 +32,16 @@ constexpr const char* CommonSettings =
 constexpr const char* ExtraConfigHeader = "\n# Own lines\n";
 constexpr QLatin1String InUse("the directory is in use by another Quorumscope instance");
 
-std::optional<Error> write(const QString& path, const QString& text, io::Access access) {
+std::optional<Error> write(const QString& path, const QString& text, io::FileAccess access) {
     return io::saveFile(nativePath(path), text.toStdString(), access);
 }
 
 QString describe(const Membership& membership) {
-    return u"%1 voters and %2 observers"_s.arg(membership.voters.size()).arg(membership.observers.size());
+    const auto counted = [](auto count, const QString& noun) -> QString {
+        return QString::number(count) + u' ' + noun + (count == 1 ? QString() : u"s"_s);
+    };
+    return counted(membership.voters.size(), u"voter"_s) + u" and "_s +
+           counted(membership.observers.size(), u"observer"_s);
 }
 
 /// Returns the group and weight lines. ZooKeeper ignores weights without groups, so in that case all voters form one
@@ -60,11 +64,11 @@ QString quorumLines(const Membership& members) {
 
 QString serverLines(const ServerPlan& plan) {
     QString out;
-    for (const NodeId each : plan.membership.all().nodes()) {
+    for (const NodeId each : plan.membership.allMembers().nodes()) {
         const ServerPorts& at = plan.ports.at(each.value - 1U);
         out += u"server.%1=127.0.0.1:%2:%3%4\n"_s.arg(each.value)
-                   .arg(at.quorum)
-                   .arg(at.election)
+                   .arg(at.quorumPort)
+                   .arg(at.electionPort)
                    .arg(plan.membership.observers.contains(each) ? u":observer"_s : QString());
     }
     return out;
@@ -87,7 +91,7 @@ QString markerPath(const QString& directory) {
     return directory + u"/.quorumscope-cluster"_s;
 }
 
-/// Returns true if Quorumscope created the cluster in `folder`.
+/// Returns true if Quorumscope created the cluster in `directory`.
 bool isClusterDirectory(const QString& directory) {
     if (QFileInfo(markerPath(directory)).isFile()) return true;
     // Earlier versions wrote no marker. Their directories have a lock file and a zoo.cfg with our standard lines.
@@ -100,7 +104,8 @@ bool isClusterDirectory(const QString& directory) {
 std::optional<Error> checkEntries(const QString& directory) {
     std::error_code error;
     const std::filesystem::path canonical = std::filesystem::canonical(nativePath(directory), error);
-    return error ? fileError(directory, QString::fromStdString(error.message())) : io::checkOwnedTree(canonical);
+    return error ? fileError(directory, QString::fromStdString(error.message()))
+                 : io::checkDirectoryTreeOwnership(canonical);
 }
 
 /// Creates the directory and its missing parents with mode 0700. Returns 0 on success, or the errno value.
@@ -133,9 +138,9 @@ QString zooConfigText(NodeId server, const QString& dataDir, const ServerPlan& p
     if (plan.snapCount) out += u"snapCount=%1\n"_s.arg(*plan.snapCount);
     if (plan.readOnly) out += u"readonlymode.enabled=true\n"_s;
     out += u"dataDir=%1\nclientPort=%2\n"_s.arg(escapedProperty(dataDir),
-                                                QString::number(plan.ports.at(server.value - 1U).client));
+                                                QString::number(plan.ports.at(server.value - 1U).clientPort));
     if (members.observers.contains(server)) out += u"peerType=observer\n"_s;
-    if (members.all().size() > 1) out += serverLines(plan) + quorumLines(members);
+    if (members.allMembers().size() > 1) out += serverLines(plan) + quorumLines(members);
     return plan.extraConfig.isEmpty() ? out : out + QString::fromLatin1(ExtraConfigHeader) + plan.extraConfig + u'\n';
 }
 
@@ -151,7 +156,7 @@ Result<std::optional<ServerFiles::ClusterInfo>> ServerFiles::readClusterInfo(con
     if (!config) return config.error();
     ClusterInfo out{config->isEnsemble() ? config->ensemble.membership() : Membership::ofSize(1, 0),
                     {},
-                    config->client ? config->client->port : quint16{0}};
+                    config->clientAddress ? config->clientAddress->port : quint16{0}};
     const QString begin = QString::fromLatin1(ExtraConfigHeader);
     if (const qsizetype at = text.indexOf(begin); at >= 0) out.extraConfig = text.mid(at + begin.size()).trimmed();
     return std::optional(out);
@@ -184,28 +189,30 @@ std::optional<Error> ServerFiles::claimDirectory(const QString& directory) {
     if (auto error = checkDirectory(absolute)) return error;
     const QFileInfo info(absolute);
     if (!info.isReadable() || !info.isWritable()) return fileError(absolute, u"the directory is not writable"_s);
-    // The data contains secrets. After this, other users cannot access any entry, regardless of its own mode.
+    // The data contains secrets. Mode 0700 on the directory denies other users access to every file in it.
     if (::chmod(nativePath(absolute).c_str(), S_IRWXU) != 0)
         return fileError(absolute, QString::fromLocal8Bit(std::strerror(errno)));
     if (auto error = checkEntries(absolute)) return error;
-    // The marker is empty and is created in one step, so a concurrent start never sees a directory without it.
+    // The marker is an empty file, so its creation is atomic. A concurrent start never sees a nonempty directory
+    // without a marker.
     QFile marker(markerPath(absolute));
     if (!marker.open(QIODevice::Append)) return fileError(marker.fileName(), marker.errorString());
     return std::nullopt;
 }
 
-Result<ServerEntries> writeServers(const QString& directory, const ServerPlan& plan) {
+Result<ServerEntries> writeServerFiles(const QString& directory, const ServerPlan& plan) {
     const QString absolute = QDir(directory).absolutePath();
     ServerEntries out;
-    for (const NodeId server : plan.membership.all().nodes()) {
+    for (const NodeId server : plan.membership.allMembers().nodes()) {
         const QString data = absolute + u'/' + QString::number(server.value) + u"/data"_s;
         const ServerEntry entry{configPath(absolute, server), data, ServerFiles::logPath(absolute, server),
                                 plan.ports.at(server.value - 1U)};
-        if (!QDir().mkpath(entry.data)) return fileError(entry.data, u"cannot create the directory"_s);
+        if (!QDir().mkpath(entry.dataDir)) return fileError(entry.dataDir, u"cannot create the directory"_s);
         if (const auto error =
-                write(entry.data + u"/myid"_s, QString::number(server.value) + u'\n', io::Access::Default))
+                write(entry.dataDir + u"/myid"_s, QString::number(server.value) + u'\n', io::FileAccess::Default))
             return *error;
-        if (const auto error = write(entry.config, zooConfigText(server, entry.data, plan), io::Access::OwnerOnly))
+        if (const auto error =
+                write(entry.configPath, zooConfigText(server, entry.dataDir, plan), io::FileAccess::OwnerOnly))
             return *error;
         out.emplace(server, entry);
     }
@@ -224,7 +231,7 @@ Result<ServerFiles> ServerFiles::open(const QString& directory, const ServerPlan
     if (actual.voters != wanted.voters || actual.observers != wanted.observers)
         return fileError(
             absolute, u"the existing cluster has %1, but %2 were requested"_s.arg(describe(actual), describe(wanted)));
-    auto servers = writeServers(absolute, plan);
+    auto servers = writeServerFiles(absolute, plan);
     if (!servers) return servers.error();
     return ServerFiles(std::move(servers).value(), std::move(lock).value());
 }
@@ -234,9 +241,10 @@ QString ServerFiles::logPath(const QString& directory, NodeId server) {
 }
 
 QString ServerFiles::wipe(NodeId server) const {
-    const std::filesystem::path data = nativePath(m_servers.at(server).data);
+    const std::filesystem::path data = nativePath(m_servers.at(server).dataDir);
     // A symbolic link may have been added since open().
-    if (const auto unsafe = io::checkOwnedTree(data.parent_path())) return QString::fromStdString(unsafe->message());
+    if (const auto unsafe = io::checkDirectoryTreeOwnership(data.parent_path()))
+        return QString::fromStdString(unsafe->message());
     std::error_code error;
     std::filesystem::remove_all(data / "version-2", error);
     return error ? QString::fromStdString((data / "version-2").string() + ": " + error.message()) : QString();

@@ -31,15 +31,17 @@ struct ServerPlan {
 /// Returns the contents of zoo.cfg for `server`.
 QString zooConfigText(NodeId server, const QString& dataDir, const ServerPlan& plan);
 
-/// Writes N/zoo.cfg and N/data/myid for each server N under `directory`, creating it if necessary. Overwrites these two
-/// files and leaves all others unchanged. Errors include the path.
-Result<ServerEntries> writeServers(const QString& directory, const ServerPlan& plan);
+/// Writes N/zoo.cfg and N/data/myid for each server N. Creates `directory` if necessary. Overwrites these two files and
+/// leaves all others unchanged. Errors include the path.
+Result<ServerEntries> writeServerFiles(const QString& directory, const ServerPlan& plan);
 
 class ServerFiles {
 public:
-    /// Acquires the lock and rewrites all configuration files. Returns an error with the path if it cannot be created
-    /// or written, another process holds the lock, or the directory contains a cluster that has a different membership
-    /// or was not created by Quorumscope.
+    /// Locks the directory and rewrites all configuration files. Returns an error that includes the path if:
+    /// - the directory cannot be created or written,
+    /// - another process holds the lock,
+    /// - the existing cluster has a different membership, or
+    /// - Quorumscope did not create the existing contents.
     static Result<ServerFiles> open(const QString& directory, const ServerPlan& plan);
 
     struct ClusterInfo {
@@ -52,8 +54,9 @@ public:
     static Result<std::optional<ClusterInfo>> readClusterInfo(const QString& directory);
     /// Returns the error that open() would return if another process holds the lock, or nullopt if the lock is free.
     static std::optional<Error> checkNotInUse(const QString& directory);
-    /// Checks that `directory` can be used for a cluster: other users cannot modify it, and it is missing, empty or has
-    /// our marker. Modifies nothing. Returns an error with the path, or nullopt.
+    /// Checks that `directory` can hold a cluster, without modifying it. The directory must be missing, be empty or
+    /// contain the marker file, and other users must not be able to modify it. Returns an error that includes the path,
+    /// or nullopt on success.
     static std::optional<Error> checkDirectory(const QString& directory);
     /// Runs checkDirectory(), creates the directory if necessary, makes it private and adds the marker. Also fails if
     /// the directory contains a symbolic link or another user's file.

@@ -22,7 +22,7 @@ namespace {
 
 constexpr int StartTimeoutMs = 5'000;
 constexpr int ExitTimeoutMs = 5'000;
-constexpr int MaxConsecutiveReads = 16;  ///< before yielding to the event loop
+constexpr int MaxConsecutiveReads = 16;  ///< maximum number of reads before yielding to the event loop
 constexpr qint64 MaxServerLogBytes = qint64{4} << 20;
 
 }  // namespace
@@ -70,12 +70,12 @@ QString ServerProcess::start(const std::vector<control::ControlCommand>& command
     if (!m_channel->ok())
         return u"cannot create the control channel: %1"_s.arg(QString::fromLocal8Bit(std::strerror(errno)));
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    environment.insert(QString::fromLatin1(control::DescriptorVariable), QString::number(m_channel->childFd()));
-    environment.insert(QString::fromLatin1(control::TraceVariable), u"protocol"_s);
+    environment.insert(QString::fromLatin1(control::DescriptorEnvVar), QString::number(m_channel->childFd()));
+    environment.insert(QString::fromLatin1(control::TraceLevelEnvVar), u"protocol"_s);
     QStringList lines;
     for (const control::ControlCommand& each : commands)
         lines << QString::fromStdString(control::toLine(each));
-    environment.insert(QString::fromLatin1(control::CommandsVariable), lines.join(u';'));
+    environment.insert(QString::fromLatin1(control::CommandsEnvVar), lines.join(u';'));
     m_process.setProcessEnvironment(environment);
     // Runs in the child between fork and exec, so it must not allocate.
     m_process.setChildProcessModifier([childFd = m_channel->childFd(), parent = ::getpid()] {
@@ -176,10 +176,10 @@ bool ServerProcess::readSome() {
         if (!*message) return true;
         if (const auto* status = std::get_if<control::Status>(&**message)) {
             setStatus(*status);
-        } else if (const auto* done = std::get_if<control::ChannelReader::Done>(&**message)) {
+        } else if (const auto* done = std::get_if<control::ChannelReader::CommandsDone>(&**message)) {
             emit commandsAcknowledged(done->commandCount);
         } else {
-            emit traceReceived(std::get<control::ChannelReader::Sections>(**message).bytes);
+            emit traceReceived(std::get<control::ChannelReader::TraceSections>(**message).bytes);
         }
     }
 }

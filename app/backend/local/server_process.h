@@ -1,5 +1,5 @@
-// A quorumscope-replica child process. The child never outlives this process: the kernel kills it when the thread that
-// started it exits, and it also exits when its control channel closes. Not thread-safe.
+// A quorumscope-replica child process. The child never outlives this process. The kernel kills the child when the
+// parent thread exits, and the child also exits when its control channel closes. Not thread-safe.
 #pragma once
 
 #include <QDeadlineTimer>

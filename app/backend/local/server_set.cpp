@@ -77,18 +77,18 @@ Result<ParsedServer> parseServer(const QString& path) {
     });
     if (!config) return config.error();
     ParsedServer out{NodeId{1}, std::move(config).value(), {path, {}, {}, {}}};
-    out.entry.data = QDir(QString::fromStdString(out.config.dataDir)).absolutePath();
-    out.entry.log = out.entry.data + u"/quorumscope.log"_s;
-    // Whoever controls these paths decides which files the server overwrites.
+    out.entry.dataDir = QDir(QString::fromStdString(out.config.dataDir)).absolutePath();
+    out.entry.logPath = out.entry.dataDir + u"/quorumscope.log"_s;
+    // A user who can modify these paths could make the server overwrite arbitrary files.
     const QString logDir =
-        out.config.dataLogDir.empty() ? out.entry.data : QString::fromStdString(out.config.dataLogDir);
-    for (const QString& used : {QFileInfo(path).absolutePath(), path, out.entry.data, logDir,
-                                out.entry.data + u"/version-2"_s, logDir + u"/version-2"_s})
+        out.config.dataLogDir.empty() ? out.entry.dataDir : QString::fromStdString(out.config.dataLogDir);
+    for (const QString& used : {QFileInfo(path).absolutePath(), path, out.entry.dataDir, logDir,
+                                out.entry.dataDir + u"/version-2"_s, logDir + u"/version-2"_s})
         if (const auto unsafe = io::checkTrustedPath(nativePath(used))) return *unsafe;
-    if (const auto unsafe = io::checkOwnedTree(nativePath(out.entry.log))) return *unsafe;
-    std::optional<config::HostPort> client = out.config.client;
+    if (const auto unsafe = io::checkDirectoryTreeOwnership(nativePath(out.entry.logPath))) return *unsafe;
+    std::optional<config::HostPort> client = out.config.clientAddress;
     if (out.config.isEnsemble()) {
-        const QString idFile = out.entry.data + u"/myid"_s;
+        const QString idFile = out.entry.dataDir + u"/myid"_s;
         const auto idText = readConfigFile(idFile);
         if (!idText) return idText.error();
         const auto own = config::parseMyId(*idText, idFile.toStdString());
@@ -97,15 +97,15 @@ Result<ParsedServer> parseServer(const QString& path) {
         const auto line = out.config.ensemble.servers.find(out.id);
         if (line == out.config.ensemble.servers.end())
             return fileError(path, u"missing server.%1 entry for the ID in %2"_s.arg(out.id.value).arg(idFile));
-        out.entry.ports = {0, line->second.quorum.port, line->second.election.port};
-        if (line->second.client) client = line->second.client;
+        out.entry.ports = {0, line->second.quorumAddress.port, line->second.electionAddress.port};
+        if (line->second.clientAddress) client = line->second.clientAddress;
     }
     if (!client) return fileError(path, u"clientPort is not set"_s);
     if (!listensOnLoopback(client->host)) {
         return fileError(path, u"the server listens only on %1 and is not reachable at 127.0.0.1"_s.arg(
                                    QString::fromStdString(client->host)));
     }
-    out.entry.ports.client = client->port;
+    out.entry.ports.clientPort = client->port;
     return out;
 }
 
@@ -114,31 +114,32 @@ std::optional<Error> findConflict(const ParsedServer& one, const ParsedServer& o
     const config::ZooConfig& a = one.config;
     const config::ZooConfig& b = other.config;
     if (one.id == other.id)
-        return fileError(other.entry.config,
-                         u"server ID %1 is also used by %2"_s.arg(one.id.value).arg(one.entry.config));
+        return fileError(other.entry.configPath,
+                         u"server ID %1 is also used by %2"_s.arg(one.id.value).arg(one.entry.configPath));
     config::ServerList mine = a.ensemble;
     config::ServerList theirs = b.ensemble;
     mine.version = theirs.version = 0;
     if (mine != theirs)
-        return fileError(other.entry.config, u"the server list differs from the one in %1"_s.arg(one.entry.config));
-    if (a.tick != b.tick || a.initLimit != b.initLimit || a.syncLimit != b.syncLimit) {
-        return fileError(other.entry.config,
-                         u"tickTime, initLimit or syncLimit differs from the value in %1"_s.arg(one.entry.config));
+        return fileError(other.entry.configPath,
+                         u"the server list differs from the one in %1"_s.arg(one.entry.configPath));
+    if (a.tickTime != b.tickTime || a.initLimit != b.initLimit || a.syncLimit != b.syncLimit) {
+        return fileError(other.entry.configPath,
+                         u"tickTime, initLimit or syncLimit differs from the value in %1"_s.arg(one.entry.configPath));
     }
-    if (one.entry.data == other.entry.data)
-        return fileError(other.entry.config, u"dataDir is also used by %1"_s.arg(one.entry.config));
+    if (one.entry.dataDir == other.entry.dataDir)
+        return fileError(other.entry.configPath, u"dataDir is also used by %1"_s.arg(one.entry.configPath));
     return std::nullopt;
 }
 
 std::optional<Error> findPortConflict(const ServerSet& set) {
     std::map<quint16, NodeId> taken;
     for (const auto& [id, server] : set.servers) {
-        for (const quint16 port : {server.ports.client, server.ports.quorum, server.ports.election}) {
+        for (const quint16 port : {server.ports.clientPort, server.ports.quorumPort, server.ports.electionPort}) {
             if (port == 0) continue;
             const auto [it, first] = taken.emplace(port, id);
             if (first) continue;
             return fileError(
-                server.config,
+                server.configPath,
                 u"port %1 is used by both server %2 and server %3, so they cannot run on the same machine"_s.arg(port)
                     .arg(it->second.value)
                     .arg(id.value));
@@ -152,7 +153,7 @@ Result<ServerSet> buildServerSet(const QString& directory, const std::vector<Par
     out.directory = directory;
     const config::ZooConfig& any = all.front().config;
     out.membership = any.isEnsemble() ? any.ensemble.membership() : Membership::ofSize(1, 0);
-    out.limits.tick = any.tick;
+    out.limits.tick = any.tickTime;
     if (any.initLimit != 0) out.limits.initLimit = any.initLimit;
     if (any.syncLimit != 0) out.limits.syncLimit = any.syncLimit;
     if (any.finalizeWait) out.limits.finalizeWait = *any.finalizeWait;
@@ -163,11 +164,11 @@ Result<ServerSet> buildServerSet(const QString& directory, const std::vector<Par
         }
         out.servers.emplace(each.id, each.entry);
     }
-    for (const NodeId id : out.membership.all().nodes()) {
+    for (const NodeId id : out.membership.allMembers().nodes()) {
         if (!id.canBeTraced()) {
             return fileError(directory,
                              u"cannot display server %1: only IDs from 1 to %2 are supported"_s.arg(id.value).arg(
-                                 NodeId::MaxTraced));
+                                 NodeId::MaxTraceableId));
         }
         if (!out.servers.contains(id))
             return fileError(directory, u"no configuration file found for server %1"_s.arg(id.value));

@@ -12,17 +12,17 @@
 
 namespace qs::app {
 
-/// The ports of one server. `quorum` and `election` may be 0 for a standalone server, which does not use them.
+/// The ports of one server. `quorumPort` and `electionPort` may be 0 for a standalone server, which does not use them.
 struct ServerPorts {
-    quint16 client = 0;  ///< client port, reachable at 127.0.0.1
-    quint16 quorum = 0;
-    quint16 election = 0;
+    quint16 clientPort = 0;  ///< client port, reachable at 127.0.0.1
+    quint16 quorumPort = 0;
+    quint16 electionPort = 0;
 };
 
 struct ServerEntry {
-    QString config;  ///< path of the server's zoo.cfg
-    QString data;    ///< path of the server's dataDir
-    QString log;     ///< path of the file that receives the server's standard error
+    QString configPath;  ///< path of the server's zoo.cfg
+    QString dataDir;     ///< path of the server's dataDir
+    QString logPath;     ///< path of the file that receives the server's standard error
     ServerPorts ports;
 };
 
@@ -37,13 +37,16 @@ struct ServerSet {
 
 /// Returns an error about `path`.
 Error fileError(const QString& path, const QString& what);
-/// Finds the ensemble whose configuration files are in `directory` or up to three levels below it. These are the
-/// zoo*.cfg files except zoo_sample.cfg, and any other *.cfg file that sets dataDir. Returns nullopt if the first 300
-/// directories contain none.
+/// Finds the ensemble whose configuration files are in `directory` or up to three levels below it. A configuration file
+/// is a zoo*.cfg file other than zoo_sample.cfg, or any *.cfg file that sets dataDir. Searches at most 300 directories,
+/// and returns nullopt if no such file is found.
 ///
-/// Returns an error with the path if a file is unreadable, a server has no configuration or more than one, the
-/// configurations conflict, a port is used twice, a server is not reachable at 127.0.0.1, or another user can modify a
-/// configuration file or data directory.
+/// Returns an error that includes the path if:
+/// - a file is unreadable,
+/// - a server does not have exactly one configuration,
+/// - the configurations conflict or use a port twice,
+/// - a server is not reachable at 127.0.0.1, or
+/// - another user can modify a configuration file or data directory.
 Result<std::optional<ServerSet>> findServerSet(const QString& directory);
 /// Like findServerSet(), but returns an error if there are no configuration files.
 Result<ServerSet> openServerSet(const QString& directory);

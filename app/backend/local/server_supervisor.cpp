@@ -12,20 +12,20 @@ ServerSupervisor::ServerSupervisor(Membership membership, TraceSource& traceSour
     connect(&m_usageTimer, &QTimer::timeout, this, &ServerSupervisor::measureUsage);
 }
 
-void ServerSupervisor::create(const QString& program, ServerEntries entries, std::optional<ServerFiles> files) {
+void ServerSupervisor::createServers(const QString& program, ServerEntries entries, std::optional<ServerFiles> files) {
     m_entries = std::move(entries);
     m_files = std::move(files);
-    for (const NodeId server : m_membership.all().nodes()) {
+    for (const NodeId server : m_membership.allMembers().nodes()) {
         const ServerEntry& entry = m_entries.at(server);
-        auto* child = new ServerProcess(program, entry.config, entry.log);
+        auto* child = new ServerProcess(program, entry.configPath, entry.logPath);
         m_servers[server].process.reset(child);
         connect(child, &ServerProcess::traceReceived, this,
                 [this, server](const std::string& sections) { m_trace.feed(server, sections); });
         connect(child, &ServerProcess::statusChanged, this, [this, server] { onStatus(server); });
         connect(child, &ServerProcess::commandsAcknowledged, this,
                 [this, server](std::uint64_t count) { m_responses.acknowledge(server, count); });
-        const auto onExit = [this, server, log = entry.log.toStdString()](const Text& reason) {
-            emit exited(makeText<Phrase::ServerExited>(server, reason, log));
+        const auto onExit = [this, server, log = entry.logPath.toStdString()](const Text& reason) {
+            emit serverExited(makeText<Phrase::ServerExited>(server, reason, log));
         };
         // Queued, because the receiver may destroy the ServerProcess that emits the signal.
         connect(child, &ServerProcess::exitedUnexpectedly, this, onExit, Qt::QueuedConnection);
@@ -71,7 +71,7 @@ bool ServerSupervisor::hasFailedToStart() const {
     return !m_hasServed && !m_membership.isQuorum(voters);
 }
 
-std::string ServerSupervisor::status() const {
+std::string ServerSupervisor::statusText() const {
     std::string out;
     for (const auto& [server, s] : m_servers) {
         const control::Status& now = s.process->status();
@@ -92,7 +92,8 @@ Text ServerSupervisor::start(NodeId server, const std::vector<control::ControlCo
     return makeText<Phrase::ServerFailedToStart>(server, error.toStdString());
 }
 
-/// The trace records the time of the signal, because other servers notice the crash before ServerProcess reports it.
+/// The trace records the time at which SIGKILL was sent, because other servers notice the crash before ServerProcess
+/// reports it.
 void ServerSupervisor::kill(NodeId server) {
     m_killedAt = monotonicNow();
     m_servers.at(server).process->kill();
@@ -140,7 +141,7 @@ void ServerSupervisor::onStatus(NodeId server) {
 void ServerSupervisor::onExited(NodeId server) {
     m_trace.onServerEnded(server, m_killedAt.value_or(monotonicNow()));
     const ServerPorts& ports = m_entries.at(server).ports;
-    m_servers.at(server).ports.reservePorts({ports.client, ports.quorum, ports.election});
+    m_servers.at(server).ports.reservePorts({ports.clientPort, ports.quorumPort, ports.electionPort});
 }
 
 void ServerSupervisor::announceEndpoints() {

@@ -23,21 +23,21 @@ public:
     ServerSupervisor(Membership membership, TraceSource& traceSource, ResponseQueue& responses, QObject* parent);
 
     /// Creates the servers without starting them. `files` is set if Quorumscope manages the servers' directory.
-    void create(const QString& program, ServerEntries entries, std::optional<ServerFiles> files = {});
+    void createServers(const QString& program, ServerEntries entries, std::optional<ServerFiles> files = {});
     /// Stops and removes all servers, and publishes the rest of the trace.
     void shutDown();
     bool empty() const { return m_servers.empty(); }
 
     const Membership& membership() const { return m_membership; }
     const ServerProcess& process(NodeId server) const { return *m_servers.at(server).process; }
-    quint16 clientPort(NodeId server) const { return m_entries.at(server).ports.client; }
+    quint16 clientPort(NodeId server) const { return m_entries.at(server).ports.clientPort; }
     const std::optional<ServerFiles>& files() const { return m_files; }
     /// Returns the serving leader with the highest epoch, even if it is frozen, or a null ID if no leader is serving.
     NodeId leader() const;
     /// Returns true if no leader has ever served and the live voters do not form a quorum.
     bool hasFailedToStart() const;
     /// The response to the `status` command, or an empty string if there are no servers.
-    std::string status() const;
+    std::string statusText() const;
 
     /// Starts a server with these faults. Returns an error message, or an empty text on success.
     Text start(NodeId server, const std::vector<control::ControlCommand>& faults = {});
@@ -55,7 +55,7 @@ signals:
     void endpointsChanged(const QList<qs::app::Endpoint>& endpoints);
     void usageMeasured(const QList<qs::app::ReplicaUsage>& usage);
     /// A server has exited unexpectedly. The receiver may call shutDown().
-    void exited(const qs::Text& message);
+    void serverExited(const qs::Text& message);
 
 private:
     struct Server {

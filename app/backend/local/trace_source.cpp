@@ -6,8 +6,8 @@
 
 namespace qs::app {
 
-TraceSource::TraceSource(const trace::EnsembleSettings& setting, Sink sink, QObject* parent)
-    : QObject(parent), m_sink(std::move(sink)), m_collector(monotonicNow()), m_suite(setting) {}
+TraceSource::TraceSource(const trace::EnsembleSettings& settings, Sink sink, QObject* parent)
+    : QObject(parent), m_sink(std::move(sink)), m_collector(monotonicNow()), m_suite(settings) {}
 
 std::uint64_t TraceSource::write(NodeId server, const trace::EmittedEvent& event) {
     return m_collector.addEvent(monotonicNow(), server, event, m_cause);
@@ -32,13 +32,13 @@ bool TraceSource::isBacklogged(NodeId server) const {
 }
 
 void TraceSource::publish(VirtualTime upTo) {
-    trace::Batch batch = m_collector.take(upTo);
+    trace::Batch batch = m_collector.takeRecords(upTo);
     measureRate(batch.records.size());
     for (const trace::Record& record : batch.records)
         trackZxid(record);
-    const bool wasPartial = m_suite.isPartial();
+    const bool wasPartial = m_suite.isTracePartial();
     m_suite.observe(batch, m_collector.tables());
-    if (!wasPartial && m_suite.isPartial()) emit logged(makeText<Phrase::NotChecked>());
+    if (!wasPartial && m_suite.isTracePartial()) emit logged(makeText<Phrase::NotChecked>());
     m_sink(std::make_shared<const trace::Batch>(std::move(batch)));
 }
 
@@ -46,7 +46,7 @@ void TraceSource::trackZxid(const trace::Record& record) {
     Zxid& last = m_servers[record.node].lastZxid;
     if (const auto* txn = trace::as<trace::TxnLogged>(record)) last = txn->zxid;
     if (const auto* durable = trace::as<trace::Persisted>(record))
-        last = durable->what == trace::DurableKind::Truncation ? durable->zxid : std::max(last, durable->zxid);
+        last = durable->what == trace::PersistedKind::Truncation ? durable->zxid : std::max(last, durable->zxid);
     if (trace::as<trace::DiskLost>(record)) last = {};
 }
 

@@ -16,9 +16,9 @@ class TraceSource : public QObject {
     Q_OBJECT
 public:
     using Sink = std::function<void(trace::BatchPtr)>;
-    TraceSource(const trace::EnsembleSettings& setting, Sink sink, QObject* parent);
+    TraceSource(const trace::EnsembleSettings& settings, Sink sink, QObject* parent);
 
-    /// The command that is being executed, as returned by write(), or 0 between commands.
+    /// Returns the write() result for the command that is being executed, or 0 between commands.
     std::uint64_t cause() const { return m_cause; }
     void setCause(std::uint64_t cause) { m_cause = cause; }
     /// Records an event that no server reports. Returns a value for setCause().
@@ -35,11 +35,11 @@ public:
     /// The last zxid in the server's history, according to the published records.
     Zxid lastZxid(NodeId server) { return m_servers[server].lastZxid; }
 
-    /// Passes the records up to `upTo` on the monotonic clock to the sink.
+    /// Passes all records up to the monotonic time `upTo` to the sink.
     void publish(VirtualTime upTo);
 
 signals:
-    void rateMeasured(double recordsPerSecond, double realTime);
+    void rateMeasured(double recordsPerSecond, double measuredSpeed);
     void logged(const qs::Text& line);
 
 private:
@@ -53,7 +53,7 @@ private:
 
     const Sink m_sink;
     control::Collector m_collector;
-    check::Suite m_suite;
+    check::CheckerSuite m_suite;
     std::map<NodeId, Server> m_servers;
     std::uint64_t m_cause = 0;
     VirtualTime m_rateSince = monotonicNow();

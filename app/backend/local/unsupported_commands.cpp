@@ -23,16 +23,17 @@ Text localUnsupportedReason(const command::Command& given) {
     if (const auto* delay = std::get_if<Delay>(&given))
         return delay->distribution == LatencyDistribution::None ? Text() : makeText<Phrase::LocalFixedDelaysOnly>();
     if (const auto* reset = std::get_if<Reset>(&given))
-        return reset->after == 0 ? Text() : makeText<Phrase::LocalResetIsImmediate>();
+        return reset->afterMessages == 0 ? Text() : makeText<Phrase::LocalResetIsImmediate>();
     if (const auto* reset = std::get_if<ResetClient>(&given))
-        return reset->after == 0 ? Text() : makeText<Phrase::LocalClientResetIsImmediate>();
+        return reset->afterBytes == 0 ? Text() : makeText<Phrase::LocalClientResetIsImmediate>();
     if (const auto* disk = std::get_if<DiskFault>(&given)) {
         using What = DiskFault::Kind;
-        constexpr std::array Supported{What::Full, What::NoFiles, What::Failing, What::Slow, What::Ok, What::Wipe};
+        constexpr std::array Supported{What::Full, What::NoFileDescriptors, What::Failing, What::Slow, What::Ok,
+                                       What::Wipe};
         return std::ranges::count(Supported, disk->kind) != 0 ? Text() : makeText<Phrase::LocalUnsupportedDiskFault>();
     }
     const bool isSupported =
-        isOneOf<Kill, Restart, Freeze, Thaw, Cut, Heal, HealAll, ClientStart, ClientRequest, ExpireSession, CutClient,
+        isOneOf<Kill, Restart, Freeze, Thaw, Cut, Heal, HealAll, StartClient, ClientRequest, ExpireSession, CutClient,
                 HealClient, DelayClient, NameClient, RunRecipe, ClientAction>(given);
     return isSupported ? Text() : makeText<Phrase::LocalUnsupported>();
 }

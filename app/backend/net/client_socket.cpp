@@ -44,7 +44,7 @@ void ClientSocket::waitForClose(const QDeadlineTimer& deadline) {
         if (!m_socket->waitForReadyRead(static_cast<int>(deadline.remainingTime()))) return;
 }
 
-void ClientSocket::catchUp() {
+void ClientSocket::processBacklog() {
     for (auto& [generation, input] : std::exchange(m_backlog, {}))
         handleInput(generation, std::move(input));
 }
@@ -83,7 +83,7 @@ void ClientSocket::applyEffects(const client::Effects& effects) {
                    },
                    effect);
     }
-    emit stepped(effects);
+    emit inputProcessed(effects);
 }
 
 void ClientSocket::connectTo(NodeId server) {

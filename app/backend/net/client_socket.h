@@ -23,12 +23,12 @@ class ClientSocket : public QObject {
     Q_OBJECT
 public:
     using AddressLookup = std::function<ServerEndpoint(NodeId)>;
-    /// `from` is the local address to bind to, or null for any.
+    /// `from` is the local address to bind to, or a null address to let the system choose.
     ClientSocket(client::ClientConfig config, AddressLookup addressOf, const QHostAddress& from = {},
                  QObject* parent = nullptr);
 
     /// Sets the TLS configuration for future connections. nullopt selects plain TCP.
-    void setTls(const std::optional<Tls>& tls) { m_tls = tls; }
+    void setTls(const std::optional<TlsOptions>& tls) { m_tls = tls; }
 
     void start();
     void submit(const client::Request& request) { step(client::Submit{request}); }
@@ -39,13 +39,13 @@ public:
     /// Waits until a pending close request has ended the session. Returns early if the connection is lost or `deadline`
     /// expires.
     void waitForClose(const QDeadlineTimer& deadline);
-    const client::Client& machine() const { return m_machine; }
+    const client::Client& stateMachine() const { return m_machine; }
 
     trace::ClientProcessState state() const { return m_state; }
     void freeze() { m_state = trace::ClientProcessState::Frozen; }
     void thaw() { m_state = trace::ClientProcessState::Running; }
     /// Processes all input that arrived while the client was frozen.
-    void catchUp();
+    void processBacklog();
     void kill();
 
 signals:
@@ -55,7 +55,7 @@ signals:
     void connectionLost(qs::NodeId server, QAbstractSocket::SocketError error, const QString& reason);
     /// The client has processed an input and produced these effects. The connection and timer effects have already been
     /// applied.
-    void stepped(const qs::client::Effects& effects);
+    void inputProcessed(const qs::client::Effects& effects);
 
 private:
     void handleInput(int generation, client::Input input);
@@ -69,7 +69,7 @@ private:
     client::Client m_machine;
     const AddressLookup m_addressOf;
     const QHostAddress m_from;
-    std::optional<Tls> m_tls;
+    std::optional<TlsOptions> m_tls;
     QTimer m_timer;
     QTcpSocket* m_socket = nullptr;  ///< connected or connecting, or null
     int m_generation = 0;            ///< incremented for each new connection

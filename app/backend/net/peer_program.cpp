@@ -50,7 +50,7 @@ QByteArray readProcFile(qint64 id, const char* name) {
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
-/// Returns the value for PeerProgram::process, or 0 if the process has exited.
+/// Returns the value for PeerProgram::processKey, or 0 if the process has exited.
 qint64 processKey(qint64 id) {
     constexpr int StartTime = 19;  // counted from the state field, which follows the name
     const QByteArray stat = readProcFile(id, "stat");
@@ -62,7 +62,7 @@ qint64 processKey(qint64 id) {
 std::string nameOf(qint64 id) {
     std::string name = readProcFile(id, "comm").trimmed().toStdString();
     for (char& c : name)
-        if (!command::isClientName({&c, 1})) c = '-';
+        if (!command::isValidClientName({&c, 1})) c = '-';
     return name;
 }
 

@@ -6,13 +6,13 @@
 
 namespace qs::app {
 
-/// With more external connections than this, programs are not looked up, because findPeerProgram() is expensive.
+/// findPeerProgram() is expensive, so it is skipped when the number of external connections exceeds this limit.
 inline constexpr std::size_t MaxProgramLookups = 16;
 
 struct PeerProgram {
     std::string name;  ///< the process name, sanitized for use as a client name; empty if unknown
     /// The PID combined with the process start time, because PIDs are reused. 0 if unknown.
-    qint64 process = 0;
+    qint64 processKey = 0;
     /// Hash of the command line and working directory. The command line may contain a password, so it is not stored.
     QByteArray launchHash = {};
 };
@@ -21,7 +21,7 @@ struct PeerProgram {
 /// such program or it belongs to another user. Scans the file descriptors of all processes, which takes a few
 /// milliseconds.
 PeerProgram findPeerProgram(quint16 from, quint16 to);
-/// Returns true if the process identified by PeerProgram::process is still running.
+/// Returns true if the process identified by PeerProgram::processKey is still running.
 bool isProcessRunning(qint64 process);
 
 }  // namespace qs::app

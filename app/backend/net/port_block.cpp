@@ -7,7 +7,7 @@
 
 namespace qs::app {
 
-quint16 findFreeBlock(int from, int count, const std::set<quint16>& closing) {
+quint16 findFreePortBlock(int from, int count, const std::set<quint16>& closing) {
     int start = from;
     for (int port = from; port <= MaxPort; ++port) {
         const auto number = static_cast<quint16>(port);
@@ -18,10 +18,10 @@ quint16 findFreeBlock(int from, int count, const std::set<quint16>& closing) {
     return 0;
 }
 
-PortBlock probeBlock(quint16 first, int count, const std::set<quint16>& closing) {
+PortBlock probePortBlock(quint16 first, int count, const std::set<quint16>& closing) {
     for (int port = first; port < first + count; ++port) {
-        if (findFreeBlock(port, 1, closing) != port)
-            return {0, static_cast<quint16>(port), findFreeBlock(port + 1, count, closing)};
+        if (findFreePortBlock(port, 1, closing) != port)
+            return {0, static_cast<quint16>(port), findFreePortBlock(port + 1, count, closing)};
     }
     return {first, 0, 0};
 }
@@ -31,9 +31,9 @@ Text portRangeError(int first, int count) {
 }
 
 Text portInUseText(const PortBlock& block, int count) {
-    if (block.nextFree == 0) return makeText<Phrase::PortInUseNoneFree>(block.busyPort);
-    return makeText<Phrase::PortInUseOthersFree>(block.busyPort, block.nextFree, block.nextFree + count - 1,
-                                                 block.nextFree);
+    if (block.nextFreePort == 0) return makeText<Phrase::PortInUseNoneFree>(block.busyPort);
+    return makeText<Phrase::PortInUseOthersFree>(block.busyPort, block.nextFreePort, block.nextFreePort + count - 1,
+                                                 block.nextFreePort);
 }
 
 }  // namespace qs::app

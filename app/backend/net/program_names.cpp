@@ -4,24 +4,25 @@
 
 namespace qs::app {
 
-std::string ProgramNames::choose(const PeerProgram& program, const UseOf& useOf) {
+std::string ProgramNames::chooseName(const PeerProgram& program, const NameStatusLookup& statusOf) {
     const std::string wanted = program.name.empty() ? "client" : program.name;
-    if (program.process == 0) return newName(wanted, useOf);
-    auto holder = std::ranges::find(m_holders, earlierName(program.process, useOf), &Holder::name);
+    if (program.processKey == 0) return newName(wanted, statusOf);
+    auto holder = std::ranges::find(m_holders, reusableName(program.processKey, statusOf), &Holder::name);
     if (holder == m_holders.end())
         holder = std::ranges::find_if(m_holders, [&](const Holder& each) {
-            return each.launchHash == program.launchHash && !useOf(each.name).isBuiltIn && !m_isRunning(each.process);
+            return each.launchHash == program.launchHash && !statusOf(each.name).isBuiltIn &&
+                   !m_isRunning(each.process);
         });
-    if (holder == m_holders.end()) holder = m_holders.insert(holder, {newName(wanted, useOf), program.launchHash});
-    holder->process = program.process;
+    if (holder == m_holders.end()) holder = m_holders.insert(holder, {newName(wanted, statusOf), program.launchHash});
+    holder->process = program.processKey;
     holder->assignedAt = ++m_assignments;
     m_used.insert(holder->name);
     return holder->name;
 }
 
-std::string ProgramNames::newName(const std::string& wanted, const UseOf& useOf) {
+std::string ProgramNames::newName(const std::string& wanted, const NameStatusLookup& statusOf) {
     const auto isFree = [&](const std::string& name) {
-        const command::ClientNameStatus use = useOf(name);
+        const command::ClientNameStatus use = statusOf(name);
         return !use.isBuiltIn && !use.isExternal && !m_used.contains(name);
     };
     int& count = m_counts.try_emplace(wanted, 1).first->second;
@@ -39,14 +40,14 @@ void ProgramNames::rename(const std::string& before, const std::string& name) {
     holder->assignedAt = ++m_assignments;
 }
 
-/// Prefers the process's latest isolated name, and then its latest unused name.
-std::string ProgramNames::earlierName(qint64 process, const UseOf& useOf) const {
+/// Prefers the most recent name under which the process is isolated. Otherwise returns its most recent unused name.
+std::string ProgramNames::reusableName(qint64 process, const NameStatusLookup& statusOf) const {
     std::string out;
     std::pair<bool, std::uint64_t> best;
     for (const Holder& holder : m_holders) {
         if (holder.process != process) continue;
-        const command::ClientNameStatus use = useOf(holder.name);
-        const std::pair rank{!use.fault.cutFrom.empty(), holder.assignedAt};
+        const command::ClientNameStatus use = statusOf(holder.name);
+        const std::pair rank{!use.fault.unreachableNodes.empty(), holder.assignedAt};
         if (use.isBuiltIn || (use.isExternal && !rank.first) || rank < best) continue;
         out = holder.name;
         best = rank;

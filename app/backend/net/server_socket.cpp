@@ -6,7 +6,7 @@
 
 namespace qs::app {
 
-QTcpSocket* makeSocket(const std::optional<Tls>& tls, QObject* parent) {
+QTcpSocket* makeSocket(const std::optional<TlsOptions>& tls, QObject* parent) {
     if (!tls) return new QTcpSocket(parent);
     auto* socket = new QSslSocket(parent);
     socket->setSslConfiguration(tls->configuration);

@@ -11,11 +11,11 @@ constexpr int TimeoutMs = 4000;
 
 }  // namespace
 
-QString responseTooLarge(qint64 maxBytes) {
+QString responseTooLargeMessage(qint64 maxBytes) {
     return QCoreApplication::translate("ServerWord", "the response exceeds the limit of %1 KiB").arg(maxBytes >> 10);
 }
 
-void sendFourLetterWord(const ServerEndpoint& endpoint, const std::optional<Tls>& tls, const QByteArray& word,
+void sendFourLetterWord(const ServerEndpoint& endpoint, const std::optional<TlsOptions>& tls, const QByteArray& word,
                         qint64 maxBytes, QObject* context,
                         const std::function<void(const QByteArray& response, const QString& error)>& done) {
     QTcpSocket* socket = makeSocket(tls, context);
@@ -26,7 +26,7 @@ void sendFourLetterWord(const ServerEndpoint& endpoint, const std::optional<Tls>
         socket->disconnect();
         timeout->stop();
         socket->deleteLater();
-        if (socket->bytesAvailable() > maxBytes) return done({}, responseTooLarge(maxBytes));
+        if (socket->bytesAvailable() > maxBytes) return done({}, responseTooLargeMessage(maxBytes));
         const QByteArray response = socket->readAll();
         done(response, response.isEmpty() ? error : QString());
     };

@@ -14,16 +14,16 @@ inline constexpr qint64 MaxListingBytes = 16 << 20;
 inline constexpr qint64 MaxStatusBytes = 64 << 10;
 
 /// Returns the error message for a response of more than `maxBytes`.
-QString responseTooLarge(qint64 maxBytes);
+QString responseTooLargeMessage(qint64 maxBytes);
 
-/// Calls `done` once, unless `context` is deleted first. `error` is the system's error message, or empty if a response
-/// was received. If the word is not whitelisted, the response says so. A response larger than `maxBytes` is discarded,
-/// and `error` is responseTooLarge().
-void sendFourLetterWord(const ServerEndpoint& endpoint, const std::optional<Tls>& tls, const QByteArray& word,
+/// Sends the word and calls `done` once, unless `context` is deleted first. `error` is the system's error message, or
+/// empty if a response was received. A word that is not whitelisted still gets a response. A response larger than
+/// `maxBytes` is discarded and reported as an error.
+void sendFourLetterWord(const ServerEndpoint& endpoint, const std::optional<TlsOptions>& tls, const QByteArray& word,
                         qint64 maxBytes, QObject* context,
                         const std::function<void(const QByteArray& response, const QString& error)>& done);
 /// Returns true if the response says that the word is not whitelisted in zoo.cfg.
-inline bool isForbidden(const QByteArray& response) {
+inline bool isNotWhitelisted(const QByteArray& response) {
     return response.contains("not in the whitelist");
 }
 

@@ -13,8 +13,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int CloseTimeoutMs = 5000;     ///< time allowed for a session to close before its connection is dropped
-constexpr int ShutdownTimeoutMs = 2000;  ///< the same for the last session, which may delay application exit
+constexpr int CloseTimeoutMs = 5000;  ///< time allowed for a session to close before its connection is dropped
+/// Time allowed for the last session to close, which may delay application exit.
+constexpr int ShutdownTimeoutMs = 2000;
 
 const QString ClosingThreadName = u"leavingLine"_s;
 
@@ -24,7 +25,7 @@ client::ClientConfig configFor(const client::ConnectString& ensemble) {
         out.servers.push_back(NodeId{static_cast<std::uint8_t>(i)});
     out.chroot = ensemble.chroot;
     out.timeoutMs = 10'000;
-    out.backoff = VirtualTime::ofMs(1000);
+    out.reconnectBackoff = VirtualTime::ofMs(1000);
     out.sendTimeout = VirtualTime::ofMs(10'000);
     out.readOnly = true;
     return out;
@@ -46,7 +47,7 @@ void waitForClosingSessions() {
 
 }  // namespace
 
-RemoteSession::RemoteSession(const client::ConnectString& ensemble, const std::optional<Tls>& tls)
+RemoteSession::RemoteSession(const client::ConnectString& ensemble, const std::optional<TlsOptions>& tls)
     : m_ensemble(ensemble), m_tls(tls) {
     auto* worker = new QThread;
     moveToThread(worker);
@@ -92,7 +93,7 @@ void RemoteSession::closeAndDelete() {
         // Reconnecting would also send the pending writes, which the user has abandoned.
         if (!m_socket->connected()) return thread()->quit();
         closeSession();
-        connect(m_socket, &ClientSocket::stepped, this, [this] {
+        connect(m_socket, &ClientSocket::inputProcessed, this, [this] {
             if (!m_socket->connected()) thread()->quit();
         });
         QTimer::singleShot(ShutdownTimeoutMs, this, [this] { thread()->quit(); });
@@ -106,7 +107,7 @@ void RemoteSession::closeSession() {
     m_socket->submit(close);
 }
 
-/// A watch fires once. Further events are dropped, so that a server cannot flood the GUI thread with them.
+/// Drops events in excess of the number of watches set, so that a server cannot flood the GUI thread.
 client::Effects RemoteSession::sanitized(const client::Effects& effects) {
     client::Effects out;
     for (const client::Effect& effect : effects) {
@@ -116,7 +117,7 @@ client::Effects RemoteSession::sanitized(const client::Effects& effects) {
         }
         out.push_back(effect);
         if (auto* response = std::get_if<client::Response>(&out.back())) {
-            m_watches += m_watchRequests.erase(response->request);
+            m_watches += m_watchRequests.erase(response->requestNumber);
             sanitizeChildren(response->children);
         }
     }
@@ -136,11 +137,12 @@ void RemoteSession::openSocket(int generation) {
     m_socket->setTls(m_tls);
     m_submitted = 0;
     m_watchRequests.clear();
-    connect(m_socket, &ClientSocket::stepped, this, [this, generation](const client::Effects& effects) {
-        const client::Client& machine = m_socket->machine();
-        const auto step = std::make_shared<Step>(Step{sanitized(effects), machine.session(), machine.established()});
+    connect(m_socket, &ClientSocket::inputProcessed, this, [this, generation](const client::Effects& effects) {
+        const client::Client& machine = m_socket->stateMachine();
+        const auto step =
+            std::make_shared<StepResult>(StepResult{sanitized(effects), machine.session(), machine.established()});
         handoff::releaseFence();
-        emit stepped(generation, step);
+        emit stepCompleted(generation, step);
     });
     connect(m_socket, &ClientSocket::connectionLost, this,
             [this, generation](NodeId server, QAbstractSocket::SocketError error, const QString& reason) {

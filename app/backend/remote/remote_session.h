@@ -1,5 +1,6 @@
 // Runs a RemoteClient's socket on a separate thread, because decoding a long list of children would block the UI. The
-// object outlives its client until the session is closed, and the application waits for this at exit.
+// object outlives the RemoteClient until the session is closed. At exit, the application waits for the session to
+// close.
 #pragma once
 
 #include <functional>
@@ -17,14 +18,14 @@ class RemoteSession : public QObject {
     Q_OBJECT
 public:
     /// The effects of one client input, and the client's resulting state.
-    struct Step {
-        client::Effects effects;  ///< Children in responses are valid names, sorted and deduplicated.
+    struct StepResult {
+        client::Effects effects;  ///< The children in each response are validated, sorted and deduplicated.
         SessionId session;
         bool isConnected = false;
     };
 
     /// The object deletes itself after closeAndDelete().
-    RemoteSession(const client::ConnectString& ensemble, const std::optional<Tls>& tls);
+    RemoteSession(const client::ConnectString& ensemble, const std::optional<TlsOptions>& tls);
 
     /// Closes the previous session and opens a new one. Signals identify the new session by `generation`.
     void open(int generation);
@@ -34,7 +35,7 @@ public:
     void closeAndDelete();
 
 signals:
-    void stepped(int generation, const std::shared_ptr<qs::app::RemoteSession::Step>& step);
+    void stepCompleted(int generation, const std::shared_ptr<qs::app::RemoteSession::StepResult>& step);
     /// See ClientSocket::connectionLost().
     void connectionLost(int generation, qs::NodeId server, QAbstractSocket::SocketError error, const QString& reason);
 
@@ -47,12 +48,12 @@ private:
     client::Effects sanitized(const client::Effects& effects);
 
     const client::ConnectString m_ensemble;
-    const std::optional<Tls> m_tls;
+    const std::optional<TlsOptions> m_tls;
     std::mutex m_mutex;
     std::vector<std::function<void()>> m_posted;  ///< Guarded by m_mutex.
     ClientSocket* m_socket = nullptr;
-    std::uint64_t m_submitted = 0;            ///< The number of the last request on m_socket.
-    std::set<std::uint64_t> m_watchRequests;  ///< The numbers of pending requests that set a watch.
+    std::uint64_t m_submitted = 0;            ///< The sequence number of the last request on m_socket.
+    std::set<std::uint64_t> m_watchRequests;  ///< The sequence numbers of pending requests that set a watch.
     std::uint64_t m_watches = 0;              ///< An upper bound for the number of watches that can still fire.
 };
 

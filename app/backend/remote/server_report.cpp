@@ -5,7 +5,7 @@
 
 namespace qs::app {
 
-std::optional<ServerReport> parseReport(const QByteArray& response) {
+std::optional<ServerReport> parseServerReport(const QByteArray& response) {
     QHash<QByteArray, QByteArray> lines;
     for (const QByteArray& line : response.split('\n')) {
         const qsizetype colon = line.indexOf(": ");
@@ -19,22 +19,22 @@ std::optional<ServerReport> parseReport(const QByteArray& response) {
     out.zxid = Zxid{lines.value("Zxid").toULongLong(nullptr, 16)};
     const QList<QByteArray> latency = lines.value("Latency min/avg/max").split('/');
     constexpr double MaxLatencyMs = 1e12;  // The charts cannot scale an axis to infinity or NaN.
-    if (const double ms = latency.value(1).toDouble(); ms >= 0 && ms <= MaxLatencyMs) out.latencyMs = ms;
+    if (const double ms = latency.value(1).toDouble(); ms >= 0 && ms <= MaxLatencyMs) out.meanLatencyMs = ms;
     out.maxLatencyMs = latency.value(2).toLongLong();
-    out.received = std::max<qint64>(0, lines.value("Received").toLongLong());
-    out.connections = lines.value("Connections").toInt();
-    out.outstanding = lines.value("Outstanding").toInt();
-    out.znodes = lines.value("Node count").toLongLong();
+    out.requestsReceived = std::max<qint64>(0, lines.value("Received").toLongLong());
+    out.connectionCount = lines.value("Connections").toInt();
+    out.outstandingRequests = lines.value("Outstanding").toInt();
+    out.znodeCount = lines.value("Node count").toLongLong();
     return out;
 }
 
-std::optional<double> latencyBetween(const ServerReport& before, const ServerReport& now) {
+std::optional<double> meanLatencyMsBetween(const ServerReport& before, const ServerReport& now) {
     constexpr double Rounding = 5e-5;  // maximum rounding error of the reported mean
     constexpr double MaxErrorMs = 1;   // maximum acceptable error of the result
-    const auto requests = static_cast<double>(now.received - before.received);
-    const auto all = static_cast<double>(now.received);
+    const auto requests = static_cast<double>(now.requestsReceived - before.requestsReceived);
+    const auto all = static_cast<double>(now.requestsReceived);
     if (requests <= 0 || 2 * Rounding * all / requests > MaxErrorMs) return std::nullopt;
-    const double spent = now.latencyMs * all - before.latencyMs * static_cast<double>(before.received);
+    const double spent = now.meanLatencyMs * all - before.meanLatencyMs * static_cast<double>(before.requestsReceived);
     return std::max(0.0, spent / requests);
 }
 

@@ -11,23 +11,23 @@
 namespace qs::app {
 
 struct ServerReport {
-    QString version;       ///< "3.8.0"
-    QString mode;          ///< "leader", "follower", "observer", "standalone" or "read-only"
-    Zxid zxid;             ///< the server's last zxid
-    double latencyMs = 0;  ///< mean request latency since the server started
+    QString version;           ///< "3.8.0"
+    QString mode;              ///< "leader", "follower", "observer", "standalone" or "read-only"
+    Zxid zxid;                 ///< the server's last zxid
+    double meanLatencyMs = 0;  ///< mean request latency since the server started
     qint64 maxLatencyMs = 0;
-    qint64 received = 0;  ///< number of requests since the server started
-    int connections = 0;
-    int outstanding = 0;  ///< requests that are awaiting a response
-    qint64 znodes = 0;
+    qint64 requestsReceived = 0;  ///< number of requests since the server started
+    int connectionCount = 0;
+    int outstandingRequests = 0;  ///< requests that are awaiting a response
+    qint64 znodeCount = 0;
 };
 
 /// Returns nullopt if this is not a srvr response, for example because srvr is not whitelisted or the server is not
 /// serving requests.
-std::optional<ServerReport> parseReport(const QByteArray& response);
+std::optional<ServerReport> parseServerReport(const QByteArray& response);
 
 /// Returns the mean request latency between two reports, in ms. A server reports only its lifetime mean, to four
 /// decimal places. Returns nullopt if the server has restarted or has handled too few requests for an accurate result.
-std::optional<double> latencyBetween(const ServerReport& before, const ServerReport& now);
+std::optional<double> meanLatencyMsBetween(const ServerReport& before, const ServerReport& now);
 
 }  // namespace qs::app

@@ -16,8 +16,8 @@ SessionId sessionOf(const QByteArray& hex) {
     return SessionId{static_cast<std::int64_t>(hex.toULongLong(nullptr, 16))};
 }
 
-/// Calls `visit` for each non-empty part of `text`. QByteArray::split() would allocate all parts at once, which takes
-/// many times the size of a hostile response.
+/// Calls `visit` for each non-empty part of `text`. QByteArray::split() would allocate all parts at once, so a
+/// malicious response could consume many times its size in memory.
 template <class Visit>
 void forEachPart(const QByteArray& text, char separator, Visit visit) {
     for (qsizetype begin = 0; begin < text.size();) {
@@ -54,10 +54,10 @@ QList<ConnectedClient> parseConnections(const QByteArray& cons) {
         if (client.session == SessionId{}) return;
         client.address = QString::fromUtf8(line.mid(slash + 1, bracket - slash - 1));
         client.timeoutMs = fields.value("to").toInt();
-        client.requests = fields.value("recved").toLongLong();
+        client.requestCount = fields.value("recved").toLongLong();
         client.lastOperation = QString::fromUtf8(fields.value("lop"));
-        client.latencyMs = fields.value("avglat").toDouble();
-        client.sinceMs = fields.value("est").toLongLong();
+        client.meanLatencyMs = fields.value("avglat").toDouble();
+        client.connectedAtMs = fields.value("est").toLongLong();
         out.append(client);
     });
     return out;
@@ -65,8 +65,8 @@ QList<ConnectedClient> parseConnections(const QByteArray& cons) {
 
 /// After "Sessions with Ephemerals (2):", each session starts with a line such as "0x100019db9f00000:", followed by its
 /// tab-indented paths.
-Owners parseOwners(const QByteArray& dump) {
-    Owners out;
+EphemeralsBySession parseEphemerals(const QByteArray& dump) {
+    EphemeralsBySession out;
     SessionId owner;
     const qsizetype begin = dump.indexOf("Sessions with Ephemerals");
     forEachPart(dump.mid(std::max<qsizetype>(begin, 0)), '\n', [&](const QByteArray& line) {
@@ -92,20 +92,20 @@ std::optional<QList<ConnectedClient>> parseAdminConnections(const QByteArray& js
             if (client.session == SessionId{}) continue;
             client.address = each["remote_socket_address"_L1].toString();
             client.timeoutMs = each["session_timeout"_L1].toInt();
-            client.requests = each["packets_received"_L1].toInteger();
+            client.requestCount = each["packets_received"_L1].toInteger();
             client.lastOperation = each["last_operation"_L1].toString();
-            client.latencyMs = each["avg_latency"_L1].toDouble();
-            client.sinceMs = each["established"_L1].toInteger();
+            client.meanLatencyMs = each["avg_latency"_L1].toDouble();
+            client.connectedAtMs = each["established"_L1].toInteger();
             out.append(client);
         }
     }
     return out;
 }
 
-std::optional<Owners> parseAdminOwners(const QByteArray& json) {
+std::optional<EphemeralsBySession> parseAdminEphemerals(const QByteArray& json) {
     const auto response = parseAdminResponse("dump"_L1, json);
     if (!response) return std::nullopt;
-    Owners out;
+    EphemeralsBySession out;
     const QJsonObject owners = (*response)["session_id_to_ephemeral_paths"_L1].toObject();
     for (auto each = owners.begin(); each != owners.end(); ++each)
         for (const QJsonValue path : each->toArray())

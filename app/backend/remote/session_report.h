@@ -17,21 +17,22 @@ namespace qs::app {
 struct ConnectedClient {
     QString address;  ///< "127.0.0.1:39326"
     SessionId session;
-    int timeoutMs = 0;      ///< session timeout
-    qint64 requests = 0;    ///< requests received on this connection
-    QString lastOperation;  ///< as the server abbreviates it: "SETD", "PING"
-    double latencyMs = 0;   ///< mean request latency on this connection
-    qint64 sinceMs = 0;     ///< when the connection was established, in Unix milliseconds on the server's clock
+    int timeoutMs = 0;         ///< session timeout
+    qint64 requestCount = 0;   ///< requests received on this connection
+    QString lastOperation;     ///< as the server abbreviates it: "SETD", "PING"
+    double meanLatencyMs = 0;  ///< mean request latency on this connection
+    qint64 connectedAtMs = 0;  ///< when the connection was established, in Unix milliseconds on the server's clock
 };
 /// The ephemeral znode paths of each session that owns any.
-using Owners = std::map<SessionId, QStringList>;
+using EphemeralsBySession = std::map<SessionId, QStringList>;
 
 /// Skips connections without a session, such as the one that sent the query.
 QList<ConnectedClient> parseConnections(const QByteArray& cons);
-Owners parseOwners(const QByteArray& dump);
+EphemeralsBySession parseEphemerals(const QByteArray& dump);
 
-/// The equivalents for the AdminServer's JSON responses. They return nullopt if the input is not such a response.
+/// Variants of the functions above for the AdminServer's JSON responses. They return nullopt if the input is not a
+/// valid response.
 std::optional<QList<ConnectedClient>> parseAdminConnections(const QByteArray& json);
-std::optional<Owners> parseAdminOwners(const QByteArray& json);
+std::optional<EphemeralsBySession> parseAdminEphemerals(const QByteArray& json);
 
 }  // namespace qs::app

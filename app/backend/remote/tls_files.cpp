@@ -29,9 +29,9 @@ public:
 
     void addClientCertificate(const TlsFiles& files, QSslConfiguration& out) {
         // A PKCS #12 file is DER-encoded, whereas a PEM file is text.
-        if (contentOf(files.certificate).startsWith('\x30')) return addPkcs12(files.certificate, out);
-        out.setLocalCertificateChain(certificates(files.certificate));
-        out.setPrivateKey(key(files.key.isEmpty() ? files.certificate : files.key));
+        if (contentOf(files.certificatePath).startsWith('\x30')) return addPkcs12(files.certificatePath, out);
+        out.setLocalCertificateChain(certificates(files.certificatePath));
+        out.setPrivateKey(key(files.keyPath.isEmpty() ? files.certificatePath : files.keyPath));
     }
 
 private:
@@ -85,9 +85,9 @@ private:
 LoadedTls loadTls(const TlsFiles& files, const QString& passphrase) {
     LoadedTls out{{QSslConfiguration::defaultConfiguration(), files.verifyHostname}, {}};
     TlsReader reader(passphrase);
-    if (!files.caCertificates.isEmpty())
-        out.tls.configuration.setCaCertificates(reader.certificates(files.caCertificates));
-    if (!files.certificate.isEmpty()) reader.addClientCertificate(files, out.tls.configuration);
+    if (!files.caCertificatesPath.isEmpty())
+        out.tls.configuration.setCaCertificates(reader.certificates(files.caCertificatesPath));
+    if (!files.certificatePath.isEmpty()) reader.addClientCertificate(files, out.tls.configuration);
     out.error = reader.error();
     return out;
 }

@@ -9,15 +9,15 @@ namespace qs::app {
 
 struct TlsFiles {
     bool enabled = false;        ///< the address refers to the servers' secureClientPort
-    QString caCertificates;      ///< trusted CA certificates (PEM); empty to use the system's
-    QString certificate;         ///< optional client certificate (PEM, or PKCS #12 with its key)
-    QString key;                 ///< private key (PEM); empty if it is in the certificate file
+    QString caCertificatesPath;  ///< trusted CA certificates (PEM); empty to use the system's
+    QString certificatePath;     ///< optional client certificate (PEM, or PKCS #12 with its key)
+    QString keyPath;             ///< private key (PEM); empty if it is in the certificate file
     bool verifyHostname = true;  ///< as in Tls
     bool operator==(const TlsFiles&) const = default;
 };
 
 struct LoadedTls {
-    Tls tls;
+    TlsOptions tls;
     /// An error message that starts with the file name, or empty if all files were loaded.
     QString error;
 };

@@ -21,7 +21,7 @@ std::string oneLine(std::string text) {
 /// same. An `at` step executes every event that is due by its time. If a command ran between events of the same
 /// instant, `step` with an event count is used instead.
 std::string stepTo(const scenario::ExecutedCommand& next, VirtualTime at, std::uint64_t events) {
-    const std::uint64_t passed = next.events - events;
+    const std::uint64_t passed = next.eventsHandled - events;
     if (next.hasSimultaneousEvents)
         return passed == 0 ? "" : "step" + (passed > 1 ? " " + std::to_string(passed) : "") + "\n";
     return next.at == at && passed == 0 ? "" : "at " + formatDuration(next.at) + "\n";
@@ -35,12 +35,12 @@ CommandLog::CommandLog(const sim::SimulatorConfig& config, const BilingualText& 
 
 void CommandLog::add(const scenario::ExecutedCommand& executed, bool keepAlive) {
     m_undo = {m_steps.size(), m_last, m_recorded};
-    const bool isExplicit = !executed.settles && executed.source != trace::CommandSource::ExternalClient;
+    const bool isExplicit = !executed.isSettle && executed.source != trace::CommandSource::ExternalClient;
     if (m_recording && isExplicit && !m_recorded) m_recorded = m_steps.size();
     std::string step = stepTo(executed, m_last.at, m_last.events);
     m_last.at = executed.at;
-    m_last.events = executed.events;
-    if (executed.settles) {
+    m_last.events = executed.eventsHandled;
+    if (executed.isSettle) {
         step += "settle\n";
     } else if (!executed.narration.text.empty()) {
         step += "say " + scenario::quoted(executed.narration) + "\n";
@@ -73,11 +73,11 @@ std::string CommandLog::textWithEnd(const BilingualText& name, const std::string
     return out + (end.empty() && m_steps.size() == 0 ? "wait 0ms\n" : end);
 }
 
-std::string CommandLog::text(const BilingualText& name, const scenario::ExecutedCommand& end) const {
+std::string CommandLog::toScenarioText(const BilingualText& name, const scenario::ExecutedCommand& end) const {
     return textWithEnd(name, stepTo(end, m_last.at, m_last.events));
 }
 
-QString CommandLog::writeReport(const std::string& headline) const {
+QString CommandLog::writeFailureReport(const std::string& headline) const {
     QTemporaryFile file(QDir::tempPath() + QStringLiteral("/quorumscope-failed-XXXXXX.scenario"));
     if (!file.open()) return {};
     const std::string content = "# " + oneLine(headline) + "\n" + textWithEnd({"failed"}, {});

@@ -1,7 +1,7 @@
 // Logs every command that the simulator executed, with its position in the run. The log and the configuration fully
-// determine the run: text() returns a scenario that reproduces the same trace. The log is used to save a run and to
-// report a failed internal check. The keep-alive pings that the gateway sends for external clients are marked, because
-// a replay needs them but a human reader can ignore them.
+// determine the run, so toScenarioText() returns a scenario that reproduces the same trace. The log is used to save a
+// run and to report a failed internal check. Keep-alive pings for external clients are marked with a comment. They are
+// needed for replay, but a reader can ignore them.
 #pragma once
 
 #include <QString>
@@ -15,22 +15,22 @@ namespace qs::app {
 
 class CommandLog {
 public:
-    /// `question` is the question that the run answers, and may be empty.
+    /// `question` is the scenario's `question` line, and may be empty.
     explicit CommandLog(const sim::SimulatorConfig& config, const BilingualText& question = {});
 
     void add(const scenario::ExecutedCommand& executed, bool keepAlive = false);
     /// Removes the last command, which the simulator rejected. Call this at most once per add().
     void dropLast();
-    /// While recording is on, text() inserts a comment before the first command after this call that did not come from
-    /// an external client.
+    /// While recording is on, toScenarioText() inserts a comment where the recording starts. This is at the first
+    /// command after this call, not counting commands from external clients.
     void setRecording(bool on);
 
     /// Returns the run as a scenario called `name`, which may be empty. The scenario runs up to the position of `end`;
     /// the command in `end` is ignored.
-    std::string text(const BilingualText& name, const scenario::ExecutedCommand& end) const;
+    std::string toScenarioText(const BilingualText& name, const scenario::ExecutedCommand& end) const;
     /// Writes the run so far to a new file in the temporary directory, with `headline` as a leading comment. Returns
     /// the file name, or an empty string on failure.
-    QString writeReport(const std::string& headline) const;
+    QString writeFailureReport(const std::string& headline) const;
 
 private:
     /// The position and source of the last command.

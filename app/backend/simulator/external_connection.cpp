@@ -18,7 +18,7 @@ std::uint32_t lengthField(const std::string& bytes) {
 }
 
 std::string frameOf(const std::string& payload) {
-    std::string length(codec::LengthSize, '\0');
+    std::string length(codec::LengthPrefixBytes, '\0');
     qToBigEndian(static_cast<quint32>(payload.size()), length.data());
     return length + payload;
 }
@@ -33,19 +33,19 @@ std::string pingReply(Zxid zxid) {
                               static_cast<std::int32_t>(codec::Opcode::Ping), {});
 }
 
-/// Returns the request with any possible password removed. The replica responds as it would to the original, with one
-/// exception: a hash sent by an external client is not accepted as a credential, because saved runs contain such
-/// hashes.
+/// Returns the request without its password. The replica responds as it would to the original request. The exception is
+/// a password hash from an external client, which is rejected because saved runs contain such hashes.
 codec::AuthRequest withoutPassword(codec::AuthRequest auth) {
-    if (auth.scheme == "ip" || (auth.scheme == "digest" && !auth.auth)) return auth;
+    if (auth.scheme == "ip" || (auth.scheme == "digest" && !auth.credentials)) return auth;
     if (auth.scheme == "digest")
-        return {auth.type, std::string(tree::HashedScheme), tree::Data(tree::digestIdentity(*auth.auth))};
-    return {auth.type, auth.scheme == tree::HashedScheme ? "unknown" : auth.scheme, tree::Data("")};
+        return {auth.type, std::string(tree::HashedAuthScheme), tree::Data(tree::digestIdentity(*auth.credentials))};
+    return {auth.type, auth.scheme == tree::HashedAuthScheme ? "unknown" : auth.scheme, tree::Data("")};
 }
 
 /// Returns the request's frame with any password removed, because the bytes of external clients are saved with the run.
 std::string withoutPassword(const std::string& payload) {
-    const auto opcode = static_cast<codec::Opcode>(lengthField(payload.substr(codec::LengthSize, codec::LengthSize)));
+    const auto opcode =
+        static_cast<codec::Opcode>(lengthField(payload.substr(codec::LengthPrefixBytes, codec::LengthPrefixBytes)));
     if (opcode != codec::Opcode::Auth && opcode != codec::Opcode::Sasl) return frameOf(payload);
     if (const auto frame = codec::decodeRequest(payload); frame.ok()) {
         if (const auto* auth = std::get_if<codec::AuthRequest>(&frame->request))
@@ -58,15 +58,15 @@ std::string withoutPassword(const std::string& payload) {
 
 }  // namespace
 
-void ExternalConnection::fromClient(std::string_view bytes, WallMs now) {
+void ExternalConnection::onClientBytes(std::string_view bytes, WallMs now) {
     if (m_finished || m_phase == Phase::FourLetterWord) return;  // A four-letter word takes no further input.
     m_lastReceived = now;
-    if (!isWaiting()) m_waitingSince = now;
+    if (!isAwaitingResponse()) m_waitingSince = now;
     m_input.feed(bytes);
     readFrames();
 }
 
-void ExternalConnection::fromReplica(std::string_view bytes, bool closed, WallMs now, VirtualTime virtualNow) {
+void ExternalConnection::onReplicaBytes(std::string_view bytes, bool closed, WallMs now, VirtualTime virtualNow) {
     if (m_finished) return;
     if (m_phase == Phase::FourLetterWord) {
         m_toClient += bytes;
@@ -74,7 +74,7 @@ void ExternalConnection::fromReplica(std::string_view bytes, bool closed, WallMs
         m_output.feed(bytes);
         while (const auto payload = m_output.next())
             handleReply(*payload, now, virtualNow);
-        QS_CHECK(!m_output.broken());
+        QS_CHECK(!m_output.isBroken());
     }
     if (closed) {
         m_replicaClosed = true;
@@ -84,10 +84,10 @@ void ExternalConnection::fromReplica(std::string_view bytes, bool closed, WallMs
     }
 }
 
-void ExternalConnection::tcpClosed() {
+void ExternalConnection::onSocketClosed() {
     if (m_finished) return;
     const bool midFrame =
-        m_phase != Phase::FourLetterWord && m_phase != Phase::Connecting && !m_input.buffered().empty();
+        m_phase != Phase::FourLetterWord && m_phase != Phase::Connecting && !m_input.bufferedBytes().empty();
     end(midFrame ? makeText<Phrase::DisconnectedMidFrame>() : Text(), true);
 }
 
@@ -104,9 +104,9 @@ void ExternalConnection::tick(WallMs now, VirtualTime virtualNow) {
         end(makeText<Phrase::IdleTimeout>(m_timeoutMs), true);
         return;
     }
-    if (virtualNow < m_nextPing) return;
+    if (virtualNow < m_nextPingAt) return;
     if (!std::exchange(m_sentRequest, false)) forward(pingFrame(), true);
-    m_nextPing = virtualNow + VirtualTime::ofMs(m_timeoutMs / 3);
+    m_nextPingAt = virtualNow + VirtualTime::ofMs(m_timeoutMs / 3);
 }
 
 void ExternalConnection::abort(const Text& reason) {
@@ -130,7 +130,7 @@ void ExternalConnection::setOutputFull(bool full) {
 }
 
 std::vector<ExternalCommand> ExternalConnection::takeCommands() {
-    if (!m_commands.empty()) m_openTaken = true;  // the first command of a connection is its ConnectionOpen
+    if (!m_commands.empty()) m_openTaken = true;  // the first command of a connection is its OpenClientConnection
     m_commandBytes = 0;
     return std::exchange(m_commands, {});
 }
@@ -143,7 +143,7 @@ bool ExternalConnection::canForward() const {
     if (m_outputFull) return false;
     const auto outstandingAfter = static_cast<std::size_t>(m_outstanding) + 1;
     return m_outstanding == 0 ||
-           (m_outstanding < MaxOutstanding && outstandingAfter * m_responseBytes <= ResponseBudget);
+           (m_outstanding < MaxOutstandingRequests && outstandingAfter * m_responseBytes <= ResponseBudgetBytes);
 }
 
 void ExternalConnection::readFrames() {
@@ -158,32 +158,31 @@ void ExternalConnection::readFrames() {
             handleRequest(*payload);
         }
     }
-    if (!m_finished && m_input.broken()) end(makeText<Phrase::InvalidLength>(), true);
+    if (!m_finished && m_input.isBroken()) end(makeText<Phrase::InvalidLength>(), true);
 }
 
 void ExternalConnection::detectProtocol() {
-    const std::string& bytes = m_input.buffered();
-    if (bytes.size() < codec::LengthSize) return;
-    if (codec::isFourLetterWord(std::string_view(bytes).substr(0, codec::LengthSize))) {
+    const std::string& bytes = m_input.bufferedBytes();
+    if (bytes.size() < codec::LengthPrefixBytes) return;
+    if (codec::isFourLetterWord(std::string_view(bytes).substr(0, codec::LengthPrefixBytes))) {
         m_phase = Phase::FourLetterWord;
-        forward(bytes.substr(0, codec::LengthSize), false);
+        forward(bytes.substr(0, codec::LengthPrefixBytes), false);
         m_input = {};
         return;
     }
     // Validate the length before the rest arrives, so that a client without a session cannot make this process buffer a
     // large frame.
     const std::uint32_t length = lengthField(bytes);
-    if (length < RequestHeaderBytes || length > MaxConnectRequest) {
+    if (length < RequestHeaderBytes || length > MaxConnectRequestBytes) {
         end(makeText<Phrase::NotAConnectRequest>(static_cast<std::int32_t>(length)), true);
     }
 }
 
 void ExternalConnection::forward(std::string bytes, bool keepAlive) {
-    // The simulator first sees a connection with its four-letter word or connect request. It never sees one that closes
-    // earlier.
-    if (!m_openTaken && m_commands.empty()) m_commands.push_back({command::ConnectionOpen{m_id, m_node}});
+    // The simulator is notified of a connection only when its four-letter word or connect request arrives.
+    if (!m_openTaken && m_commands.empty()) m_commands.push_back({command::OpenClientConnection{m_id, m_node}});
     m_commandBytes += bytes.size();
-    m_commands.push_back({command::ConnectionSend{m_id, std::move(bytes)}, keepAlive});
+    m_commands.push_back({command::SendClientBytes{m_id, std::move(bytes)}, keepAlive});
 }
 
 void ExternalConnection::handleRequest(const std::string& payload) {
@@ -227,8 +226,8 @@ void ExternalConnection::establish(const std::string& payload, WallMs now, Virtu
     if (response->timeoutMs <= 0) return;  // The session was rejected, and the replica will close the connection.
     m_timeoutMs = response->timeoutMs;
     m_session = response->session;
-    m_nextPing = virtualNow;  // Ping immediately to get the server's zxid, which ping responses must include.
-    m_lastReceived = now;     // The client has been waiting for this response.
+    m_nextPingAt = virtualNow;  // Ping immediately to get the server's zxid, which ping responses must include.
+    m_lastReceived = now;       // The client has been waiting for this response.
     m_phase = Phase::Established;
 }
 
@@ -238,16 +237,16 @@ void ExternalConnection::respondToPings() {
         m_toClient += pingReply(m_lastZxid);
 }
 
-void ExternalConnection::end(const Text& closeReason, bool abortive) {
+void ExternalConnection::end(const Text& closeReason, bool isAbortiveClose) {
     if (m_finished) return;
     m_finished = true;
-    m_abortive = abortive;
+    m_isAbortiveClose = isAbortiveClose;
     m_closeReason = closeReason;
-    m_nextPing = VirtualTime::never();
+    m_nextPingAt = VirtualTime::never();
     if (!m_openTaken || m_replicaClosed) {
         m_commands.clear();
     } else {
-        m_commands.push_back({command::ConnectionClose{m_id}});
+        m_commands.push_back({command::CloseClientConnection{m_id}});
     }
     m_input = {};
 }

@@ -1,6 +1,8 @@
 // A pure state machine for one external client's TCP connection. It consumes bytes from the socket and the replica, and
 // produces simulator commands and bytes for the socket. The gateway owns the sockets and the clocks.
-// Source: zookeeper-protocol.md 2. Pings are handled differently, because a session depends on two clocks (see
+// Source: zookeeper-protocol.md, section 2.
+// Differences: this class responds to the client's pings itself and sends its own pings to the replica, because a
+// session depends on both real and virtual time (see SimulatorClock).
 // SimulatorClock): this class answers the client's pings itself and sends its own pings to the replica.
 #pragma once
 
@@ -30,19 +32,19 @@ class ExternalConnection {
 public:
     /// Maximum size of the first frame, the connect request. It is usually 44 or 45 bytes, but a longer password needs
     /// more.
-    static constexpr std::size_t MaxConnectRequest = 1024;
+    static constexpr std::size_t MaxConnectRequestBytes = 1024;
     /// Time limit for receiving the complete first frame.
     static constexpr WallMs HandshakeTimeoutMs = 10'000;
-    /// Reading from the client pauses while this much input is queued for the simulator.
-    static constexpr std::size_t MaxWaitingBytes = 2u << 20;
+    /// Reading from the client pauses while at least this many bytes are queued for the simulator.
+    static constexpr std::size_t MaxQueuedBytes = 2u << 20;
     /// Maximum number of outstanding requests. Further requests are deferred.
-    static constexpr int MaxOutstanding = 64;
-    /// Limit on the total size of the responses to all outstanding requests, estimated from recent responses. A tiny
-    /// request can fetch a megabyte, and the simulator handles all queued requests of one client before moving on to
-    /// the next.
-    static constexpr std::size_t ResponseBudget = 1u << 20;
+    static constexpr int MaxOutstandingRequests = 64;
+    /// Limit on the estimated total size of the responses to all outstanding requests. It prevents one client from
+    /// starving the others, because a small request can return a megabyte and the simulator drains one client's queue
+    /// at a time.
+    static constexpr std::size_t ResponseBudgetBytes = 1u << 20;
     /// Estimated response size until the first response arrives.
-    static constexpr std::size_t InitialResponseEstimate = ResponseBudget / 16;
+    static constexpr std::size_t InitialResponseEstimate = ResponseBudgetBytes / 16;
 
     ExternalConnection(ConnectionId id, NodeId node, WallMs now)
         : m_id(id), m_node(node), m_opened(now), m_lastReceived(now) {}
@@ -53,15 +55,15 @@ public:
     std::int32_t timeoutMs() const { return m_timeoutMs; }
     /// Whether the client is waiting for a response, and since when. The wait starts at its request or at the previous
     /// response, whichever is later.
-    bool isWaiting() const { return !m_finished && (m_phase == Phase::Connecting || m_outstanding > 0); }
+    bool isAwaitingResponse() const { return !m_finished && (m_phase == Phase::Connecting || m_outstanding > 0); }
     WallMs waitingSince() const { return m_waitingSince; }
 
     // --- inputs
-    void fromClient(std::string_view bytes, WallMs now);
+    void onClientBytes(std::string_view bytes, WallMs now);
     /// `closed` means that the replica closed the connection after these bytes.
-    void fromReplica(std::string_view bytes, bool closed, WallMs now, VirtualTime virtualNow);
+    void onReplicaBytes(std::string_view bytes, bool closed, WallMs now, VirtualTime virtualNow);
     /// The client closed the socket or exited.
-    void tcpClosed();
+    void onSocketClosed();
     /// Closes the connection without notifying the simulator. Used when the replica has crashed, the simulator has
     /// rejected one of the client's commands, or the simulator has stopped. `reason` becomes the closeReason().
     void abort(const Text& reason);
@@ -79,16 +81,17 @@ public:
     std::vector<ExternalCommand> takeCommands();
     bool hasCommands() const { return !m_commands.empty(); }
     std::string takeOutput();
-    /// Returns true if the socket should be closed: after the pending output is written, or immediately if abortive().
+    /// Returns true if the socket should be closed. Pending output must be written first, unless isAbortiveClose() is
+    /// true.
     bool finished() const { return m_finished; }
-    bool abortive() const { return m_abortive; }
+    bool isAbortiveClose() const { return m_isAbortiveClose; }
     /// Returns why the connection was closed, for the log, or an empty text after a normal close.
     const Text& closeReason() const { return m_closeReason; }
     /// Returns false if too much input is queued. Further bytes stay in the socket, so TCP flow control slows the
     /// client.
-    bool wantsInput() const { return waitingBytes() < MaxWaitingBytes; }
+    bool wantsInput() const { return waitingBytes() < MaxQueuedBytes; }
     /// Returns the virtual time of the next ping to the replica, or never() if there is no session.
-    VirtualTime nextPing() const { return m_finished ? VirtualTime::never() : m_nextPing; }
+    VirtualTime nextPingAt() const { return m_finished ? VirtualTime::never() : m_nextPingAt; }
 
 private:
     enum class Phase : std::uint8_t {
@@ -98,7 +101,7 @@ private:
         Established,     ///< the session exists
     };
 
-    std::size_t waitingBytes() const { return m_input.buffered().size() + m_commandBytes; }
+    std::size_t waitingBytes() const { return m_input.bufferedBytes().size() + m_commandBytes; }
     void readFrames();
     bool canForward() const;
     /// Uses the first four bytes to distinguish a four-letter word, a possible connect request and invalid data.
@@ -108,24 +111,25 @@ private:
     void handleReply(const std::string& payload, WallMs now, VirtualTime virtualNow);
     void establish(const std::string& payload, WallMs now, VirtualTime virtualNow);
     void respondToPings();
-    void end(const Text& closeReason, bool abortive);
+    void end(const Text& closeReason, bool isAbortiveClose);
 
     const ConnectionId m_id;
     const NodeId m_node;
     const WallMs m_opened;
     Phase m_phase = Phase::Handshake;
     WallMs m_lastReceived;
-    codec::FrameReader m_input;                    ///< unprocessed bytes from the client
-    codec::FrameReader m_output{codec::MaxReply};  ///< incomplete frame from the replica
-    std::string m_toClient;                        ///< bytes for the socket
+    codec::FrameReader m_input;                              ///< unprocessed bytes from the client
+    codec::FrameReader m_output{codec::MaxReplyFrameBytes};  ///< incomplete frame from the replica
+    std::string m_toClient;                                  ///< bytes for the socket
     std::vector<ExternalCommand> m_commands;
     std::size_t m_commandBytes = 0;  ///< total payload size of m_commands
     bool m_openTaken = false;        ///< the simulator knows about this connection
-    bool m_replicaClosed = false;    ///< the simulator has closed this connection, or does not need a close command
+    /// No close command is needed, because the simulator has already dropped this connection.
+    bool m_replicaClosed = false;
     bool m_frozen = false;
     bool m_outputFull = false;
     bool m_finished = false;
-    bool m_abortive = false;
+    bool m_isAbortiveClose = false;
     Text m_closeReason;
     SessionId m_session;
     std::int32_t m_timeoutMs = 0;
@@ -134,8 +138,8 @@ private:
     WallMs m_waitingSince = 0;
     int m_outstanding = 0;                                  ///< requests forwarded minus responses received
     std::size_t m_responseBytes = InitialResponseEstimate;  ///< decaying maximum of recent response sizes
-    bool m_sentRequest = false;                             ///< the client sent a request since m_nextPing was set
-    VirtualTime m_nextPing = VirtualTime::never();
+    bool m_sentRequest = false;                             ///< the client sent a request since m_nextPingAt was set
+    VirtualTime m_nextPingAt = VirtualTime::never();
 };
 
 }  // namespace qs::app

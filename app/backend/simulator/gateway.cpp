@@ -44,11 +44,11 @@ PortBlock Gateway::listen(quint16 first, BusyPortPolicy busyPortPolicy) {
     PortBlock out;
     out.busyPort = openBlock(first);
     if (out.busyPort == 0) {
-        out.first = first;
+        out.firstPort = first;
     } else {
-        out.nextFree = findFreeBlock(out.busyPort + 1, static_cast<int>(m_ports.size()));
-        if (busyPortPolicy == BusyPortPolicy::NextBlock && out.nextFree != 0 && openBlock(out.nextFree) == 0) {
-            out.first = out.nextFree;
+        out.nextFreePort = findFreePortBlock(out.busyPort + 1, static_cast<int>(m_ports.size()));
+        if (busyPortPolicy == BusyPortPolicy::NextBlock && out.nextFreePort != 0 && openBlock(out.nextFreePort) == 0) {
+            out.firstPort = out.nextFreePort;
         }
     }
     emit endpointsChanged(endpoints());
@@ -125,7 +125,7 @@ PeerProgram Gateway::programOf(ConnectionId connection) const {
     return findPeerProgram(it->second.socket->peerPort(), it->second.socket->localPort());
 }
 
-int Gateway::pendingCount() const {
+int Gateway::pendingConnectionCount() const {
     return static_cast<int>(std::count_if(m_clients.begin(), m_clients.end(),
                                           [](const auto& each) { return each.second.logic.hasCommands(); }));
 }
@@ -133,7 +133,7 @@ int Gateway::pendingCount() const {
 WallMs Gateway::longestWaitMs() const {
     WallMs longest = 0;
     for (const auto& [id, client] : m_clients)
-        if (client.socket && client.logic.isWaiting())
+        if (client.socket && client.logic.isAwaitingResponse())
             longest = std::max<WallMs>(longest, m_clock.elapsed() - client.logic.waitingSince());
     return longest;
 }
@@ -144,7 +144,7 @@ int Gateway::countAt(NodeId node) const {
     }));
 }
 
-void Gateway::setNode(NodeId node, bool alive, bool silent) {
+void Gateway::setNodeState(NodeId node, bool alive, bool silent) {
     Port& port = portOf(node);
     if (port.alive == alive && port.silent == silent) return;
     const bool reopen = alive && !port.alive;
@@ -157,7 +157,7 @@ void Gateway::setNode(NodeId node, bool alive, bool silent) {
     for (auto& [id, client] : m_clients) {
         if (client.logic.node() != node) continue;
         if (died && !silent) client.logic.abort({});
-        if (wasOff) client.logic.tcpClosed();
+        if (wasOff) client.logic.onSocketClosed();
         client.logic.setFrozen(silent || client.isIsolated);
         flushClient(client);
     }
@@ -199,7 +199,7 @@ void Gateway::read(ConnectionId id, bool disconnected) {
     const auto it = m_clients.find(id);
     if (it == m_clients.end() || !it->second.socket) return;
     readFrom(it->second);
-    if (disconnected) it->second.logic.tcpClosed();
+    if (disconnected) it->second.logic.onSocketClosed();
     flushClient(it->second);
     emitPendingSignals();
 }
@@ -207,7 +207,7 @@ void Gateway::read(ConnectionId id, bool disconnected) {
 void Gateway::readFrom(Client& client) {
     while (client.socket->bytesAvailable() > 0 && client.logic.wantsInput() && !client.logic.finished()) {
         const QByteArray bytes = client.socket->read(ReadChunk);
-        client.logic.fromClient({bytes.constData(), static_cast<std::size_t>(bytes.size())}, m_clock.elapsed());
+        client.logic.onClientBytes({bytes.constData(), static_cast<std::size_t>(bytes.size())}, m_clock.elapsed());
     }
 }
 
@@ -228,7 +228,7 @@ void Gateway::closeSocket(Client& client) {
     QTcpSocket* socket = std::exchange(client.socket, nullptr);
     socket->disconnect(this);
     m_clientsChanged = true;
-    if (client.logic.abortive() || socket->state() != QAbstractSocket::ConnectedState) {
+    if (client.logic.isAbortiveClose() || socket->state() != QAbstractSocket::ConnectedState) {
         resetOnClose(*socket);
         socket->abort();
         socket->deleteLater();
@@ -250,7 +250,7 @@ void Gateway::applyIsolation(const std::function<bool(ConnectionId)>& isIsolated
     if (changed) emitPendingSignals();
 }
 
-void Gateway::reserve(ConnectionId upTo) {
+void Gateway::reserveConnectionIds(ConnectionId upTo) {
     m_nextConnection = std::max(m_nextConnection, (upTo.value + 1) | 1U);
 }
 
@@ -259,7 +259,7 @@ void Gateway::deliver(const std::vector<sim::ClientOutput>& outputs, VirtualTime
         const auto it = m_clients.find(output.connection);
         if (it == m_clients.end()) continue;
         Client& client = it->second;
-        client.logic.fromReplica(output.bytes, output.closed, m_clock.elapsed(), virtualNow);
+        client.logic.onReplicaBytes(output.bytes, output.closed, m_clock.elapsed(), virtualNow);
         flushClient(client);
     }
     removeClosedClients();
@@ -308,10 +308,10 @@ void Gateway::tick(VirtualTime virtualNow) {
     emitPendingSignals();
 }
 
-VirtualTime Gateway::nextPing() const {
+VirtualTime Gateway::nextPingAt() const {
     VirtualTime next = VirtualTime::never();
     for (const auto& [id, client] : m_clients)
-        next = std::min(next, client.logic.nextPing());
+        next = std::min(next, client.logic.nextPingAt());
     return next;
 }
 
@@ -328,7 +328,7 @@ void Gateway::removeClosedClients() {
 void Gateway::emitPendingSignals() {
     removeClosedClients();
     if (std::exchange(m_clientsChanged, false)) emit clientsChanged(clients());
-    if (pendingCount() > 0) emit commandsAvailable();
+    if (pendingConnectionCount() > 0) emit commandsAvailable();
 }
 
 }  // namespace qs::app

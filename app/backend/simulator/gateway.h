@@ -23,7 +23,7 @@ class QTcpSocket;
 
 namespace qs::app {
 
-/// What Gateway::listen() does if a port is in use: use the next free block, or open no ports.
+/// The behavior of Gateway::listen() when a port is in use: use the next free block, or open no ports.
 enum class BusyPortPolicy : std::uint8_t { NextBlock, Fail };
 
 class Gateway : public QObject {
@@ -41,22 +41,22 @@ public:
     /// Closes all ports and resets all connections without notifying the simulator.
     void closeAll();
     /// Reserves the connection IDs up to `upTo` for a scenario's connections.
-    void reserve(ConnectionId upTo);
+    void reserveConnectionIds(ConnectionId upTo);
     QList<Endpoint> endpoints() const;
     QList<ExternalClient> clients() const;
     /// Returns the program that owns the connection. The result is empty if there are more than MaxProgramLookups
     /// connections.
     PeerProgram programOf(ConnectionId connection) const;
     /// Returns the number of connections with queued commands.
-    int pendingCount() const;
+    int pendingConnectionCount() const;
     /// Returns the longest real time that any client has been waiting for a response, or 0 if none is waiting.
     WallMs longestWaitMs() const;
 
     /// Opens the port of a live replica, or closes the port of a crashed replica and resets its connections. `silent`
     /// means that the replica is frozen or powered off, so its clients' pings go unanswered. The connections of a
     /// powered-off replica are reset only when it is powered on again.
-    void setNode(NodeId node, bool alive, bool silent);
-    /// Stops answering the pings of each connection for which `isIsolated` returns true.
+    void setNodeState(NodeId node, bool alive, bool silent);
+    /// Stops responding to pings on each connection for which `isIsolated` returns true.
     void applyIsolation(const std::function<bool(ConnectionId)>& isIsolated);
     void deliver(const std::vector<sim::ClientOutput>& outputs, VirtualTime virtualNow);
     /// Removes and returns the queued commands of all connections, preserving the order within each connection.
@@ -67,9 +67,9 @@ public:
     /// false if there is no such connection.
     bool abortConnection(ConnectionId connection);
     /// Handles due timeouts and pings, reads deferred input, and retries ports that another program had taken. Call
-    /// this every few milliseconds and whenever virtual time reaches nextPing().
+    /// this every few milliseconds and whenever virtual time reaches nextPingAt().
     void tick(VirtualTime virtualNow);
-    VirtualTime nextPing() const;
+    VirtualTime nextPingAt() const;
 
 signals:
     void commandsAvailable();

@@ -8,9 +8,9 @@ namespace {
 
 /// Returns the external connection that a command refers to, or a null ID.
 ConnectionId connectionOf(const command::Command& command) {
-    if (const auto* open = std::get_if<command::ConnectionOpen>(&command)) return open->connection;
-    if (const auto* send = std::get_if<command::ConnectionSend>(&command)) return send->connection;
-    if (const auto* close = std::get_if<command::ConnectionClose>(&command)) return close->connection;
+    if (const auto* open = std::get_if<command::OpenClientConnection>(&command)) return open->connection;
+    if (const auto* send = std::get_if<command::SendClientBytes>(&command)) return send->connection;
+    if (const auto* close = std::get_if<command::CloseClientConnection>(&command)) return close->connection;
     return {};
 }
 
@@ -18,7 +18,7 @@ ConnectionId connectionOf(const command::Command& command) {
 
 std::optional<Result<Text>> GatewayBridge::intercept(const command::Command& command, trace::CommandSource source) {
     if (source == trace::CommandSource::User) {
-        if (const auto* close = std::get_if<command::ConnectionClose>(&command)) {
+        if (const auto* close = std::get_if<command::CloseClientConnection>(&command)) {
             if (m_gateway.abortConnection(close->connection)) return makeText<Phrase::ConnectionReset>();
             return Error{{}, makeText<Phrase::NoSuchConnection>()};
         }
@@ -31,38 +31,40 @@ std::optional<Result<Text>> GatewayBridge::intercept(const command::Command& com
 
 bool GatewayBridge::executeRequests() {
     const auto commands = m_gateway.takeCommands();
-    bool opened = false;  // The previous command opened a connection, so this one carries the first bytes.
+    bool opened = false;  // If the previous command opened a connection, the next command contains its first bytes.
     for (const ExternalCommand& each : commands) {
-        if (opened) nameClient(std::get<command::ConnectionSend>(each.command));
+        if (opened) nameClient(std::get<command::SendClientBytes>(each.command));
         const auto result = m_run.execute(each.command, trace::CommandSource::ExternalClient, each.keepAlive);
         if (!result.ok()) m_gateway.rejectConnection(connectionOf(each.command), result.error().text);
-        opened = result.ok() && std::holds_alternative<command::ConnectionOpen>(each.command);
+        opened = result.ok() && std::holds_alternative<command::OpenClientConnection>(each.command);
     }
     return !commands.empty();
 }
 
-/// Names the client before the simulation receives the handshake, so that a fault on that name applies to it. A
-/// four-letter word needs no name, and a resumed session already has one.
-void GatewayBridge::nameClient(const command::ConnectionSend& handshake) {
-    const auto request = codec::decodeConnectRequest(handshake.bytes.substr(codec::LengthSize));
-    if (!request || m_run.simulator().isSessionNamed(request->session)) return;
+/// Names the client before the simulation receives the handshake, so that faults already injected for that name apply
+/// immediately. A four-letter word needs no name, and a resumed session already has one.
+void GatewayBridge::nameClient(const command::SendClientBytes& handshake) {
+    const auto request = codec::decodeConnectRequest(handshake.bytes.substr(codec::LengthPrefixBytes));
+    if (!request || m_run.simulator().hasSessionName(request->session)) return;
     const std::string name =
-        m_programs.choose(m_gateway.programOf(handshake.connection),
-                          [this](const std::string& each) { return m_run.simulator().nameUsage(each); });
+        m_programs.chooseName(m_gateway.programOf(handshake.connection),
+                              [this](const std::string& each) { return m_run.simulator().clientNameStatus(each); });
     (void)m_run.execute(command::NameClient{handshake.connection, name}, trace::CommandSource::ExternalClient, false);
 }
 
 void GatewayBridge::updateGateway() {
     for (const command::NameClient& named : m_run.takeRenames()) {
-        // The old name is the one that the process has just released. Its fault has moved to the new name.
-        const auto useOf = [this](const std::string& each) {
-            return command::ClientNameStatus{false, m_run.simulator().nameUsage(each).isExternal, {}};
+        // Look up the old name, which the process has just released. Ignore faults, because they have already moved to
+        // the new name.
+        const auto statusOf = [this](const std::string& each) {
+            return command::ClientNameStatus{false, m_run.simulator().clientNameStatus(each).isExternal, {}};
         };
-        m_programs.rename(m_programs.earlierName(m_gateway.programOf(named.connection).process, useOf), named.name);
+        m_programs.rename(m_programs.reusableName(m_gateway.programOf(named.connection).processKey, statusOf),
+                          named.name);
     }
-    for (const NodeId node : m_run.simulator().membership().all().nodes())
-        m_gateway.setNode(node, m_run.simulator().alive(node),
-                          m_run.simulator().frozen(node) || m_run.simulator().poweredOff(node));
+    for (const NodeId node : m_run.simulator().membership().allMembers().nodes())
+        m_gateway.setNodeState(node, m_run.simulator().alive(node),
+                               m_run.simulator().frozen(node) || m_run.simulator().poweredOff(node));
     m_gateway.applyIsolation([this](ConnectionId client) { return m_run.simulator().isCutOff(client); });
     const auto outputs = m_run.simulator().takeClientOutput();
     if (!outputs.empty()) m_gateway.deliver(outputs, m_run.simulator().now());

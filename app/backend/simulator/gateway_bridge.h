@@ -24,7 +24,7 @@ public:
     void updateGateway();
 
 private:
-    void nameClient(const command::ConnectionSend& handshake);
+    void nameClient(const command::SendClientBytes& handshake);
 
     Gateway& m_gateway;
     SimulatorRun& m_run;

@@ -29,7 +29,7 @@ bool isLesson(const scenario::Scenario& scenario) {
     return !lessonPages(scenario).empty();
 }
 
-Result<scenario::Scenario> readScenario(const QString& file, io::Pipes pipes,
+Result<scenario::Scenario> readScenario(const QString& file, io::PipePolicy pipes,
                                         const std::function<bool(int percent)>& onProgress) {
     constexpr std::size_t ChunkBytes = std::size_t{1} << 18U;
     const auto text = io::readFile(file.toStdString(), scenario::MaxScenarioBytes, pipes);
@@ -43,7 +43,7 @@ Result<scenario::Scenario> readScenario(const QString& file, io::Pipes pipes,
 }
 
 Result<std::vector<scenario::Scenario>> readBranches(const QString& file) {
-    const auto scenario = readScenario(file, io::Pipes::Allow);
+    const auto scenario = readScenario(file, io::PipePolicy::Allow);
     if (!scenario) return scenario.error();
     return scenario::expandBranches(*scenario);
 }
@@ -61,10 +61,11 @@ std::optional<scenario::Scenario> withoutLastMove(scenario::Scenario run) {
     VirtualTime lastMoveTime;
     auto last = steps.end();
     for (auto step = steps.begin(); step != steps.end(); ++step) {
-        if (const auto* by = std::get_if<scenario::By>(&step->action)) source = by->source;
+        if (const auto* by = std::get_if<scenario::SetCommandSource>(&step->action)) source = by->source;
         const auto* until = std::get_if<scenario::Delay>(&step->action);
         const bool hasRun = until && until->time > lastMoveTime;
-        const bool isMove = source == trace::CommandSource::User && std::holds_alternative<scenario::Do>(step->action);
+        const bool isMove =
+            source == trace::CommandSource::User && std::holds_alternative<scenario::RunCommand>(step->action);
         if (!hasRun && !isMove) continue;
         last = step;
         if (hasRun) lastMoveTime = until->time;
@@ -78,7 +79,8 @@ namespace {
 
 PlayedScenario resultOf(scenario::Runner& runner) {
     const scenario::Scenario& scenario = runner.scenario();
-    return {scenario.name, scenario.question, scenario.config.seed, runner.simulator().setting(), runner.takeBatch()};
+    return {scenario.name, scenario.question, scenario.config.seed, runner.simulator().ensembleSettings(),
+            runner.takeBatch()};
 }
 
 }  // namespace
@@ -101,7 +103,7 @@ Result<PlayedScenario> playLesson(const QString& file, std::size_t page, LessonP
     runner.startLesson(page);
     while (runner.lessonPosition().stage != stage && !runner.finished()) {
         runner.continueLesson();
-        runner.doTask();
+        runner.completeTaskForStudent();
         runner.step();
     }
     PlayedScenario out = resultOf(runner);

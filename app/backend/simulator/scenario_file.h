@@ -19,8 +19,8 @@ namespace qs::app {
 struct BuiltInScenario {
     QString file;
     BilingualText name;
-    BilingualText question;  ///< the question that the scenario answers
-    std::size_t pages = 0;   ///< number of lesson pages, or 0 if it is not a lesson
+    BilingualText question;     ///< the question that the scenario answers
+    std::size_t pageCount = 0;  ///< number of lesson pages, or 0 if it is not a lesson
 };
 /// Returns the built-in scenarios in the order given by order.txt. Skips unreadable files.
 std::vector<BuiltInScenario> listBuiltInScenarios();
@@ -30,7 +30,7 @@ bool isLesson(const scenario::Scenario& scenario);
 
 /// Reads a scenario. Returns a syntax error with its FILE:LINE:COLUMN location, or an I/O error. `onProgress` is called
 /// periodically with the percentage read. If it returns false, reading is canceled and an error is returned.
-Result<scenario::Scenario> readScenario(const QString& file, io::Pipes pipes = io::Pipes::Refuse,
+Result<scenario::Scenario> readScenario(const QString& file, io::PipePolicy pipes = io::PipePolicy::Refuse,
                                         const std::function<bool(int percent)>& onProgress = {});
 /// Reads a scenario given on the command line, which may be a pipe. Returns one scenario per branch, or just the
 /// scenario if it has no branches.
@@ -39,15 +39,15 @@ Result<std::vector<scenario::Scenario>> readBranches(const QString& file);
 /// success.
 std::optional<Error> writeScenario(const QString& file, const QString& text);
 
-/// Undoes the last move of a saved run. Removes the user's last command or, if time has advanced since then, the last
-/// advance. Returns nullopt if there is nothing to undo.
+/// Undoes the last move of a saved run. A move is either a user command or an advance of virtual time. Returns nullopt
+/// if there is nothing to undo.
 std::optional<scenario::Scenario> withoutLastMove(scenario::Scenario run);
 
 struct PlayedScenario {
     BilingualText name;
     BilingualText question;
     std::uint64_t seed = 0;
-    trace::EnsembleSettings setting;
+    trace::EnsembleSettings settings;
     trace::Batch batch;
     std::vector<LessonPage> pages = {};  ///< the lesson's pages, if it was played as a lesson
     LessonPosition position = {};
@@ -56,8 +56,8 @@ struct PlayedScenario {
 /// simulation continues to `until` after the last step, but a failed step ends the run. Returns the same errors as
 /// readScenario(), or an error if the run exceeds a limit.
 Result<PlayedScenario> playScenario(const QString& file, VirtualTime until);
-/// Plays a lesson up to the given page and stage in the same way. The page must exist, and the lesson must wait at that
-/// stage.
+/// Like playScenario(), but plays a lesson up to the given page and stage. The page must exist, and the lesson must
+/// wait at that stage.
 Result<PlayedScenario> playLesson(const QString& file, std::size_t page, LessonPosition::Stage stage);
 
 }  // namespace qs::app

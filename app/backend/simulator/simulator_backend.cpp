@@ -11,7 +11,8 @@ namespace qs::app {
 
 namespace {
 
-// Timer intervals. The simulation is quiet while it has only heartbeats and timers, and is not animating them.
+// Timer intervals. The quiet interval applies while the only events are heartbeats and timers that are not being
+// animated.
 constexpr int TickMs = 5;
 constexpr int QuietTickMs = 20;
 constexpr int PausedTickMs = 50;
@@ -27,11 +28,11 @@ QDeadlineTimer timeSlice() {
 
 }  // namespace
 
-trace::EnsembleSettings settingOf(const SimulatorBackendOptions& options) {
-    return sim::Simulator(configOf(options)).setting();
+trace::EnsembleSettings settingsOf(const SimulatorBackendOptions& options) {
+    return sim::Simulator(configOf(options)).ensembleSettings();
 }
 const sim::SimulatorConfig& configOf(const SimulatorBackendOptions& options) {
-    return options.scenario ? options.scenario->config : options.simulator;
+    return options.scenario ? options.scenario->config : options.config;
 }
 
 SimulatorBackend::SimulatorBackend(const SimulatorBackendOptions& options)
@@ -52,15 +53,15 @@ void SimulatorBackend::guarded(Work&& work) {
 void SimulatorBackend::start() {
     if (m_run || m_stopped) return;
     setCheckHook([this](const std::string& message) -> std::string {
-        const QString file =
-            m_run ? m_run->log().writeReport(message) : CommandLog(configOf(m_options)).writeReport(message);
+        const QString file = m_run ? m_run->commandLog().writeFailureReport(message)
+                                   : CommandLog(configOf(m_options)).writeFailureReport(message);
         if (file.isEmpty()) return "the seed and the commands could not be written to a file";
         return "the seed and the commands were saved to " + file.toStdString();
     });
     try {
         createRun();
         if (!openPorts()) return;
-        const bool isDemo = m_options.scenario && !m_options.replay && m_options.page == 0;
+        const bool isDemo = m_options.scenario && !m_options.isReplay && m_options.lessonPage == 0;
         if (isDemo && m_clock.speed() == Speed{}) {
             m_run->skipFirstElection();
             propagate();
@@ -70,9 +71,9 @@ void SimulatorBackend::start() {
         connect(m_timer.get(), &QTimer::timeout, this, &SimulatorBackend::tick);
         m_timer->start(m_clock.speed().paused ? PausedTickMs : TickMs);
         m_wall.start();
-        m_reporter->reportSpeed(m_clock.report(0));
+        m_reporter->reportSpeed(m_clock.speedReport(0));
         flush();
-        m_reporter->reportLesson();
+        m_reporter->reportLessonProgress();
     } catch (const CheckFailed& failure) {
         fail(failure.what());
     }
@@ -81,35 +82,36 @@ void SimulatorBackend::start() {
 void SimulatorBackend::createRun() {
     if (m_options.scenario) {
         m_run.emplace(*m_options.scenario);
-        if (m_options.replay) {
-            m_run->limitReplay();
+        if (m_options.isReplay) {
+            m_run->limitReplayTraceSize();
             m_goal = RunGoal{RunGoal::Kind::ScenarioEnd};
             m_clock.setSpeed(Speed{false, true, m_options.speed.factor});
         }
-        if (m_options.page > 0) m_run->startLesson(m_options.page);
+        if (m_options.lessonPage > 0) m_run->startLesson(m_options.lessonPage);
     } else {
-        m_run.emplace(m_options.simulator);
+        m_run.emplace(m_options.config);
     }
     const QString file = m_options.scenario ? QString::fromStdString(m_options.scenario->file) : QString();
     m_reporter.emplace(*this, *m_run, file, [this](trace::BatchPtr batch) { emitBatch(std::move(batch)); });
 }
 
 bool SimulatorBackend::openPorts() {
-    const int nodes = simulator().membership().all().size();
-    m_gateway = std::make_unique<Gateway>(nodes, m_options.listen);
+    const int nodes = simulator().membership().allMembers().size();
+    m_gateway = std::make_unique<Gateway>(nodes, m_options.listenAddress);
     m_bridge.emplace(*m_gateway, *m_run);
     connect(m_gateway.get(), &Gateway::endpointsChanged, this, &Backend::endpointsChanged);
     connect(m_gateway.get(), &Gateway::clientsChanged, this, &Backend::clientsChanged);
     connect(m_gateway.get(), &Gateway::logged, this, &Backend::logged);
     connect(m_gateway.get(), &Gateway::commandsAvailable, this, &SimulatorBackend::onRequestsPending);
-    if (m_options.scenario) m_gateway->reserve(lastExternalConnection(*m_options.scenario));
+    if (m_options.scenario) m_gateway->reserveConnectionIds(lastExternalConnection(*m_options.scenario));
     if (m_options.clientPort == 0 || simulator().config().protocol == Protocol::Paxos) return true;
     Text error = portRangeError(m_options.clientPort, nodes);
     if (error.empty()) {
         const PortBlock block = m_gateway->listen(m_options.clientPort, m_options.busyPortPolicy);
-        if (block.first != 0 && block.busyPort != 0)
-            emit logged(qs::makeText<Phrase::UsingFallbackPorts>(block.busyPort, block.first, block.first + nodes - 1));
-        if (block.first != 0) return true;
+        if (block.firstPort != 0 && block.busyPort != 0)
+            emit logged(
+                qs::makeText<Phrase::UsingFallbackPorts>(block.busyPort, block.firstPort, block.firstPort + nodes - 1));
+        if (block.firstPort != 0) return true;
         error = portInUseText(block, nodes);
     }
     m_stopped = m_options.busyPortPolicy == BusyPortPolicy::Fail;
@@ -146,7 +148,7 @@ void SimulatorBackend::execute(const command::Command& command, trace::CommandSo
         result = Error{{}, qs::makeText<Phrase::ReplayingSavedRun>()};
     } else {
         intervene([&] {
-            m_run->markRead();
+            m_run->markCaptionRead();
             result = m_run->execute(command, source, false);
         });
     }
@@ -177,15 +179,16 @@ void SimulatorBackend::intervene(const std::function<void()>& action) {
     });
 }
 
-void SimulatorBackend::reportRun(const BilingualText& name) {
+void SimulatorBackend::requestRunScenario(const BilingualText& name) {
     guarded([&] {
         pump();
-        emit runReported(QString::fromStdString(m_run->log().text(name, m_run->end())));
+        emit runScenarioReady(
+            QString::fromStdString(m_run->commandLog().toScenarioText(name, m_run->currentPosition())));
     });
 }
 
 void SimulatorBackend::setRecording(bool on) {
-    guarded([&] { m_run->log().setRecording(on); });
+    guarded([&] { m_run->commandLog().setRecording(on); });
 }
 
 void SimulatorBackend::showCaption(const QString& sentence) {
@@ -210,7 +213,7 @@ void SimulatorBackend::setSpeed(const Speed& speed) {
         settle();
         if (m_clock.speed().paused) flush();  // The UI must show everything up to the pause.
         m_timer->start(m_clock.speed().paused ? PausedTickMs : TickMs);
-        m_reporter->reportSpeed(m_clock.report(0));
+        m_reporter->reportSpeed(m_clock.speedReport(0));
     });
 }
 
@@ -230,13 +233,14 @@ void SimulatorBackend::stepEvent() {
 void SimulatorBackend::stepMessage() {
     stepWhilePaused([this] {
         const QDeadlineTimer deadline = timeSlice();
-        const std::uint64_t before = simulator().activity().delivered;
-        const auto delivered = [&] { return simulator().activity().delivered > before; };
+        const std::uint64_t before = simulator().activity().deliveredCount;
+        const auto delivered = [&] { return simulator().activity().deliveredCount > before; };
         const VirtualTime latest = simulator().now() + VirtualTime::ofMs(1000);
-        const bool arrives = m_run->deliversBy(latest);
-        while (arrives && !delivered() && m_run->nextAt().value_or(VirtualTime::never()) <= latest && m_run->step()) {
+        const bool arrives = m_run->willDeliverMessageBy(latest);
+        while (arrives && !delivered() && m_run->nextEventTime().value_or(VirtualTime::never()) <= latest &&
+               m_run->step()) {
             propagate();
-            if (m_gateway->nextPing() <= simulator().now()) m_gateway->tick(simulator().now());
+            if (m_gateway->nextPingAt() <= simulator().now()) m_gateway->tick(simulator().now());
             serveRequests(deadline);
         }
         if (!delivered()) emit logged(qs::makeText<Phrase::NoMessagesInFlight>());
@@ -270,7 +274,7 @@ void SimulatorBackend::runUntil(const RunGoal& goal) {
         speed.paused = false;
         m_clock.setSpeed(speed);
         m_timer->start(TickMs);
-        m_reporter->reportSpeed(m_clock.report(0));
+        m_reporter->reportSpeed(m_clock.speedReport(0));
     });
 }
 
@@ -281,16 +285,16 @@ void SimulatorBackend::tick() {
         const qint64 now = wallUs();
         if (isConsumerBehind()) return;
         collect();
-        const trace::Batch& pending = m_reporter->pending();
+        const trace::Batch& pending = m_reporter->pendingBatch();
         const Speed& speed = m_clock.speed();
-        const bool animated = m_clock.factor() != 0 && m_clock.factor() < 1;
-        const bool quiet = !simulator().activity().any() && !animated && pending.narrations.empty() &&
-                           std::ranges::all_of(pending.records, slow_motion::isRoutine);
+        const bool animated = m_clock.speedFactor() != 0 && m_clock.speedFactor() < 1;
+        const bool quiet = !simulator().activity().isActive() && !animated && pending.narrations.empty() &&
+                           std::ranges::all_of(pending.records, slow_motion::isHeartbeatOrTimerRecord);
         const int interval = quiet && !m_goal ? QuietTickMs : TickMs;
         if (!speed.paused && m_timer->interval() != interval) m_timer->setInterval(interval);
         if (now - m_lastPublishUs < (quiet ? QuietFrameUs : FrameUs) && pending.records.size() < LargeBatchRecords)
             return;
-        m_reporter->reportSpeed(m_clock.report(now - std::exchange(m_lastPublishUs, now)));
+        m_reporter->reportSpeed(m_clock.speedReport(now - std::exchange(m_lastPublishUs, now)));
         m_reporter->reportRate(now);
         const bool slowMotion = !speed.paused && (speed.automatic || speed.factor < 1);
         m_reporter->reportClientWait(slowMotion, m_gateway->longestWaitMs(), now);
@@ -308,7 +312,7 @@ void SimulatorBackend::onRequestsPending() {
             settle();
         });
     }
-    const int waiting = m_gateway->pendingCount();
+    const int waiting = m_gateway->pendingConnectionCount();
     if (waiting <= m_loggedWaiting) return;
     m_loggedWaiting = waiting;
     emit logged(waiting == 1 ? qs::makeText<Phrase::OneConnectionWaiting>()
@@ -322,18 +326,18 @@ void SimulatorBackend::pump() {
     if (speed.paused || m_unread != 0 || isConsumerBehind()) return m_clock.discardBudget();
     m_pumping = true;
     m_run->setPauseAtCaptions((speed.automatic || speed.pausesAtCaptions) && !m_goal);
-    m_clock.grant(passed);
+    m_clock.addBudget(passed);
     const QDeadlineTimer deadline = timeSlice();
     bool hasMore = true;
     while (hasMore && !deadline.hasExpired())
         hasMore = advanceOnce(deadline);
     if (hasMore)
         m_clock.discardBudget();  // The simulation cannot keep up with this speed, and does not try to catch up.
-    // A response can release a request that the gateway held back, so serving takes several rounds. Any remaining
+    // A response can unblock a request that the gateway deferred, so several rounds may be needed. Any remaining
     // requests wait for the next call.
     constexpr int MaxRounds = 8;
     for (int round = 0; round < MaxRounds; ++round) {
-        if (speed.paused || m_unread != 0 || replaying() || m_gateway->pendingCount() == 0) break;
+        if (speed.paused || m_unread != 0 || replaying() || m_gateway->pendingConnectionCount() == 0) break;
         serveRequests(deadline);
         propagate();
     }
@@ -350,11 +354,11 @@ bool SimulatorBackend::advanceOnce(const QDeadlineTimer& deadline) {
     const VirtualTime now = simulator().now();
     m_clock.updateSpeed(simulator().activity(), now);
     const bool fullSpeed = m_goal && m_goal->fullSpeed;
-    VirtualTime until = fullSpeed ? now + Stride : m_clock.reachableTime(now);
+    VirtualTime until = fullSpeed ? now + Stride : m_clock.budgetEndTime(now);
     if (until == now) return false;
-    until = std::min({until, now + Stride, m_gateway->nextPing()});
+    until = std::min({until, now + Stride, m_gateway->nextPingAt()});
     if (m_goal && m_goal->kind == RunGoal::Kind::Time) until = std::min(until, m_goal->time);
-    const auto next = m_run->nextAt();
+    const auto next = m_run->nextEventTime();
     // Slow motion advances from event to event, because each event can change the speed.
     const bool slowMotion = speed.automatic && !fullSpeed;
     if (slowMotion) until = std::min(until, next.value_or(until));
@@ -365,10 +369,10 @@ bool SimulatorBackend::advanceOnce(const QDeadlineTimer& deadline) {
     } else {
         workUntil(until, deadline);
     }
-    m_clock.spend(simulator().now() - now);
+    m_clock.spendBudget(simulator().now() - now);
     propagate();
-    if (slowMotion && simulator().activity().any()) collect();  // The clock must see a commit immediately.
-    if (!speed.paused && !replaying() && m_gateway->nextPing() <= simulator().now()) {
+    if (slowMotion && simulator().activity().isActive()) collect();  // The clock must see a commit immediately.
+    if (!speed.paused && !replaying() && m_gateway->nextPingAt() <= simulator().now()) {
         m_gateway->tick(simulator().now());
         serveRequests(deadline);
         propagate();
@@ -377,7 +381,7 @@ bool SimulatorBackend::advanceOnce(const QDeadlineTimer& deadline) {
 }
 
 void SimulatorBackend::workUntil(VirtualTime until, const QDeadlineTimer& deadline) {
-    while (m_run->nextAt().value_or(VirtualTime::never()) <= until) {
+    while (m_run->nextEventTime().value_or(VirtualTime::never()) <= until) {
         m_run->step();
         if (deadline.hasExpired()) return;
     }
@@ -395,7 +399,7 @@ bool SimulatorBackend::waitsForReader() {
     } else if (m_captionReadUs == 0) {
         m_captionReadUs = m_lastPumpUs + SimulatorClock::readingTimeUs(*caption);
     } else if (m_lastPumpUs >= m_captionReadUs) {
-        m_run->markRead();
+        m_run->markCaptionRead();
         m_captionReadUs = 0;
     }
     m_clock.setWaitingForReader(m_run->isPausedAtCaption());
@@ -417,7 +421,7 @@ void SimulatorBackend::propagate() {
     if (!m_clock.speed().pausesAtCaptions || m_clock.speed().paused) return;
     // Wait until the UI has processed records that may produce a caption, so that it can pause there.
     const auto records = collect().records;
-    if (std::ranges::all_of(records, slow_motion::isRoutine)) return;
+    if (std::ranges::all_of(records, slow_motion::isHeartbeatOrTimerRecord)) return;
     m_unread = records.back().seq;
     m_reporter->publish();
 }
@@ -432,14 +436,14 @@ void SimulatorBackend::checkGoal() {
             if (!m_run->playing()) stopAtGoal(0);
             return;
         case RunGoal::Kind::Violation:
-            if (!violations.empty()) stopAtGoal(violations.front().record);
+            if (!violations.empty()) stopAtGoal(violations.front().recordSeq);
             return;
         case RunGoal::Kind::Event:
         case RunGoal::Kind::RoleChange:
         case RunGoal::Kind::Committed:
             break;
     }
-    const auto met = std::ranges::find_if(records, [this](const trace::Record& each) { return m_goal->metBy(each); });
+    const auto met = std::ranges::find_if(records, [this](const trace::Record& each) { return m_goal->isMetBy(each); });
     if (met != records.end()) stopAtGoal(met->seq);
 }
 
@@ -450,13 +454,13 @@ void SimulatorBackend::stopAtGoal(quint64 record) {
     m_goal.reset();
     m_clock.setSpeed(speed);
     m_timer->start(PausedTickMs);
-    m_reporter->reportSpeed(m_clock.report(0));
+    m_reporter->reportSpeed(m_clock.speedReport(0));
     flush();
     emit goalReached(record);
 }
 
-SimulatorReporter::Collected SimulatorBackend::collect() {
-    const SimulatorReporter::Collected added = m_reporter->collect();
+SimulatorReporter::CollectedTrace SimulatorBackend::collect() {
+    const SimulatorReporter::CollectedTrace added = m_reporter->collect();
     m_clock.observe(added.records);
     return added;
 }

@@ -19,25 +19,24 @@
 namespace qs::app {
 
 struct SimulatorBackendOptions {
-    sim::SimulatorConfig simulator;  ///< ignored if there is a scenario, which has its own configuration
+    sim::SimulatorConfig config;  ///< ignored if there is a scenario, which has its own configuration
     std::optional<scenario::Scenario> scenario = {};  ///< optional scenario to play; must have no branches
     std::size_t branchCount = 1;                      ///< number of branches in the scenario's file
     /// The scenario is a saved run. The simulator replays it at full speed, rejects other commands in the meantime, and
     /// pauses at the end.
-    bool replay = false;
-    std::size_t page = 0;       ///< starts the scenario as a lesson at this page; 0 plays it without a student
-    quint16 clientPort = 2181;  ///< client port of replica 1; 0 disables external clients
-    QHostAddress listen{QHostAddress::LocalHost};  ///< listen address for external clients
+    bool isReplay = false;
+    std::size_t lessonPage = 0;  ///< starts the scenario as a lesson at this page; 0 plays it without a student
+    quint16 clientPort = 2181;   ///< client port of replica 1; 0 disables external clients
+    QHostAddress listenAddress{QHostAddress::LocalHost};  ///< listen address for external clients
     BusyPortPolicy busyPortPolicy = BusyPortPolicy::NextBlock;
-    /// The initial speed. A saved run is replayed at full speed and then paused, and the speed and manualDelivery
-    /// settings apply from then on.
+    /// The initial speed. For a saved run, the speed and manualDelivery settings take effect after the replay.
     Speed speed;
     Challenge challenge = {};  ///< the challenge that the user is playing; the simulator ignores it
 };
 
 const sim::SimulatorConfig& configOf(const SimulatorBackendOptions& options);
 /// Returns the membership and timeouts that checkers and views need to interpret the trace.
-trace::EnsembleSettings settingOf(const SimulatorBackendOptions& options);
+trace::EnsembleSettings settingsOf(const SimulatorBackendOptions& options);
 inline Capabilities capabilitiesOf(const SimulatorBackendOptions&) {
     return SimulatorCapabilities;
 }
@@ -61,7 +60,7 @@ public:
     void continueLesson() override;
     void performTask() override;
 
-    void reportRun(const BilingualText& name) override;
+    void requestRunScenario(const BilingualText& name) override;
     void setRecording(bool on) override;
     void showCaption(const QString& sentence) override;
 
@@ -69,7 +68,7 @@ private:
     void createRun();
     /// Returns false if the backend has stopped because the ports are required but unavailable.
     bool openPorts();
-    /// Runs `work` if the backend is running. A failed internal check in `work` ends the backend.
+    /// Runs `work` if the backend is running. A failed internal check in `work` stops the backend.
     template <class Work>
     void guarded(Work&& work);
     void fail(const Text& reason);
@@ -93,11 +92,12 @@ private:
     bool waitsForReader();
     /// With manual delivery, completes everything except messages and timers. No virtual time passes.
     void settle();
-    /// Propagates the simulation's effects, and pauses if the goal is met. Must be called after every simulation step.
+    /// Propagates the simulation's effects to the gateway and the UI, and pauses if the goal is met. Must be called
+    /// after every simulation step.
     void propagate();
     void checkGoal();
     void stopAtGoal(quint64 record);
-    SimulatorReporter::Collected collect();
+    SimulatorReporter::CollectedTrace collect();
     void flush();
 
     bool replaying() const { return m_goal && m_goal->kind == RunGoal::Kind::ScenarioEnd; }
@@ -118,7 +118,7 @@ private:
     qint64 m_lastPublishUs = 0;
     qint64 m_captionReadUs = 0;  ///< when the user will have read the scenario's last caption, or 0
     std::uint64_t m_unread = 0;  ///< the record that the UI must process before time continues, or 0
-    int m_loggedWaiting = 0;     ///< number of external connections already logged as waiting during this pause
+    int m_loggedWaiting = 0;     ///< number of waiting external connections last logged during this pause
     bool m_pumping = false;
     bool m_stopped = false;
 };

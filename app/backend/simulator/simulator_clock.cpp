@@ -23,22 +23,22 @@ double SimulatorClock::slowMotionSpeed() const {
         return std::clamp(static_cast<double>(latency.us) / wallUs, MinSpeed, 1.0);
     };
     switch (m_activity.kind) {
-        case sim::Activity::Kind::None:
+        case sim::SimulatorActivity::Kind::None:
             return 1;
-        case sim::Activity::Kind::ClientRequests:
-            return within(sim::ClientLatency, ClientUs);
-        case sim::Activity::Kind::Storing:
-            return within(m_fsync, DiskUs);
-        case sim::Activity::Kind::Writing:
-            return within(m_latency, slow_motion::WriteUs);
-        case sim::Activity::Kind::Electing:
-            return within(m_latency, slow_motion::ElectionUs);
+        case sim::SimulatorActivity::Kind::ClientRequests:
+            return within(sim::ClientLatency, ClientMessageDurationUs);
+        case sim::SimulatorActivity::Kind::Persisting:
+            return within(m_fsync, FsyncDurationUs);
+        case sim::SimulatorActivity::Kind::Replicating:
+            return within(m_latency, slow_motion::WriteMessageDurationUs);
+        case sim::SimulatorActivity::Kind::Electing:
+            return within(m_latency, slow_motion::ElectionMessageDurationUs);
     }
     return 1;
 }
 
-void SimulatorClock::updateSpeed(const sim::Activity& activity, VirtualTime now) {
-    if (activity.changes != m_activity.changes || activity.kind != m_activity.kind) m_changedAt = now;
+void SimulatorClock::updateSpeed(const sim::SimulatorActivity& activity, VirtualTime now) {
+    if (activity.changeCount != m_activity.changeCount || activity.kind != m_activity.kind) m_changedAt = now;
     m_activity = activity;
     if (m_speed.paused) {
         m_factor = 0;
@@ -55,18 +55,18 @@ void SimulatorClock::updateSpeed(const sim::Activity& activity, VirtualTime now)
 void SimulatorClock::observe(std::span<const trace::Record> records) {
     if (m_speed.paused || !m_speed.automatic || m_cooldownUs > 0) return;
     // Opening a session does not count as activity, so the clock does not hold at its commit.
-    const bool isWriting = m_activity.kind == sim::Activity::Kind::Writing;
+    const bool isWriting = m_activity.kind == sim::SimulatorActivity::Kind::Replicating;
     const auto isEarly = [this](const trace::Record& r) { return slow_motion::isEarlyCommit(r, m_voters); };
-    const qint64 holdUs = std::ranges::any_of(records, slow_motion::isValueAdopted) ? slow_motion::ValueAdoptedUs
-                          : isWriting && std::ranges::any_of(records, isEarly)      ? slow_motion::CommitUs
+    const qint64 holdUs = std::ranges::any_of(records, slow_motion::isValueAdopted) ? slow_motion::ValueAdoptedPauseUs
+                          : isWriting && std::ranges::any_of(records, isEarly)      ? slow_motion::CommitPauseUs
                                                                                     : 0;
     if (holdUs == 0) return;
     m_holdUs = holdUs;
-    m_cooldownUs = holdUs + MinHoldIntervalUs;
+    m_cooldownUs = holdUs + MinAutoPauseIntervalUs;
     m_budgetUs = 0;
 }
 
-void SimulatorClock::grant(qint64 wallUs) {
+void SimulatorClock::addBudget(qint64 wallUs) {
     const qint64 passed = std::max<qint64>(wallUs, 0);
     const qint64 held = std::min(passed, m_holdUs);
     m_holdUs -= held;
@@ -74,11 +74,11 @@ void SimulatorClock::grant(qint64 wallUs) {
     m_budgetUs = std::min(m_budgetUs + static_cast<double>(passed - held), static_cast<double>(MaxBudgetUs));
 }
 
-VirtualTime SimulatorClock::reachableTime(VirtualTime now) const {
+VirtualTime SimulatorClock::budgetEndTime(VirtualTime now) const {
     return now + VirtualTime{static_cast<std::int64_t>(std::floor(m_budgetUs * m_factor))};
 }
 
-void SimulatorClock::spend(VirtualTime span) {
+void SimulatorClock::spendBudget(VirtualTime span) {
     m_budgetUs = std::max(0.0, m_budgetUs - static_cast<double>(span.us) / m_factor);
 }
 
@@ -90,12 +90,12 @@ qint64 SimulatorClock::readingTimeUs(const BilingualText& text) {
     return GlanceUs + std::max(english, QString::fromStdString(text.chinese).size() * HanziUs);
 }
 
-SimulatorClock::Report SimulatorClock::report(qint64 wallUs) {
+SimulatorClock::SpeedReport SimulatorClock::speedReport(qint64 wallUs) {
     if (m_speed.paused) return {0, makeText<Phrase::Paused>()};
     if (m_waitingForReader) return {0, makeText<Phrase::PausedForCaption>()};
     if (!m_speed.automatic) return {m_speed.factor, QString::number(m_speed.factor).toStdString() + "x"};
-    if (m_activity.any()) m_lastActiveSpeed = slowMotionSpeed();
-    m_idleUs = m_activity.any() ? 0 : std::min(m_idleUs + wallUs, IdleDelayUs);
+    if (m_activity.isActive()) m_lastActiveSpeed = slowMotionSpeed();
+    m_idleUs = m_activity.isActive() ? 0 : std::min(m_idleUs + wallUs, IdleDelayUs);
     if (m_idleUs < IdleDelayUs) return {m_lastActiveSpeed, makeText<Phrase::SlowForMessages>()};
     return {1.0, "1x"};
 }

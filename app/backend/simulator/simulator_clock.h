@@ -7,11 +7,11 @@
 // the same clock. A message on a slow link is accelerated gradually, so that its speed on screen never jumps. The clock
 // also pauses before a scenario's next step until the user has had time to read the caption.
 //
-// An external client's session depends on both clocks. In real time, the gateway answers the client's pings
-// immediately, unless the replica is frozen, and closes the connection if the client is silent for the negotiated
-// timeout. In virtual time, the gateway pings the replica on the client's behalf whenever the client has sent no
-// request for a third of that timeout. Connections are opened and closed by commands in the trace. A connection that
-// arrives during a pause waits until the simulation resumes or steps.
+// An external client's session depends on both real and virtual time. In real time, the gateway responds to the
+// client's pings immediately, unless the replica is frozen. It closes the connection if the client is silent for the
+// negotiated timeout. In virtual time, the gateway pings the replica on the client's behalf whenever the client has
+// sent no request for a third of that timeout. Connections are opened and closed by commands in the trace. A connection
+// that arrives during a pause waits until the simulation resumes or steps.
 #pragma once
 
 #include <span>
@@ -22,55 +22,56 @@ namespace qs::app {
 
 class SimulatorClock {
 public:
-    /// Real time that a client request or response, or an fsync, takes in slow motion while no message is in flight.
-    /// See slow_motion.h for the message durations.
-    static constexpr double ClientUs = 500'000;
-    static constexpr double DiskUs = 250'000;
+    /// Slow-motion durations, in real time, of a client request or response and of an fsync. They apply while no
+    /// message is in flight between replicas. See slow_motion.h for the message durations.
+    static constexpr double ClientMessageDurationUs = 500'000;
+    static constexpr double FsyncDurationUs = 250'000;
     /// Minimum real time between two automatic pauses, so that a busy ensemble does not pause at every commit.
-    static constexpr qint64 MinHoldIntervalUs = 4'000'000;
+    static constexpr qint64 MinAutoPauseIntervalUs = 4'000'000;
     /// Granted real time beyond this limit is discarded, so that the simulator never catches up in a burst.
     static constexpr qint64 MaxBudgetUs = 50'000;
-    /// In slow motion, report() returns "1x" only after this much idle real time, so that the label does not flicker.
+    /// In slow motion, speedReport() returns "1x" only after this much idle real time, so that the label does not
+    /// flicker.
     static constexpr qint64 IdleDelayUs = 150'000;
 
     explicit SimulatorClock(const sim::SimulatorConfig& simulator = {})
         : m_latency(simulator.latency),
-          m_fsync(simulator.fsync),
+          m_fsync(simulator.fsyncTime),
           m_voters(simulator.protocol == Protocol::Zab ? simulator.voters : 0) {}
 
     void setSpeed(const Speed& speed);
     const Speed& speed() const { return m_speed; }
-    /// Updates the speed for the activity at `now`. Call this before reachableTime().
-    void updateSpeed(const sim::Activity& activity, VirtualTime now);
+    /// Updates the speed for the activity at `now`. Call this before budgetEndTime().
+    void updateSpeed(const sim::SimulatorActivity& activity, VirtualTime now);
     /// Virtual time per unit of real time, or 0 while paused.
-    double factor() const { return m_factor; }
+    double speedFactor() const { return m_factor; }
 
-    /// Processes the records since the previous call. In slow motion, the clock holds for CommitUs when a write commits
-    /// before all voters have acknowledged it, and for ValueAdoptedUs when a proposer adopts a previously accepted
-    /// value.
+    /// Processes the records since the previous call. In slow motion, the clock pauses for CommitPauseUs when a write
+    /// commits before all voters have acknowledged it. It pauses for ValueAdoptedPauseUs when a proposer adopts a
+    /// previously accepted value.
     void observe(std::span<const trace::Record> records);
 
     /// Adds elapsed real time to the budget.
-    void grant(qint64 wallUs);
+    void addBudget(qint64 wallUs);
     /// Discards the unspent budget.
     void discardBudget() { m_budgetUs = 0; }
     /// Returns the virtual time at which the budget runs out. The clock must not be paused.
-    VirtualTime reachableTime(VirtualTime now) const;
+    VirtualTime budgetEndTime(VirtualTime now) const;
     /// Deducts the cost of `span` of virtual time from the budget. The clock must not be paused.
-    void spend(VirtualTime span);
+    void spendBudget(VirtualTime span);
 
     /// Returns the real time needed to read the caption, in either language, and to glance at the topology view.
     static qint64 readingTimeUs(const BilingualText& text);
-    /// Sets whether report() shows that the simulation is waiting for the user to read a caption.
+    /// Sets whether speedReport() shows that the simulation is waiting for the user to read a caption.
     void setWaitingForReader(bool waiting) { m_waitingForReader = waiting; }
 
-    struct Report {
+    struct SpeedReport {
         double speed = 1.0;
         Text reason;
-        bool operator==(const Report&) const = default;
+        bool operator==(const SpeedReport&) const = default;
     };
     /// Returns the speed and its reason for display. `wallUs` is the real time since the previous call.
-    Report report(qint64 wallUs);
+    SpeedReport speedReport(qint64 wallUs);
 
 private:
     /// Returns the slow-motion speed for messages with normal latency.
@@ -81,7 +82,7 @@ private:
     int m_voters;           ///< number of ZAB voters, or 0 for other protocols
     Speed m_speed;
     double m_factor = 1;
-    sim::Activity m_activity;
+    sim::SimulatorActivity m_activity;
     VirtualTime m_changedAt;        ///< virtual time of the last change to m_activity
     double m_budgetUs = 0;          ///< real time that has been granted but not spent
     qint64 m_holdUs = 0;            ///< real time remaining in the current hold

@@ -8,7 +8,7 @@
 
 namespace qs::app {
 
-SimulatorReporter::Collected SimulatorReporter::collect() {
+SimulatorReporter::CollectedTrace SimulatorReporter::collect() {
     const std::size_t records = m_pending.records.size();
     const std::size_t violations = m_pending.violations.size();
     append(m_pending, m_run.takeBatch());
@@ -22,7 +22,7 @@ SimulatorReporter::Collected SimulatorReporter::collect() {
 }
 
 /// Logs why the scenario ended early, and removes that message from the captions. A lesson shows its failure next to
-/// the question, so the log line is needed only by authors of custom lessons.
+/// the question, so the failure is logged only for custom lessons, to help their authors.
 void SimulatorReporter::reportEarlyEnd() {
     const std::string message = m_run.failure().value_or(Error()).message();
     std::erase_if(m_pending.narrations, [&](const trace::Narration& saying) { return saying.message.text == message; });
@@ -44,20 +44,20 @@ void SimulatorReporter::publish() {
 }
 
 void SimulatorReporter::reportChanges() {
-    for (const client::NamedResponse& response : m_run.takeResponses())
+    for (const client::ResponseWithClientName& response : m_run.takeResponses())
         emit m_backend.logged(client::formatResponse(response));
-    reportLesson();
+    reportLessonProgress();
     const NodeId leader = m_run.simulator().leader();
     if (std::exchange(m_leader, leader) != leader) emit m_backend.leaderChanged(leader);
 }
 
-void SimulatorReporter::reportLesson() {
+void SimulatorReporter::reportLessonProgress() {
     if (m_run.lessonPosition() == m_lesson) return;
     m_lesson = m_run.lessonPosition();
     emit m_backend.lessonAdvanced(m_lesson);
 }
 
-void SimulatorReporter::reportSpeed(const SimulatorClock::Report& speed) {
+void SimulatorReporter::reportSpeed(const SimulatorClock::SpeedReport& speed) {
     if (m_speed == speed) return;
     m_speed = speed;
     emit m_backend.speedChanged(speed.speed, speed.reason);

@@ -14,29 +14,29 @@ namespace qs::app {
 
 class SimulatorReporter {
 public:
-    using SendBatch = std::function<void(trace::BatchPtr)>;
+    using BatchSink = std::function<void(trace::BatchPtr)>;
 
     /// `backend` and `run` must outlive the reporter. `scenarioFile` is empty if no scenario file is being played.
-    SimulatorReporter(Backend& backend, SimulatorRun& run, QString scenarioFile, SendBatch send)
+    SimulatorReporter(Backend& backend, SimulatorRun& run, QString scenarioFile, BatchSink send)
         : m_backend(backend), m_run(run), m_scenarioFile(std::move(scenarioFile)), m_send(std::move(send)) {}
 
-    /// The part of pending() that one call of collect() added. Valid until the next collect() or publish().
-    struct Collected {
+    /// The part of pendingBatch() that one call to collect() added. Valid until the next collect() or publish().
+    struct CollectedTrace {
         std::span<const trace::Record> records;
         std::span<const trace::Violation> violations;
     };
-    /// Moves the new part of the trace into pending(). Reports the end of the scenario.
-    Collected collect();
+    /// Moves new trace data into pendingBatch(), and reports the end of the scenario if it has ended.
+    CollectedTrace collect();
     /// Adds a caption after the last collected record.
     void addCaption(const std::string& caption);
-    /// Sends pending() as a batch, unless nothing has changed since the previous batch.
+    /// Sends pendingBatch(), unless nothing has changed since the previous batch.
     void publish();
-    const trace::Batch& pending() const { return m_pending; }
+    const trace::Batch& pendingBatch() const { return m_pending; }
 
     /// Reports responses to simulated clients, the progress of the lesson and a change of leader.
     void reportChanges();
-    void reportLesson();
-    void reportSpeed(const SimulatorClock::Report& speed);
+    void reportLessonProgress();
+    void reportSpeed(const SimulatorClock::SpeedReport& speed);
     void reportRate(qint64 nowUs);
     /// Reports whether slow motion is delaying an external client. `longestWaitMs` is the age of the oldest request.
     void reportClientWait(bool slowMotion, qint64 longestWaitMs, qint64 nowUs);
@@ -47,7 +47,7 @@ private:
     Backend& m_backend;
     SimulatorRun& m_run;
     const QString m_scenarioFile;
-    const SendBatch m_send;
+    const BatchSink m_send;
     trace::Batch m_pending;
     std::uint64_t m_lastSeq = 0;  ///< sequence number of the last collected record, or 0
     std::optional<VirtualTime> m_publishedUpTo;
@@ -55,7 +55,7 @@ private:
     bool m_resultReported = false;
     LessonPosition m_lesson;
     NodeId m_leader;
-    std::optional<SimulatorClock::Report> m_speed;
+    std::optional<SimulatorClock::SpeedReport> m_speed;
     bool m_clientWaits = false;
     qint64 m_lastLongWaitUs = 0;  ///< when a request was last overdue, or 0
     // The current rate measurement: its start in real and virtual time, and the number of records since then.

@@ -17,23 +17,23 @@ void append(trace::Batch& to, trace::Batch from) {
     move(from.txns, to.txns);
     move(from.violations, to.violations);
     move(from.narrations, to.narrations);
-    if (!from.checkers.empty()) to.checkers = std::move(from.checkers);
+    if (!from.checkerStatuses.empty()) to.checkerStatuses = std::move(from.checkerStatuses);
 }
 
 ConnectionId lastExternalConnection(const scenario::Scenario& scenario) {
     ConnectionId last;
     for (const scenario::Step& step : scenario.steps) {
-        const auto* done = std::get_if<scenario::Do>(&step.action);
+        const auto* done = std::get_if<scenario::RunCommand>(&step.action);
         if (!done || !done->text.starts_with("conn ") || done->text.find(" open ") == std::string::npos) continue;
         const auto command = command::parse(done->text);
-        const auto* open = command ? std::get_if<command::ConnectionOpen>(&*command) : nullptr;
+        const auto* open = command ? std::get_if<command::OpenClientConnection>(&*command) : nullptr;
         if (open) last = std::max(last, open->connection);
     }
     return last;
 }
 
 SimulatorRun::SimulatorRun(const sim::SimulatorConfig& config)
-    : m_simulator(config), m_suite(m_simulator->setting()), m_log(config) {}
+    : m_simulator(config), m_suite(m_simulator->ensembleSettings()), m_log(config) {}
 
 SimulatorRun::SimulatorRun(const scenario::Scenario& scenario)
     : m_runner(std::in_place, scenario, scenario::Runner::TranscriptMode::Narration),
@@ -41,8 +41,8 @@ SimulatorRun::SimulatorRun(const scenario::Scenario& scenario)
     m_runner->cancelWhen([] { return QThread::currentThread()->isInterruptionRequested(); });
 }
 
-void SimulatorRun::limitReplay() {
-    // A run with many commands may have a long trace, but a small file must not produce one.
+void SimulatorRun::limitReplayTraceSize() {
+    // The limit grows with the number of steps, so that a small file cannot produce a huge trace.
     constexpr std::uint64_t MaxIdleRecords = 10'000'000;
     constexpr std::uint64_t MaxRecordsPerStep = 100;
     m_runner->limitTrace(MaxIdleRecords + MaxRecordsPerStep * m_runner->scenario().steps.size(), "for this saved run");
@@ -66,7 +66,7 @@ std::vector<command::NameClient> SimulatorRun::takeRenames() {
     return std::exchange(m_renames, {});
 }
 
-CommandLog& SimulatorRun::log() {
+CommandLog& SimulatorRun::commandLog() {
     takeCommands();
     return m_log;
 }
@@ -97,8 +97,8 @@ void SimulatorRun::setPauseAtCaptions(bool on) {
     if (m_runner) m_runner->setPauseOnNarration(on);
 }
 
-void SimulatorRun::markRead() {
-    if (m_runner) m_runner->markRead();
+void SimulatorRun::markCaptionRead() {
+    if (m_runner) m_runner->markNarrationRead();
 }
 
 void SimulatorRun::skipFirstElection() {
@@ -107,7 +107,7 @@ void SimulatorRun::skipFirstElection() {
     if (simulator().config().protocol != Protocol::Zab) return;
     setPauseAtCaptions(true);
     while (playing() && !unreadCaption() && !simulator().leader() &&
-           nextAt().value_or(VirtualTime::never()) <= MaxDuration && simulator().eventsHandled() < MaxEvents)
+           nextEventTime().value_or(VirtualTime::never()) <= MaxDuration && simulator().eventsHandled() < MaxEvents)
         step();
 }
 
@@ -125,24 +125,24 @@ void SimulatorRun::continueLesson() {
 
 void SimulatorRun::performTask() {
     if (!m_runner) return;
-    m_runner->doTask();
+    m_runner->completeTaskForStudent();
     checkScenarioEnd();
 }
 
-bool SimulatorRun::deliversBy(VirtualTime latest) const {
+bool SimulatorRun::willDeliverMessageBy(VirtualTime latest) const {
     std::optional<scenario::Runner> runner = m_runner;
     std::optional<sim::Simulator> standalone = m_simulator;
     const sim::Simulator& ahead = runner ? runner->simulator() : *standalone;
-    const std::uint64_t before = ahead.activity().delivered;
-    while ((runner ? runner->nextAt() : ahead.nextEventAt()).value_or(VirtualTime::never()) <= latest) {
+    const std::uint64_t before = ahead.activity().deliveredCount;
+    while ((runner ? runner->nextStepTime() : ahead.nextEventAt()).value_or(VirtualTime::never()) <= latest) {
         if (!(runner ? runner->step() : standalone->step())) return false;
-        if (ahead.activity().delivered > before) return true;
+        if (ahead.activity().deliveredCount > before) return true;
     }
     return false;
 }
 
-std::optional<VirtualTime> SimulatorRun::nextAt() const {
-    return m_runner ? m_runner->nextAt() : m_simulator->nextEventAt();
+std::optional<VirtualTime> SimulatorRun::nextEventTime() const {
+    return m_runner ? m_runner->nextStepTime() : m_simulator->nextEventAt();
 }
 
 void SimulatorRun::runUntil(VirtualTime until) {
@@ -165,7 +165,7 @@ namespace {
 /// Returns true for client commands, as opposed to commands that affect nodes, links or timers.
 bool isClientCommand(const command::Command& command) {
     const auto isOne = [&]<class... Of>() { return (std::holds_alternative<Of>(command) || ...); };
-    return isOne.operator()<command::ClientStart, command::ClientRequest, command::ClientAction, command::NameClient,
+    return isOne.operator()<command::StartClient, command::ClientRequest, command::ClientAction, command::NameClient,
                             command::RunRecipe, command::Propose>();
 }
 
@@ -180,7 +180,7 @@ Result<Text> SimulatorRun::execute(const command::Command& command, trace::Comma
     if (!response) m_log.dropLast();
     if (response) recordRename(command, source);
     if (!m_runner) return response;
-    m_runner->collect();
+    m_runner->collectTrace();
     if (!response) return response;
     m_runner->onUserCommand(resolved);
     if (source != trace::CommandSource::User) return response;
@@ -193,18 +193,18 @@ Result<Text> SimulatorRun::execute(const command::Command& command, trace::Comma
 
 void SimulatorRun::logCaption(const std::string& caption) {
     takeCommands();
-    scenario::ExecutedCommand step = end();
+    scenario::ExecutedCommand step = currentPosition();
     step.narration = {caption};
     m_log.add(step);
 }
 
 bool SimulatorRun::settle() {
     takeCommands();
-    scenario::ExecutedCommand settling = end();
+    scenario::ExecutedCommand settling = currentPosition();
     if (!simulator().settle()) return false;
-    settling.settles = true;
+    settling.isSettle = true;
     m_log.add(settling);
-    if (m_runner) m_runner->collect();
+    if (m_runner) m_runner->collectTrace();
     return true;
 }
 
@@ -220,7 +220,7 @@ trace::Batch SimulatorRun::takeBatch() {
     return out;
 }
 
-std::vector<client::NamedResponse> SimulatorRun::takeResponses() {
+std::vector<client::ResponseWithClientName> SimulatorRun::takeResponses() {
     checkScenarioEnd();
     auto out = std::exchange(m_responses, {});
     if (!m_simulator) return out;

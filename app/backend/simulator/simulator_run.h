@@ -23,24 +23,24 @@ public:
     /// Returns true if the scenario has steps left and no step has failed.
     bool playing() const { return m_runner.has_value(); }
 
-    /// See scenario::Runner. The scenario pauses after each caption until markRead() is called.
+    /// See scenario::Runner. The scenario pauses after each caption until markCaptionRead() is called.
     void setPauseAtCaptions(bool on);
     const BilingualText* unreadCaption() const { return m_runner ? m_runner->unreadNarration() : nullptr; }
-    void markRead();
+    void markCaptionRead();
     bool isPausedAtCaption() const { return m_runner && m_runner->isPaused(); }
-    /// Fast-forwards the scenario to its first leader or its first caption, whichever comes first. The initial election
-    /// is of interest only if a caption precedes it.
+    /// Fast-forwards the scenario until a leader is elected or a caption appears. The initial election is shown only if
+    /// a caption introduces it.
     void skipFirstElection();
     /// Limits the trace size of a saved run that is replayed at full speed, because the GUI keeps the whole trace in
     /// memory. Requires playing().
-    void limitReplay();
+    void limitReplayTraceSize();
     /// Returns the error of the step that ended the scenario, or nullopt if no step has failed.
     const std::optional<Error>& failure() const { return m_failure; }
     /// Returns the scenario's result, or nullopt if it is still playing or there is no scenario.
     const std::optional<scenario::Report>& report() const { return m_report; }
-    /// Returns true if the scenario ended early because the user intervened. This happens at the user's first command
-    /// that affects nodes, links or timers, or when a step fails after the user's clients have sent a request. Lessons
-    /// have their own rules.
+    /// Returns true if the scenario ended early because the user intervened. A user command that affects nodes, links
+    /// or timers interrupts the scenario. So does a step that fails after a client command from the user. Lessons are
+    /// never interrupted.
     bool isInterrupted() const { return m_isInterrupted; }
 
     /// Starts the scenario as a lesson. See scenario::Runner.
@@ -50,7 +50,7 @@ public:
     void performTask();
 
     /// Returns the virtual time of the next event or scenario step, or nullopt if nothing is pending.
-    std::optional<VirtualTime> nextAt() const;
+    std::optional<VirtualTime> nextEventTime() const;
     /// Executes everything up to and including `until`, which must not be in the past.
     void runUntil(VirtualTime until);
     /// Executes one event, or calls scenario::Runner::step() while a scenario is playing. Returns false if nothing is
@@ -58,7 +58,7 @@ public:
     bool step();
     /// Returns true if a replica will receive a non-routine message (see sim::Activity) by `latest`. Runs ahead on a
     /// copy of the simulation, which is more expensive while a scenario is playing.
-    bool deliversBy(VirtualTime latest) const;
+    bool willDeliverMessageBy(VirtualTime latest) const;
     /// Executes and logs a command that does not come from the scenario.
     Result<Text> execute(const command::Command& command, trace::CommandSource source, bool keepAlive);
 
@@ -69,14 +69,16 @@ public:
 
     /// Returns the trace since the previous call, including any violations.
     trace::Batch takeBatch();
-    std::vector<client::NamedResponse> takeResponses();
+    std::vector<client::ResponseWithClientName> takeResponses();
     /// Returns the names that the user or the scenario has assigned to external clients since the previous call.
     std::vector<command::NameClient> takeRenames();
 
     /// All commands executed so far, including those of the scenario.
-    CommandLog& log();
-    /// Returns the current position in the run, for use as `end` in CommandLog::text().
-    scenario::ExecutedCommand end() const { return scenario::makeExecutedCommand(simulator(), command::HealAll{}, {}); }
+    CommandLog& commandLog();
+    /// Returns the current position in the run, for use as `end` in CommandLog::toScenarioText().
+    scenario::ExecutedCommand currentPosition() const {
+        return scenario::makeExecutedCommand(simulator(), command::HealAll{}, {});
+    }
 
 private:
     void takeCommands();
@@ -87,11 +89,11 @@ private:
     /// Plays the scenario. Once it has ended, or if there is no scenario, m_simulator and m_suite are set instead.
     std::optional<scenario::Runner> m_runner;
     std::optional<sim::Simulator> m_simulator;
-    std::optional<check::Suite> m_suite;
+    std::optional<check::CheckerSuite> m_suite;
     CommandLog m_log;
     LessonPosition m_lessonPosition;  ///< position at which the lesson ended
     trace::Batch m_batch;             ///< the last batch of m_runner, until it is taken
-    std::vector<client::NamedResponse> m_responses;
+    std::vector<client::ResponseWithClientName> m_responses;
     std::vector<command::NameClient> m_renames;
     std::optional<Error> m_failure;
     std::optional<scenario::Report> m_report;

@@ -1,5 +1,5 @@
-// A text buffer that can grow for days. Everything but the tail is stored in an unlinked temporary file, which is
-// deleted when this process exits.
+// A text buffer for long runs. Only the tail is kept in memory. The rest is stored in an unlinked temporary file, which
+// is deleted when this process exits.
 #pragma once
 
 #include <QTemporaryFile>

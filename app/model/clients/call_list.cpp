@@ -29,7 +29,7 @@ void CallList::apply(const trace::Record& record) {
     } else if (const auto command = connectionResetOf(record, m_index.tables())) {
         if (const auto* reset = std::get_if<command::ResetClient>(&*command))
             m_resetCommands[reset->client] = seqOf(record);
-        if (const auto* close = std::get_if<command::ConnectionClose>(&*command))
+        if (const auto* close = std::get_if<command::CloseClientConnection>(&*command))
             m_closeCommands[close->connection] = seqOf(record);
     } else if (trace::as<trace::NodeKilled>(record)) {
         abortPending(record, [&record](const auto& open) { return open.second.node == record.node; });
@@ -42,7 +42,7 @@ void CallList::apply(const trace::Record& record) {
 }
 
 void CallList::add(const trace::Record& record) {
-    m_calls.push_back({seqOf(record), 0, m_index.clientIndex().applied(record.node), 0, 0});
+    m_calls.push_back({seqOf(record), 0, m_index.clientIndex().lastApplied(record.node), 0, 0});
 }
 
 /// A client that cannot establish a session keeps retrying. To avoid flooding the list, a failed attempt is listed only
@@ -52,44 +52,44 @@ void CallList::onDisconnected(const trace::Record& record, const trace::ClientDi
     abortPending(record, [&disconnected](const auto& open) { return open.first.first == disconnected.connection; });
     const bool isBehind = reason.phrase == Phrase::ClientIsAhead;
     const bool isNotable =
-        reason.phrase == Phrase::SessionExpired || (isBehind && m_refused.insert(reason.english).second);
+        reason.phrase == Phrase::SessionExpired || (isBehind && m_listedRejections.insert(reason.english).second);
     if (!disconnected.session && !isNotable) return;
     add(record);
     if (reason.phrase != Phrase::ClientClosed) return;
     if (const auto client = m_resetCommands.extract(m_requests.nameOf(disconnected.session)))
-        m_calls.back().end = client.mapped();
+        m_calls.back().endSeq = client.mapped();
     if (const auto connection = m_closeCommands.extract(disconnected.connection))
-        m_calls.back().end = connection.mapped();
+        m_calls.back().endSeq = connection.mapped();
 }
 
 void CallList::onReturn(const trace::Record& record, const trace::ClientReturn& response) {
     const auto open = m_pending.find({response.connection, response.xid});
     if (open == m_pending.end()) return;
-    Call& call = m_calls[open->second.call];
-    call.lastApplied = m_index.clientIndex().applied(record.node);
+    Call& call = m_calls[open->second.callIndex];
+    call.lastApplied = m_index.clientIndex().lastApplied(record.node);
     const ClientLinkFault fault = faultOf(response.session, record);
     if (fault.cutFrom.contains(record.node)) {
-        open->second.returned = seqOf(record);
+        open->second.blockedResponseSeq = seqOf(record);
         open->second.returnedAt = record.at;
         return;
     }
-    call.end = seqOf(record);
+    call.endSeq = seqOf(record);
     call.responseDelayMs = msOf(fault.delay);
     m_pending.erase(open);
 }
 
-/// Delivers the responses that a cut link was blocking once the link is healed.
+/// When a client's link is healed, delivers the responses that the link was blocking.
 void CallList::onFault(const trace::Record& record, const std::string& client) {
     const ClientLinkFault fault = m_index.intervals().clientFault(client, record.seq);
     const bool hasChanged = fault != m_index.intervals().clientFault(client, record.seq - 1);
     if (hasChanged && !isCausedByRename(record, m_index.records())) add(record);
     std::erase_if(m_pending, [&](const auto& each) {
         const PendingCall& open = each.second;
-        const bool arrives =
-            open.returned != 0 && !fault.cutFrom.contains(open.node) && m_requests.nameOf(open.session) == client;
+        const bool arrives = open.blockedResponseSeq != 0 && !fault.cutFrom.contains(open.node) &&
+                             m_requests.nameOf(open.session) == client;
         if (!arrives) return false;
-        m_calls[open.call].end = open.returned;
-        m_calls[open.call].responseDelayMs = msOf(record.at - open.returnedAt + fault.delay);
+        m_calls[open.callIndex].endSeq = open.blockedResponseSeq;
+        m_calls[open.callIndex].responseDelayMs = msOf(record.at - open.returnedAt + fault.delay);
         return true;
     });
 }
@@ -99,7 +99,7 @@ template <class Predicate>
 void CallList::abortPending(const trace::Record& record, Predicate shouldAbort) {
     std::erase_if(m_pending, [&](const auto& each) {
         if (!shouldAbort(each)) return false;
-        m_calls[each.second.call].end = seqOf(record);
+        m_calls[each.second.callIndex].endSeq = seqOf(record);
         return true;
     });
 }

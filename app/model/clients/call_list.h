@@ -16,14 +16,14 @@ namespace qs::app {
 struct Call {
     /// Sequence number of the record that started the call: ClientCall, WatchFired, SessionOpened, SessionExpired,
     /// ClientDisconnected or ClientLinkChanged.
-    std::uint32_t begin = 0;
-    /// For a ClientCall, the sequence number of its ClientReturn or of the record that closed the connection first, or
-    /// 0 while the call is pending. For a ClientDisconnected, the sequence number of the command that reset the
-    /// connection, or 0 if no command did.
-    std::uint32_t end = 0;
+    std::uint32_t beginSeq = 0;
+    /// Sequence number of the record that ended the call. For a ClientCall, this is its ClientReturn or the record that
+    /// closed the connection, or 0 while the call is pending. For a ClientDisconnected, this is the command that reset
+    /// the connection, or 0 if there was none.
+    std::uint32_t endSeq = 0;
     trace::TxnRef lastApplied;          ///< The last transaction that the node had applied when it responded.
-    std::uint32_t requestDelayMs = 0;   ///< Injected request delay, which precedes `begin`.
-    std::uint32_t responseDelayMs = 0;  ///< Injected response delay, which follows `end`.
+    std::uint32_t requestDelayMs = 0;   ///< Injected request delay, which precedes `beginSeq`.
+    std::uint32_t responseDelayMs = 0;  ///< Injected response delay, which follows `endSeq`.
 };
 
 class CallList final : public Projection {
@@ -32,16 +32,16 @@ public:
     CallList(const TraceIndex& index, const RequestTracker& requests) : m_index(index), m_requests(requests) {}
 
     void apply(const trace::Record& record) override;
-    /// Returns all calls, ordered by `begin`.
+    /// Returns all calls, ordered by `beginSeq`.
     const std::vector<Call>& all() const { return m_calls; }
 
 private:
     /// A request that is waiting for its response.
     struct PendingCall {
-        std::size_t call = 0;  ///< index in m_calls
+        std::size_t callIndex = 0;  ///< index in m_calls
         NodeId node;
         SessionId session;
-        std::uint32_t returned = 0;  ///< Sequence number of a response blocked by a cut link, or 0.
+        std::uint32_t blockedResponseSeq = 0;  ///< Sequence number of a response blocked by a cut link, or 0.
         VirtualTime returnedAt;
     };
 
@@ -60,7 +60,7 @@ private:
     std::map<std::string, std::uint32_t> m_resetCommands;  ///< The latest connection reset command, by client name.
     /// The latest close command for each unnamed client's connection.
     std::map<ConnectionId, std::uint32_t> m_closeCommands;
-    std::set<std::string> m_refused;  ///< The "client is ahead of the server" rejections already listed.
+    std::set<std::string> m_listedRejections;  ///< The "client is ahead of the server" rejections already listed.
 };
 
 }  // namespace qs::app

@@ -20,15 +20,16 @@ struct SessionText {
 /// Returns the time at which the connection was closed or either end was frozen, or never() if it is still active.
 VirtualTime inactiveSince(const ConnectionSpan& span, const TraceIndex& index, const ClientIndex& clientIndex) {
     const VirtualTime now = index.now();
-    if (!span.at(now)) return span.to;
+    if (!span.isOpenAt(now)) return span.to;
     const auto server = index.nodes().find(span.node);
     const bool isServed = server == index.nodes().end() || !server->second.frozen;
     // A frozen built-in client keeps its connection but stops sending pings.
-    const RecipeClient* client = index.shown().recipes().clientOf(span.session);
+    const RecipeClient* client = index.shownState().recipes().clientOf(span.session);
     const bool isClientFrozen = client && client->state == trace::ClientProcessState::Frozen;
     if (isServed && !isClientFrozen) return VirtualTime::never();
-    const VirtualTime frozen =
-        isServed ? client->since : index.intervals().lastFault(FaultKind::Frozen, span.node, {}, UINT64_MAX)->beginAt;
+    const VirtualTime frozen = isServed
+                                   ? client->stateSince
+                                   : index.intervals().lastFault(FaultKind::Frozen, span.node, {}, UINT64_MAX)->beginAt;
     return std::max(std::min(frozen, now), clientIndex.lastDisconnectTime(span.session, now));
 }
 
@@ -53,10 +54,10 @@ void ClientInfo::apply(const trace::Record& record) {
 }
 
 void ClientInfo::finishBatch() {
-    expiries.advance(m_index.live().now());
+    expiries.advance(m_index.liveState().now());
     for (const RequestOutcome& response : std::exchange(m_responses, {}))
         emit responseReceived(response);
-    const std::size_t first = std::exchange(m_reportedWatches, sessions.fired().size());
+    const std::size_t first = std::exchange(m_reportedWatches, sessions.watchEvents().size());
     if (m_reportedWatches > first) emit watchesFired(first);
 }
 
@@ -72,27 +73,28 @@ SessionLifetime sessionLifetime(SessionId session, std::int32_t timeoutMs, const
     SessionLifetime out{Renewed, timeout};
     VirtualTime since;
     if (span) {
-        const std::string nameAtCursor = clients.requests.nameAt(clients.requests.nameOf(session), index.shown().seq());
-        const VirtualTime cut = index.intervals().cutSince(nameAtCursor, span->node, now);
+        const std::string nameAtCursor =
+            clients.requests.nameAt(clients.requests.nameOf(session), index.shownState().seq());
+        const VirtualTime cut = index.intervals().clientLinkCutTime(nameAtCursor, span->node, now);
         out.isPartitioned = !cut.isNever();
         out.isExternal = span->external;
         since = std::min(inactiveSince(*span, index, clientIndex), std::max(cut, span->from));
     }
     if (since.isNever()) return out;
-    const VirtualTime leading = index.intervals().leaderSince(now);
+    const VirtualTime leading = index.intervals().lastLeaderStartTime(now);
     if (!leading.isNever()) since = std::max(since, leading);
     out.state = Expiring;
     out.remaining = std::max(since + timeout - now, VirtualTime{});
     return out;
 }
 
-NodeId replicaToShow(const TraceIndex& index, NodeId last) {
+NodeId replicaToShow(const TraceIndex& index, NodeId previous) {
     if (index.leader()) return index.leader();
-    const auto before = index.nodes().find(last);
-    if (before != index.nodes().end() && before->second.alive) return last;
+    const auto before = index.nodes().find(previous);
+    if (before != index.nodes().end() && before->second.alive) return previous;
     const auto isBehind = [](const auto& a, const auto& b) { return a.second.applied < b.second.applied; };
     const auto newest = std::ranges::max_element(index.nodes(), isBehind);
-    return newest == index.nodes().end() || !newest->second.alive ? last : newest->first;
+    return newest == index.nodes().end() || !newest->second.alive ? previous : newest->first;
 }
 
 QString lifetimeText(const SessionLifetime& lifetime) {
@@ -126,7 +128,7 @@ QString shortSessionName(SessionId session, const RequestTracker& requests) {
 }
 
 QString clientName(SessionId session, const RequestTracker& requests) {
-    const std::string& client = requests.clientOf(session);
+    const std::string& client = requests.builtInClientOf(session);
     if (isGuiClient(client)) return SessionText::tr("client \"%1\"").arg(QString::fromStdString(client));
     if (!client.empty()) return SessionText::tr("client %1").arg(QString::fromStdString(client));
     return QString::fromStdString(requests.externalName(session));
@@ -135,6 +137,11 @@ QString clientName(SessionId session, const RequestTracker& requests) {
 QString clientListName(SessionId session, const RequestTracker& requests) {
     const std::string& name = requests.nameOf(session);
     return name.empty() ? toText(session) : clientListName(name);
+}
+
+QString capitalizedClientName(const std::string& client) {
+    return (isGuiClient(client) ? SessionText::tr("Client \"%1\"") : SessionText::tr("Client %1"))
+        .arg(toQString(client));
 }
 
 QString clientListName(const std::string& client) {

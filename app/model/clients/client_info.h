@@ -42,15 +42,15 @@ private:
 };
 
 /// Returns the node whose data tree the session and znode lists should show. This is the leader if there is one.
-/// Otherwise it is `last`, the node shown previously, or the most up-to-date node if `last` has crashed.
-NodeId replicaToShow(const TraceIndex& index, NodeId last);
+/// Otherwise it is `previous`, the node shown so far, or the most up-to-date node if `previous` has crashed.
+NodeId replicaToShow(const TraceIndex& index, NodeId previous);
 
 /// The time remaining until a session expires.
 struct SessionLifetime {
     enum class State {
         Renewed,   ///< The session is connected, so pings keep it alive.
         Expiring,  ///< The client is disconnected or partitioned, or its server is frozen.
-        NoLeader,  ///< There is no leader to track the timeout. The next leader restarts it.
+        NoLeader,  ///< There is no leader to track the timeout. The next leader restarts the timeout.
         Expired,   ///< The session has timed out and its closeSession transaction is in flight.
     };
     State state = State::Renewed;
@@ -58,8 +58,8 @@ struct SessionLifetime {
     /// checks for expiry once per tick, so an Expiring session can last up to one tick longer.
     VirtualTime remaining;
     bool isPartitioned = false;  ///< Whether the link between the client and its node is cut.
-    /// Whether the client is external. The trace does not record its pings, so it may have been idle for longer than
-    /// `remaining` suggests, even in the Renewed state.
+    /// Whether the client is external. The trace does not record external pings, so such a client may have been idle
+    /// for longer than `remaining` suggests, even in the Renewed state.
     bool isExternal = false;
 };
 SessionLifetime sessionLifetime(SessionId session, std::int32_t timeoutMs, const TraceIndex& index,
@@ -79,5 +79,7 @@ QString clientName(SessionId session, const RequestTracker& requests);
 QString clientListName(SessionId session, const RequestTracker& requests);
 /// Overload that takes the client name used in commands.
 QString clientListName(const std::string& client);
+/// Returns a client's name for the start of a sentence, such as `Client ada` or `Client "you"`.
+QString capitalizedClientName(const std::string& client);
 
 }  // namespace qs::app

@@ -8,7 +8,7 @@ namespace qs::app {
 
 namespace {
 
-/// Maximum delay between a rejection and the same client's new session, and between that session and its naming.
+/// The maximum delay from a rejection to the same client's new session, and from that session's start to its naming.
 constexpr VirtualTime MaxMatchDelay = VirtualTime::ofMs(5000);
 
 bool isExternal(const ConnectionSpan* span) {
@@ -26,29 +26,29 @@ void ExpiryTracker::apply(const trace::Record& r) {
         if (!disconnected->session &&
             m_index.tables().translatableText(disconnected->reason).phrase == Phrase::SessionExpired)
             onRejected({r.seq, r.at, {}, isExternal(m_index.clientIndex().connection(disconnected->connection))});
-    } else if (const auto* opened = trace::as<trace::SessionOpened>(r); opened && !m_unnotified.empty()) {
+    } else if (const auto* opened = trace::as<trace::SessionOpened>(r); opened && !m_unnotifiedExpiries.empty()) {
         // A session survives if the leader that expired it fails before it can close the session.
-        std::erase_if(m_unnotified, [opened](const Event& each) { return each.session == opened->session; });
-        if (!opened->resumed) m_unnamed.push_back({r.seq, r.at, opened->session});
+        std::erase_if(m_unnotifiedExpiries, [opened](const Event& each) { return each.session == opened->session; });
+        if (!opened->resumed) m_unnamedSessions.push_back({r.seq, r.at, opened->session});
     }
 }
 
 void ExpiryTracker::advance(VirtualTime now) {
-    std::erase_if(m_unnamed, [&](const Event& opened) {
+    std::erase_if(m_unnamedSessions, [&](const Event& opened) {
         if (m_requests.nameOf(opened.session).empty()) return now - opened.at > MaxMatchDelay;
         onNewSession(opened);
         return true;
     });
-    for (std::vector<Event>* expiries : {&m_unnotified, &m_running})
+    for (std::vector<Event>* expiries : {&m_unnotifiedExpiries, &m_running})
         std::erase_if(*expiries, [now](const Event& each) { return now - each.at > ReconnectTimeout; });
 }
 
 void ExpiryTracker::onExpired(const trace::Record& record, SessionId session) {
-    if (std::ranges::count(m_unnotified, session, &Event::session) != 0) return;
+    if (std::ranges::count(m_unnotifiedExpiries, session, &Event::session) != 0) return;
     const ConnectionSpan* last = m_index.clientIndex().connectionOf(session, record.at);
-    m_unnotified.push_back({record.seq, record.at, session, isExternal(last)});
-    m_running.push_back(m_unnotified.back());
-    const bool isFaulty = m_index.intervals().clientFault(m_requests.nameOf(session), record.seq).any();
+    m_unnotifiedExpiries.push_back({record.seq, record.at, session, isExternal(last)});
+    m_running.push_back(m_unnotifiedExpiries.back());
+    const bool isFaulty = m_index.intervals().clientFault(m_requests.nameOf(session), record.seq).isActive();
     if (last && last->isClosedByClient && last->to <= record.at && !isFaulty) onClientExited(session, last->to);
 }
 
@@ -62,12 +62,12 @@ void ExpiryTracker::onClientExited(SessionId session, VirtualTime at) {
     });
 }
 
-/// A client that was partitioned gets one rejection for each queued connection attempt. A client that appears to have
-/// exited is considered only if there is no other candidate.
+/// Attributes a rejection to an expired session. A client that was partitioned gets one rejection for each queued
+/// connection attempt. A client that appears to have exited is considered only if there is no other candidate.
 void ExpiryTracker::onRejected(Event rejection) {
     std::vector<SessionId> running;
     std::vector<SessionId> ended;
-    for (const Event& each : m_unnotified)
+    for (const Event& each : m_unnotifiedExpiries)
         if (each.external == rejection.external)
             (m_exitTimes.contains(each.session) ? ended : running).push_back(each.session);
     const Event* last = m_rejections.empty() ? nullptr : &m_rejections.back();
@@ -84,10 +84,10 @@ void ExpiryTracker::onRejected(Event rejection) {
 
 /// Attributes the latest unattributed rejection to the client that opened a new session after it.
 void ExpiryTracker::onNewSession(const Event& opened) {
-    const auto expired = std::ranges::find_if(m_unnotified, [&](const Event& each) {
+    const auto expired = std::ranges::find_if(m_unnotifiedExpiries, [&](const Event& each) {
         return each.seq < opened.seq && m_requests.nameOf(each.session) == m_requests.nameOf(opened.session);
     });
-    if (expired == m_unnotified.end()) return;
+    if (expired == m_unnotifiedExpiries.end()) return;
     for (auto rejection = m_rejections.rbegin(); rejection != m_rejections.rend(); ++rejection) {
         if (rejection->seq < expired->seq || opened.at - rejection->at > MaxMatchDelay) break;
         if (rejection->session || rejection->seq > opened.seq || rejection->external != expired->external) continue;
@@ -100,16 +100,16 @@ void ExpiryTracker::onNewSession(const Event& opened) {
 void ExpiryTracker::recordNotice(SessionId session, ExpiryNotice notice) {
     m_notices.emplace(session, notice);
     if (notice.kind == ExpiryNotice::Kind::Notified &&
-        m_exitTimes.erase(session) != 0)  // it reconnected, so it is running
-        m_running.push_back(*std::ranges::find(m_unnotified, session, &Event::session));
-    std::erase_if(m_unnotified, [session](const Event& each) { return each.session == session; });
+        m_exitTimes.erase(session) != 0)  // the client reconnected, so it is running
+        m_running.push_back(*std::ranges::find(m_unnotifiedExpiries, session, &Event::session));
+    std::erase_if(m_unnotifiedExpiries, [session](const Event& each) { return each.session == session; });
 }
 
 ExpiryNotice ExpiryTracker::noticeFor(SessionId session, VirtualTime t) const {
     if (const auto known = m_notices.find(session); known != m_notices.end())
         return known->second.at <= t ? known->second : ExpiryNotice{};
-    const auto expired = std::ranges::find(m_unnotified, session, &Event::session);
-    if (expired == m_unnotified.end()) return {ExpiryNotice::Kind::Unknown};
+    const auto expired = std::ranges::find(m_unnotifiedExpiries, session, &Event::session);
+    if (expired == m_unnotifiedExpiries.end()) return {ExpiryNotice::Kind::Unknown};
     const auto later = std::ranges::upper_bound(m_rejections, expired->seq, {}, &Event::seq);
     const bool mayBeNotified = std::any_of(later, m_rejections.end(), [&](const Event& each) {
         return !each.session && each.at <= t && each.external == expired->external;

@@ -1,7 +1,7 @@
 // Tracks expired sessions and when each client learned of the expiry. A server cannot notify the client; it can only
 // reject the session when the client reconnects. The record of that rejection has no session ID, so the tracker infers
-// the session, either because only one client could have reconnected or from the new session that the client opens
-// next.
+// the session. Either only one client could have reconnected, or the client is identified by the new session that it
+// opens next.
 #pragma once
 
 #include <map>
@@ -63,10 +63,10 @@ private:
 
     const TraceIndex& m_index;
     const RequestTracker& m_requests;
-    std::vector<Event> m_unnotified;  ///< Expiries whose clients have not been notified, oldest first.
-    std::vector<Event> m_rejections;  ///< Oldest first.
-    std::vector<Event> m_unnamed;     ///< New sessions whose client name is not known yet.
-    std::vector<Event> m_running;     ///< Expiries whose clients are still running.
+    std::vector<Event> m_unnotifiedExpiries;  ///< Expiries whose clients have not been notified, oldest first.
+    std::vector<Event> m_rejections;          ///< Oldest first.
+    std::vector<Event> m_unnamedSessions;     ///< New sessions whose client name is not known yet.
+    std::vector<Event> m_running;             ///< Expiries whose clients are still running.
     std::map<SessionId, ExpiryNotice> m_notices;
     std::map<SessionId, VirtualTime> m_exitTimes;
 };

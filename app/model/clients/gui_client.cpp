@@ -84,8 +84,9 @@ ClientRequest closeRequest(const std::string& client) {
     return request;
 }
 
-command::Command resetConnectionCommand(const std::string& client, ConnectionId external) {
-    if (external && !command::isClientName(client)) return command::ConnectionClose{external};
+command::Command resetConnectionCommand(const std::string& client, ConnectionId externalConnection) {
+    if (externalConnection && !command::isValidClientName(client))
+        return command::CloseClientConnection{externalConnection};
     return command::ResetClient{client};
 }
 
@@ -108,14 +109,14 @@ std::string guiClientName(const RequestTracker& requests) {
 
 void GuiClient::send(ClientRequest request) {
     request.client = guiClientName(m_requests);
-    if (std::exchange(m_started, request.client) != request.client && !m_requests.hasStarted(request.client))
-        m_sink.submit(command::ClientStart{request.client, {command::NodeSelector::all()}});
+    if (std::exchange(m_startedClient, request.client) != request.client && !m_requests.hasStarted(request.client))
+        m_sink.submit(command::StartClient{request.client, {command::NodeSelector::all()}});
     m_sink.submit(std::move(request));
 }
 
-QString GuiClient::text(ClientRequest request) {
+QString GuiClient::requestText(ClientRequest request) {
     request.client = ClientName;
-    return briefCommand(commandText(request));
+    return elidedCommandText(commandText(request));
 }
 
 }  // namespace qs::app

@@ -26,8 +26,8 @@ enum class CreateMode {
 /// defaults to the open ACL.
 command::ClientRequest createRequest(const std::string& path, const std::string& data, CreateMode mode,
                                      std::int64_t ttlMs = 0, const std::string& acl = {});
-/// The server rejects these requests unless `version` matches the znode's data version or `aversion` matches its ACL
-/// version. Pass -1 to match any version.
+/// Build setData, delete and setACL requests. The server rejects them unless `version` matches the znode's data version
+/// or `aversion` matches its ACL version. Pass -1 to match any version.
 command::ClientRequest setRequest(const std::string& path, const std::string& data, std::int32_t version);
 command::ClientRequest deleteRequest(const std::string& path, std::int32_t version);
 command::ClientRequest setAclRequest(const std::string& path, const std::string& acl, std::int32_t aversion);
@@ -39,7 +39,7 @@ command::ClientRequest unwatchRequest(const std::string& path);
 command::ClientRequest closeRequest(const std::string& client);
 /// Returns a command that resets a client's connection. The connection ID is needed only for an external client that
 /// has no name usable in commands.
-command::Command resetConnectionCommand(const std::string& client, ConnectionId external);
+command::Command resetConnectionCommand(const std::string& client, ConnectionId externalConnection);
 
 /// Returns whether `name` is the GUI's current client or one of its earlier clients.
 bool isGuiClient(const std::string& name);
@@ -50,22 +50,22 @@ class GuiClient {
 public:
     static constexpr const char* ClientName = "you";
 
-    /// `requests` is the run's tracker. It shows whether an earlier GUI instance has already started the client.
+    /// `requests` is the run's tracker, which shows whether the client has already been started.
     GuiClient(CommandSink& sink, const RequestTracker& requests) : m_sink(sink), m_requests(requests) {}
 
     /// Sends the request from the GUI's client, starting the client first if necessary.
     void send(command::ClientRequest request);
     /// Returns whether this object has sent a request. Any earlier responses belong to other senders.
-    bool hasSentRequest() const { return !m_started.empty(); }
+    bool hasSentRequest() const { return !m_startedClient.empty(); }
     /// Submits any other command unchanged.
     void submit(const command::Command& command) { m_sink.submit(command); }
-    /// Returns the command that send() would submit, shortened by briefCommand() for tooltips and cards.
-    static QString text(command::ClientRequest request);
+    /// Returns the command that send() would submit, shortened by elidedCommandText() for tooltips and cards.
+    static QString requestText(command::ClientRequest request);
 
 private:
     CommandSink& m_sink;
     const RequestTracker& m_requests;
-    std::string m_started;  ///< The client that this object has started. The tracker may not know about it yet.
+    std::string m_startedClient;  ///< The client that this object has started. The tracker may not know about it yet.
 };
 
 }  // namespace qs::app

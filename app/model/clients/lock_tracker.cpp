@@ -44,10 +44,10 @@ void LockTracker::enqueue(const tree::CreateTxn& create, const tree::Txn& txn) {
     const auto contender = recipe::parseContender(tree::baseName(create.path));
     if (!contender) return;
     LockHold lockHold{std::string(tree::parentPath(create.path)), txn.session, txn.zxid, create.data, {}};
-    lockHold.isLock = contender->kind != recipe::Contender::Kind::Unknown;
+    lockHold.matchesLockNodePattern = contender->kind != recipe::Contender::Kind::Unknown;
     m_owned[txn.session].insert(create.path);
-    Queue& queue = m_queues[{lockHold.path, static_cast<int>(contender->family)}];
-    const auto [entry, isNew] = queue.emplace(EntryKey{contender->number, create.path}, lockHold);
+    Queue& queue = m_queues[{lockHold.path, static_cast<int>(contender->library)}];
+    const auto [entry, isNew] = queue.emplace(EntryKey{contender->sequenceNumber, create.path}, lockHold);
     if (!isNew || entry != queue.begin()) return;
     // The sequence number overflowed or was set manually.
     if (queue.size() > 1) endHold(std::next(entry)->second, false);
@@ -57,17 +57,18 @@ void LockTracker::enqueue(const tree::CreateTxn& create, const tree::Txn& txn) {
 void LockTracker::dequeue(const std::string& znode, bool isLost) {
     const auto contender = recipe::parseContender(tree::baseName(znode));
     if (!contender) return;
-    const auto queue = m_queues.find({std::string(tree::parentPath(znode)), static_cast<int>(contender->family)});
+    const auto queue = m_queues.find({std::string(tree::parentPath(znode)), static_cast<int>(contender->library)});
     if (queue == m_queues.end()) return;
     Queue& entries = queue->second;
-    const auto entry = entries.find({contender->number, znode});
+    const auto entry = entries.find({contender->sequenceNumber, znode});
     if (entry == entries.end()) return;
     const bool held = entry == entries.begin();
     if (held) endHold(entry->second, isLost);
     if (held && isLost) {
-        std::erase_if(m_lost,
-                      [this](const auto& each) { return m_now - each.second.until > ExpiryTracker::ReconnectTimeout; });
-        m_lost.insert_or_assign(znode, entry->second).first->second.until = m_now;
+        std::erase_if(m_lost, [this](const auto& each) {
+            return m_now - each.second.deletedAt > ExpiryTracker::ReconnectTimeout;
+        });
+        m_lost.insert_or_assign(znode, entry->second).first->second.deletedAt = m_now;
     }
     if (const auto owned = m_owned.find(entry->second.session); owned != m_owned.end()) owned->second.erase(znode);
     entries.erase(entry);
@@ -82,30 +83,31 @@ void LockTracker::markReleased(const std::string& znode) {
     const auto lost = m_lost.extract(znode);
     if (!lost) return;
     for (LockHold& each : m_lockHolds)
-        if (each.isLost && each.token == lost.mapped().token && each.path == lost.mapped().path)
+        if (each.isLostToSessionExpiry && each.token == lost.mapped().token && each.path == lost.mapped().path)
             each.releasedAt = m_now;
 }
 
 void LockTracker::beginHold(LockHold lockHold) {
-    lockHold.from = m_now;
-    lockHold.seq = m_seq;
+    lockHold.acquiredAt = m_now;
+    lockHold.acquiredSeq = m_seq;
     m_lockHolds.push_back(std::move(lockHold));
-    if (m_lockHolds.size() % MaxLockHolds == 0) dropBefore(m_lockHolds[m_lockHolds.size() / 2 - 1].seq + 1);
+    if (m_lockHolds.size() % MaxLockHolds == 0) dropBefore(m_lockHolds[m_lockHolds.size() / 2 - 1].acquiredSeq + 1);
 }
 
 void LockTracker::dropBefore(std::uint64_t seq) {
     std::erase_if(m_lockHolds, [&](const LockHold& each) {
-        return each.seq < seq &&
-               (each.isLost ? m_now - each.until > ExpiryTracker::ReconnectTimeout : !each.until.isNever());
+        return each.acquiredSeq < seq &&
+               (each.isLostToSessionExpiry ? m_now - each.deletedAt > ExpiryTracker::ReconnectTimeout
+                                           : !each.deletedAt.isNever());
     });
 }
 
 void LockTracker::endHold(const LockHold& lockHold, bool isLost) {
     const auto open = std::find_if(m_lockHolds.rbegin(), m_lockHolds.rend(), [&lockHold](const LockHold& each) {
-        return each.token == lockHold.token && each.until.isNever() && each.path == lockHold.path;
+        return each.token == lockHold.token && each.deletedAt.isNever() && each.path == lockHold.path;
     });
-    open->until = m_now;
-    open->isLost = isLost;
+    open->deletedAt = m_now;
+    open->isLostToSessionExpiry = isLost;
 }
 
 }  // namespace qs::app

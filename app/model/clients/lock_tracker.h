@@ -17,19 +17,19 @@ struct LockHold {
     SessionId session;
     Zxid token;       ///< The czxid of the znode, used as the fencing token.
     tree::Data data;  ///< The initial data of the znode.
-    VirtualTime from;
-    VirtualTime until = VirtualTime::never();  ///< When the znode was deleted, or never() if it still exists.
-    bool isLost = false;                       ///< Whether the znode was deleted because its session expired.
-    bool isLock = false;                       ///< Whether the znode's name is specific to a lock recipe.
-    /// When a client tried to delete the znode after it was lost, as client libraries do on unlock, or never() if no
-    /// client has.
+    VirtualTime acquiredAt;
+    VirtualTime deletedAt = VirtualTime::never();  ///< When the znode was deleted, or never() if it still exists.
+    bool isLostToSessionExpiry = false;            ///< Whether the znode was deleted because its session expired.
+    bool matchesLockNodePattern = false;           ///< Whether the znode's name is specific to a lock recipe.
+    /// When the client tried to delete the already lost znode, as client libraries do on unlock, or never() if it has
+    /// not tried.
     VirtualTime releasedAt = VirtualTime::never();
-    std::uint64_t seq = 0;  ///< The record at which the lock was acquired.
+    std::uint64_t acquiredSeq = 0;  ///< The record at which the lock was acquired.
 };
 
 class LockTracker final : public Projection {
 public:
-    /// When this many holds are stored, the finished ones in the older half are dropped unless they were lost recently.
+    /// When this many holds are stored, finished holds in the older half are dropped, except recently lost ones.
     static constexpr std::size_t MaxLockHolds = 4096;
 
     /// Requires: `clients` receives each record before this projection.

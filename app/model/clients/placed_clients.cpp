@@ -11,16 +11,18 @@ namespace qs::app {
 namespace {
 
 bool isActiveAt(const BuiltInClient& client, VirtualTime t) {
-    return client.from <= t && t < client.to;
+    return client.startedAt <= t && t < client.closedAt;
 }
 
 /// Returns when the client lost its session, or nullopt if it has received a response since.
 std::optional<VirtualTime> lostAt(const BuiltInClient& client, const std::optional<RequestOutcome>& last,
                                   VirtualTime now) {
-    const auto later = std::ranges::upper_bound(client.lost, now, {}, &LostSession::at);
-    if (later == client.lost.begin()) return {};
+    const auto later = std::ranges::upper_bound(client.lostSessions, now, {}, &LostSession::at);
+    if (later == client.lostSessions.begin()) return {};
     const VirtualTime at = std::prev(later)->at;
-    const VirtualTime newest = !last ? VirtualTime() : last->at.isNever() ? last->requestedAt : last->at;
+    const VirtualTime newest = !last                         ? VirtualTime()
+                               : last->respondedAt.isNever() ? last->requestedAt
+                                                             : last->respondedAt;
     return newest <= at ? std::optional(at) : std::nullopt;
 }
 
@@ -28,7 +30,7 @@ std::optional<VirtualTime> lostAt(const BuiltInClient& client, const std::option
 /// is unknown.
 NodeId lastNode(const std::string& name, const BuiltInClient& client, const ClusterState& state,
                 const RequestTracker& requests) {
-    const auto last = requests.history().last(name, state.now());
+    const auto last = requests.history().lastRequest(name, state.now());
     if (!last) return {};
     const NodeId node = last->node ? last->node : client.firstNode;
     return state.nodes().contains(node) ? node : NodeId{};
@@ -36,11 +38,11 @@ NodeId lastNode(const std::string& name, const BuiltInClient& client, const Clus
 
 }  // namespace
 
-ClientLink linkOf(const ClusterState& state, const std::string& client, NodeId node) {
+ClientLinkState linkStateOf(const ClusterState& state, const std::string& client, NodeId node) {
     const auto fault = state.clientFaults().find(client);
-    if (fault == state.clientFaults().end()) return ClientLink::Good;
-    if (node && NodeSet{fault->second.cutFrom}.contains(node)) return ClientLink::Cut;
-    return fault->second.delay.us != 0 ? ClientLink::Delayed : ClientLink::Good;
+    if (fault == state.clientFaults().end()) return ClientLinkState::Good;
+    if (node && NodeSet{fault->second.cutFrom}.contains(node)) return ClientLinkState::Cut;
+    return fault->second.delay.us != 0 ? ClientLinkState::Delayed : ClientLinkState::Good;
 }
 
 std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTracker& requests) {
@@ -49,16 +51,18 @@ std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTrac
     std::set<std::string> names;
     for (const auto& [connection, view] : state.clients()) {
         if (!view.session) continue;
-        const std::string& name = view.external ? requests.externalName(view.session) : requests.clientOf(view.session);
+        const std::string& name =
+            view.external ? requests.externalName(view.session) : requests.builtInClientOf(view.session);
         const PlacedClient client{view.node, name, connection, view.since, false, view.external};
         names.insert(name);
-        // A frozen node keeps the connection of a client that has moved on, perhaps with a new session.
+        // A frozen node keeps the old connection of a client that has reconnected elsewhere, possibly with a new
+        // session.
         const bool isOwn = !view.external && !name.empty();
         const std::pair key(isOwn ? SessionId() : view.session, isOwn ? name : std::string());
         const auto [at, isNew] = placed.try_emplace(key, out.size());
         if (isNew) {
             out.push_back(client);
-        } else if (out[at->second].since <= client.since) {
+        } else if (out[at->second].connectedSince <= client.connectedSince) {
             out[at->second] = client;
         }
     }
@@ -69,23 +73,23 @@ std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTrac
     }
     const auto& processes = state.recipes().clients();
     for (PlacedClient& client : out) {
-        const auto process = client.external ? processes.end() : processes.find(client.name);
+        const auto process = client.isExternal ? processes.end() : processes.find(client.name);
         client.isFrozen = process != processes.end() && process->second.state == trace::ClientProcessState::Frozen;
-        client.link = linkOf(state, requests.nameAt(client.name, state.seq()), client.node);
+        client.link = linkStateOf(state, requests.nameAt(client.name, state.seq()), client.node);
         const auto isBuiltIn = requests.clients().find(client.name);
-        client.isPinned = !client.external && isBuiltIn != requests.clients().end() && isBuiltIn->second.pinnedNode;
-        if (!client.name.empty()) client.last = requests.history().last(client.name, state.now());
-        if (!client.external && isBuiltIn != requests.clients().end())
-            client.lostAt = lostAt(isBuiltIn->second, client.last, state.now());
+        client.isPinned = !client.isExternal && isBuiltIn != requests.clients().end() && isBuiltIn->second.pinnedNode;
+        if (!client.name.empty()) client.lastRequest = requests.history().lastRequest(client.name, state.now());
+        if (!client.isExternal && isBuiltIn != requests.clients().end())
+            client.sessionLostAt = lostAt(isBuiltIn->second, client.lastRequest, state.now());
     }
     std::ranges::sort(out, {}, [](const PlacedClient& c) { return std::tie(c.node, c.name, c.connection); });
     return out;
 }
 
-NodeId nodeOf(const std::string& client, const ClusterState& state, const RequestTracker& requests) {
+NodeId servingNodeOf(const std::string& client, const ClusterState& state, const RequestTracker& requests) {
     const ClientConnectionState* newest = nullptr;
     for (const auto& [connection, view] : state.clients()) {
-        const bool isSameClient = view.session && !view.external && requests.clientOf(view.session) == client;
+        const bool isSameClient = view.session && !view.external && requests.builtInClientOf(view.session) == client;
         if (isSameClient && (!newest || newest->since <= view.since)) newest = &view;
     }
     return newest ? newest->node : NodeId{};
@@ -95,9 +99,9 @@ std::string pinnedClientOf(NodeId node, const RequestTracker& requests) {
     std::string out;
     VirtualTime from;
     for (const auto& [name, client] : requests.clients()) {
-        if (client.pinnedNode != node || !client.to.isNever() || client.from < from) continue;
+        if (client.pinnedNode != node || !client.closedAt.isNever() || client.startedAt < from) continue;
         out = name;
-        from = client.from;
+        from = client.startedAt;
     }
     return out;
 }

@@ -11,22 +11,23 @@
 namespace qs::app {
 
 /// The state of the link between a client and a node.
-enum class ClientLink : std::uint8_t { Good, Delayed, Cut };
+enum class ClientLinkState : std::uint8_t { Good, Delayed, Cut };
 /// Returns the state of a client's link to `node`. `client` is the name used in commands.
-ClientLink linkOf(const ClusterState& state, const std::string& client, NodeId node);
+ClientLinkState linkStateOf(const ClusterState& state, const std::string& client, NodeId node);
 
 struct PlacedClient {
     NodeId node;
-    std::string name;         ///< The name used in RequestHistory, or empty if unknown.
-    ConnectionId connection;  ///< Null if the client has no connection with a session.
-    VirtualTime since = {};   ///< When the session was established on this connection.
-    bool isPinned = false;    ///< Whether the client connects only to this node.
-    bool external = false;
-    bool isFrozen = false;                    ///< Whether the client process is frozen.
-    ClientLink link = ClientLink::Good;       ///< The state of the link to `node`.
-    std::optional<RequestOutcome> last = {};  ///< The last request and its response.
-    /// When a built-in client lost its session, or nullopt if it has not lost one or has received a response since.
-    std::optional<VirtualTime> lostAt = {};
+    std::string name;                 ///< The name used in RequestHistory, or empty if unknown.
+    ConnectionId connection;          ///< Null if the client has no connection with a session.
+    VirtualTime connectedSince = {};  ///< When the session was established on this connection.
+    bool isPinned = false;            ///< Whether the client connects only to this node.
+    bool isExternal = false;
+    bool isFrozen = false;                           ///< Whether the client process is frozen.
+    ClientLinkState link = ClientLinkState::Good;    ///< The state of the link to `node`.
+    std::optional<RequestOutcome> lastRequest = {};  ///< The last request and its response.
+    /// When a built-in client lost its session. This is nullopt if the client never lost one or has received a response
+    /// since.
+    std::optional<VirtualTime> sessionLostAt = {};
 };
 
 /// The client that a user action applies to.
@@ -39,7 +40,7 @@ struct SelectedClient {
 std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTracker& requests);
 
 /// Returns the node that serves a built-in client, or a null ID if no node does.
-NodeId nodeOf(const std::string& client, const ClusterState& state, const RequestTracker& requests);
+NodeId servingNodeOf(const std::string& client, const ClusterState& state, const RequestTracker& requests);
 
 /// Returns the most recently started active client that is pinned to `node`, or an empty string if there is none.
 std::string pinnedClientOf(NodeId node, const RequestTracker& requests);

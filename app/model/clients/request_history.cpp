@@ -9,7 +9,8 @@ namespace qs::app {
 
 namespace {
 
-/// Truncates the request's data and operations to what briefCommand() can show, because it is copied on every frame.
+/// Truncates the request's data and operations to what elidedCommandText() can show, because the request is copied on
+/// every frame.
 RequestOutcome truncated(RequestOutcome outcome) {
     constexpr std::size_t MaxBytes = 4 * MaxCommandLength;  // up to four bytes per UTF-8 character
     constexpr std::size_t MaxParts = MaxCommandLength / 4;  // each operation takes more than four characters
@@ -27,7 +28,7 @@ RequestOutcome truncated(RequestOutcome outcome) {
 
 }  // namespace
 
-void RequestHistory::begin(std::uint64_t number, RequestOutcome request) {
+void RequestHistory::addPending(std::uint64_t number, RequestOutcome request) {
     std::deque<Entry>& entries = m_entries[request.client];
     entries.push_back({number, truncated(std::move(request))});
     if (entries.size() > MaxRequests) entries.pop_front();
@@ -41,7 +42,7 @@ void RequestHistory::update(std::uint64_t number, const RequestOutcome& request)
     if (entry != entries.end() && entry->number == number) entry->request = truncated(request);
 }
 
-void RequestHistory::rename(const std::string& client, const std::string& name) {
+void RequestHistory::changeClientName(const std::string& client, const std::string& name) {
     auto entries = m_entries.extract(client);
     if (entries.empty()) return;
     entries.key() = name;
@@ -50,7 +51,7 @@ void RequestHistory::rename(const std::string& client, const std::string& name) 
     m_entries.insert(std::move(entries));
 }
 
-std::optional<RequestOutcome> RequestHistory::last(const std::string& client, VirtualTime t) const {
+std::optional<RequestOutcome> RequestHistory::lastRequest(const std::string& client, VirtualTime t) const {
     const auto known = m_entries.find(client);
     if (known == m_entries.end()) return std::nullopt;
     const std::deque<Entry>& entries = known->second;
@@ -58,7 +59,7 @@ std::optional<RequestOutcome> RequestHistory::last(const std::string& client, Vi
                                     [t](const Entry& entry) { return entry.request.requestedAt <= t; });
     if (later == entries.rend()) return std::nullopt;
     const RequestOutcome& request = later->request;
-    if (request.at <= t) return request;
+    if (request.respondedAt <= t) return request;
     RequestOutcome open;
     open.client = request.client;
     open.request = request.request;

@@ -18,12 +18,13 @@ struct RequestOutcome {
     bool isOutcomeKnown = true;      ///< False after connection loss: the request may or may not have taken effect.
     tree::ErrorCode error = tree::ErrorCode::Ok;  ///< For a multi, the error of the operation that failed.
     /// Why the client canceled the request before sending it, or nullopt if the request was sent.
-    std::optional<trace::AbandonReason> canceled = {};
-    std::optional<ReadResult> read = {};  ///< Set for a successful get.
-    NodeId node = {};                     ///< The node that received the request or failed to serve the client.
+    std::optional<trace::AbandonReason> cancelReason = {};
+    std::optional<ReadResult> getResult = {};  ///< Set for a successful get.
+    NodeId node = {};                          ///< The node that received the request or failed to serve the client.
     VirtualTime requestedAt = {};
-    VirtualTime at = VirtualTime::never();  ///< The time of the response, or never() while the request is pending.
-    Zxid zxid = {};  ///< The zxid in the response. For a write, this is the zxid of its transaction.
+    VirtualTime respondedAt =
+        VirtualTime::never();  ///< The time of the response, or never() while the request is pending.
+    Zxid zxid = {};            ///< The zxid in the response. For a write, this is the zxid of its transaction.
 };
 
 class RequestHistory {
@@ -33,12 +34,12 @@ public:
     static constexpr std::size_t MaxExternalClients = 64;
 
     /// Records a pending request. `number` must be greater than that of the client's earlier requests.
-    void begin(std::uint64_t number, RequestOutcome request);
+    void addPending(std::uint64_t number, RequestOutcome request);
     /// Records the response to a request, or the node that received it.
     void update(std::uint64_t number, const RequestOutcome& request);
-    void rename(const std::string& client, const std::string& name);
+    void changeClientName(const std::string& client, const std::string& name);
     /// Returns the client's last request as of time `t`, or nullopt if there was none or it has been evicted.
-    std::optional<RequestOutcome> last(const std::string& client, VirtualTime t) const;
+    std::optional<RequestOutcome> lastRequest(const std::string& client, VirtualTime t) const;
 
 private:
     struct Entry {

@@ -42,12 +42,12 @@ constexpr std::pair<Opcode, ClientVerb> VerbsByOpcode[] = {
 };
 
 /// Returns the lowest-numbered node, which a client tries first, or a null ID if the selection refers to nodes by role.
-NodeId firstOf(const command::Selection& nodes) {
+NodeId firstOf(const command::NodeSelection& nodes) {
     NodeId out;
     for (const command::NodeSelector& each : nodes.set) {
         const bool all = each.kind == command::NodeSelector::Kind::All;
         const NodeId node = all ? NodeId{1} : each.node;
-        if (!node || !nodes.except.empty()) return {};
+        if (!node || !nodes.excluded.empty()) return {};
         if (!out || node < out) out = node;
     }
     return out;
@@ -85,7 +85,7 @@ std::optional<ClientVerb> verbOf(std::int32_t opcode) {
     return std::nullopt;
 }
 
-const std::string& RequestTracker::clientOf(SessionId session) const {
+const std::string& RequestTracker::builtInClientOf(SessionId session) const {
     static const std::string noName;
     if (const auto named = m_names.find(session); named != m_names.end()) return named->second;
     const auto guessed = m_guesses.find(session);
@@ -99,31 +99,31 @@ const std::string& RequestTracker::externalName(SessionId session) const {
 }
 
 const std::string& RequestTracker::nameOf(SessionId session) const {
-    const std::string& isBuiltIn = clientOf(session);
+    const std::string& isBuiltIn = builtInClientOf(session);
     return isBuiltIn.empty() ? externalName(session) : isBuiltIn;
 }
 
 std::string RequestTracker::currentName(std::string client, std::uint64_t seq) const {
-    for (const Renaming& each : m_renamings)
-        if (each.hasSession && each.seq > seq && each.from == client) client = each.to;
+    for (const ClientRename& each : m_renamings)
+        if (each.hasSession && each.seq > seq && each.oldName == client) client = each.newName;
     return client;
 }
 
 std::string RequestTracker::nameAt(std::string client, std::uint64_t seq) const {
     for (auto each = m_renamings.rbegin(); each != m_renamings.rend() && each->seq > seq; ++each)
-        if (each->hasSession && each->to == client) client = each->from;
+        if (each->hasSession && each->newName == client) client = each->oldName;
     return client;
 }
 
-const Renaming* RequestTracker::renamingAt(std::uint64_t seq) const {
-    const auto it = std::ranges::lower_bound(m_renamings, seq, {}, &Renaming::seq);
+const ClientRename* RequestTracker::renameAt(std::uint64_t seq) const {
+    const auto it = std::ranges::lower_bound(m_renamings, seq, {}, &ClientRename::seq);
     return it != m_renamings.end() && it->seq == seq ? &*it : nullptr;
 }
 
 void RequestTracker::apply(const trace::Record& record) {
     const trace::Tables& tables = *m_tables;
     m_responses.clear();
-    for (const RequestKey& key : m_index->aborted())
+    for (const RequestKey& key : m_index->abortedRequests())
         if (auto open = m_inFlight.extract(key)) finishWithConnectionLoss(open.mapped(), record.at);
     if (const auto* issued = trace::as<trace::CommandIssued>(record)) {
         onCommand(record, tables.text(issued->text));
@@ -154,12 +154,12 @@ std::set<std::string_view> RequestTracker::connectedClients() const {
     std::set<std::string_view> out;
     for (const ConnectionId id : m_index->openConnections())
         if (const ConnectionSpan* span = m_index->connection(id); !span->hasExpired)
-            out.insert(clientOf(span->session));
+            out.insert(builtInClientOf(span->session));
     return out;
 }
 
 std::pair<bool, std::uint64_t> RequestTracker::rankOf(const std::string& client) const {
-    return {m_hadSession.contains(client), m_clients.at(client).command};
+    return {m_hadSession.contains(client), m_clients.at(client).startCommandSeq};
 }
 
 void RequestTracker::nameBuiltIn(SessionId session, const std::string& client) {
@@ -167,26 +167,27 @@ void RequestTracker::nameBuiltIn(SessionId session, const std::string& client) {
     m_hadSession.insert(client);
 }
 
-/// Guesses the name of a built-in client's new session from the first client that could have opened it on this node.
+/// Guesses which built-in client owns a new session by picking the first client that could have opened it on this node.
 void RequestTracker::onOpened(const trace::Record& record, const trace::SessionOpened& opened) {
     const auto given = m_connectionNames.extract(opened.connection);
     if (const auto known = m_externalNames.find(opened.session); known != m_externalNames.end()) {
-        const std::string program = programOf(known->second);
+        const std::string program = programNameOf(known->second);
         if (program != known->second) nameExternal(opened.session, program);  // the client has reconnected
     } else if (given) {
         nameExternal(opened.session, given.mapped());
     }
     if (const ConnectionSpan* span = m_index->connection(opened.connection); span && span->external) return;
-    if (const auto known = m_clients.find(clientOf(opened.session)); known != m_clients.end()) {
-        // The leader that expired the session failed before it could close it.
-        std::erase_if(known->second.lost, [&](const LostSession& lost) { return lost.session == opened.session; });
+    if (const auto known = m_clients.find(builtInClientOf(opened.session)); known != m_clients.end()) {
+        // The session survived because the leader that expired it failed before closing it.
+        std::erase_if(known->second.lostSessions,
+                      [&](const LostSession& lost) { return lost.session == opened.session; });
         return;
     }
     std::optional<std::pair<bool, std::uint64_t>> first;
     const std::set<std::string_view> connected = connectedClients();
     for (const auto& [name, client] : m_clients) {
         const bool elsewhere = client.pinnedNode && client.pinnedNode != record.node;
-        if (elsewhere || !client.to.isNever() || connected.contains(name)) continue;
+        if (elsewhere || !client.closedAt.isNever() || connected.contains(name)) continue;
         if (first && *first < rankOf(name)) continue;
         first = rankOf(name);
         m_guesses[opened.session] = name;
@@ -195,8 +196,8 @@ void RequestTracker::onOpened(const trace::Record& record, const trace::SessionO
 
 void RequestTracker::onExpired(SessionId session, VirtualTime at) {
     std::erase_if(m_named, [session](const auto& named) { return named.second == session; });
-    const auto client = m_clients.find(clientOf(session));
-    if (client != m_clients.end()) client->second.lost.push_back({session, at});
+    const auto client = m_clients.find(builtInClientOf(session));
+    if (client != m_clients.end()) client->second.lostSessions.push_back({session, at});
 }
 
 void RequestTracker::onCommand(const trace::Record& record, const std::string& text) {
@@ -205,7 +206,7 @@ void RequestTracker::onCommand(const trace::Record& record, const std::string& t
     const auto parsed = command::parse(text);
     if (!parsed) return;
     if (const auto* named = std::get_if<command::NameClient>(&*parsed)) onNamed(record, *named);
-    if (const auto* start = std::get_if<command::ClientStart>(&*parsed)) {
+    if (const auto* start = std::get_if<command::StartClient>(&*parsed)) {
         const auto& set = start->nodes.set;
         const bool isPinned = !start->nodes.isGroup() && set.size() == 1 && set.front().node;
         const BuiltInClient newClient{start->chroot, isPinned ? set.front().node : NodeId{}, firstOf(start->nodes),
@@ -219,7 +220,7 @@ void RequestTracker::onCommand(const trace::Record& record, const std::string& t
         tracked.request.client = request->client;
         tracked.request.request = *request;
         tracked.request.requestedAt = record.at;
-        m_history.begin(tracked.number, tracked.request);
+        m_history.addPending(tracked.number, tracked.request);
         std::deque<TrackedRequest>& waiting = m_waiting[request->client];
         waiting.push_back(std::move(tracked));
         if (waiting.size() > MaxWaiting) waiting.pop_front();
@@ -238,7 +239,7 @@ void RequestTracker::onNamed(const trace::Record& record, const command::NameCli
     m_renamings.push_back({record.seq, before, named.name, hasSession});
     if (!hasSession) return;
     for (auto& [session, name] : m_externalNames)
-        if (name == before || programOf(name) == before)
+        if (name == before || programNameOf(name) == before)
             renameExternal(session, named.name + name.substr(before.size()));
 }
 
@@ -258,7 +259,7 @@ void RequestTracker::renameExternal(SessionId session, const std::string& name) 
     std::string& known = m_externalNames[session];
     for (auto& [call, tracked] : m_inFlight)
         if (tracked.external && tracked.request.client == known) tracked.request.client = name;
-    m_history.rename(known, name);
+    m_history.changeClientName(known, name);
     known = name;
 }
 
@@ -355,7 +356,7 @@ void RequestTracker::onExternalCall(const trace::Record& record, const trace::Cl
     tracked.request.request.path = path;
     tracked.request.node = record.node;
     tracked.request.requestedAt = record.at;
-    m_history.begin(tracked.number, tracked.request);
+    m_history.addPending(tracked.number, tracked.request);
     m_inFlight[{call.connection, call.xid}] = std::move(tracked);
 }
 
@@ -375,10 +376,11 @@ void RequestTracker::onReturn(const trace::Record& record, const trace::ClientRe
     if (verb == ClientVerb::Get && ok && !tracked.external) {
         const std::string& path = tables.text(tracked.path);
         const check::DurableVersions::Versions& versions = m_disks.versions(record.node, path);
-        tracked.request.read = versions.empty() ? readResult(path, m_index->applied(record.node), m_committed, tables)
-                                                : readResult(versions, tables);
+        tracked.request.getResult = versions.empty()
+                                        ? readResult(path, m_index->lastApplied(record.node), m_committed, tables)
+                                        : readResult(versions, tables);
     }
-    if (verb == ClientVerb::Close && ok) m_clients[tracked.request.client].to = record.at;
+    if (verb == ClientVerb::Close && ok) m_clients[tracked.request.client].closedAt = record.at;
     finish(std::move(tracked), record.at);
 }
 
@@ -395,18 +397,18 @@ void RequestTracker::onAbandoned(const trace::Record& record, const trace::Reque
     const auto tracked = std::ranges::find(waiting, abandoned.request, &TrackedRequest::number);
     if (tracked == waiting.end()) return;
     tracked->request.node = record.node;
-    if (abandoned.outcome == trace::AbandonReason::Unknown) {
+    if (abandoned.outcome == trace::AbandonReason::OutcomeUnknown) {
         tracked->request.isOutcomeKnown = false;
     } else {
         tracked->request.error = OperationTimeout;
-        tracked->request.canceled = abandoned.outcome;
+        tracked->request.cancelReason = abandoned.outcome;
     }
     finish(std::move(*tracked), record.at);
     waiting.erase(tracked);
 }
 
 void RequestTracker::finish(TrackedRequest tracked, VirtualTime at) {
-    tracked.request.at = at;
+    tracked.request.respondedAt = at;
     m_history.update(tracked.number, tracked.request);
     if (!tracked.external) m_responses.push_back(std::move(tracked.request));
 }

@@ -29,21 +29,21 @@ struct BuiltInClient {
     std::string chroot;  ///< The prefix of the client's paths. May be empty.
     NodeId pinnedNode;   ///< The only node that the client connects to, or null if it can use several.
     NodeId firstNode;    ///< The node that the client tries first, or null if unknown.
-    VirtualTime from;
-    std::uint64_t command = 0;              ///< Sequence number of the command that started the client.
-    VirtualTime to = VirtualTime::never();  ///< never() until the client closes its session.
+    VirtualTime startedAt;
+    std::uint64_t startCommandSeq = 0;            ///< Sequence number of the command that started the client.
+    VirtualTime closedAt = VirtualTime::never();  ///< never() until the client closes its session.
     std::uint64_t requestCount = 0;
     bool isClosing = false;  ///< The client is closing its session and accepts no more requests.
     /// Expired sessions, oldest first. The client opens a new session after each.
-    std::vector<LostSession> lost = {};
+    std::vector<LostSession> lostSessions = {};
 };
 
 /// A `name` command that renamed an external client.
-struct Renaming {
+struct ClientRename {
     std::uint64_t seq = 0;  ///< The record of the command.
-    std::string from;
-    std::string to;
-    bool hasSession = true;  ///< Only clients with a session appear in the views under their names.
+    std::string oldName;
+    std::string newName;
+    bool hasSession = true;  ///< Whether the client had a session. Views show names only for such clients.
 };
 
 /// Returns the command verb for an opcode, or nullopt for calls that a client makes on its own, such as setWatches.
@@ -67,7 +67,7 @@ public:
     const RequestHistory& history() const { return m_history; }
     /// Returns the name of the session's built-in client, or an empty string if the client is external or not known
     /// yet. The name is a guess until the client sends its first request.
-    const std::string& clientOf(SessionId session) const;
+    const std::string& builtInClientOf(SessionId session) const;
     /// Returns the name of an external session, such as "client 1", or an empty string if the session is not tracked.
     const std::string& externalName(SessionId session) const;
     /// Returns the name that commands use for the session's client, built-in or external, or an empty string if it has
@@ -81,7 +81,7 @@ public:
     /// Returns the number of times that a client has been renamed.
     std::size_t renameCount() const { return m_renamings.size(); }
     /// Returns the rename performed by record `seq`, or nullptr.
-    const Renaming* renamingAt(std::uint64_t seq) const;
+    const ClientRename* renameAt(std::uint64_t seq) const;
 
 private:
     struct TrackedRequest {
@@ -97,7 +97,7 @@ private:
     void onOpened(const trace::Record& record, const trace::SessionOpened& opened);
     void onExpired(SessionId session, VirtualTime at);
     void nameBuiltIn(SessionId session, const std::string& client);
-    /// Returns the names of the connected built-in clients. The views point into this tracker.
+    /// Returns the names of the connected built-in clients. The string views refer to this tracker's storage.
     std::set<std::string_view> connectedClients() const;
     /// Returns a sort key for guessing which client opened a session. Clients that have never had a session come first,
     /// and ties are broken by start order.
@@ -119,7 +119,7 @@ private:
     const trace::Tables* m_tables = nullptr;
     std::vector<RequestOutcome> m_responses;
     std::map<ConnectionId, std::string> m_connectionNames;  ///< Names of external clients that have no session yet.
-    std::vector<Renaming> m_renamings;                      ///< Oldest first.
+    std::vector<ClientRename> m_renamings;                  ///< Oldest first.
     std::map<SessionId, std::string> m_names;               ///< Client names confirmed by a call.
     std::map<SessionId, std::string> m_guesses;             ///< Guessed client names for sessions with no call yet.
     std::set<std::string> m_hadSession;                     ///< Every name that has ever been in m_names.

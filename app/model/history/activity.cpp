@@ -8,71 +8,71 @@ namespace qs::app {
 
 namespace {
 
-Service serviceOf(const NodeSpan& node, bool readOnly) {
-    if (!node.alive) return Service::Down;
-    if (node.frozen) return Service::Frozen;
-    if (node.serving) return Service::Serving;
-    return readOnly ? Service::ReadOnly : Service::NotServing;
+ServiceState serviceOf(const NodeSpan& node, bool readOnly) {
+    if (!node.alive) return ServiceState::Down;
+    if (node.frozen) return ServiceState::Frozen;
+    if (node.serving) return ServiceState::Serving;
+    return readOnly ? ServiceState::ReadOnly : ServiceState::NotServing;
 }
 
 }  // namespace
 
-void Bucket::merge(const Bucket& later) {
+void ActivityBucket::merge(const ActivityBucket& later) {
     QS_CHECK(end() == later.begin && nodes.size() == later.nodes.size());
     width = width + later.width;
-    committed += later.committed;
-    elections += later.elections;
-    writes.merge(later.writes);
-    outstanding = std::max(outstanding, later.outstanding);
+    commitCount += later.commitCount;
+    electionCount += later.electionCount;
+    writeLatency.merge(later.writeLatency);
+    outstandingProposals = std::max(outstandingProposals, later.outstandingProposals);
     for (std::size_t i = 0; i < nodes.size(); ++i) {
         nodes[i].lag = std::max(nodes[i].lag, later.nodes[i].lag);
-        nodes[i].inFlight = std::max(nodes[i].inFlight, later.nodes[i].inFlight);
+        nodes[i].inFlightCount = std::max(nodes[i].inFlightCount, later.nodes[i].inFlightCount);
     }
 }
 
 Activity::Activity(const Membership& membership, const trace::Tables& tables, const IntervalIndex& intervals,
-                   const ClientIndex& clients, const ClusterState& before)
+                   const ClientIndex& clients, const ClusterState& stateBefore)
     : m_tables(tables),
       m_intervals(intervals),
       m_clients(clients),
-      m_before(before),
-      m_nodes(membership.all().nodes()),
+      m_before(stateBefore),
+      m_nodes(membership.allMembers().nodes()),
       m_applied(m_nodes.size()),
       m_levels(m_nodes.size()) {
     for (std::size_t i = 0; i < m_nodes.size(); ++i) {
         m_indexOf[m_nodes[i]] = i;
-        m_outages.open({Service::Down, m_nodes[i], {}}, {});
+        m_outages.open({ServiceState::Down, m_nodes[i], {}}, {});
     }
 }
 
 void Activity::apply(const trace::Record& r) {
-    if (trace::as<trace::EpochEstablished>(r)) ++ensureBucket(r.at).elections;
-    if (trace::as<trace::Committed>(r)) ++ensureBucket(r.at).committed;
+    if (trace::as<trace::EpochEstablished>(r)) ++ensureBucket(r.at).electionCount;
+    if (trace::as<trace::Committed>(r)) ++ensureBucket(r.at).commitCount;
     applyToBands(r);
     applyToQueues(r);
     applyToLags(r);
     const auto* response = trace::as<trace::ClientReturn>(r);
     if (!response) return;
-    const auto request = m_clients.pending().find({response->connection, response->xid});
-    if (request != m_clients.pending().end() && request->second.isWrite)
-        ensureBucket(r.at).writes.add((r.at - request->second.receivedAt).us);
+    const auto request = m_clients.pendingRequests().find({response->connection, response->xid});
+    if (request != m_clients.pendingRequests().end() && request->second.isWrite)
+        ensureBucket(r.at).writeLatency.add((r.at - request->second.receivedAt).us);
 }
 
 void Activity::applyToBands(const trace::Record& r) {
     for (const FaultSpan& fault : m_intervals.faultsChangedBy(r.seq)) {
-        if (fault.begin == r.seq) m_faults.open({fault.kind, fault.from, fault.to}, r.at, fault.endAt);
-        if (fault.end == r.seq) m_faults.close({fault.kind, fault.from, fault.to}, r.at);
+        if (fault.beginSeq == r.seq) m_faults.open({fault.kind, fault.from, fault.to}, r.at, fault.endAt);
+        if (fault.endSeq == r.seq) m_faults.close({fault.kind, fault.from, fault.to}, r.at);
     }
     if (!m_indexOf.contains(r.node)) return;
     const NodeSpan& node = m_intervals.spans(r.node).back();
     const auto* readOnly = trace::as<trace::ReadOnlyChanged>(r);
     if (node.seq != r.seq && !readOnly) return;
     const bool wasReadOnly = m_before.node(r.node).zab.readOnly;
-    const Service was = serviceOf(m_intervals.spanAt(r.node, r.seq - 1), wasReadOnly);
-    const Service now = serviceOf(node, readOnly ? readOnly->on : wasReadOnly);
+    const ServiceState was = serviceOf(m_intervals.spanAt(r.node, r.seq - 1), wasReadOnly);
+    const ServiceState now = serviceOf(node, readOnly ? readOnly->on : wasReadOnly);
     if (now == was) return;
     m_outages.close({was, r.node, {}}, r.at);
-    if (now != Service::Serving) m_outages.open({now, r.node, {}}, r.at);
+    if (now != ServiceState::Serving) m_outages.open({now, r.node, {}}, r.at);
 }
 
 void Activity::advance(VirtualTime time) {
@@ -87,15 +87,15 @@ VirtualTime Activity::end() const {
 
 /// Returns the bucket that contains time `at`, adding buckets with the current values as needed. Requires: `at` is not
 /// before the last bucket.
-Bucket& Activity::ensureBucket(VirtualTime at) {
+ActivityBucket& Activity::ensureBucket(VirtualTime at) {
     while (m_recent.empty() || m_recent.back().end() <= at) {
-        Bucket next;
+        ActivityBucket next;
         next.begin = end();
         next.width = BucketWidth;
-        next.outstanding = m_outstanding;
+        next.outstandingProposals = m_outstanding;
         next.nodes = m_levels;
         m_recent.push_back(std::move(next));
-        if (m_recent.size() > MaxRecent) archiveOldestBucket();
+        if (m_recent.size() > MaxRecentBuckets) archiveOldestBucket();
     }
     return m_recent.back();
 }
@@ -107,9 +107,9 @@ void Activity::archiveOldestBucket() {
         m_old.push_back(std::move(m_recent.front()));
     }
     m_recent.pop_front();
-    if (m_old.size() < MaxOld || m_old.back().width < m_oldWidth) return;
-    std::vector<Bucket> wider;
-    wider.reserve(MaxOld);
+    if (m_old.size() < MaxOldBuckets || m_old.back().width < m_oldWidth) return;
+    std::vector<ActivityBucket> wider;
+    wider.reserve(MaxOldBuckets);
     for (std::size_t i = 0; i < m_old.size(); ++i) {
         if (i % 2 == 0) {
             wider.push_back(std::move(m_old[i]));
@@ -121,13 +121,14 @@ void Activity::archiveOldestBucket() {
     m_oldWidth = m_oldWidth + m_oldWidth;
 }
 
-std::vector<Bucket> Activity::between(VirtualTime from, VirtualTime to, VirtualTime minWidth, int maxCount) const {
+std::vector<ActivityBucket> Activity::bucketsBetween(VirtualTime from, VirtualTime to, VirtualTime minWidth,
+                                                     int maxCount) const {
     QS_CHECK(maxCount > 0);
     VirtualTime step = BucketWidth;
     while (step < minWidth || (to - from).us / step.us >= maxCount)
         step = step + step;
-    std::vector<Bucket> out;
-    const auto append = [&](const Bucket& bucket) {
+    std::vector<ActivityBucket> out;
+    const auto append = [&](const ActivityBucket& bucket) {
         if (bucket.end() <= from || bucket.begin >= to) return;
         if (!out.empty() && out.back().begin.us / step.us == bucket.begin.us / step.us) {
             out.back().merge(bucket);
@@ -142,9 +143,9 @@ std::vector<Bucket> Activity::between(VirtualTime from, VirtualTime to, VirtualT
     return out;
 }
 
-std::int64_t Activity::electionsBefore(VirtualTime time) const {
+std::int64_t Activity::electionCountBefore(VirtualTime time) const {
     std::int64_t count = 0;
-    const auto add = [&](const Bucket& bucket) { count += bucket.begin < time ? bucket.elections : 0; };
+    const auto add = [&](const ActivityBucket& bucket) { count += bucket.begin < time ? bucket.electionCount : 0; };
     std::for_each(m_old.begin(), m_old.end(), add);
     std::for_each(m_recent.begin(), m_recent.end(), add);
     return count;
@@ -178,22 +179,22 @@ void Activity::applyToQueues(const trace::Record& r) {
 void Activity::adjustInFlight(VirtualTime at, NodeId to, int delta) {
     const auto it = m_indexOf.find(to);
     if (it == m_indexOf.end()) return;
-    Bucket& bucket = ensureBucket(at);
-    std::int32_t& level = m_levels[it->second].inFlight;
+    ActivityBucket& bucket = ensureBucket(at);
+    std::int32_t& level = m_levels[it->second].inFlightCount;
     level += delta;
-    std::int32_t& highest = bucket.nodes[it->second].inFlight;
+    std::int32_t& highest = bucket.nodes[it->second].inFlightCount;
     highest = std::max(highest, level);
 }
 
 /// Sets the number of outstanding proposals for `leader`. It is 0 for a former leader, because the next leader decides
 /// those proposals.
 void Activity::setOutstanding(VirtualTime at, NodeId leader, int open) {
-    Bucket& bucket = ensureBucket(at);
+    ActivityBucket& bucket = ensureBucket(at);
     m_outstandingByLeader[leader] = open;
     m_outstanding = 0;
     for (const auto& [node, count] : m_outstandingByLeader)
         m_outstanding += count;
-    bucket.outstanding = std::max(bucket.outstanding, m_outstanding);
+    bucket.outstandingProposals = std::max(bucket.outstandingProposals, m_outstanding);
 }
 
 // --- Lag -----------------------------------------------------------------------------------------------------------
@@ -217,7 +218,7 @@ void Activity::applyToLags(const trace::Record& r) {
 }
 
 void Activity::setLags(VirtualTime at) {
-    Bucket& bucket = ensureBucket(at);
+    ActivityBucket& bucket = ensureBucket(at);
     for (std::size_t i = 0; i < m_nodes.size(); ++i) {
         // A replica may have applied transactions from its log that no leader has committed yet.
         const std::int64_t missing = m_decided.count - m_applied[i].count;

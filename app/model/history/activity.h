@@ -18,34 +18,34 @@ namespace qs::app {
 inline constexpr VirtualTime BucketWidth = VirtualTime::ofMs(250);
 
 /// A node's availability to clients. Serving means leading, following or observing in an established epoch.
-enum class Service : std::uint8_t { Serving, ReadOnly, NotServing, Frozen, Down };
+enum class ServiceState : std::uint8_t { Serving, ReadOnly, NotServing, Frozen, Down };
 
 struct NodeActivity {
-    std::int32_t lag = 0;       ///< The number of committed transactions that the node has not applied.
-    std::int32_t inFlight = 0;  ///< The number of messages in flight to the node, excluding heartbeats.
+    std::int32_t lag = 0;            ///< The number of committed transactions that the node has not applied.
+    std::int32_t inFlightCount = 0;  ///< The number of messages in flight to the node, excluding heartbeats.
 };
 
 /// The activity in one interval of virtual time. Lag, in-flight messages and outstanding proposals are peak values.
-struct Bucket {
+struct ActivityBucket {
     VirtualTime begin;
     VirtualTime width;
-    std::int64_t committed = 0;       ///< number of Committed records
-    std::int32_t elections = 0;       ///< number of epochs established
-    LatencyHistogram writes;          ///< Write latency, from arrival at a replica to the response.
-    std::int32_t outstanding = 0;     ///< The number of uncommitted proposals.
-    std::vector<NodeActivity> nodes;  ///< Per-node values, in the order of Activity::nodes().
+    std::int64_t commitCount = 0;           ///< number of Committed records
+    std::int32_t electionCount = 0;         ///< number of epochs established
+    LatencyHistogram writeLatency;          ///< Write latency, from arrival at a replica to the response.
+    std::int32_t outstandingProposals = 0;  ///< The number of uncommitted proposals.
+    std::vector<NodeActivity> nodes;        ///< Per-node values, in the order of Activity::nodes().
 
     VirtualTime end() const { return begin + width; }
     /// Extends this bucket by `later`. Requires: `later` begins where this bucket ends.
-    void merge(const Bucket& later);
+    void merge(const ActivityBucket& later);
 };
 
 class Activity final : public Projection {
 public:
-    /// Requires: `intervals` receives each record before this projection, and `clients` and `before` receive it
-    /// afterwards.
+    /// Requires: `intervals` receives each record before this projection, and `clients` and `stateBefore` receive it
+    /// afterward.
     Activity(const Membership& membership, const trace::Tables& tables, const IntervalIndex& intervals,
-             const ClientIndex& clients, const ClusterState& before);
+             const ClientIndex& clients, const ClusterState& stateBefore);
 
     void apply(const trace::Record& r) override;
     /// Extends the time range to `time` when there are no new records.
@@ -54,21 +54,22 @@ public:
     const std::vector<NodeId>& nodes() const { return m_nodes; }
     const BandList<FaultKind>& faults() const { return m_faults; }
     /// Returns the intervals in which a node was in any state but Serving. A node is Down until it first starts.
-    const BandList<Service>& outages() const { return m_outages; }
+    const BandList<ServiceState>& outages() const { return m_outages; }
     /// Returns the end of the newest bucket, which is the only one that can still change.
     VirtualTime end() const;
-    /// Returns the buckets that overlap the range. They are merged until all but the last are at least `minWidth` wide
-    /// and there are at most `maxCount` + 1 of them. Buckets are aligned to multiples of their width so that they do
-    /// not flicker as the range moves. Requires: maxCount > 0.
-    std::vector<Bucket> between(VirtualTime from, VirtualTime to, VirtualTime minWidth, int maxCount) const;
+    /// Returns the buckets that overlap the range. Adjacent buckets are merged until there are at most `maxCount` + 1
+    /// and all but the last are at least `minWidth` wide. Buckets are aligned to multiples of their width so that they
+    /// do not flicker as the range moves. Requires: maxCount > 0.
+    std::vector<ActivityBucket> bucketsBetween(VirtualTime from, VirtualTime to, VirtualTime minWidth,
+                                               int maxCount) const;
     /// Returns the number of epochs established before `time`, at bucket granularity.
-    std::int64_t electionsBefore(VirtualTime time) const;
+    std::int64_t electionCountBefore(VirtualTime time) const;
 
-    static constexpr std::size_t MaxRecent = 1200;
-    static constexpr std::size_t MaxOld = 1200;
+    static constexpr std::size_t MaxRecentBuckets = 1200;
+    static constexpr std::size_t MaxOldBuckets = 1200;
 
 private:
-    Bucket& ensureBucket(VirtualTime at);
+    ActivityBucket& ensureBucket(VirtualTime at);
     void archiveOldestBucket();
     void applyToBands(const trace::Record& r);
     void applyToQueues(const trace::Record& r);
@@ -84,7 +85,7 @@ private:
     std::vector<NodeId> m_nodes;
     std::map<NodeId, std::size_t> m_indexOf;
     BandList<FaultKind> m_faults;
-    BandList<Service> m_outages;
+    BandList<ServiceState> m_outages;
     HistoryPositions m_positions;
     std::vector<HistoryPosition> m_applied;  ///< The last transaction applied by each node, in the order of m_nodes.
     HistoryPosition m_decided;               ///< The last committed transaction.
@@ -92,8 +93,8 @@ private:
     std::vector<NodeActivity> m_levels;  ///< The current values for each node, in the order of m_nodes.
     std::int32_t m_outstanding = 0;
 
-    std::vector<Bucket> m_old;  ///< Buckets older than m_recent. All but the last are m_oldWidth wide.
-    std::deque<Bucket> m_recent;
+    std::vector<ActivityBucket> m_old;  ///< Buckets older than m_recent. All but the last are m_oldWidth wide.
+    std::deque<ActivityBucket> m_recent;
     VirtualTime m_oldWidth = BucketWidth;
 };
 

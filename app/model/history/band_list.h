@@ -44,11 +44,11 @@ public:
         band.end = std::min(band.end, at);
         if (band.end <= band.begin) return;
         m_closed.push_back(band);
-        if (m_closed.size() > MaxClosed) compact(at);
+        if (m_closed.size() > MaxClosedBands) compact(at);
     }
 
     /// Returns the bands that overlap the range from `from` to `to`, sorted by `begin`.
-    std::vector<Band<Kind>> between(VirtualTime from, VirtualTime to) const {
+    std::vector<Band<Kind>> bandsBetween(VirtualTime from, VirtualTime to) const {
         std::vector<Band<Kind>> out;
         const auto append = [&](const Band<Kind>& band) {
             if (band.begin < to && band.end > from) out.push_back(band);
@@ -60,13 +60,13 @@ public:
         return out;
     }
 
-    static constexpr std::size_t MaxClosed = 2048;
+    static constexpr std::size_t MaxClosedBands = 2048;
     /// Bands that ended within this window are never merged with earlier ones.
     static constexpr VirtualTime RecentWindow = VirtualTime::ofMs(120'000);
 
 private:
     void compact(VirtualTime now) {
-        while (m_closed.size() > MaxClosed / 2 && m_gap.us < now.us) {
+        while (m_closed.size() > MaxClosedBands / 2 && m_gap.us < now.us) {
             mergeNearby(now);
             m_gap = VirtualTime{m_gap.us * 2};
         }

@@ -44,7 +44,7 @@ StepDownReason stepDownReason(const trace::Record& r, const NodeState& before, c
     if (fired) return reasonForTimeout(fired->timer, before.zab.role);
     if (before.zab.role == Role::Leading) {
         // A leader steps down before using the last counter value, because the next zxid would overflow into the epoch.
-        const bool isExhausted = before.logged.counter() + 1 == std::numeric_limits<std::uint32_t>::max();
+        const bool isExhausted = before.lastLoggedZxid.counter() + 1 == std::numeric_limits<std::uint32_t>::max();
         return isExhausted ? StepDownReason::ZxidRollover : StepDownReason::Unknown;
     }
     if (isImmediate && !trace::as<trace::CommandIssued>(*cause)) return StepDownReason::Unknown;
@@ -66,36 +66,37 @@ NodeSet reachableVoters(NodeId node, const ClusterState& state, const std::set<L
 
 namespace {
 
-/// Sets `rival` to a proposer whose client requested a value other than the chosen one, if there is one.
+/// Returns the details of a Paxos step. For ValueChosen, sets `rival` to a proposer whose client requested a different
+/// value, if there is one.
 PaxosStepInfo paxosStepInfo(const trace::Record& r, const ClusterState& before, NodeId& rival) {
     const PaxosState& paxos = before.paxos();
     const PaxosNodeState& node = paxos.node(r.node);
     PaxosStepInfo out;
-    out.hasLostVotes = paxos.hasLostVotes();
-    out.hasLearned = node.learned.index != 0;
+    out.hasLostAcceptorState = paxos.hasLostAcceptorState();
+    out.hasLearned = node.learnedValue.index != 0;
     const auto missing = [&](Ballot ballot, NodeSet BallotState::*role) {
         const auto known = paxos.ballots().find(ballot);
         NodeSet nodes = known == paxos.ballots().end() ? NodeSet() : known->second.*role;
         nodes.insert(r.node);
         for (const NodeId each : nodes.nodes())
-            if (role == &BallotState::promised && paxos.node(each).isFaulty) nodes.erase(each);
-        return paxos.neededForQuorum(nodes);
+            if (role == &BallotState::promisedBy && paxos.node(each).isAcceptedValueUnreadable) nodes.erase(each);
+        return paxos.acceptorsNeededForQuorum(nodes);
     };
     if (const auto* promised = trace::as<trace::BallotPromised>(r)) {
-        out.value = node.accepted;
-        out.ballot = node.acceptedIn;
-        out.isFaulty = node.isFaulty;
-        out.acceptorsNeeded = missing(promised->ballot, &BallotState::promised);
+        out.value = node.acceptedValue;
+        out.acceptedBallot = node.acceptedBallot;
+        out.isAcceptedValueUnreadable = node.isAcceptedValueUnreadable;
+        out.acceptorsNeeded = missing(promised->ballot, &BallotState::promisedBy);
     } else if (const auto* accepted = trace::as<trace::ValueAccepted>(r)) {
-        out.acceptorsNeeded = missing(accepted->ballot, &BallotState::accepted);
+        out.acceptorsNeeded = missing(accepted->ballot, &BallotState::acceptedBy);
     } else if (const auto* proposed = trace::as<trace::ValueProposed>(r)) {
         out.value = node.requestedValue;
         out.isReportedByQuorum = paxos.isReportedByQuorum(r.node, proposed->from);
     } else if (trace::as<trace::BallotAbandoned>(r)) {
         out.value = node.requestedValue;
-        out.failedBallots = paxos.failedBallots() + 1;
+        out.failedBallots = paxos.failedBallotCount() + 1;
     } else if (const auto* chosen = trace::as<trace::ValueChosen>(r)) {
-        if (!paxos.chosen().empty()) out.previouslyChosen = paxos.chosen().back().value;
+        if (!paxos.chosenValues().empty()) out.previouslyChosen = paxos.chosenValues().back().value;
         for (const NodeId proposer : paxos.rules().proposers.nodes()) {
             const trace::TextRef wants = paxos.node(proposer).requestedValue;
             if (wants.index == 0 || wants == chosen->value || !before.node(proposer).alive) continue;
@@ -108,18 +109,18 @@ PaxosStepInfo paxosStepInfo(const trace::Record& r, const ClusterState& before, 
 
 /// The events that never get a caption.
 using UncaptionedEvents =
-    trace::Family<trace::CommandIssued, trace::MessageSent, trace::MessageHeld, trace::MessageReleased,
-                  trace::ConnectionOpened, trace::ConnectionClosed, trace::TimerSet, trace::TimerFired,
-                  trace::TxnLogged, trace::Persisted, trace::EpochProposed, trace::ProposalAcked, trace::Applied,
-                  trace::TreeReset, trace::ServingStopped, trace::ClientCall, trace::UnsupportedOpcode, trace::WatchSet,
-                  trace::WatchRemoved, trace::ResponseReceived, trace::SessionNamed, trace::RecipeChanged,
-                  trace::Notice, trace::DiskRead, trace::SnapshotStarted, trace::PacketRejected, trace::Authenticated,
-                  trace::WatchRestored>;
+    trace::EventFamily<trace::CommandIssued, trace::MessageSent, trace::MessageHeld, trace::MessageReleased,
+                       trace::ConnectionOpened, trace::ConnectionClosed, trace::TimerSet, trace::TimerFired,
+                       trace::TxnLogged, trace::Persisted, trace::EpochProposed, trace::ProposalAcked, trace::Applied,
+                       trace::TreeReset, trace::ServingStopped, trace::ClientCall, trace::UnsupportedOpcode,
+                       trace::WatchSet, trace::WatchRemoved, trace::ResponseReceived, trace::SessionNamed,
+                       trace::RecipeChanged, trace::Notice, trace::DiskRead, trace::SnapshotStarted,
+                       trace::PacketRejected, trace::Authenticated, trace::WatchRestored>;
 
 class CaptionBuilder {
 public:
     CaptionBuilder(const trace::Record& r, const CaptionContext& context)
-        : m_r(r), m_before(context.before), m_context(context) {}
+        : m_r(r), m_before(context.stateBefore), m_context(context) {}
 
     std::optional<Caption> build() const {
         return std::visit(
@@ -141,20 +142,21 @@ public:
                 [&](const trace::NodeThawed&) { return make(CaptionKind::Thawed); },
                 [&](const trace::LinkChanged& e) { return link(e); },
                 [&](const trace::HoldChanged& e) {
-                    return onLink(e.on ? CaptionKind::Held : CaptionKind::HoldEnded, {e.from, e.to});
+                    return onLink(e.on ? CaptionKind::HoldStarted : CaptionKind::HoldEnded, {e.from, e.to});
                 },
                 [&](const trace::LinkDelayed& e) {
-                    return onLink(e.by.us != 0 ? CaptionKind::Slowed : CaptionKind::FaultCleared, {e.from, e.to});
+                    return onLink(e.by.us != 0 ? CaptionKind::TimingFault : CaptionKind::FaultCleared, {e.from, e.to});
                 },
                 [&](const trace::LinkClogged& e) {
-                    return onLink(e.until > m_r.at ? CaptionKind::Slowed : CaptionKind::FaultCleared, {e.from, e.to});
+                    return onLink(e.until > m_r.at ? CaptionKind::TimingFault : CaptionKind::FaultCleared,
+                                  {e.from, e.to});
                 },
                 [&](const trace::NodeSlowed& e) {
-                    return make(e.cost.us != 0 ? CaptionKind::Slowed : CaptionKind::FaultCleared);
+                    return make(e.cost.us != 0 ? CaptionKind::TimingFault : CaptionKind::FaultCleared);
                 },
                 [&](const trace::ClockChanged& e) {
                     const bool isAccurate = e.offset.us == 0 && e.perMille == 1000;
-                    return make(isAccurate ? CaptionKind::FaultCleared : CaptionKind::Slowed);
+                    return make(isAccurate ? CaptionKind::FaultCleared : CaptionKind::TimingFault);
                 },
                 [&](const trace::DiskChanged& e) {
                     return make(e.state == trace::DiskState::Ok ? CaptionKind::FaultCleared : CaptionKind::DiskFault);
@@ -165,7 +167,8 @@ public:
                 [&](const trace::ReadOnlyChanged& e) { return e.on ? make(CaptionKind::ReadOnly) : none(); },
                 [&](const trace::MessageReceived& e) { return rejected(e); },
                 [&](const trace::MessageDropped& e) {
-                    return e.reason == trace::DropReason::Lost ? message(CaptionKind::MessageLost, e.sent) : none();
+                    return e.reason == trace::DropReason::DroppedByCommand ? message(CaptionKind::MessageLost, e.sent)
+                                                                           : none();
                 },
                 [&](const trace::ServingStarted&) { return serving(); },
                 [&](const trace::ClientConnected&) { return clientAdded(); },
@@ -173,8 +176,8 @@ public:
                 [&](const trace::ClientReturn& e) { return readServed(e); },
                 [&](const trace::RequestAbandoned&) { return abandoned(); },
                 [&](const trace::ValueSubmitted&) {
-                    // Otherwise a ballot starts.
-                    return m_before.paxos().node(m_r.node).isBusy ? paxosStep() : none();
+                    // An idle proposer starts a ballot instead, which gets its own caption.
+                    return m_before.paxos().node(m_r.node).isBallotInProgress ? paxosStep() : none();
                 },
                 [&](const trace::VotesRead& e) { return e.isFaulty ? paxosStep() : none(); },
                 [&](const trace::InFamily<trace::PaxosEvents> auto&) { return paxosStep(); },
@@ -190,7 +193,7 @@ public:
                 [](const trace::InFamily<trace::StoreEvents> auto&) { return none(); },
                 [](const trace::InFamily<UncaptionedEvents> auto&) { return none(); },
                 [&](const trace::TimersHeld& e) {
-                    return make(e.on ? CaptionKind::Slowed : CaptionKind::FaultCleared);
+                    return make(e.on ? CaptionKind::TimingFault : CaptionKind::FaultCleared);
                 },
                 [&](const trace::MessageDuplicated& e) { return message(CaptionKind::MessageDuplicated, e.sent); },
             },
@@ -204,9 +207,9 @@ private:
         Caption out;
         out.kind = kind;
         out.record = m_r;
-        out.first = m_r.seq;
+        out.firstSeq = m_r.seq;
         out.firstAt = m_r.at;
-        out.last = m_r.seq;
+        out.lastSeq = m_r.seq;
         out.lastAt = m_r.at;
         out.node = m_r.node;
         if (m_r.node) out.nodes.insert(m_r.node);
@@ -221,14 +224,14 @@ private:
 
     std::optional<Caption> forSession(CaptionKind kind, SessionId session) const {
         std::optional<Caption> out = make(kind);
-        out->clients = {session};
+        out->sessions = {session};
         return out;
     }
 
     /// `cause` is the sequence number of the record that caused the expiry.
     std::optional<Caption> expired(CaptionKind kind, SessionId session, std::uint64_t cause) const {
         std::optional<Caption> out = forSession(kind, session);
-        out->expired = true;
+        out->isExpired = true;
         const bool isForced =
             m_context.records.contains(cause) && trace::as<trace::CommandIssued>(m_context.records.at(cause));
         if (isForced) out->expiryCause = ExpiryCause::Forced;
@@ -266,7 +269,7 @@ private:
     std::optional<Caption> stopped(CaptionKind kind) const {
         std::optional<Caption> out = make(kind);
         out->previousRole = m_before.node(m_r.node).zab.role;
-        out->uncommitted = m_before.zab().undecidedCount(m_r.node);
+        out->uncommittedCount = m_before.zab().undecidedCount(m_r.node);
         out->pendingWrites = m_context.clients.pendingWritesAt(m_r.node);
         return out;
     }
@@ -289,13 +292,13 @@ private:
         return issued && issued->source == trace::CommandSource::User ? issued : nullptr;
     }
 
-    /// Returns a caption if the user added a client at this node. There is none if the client was given a request right
-    /// away, because the request has its own captions, or if this is a retry after a rejected connection.
+    /// Returns a caption if the user added a client at this node. There is no caption if the client was given a request
+    /// right away, because the request has its own captions. Retries after a refused connection also get none.
     std::optional<Caption> clientAdded() const {
         const trace::Tables& tables = m_context.records.tables();
         const trace::CommandIssued* userCommand = this->userCommand();
         const auto command = userCommand ? command::parse(tables.text(userCommand->text)) : command::Command();
-        const auto* start = command ? std::get_if<command::ClientStart>(&*command) : nullptr;
+        const auto* start = command ? std::get_if<command::StartClient>(&*command) : nullptr;
         if (!start) return none();
         for (std::uint64_t seq = m_r.seq - 1; seq > m_r.cause; --seq) {
             const trace::Record& earlier = m_context.records.at(seq);
@@ -355,7 +358,7 @@ private:
         const trace::Record& send = m_context.records.at(sent);
         const auto& message = std::get<trace::MessageSent>(send.event);
         std::optional<Caption> out = onLink(kind, {send.node, message.to});
-        out->message = message.kind;
+        out->messageKind = message.kind;
         return out;
     }
 
@@ -369,8 +372,8 @@ private:
         }
         std::optional<Caption> out = make(cut ? CaptionKind::LinksCut : CaptionKind::LinksHealed);
         out->links = {{e.from, e.to}};
-        // For LinksHealed, `quorum` means that all links are healed.
-        out->quorum = cuts.empty();
+        // For LinksHealed, `hasQuorum` means that all links are healed.
+        out->hasQuorum = cuts.empty();
         return out;
     }
 
@@ -382,7 +385,7 @@ private:
             out->previousRole = node.zab.role;
             out->otherNode = node.zab.leader;
             out->reason = stepDownReason(m_r, node, m_context.records);
-            out->uncommitted = m_before.zab().undecidedCount(m_r.node);
+            out->uncommittedCount = m_before.zab().undecidedCount(m_r.node);
             return out;
         }
         if (e.role == Role::Leading && e.phase == Phase::Discovery && node.zab.role == Role::Looking) return elected();
@@ -392,7 +395,7 @@ private:
     std::optional<Caption> serving() const {
         const NodeState& node = m_before.node(m_r.node);
         if (node.zab.role != Role::Following && node.zab.role != Role::Observing) return none();
-        std::optional<Caption> out = make(CaptionKind::Joined);
+        std::optional<Caption> out = make(CaptionKind::LearnersJoined);
         out->previousRole = node.zab.role;
         out->otherNode = node.zab.leader;
         return out;
@@ -400,10 +403,10 @@ private:
 
     std::optional<Caption> elected() const {
         std::optional<Caption> out = make(CaptionKind::LeaderElected);
-        for (const auto& [peer, peerVote] : m_before.node(m_r.node).zab.peerVote) {
+        for (const auto& [peer, peerVote] : m_before.node(m_r.node).zab.peerVotes) {
             if (peerVote.leader == m_r.node && m_context.membership.voters.contains(peer)) out->nodes.insert(peer);
         }
-        out->quorum = m_context.membership.isQuorum(out->nodes);
+        out->hasQuorum = m_context.membership.isQuorum(out->nodes);
         return out;
     }
 
@@ -420,10 +423,10 @@ private:
     std::optional<Caption> established(const trace::EpochEstablished& e) const {
         std::optional<Caption> out = make(CaptionKind::EpochEstablished);
         out->nodes = NodeSet{e.acks};
-        out->quorum = m_context.membership.isQuorum(out->nodes);
-        const auto fate = m_context.undecided.outcomeInEpoch(e.epoch, e.txn, m_context.records.tables());
-        out->uncommitted = fate.kept;
-        out->dropped = fate.dropped;
+        out->hasQuorum = m_context.membership.isQuorum(out->nodes);
+        const auto fate = m_context.undecidedProposals.outcomeInEpoch(e.epoch, e.txn, m_context.records.tables());
+        out->uncommittedCount = fate.keptCount;
+        out->droppedCount = fate.droppedCount;
         return out;
     }
 
@@ -448,8 +451,8 @@ private:
         if (hasQuorum && isFromRecipe(e.txn)) return none();
         std::optional<Caption> out = make(hasQuorum ? CaptionKind::FirstProposal : CaptionKind::ProposalWithoutQuorum);
         out->nodes = linked;
-        out->uncommitted = m_before.zab().undecidedCount(m_r.node) + 1;
-        out->isBuiltIn = isFromBuiltInClient(e.txn);
+        out->uncommittedCount = m_before.zab().undecidedCount(m_r.node) + 1;
+        out->isBuiltInWrite = isFromBuiltInClient(e.txn);
         return out;
     }
 
@@ -459,12 +462,13 @@ private:
         const bool closed = std::holds_alternative<tree::CloseSessionTxn>(txn.body);
         if (!closed && isFromRecipe(e.txn)) return none();
         const SessionState* sessionState = m_context.clients.session(txn.session);
-        std::optional<Caption> out = closed && sessionState && sessionState->expired
-                                         ? expired(CaptionKind::SessionClosed, txn.session, sessionState->endedBy)
-                                         : make(closed ? CaptionKind::SessionClosed : CaptionKind::Committed);
+        std::optional<Caption> out =
+            closed && sessionState && sessionState->hasExpired
+                ? expired(CaptionKind::SessionClosed, txn.session, sessionState->expiryCauseSeq)
+                : make(closed ? CaptionKind::SessionClosed : CaptionKind::Committed);
         out->nodes = NodeSet{e.acks};
-        out->quorum = m_context.membership.isQuorum(out->nodes);
-        out->isBuiltIn = isFromBuiltInClient(e.txn);
+        out->hasQuorum = m_context.membership.isQuorum(out->nodes);
+        out->isBuiltInWrite = isFromBuiltInClient(e.txn);
         return out;
     }
 

@@ -19,7 +19,7 @@ enum class CaptionKind : std::uint8_t {
     LeaderElected,    ///< `node` won the election with the votes of `nodes`.
     EpochEstablished,
     SyncChosen,             ///< `node` synchronizes `nodes`.
-    Joined,                 ///< `nodes` started serving as learners of `otherNode`.
+    LearnersJoined,         ///< `nodes` started serving as learners of `otherNode`.
     FirstProposal,          ///< A proposal. CaptionLog keeps only the first after an idle period.
     ProposalWithoutQuorum,  ///< A proposal from a leader that cannot reach a quorum.
     Committed,
@@ -36,11 +36,11 @@ enum class CaptionKind : std::uint8_t {
     Thawed,
     LinksCut,
     LinksHealed,
-    Held,  ///< Messages on `links` are held until released.
+    HoldStarted,  ///< Messages on `links` are held until released.
     HoldEnded,
     MessageLost,
     MessageDuplicated,
-    Slowed,  ///< A timing fault affects a link or a node's speed, timers or clock.
+    TimingFault,  ///< A timing fault affects a link or a node's speed, timers or clock.
     FaultCleared,
     DiskFault,    ///< A command injected a disk fault.
     DiskCrash,    ///< The process exited because of a disk error.
@@ -66,7 +66,7 @@ enum class StepDownReason : std::uint8_t {
 
 /// Why the leader expired a session. In every case except Forced, the session timed out.
 enum class ExpiryCause : std::uint8_t {
-    Client,           ///< The client stopped sending, as far as the trace shows.
+    ClientSilent,     ///< The client stopped sending, as far as the trace shows.
     NodeDown,         ///< The session's last node crashed.
     NodeFrozen,       ///< The session's last node is frozen.
     NodePartitioned,  ///< The session's last node is partitioned from the leader.
@@ -80,45 +80,49 @@ struct PaxosStepInfo {
     /// For BallotPromised, the value that the acceptor has accepted. For ValueProposed and BallotAbandoned, the value
     /// that the proposer's client requested. For ValueChosen, a competing value that Caption::otherNode requested.
     trace::TextRef value;
-    Ballot ballot;                    ///< BallotPromised: the ballot in which `value` was accepted.
+    Ballot acceptedBallot;            ///< BallotPromised: the ballot in which `value` was accepted.
     trace::TextRef previouslyChosen;  ///< ValueChosen: a value chosen earlier, or 0.
     int acceptorsNeeded = 0;          ///< The number of additional acceptors needed for a quorum.
     int failedBallots = 0;            ///< BallotAbandoned: consecutive abandoned ballots, including this one.
-    bool isFaulty = false;  ///< BallotPromised: the acceptor cannot read its vote, so the promise does not count.
+    bool isAcceptedValueUnreadable =
+        false;  ///< BallotPromised: the acceptor cannot read its vote, so the promise does not count.
     bool isReportedByQuorum = false;  ///< ValueProposed: a quorum of promises reported the same ballot
-    bool hasLearned = false;    ///< ValueProposed, BallotAbandoned: the proposer had already learned the chosen value
-    bool hasLostVotes = false;  ///< An acceptor lost a promise or an accepted value from its disk.
+    bool hasLearned = false;  ///< ValueProposed, BallotAbandoned: the proposer had already learned the chosen value
+    bool hasLostAcceptorState = false;  ///< An acceptor lost a promise or an accepted value from its disk.
 };
 
 struct Caption {
     CaptionKind kind{};
-    trace::Record record;     ///< The last record covered. The caption describes the state right after it.
-    std::uint64_t first = 0;  ///< Sequence number of the first record covered.
-    VirtualTime firstAt;      ///< The time of record `first`.
+    trace::Record record;        ///< The last record covered. The caption describes the state right after it.
+    std::uint64_t firstSeq = 0;  ///< Sequence number of the first record covered.
+    VirtualTime firstAt;         ///< The time of record `firstSeq`.
     /// The last message that `record.node` sent in the same step as `record`, or `record` itself if it sent none.
-    std::uint64_t last = 0;
-    VirtualTime lastAt;  ///< The time of record `last`.
-    int count = 1;       ///< The number of records covered.
+    std::uint64_t lastSeq = 0;
+    VirtualTime lastAt;   ///< The time of record `lastSeq`.
+    int recordCount = 1;  ///< The number of records covered.
     NodeId node;
     NodeId otherNode;  ///< A candidate, a leader, or the last node of an expired session.
     NodeSet nodes;
     std::vector<Link> links;
-    std::set<SessionId> clients;  ///< SessionMoved, ClientReset, WatchFired: the affected sessions.
+    std::set<SessionId> sessions;  ///< SessionMoved, ClientReset, WatchFired: the affected sessions.
     /// ElectionStarted, Joined, Killed, Frozen, DiskCrash: the role of `node` before the record.
     trace::Role previousRole = trace::Role::Down;
     StepDownReason reason = StepDownReason::Unknown;
-    bool expired = false;       ///< SessionExpired, SessionClosed: the leader expired the session.
+    bool isExpired = false;     ///< SessionExpired, SessionClosed: the leader expired the session.
     ExpiryCause expiryCause{};  ///< SessionExpired, SessionClosed: why the session expired.
     /// The number of uncommitted proposals on `node`. For EpochEstablished, the number of uncommitted proposals from
     /// earlier epochs that are in the history of `node`.
-    int uncommitted = 0;
-    int dropped = 0;  ///< EpochEstablished: the number of uncommitted proposals missing from the history of `node`.
-    int pendingWrites = 0;         ///< Writes pending at `node`. For SessionMoved, writes that got no response.
-    trace::MessageKind message{};  ///< MessageLost, MessageDuplicated: the message type.
-    /// Whether `nodes` is a quorum. These are the voters that acked (Committed, SessionClosed, EpochEstablished) or
-    /// voted for the leader (LeaderElected). For LinksHealed, whether all links are now healed.
-    bool quorum = false;
-    bool isBuiltIn = false;  ///< FirstProposal, ProposalWithoutQuorum, Committed: a built-in client sent the write.
+    int uncommittedCount = 0;
+    int droppedCount =
+        0;  ///< EpochEstablished: the number of uncommitted proposals missing from the history of `node`.
+    int pendingWrites = 0;             ///< Writes pending at `node`. For SessionMoved, writes that got no response.
+    trace::MessageKind messageKind{};  ///< MessageLost, MessageDuplicated: the message type.
+    /// Whether `nodes` forms a quorum. For Committed, SessionClosed and EpochEstablished, `nodes` are the voters that
+    /// acked. For LeaderElected, they are the voters for the leader. For LinksHealed, this field instead means that all
+    /// links are healed.
+    bool hasQuorum = false;
+    bool isBuiltInWrite =
+        false;  ///< FirstProposal, ProposalWithoutQuorum, Committed: a built-in client sent the write.
     PaxosStepInfo paxos = {};
     trace::TextRef text;  ///< ReadServed: the znode path. ClientAdded: the command that started the client.
     tree::Data data;      ///< ReadServed: the data that `node` returned.
@@ -131,11 +135,11 @@ struct Caption {
 };
 
 struct CaptionContext {
-    const ClusterState& before;  ///< The state before the record.
+    const ClusterState& stateBefore;  ///< The state before the record.
     const Membership& membership;
-    const RecordStore& records;           ///< All records up to the captioned one, and possibly later ones.
-    const UndecidedProposals& undecided;  ///< The undecided proposals before the record.
-    const ClientIndex& clients;           ///< The sessions and pending requests before the record.
+    const RecordStore& records;                    ///< All records up to the captioned one, and possibly later ones.
+    const UndecidedProposals& undecidedProposals;  ///< The undecided proposals before the record.
+    const ClientIndex& clients;                    ///< The sessions and pending requests before the record.
 };
 
 /// Returns the caption for a record, or nullopt if the record is not notable.

@@ -21,14 +21,14 @@ public:
         : m_caption(caption), m_log(log), m_records(records) {}
 
     std::uint64_t find() const {
-        if (m_caption.expired) return sessionExpiryCause();
+        if (m_caption.isExpired) return sessionExpiryCause();
         const auto* gaveUp = trace::as<trace::RequestAbandoned>(m_caption.record);
-        if (gaveUp && gaveUp->outcome != trace::AbandonReason::Unknown) return rejectionCause(gaveUp->outcome);
+        if (gaveUp && gaveUp->outcome != trace::AbandonReason::OutcomeUnknown) return rejectionCause(gaveUp->outcome);
         const auto* proposed = trace::as<trace::ValueProposed>(m_caption.record);
         if (proposed && proposed->reporter) return reportingPromise(*proposed);
         // Nodes may learn a value from several ballots. The caption names the last one.
         const bool isLearned = trace::as<trace::ValueLearned>(m_caption.record) != nullptr;
-        const trace::Record& first = isLearned ? m_caption.record : m_records.at(m_caption.first);
+        const trace::Record& first = isLearned ? m_caption.record : m_records.at(m_caption.firstSeq);
         if (m_caption.kind == CaptionKind::PaxosStep) {
             if (const std::uint64_t captioned = captionInSameStep(first)) return captioned;
         }
@@ -64,7 +64,7 @@ private:
         for (auto it = firstFrom(r.seq);
              it != m_log.captions().end() && isEarlier(*it) && it->firstAt - r.at < CaptionLog::MaxCaptionDuration;
              ++it) {
-            const bool covers = it->first <= r.seq && it->record.event.index() == r.event.index();
+            const bool covers = it->firstSeq <= r.seq && it->record.event.index() == r.event.index();
             if (covers && (!r.node || it->nodes.contains(r.node) || it->node == r.node)) return it->record.seq;
         }
         return 0;
@@ -81,11 +81,11 @@ private:
         return 0;
     }
 
-    /// Returns the caption of the promise that reported the value to the proposer, or the message itself if it has no
-    /// caption.
+    /// Returns the caption record of the promise that reported the value to the proposer, or the message's record if
+    /// the promise has no caption.
     std::uint64_t reportingPromise(const trace::ValueProposed& proposed) const {
         std::uint64_t message = 0;
-        std::uint64_t seq = m_caption.first;
+        std::uint64_t seq = m_caption.firstSeq;
         for (int steps = 0; m_records.contains(seq) && steps < MaxChainLength; ++steps, --seq) {
             const trace::Record& r = m_records.at(seq);
             if (r.node != proposed.reporter) continue;
@@ -101,8 +101,8 @@ private:
         return message;
     }
 
-    /// Returns the latest active fault that could have blocked messages to the node of `timer`, or 0. `timer` is the
-    /// record of a timeout or a rejected request.
+    /// Returns the latest active fault that could have blocked messages to `timer.node`, or 0. `timer` is the record of
+    /// a timeout or a refused request.
     std::uint64_t blockingFault(const trace::Record& timer) const {
         NodeSet recovered;         // nodes that are running again
         std::set<Link> connected;  // links that have been healed
@@ -129,8 +129,8 @@ private:
                     if (it->node != timer.node && !recovered.contains(it->node)) return it->record.seq;
                     break;
                 case CaptionKind::LinksCut:
-                case CaptionKind::Held:
-                case CaptionKind::Slowed:
+                case CaptionKind::HoldStarted:
+                case CaptionKind::TimingFault:
                     if (hasLink(*it)) return it->record.seq;
                     break;
                 default:
@@ -142,7 +142,7 @@ private:
 
     /// Returns the active fault that prevented the node from accepting the request, or 0.
     std::uint64_t rejectionCause(trace::AbandonReason outcome) const {
-        if (outcome != trace::AbandonReason::NoServer) return blockingFault(m_caption.record);
+        if (outcome != trace::AbandonReason::ServerUnresponsive) return blockingFault(m_caption.record);
         return newestBefore([this](const Caption& each) {
             const bool stopsNode = each.kind == CaptionKind::Killed || each.kind == CaptionKind::Frozen ||
                                    each.kind == CaptionKind::DiskCrash;
@@ -153,7 +153,7 @@ private:
     /// Returns the record of the latest earlier caption that satisfies `f`, or 0.
     template <class F>
     std::uint64_t newestBefore(const F& f) const {
-        for (auto it = firstFrom(m_caption.first); it != m_log.captions().begin();)
+        for (auto it = firstFrom(m_caption.firstSeq); it != m_log.captions().begin();)
             if (f(*--it)) return it->record.seq;
         return 0;
     }
@@ -168,7 +168,7 @@ private:
         };
         const auto causesExpiry = [&](const Caption& each) {
             switch (m_caption.expiryCause) {
-                case ExpiryCause::Client:
+                case ExpiryCause::ClientSilent:
                     return false;
                 case ExpiryCause::NodeDown:
                     return (each.kind == CaptionKind::Killed || each.kind == CaptionKind::DiskCrash) &&
@@ -205,7 +205,7 @@ private:
 
 }  // namespace
 
-std::vector<std::uint64_t> messagesOf(const Caption& caption, const RecordStore& records, std::uint64_t upTo) {
+std::vector<std::uint64_t> messagesOf(const Caption& caption, const RecordStore& records, std::uint64_t maxSeq) {
     const trace::Record& event = caption.record;
     if (const auto* refused = trace::as<trace::MessageReceived>(event);
         refused && caption.kind == CaptionKind::PaxosStep)
@@ -227,10 +227,11 @@ std::vector<std::uint64_t> messagesOf(const Caption& caption, const RecordStore&
     };
     if (!begun && !promised && !abandoned && !(proposed && proposed->reporter)) return {};
     std::vector<std::uint64_t> out;
-    // Responses to a ballot are sent before the event that they trigger. All other messages are sent at or after it.
+    // For a proposal or an abandoned ballot, the related response precedes the event. Other messages are sent at or
+    // after it.
     const bool followsResponse = proposed || abandoned;
-    std::uint64_t seq = followsResponse ? event.seq : upTo;
-    for (int steps = 0; records.contains(seq) && steps < MaxChainLength && (followsResponse || seq >= caption.first);
+    std::uint64_t seq = followsResponse ? event.seq : maxSeq;
+    for (int steps = 0; records.contains(seq) && steps < MaxChainLength && (followsResponse || seq >= caption.firstSeq);
          ++steps, --seq) {
         if (!isRelated(records.at(seq))) continue;
         out.push_back(seq);

@@ -1,6 +1,6 @@
 // Finds the earlier event that caused a caption. The trace links each record to its cause, but some causes are
-// implicit. A timeout is attributed to the fault that blocked the messages, a message that waited on a cut link to the
-// heal, and a Paxos message to the step that sent it.
+// implicit. A timeout is attributed to the fault that blocked the messages. A message that waited on a cut link is
+// attributed to the heal. A Paxos message is attributed to the step that sent it.
 #pragma once
 
 #include "app/model/history/caption_log.h"
@@ -12,7 +12,8 @@ namespace qs::app {
 std::uint64_t causeOf(const Caption& caption, const CaptionLog& log, const RecordStore& records);
 
 /// Returns the sequence numbers of the MessageSent records for the Paxos messages that the caption describes, up to
-/// record `upTo`. These are the messages that the step sent or the response that triggered it. The result may be empty.
-std::vector<std::uint64_t> messagesOf(const Caption& caption, const RecordStore& records, std::uint64_t upTo);
+/// record `maxSeq`. These are the messages that the step sent or the response that triggered the step. The result may
+/// be empty.
+std::vector<std::uint64_t> messagesOf(const Caption& caption, const RecordStore& records, std::uint64_t maxSeq);
 
 }  // namespace qs::app

@@ -20,7 +20,7 @@ VirtualTime mergeWindow(CaptionKind kind) {
         case CaptionKind::ElectionStarted:
         case CaptionKind::VotesChanged:
         case CaptionKind::SyncChosen:
-        case CaptionKind::Joined:
+        case CaptionKind::LearnersJoined:
         case CaptionKind::WatchFired:
         case CaptionKind::SessionMoved:
         case CaptionKind::ResponsesLost:
@@ -31,9 +31,9 @@ VirtualTime mergeWindow(CaptionKind kind) {
         case CaptionKind::LinksCut:
         case CaptionKind::LinksHealed:
             return VirtualTime::ofMs(25);  // one click issues several commands while time is running
-        case CaptionKind::Held:
+        case CaptionKind::HoldStarted:
         case CaptionKind::HoldEnded:
-        case CaptionKind::Slowed:
+        case CaptionKind::TimingFault:
         case CaptionKind::FaultCleared:
             return VirtualTime{1};
         default:
@@ -46,7 +46,8 @@ VirtualTime mergeWindow(CaptionKind kind) {
 bool sameStep(const Caption& a, const Caption& b) {
     if (const auto* promised = trace::as<trace::BallotPromised>(a.record))
         return promised->ballot == b.event<trace::BallotPromised>().ballot && a.paxos.value == b.paxos.value &&
-               a.paxos.ballot == b.paxos.ballot && a.paxos.isFaulty == b.paxos.isFaulty;
+               a.paxos.acceptedBallot == b.paxos.acceptedBallot &&
+               a.paxos.isAcceptedValueUnreadable == b.paxos.isAcceptedValueUnreadable;
     if (const auto* accepted = trace::as<trace::ValueAccepted>(a.record))
         return accepted->ballot == b.event<trace::ValueAccepted>().ballot;
     if (const auto* learned = trace::as<trace::ValueLearned>(a.record))
@@ -64,7 +65,7 @@ bool canMerge(const Caption& a, const Caption& b, const trace::Tables& tables) {
                    a.previousRole != trace::Role::Leading;
         case CaptionKind::VotesChanged:
             return a.otherNode == b.otherNode;
-        case CaptionKind::Joined:
+        case CaptionKind::LearnersJoined:
             return a.otherNode == b.otherNode &&
                    a.previousRole == b.previousRole;  // followers and observers get separate captions
         case CaptionKind::SyncChosen: {
@@ -75,24 +76,24 @@ bool canMerge(const Caption& a, const Caption& b, const trace::Tables& tables) {
             return a.node == b.node && isUpToDate(a) && isUpToDate(b);
         }
         case CaptionKind::Committed:
-            return a.node == b.node && a.quorum == b.quorum && !a.isBuiltIn && !b.isBuiltIn;
+            return a.node == b.node && a.hasQuorum == b.hasQuorum && !a.isBuiltInWrite && !b.isBuiltInWrite;
         case CaptionKind::SessionExpired:
             return a.expiryCause == b.expiryCause;
         case CaptionKind::SessionClosed:
-            return a.expired == b.expired && a.otherNode == b.otherNode && a.expiryCause == b.expiryCause;
+            return a.isExpired == b.isExpired && a.otherNode == b.otherNode && a.expiryCause == b.expiryCause;
         case CaptionKind::ProposalWithoutQuorum:
-            return a.node == b.node && !a.isBuiltIn && !b.isBuiltIn;
+            return a.node == b.node && !a.isBuiltInWrite && !b.isBuiltInWrite;
         case CaptionKind::ResponsesLost:
             return a.node == b.node;
         case CaptionKind::MessageLost:
         case CaptionKind::MessageDuplicated:
-            return a.message == b.message;
+            return a.messageKind == b.messageKind;
         case CaptionKind::WatchFired:
             return tables.text(a.event<trace::WatchFired>().path) == tables.text(b.event<trace::WatchFired>().path) &&
                    a.event<trace::WatchFired>().type == b.event<trace::WatchFired>().type;
         case CaptionKind::PaxosStep:
             return sameStep(a, b);
-        case CaptionKind::Slowed:
+        case CaptionKind::TimingFault:
         case CaptionKind::FaultCleared:
             return !a.links.empty();
         default:
@@ -109,7 +110,7 @@ bool stillHolds(const Caption& older, const ClusterState& before) {
                 return node.zab.role == trace::Role::Looking && node.alive;
             case CaptionKind::VotesChanged:
                 return node.zab.role == trace::Role::Looking && node.zab.vote.leader == older.otherNode;
-            case CaptionKind::Joined:
+            case CaptionKind::LearnersJoined:
                 return node.serving && node.zab.leader == older.otherNode;
             case CaptionKind::PaxosStep: {
                 const auto* accepted = trace::as<trace::ValueAccepted>(older.record);
@@ -123,14 +124,14 @@ bool stillHolds(const Caption& older, const ClusterState& before) {
 
 /// Extends `newer` to also cover the records of `older`.
 void absorb(Caption& newer, const Caption& older) {
-    newer.first = older.first;
+    newer.firstSeq = older.firstSeq;
     newer.firstAt = older.firstAt;
-    newer.count += older.count;
+    newer.recordCount += older.recordCount;
     newer.pendingWrites += older.pendingWrites;
-    if (newer.clients == older.clients) newer.otherNode = older.otherNode;  // the same client moved again
-    newer.clients.insert(older.clients.begin(), older.clients.end());
+    if (newer.sessions == older.sessions) newer.otherNode = older.otherNode;  // the same client moved again
+    newer.sessions.insert(older.sessions.begin(), older.sessions.end());
     newer.links.insert(newer.links.begin(), older.links.begin(), older.links.end());
-    // In these captions, `nodes` are the voters that acked a proposal or that its leader can reach. These sets are
+    // In these captions, `nodes` holds the voters that acked a proposal or that the leader can reach. That set is
     // specific to one proposal, so only the latest is kept.
     if (newer.kind == CaptionKind::Committed || newer.kind == CaptionKind::SessionClosed) return;
     if (newer.kind == CaptionKind::ProposalWithoutQuorum) return;
@@ -141,7 +142,7 @@ void absorb(Caption& newer, const Caption& older) {
 
 bool CaptionLog::isNotable(const Caption& caption) const {
     if (caption.kind == CaptionKind::FirstProposal)
-        return caption.isBuiltIn || caption.record.at - m_lastProposal > IdlePeriod;
+        return caption.isBuiltInWrite || caption.record.at - m_lastProposal > IdlePeriod;
     // A restarted node always enters LOOKING, and the restart caption already says so.
     if (caption.kind == CaptionKind::ElectionStarted && caption.previousRole == trace::Role::Down &&
         !m_captions.empty()) {
@@ -173,11 +174,12 @@ void CaptionLog::extendToMessage(const trace::Record& sent) {
     const trace::Record& captioned = newest.record;
     if (sent.node != captioned.node || sent.cause != captioned.cause || sent.at - captioned.at > MaxStepDuration)
         return;
-    newest.last = sent.seq;
+    newest.lastSeq = sent.seq;
     newest.lastAt = sent.at;
 }
 
-/// Appends `found`. If a recent caption describes the same thing and still holds, it is merged into `found`.
+/// Appends `found`. If a recent caption describes the same thing and is still accurate, that caption is merged into
+/// `found`.
 void CaptionLog::mergeAndAppend(Caption found) {
     const VirtualTime maxGap = mergeWindow(found.kind);
     const VirtualTime now = found.record.at;
@@ -199,61 +201,61 @@ void CaptionLog::dropBefore(std::uint64_t seq) {
         m_captions.pop_front();
 }
 
-const Caption* CaptionLog::at(std::uint64_t seq) const {
+const Caption* CaptionLog::captionAt(std::uint64_t seq) const {
     const auto next = std::ranges::upper_bound(m_captions, seq, {}, [](const Caption& c) { return c.record.seq; });
     return next == m_captions.begin() ? nullptr : &*std::prev(next);
 }
 
 const trace::Narration* CaptionLog::lastNarration(std::uint64_t seq) const {
-    const auto next = std::ranges::upper_bound(m_narrations, seq, {}, &trace::Narration::after);
+    const auto next = std::ranges::upper_bound(m_narrations, seq, {}, &trace::Narration::precedingSeq);
     return next == m_narrations.begin() ? nullptr : &*std::prev(next);
 }
 
-const trace::Narration* CaptionLog::narration(std::uint64_t seq) const {
+const trace::Narration* CaptionLog::narrationAt(std::uint64_t seq) const {
     const trace::Narration* last = lastNarration(seq);
     if (!last) return nullptr;
-    const auto first = std::ranges::upper_bound(m_commands, last->after, {}, &CommandEntry::seq);
+    const auto first = std::ranges::upper_bound(m_commands, last->precedingSeq, {}, &CommandEntry::seq);
     const auto end = std::ranges::upper_bound(m_commands, seq, {}, &CommandEntry::seq);
     if (first >= end) return last;
-    const Caption* caption = at(seq);
+    const Caption* caption = captionAt(seq);
     const bool over = std::any_of(first, end, [](const CommandEntry& entry) { return entry.isFromUser; });
     return over || (caption && caption->record.seq > first->seq) ? nullptr : last;
 }
 
-bool CaptionLog::isUserInControl(std::uint64_t seq) const {
+bool CaptionLog::isLastCommandFromUser(std::uint64_t seq) const {
     const auto next = std::ranges::upper_bound(m_commands, seq, {}, &CommandEntry::seq);
     return next != m_commands.begin() && std::prev(next)->isFromUser;
 }
 
 std::optional<Cursor> CaptionLog::lastStop(std::uint64_t seq) const {
-    const Caption* caption = at(seq);
+    const Caption* caption = captionAt(seq);
     const trace::Narration* narration = lastNarration(seq);
-    if (narration && (!caption || narration->after >= caption->record.seq))
-        return Cursor{narration->at, narration->after};
+    if (narration && (!caption || narration->precedingSeq >= caption->record.seq))
+        return Cursor{narration->at, narration->precedingSeq};
     if (caption) return cursorFor(*caption);
     return {};
 }
 
 Cursor CaptionLog::cursorFor(const Caption& caption) const {
-    const trace::Narration* narration = lastNarration(caption.last);
+    const trace::Narration* narration = lastNarration(caption.lastSeq);
     const bool hasNarration =
-        narration && narration->after >= caption.record.seq;  // the narration would hide the caption
-    return hasNarration ? Cursor{caption.record.at, caption.record.seq} : Cursor{caption.lastAt, caption.last};
+        narration && narration->precedingSeq >= caption.record.seq;  // the narration would hide the caption
+    return hasNarration ? Cursor{caption.record.at, caption.record.seq} : Cursor{caption.lastAt, caption.lastSeq};
 }
 
-std::optional<Cursor> CaptionLog::before(std::uint64_t seq) const {
-    const Caption* caption = at(seq);
+std::optional<Cursor> CaptionLog::previousCaptionCursor(std::uint64_t seq) const {
+    const Caption* caption = captionAt(seq);
     const trace::Narration* narration = lastNarration(seq);
-    const std::uint64_t here = std::max(caption ? caption->record.seq : 0, narration ? narration->after : 0);
+    const std::uint64_t here = std::max(caption ? caption->record.seq : 0, narration ? narration->precedingSeq : 0);
     return here > 0 ? lastStop(here - 1) : std::nullopt;
 }
 
-std::optional<Cursor> CaptionLog::after(std::uint64_t seq) const {
+std::optional<Cursor> CaptionLog::nextCaptionCursor(std::uint64_t seq) const {
     const auto caption = std::ranges::upper_bound(m_captions, seq, {}, [](const Caption& c) { return c.record.seq; });
-    const auto narration = std::ranges::upper_bound(m_narrations, seq, {}, &trace::Narration::after);
+    const auto narration = std::ranges::upper_bound(m_narrations, seq, {}, &trace::Narration::precedingSeq);
     std::uint64_t next = std::numeric_limits<std::uint64_t>::max();
     if (caption != m_captions.end()) next = caption->record.seq;
-    if (narration != m_narrations.end()) next = std::min(next, narration->after);
+    if (narration != m_narrations.end()) next = std::min(next, narration->precedingSeq);
     return next == std::numeric_limits<std::uint64_t>::max() ? std::nullopt : lastStop(next);
 }
 

@@ -28,21 +28,21 @@ public:
 
     const std::deque<Caption>& captions() const { return m_captions; }
     /// Returns the last caption at or before record `seq`, or nullptr.
-    const Caption* at(std::uint64_t seq) const;
+    const Caption* captionAt(std::uint64_t seq) const;
     /// Returns the narration to show at record `seq`, or nullptr. Narration stays visible until the user issues a
     /// command or a later scenario command produces a caption.
-    const trace::Narration* narration(std::uint64_t seq) const;
+    const trace::Narration* narrationAt(std::uint64_t seq) const;
     /// Returns whether the last command at or before record `seq` came from the user rather than the scenario.
-    bool isUserInControl(std::uint64_t seq) const;
+    bool isLastCommandFromUser(std::uint64_t seq) const;
     /// Return the previous and the next stop relative to record `seq`, or nullopt if there is none. A stop is a
     /// position that has a caption or narration.
-    std::optional<Cursor> before(std::uint64_t seq) const;
-    std::optional<Cursor> after(std::uint64_t seq) const;
+    std::optional<Cursor> previousCaptionCursor(std::uint64_t seq) const;
+    std::optional<Cursor> nextCaptionCursor(std::uint64_t seq) const;
     /// Returns the position that best illustrates the caption: just after the messages of its step were sent.
     Cursor cursorFor(const Caption& caption) const;
 
     static constexpr std::size_t MaxCaptions = 20'000;
-    /// A proposal gets a caption if there was no other proposal for this long.
+    /// A proposal gets a caption if it follows at least this long a period without proposals.
     static constexpr VirtualTime IdlePeriod = VirtualTime::ofMs(1000);
     /// The maximum time that one caption can cover.
     static constexpr VirtualTime MaxCaptionDuration = VirtualTime::ofMs(5000);

@@ -9,22 +9,22 @@ namespace qs::app {
 
 namespace {
 
-/// The number of bins between consecutive powers of two. Each value below Exact has its own bin.
+/// The number of bins between consecutive powers of two. Each value below ExactLimit has its own bin.
 constexpr int BinsPerOctave = 8;
 constexpr int OctaveBits = 3;
-constexpr std::int64_t Exact = std::int64_t{2} * BinsPerOctave;
+constexpr std::int64_t ExactLimit = std::int64_t{2} * BinsPerOctave;
 
 std::uint16_t binOf(std::int64_t us) {
-    if (us < Exact) return static_cast<std::uint16_t>(us);
+    if (us < ExactLimit) return static_cast<std::uint16_t>(us);
     const int octave = static_cast<int>(std::bit_width(static_cast<std::uint64_t>(us))) - 1;
     const std::int64_t within = (us >> (octave - OctaveBits)) - BinsPerOctave;
-    return static_cast<std::uint16_t>(Exact + (octave - OctaveBits - 1) * std::int64_t{BinsPerOctave} + within);
+    return static_cast<std::uint16_t>(ExactLimit + (octave - OctaveBits - 1) * std::int64_t{BinsPerOctave} + within);
 }
 
 std::int64_t middleOf(std::uint16_t bin) {
-    if (bin < Exact) return bin;
-    const int octave = (bin - static_cast<int>(Exact)) / BinsPerOctave + 1;
-    const std::int64_t within = (bin - Exact) % BinsPerOctave;
+    if (bin < ExactLimit) return bin;
+    const int octave = (bin - static_cast<int>(ExactLimit)) / BinsPerOctave + 1;
+    const std::int64_t within = (bin - ExactLimit) % BinsPerOctave;
     const std::int64_t width = std::int64_t{1} << octave;
     return (BinsPerOctave + within) * width + width / 2;
 }
@@ -54,7 +54,7 @@ void LatencyHistogram::merge(const LatencyHistogram& other) {
     m_count += other.m_count;
 }
 
-std::int64_t LatencyHistogram::quantileUs(int percent) const {
+std::int64_t LatencyHistogram::percentileUs(int percent) const {
     QS_CHECK(m_count > 0 && percent >= 1 && percent <= 100);
     const std::int64_t rank = (m_count * percent + 99) / 100;
     std::int64_t seen = 0;

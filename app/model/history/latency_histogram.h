@@ -17,7 +17,7 @@ public:
     std::int64_t count() const { return m_count; }
     std::int64_t maxUs() const { return m_max; }
     /// Returns the given percentile in microseconds. Requires: count() > 0, and `percent` is between 1 and 100.
-    std::int64_t quantileUs(int percent) const;
+    std::int64_t percentileUs(int percent) const;
 
 private:
     void addToBin(std::uint16_t bin, std::uint32_t samples);

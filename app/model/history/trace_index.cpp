@@ -12,24 +12,25 @@ constexpr std::uint64_t RecordsPerCopiedMessage = 4;
 
 }  // namespace
 
-TraceIndex::TraceIndex(const trace::EnsembleSettings& setting, QObject* parent)
+TraceIndex::TraceIndex(const trace::EnsembleSettings& settings, QObject* parent)
     : QObject(parent),
-      m_setting(setting),
-      m_records(setting.paxos),
-      m_histories(setting.firstSequence),
-      m_live(setting, tables(), m_histories),
+      m_settings(settings),
+      m_records(settings.paxosRules),
+      m_histories(settings.firstSequenceNumber),
+      m_live(settings, tables(), m_histories),
       m_keyframes{m_live},
-      m_intervals(m_records, setting.membership),
+      m_intervals(m_records, settings.membership),
       m_clients(tables()),
-      m_activity(setting.membership, tables(), m_intervals, m_clients, m_live),
-      m_captions(setting.membership, m_records, m_clients, m_live) {}
+      m_activity(settings.membership, tables(), m_intervals, m_clients, m_live),
+      m_captions(settings.membership, m_records, m_clients, m_live) {}
 
 void TraceIndex::applyBatch(const trace::Batch& batch) {
     m_records.append(batch);
     for (const trace::Record& r : batch.records) {
         for (Projection* projection : m_projections)
             projection->apply(r);
-        // A keyframe copies every message in flight. Spacing large keyframes out keeps memory linear in the records.
+        // A keyframe copies every message in flight. Spacing out large keyframes keeps memory linear in the number of
+        // records.
         const std::uint64_t spacing =
             std::max<std::uint64_t>(KeyframeInterval, RecordsPerCopiedMessage * m_live.inFlightMessages().size());
         if (r.seq - m_keyframes.back().seq() >= spacing) m_keyframes.push_back(m_live);
@@ -39,7 +40,7 @@ void TraceIndex::applyBatch(const trace::Batch& batch) {
     m_live.advance(batch.endTime);
     m_activity.advance(m_live.now());
     m_violations.insert(m_violations.end(), batch.violations.begin(), batch.violations.end());
-    if (!batch.checkers.empty()) m_checks = batch.checkers;
+    if (!batch.checkerStatuses.empty()) m_checks = batch.checkerStatuses;
 }
 
 void TraceIndex::seek(std::uint64_t seq, VirtualTime time) {
@@ -55,7 +56,7 @@ void TraceIndex::seek(std::uint64_t seq, VirtualTime time) {
 
 void TraceIndex::seekToTime(VirtualTime time) {
     if (time >= m_live.now()) return goLive();
-    seek(m_records.lastAt(time), time);
+    seek(m_records.lastSeqAt(time), time);
 }
 
 void TraceIndex::seekToRecord(std::uint64_t seq) {

@@ -19,7 +19,7 @@ namespace qs::app {
 class TraceIndex : public QObject {
     Q_OBJECT
 public:
-    explicit TraceIndex(const trace::EnsembleSettings& setting, QObject* parent = nullptr);
+    explicit TraceIndex(const trace::EnsembleSettings& settings, QObject* parent = nullptr);
 
     /// Applies all further records to `projection`, after the built-in projections. Requires: `projection` exists
     /// whenever applyBatch() is called.
@@ -43,31 +43,31 @@ public:
     /// Returns whether the cursor follows the end of the trace.
     bool isLive() const { return !m_past; }
 
-    const trace::EnsembleSettings& setting() const { return m_setting; }
-    const Membership& membership() const { return m_setting.membership; }
+    const trace::EnsembleSettings& settings() const { return m_settings; }
+    const Membership& membership() const { return m_settings.membership; }
     const RecordStore& records() const { return m_records; }
     const trace::Tables& tables() const { return m_records.tables(); }
     /// Returns the state at the cursor. It is valid until the next batch or seek.
-    const ClusterState& shown() const { return m_past ? *m_past : m_live; }
-    const ClusterState& live() const { return m_live; }
+    const ClusterState& shownState() const { return m_past ? *m_past : m_live; }
+    const ClusterState& liveState() const { return m_live; }
 
-    VirtualTime now() const { return shown().now(); }
-    const std::map<NodeId, NodeState>& nodes() const { return shown().nodes(); }
-    const NodeState& node(NodeId id) const { return shown().node(id); }
-    bool linkCut(NodeId from, NodeId to) const { return shown().cuts().contains({from, to}); }
-    const std::set<std::pair<NodeId, NodeId>>& cuts() const { return shown().cuts(); }
-    const std::vector<ActiveHold>& holds() const { return shown().holds(); }
-    const std::map<std::pair<NodeId, NodeId>, trace::LinkDelayed>& delays() const { return shown().delays(); }
-    const std::map<std::pair<NodeId, NodeId>, VirtualTime>& clogs() const { return shown().clogs(); }
-    const std::map<std::uint64_t, InFlightMessage>& inFlightMessages() const { return shown().inFlightMessages(); }
-    const std::deque<ProposalState>& proposals() const { return shown().zab().proposals(); }
-    const std::map<ConnectionId, ClientConnectionState>& clients() const { return shown().clients(); }
-    NodeId leader() const { return shown().leader(); }
+    VirtualTime now() const { return shownState().now(); }
+    const std::map<NodeId, NodeState>& nodes() const { return shownState().nodes(); }
+    const NodeState& node(NodeId id) const { return shownState().node(id); }
+    bool isLinkCut(NodeId from, NodeId to) const { return shownState().cuts().contains({from, to}); }
+    const std::set<std::pair<NodeId, NodeId>>& cuts() const { return shownState().cuts(); }
+    const std::vector<ActiveHold>& holds() const { return shownState().holds(); }
+    const std::map<std::pair<NodeId, NodeId>, trace::LinkDelayed>& delays() const { return shownState().delays(); }
+    const std::map<std::pair<NodeId, NodeId>, VirtualTime>& clogs() const { return shownState().clogs(); }
+    const std::map<std::uint64_t, InFlightMessage>& inFlightMessages() const { return shownState().inFlightMessages(); }
+    const std::deque<ProposalState>& proposals() const { return shownState().zab().proposals(); }
+    const std::map<ConnectionId, ClientConnectionState>& clients() const { return shownState().clients(); }
+    NodeId leader() const { return shownState().leader(); }
     /// Returns the data tree after transaction `txn`.
-    tree::Tree treeAfter(trace::TxnRef txn) const { return m_histories.at(txn, tables()); }
+    tree::Tree treeAfter(trace::TxnRef txn) const { return m_histories.treeAfter(txn, tables()); }
 
     /// Return the live invariant statuses and violations, even while the cursor is in the past.
-    const std::vector<trace::CheckerStatus>& checks() const { return m_checks; }
+    const std::vector<trace::CheckerStatus>& checkerStatuses() const { return m_checks; }
     const std::vector<trace::Violation>& violations() const { return m_violations; }
     const IntervalIndex& intervals() const { return m_intervals; }
     const ClientIndex& clientIndex() const { return m_clients; }
@@ -85,7 +85,7 @@ private:
     /// current cursor.
     void seek(std::uint64_t seq, VirtualTime time);
 
-    trace::EnsembleSettings m_setting;
+    trace::EnsembleSettings m_settings;
     RecordStore m_records;
     mutable TreeHistories m_histories;  ///< A cache with no observable side effects.
     ClusterState m_live;
@@ -95,8 +95,8 @@ private:
     ClientIndex m_clients;
     Activity m_activity;
     CaptionLog m_captions;
-    /// The projections in the order in which they receive a record. A projection sees those before it in the state
-    /// after the record, and those after it in the state before the record.
+    /// The projections, in the order in which they receive a record. While a projection handles a record, the earlier
+    /// projections have already applied it and the later ones have not.
     std::vector<Projection*> m_projections{&m_intervals, &m_activity, &m_captions, &m_clients, &m_live};
     std::vector<trace::CheckerStatus> m_checks;
     std::vector<trace::Violation> m_violations;

@@ -15,9 +15,9 @@ std::vector<ConfigValue> valuesOf(const std::string& path, const NodeState& node
                                   const ClientInfo& clients) {
     std::vector<ConfigValue> out;
     const auto add = [&](const tree::Txn& txn, std::int32_t version, const tree::Data& data) {
-        out.push_back({version, txn.zxid, contentPreview(data), nameForCard(txn.session, clients.requests)});
+        out.push_back({version, txn.zxid, contentPreview(data), clientNameOrSessionId(txn.session, clients.requests)});
     };
-    walkBack(node.history, index.tables(), [&](const tree::Txn& txn, const tree::TxnBody& body) {
+    walkBack(node.lastAppliedTxn, index.tables(), [&](const tree::Txn& txn, const tree::TxnBody& body) {
         const auto* set = std::get_if<tree::SetDataTxn>(&body);
         const auto* create = std::get_if<tree::CreateTxn>(&body);
         if (set && set->path == path) add(txn, set->version, set->data);
@@ -42,14 +42,14 @@ std::optional<std::size_t> valueAt(trace::TxnRef seen, const std::vector<ConfigV
 ConfigState configStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     ConfigState out;
     out.path = path;
-    const NodeState* node = freshestReplica(index);
+    const NodeState* node = mostUpToDateReplica(index);
     if (!node || !node->tree.find(path)) return out;
     out.values = valuesOf(path, *node, index, clients);
     for (const WatchedRead& watchedRead : watchedReads(path, tree::WatchKind::DataWatch, index, clients)) {
-        for (const trace::TxnRef seen : watchedRead.readPoints)
-            if (const auto value = valueAt(seen, out.values, index.tables())) out.values[*value].isSeen = true;
+        for (const trace::TxnRef seen : watchedRead.lastAppliedAtReads)
+            if (const auto value = valueAt(seen, out.values, index.tables())) out.values[*value].wasRead = true;
         out.readers.push_back({watchedRead.clientLabel,
-                               valueAt(watchedRead.readPoints.front(), out.values, index.tables()),
+                               valueAt(watchedRead.lastAppliedAtReads.front(), out.values, index.tables()),
                                watchedRead.isFrozen});
     }
     return out;

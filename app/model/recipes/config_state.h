@@ -15,14 +15,15 @@ struct ConfigValue {
     std::int32_t version = 0;  ///< The znode's data version.
     Zxid zxid;
     QString text;
-    QString writer;       ///< The client that wrote the value.
-    bool isSeen = false;  ///< Whether any client read the value with a watch.
+    QString writer;        ///< The client that wrote the value.
+    bool wasRead = false;  ///< Whether any client read the value with a watch.
 };
 
 struct ConfigReader {
     QString clientLabel;
-    /// Index into ConfigState::values of the client's cached value, or nullopt if that value is older.
-    std::optional<std::size_t> value;
+    /// Index into ConfigState::values of the client's cached value, or nullopt if the cached value is too old to be
+    /// listed.
+    std::optional<std::size_t> valueIndex;
     bool isFrozen = false;
 };
 

@@ -27,7 +27,7 @@ struct ContenderZnode {
     std::string name;
     const tree::Znode* znode = nullptr;
     recipe::Contender::Kind kind{};
-    recipe::Contender::Family family{};
+    recipe::Contender::Library family{};
 };
 
 std::vector<ContenderZnode> contendersIn(const tree::Tree& tree, const std::string& path) {
@@ -35,19 +35,18 @@ std::vector<ContenderZnode> contendersIn(const tree::Tree& tree, const std::stri
     tree.forEachChild(path, [&](std::string_view name, const tree::Znode& znode) {
         const auto contender = recipe::parseContender(name);
         if (contender && znode.kind == tree::ZnodeKind::Ephemeral)
-            out.push_back({contender->number, std::string(name), &znode, contender->kind, contender->family});
+            out.push_back({contender->sequenceNumber, std::string(name), &znode, contender->kind, contender->library});
         return true;
     });
     std::ranges::sort(out, {}, &ContenderZnode::number);
     return out;
 }
 
-/// Counts the watch events for the last znode deleted from the lock. Only recent events are examined, because each
-/// client gets few.
+/// Counts the watch events for the znode most recently deleted from the lock queue. Only recent events are examined.
 int countNotified(const std::string& path, const TraceIndex& index, const ClientIndex& clientIndex) {
     constexpr VirtualTime ShownFor = VirtualTime::ofMs(15'000);
     constexpr std::ptrdiff_t MaxEvents = 1000;
-    const std::vector<WatchEvent>& fired = clientIndex.fired();
+    const std::vector<WatchEvent>& fired = clientIndex.watchEvents();
     const auto end = std::ranges::upper_bound(fired, index.now(), {}, &WatchEvent::at);
     const auto begin = end - std::min(MaxEvents, end - fired.begin());
     const std::string* deleted = nullptr;
@@ -73,7 +72,7 @@ void findWatch(LockState& state, std::size_t position, const std::map<std::strin
     const auto newest = std::min(MaxWatches, std::ssize(span->watches));
     bool ofParent = false;
     for (auto watch = span->watches.end() - newest; watch != span->watches.end(); ++watch) {
-        const auto tables = watch->at(now);
+        const auto tables = watch->watchTablesAt(now);
         if (!tables) continue;
         const std::string& path = index.tables().text(watch->path);
         if (path == state.path) ofParent = ofParent || *tables != tree::WatcherType::DataWatches;
@@ -85,7 +84,7 @@ void findWatch(LockState& state, std::size_t position, const std::map<std::strin
     }
     if (!ofParent && entry.watchedEntry != std::size_t{0}) return;
     ++state.wakeupCount;
-    state.isHerd = state.wakeupCount > 1 && (state.isHerd || !entry.isReader);
+    state.hasHerdEffect = state.wakeupCount > 1 && (state.hasHerdEffect || !entry.isReader);
 }
 
 QString secondsText(VirtualTime at) {
@@ -97,11 +96,11 @@ QString noticeText(const LostLock& lost) {
     using enum ExpiryNotice::Kind;
     const bool mayWork = lost.activeUntil.isNever();
     const QString until = mayWork ? QString() : secondsText(lost.activeUntil);
-    if (lost.activeUntil <= lost.at && lost.activeUntil < lost.notice.at)
+    if (lost.activeUntil <= lost.lostAt && lost.activeUntil < lost.notice.at)
         return LossText::tr("It disconnected at %1 and has probably exited.").arg(until);
     if (mayWork)
         return lost.notice.kind == None ? LossText::tr("It has not been notified and may still be working.")
-                                        : LossText::tr("It may be unaware of this and still be working.");
+                                        : LossText::tr("It may still be working, unaware of the expiry.");
     if (lost.notice.at > lost.activeUntil) return LossText::tr("It may have kept working until %1.").arg(until);
     return lost.notice.kind == Notified ? LossText::tr("It was notified at %1 and must stop on its own.").arg(until)
                                         : LossText::tr("It reconnected with a new session at %1.").arg(until);
@@ -109,8 +108,8 @@ QString noticeText(const LostLock& lost) {
 
 }  // namespace
 
-QString holderOf(const LockHold& lockHold, const RequestTracker& requests) {
-    return nameForCard(lockHold.session, requests);
+QString lockHolderName(const LockHold& lockHold, const RequestTracker& requests) {
+    return clientNameOrSessionId(lockHold.session, requests);
 }
 
 QString lockDataText(const tree::Data& written, const QString& clientLabel) {
@@ -126,66 +125,68 @@ VirtualTime assumedHeldUntil(const LockHold& lost, const ClientInfo& clients) {
 std::vector<LostLock> lostLocks(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     const VirtualTime now = index.now();
     const std::vector<LockHold>& lockHolds = clients.locks.lockHolds();
-    // The session of an exited client also advances in the queue, but nobody is using that lock.
+    // A client that has exited can still reach the head of the queue, but it never uses the lock.
     const auto isKnown = [&clients](const LockHold& each) {
-        return each.from <= clients.expiries.exitTime(each.session);
+        return each.acquiredAt <= clients.expiries.exitTime(each.session);
     };
     std::vector<LostLock> out;
     for (auto each = lockHolds.rbegin(); each != lockHolds.rend() && out.size() < MaxLost; ++each) {
-        if (!each->isLost || each->until > now || now - each->until > ExpiryTracker::ReconnectTimeout ||
-            !isKnown(*each))
+        if (!each->isLostToSessionExpiry || each->deletedAt > now ||
+            now - each->deletedAt > ExpiryTracker::ReconnectTimeout || !isKnown(*each))
             continue;
-        if ((!path.empty() && each->path != path) || index.shown().recipes().clientOf(each->session)) continue;
+        if ((!path.empty() && each->path != path) || index.shownState().recipes().clientOf(each->session)) continue;
         const VirtualTime workEnd = assumedHeldUntil(*each, clients);
         LostLock lost{each->path,
-                      holderOf(*each, clients.requests),
+                      lockHolderName(*each, clients.requests),
                       each->token,
-                      each->until,
+                      each->deletedAt,
                       clients.expiries.noticeFor(each->session, now),
                       workEnd <= now ? workEnd : VirtualTime::never()};
-        lost.isLock = each->isLock;
+        lost.matchesLockNodePattern = each->matchesLockNodePattern;
         const auto next = std::find_if(each.base(), lockHolds.end(), [&](const LockHold& later) {
-            return later.path == lost.path && later.from >= lost.at && later.session != each->session && isKnown(later);
+            return later.path == lost.path && later.acquiredAt >= lost.lostAt && later.session != each->session &&
+                   isKnown(later);
         });
-        if (next != lockHolds.end() && next->from <= now && (next->from == lost.at || next->from < workEnd)) {
-            lost.next = holderOf(*next, clients.requests);
-            lost.nextFrom = next->from;
-            if (next->from == lost.at) lost.nextToken = next->token;
+        if (next != lockHolds.end() && next->acquiredAt <= now &&
+            (next->acquiredAt == lost.lostAt || next->acquiredAt < workEnd)) {
+            lost.nextHolder = lockHolderName(*next, clients.requests);
+            lost.nextAcquiredAt = next->acquiredAt;
+            if (next->acquiredAt == lost.lostAt) lost.nextToken = next->token;
         }
         out.push_back(std::move(lost));
     }
-    std::ranges::stable_sort(out, std::greater{}, &LostLock::at);
+    std::ranges::stable_sort(out, std::greater{}, &LostLock::lostAt);
     return out;
 }
 
 QString describeLoss(const LostLock& lost) {
     QString summary =
-        LossText::tr("The client's session expired at %1. %2").arg(secondsText(lost.at), noticeText(lost));
-    if (lost.next.isEmpty()) return summary;
-    if (lost.activeUntil.isNever() || lost.activeUntil <= lost.nextFrom)
-        return LossText::tr("%1 Meanwhile, %2 acquired the lock.").arg(summary, lost.next);
+        LossText::tr("The client's session expired at %1. %2").arg(secondsText(lost.lostAt), noticeText(lost));
+    if (lost.nextHolder.isEmpty()) return summary;
+    if (lost.activeUntil.isNever() || lost.activeUntil <= lost.nextAcquiredAt)
+        return LossText::tr("%1 Meanwhile, %2 acquired the lock.").arg(summary, lost.nextHolder);
     return LossText::tr("%1 It may have kept working for %2 after %3 acquired the lock.")
-        .arg(summary, secondsText(lost.activeUntil - lost.nextFrom), lost.next);
+        .arg(summary, secondsText(lost.activeUntil - lost.nextAcquiredAt), lost.nextHolder);
 }
 
 LockState lockStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     LockState out;
     out.path = path;
-    const NodeState* node = freshestReplica(index);
+    const NodeState* node = mostUpToDateReplica(index);
     if (!node) return out;
     const tree::Tree* tree = &node->tree;
     const std::vector<ContenderZnode> contenders = contendersIn(*tree, path);
-    out.length = contenders.size();
+    out.queueLength = contenders.size();
     std::map<std::string_view, std::size_t> positions;
     /// The entries queued so far by one client library.
     struct Predecessors {
         bool isEmpty = true;
         std::set<SessionId> writers = {};
     };
-    std::map<recipe::Contender::Family, Predecessors> families;
+    std::map<recipe::Contender::Library, Predecessors> families;
     for (const ContenderZnode& each : contenders) {
         if (out.queue.size() == LockState::MaxEntries) break;
-        const QString clientLabel = nameForCard(each.znode->owner, clients.requests);
+        const QString clientLabel = clientNameOrSessionId(each.znode->owner, clients.requests);
         LockEntry entry{each.name, each.znode->owner, each.znode->czxid, clientLabel,
                         lockDataText(each.znode->data, clientLabel)};
         entry.isReader = each.kind == recipe::Contender::Kind::Reader;
@@ -198,19 +199,19 @@ LockState lockStateOf(const std::string& path, const TraceIndex& index, const Cl
         entry.timeoutMs = session ? session->timeoutMs : 0;
         entry.lifetime = sessionLifetime(entry.session, entry.timeoutMs, index, clients);
         if (!entry.isReader) writers.insert(entry.session);
-        out.isLock = out.isLock || each.kind != recipe::Contender::Kind::Unknown;
+        out.isLockQueue = out.isLockQueue || each.kind != recipe::Contender::Kind::Unknown;
         positions.emplace(each.name, out.queue.size());
         out.queue.push_back(std::move(entry));
     }
-    out.isSplit =
-        families.contains(recipe::Contender::Family::Kazoo) && families.contains(recipe::Contender::Family::Curator);
+    out.hasMixedLibraries =
+        families.contains(recipe::Contender::Library::Kazoo) && families.contains(recipe::Contender::Library::Curator);
     for (std::size_t i = 1; i < out.queue.size(); ++i)
         findWatch(out, i, positions, index, clients.sessions);
-    out.isLock =
-        out.isLock || std::ranges::any_of(out.queue, [](const auto& entry) { return entry.watchedEntry.has_value(); });
-    out.notifiedCount = countNotified(path, index, clients.sessions);
-    out.lost = lostLocks(path, index, clients);
-    out.isLock = out.isLock || std::ranges::any_of(out.lost, &LostLock::isLock);
+    out.isLockQueue = out.isLockQueue ||
+                      std::ranges::any_of(out.queue, [](const auto& entry) { return entry.watchedEntry.has_value(); });
+    out.notifiedClientCount = countNotified(path, index, clients.sessions);
+    out.recentLosses = lostLocks(path, index, clients);
+    out.isLockQueue = out.isLockQueue || std::ranges::any_of(out.recentLosses, &LostLock::matchesLockNodePattern);
     return out;
 }
 

@@ -13,7 +13,7 @@ namespace qs::app {
 
 /// An entry in a lock queue.
 struct LockEntry {
-    std::string znode;  ///< The znode name.
+    std::string znodeName;  ///< The znode name.
     SessionId session;
     Zxid token;  ///< The znode's czxid, which can be used as a fencing token.
     QString clientLabel;
@@ -31,13 +31,13 @@ struct LostLock {
     std::string path;  ///< The parent of the client's znode.
     QString clientLabel;
     Zxid token;
-    VirtualTime at;  ///< When the znode was deleted.
+    VirtualTime lostAt;  ///< When the znode was deleted.
     ExpiryNotice notice;
     VirtualTime activeUntil;  ///< The result of assumedHeldUntil(), or never() if that is after the cursor.
-    QString next = {};        ///< The first client to hold the lock while this one may still have been working, if any.
-    Zxid nextToken = {};      ///< The token of `next`, or 0 if the lock did not pass to it immediately.
-    VirtualTime nextFrom = {};  ///< When `next` acquired the lock.
-    bool isLock = false;        ///< Whether the znode's name is specific to a lock recipe.
+    QString nextHolder = {};  ///< The first client to hold the lock while this one may still have been working, if any.
+    Zxid nextToken = {};      ///< The token of `nextHolder`, or 0 if the lock was not handed over immediately.
+    VirtualTime nextAcquiredAt = {};      ///< When `nextHolder` acquired the lock.
+    bool matchesLockNodePattern = false;  ///< Whether the znode's name is specific to a lock recipe.
 };
 
 struct LockState {
@@ -46,19 +46,19 @@ struct LockState {
 
     std::string path;              ///< The parent of the lock znodes.
     std::vector<LockEntry> queue;  ///< Sorted by sequence number. The first entry holds the lock.
-    std::size_t length = 0;        ///< The queue length before truncation.
+    std::size_t queueLength = 0;   ///< The queue length before truncation.
     /// The number of waiters that are notified when the holder's znode is deleted.
     int wakeupCount = 0;
     /// Whether a release wakes several waiters although only one can acquire the lock (the herd effect).
-    bool isHerd = false;
+    bool hasHerdEffect = false;
     /// Whether the znodes form a lock, based on their names or on one client watching another's znode.
-    bool isLock = false;
+    bool isLockQueue = false;
     /// Whether both kazoo and Curator use this path. The two libraries ignore each other's znodes, so each has its own
     /// holder.
-    bool isSplit = false;
+    bool hasMixedLibraries = false;
     /// The number of clients notified by the last deletion from the queue, or 0 if it was not recent.
-    int notifiedCount = 0;
-    std::vector<LostLock> lost = {};  ///< The result of lostLocks().
+    int notifiedClientCount = 0;
+    std::vector<LostLock> recentLosses = {};  ///< The result of lostLocks().
 };
 
 /// Returns the lock queue under `path` at the cursor. It is empty if there are no ephemeral sequential znodes.
@@ -71,13 +71,13 @@ std::vector<LostLock> lostLocks(const std::string& path, const TraceIndex& index
 /// and how long the two may have overlapped.
 QString describeLoss(const LostLock& lost);
 
-/// Returns when a client stops assuming that it holds a lost lock, or never() if it has not. That happens when it is
-/// notified, opens a new session, releases the lock or exits. Client libraries do not interrupt application code, so an
-/// application that ignores the notification keeps working for longer.
+/// Returns when the client stopped assuming that it held the lost lock, or never() if it still assumes so. A client
+/// stops when it is notified, opens a new session, releases the lock or exits. Client libraries do not interrupt
+/// application code, so an application that ignores the notification keeps working for longer.
 VirtualTime assumedHeldUntil(const LockHold& lost, const ClientInfo& clients);
 
 /// Returns the name of the client that held the lock.
-QString holderOf(const LockHold& lockHold, const RequestTracker& requests);
+QString lockHolderName(const LockHold& lockHold, const RequestTracker& requests);
 /// Formats the data that a client wrote to its znode, as in `data "worker-a"`. Returns an empty string if the data is
 /// not text or is just the client's name.
 QString lockDataText(const tree::Data& written, const QString& clientLabel);

@@ -37,8 +37,8 @@ RegisteredService serviceOf(std::string_view name, const tree::Znode& znode, con
     const tree::SessionInfo* session = node.tree.sessions().find(znode.owner);
     out.timeoutMs = session ? session->timeoutMs : 0;
     out.lifetime = sessionLifetime(znode.owner, out.timeoutMs, index, clients);
-    if (const RecipeClient* recipeClient = index.shown().recipes().clientOf(znode.owner))
-        out.state = recipeClient->state;
+    if (const RecipeClient* recipeClient = index.shownState().recipes().clientOf(znode.owner))
+        out.processState = recipeClient->state;
     if (out.lifetime.state != SessionLifetime::State::Renewed)
         out.unresponsiveFor = VirtualTime::ofMs(out.timeoutMs) - out.lifetime.remaining;
     return out;
@@ -49,7 +49,7 @@ RegisteredService serviceOf(std::string_view name, const tree::Znode& znode, con
 RegistryState registryStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     RegistryState out;
     out.path = path;
-    const NodeState* node = freshestReplica(index);
+    const NodeState* node = mostUpToDateReplica(index);
     if (!node) return out;
     node->tree.forEachChild(path, [&](std::string_view name, const tree::Znode& znode) {
         if (znode.kind == tree::ZnodeKind::Ephemeral)
@@ -58,7 +58,7 @@ RegistryState registryStateOf(const std::string& path, const TraceIndex& index, 
     });
     const QStringList registered = registeredNames(node->tree, path);
     for (const WatchedRead& watchedRead : watchedReads(path, tree::WatchKind::ChildWatch, index, clients)) {
-        const QStringList known = registeredNames(index.treeAfter(watchedRead.readPoints.front()), path);
+        const QStringList known = registeredNames(index.treeAfter(watchedRead.lastAppliedAtReads.front()), path);
         out.consumers.push_back({watchedRead.clientLabel, static_cast<std::size_t>(known.size()),
                                  without(known, registered), without(registered, known), watchedRead.isFrozen});
     }

@@ -15,8 +15,8 @@ std::set<SessionId> activeSessions(const TraceIndex& index) {
     std::set<SessionId> out;
     for (const auto& [connection, client] : index.clients())
         if (client.session) out.insert(client.session);
-    const NodeState* node = freshestReplica(index);
-    for (const auto& [name, client] : index.shown().recipes().clients()) {
+    const NodeState* node = mostUpToDateReplica(index);
+    for (const auto& [name, client] : index.shownState().recipes().clients()) {
         const bool isOpen = node && node->tree.sessions().find(client.session);
         if (client.session && (isOpen || client.state == trace::ClientProcessState::Frozen)) out.insert(client.session);
     }
@@ -29,23 +29,23 @@ std::vector<WatchedRead> watchedReads(const std::string& path, tree::WatchKind k
                                       const ClientInfo& clients) {
     std::vector<WatchedRead> out;
     for (const SessionId session : activeSessions(index)) {
-        const auto readPoints = clients.sessions.readPoints(session, path, kind, index.now());
+        const auto readPoints = clients.sessions.lastAppliedAtReads(session, path, kind, index.now());
         if (readPoints.empty()) continue;
-        const RecipeClient* recipeClient = index.shown().recipes().clientOf(session);
+        const RecipeClient* recipeClient = index.shownState().recipes().clientOf(session);
         if (recipeClient && recipeClient->state == trace::ClientProcessState::Dead) continue;
         const bool isFrozen = recipeClient && recipeClient->state == trace::ClientProcessState::Frozen;
-        out.push_back({nameForCard(session, clients.requests), session, readPoints, isFrozen});
+        out.push_back({clientNameOrSessionId(session, clients.requests), session, readPoints, isFrozen});
     }
     std::ranges::sort(out, {}, &WatchedRead::clientLabel);
     return out;
 }
 
-QString nameForCard(SessionId session, const RequestTracker& requests) {
-    const std::string& name = requests.clientOf(session);
+QString clientNameOrSessionId(SessionId session, const RequestTracker& requests) {
+    const std::string& name = requests.builtInClientOf(session);
     return name.empty() ? shortSessionName(session, requests) : toQString(name);
 }
 
-const NodeState* freshestReplica(const TraceIndex& index) {
+const NodeState* mostUpToDateReplica(const TraceIndex& index) {
     if (const NodeId leader = index.leader()) return &index.node(leader);
     const NodeState* best = nullptr;
     for (const auto& [id, node] : index.nodes())

@@ -14,7 +14,7 @@ struct WatchedRead {
     QString clientLabel;
     SessionId session;
     /// The server's last applied transaction at each read, newest first. Never empty.
-    std::vector<trace::TxnRef> readPoints;
+    std::vector<trace::TxnRef> lastAppliedAtReads;
     bool isFrozen = false;  ///< Whether this is a built-in client whose process is frozen.
 };
 
@@ -24,10 +24,10 @@ std::vector<WatchedRead> watchedReads(const std::string& path, tree::WatchKind k
                                       const ClientInfo& clients);
 
 /// Returns the client name to show on a card, such as "ada" or "python3", or the session ID if the client is unnamed.
-QString nameForCard(SessionId session, const RequestTracker& requests);
+QString clientNameOrSessionId(SessionId session, const RequestTracker& requests);
 
 /// Returns the leader at the cursor or, if there is none, the replica that has applied the most transactions. Returns
 /// nullptr if no replica is running.
-const NodeState* freshestReplica(const TraceIndex& index);
+const NodeState* mostUpToDateReplica(const TraceIndex& index);
 
 }  // namespace qs::app

@@ -17,9 +17,9 @@ EventLogModel::EventLogModel(const RecordStore& records, QObject* parent)
 
 bool EventLogModel::passesFilter(const trace::Record& record) const {
     const bool movesFault = trace::as<trace::ClientLinkChanged>(record) && isCausedByRename(record, m_records);
-    if (!m_showAll && (movesFault || !trace::isNotable(record))) return false;
+    if (!m_showAll && (movesFault || !trace::isShownByDefault(record))) return false;
     if (m_filter.isEmpty()) return true;
-    return RecordText::line(record, m_records.tables(), m_clients).contains(m_filter, Qt::CaseInsensitive);
+    return RecordText::describeLine(record, m_records.tables(), m_clients).contains(m_filter, Qt::CaseInsensitive);
 }
 
 /// Collapses `record` into the row of record `first`. If there is no such row yet, starts one and returns false.
@@ -35,8 +35,8 @@ bool EventLogModel::collapseInto(std::uint32_t& first, const trace::Record& reco
 }
 
 /// Collapses the record into an earlier row if possible, and returns whether it did. This applies to links cut or
-/// healed by the same command, and to connection attempts that fail at the same node for the same reason. A session
-/// opening at that node starts a new row.
+/// healed by the same command, and to connection attempts that fail at the same node for the same reason. Once a
+/// session opens at that node, further failures start a new row.
 bool EventLogModel::collapseIfRepeated(const trace::Record& record) {
     if (trace::as<trace::SessionOpened>(record)) {
         std::erase_if(m_failedConnects, [&](const auto& each) { return each.first.first == record.node; });
@@ -54,7 +54,7 @@ void EventLogModel::readNewRecords() {
     readWhile([&] { return !slice.hasExpired(); });
 }
 
-void EventLogModel::readTo(quint64 seq) {
+void EventLogModel::readUpTo(quint64 seq) {
     readWhile([&] { return m_read < seq; });
 }
 

@@ -30,7 +30,7 @@ public:
     void readNewRecords();
     /// Synchronously reads all records up to `seq`. Requires: no filter is set, because filtering formats every record
     /// and is slow.
-    void readTo(quint64 seq);
+    void readUpTo(quint64 seq);
     /// Sets whether to list all records, including heartbeats and timers.
     void setShowAll(bool all);
     /// Lists only the records whose text contains `text`, ignoring case. An empty string clears the filter.

@@ -9,10 +9,11 @@ namespace qs::app {
 namespace {
 
 /// Returns whether the selection can resolve to different nodes over time.
-bool isDynamic(const command::Selection& nodes) {
+bool isDynamic(const command::NodeSelection& nodes) {
     using Kind = command::NodeSelector::Kind;
     const auto isRole = [](const auto& each) { return each.kind != Kind::Node && each.kind != Kind::All; };
-    return nodes.any || std::ranges::any_of(nodes.set, isRole) || std::ranges::any_of(nodes.except, isRole);
+    return nodes.firstEligibleOnly || std::ranges::any_of(nodes.set, isRole) ||
+           std::ranges::any_of(nodes.excluded, isRole);
 }
 
 bool selectsByRole(const command::Command& command) {
@@ -34,7 +35,7 @@ bool selectsByRole(const command::Command& command) {
 
 bool LiveCommandSink::checkLive() {
     if (m_index.isLive()) return true;
-    emit rejected(tr("You cannot make changes while viewing history. Go to live (Ctrl+End) first."));
+    emit rejected(tr("You cannot make changes while viewing history. Return to the live view (Ctrl+End) first."));
     return false;
 }
 

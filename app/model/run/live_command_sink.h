@@ -32,8 +32,8 @@ signals:
 private:
     /// Returns true if the view is live. Otherwise emits rejected() and returns false.
     bool checkLive();
-    /// Returns whether `commands` repeat the last role-based command so quickly that the user cannot have meant
-    /// different nodes.
+    /// Returns whether `commands` repeat the last command that selected nodes by role, so quickly that the repeat must
+    /// be a double-click.
     bool isDoubleClick(std::span<const command::Command> commands);
 
     CommandSink& m_sink;

@@ -34,7 +34,7 @@ void LiveStatus::setEndpoints(const QList<Endpoint>& endpoints) {
     if (std::exchange(m_endpoints, endpoints) != endpoints) emit connectionsChanged();
 }
 
-void LiveStatus::setClients(const QList<ExternalClient>& clients) {
+void LiveStatus::setExternalClients(const QList<ExternalClient>& clients) {
     if (std::exchange(m_clients, clients) != clients) emit connectionsChanged();
 }
 
@@ -42,7 +42,7 @@ void LiveStatus::setUsage(const QList<ReplicaUsage>& usage) {
     if (std::exchange(m_usage, usage) != usage) emit usageChanged();
 }
 
-void LiveStatus::setFailure(const QString& reason) {
+void LiveStatus::setFailureReason(const QString& reason) {
     m_failure = reason;
     emit failed();
 }
@@ -56,7 +56,7 @@ void LiveStatus::setArmedTrigger(const QString& text) {
     if (std::exchange(m_armedTrigger, text) != text) emit armedTriggerChanged();
 }
 
-void LiveStatus::setHintedStep(const QString& command) {
+void LiveStatus::setHintedCommand(const QString& command) {
     if (std::exchange(m_hintedStep, command) != command) emit hintChanged();
 }
 
@@ -68,7 +68,7 @@ void LiveStatus::appendLine(const QString& line) {
 }
 
 void LiveStatus::reportResult(const QString& command, bool ok, const QString& text) {
-    appendLine((ok ? tr("%1    - %2") : tr("%1    - failed: %2")).arg(briefCommand(command), text));
+    appendLine((ok ? tr("%1    - %2") : tr("%1    - failed: %2")).arg(elidedCommandText(command), text));
     emit commandFinished(command, ok, text);
 }
 

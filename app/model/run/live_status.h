@@ -19,10 +19,10 @@ namespace qs::app {
 
 /// The effective speed of a run.
 struct SpeedStatus {
-    double current = 1;           ///< Virtual seconds per real second, or 0 while paused.
+    double currentSpeed = 1;      ///< Virtual seconds per real second, or 0 while paused.
     Text reason;                  ///< The backend's explanation for this speed.
     double recordsPerSecond = 0;  ///< Trace records per real second.
-    double measured = 0;          ///< Measured virtual seconds per real second.
+    double measuredSpeed = 0;     ///< Measured virtual seconds per real second.
     bool operator==(const SpeedStatus&) const = default;
 };
 
@@ -35,7 +35,7 @@ struct Appearance {
 class LiveStatus : public QObject {
     Q_OBJECT
 public:
-    /// The maximum size of lines().
+    /// The maximum size of consoleLines().
     static constexpr std::size_t MaxLines = 2000;
 
     using QObject::QObject;
@@ -49,18 +49,18 @@ public:
     /// Returns the virtual time to display, which advances smoothly between trace batches.
     VirtualTime displayTime() const { return m_displayTime; }
     const QList<Endpoint>& endpoints() const { return m_endpoints; }
-    const QList<ExternalClient>& clients() const { return m_clients; }
+    const QList<ExternalClient>& externalClients() const { return m_clients; }
     const QList<ReplicaUsage>& usage() const { return m_usage; }
     /// Returns why the ensemble stopped or failed to start, or an empty string while it is running.
-    const QString& failure() const { return m_failure; }
+    const QString& failureReason() const { return m_failure; }
     const Appearance& appearance() const { return m_appearance; }
     /// Returns a description of the armed fault trigger, or an empty string if there is none.
     const QString& armedTrigger() const { return m_armedTrigger; }
     /// Returns the command suggested by the current challenge hint, or an empty string if no hint is shown.
-    const QString& hintedStep() const { return m_hintedStep; }
+    const QString& hintedCommand() const { return m_hintedStep; }
     /// Returns the latest lines of the console log, oldest first.
-    const std::deque<QString>& lines() const { return m_lines; }
-    /// Returns the total number of lines appended, including those dropped from lines().
+    const std::deque<QString>& consoleLines() const { return m_lines; }
+    /// Returns the total number of lines appended, including those dropped from consoleLines().
     quint64 totalLineCount() const { return m_totalLineCount; }
 
     void setSpeedSetting(const Speed& speedSetting);
@@ -70,12 +70,12 @@ public:
     void setExternalClientWaiting(bool waiting);
     void setDisplayTime(VirtualTime displayTime);
     void setEndpoints(const QList<Endpoint>& endpoints);
-    void setClients(const QList<ExternalClient>& clients);
+    void setExternalClients(const QList<ExternalClient>& clients);
     void setUsage(const QList<ReplicaUsage>& usage);
-    void setFailure(const QString& reason);
+    void setFailureReason(const QString& reason);
     void setAppearance(const Appearance& appearance);
     void setArmedTrigger(const QString& text);
-    void setHintedStep(const QString& command);
+    void setHintedCommand(const QString& command);
     /// Appends a line that is not a command result, such as scenario narration or a port error.
     void appendLine(const QString& line);
     /// Appends a command and its result. `ok` is true if the command succeeded.
@@ -84,7 +84,7 @@ public:
 signals:
     void playbackChanged();  ///< The speed, capabilities, recording state or isExternalClientWaiting() changed.
     void displayTimeChanged();
-    void connectionsChanged();  ///< endpoints() or clients() changed.
+    void connectionsChanged();  ///< endpoints() or externalClients() changed.
     void usageChanged();
     void failed();
     void appearanceChanged();
@@ -104,7 +104,7 @@ signals:
     void narrationRequested(const QString& text);
     void lineAppended();
     void commandFinished(const QString& command, bool ok, const QString& text);
-    /// Shows the user a notice that is not about an event in the run. Views may also emit this.
+    /// Emitted to show the user a notice that is unrelated to events in the run. Views may also emit this signal.
     void noticePosted(const QString& text);
     /// Requests an immediate refresh of views that normally update a few times per second.
     void refreshRequested();

@@ -33,12 +33,12 @@ inline const InFlightMessage* nextToDeliver(const ClusterState& state, std::uint
 
 /// Returns the next manual step: the one suggested by the current hint, or else the delivery of nextToDeliver().
 /// Returns nullopt if no message is in flight.
-inline std::optional<command::Command> nextStep(const ClusterState& state, std::uint64_t selected,
-                                                const LiveStatus& live) {
-    if (!live.hintedStep().isEmpty()) return command::parse(live.hintedStep().toStdString()).value();
+inline std::optional<command::Command> nextManualStepCommand(const ClusterState& state, std::uint64_t selected,
+                                                             const LiveStatus& live) {
+    if (!live.hintedCommand().isEmpty()) return command::parse(live.hintedCommand().toStdString()).value();
     const InFlightMessage* next = nextToDeliver(state, selected);
     if (!next) return std::nullopt;
-    return deliverCommand(next->from, next->message, next->sent);
+    return deliverCommand(next->from, next->message, next->sentSeq);
 }
 
 }  // namespace qs::app

@@ -12,16 +12,16 @@
 namespace qs::app {
 
 struct Run {
-    explicit Run(const trace::EnsembleSettings& setting) : index(setting), log(index.records()), clients(index) {
-        log.setClients(clients);
+    explicit Run(const trace::EnsembleSettings& settings) : index(settings), eventLog(index.records()), clients(index) {
+        eventLog.setClients(clients);
     }
 
     void append(const trace::Batch& batch) {
         const std::uint64_t before = index.records().size();
         index.applyBatch(batch);
         clients.finishBatch();
-        log.readNewRecords();
-        state.selectClient(clients.requests.currentName(state.selectedClient(), before));
+        eventLog.readNewRecords();
+        viewState.selectClient(clients.requests.currentName(viewState.selectedClient(), before));
         index.notifyUpdated();  // last, so that views see up-to-date client information
         m_unsaved =
             m_unsaved || std::ranges::any_of(batch.records, [this](const auto& each) { return isUnsavedChange(each); });
@@ -33,19 +33,19 @@ struct Run {
     void markSaved() { m_unsaved = false; }
     /// Marks the run as modified by a new command, as opposed to one replayed from an earlier run.
     void markModifiedBy(const std::string& text) { m_unsaved = m_unsaved || text != m_automaticCommand; }
-    /// Marks the run as a replay of a file, whose commands are already saved. `upTo` is the last external connection in
-    /// that file, or 0 if it has none.
-    void markAsReplay(ConnectionId upTo) {
+    /// Marks the run as a replay of a file, whose commands are already saved. `lastConnection` is the last external
+    /// connection in that file, or 0 if there is none.
+    void markAsReplay(ConnectionId lastConnection) {
         m_isReplay = true;
-        m_lastReplayedConnection = upTo;
+        m_lastReplayedConnection = lastConnection;
     }
     /// Marks a command that the GUI issues automatically, so that it does not count as an unsaved change.
-    void markAutomatic(const command::Command& command) { m_automaticCommand = command::format(command); }
+    void markCommandAsAutomatic(const command::Command& command) { m_automaticCommand = command::format(command); }
 
     TraceIndex index;
-    EventLogModel log;
+    EventLogModel eventLog;
     ClientInfo clients;
-    ViewState state;
+    ViewState viewState;
 
 private:
     /// External clients connect and ping on their own, so only their writes count as unsaved changes.

@@ -21,9 +21,9 @@ bool isPersistent(tree::WatchKind kind) {
 
 }  // namespace
 
-std::optional<tree::WatcherType> WatchSpan::at(VirtualTime t) const {
-    const bool data = from <= t && t < dataTo;
-    const bool child = from <= t && t < childTo;
+std::optional<tree::WatcherType> WatchSpan::watchTablesAt(VirtualTime t) const {
+    const bool data = from <= t && t < dataWatchEnd;
+    const bool child = from <= t && t < childWatchEnd;
     if (data && child) return tree::WatcherType::AnyWatches;
     if (data) return tree::WatcherType::DataWatches;
     if (child) return tree::WatcherType::ChildWatches;
@@ -39,13 +39,13 @@ void ClientIndex::apply(const trace::Record& record) {
     if (m_keepsHistory) onWatch(record);
 }
 
-/// Invalidates `span` unless the index keeps history.
+/// Closes the connection. This invalidates `span` unless the index keeps history.
 void ClientIndex::close(ConnectionSpan& span, VirtualTime at) {
     if (m_open.erase(span.id) == 0) return;
     span.to = at;
     for (WatchSpan& watch : span.watches) {
-        watch.dataTo = std::min(watch.dataTo, at);
-        watch.childTo = std::min(watch.childTo, at);
+        watch.dataWatchEnd = std::min(watch.dataWatchEnd, at);
+        watch.childWatchEnd = std::min(watch.childWatchEnd, at);
     }
     const auto state = m_sessions.find(span.session);
     if (state != m_sessions.end() && state->second.isBuiltIn) state->second.pendingWrites = pendingWritesOf(span.id);
@@ -86,8 +86,8 @@ void ClientIndex::onSession(const trace::Record& record) {
         }
         const auto state = m_sessions.find(expired->session);
         if (state == m_sessions.end()) return;
-        state->second.expired = true;
-        state->second.endedBy = record.cause;
+        state->second.hasExpired = true;
+        state->second.expiryCauseSeq = record.cause;
     } else if (const auto* committed = trace::as<trace::Committed>(record)) {
         const tree::Txn& txn = *m_tables.txn(committed->txn);
         if (std::holds_alternative<tree::CloseSessionTxn>(txn.body)) m_sessions.erase(txn.session);
@@ -120,9 +120,9 @@ void ClientIndex::onWatch(const trace::Record& record) {
         for (auto [it, last] = active.equal_range(m_tables.text(path)); it != last;) {
             WatchSpan& watch = span.watches[it->second];
             const bool ends = !oneTimeOnly || !isPersistent(watch.kind);
-            if (ends && data) watch.dataTo = std::min(watch.dataTo, record.at);
-            if (ends && child) watch.childTo = std::min(watch.childTo, record.at);
-            it = watch.at(record.at) ? std::next(it) : active.erase(it);
+            if (ends && data) watch.dataWatchEnd = std::min(watch.dataWatchEnd, record.at);
+            if (ends && child) watch.childWatchEnd = std::min(watch.childWatchEnd, record.at);
+            it = watch.watchTablesAt(record.at) ? std::next(it) : active.erase(it);
         }
     };
     if (const auto* set = trace::as<trace::WatchSet>(record)) {
@@ -133,7 +133,7 @@ void ClientIndex::onWatch(const trace::Record& record) {
         end(span->second, data, child, false, set->path);
         m_activeWatches[set->connection].emplace(m_tables.text(set->path), span->second.watches.size());
         const VirtualTime open = VirtualTime::never();
-        span->second.watches.push_back({set->kind, set->path, record.seq, applied(record.node), record.at,
+        span->second.watches.push_back({set->kind, set->path, record.seq, lastApplied(record.node), record.at,
                                         data ? open : record.at, child ? open : record.at});
     } else if (const auto* removed = trace::as<trace::WatchRemoved>(record)) {
         const auto span = m_connections.find(removed->connection);
@@ -167,7 +167,7 @@ int ClientIndex::pendingWritesAt(NodeId node) const {
     return static_cast<int>(std::ranges::count_if(m_pending, counts));
 }
 
-trace::TxnRef ClientIndex::applied(NodeId node) const {
+trace::TxnRef ClientIndex::lastApplied(NodeId node) const {
     const auto it = m_applied.find(node);
     return it == m_applied.end() ? trace::TxnRef() : it->second;
 }
@@ -183,7 +183,7 @@ const ConnectionSpan* ClientIndex::connectionOf(SessionId session, VirtualTime t
     const ConnectionSpan* closed = nullptr;
     for (auto id = it->second.rbegin(); id != it->second.rend(); ++id) {
         const ConnectionSpan& span = m_connections.at(*id);
-        if (span.at(t)) return &span;
+        if (span.isOpenAt(t)) return &span;
         if (!closed && span.from <= t) closed = &span;
     }
     return closed;
@@ -198,8 +198,8 @@ VirtualTime ClientIndex::lastDisconnectTime(SessionId session, VirtualTime t) co
     return out;
 }
 
-std::vector<trace::TxnRef> ClientIndex::readPoints(SessionId session, const std::string& path, tree::WatchKind kind,
-                                                   VirtualTime t) const {
+std::vector<trace::TxnRef> ClientIndex::lastAppliedAtReads(SessionId session, const std::string& path,
+                                                           tree::WatchKind kind, VirtualTime t) const {
     constexpr std::ptrdiff_t NewestConnections = 8;
     constexpr std::ptrdiff_t NewestWatches = 32;
     std::vector<trace::TxnRef> out;

@@ -19,13 +19,15 @@ namespace qs::app {
 struct WatchSpan {
     tree::WatchKind kind{};
     trace::TextRef path;
-    std::uint64_t set = 0;      ///< Sequence number of the WatchSet record.
+    std::uint64_t setSeq = 0;   ///< Sequence number of the WatchSet record.
     trace::TxnRef lastApplied;  ///< The server's last applied transaction when the watch was set.
     VirtualTime from;
-    VirtualTime dataTo;   ///< When it left the data table: `from` if never added, never() if still there.
-    VirtualTime childTo;  ///< The same for the child table.
+    /// When the watch left the data table. It equals `from` if the watch was never in that table, and never() if it
+    /// still is.
+    VirtualTime dataWatchEnd;
+    VirtualTime childWatchEnd;  ///< When the watch left the child table, with the same special values.
     /// Returns the tables that contain the watch at `t`, or nullopt if neither does.
-    std::optional<tree::WatcherType> at(VirtualTime t) const;
+    std::optional<tree::WatcherType> watchTablesAt(VirtualTime t) const;
 };
 
 struct ConnectionSpan {
@@ -39,7 +41,7 @@ struct ConnectionSpan {
     bool isClosedByClient = false;
     /// Whether the session expired after this connection attached to it. The connection may still be open.
     bool hasExpired = false;
-    bool at(VirtualTime t) const { return from <= t && t < to; }
+    bool isOpenAt(VirtualTime t) const { return from <= t && t < to; }
 };
 
 struct WatchEvent {
@@ -54,10 +56,10 @@ struct WatchEvent {
 /// The state of a session since it was last opened or resumed.
 struct SessionState {
     NodeId node;
-    bool isBuiltIn = false;     ///< Whether the client is a built-in client.
-    int pendingWrites = 0;      ///< The number of writes pending when a built-in client lost its connection.
-    bool expired = false;       ///< A leader has expired the session.
-    std::uint64_t endedBy = 0;  ///< The record that caused the expiry, or 0 if it is unknown.
+    bool isBuiltIn = false;            ///< Whether the client is a built-in client.
+    int pendingWrites = 0;             ///< The number of writes pending when a built-in client lost its connection.
+    bool hasExpired = false;           ///< A leader has expired the session.
+    std::uint64_t expiryCauseSeq = 0;  ///< The record that caused the expiry, or 0 if it is unknown.
 };
 
 /// Identifies a request by its connection and xid.
@@ -83,35 +85,37 @@ public:
     // The state after the last applied record.
 
     const std::set<ConnectionId>& openConnections() const { return m_open; }
-    /// Returns null if no node has served the session, or if its closing transaction is committed.
+    /// Returns the session's state, or nullptr if no node has served the session or its closeSession transaction is
+    /// committed.
     const SessionState* session(SessionId id) const;
-    const std::map<RequestKey, PendingRequest>& pending() const { return m_pending; }
+    const std::map<RequestKey, PendingRequest>& pendingRequests() const { return m_pending; }
     int pendingWritesOf(ConnectionId connection) const;
     int pendingWritesAt(NodeId node) const;
     /// Returns the requests that were pending until the last record closed their connection or killed their node.
-    const std::vector<RequestKey>& aborted() const { return m_aborted; }
+    const std::vector<RequestKey>& abortedRequests() const { return m_aborted; }
     /// Returns the last transaction that the node has applied, or TxnRef 0 if there is none.
-    trace::TxnRef applied(NodeId node) const;
+    trace::TxnRef lastApplied(NodeId node) const;
 
     // The history of the run.
 
     /// Returns the connection with this ID, or nullptr.
     const ConnectionSpan* connection(ConnectionId id) const;
-    /// Returns the session's newest connection that is open at `t`, or else the newest closed one, or nullptr. An
-    /// attempt that the client abandoned long ago can open late and then close while an older connection is still open.
+    /// Returns the session's newest connection that is open at `t`. If none is open, returns the newest closed one, or
+    /// nullptr. The newest connection is not always the open one, because an abandoned attempt can connect late and
+    /// close again.
     const ConnectionSpan* connectionOf(SessionId session, VirtualTime t) const;
     /// Returns the last time up to `t` at which one of the session's connections closed, or 0 if none has.
     VirtualTime lastDisconnectTime(SessionId session, VirtualTime t) const;
     /// Returns the server's last applied transaction for each watch of this kind that the session set on `path` up to
     /// `t`, newest first. Only recent connections and watches are examined.
-    std::vector<trace::TxnRef> readPoints(SessionId session, const std::string& path, tree::WatchKind kind,
-                                          VirtualTime t) const;
+    std::vector<trace::TxnRef> lastAppliedAtReads(SessionId session, const std::string& path, tree::WatchKind kind,
+                                                  VirtualTime t) const;
     /// Returns when a leader first expired the session, or never() if it has not expired.
     VirtualTime expiredAt(SessionId session) const;
     /// Returns all expired sessions with their expiry times.
-    const std::map<SessionId, VirtualTime>& expired() const { return m_expired; }
+    const std::map<SessionId, VirtualTime>& expiredSessions() const { return m_expired; }
     /// Returns all watch events, oldest first.
-    const std::vector<WatchEvent>& fired() const { return m_fired; }
+    const std::vector<WatchEvent>& watchEvents() const { return m_fired; }
 
 private:
     void close(ConnectionSpan& span, VirtualTime at);
@@ -130,8 +134,8 @@ private:
     std::vector<RequestKey> m_aborted;
     std::map<NodeId, trace::TxnRef> m_applied;
     std::vector<WatchEvent> m_fired;
-    /// The active watches by connection and path, as indices into ConnectionSpan::watches. A path has at most two. The
-    /// key is the text, because a long trace may refer to one path by several TextRefs.
+    /// The active watches by connection and path, as indices into ConnectionSpan::watches. A path has at most two
+    /// watches. The key is the path string, because a long trace may use several TextRefs for one path.
     std::map<ConnectionId, std::multimap<std::string, std::size_t>> m_activeWatches;
 };
 

@@ -11,24 +11,24 @@ bool opensSession(trace::TxnRef txn, const trace::Tables& tables) {
     return txn && std::holds_alternative<tree::CreateSessionTxn>(tables.txn(txn)->body);
 }
 
-double InFlightMessage::fraction(VirtualTime now) const {
+double InFlightMessage::progressAt(VirtualTime now) const {
     if (held || endAt <= startAt) return startFraction;
     const double done = static_cast<double>((now - startAt).us) / static_cast<double>((endAt - startAt).us);
     return startFraction + (1.0 - startFraction) * std::clamp(done, 0.0, 1.0);
 }
 
-ClusterState::ClusterState(const trace::EnsembleSettings& setting, const trace::Tables& tables,
+ClusterState::ClusterState(const trace::EnsembleSettings& settings, const trace::Tables& tables,
                            TreeHistories& histories)
     : m_tables(&tables),
       m_histories(&histories),
-      m_paxos(setting.paxos),
-      m_isLeaderless(setting.protocol == Protocol::Eventual),
-      m_store(setting.store) {
-    for (const NodeId id : setting.membership.all().nodes()) {
+      m_paxos(settings.paxosRules),
+      m_isLeaderless(settings.protocol == Protocol::Eventual),
+      m_store(settings.storeRules) {
+    for (const NodeId id : settings.membership.allMembers().nodes()) {
         NodeState& node = m_nodes[id];
         node.id = id;
-        node.voter = setting.membership.voters.contains(id);
-        node.tree = tree::Tree(setting.firstSequence);
+        node.isVoter = settings.membership.voters.contains(id);
+        node.tree = tree::Tree(settings.firstSequenceNumber);
     }
 }
 
@@ -42,38 +42,38 @@ void ClusterState::advance(VirtualTime time) {
 NodeSet ClusterState::runningVoters() const {
     NodeSet out;
     for (const auto& [id, node] : m_nodes)
-        if (node.voter && node.alive && !node.frozen) out.insert(id);
+        if (node.isVoter && node.alive && !node.frozen) out.insert(id);
     return out;
 }
 
 void ClusterState::endProcess(NodeState& node) {
-    m_paxos.endProcess(node.id);
+    m_paxos.onNodeKilled(node.id);
     m_zab.endLeadership(node.id);
     NodeState dead;
     dead.id = node.id;
-    dead.voter = node.voter;
-    dead.started = node.started;
-    dead.disk = node.disk;  // faults of the machine outlive the process
-    dead.cost = node.cost;
+    dead.isVoter = node.isVoter;
+    dead.hasStarted = node.hasStarted;
+    dead.disk = node.disk;  // machine-level faults outlive the process
+    dead.processingDelay = node.processingDelay;
     dead.clockOffset = node.clockOffset;
-    dead.clockPerMille = node.clockPerMille;
+    dead.clockRatePerMille = node.clockRatePerMille;
     dead.timersHeld = node.timersHeld;
-    dead.log = node.log;
+    dead.lastLoggedTxn = node.lastLoggedTxn;
     std::erase_if(m_clients, [&](const auto& c) { return c.second.node == dead.id; });
     node = std::move(dead);
 }
 
 void ClusterState::loseDisk(NodeState& node) {
-    m_paxos.loseDisk(node.id);
-    m_zab.loseDisk(node.id);
-    node.log = {};
+    m_paxos.onDiskLost(node.id);
+    m_zab.onDiskLost(node.id);
+    node.lastLoggedTxn = {};
 }
 
 void ClusterState::onMessageReceived(NodeState& node, const trace::MessageReceived& e) {
     const auto it = m_inFlightMessages.find(e.sent);
     if (it == m_inFlightMessages.end()) return;
     if (const trace::SentVote* vote = it->second.message.vote())
-        node.zab.peerVote[e.from] = {vote->voteFor, vote->zxid, vote->epoch, vote->round};
+        node.zab.peerVotes[e.from] = {vote->voteFor, vote->zxid, vote->epoch, vote->round};
     if (it->second.message.ballot()) m_paxos.onMessageReceived(node.id, e.from, it->second.message);
     if (e.kind == MessageKind::Ack) m_zab.onAck(node.id, e.from, it->second.message.zxid());
 }
@@ -83,7 +83,7 @@ void ClusterState::onMessageReceived(NodeState& node, const trace::MessageReceiv
 void ClusterState::hold(std::uint64_t sent, VirtualTime at) {
     const auto it = m_inFlightMessages.find(sent);
     if (it == m_inFlightMessages.end()) return;
-    it->second.startFraction = it->second.fraction(at);
+    it->second.startFraction = it->second.progressAt(at);
     it->second.held = true;
 }
 
@@ -91,7 +91,7 @@ void ClusterState::release(const trace::MessageReleased& e, VirtualTime at) {
     const auto it = m_inFlightMessages.find(e.sent);
     if (it == m_inFlightMessages.end()) return;
     InFlightMessage& f = it->second;
-    if (!f.held) f.startFraction = f.fraction(at);
+    if (!f.held) f.startFraction = f.progressAt(at);
     f.held = false;
     f.startAt = at;
     f.endAt = e.expectedAt;
@@ -112,10 +112,10 @@ void ClusterState::onHold(const trace::HoldChanged& e, bool isStaged) {
 
 /// The events that do not affect ClusterState.
 using IgnoredEvents =
-    trace::Family<trace::ConnectionOpened, trace::ConnectionClosed, trace::ClientCall, trace::ClientReturn,
-                  trace::UnsupportedOpcode, trace::WatchSet, trace::WatchFired, trace::WatchRemoved,
-                  trace::ResponseReceived, trace::RequestAbandoned, trace::Notice, trace::DiskFailed,
-                  trace::Authenticated, trace::WatchRestored, trace::MessageDuplicated>;
+    trace::EventFamily<trace::ConnectionOpened, trace::ConnectionClosed, trace::ClientCall, trace::ClientReturn,
+                       trace::UnsupportedOpcode, trace::WatchSet, trace::WatchFired, trace::WatchRemoved,
+                       trace::ResponseReceived, trace::RequestAbandoned, trace::Notice, trace::DiskFailed,
+                       trace::Authenticated, trace::WatchRestored, trace::MessageDuplicated>;
 
 void ClusterState::apply(const trace::Record& r) {
     const trace::Tables& tables = *m_tables;
@@ -127,8 +127,8 @@ void ClusterState::apply(const trace::Record& r) {
         overload{
             [&](const trace::CommandIssued& e) { m_staged = e.source == trace::CommandSource::Scenario ? r.seq : 0; },
             [&](const trace::NodeStarted&) {
-                node.started = node.alive = true;
-                m_paxos.beginProcess(node.id);
+                node.hasStarted = node.alive = true;
+                m_paxos.onNodeStarted(node.id);
             },
             [&](const trace::NodeKilled&) { endProcess(node); },
             [&](const trace::NodeFrozen&) { node.frozen = true; },
@@ -175,7 +175,7 @@ void ClusterState::apply(const trace::Record& r) {
                 it->second.timeoutMs = e.timeoutMs;
                 it->second.since = r.at;
             },
-            [&](const trace::SessionExpired& e) { m_recipes.expire(e.session); },
+            [&](const trace::SessionExpired& e) { m_recipes.markExpired(e.session); },
             [&](const trace::InFamily<trace::PaxosEvents> auto&) { m_paxos.apply(r); },
             [&](const trace::InFamily<trace::RecipeEvents> auto&) { m_recipes.apply(r, tables); },
             [](const trace::InFamily<trace::StoreEvents> auto&) {},
@@ -184,8 +184,8 @@ void ClusterState::apply(const trace::Record& r) {
                 if (e.cutFrom != 0 || e.delay.us != 0) m_clientFaults.emplace(tables.text(e.client), e);
             },
             [&](const trace::DiskRead& e) {
-                while (node.log && tables.zxid(node.log) > e.last)
-                    node.log = tables.previous(node.log);
+                while (node.lastLoggedTxn && tables.zxid(node.lastLoggedTxn) > e.last)
+                    node.lastLoggedTxn = tables.previous(node.lastLoggedTxn);
             },
             [&](const trace::DiskLost&) { loseDisk(node); },
             [&](const trace::DiskChanged& e) { node.disk.apply(e); },
@@ -197,13 +197,13 @@ void ClusterState::apply(const trace::Record& r) {
             [&](const trace::LinkClogged& e) {
                 m_clogs.insert_or_assign(std::pair{e.from, e.to}, e.until);
             },
-            [&](const trace::NodeSlowed& e) { node.cost = e.cost; },
+            [&](const trace::NodeSlowed& e) { node.processingDelay = e.cost; },
             [&](const trace::ClockChanged& e) {
                 node.clockOffset = e.offset;
-                node.clockPerMille = e.perMille;
+                node.clockRatePerMille = e.perMille;
             },
             [&](const trace::DiskDamaged& e) {
-                if (tables.translatableText(e.what).phrase == Phrase::DiskWiped) m_paxos.loseDisk(node.id);
+                if (tables.translatableText(e.what).phrase == Phrase::DiskWiped) m_paxos.onDiskLost(node.id);
             },
             [&](const trace::TimersHeld& e) { node.timersHeld = e.on; },
             [](const trace::InFamily<IgnoredEvents> auto&) {},

@@ -26,28 +26,28 @@ struct TimerState {
 
 struct NodeState {
     NodeId id;
-    bool voter = true;
-    bool started = false;  ///< Whether the replica has ever been started.
+    bool isVoter = true;
+    bool hasStarted = false;  ///< Whether the replica has ever been started.
     bool alive = false;
     bool frozen = false;
     bool serving = false;
     ZabNodeState zab;  ///< Keeps its initial value for other protocols.
     trace::DiskFaults disk;
-    VirtualTime cost;                    ///< The injected processing time per event, or 0 at normal speed.
-    VirtualTime clockOffset;             ///< How far the node's wall clock is ahead. May be negative.
-    std::uint32_t clockPerMille = 1000;  ///< The clock rate, where 1000 is real time.
-    bool timersHeld = false;             ///< Whether timers fire only on command.
-    Zxid logged;                         ///< The last logged zxid, or 0 while the process is down.
-    trace::TxnRef log;                   ///< The last logged transaction. It is retained while the process is down.
+    VirtualTime processingDelay;             ///< The injected processing time per event, or 0 at normal speed.
+    VirtualTime clockOffset;                 ///< How far the node's wall clock is ahead. May be negative.
+    std::uint32_t clockRatePerMille = 1000;  ///< The clock rate, where 1000 is real time.
+    bool timersHeld = false;                 ///< Whether timers fire only on command.
+    Zxid lastLoggedZxid;                     ///< The last logged zxid, or 0 while the process is down.
+    trace::TxnRef lastLoggedTxn;             ///< The last logged transaction. It is retained while the process is down.
     Zxid applied;
-    trace::TxnRef history;  ///< The last transaction applied to `tree`.
+    trace::TxnRef lastAppliedTxn;  ///< The last transaction applied to `tree`.
     std::map<trace::TimerKind, TimerState> timers;
     tree::Tree tree;
 };
 
 /// A message that has been sent but not yet received.
 struct InFlightMessage {
-    std::uint64_t sent = 0;  ///< Sequence number of the MessageSent record.
+    std::uint64_t sentSeq = 0;  ///< Sequence number of the MessageSent record.
     trace::MessageSent message{};
     NodeId from;
     bool held = false;         ///< Whether a cut link, a hold or a missing connection blocks the message.
@@ -55,13 +55,13 @@ struct InFlightMessage {
     VirtualTime startAt;
     VirtualTime endAt;
     /// Returns the message's progress at `now`, from 0 at the sender to 1 at the receiver.
-    double fraction(VirtualTime now) const;
+    double progressAt(VirtualTime now) const;
 };
 
 /// An active hold on a link.
 struct ActiveHold : trace::HoldChanged {
     /// Whether a scenario added the hold only to show messages one at a time. Such a hold is not displayed as a fault.
-    bool isStaged = false;
+    bool isForPresentation = false;
 };
 
 struct ClientConnectionState {
@@ -73,13 +73,13 @@ struct ClientConnectionState {
     VirtualTime since;  ///< When the session was established on this connection.
 };
 
-/// Returns whether the transaction creates a session. These are implicit, so they are not reported as writes.
+/// Returns whether the transaction creates a session. Session creation is implicit, so it is not reported as a write.
 bool opensSession(trace::TxnRef txn, const trace::Tables& tables);
 
 class ClusterState final : public Projection {
 public:
     /// `tables` and `histories` are used only by apply() and are shared between copies.
-    ClusterState(const trace::EnsembleSettings& setting, const trace::Tables& tables, TreeHistories& histories);
+    ClusterState(const trace::EnsembleSettings& settings, const trace::Tables& tables, TreeHistories& histories);
 
     void apply(const trace::Record& r) override;
     /// Advances to `time` when there are no new records. Committed proposals are removed after 1.5 s, except that the
@@ -93,10 +93,10 @@ public:
     const NodeState& node(NodeId id) const { return m_nodes.at(id); }
     const std::set<std::pair<NodeId, NodeId>>& cuts() const { return m_cuts; }
     /// Returns the time of the most recent link cut, even if it has since been healed.
-    VirtualTime cutAt() const { return m_cutAt; }
+    VirtualTime lastCutTime() const { return m_cutAt; }
     const std::vector<ActiveHold>& holds() const { return m_holds; }
     const std::map<std::pair<NodeId, NodeId>, trace::LinkDelayed>& delays() const { return m_delays; }
-    /// Returns the time at which each link's clog ends, which may be in the past.
+    /// Returns the time at which each link's stall ends, which may be in the past.
     const std::map<std::pair<NodeId, NodeId>, VirtualTime>& clogs() const { return m_clogs; }
     /// Returns the faults on client links, by client name.
     const std::map<std::string, trace::ClientLinkChanged>& clientFaults() const { return m_clientFaults; }
@@ -105,7 +105,7 @@ public:
     /// Returns whether this is an AP store, which has no leader and accepts writes on every running node.
     bool isLeaderless() const { return m_isLeaderless; }
     /// Returns the AP store's configuration, such as how many nodes take part in a request.
-    const StoreRules& store() const { return m_store; }
+    const StoreRules& storeRules() const { return m_store; }
     /// Returns the Paxos state, which has no nodes for other protocols.
     const PaxosState& paxos() const { return m_paxos; }
     /// Returns the ZAB state, which has no proposals for other protocols.

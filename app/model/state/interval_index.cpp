@@ -25,12 +25,12 @@ std::optional<command::Command> connectionResetOf(const trace::Record& r, const 
     if (!text.starts_with("reset client ") && !text.ends_with(" close")) return std::nullopt;  // Faster than parsing.
     const auto parsed = command::parse(text);
     const bool resets = parsed && (std::holds_alternative<command::ResetClient>(*parsed) ||
-                                   std::holds_alternative<command::ConnectionClose>(*parsed));
+                                   std::holds_alternative<command::CloseClientConnection>(*parsed));
     return resets ? std::optional(*parsed) : std::nullopt;
 }
 
 IntervalIndex::IntervalIndex(const RecordStore& records, const Membership& membership) : m_records(records) {
-    for (const NodeId node : membership.all().nodes())
+    for (const NodeId node : membership.allMembers().nodes())
         m_nodes[node].emplace_back();
 }
 
@@ -85,7 +85,7 @@ void IntervalIndex::applyToLinks(const trace::Record& r) {
         holds = std::max(0, holds + (hold->on ? 1 : -1));
         setFault(r, FaultKind::Hold, hold->from, hold->to, holds > 0);
     } else if (const auto* clog = trace::as<trace::LinkClogged>(r)) {
-        // A new clog replaces the previous one.
+        // A new stall replaces the previous one.
         setFault(r, FaultKind::Clog, clog->from, clog->to, false);
         setFault(r, FaultKind::Clog, clog->from, clog->to, clog->until > r.at, clog->until);
     } else if (const auto* client = trace::as<trace::ClientLinkChanged>(r)) {
@@ -97,7 +97,7 @@ void IntervalIndex::applyToLinks(const trace::Record& r) {
 void IntervalIndex::setFault(const trace::Record& r, FaultKind kind, NodeId from, NodeId to, bool active,
                              VirtualTime until) {
     std::vector<std::size_t>& history = m_byLocation[{kind, from, to}];
-    if (history.empty() || m_faults[history.back()].end != 0) {
+    if (history.empty() || m_faults[history.back()].endSeq != 0) {
         if (!active) return;
         history.push_back(m_faults.size());
         m_faults.push_back({kind, from, to, r.seq, 0, r.at, until});
@@ -106,11 +106,11 @@ void IntervalIndex::setFault(const trace::Record& r, FaultKind kind, NodeId from
     const auto* issued = commandBehind(r, m_records);
     const bool isStaged = kind == FaultKind::Hold && issued && issued->source == trace::CommandSource::Scenario;
     if (!active) {
-        fault.end = r.seq;
+        fault.endSeq = r.seq;
         fault.endAt = r.at;
-    } else if (fault.injected == 0 && !isStaged) {
-        fault.injected = r.seq;
-    } else if (fault.begin != r.seq) {
+    } else if (fault.injectedSeq == 0 && !isStaged) {
+        fault.injectedSeq = r.seq;
+    } else if (fault.beginSeq != r.seq) {
         return;
     }
     m_changedBy.emplace(r.seq, history.back());
@@ -127,20 +127,20 @@ const FaultSpan* IntervalIndex::lastFault(FaultKind kind, NodeId from, NodeId to
     const auto history = m_byLocation.find({kind, from, to});
     if (history == m_byLocation.end()) return nullptr;
     const auto later =
-        std::ranges::upper_bound(history->second, seq, {}, [this](std::size_t i) { return m_faults[i].begin; });
+        std::ranges::upper_bound(history->second, seq, {}, [this](std::size_t i) { return m_faults[i].beginSeq; });
     return later == history->second.begin() ? nullptr : &m_faults[*std::prev(later)];
 }
 
 bool IntervalIndex::isCut(NodeId from, NodeId to, std::uint64_t seq) const {
     const FaultSpan* cut = lastFault(FaultKind::Cut, from, to, seq);
-    return cut && (cut->end == 0 || cut->end > seq);
+    return cut && (cut->endSeq == 0 || cut->endSeq > seq);
 }
 
 const NodeSpan& IntervalIndex::spanAt(NodeId node, std::uint64_t seq) const {
     return *std::prev(std::ranges::upper_bound(spans(node), seq, {}, &NodeSpan::seq));
 }
 
-VirtualTime IntervalIndex::leaderSince(VirtualTime t) const {
+VirtualTime IntervalIndex::lastLeaderStartTime(VirtualTime t) const {
     const auto later = std::upper_bound(m_leaderStarts.begin(), m_leaderStarts.end(), t);
     return later == m_leaderStarts.begin() ? VirtualTime::never() : *std::prev(later);
 }
@@ -152,7 +152,7 @@ ClientLinkFault IntervalIndex::clientFault(const std::string& client, std::uint6
     return later == changes->second.begin() ? ClientLinkFault{} : std::prev(later)->fault;
 }
 
-VirtualTime IntervalIndex::cutSince(const std::string& client, NodeId node, VirtualTime t) const {
+VirtualTime IntervalIndex::clientLinkCutTime(const std::string& client, NodeId node, VirtualTime t) const {
     VirtualTime out = VirtualTime::never();
     const auto changes = m_clients.find(client);
     if (changes == m_clients.end()) return out;

@@ -17,18 +17,19 @@ namespace qs::app {
 
 enum class FaultKind : std::uint8_t { Cut, Hold, Delay, Clog, Dead, Frozen, Slow, Disk, Clock };
 
-/// An interval in which a fault of a node or a link was active.
+/// An interval during which a node or link fault was active.
 struct FaultSpan {
     FaultKind kind;
-    NodeId from;              ///< The faulty node, or the sender of the faulty link.
-    NodeId to;                ///< The receiver of the faulty link, or null for a node fault.
-    std::uint64_t begin = 0;  ///< The record that began the fault.
-    std::uint64_t end = 0;    ///< The record that ended the fault, or 0. A clog also expires without one, at `endAt`.
+    NodeId from;                 ///< The faulty node, or the sender of the faulty link.
+    NodeId to;                   ///< The receiver of the faulty link, or null for a node fault.
+    std::uint64_t beginSeq = 0;  ///< The record that began the fault.
+    /// The record that ended the fault, or 0. A stall also ends at `endAt` without such a record.
+    std::uint64_t endSeq = 0;
     VirtualTime beginAt;
     VirtualTime endAt = VirtualTime::never();
-    /// The record from which this is shown to the user as a fault. It equals `begin`, unless a scenario holds messages
-    /// only to present them one at a time. In that case it is 0 until someone else changes the holds on the link.
-    std::uint64_t injected = 0;
+    /// The record from which the user sees this span as a fault. It normally equals `beginSeq`. If a scenario holds
+    /// messages only to present them one at a time, it is 0 until a non-scenario command changes the holds on the link.
+    std::uint64_t injectedSeq = 0;
 };
 
 /// The state of a node from the record `seq` until its next span begins.
@@ -48,7 +49,7 @@ struct NodeSpan {
 struct ClientLinkFault {
     NodeSet cutFrom;
     VirtualTime delay;
-    bool any() const { return !cutFrom.empty() || delay.us != 0; }
+    bool isActive() const { return !cutFrom.empty() || delay.us != 0; }
     bool operator==(const ClientLinkFault&) const = default;
 };
 
@@ -58,11 +59,13 @@ public:
 
     void apply(const trace::Record& r) override;
 
-    /// Returns all faults of nodes and links, ordered by `begin`.
+    /// Returns all node and link faults, ordered by `beginSeq`.
     const std::vector<FaultSpan>& faults() const { return m_faults; }
-    /// Returns the faults whose `begin`, `injected` or `end` is `seq`, in the order in which that record changed them.
+    /// Returns the faults whose `beginSeq`, `injectedSeq` or `endSeq` is `seq`, in the order in which that record
+    /// changed them.
     std::vector<FaultSpan> faultsChangedBy(std::uint64_t seq) const;
-    /// Returns the last such fault that began at or before the record `seq`, or null. The fault may have ended.
+    /// Returns the last fault of this kind and location that began at or before record `seq`, or nullptr. The fault may
+    /// have ended.
     const FaultSpan* lastFault(FaultKind kind, NodeId from, NodeId to, std::uint64_t seq) const;
     bool isCut(NodeId from, NodeId to, std::uint64_t seq) const;
 
@@ -71,12 +74,13 @@ public:
     /// Returns the state of a member after the record `seq`.
     const NodeSpan& spanAt(NodeId node, std::uint64_t seq) const;
     /// Returns the last time up to `t` at which a leader started serving, or never() if none had.
-    VirtualTime leaderSince(VirtualTime t) const;
+    VirtualTime lastLeaderStartTime(VirtualTime t) const;
 
-    /// Returns the faults that apply after record `seq` to the client that had this name at that point.
+    /// Returns the client's link faults just after record `seq`. `client` is the name that the client had at that
+    /// point.
     ClientLinkFault clientFault(const std::string& client, std::uint64_t seq) const;
     /// Returns when the client's link to `node` was cut, or never() if it is not cut at `t`.
-    VirtualTime cutSince(const std::string& client, NodeId node, VirtualTime t) const;
+    VirtualTime clientLinkCutTime(const std::string& client, NodeId node, VirtualTime t) const;
 
 private:
     struct ClientChange {
@@ -105,8 +109,8 @@ private:
 /// Returns whether a `name` command caused the record. That command moves the faults of a client to its new name.
 bool isCausedByRename(const trace::Record& r, const RecordStore& records);
 
-/// Returns the ResetClient or ConnectionClose command that the record issues. Returns nullopt for any other record, and
-/// if an external client closes its own connection.
+/// Returns the ResetClient or CloseClientConnection command in the record. Returns nullopt for any other record, or if
+/// an external client closed its own connection.
 std::optional<command::Command> connectionResetOf(const trace::Record& r, const trace::Tables& tables);
 
 }  // namespace qs::app

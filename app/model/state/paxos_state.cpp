@@ -8,7 +8,7 @@
 namespace qs::app {
 
 PaxosState::PaxosState(const PaxosRules& rules) : m_rules(rules) {
-    for (const NodeId node : rules.all().nodes())
+    for (const NodeId node : rules.allNodes().nodes())
         m_nodes[node] = {};
 }
 
@@ -29,15 +29,15 @@ void PaxosState::apply(const trace::Record& r) {
         addValue(offered->value);
     } else if (const auto* begun = trace::as<trace::BallotStarted>(r)) {
         node.ballot = begun->ballot;
-        node.isBusy = true;
+        node.isBallotInProgress = true;
         node.proposedValue = {};
-        node.reports.clear();
+        node.reportedBallots.clear();
         m_ballots[begun->ballot];
         evictBallot();
     } else if (const auto* proposed = trace::as<trace::ValueProposed>(r)) {
         node.proposedValue = proposed->value;
         if (isReportedByQuorum(r.node, proposed->from)) {
-            node.inferred = proposed->value;
+            node.inferredChosenValue = proposed->value;
             m_wasLearned = true;
         }
         const bool isForced =
@@ -47,28 +47,29 @@ void PaxosState::apply(const trace::Record& r) {
         addValue(proposed->value);
     } else if (trace::as<trace::BallotAbandoned>(r)) {
         ++m_failedBallots;
-        node.isBusy = false;
+        node.isBallotInProgress = false;
     } else if (const auto* promised = trace::as<trace::BallotPromised>(r)) {
         node.promised = promised->ballot;
         if (node.pendingPromise <= promised->ballot) node.pendingPromise = {};
-        m_ballots[promised->ballot].promised.insert(r.node);
+        m_ballots[promised->ballot].promisedBy.insert(r.node);
         // The trace has no message for the promise that a node makes to itself.
-        if (promised->ballot == node.ballot && !node.isFaulty) node.reports[r.node] = node.acceptedIn;
+        if (promised->ballot == node.ballot && !node.isAcceptedValueUnreadable)
+            node.reportedBallots[r.node] = node.acceptedBallot;
     } else if (const auto* accepted = trace::as<trace::ValueAccepted>(r)) {
         node.promised = std::max(node.promised, accepted->ballot);
         if (node.pendingPromise <= accepted->ballot) node.pendingPromise = {};
-        node.accepted = accepted->value;
-        node.acceptedIn = accepted->ballot;
-        node.isFaulty = false;
+        node.acceptedValue = accepted->value;
+        node.acceptedBallot = accepted->ballot;
+        node.isAcceptedValueUnreadable = false;
         m_ballots[accepted->ballot].value = accepted->value;
-        m_ballots[accepted->ballot].accepted.insert(r.node);
+        m_ballots[accepted->ballot].acceptedBy.insert(r.node);
         addValue(accepted->value);
     } else if (const auto* chosen = trace::as<trace::ValueChosen>(r)) {
         m_failedBallots = 0;
         m_chosen.push_back({chosen->value, chosen->ballot, NodeSet{chosen->acceptors}});
     } else if (const auto* learned = trace::as<trace::ValueLearned>(r)) {
-        node.learned = learned->value;
-        node.isBusy = false;
+        node.learnedValue = learned->value;
+        node.isBallotInProgress = false;
         m_wasLearned = true;
         addValue(learned->value);
     } else if (const auto* votes = trace::as<trace::VotesRead>(r)) {
@@ -76,13 +77,14 @@ void PaxosState::apply(const trace::Record& r) {
     }
 }
 
-/// An acceptor rejects lower ballots as soon as it handles a message, but responds only after persisting the promise.
+/// Handles a received message. An acceptor starts rejecting lower ballots immediately, but responds only after
+/// persisting its promise.
 void PaxosState::onMessageReceived(NodeId id, NodeId sender, const trace::MessageSent& message) {
     const auto found = m_nodes.find(id);
     if (found == m_nodes.end()) return;
     const Ballot ballot = message.ballot()->ballot;
     if (message.kind == MessageKind::Promise && ballot == found->second.ballot && !message.ballot()->isFaulty)
-        found->second.reports[sender] = message.ballot()->other;
+        found->second.reportedBallots[sender] = message.ballot()->other;
     const bool isRequest = message.kind == MessageKind::Prepare || message.kind == MessageKind::Accept;
     if (!isRequest || !m_rules.acceptors.contains(id)) return;
     if (ballot > found->second.minBallot()) found->second.pendingPromise = ballot;
@@ -90,36 +92,36 @@ void PaxosState::onMessageReceived(NodeId id, NodeId sender, const trace::Messag
 
 /// Applies the state that a starting acceptor read from disk, which may be older than what the trace reported.
 void PaxosState::readVotes(PaxosNodeState& node, NodeId id, const trace::VotesRead& e) {
-    const bool hasLost = e.promised < node.promised || (!e.isFaulty && e.accepted < node.acceptedIn);
+    const bool hasLost = e.promised < node.promised || (!e.isFaulty && e.accepted < node.acceptedBallot);
     m_hasLostVotes = m_hasLostVotes || hasLost;
     m_lacksBallots = m_lacksBallots || (hasLost && m_hasEvicted);
     node.promised = e.promised;
-    node.isFaulty = e.isFaulty;
+    node.isAcceptedValueUnreadable = e.isFaulty;
     if (e.isFaulty) return;
-    node.accepted = e.value;
-    node.acceptedIn = e.accepted;
+    node.acceptedValue = e.value;
+    node.acceptedBallot = e.accepted;
     for (auto it = m_ballots.upper_bound(e.accepted); it != m_ballots.end(); ++it)
-        it->second.accepted.erase(id);
+        it->second.acceptedBy.erase(id);
 }
 
-void PaxosState::beginProcess(NodeId node) {
+void PaxosState::onNodeStarted(NodeId node) {
     const auto found = m_nodes.find(node);
     if (found == m_nodes.end()) return;
     found->second.requestedValue = {};
     found->second.ballot = {};
     found->second.proposedValue = {};
-    found->second.isBusy = false;
+    found->second.isBallotInProgress = false;
 }
 
-void PaxosState::endProcess(NodeId node) {
+void PaxosState::onNodeKilled(NodeId node) {
     const auto found = m_nodes.find(node);
     if (found == m_nodes.end()) return;
-    found->second.learned = {};
-    found->second.inferred = {};
+    found->second.learnedValue = {};
+    found->second.inferredChosenValue = {};
     found->second.pendingPromise = {};
 }
 
-void PaxosState::loseDisk(NodeId node) {
+void PaxosState::onDiskLost(NodeId node) {
     const auto found = m_nodes.find(node);
     if (found == m_nodes.end()) return;
     found->second.hasLostDisk = true;
@@ -129,7 +131,7 @@ void PaxosState::loseDisk(NodeId node) {
 NodeSet PaxosState::nodesThatLearned(trace::TextRef value) const {
     NodeSet out;
     for (const auto& [id, node] : m_nodes)
-        if (node.learned == value || node.inferred == value) out.insert(id);
+        if (node.learnedValue == value || node.inferredChosenValue == value) out.insert(id);
     return out;
 }
 
@@ -142,12 +144,14 @@ Ballot PaxosState::minPromise() const {
     return lowest;
 }
 
-/// A ballot that is below every promise and has no accepted votes cannot choose a value or be reported to a later
-/// ballot, so it is evicted first.
+/// Evicts one ballot if too many are stored. A ballot that is below every promise and that no acceptor has accepted can
+/// no longer affect the outcome, so it is evicted first.
 void PaxosState::evictBallot() {
     if (m_ballots.size() <= MaxBallots) return;
     const Ballot lowest = minPromise();
-    const auto isObsolete = [lowest](const auto& each) { return each.first < lowest && each.second.accepted.empty(); };
+    const auto isObsolete = [lowest](const auto& each) {
+        return each.first < lowest && each.second.acceptedBy.empty();
+    };
     const auto isOpen = [this](const auto& each) {
         return std::ranges::find(m_chosen, each.first, &ChosenValue::ballot) == m_chosen.end();
     };
@@ -162,20 +166,20 @@ void PaxosState::evictBallot() {
 
 bool PaxosState::isReportedByQuorum(NodeId proposer, Ballot ballot) const {
     NodeSet reporters;
-    for (const auto& [acceptor, reported] : m_nodes.at(proposer).reports)
+    for (const auto& [acceptor, reported] : m_nodes.at(proposer).reportedBallots)
         if (ballot && reported == ballot) reporters.insert(acceptor);
     return m_rules.isQuorum(reporters);
 }
 
 bool PaxosState::canChoose(Ballot ballot) const {
     const auto found = m_ballots.find(ballot);
-    NodeSet voters = found == m_ballots.end() ? NodeSet() : found->second.accepted;
+    NodeSet voters = found == m_ballots.end() ? NodeSet() : found->second.acceptedBy;
     for (const NodeId acceptor : m_rules.acceptors.nodes())
         if (m_nodes.at(acceptor).promised <= ballot) voters.insert(acceptor);
     return m_rules.isQuorum(voters);
 }
 
-int PaxosState::neededForQuorum(NodeSet nodes) const {
+int PaxosState::acceptorsNeededForQuorum(NodeSet nodes) const {
     int missing = 0;
     for (const NodeId acceptor : m_rules.acceptors.without(nodes).nodes()) {
         if (m_rules.isQuorum(nodes)) break;
@@ -190,18 +194,18 @@ ChoosableValues PaxosState::choosableValues(const trace::Tables& tables) const {
     std::map<NodeId, paxos::AcceptorHistory> acceptors;
     std::map<Ballot, paxos::Value> proposed;
     for (const NodeId acceptor : m_rules.acceptors.nodes())
-        acceptors[acceptor].promised = m_nodes.at(acceptor).promised;
+        acceptors[acceptor].promisedBallot = m_nodes.at(acceptor).promised;
     for (const auto& [ballot, view] : m_ballots) {
-        for (const NodeId node : view.promised.nodes())
+        for (const NodeId node : view.promisedBy.nodes())
             acceptors[node].promises.insert(ballot);
         if (view.value.index == 0) continue;
         const std::string& value = tables.text(view.value);
         proposed[ballot] = value;
-        for (const NodeId node : view.accepted.nodes())
-            acceptors[node].accepted[ballot] = value;
+        for (const NodeId node : view.acceptedBy.nodes())
+            acceptors[node].acceptedValues[ballot] = value;
     }
-    const paxos::Candidates found = candidateValues(m_rules, acceptors, proposed);
-    ChoosableValues out{true, found.any};
+    const paxos::CandidateValueSet found = candidateValues(m_rules, acceptors, proposed);
+    ChoosableValues out{true, found.allowsAnyValue};
     for (const trace::TextRef value : m_values)
         if (found.values.contains(tables.text(value))) out.values.push_back(value);
     return out;

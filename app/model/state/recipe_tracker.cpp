@@ -21,30 +21,30 @@ void RecipeTracker::apply(const trace::Record& r, const trace::Tables& tables) {
     } else if (const auto* changed = trace::as<trace::ClientChanged>(r)) {
         RecipeClient& client = m_clients[tables.text(changed->client)];
         client.state = changed->state;
-        client.since = r.at;
+        client.stateSince = r.at;
         if (changed->state == trace::ClientProcessState::Dead) client.token = {};
     } else if (const auto* written = trace::as<trace::ResourceWritten>(r)) {
         RecipeClient& client = m_clients[tables.text(written->client)];
-        client.wroteAt = r.at;
+        client.lastWriteAt = r.at;
         m_highestToken = std::max(written->highest, written->refused ? Zxid{} : written->token);
         if (written->token < written->highest || client.hasExpired)
             m_lastStaleWrite = {tables.text(written->client), written->token, written->highest, written->refused, r.at};
     }
 }
 
-void RecipeTracker::expire(SessionId session) {
+void RecipeTracker::markExpired(SessionId session) {
     const auto owner = m_bySession.find(session);
     if (owner == m_bySession.end()) return;
     RecipeClient& client = m_clients.at(owner->second);
     client.hasExpired = client.hasExpired || client.session == session;
 }
 
-const trace::RecipeChanged* RecipeTracker::group(command::Recipe recipe) const {
+const trace::RecipeChanged* RecipeTracker::recipeConfig(command::Recipe recipe) const {
     const auto group = m_groups.find(recipe);
     return group == m_groups.end() ? nullptr : &group->second;
 }
 
-std::string RecipeTracker::holder(command::Recipe recipe) const {
+std::string RecipeTracker::holderName(command::Recipe recipe) const {
     std::string out;
     Zxid newest;
     for (const auto& [name, client] : m_clients) {

@@ -15,11 +15,11 @@ struct RecipeClient {
     SessionId session;  ///< The latest session, or null if the client has none or runs no recipe.
     command::Recipe recipe{};
     trace::ClientProcessState state = trace::ClientProcessState::Running;
-    VirtualTime since;  ///< When the client entered `state`.
-    Zxid token;         ///< The token of the lock that the client believes it holds, or 0.
-    Zxid lastToken;     ///< The token of its current or last lock, or 0 if it never held one.
+    VirtualTime stateSince;  ///< When the client entered `state`.
+    Zxid token;              ///< The token of the lock that the client believes it holds, or 0.
+    Zxid lastToken;          ///< The token of the client's current or last lock, or 0 if it never held one.
     VirtualTime heldSince;
-    VirtualTime wroteAt;      ///< The time of its last write to the shared resource.
+    VirtualTime lastWriteAt;  ///< The time of the client's last write to the shared resource.
     bool hasExpired = false;  ///< Whether `session` has expired. The client may not know yet.
 };
 
@@ -27,8 +27,8 @@ struct RecipeClient {
 struct ResourceWrite {
     std::string client;
     Zxid token;
-    Zxid highest;  ///< The highest token that the resource had seen before this write.
-    bool refused = false;
+    Zxid highestToken;  ///< The highest token that the resource had seen before this write.
+    bool isRejected = false;
     VirtualTime at;
 };
 
@@ -36,17 +36,18 @@ class RecipeTracker {
 public:
     void apply(const trace::Record& r, const trace::Tables& tables);
     /// Marks a session as expired.
-    void expire(SessionId session);
+    void markExpired(SessionId session);
 
     /// Returns the recipe's configuration, or nullptr if no command has started the recipe.
-    const trace::RecipeChanged* group(command::Recipe recipe) const;
+    const trace::RecipeChanged* recipeConfig(command::Recipe recipe) const;
     /// Returns all recipe clients, and any other clients that were frozen or killed.
     const std::map<std::string, RecipeClient>& clients() const { return m_clients; }
     /// Returns the client that owns the session, or nullptr.
     const RecipeClient* clientOf(SessionId session) const;
-    /// Returns the name of the client that believes it is the lock holder or leader and whose session has not expired,
-    /// even if it is frozen. If there are several, the newest token wins. Returns an empty string if there is none.
-    std::string holder(command::Recipe recipe) const;
+    /// Returns the name of the client that believes it is the lock holder or leader, or an empty string if there is
+    /// none. Frozen clients count, but clients with an expired session do not. If several qualify, the one with the
+    /// newest token is returned.
+    std::string holderName(command::Recipe recipe) const;
     /// Returns the highest token that the shared resource has seen, or 0.
     Zxid highestToken() const { return m_highestToken; }
     /// Returns the latest write made with a stale token or by a client whose session had expired, if any.

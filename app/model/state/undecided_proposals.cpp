@@ -20,13 +20,13 @@ UndecidedProposals::Outcome UndecidedProposals::outcomeInEpoch(Epoch epoch, trac
     Zxid lowest;
     for (const auto& [ref, zxid] : m_undecided) {
         if (zxid.epoch() >= epoch || opensSession({ref}, tables)) continue;
-        if (out.dropped++ == 0 || zxid < lowest) lowest = zxid;
+        if (out.droppedCount++ == 0 || zxid < lowest) lowest = zxid;
     }
-    if (out.dropped == 0) return out;
+    if (out.droppedCount == 0) return out;
     for (; txn && tables.zxid(txn) >= lowest; txn = tables.previous(txn)) {
         if (!m_undecided.contains(txn.index) || opensSession(txn, tables)) continue;
-        ++out.kept;
-        --out.dropped;
+        ++out.keptCount;
+        --out.droppedCount;
     }
     return out;
 }

@@ -13,8 +13,8 @@ public:
     void apply(const trace::Record& r);
 
     struct Outcome {
-        int kept = 0;
-        int dropped = 0;
+        int keptCount = 0;
+        int droppedCount = 0;
     };
     /// Counts the earlier proposals that are kept and dropped when `epoch` starts with the history up to `txn`. Session
     /// creations are not counted.

@@ -16,18 +16,18 @@ template <class E>
 concept UnhandledEvent = !trace::InFamily<E, trace::LogEvents> && !trace::InFamily<E, trace::ZabEvents>;
 
 void resetTree(NodeState& node, trace::TxnRef txn, const trace::Tables& tables, TreeHistories& histories) {
-    node.tree = histories.at(txn, tables);
-    node.history = txn;
+    node.tree = histories.treeAfter(txn, tables);
+    node.lastAppliedTxn = txn;
     node.applied = tables.zxid(txn);
 }
 
 void applyTxn(NodeState& node, trace::TxnRef txn, const trace::Tables& tables, TreeHistories& histories) {
-    if (tables.previous(txn) != node.history) {
+    if (tables.previous(txn) != node.lastAppliedTxn) {
         resetTree(node, txn, tables, histories);
         return;
     }
     node.tree.apply(*tables.txn(txn));
-    node.history = txn;
+    node.lastAppliedTxn = txn;
     node.applied = tables.zxid(txn);
     histories.maybeAddKeyframe(txn, node.tree);
 }
@@ -60,13 +60,13 @@ void ZabState::advance(VirtualTime now) {
     if (m_proposals.empty()) return;
     const trace::TxnRef newest = m_proposals.back().txn;
     std::erase_if(m_proposals, [&](const ProposalState& p) {
-        return p.committed && (p.isEpochOver || p.txn != newest) && now - p.committedAt > CommittedRetention;
+        return p.isCommitted && (p.isEpochOver || p.txn != newest) && now - p.committedAt > CommittedRetention;
     });
 }
 
 void ZabState::endLeadership(NodeId leader) {
     m_undecided.erase(leader);
-    std::erase_if(m_proposals, [&](const ProposalState& p) { return p.leader == leader && !p.committed; });
+    std::erase_if(m_proposals, [&](const ProposalState& p) { return p.leader == leader && !p.isCommitted; });
     for (ProposalState& p : m_proposals)
         p.isEpochOver = p.isEpochOver || p.leader == leader;
 }
@@ -74,7 +74,7 @@ void ZabState::endLeadership(NodeId leader) {
 void ZabState::onAck(NodeId leader, NodeId from, Zxid zxid) {
     for (ProposalState& p : m_proposals) {
         if (p.leader != leader) continue;
-        if (p.zxid == zxid || (zxid.counter() == 0 && p.durable.contains(from))) p.acked.insert(from);
+        if (p.zxid == zxid || (zxid.counter() == 0 && p.persistedBy.contains(from))) p.ackedBy.insert(from);
     }
 }
 
@@ -82,17 +82,17 @@ void ZabState::changeRole(NodeState& node, const trace::RoleChanged& e) {
     ZabNodeState& zab = node.zab;
     if (zab.role == trace::Role::Leading && (e.role != trace::Role::Leading || e.epoch != zab.epoch))
         endLeadership(node.id);
-    if (e.role == trace::Role::Looking && zab.role != trace::Role::Looking) zab.peerVote.clear();
+    if (e.role == trace::Role::Looking && zab.role != trace::Role::Looking) zab.peerVotes.clear();
     zab.role = e.role;
     zab.phase = e.phase;
     zab.leader = e.leader;
     zab.epoch = e.epoch;
-    node.logged = e.lastZxid;
+    node.lastLoggedZxid = e.lastZxid;
 }
 
-void ZabState::loseDisk(NodeId node) {
+void ZabState::onDiskLost(NodeId node) {
     for (ProposalState& p : m_proposals)
-        p.durable.erase(node);
+        p.persistedBy.erase(node);
 }
 
 int ZabState::undecidedCount(NodeId leader) const {
@@ -108,27 +108,27 @@ void ZabState::onProposed(const trace::Proposed& e, const trace::Record& r, cons
     p.leader = r.node;
     p.proposedAt = r.at;
     p.closesSession = std::holds_alternative<tree::CloseSessionTxn>(tables.txn(e.txn)->body);
-    p.logged.insert(r.node);
+    p.loggedBy.insert(r.node);
     m_proposals.push_back(p);
     ++m_undecided[r.node];
 }
 
 void ZabState::onPersisted(NodeState& node, const trace::Persisted& e, const trace::Tables& tables) {
     switch (e.what) {
-        case trace::DurableKind::Txn:
-            // A starting process may find a transaction on its disk that no TxnLogged record announced.
-            if (tables.zxid(e.txn) > tables.zxid(node.log)) node.log = e.txn;
-            if (ProposalState* p = proposal(e.txn)) p->durable.insert(node.id);
+        case trace::PersistedKind::Txn:
+            // A starting process may find a transaction on disk that has no TxnLogged record.
+            if (tables.zxid(e.txn) > tables.zxid(node.lastLoggedTxn)) node.lastLoggedTxn = e.txn;
+            if (ProposalState* p = proposal(e.txn)) p->persistedBy.insert(node.id);
             break;
-        case trace::DurableKind::Truncation:
-        case trace::DurableKind::Snapshot:
-            node.logged = e.zxid;
-            node.log = e.txn;
+        case trace::PersistedKind::Truncation:
+        case trace::PersistedKind::Snapshot:
+            node.lastLoggedZxid = e.zxid;
+            node.lastLoggedTxn = e.txn;
             for (ProposalState& p : m_proposals)
-                if (p.zxid <= e.zxid) p.durable.insert(node.id);
+                if (p.zxid <= e.zxid) p.persistedBy.insert(node.id);
             break;
-        case trace::DurableKind::AcceptedEpoch:
-        case trace::DurableKind::CurrentEpoch:
+        case trace::PersistedKind::AcceptedEpoch:
+        case trace::PersistedKind::CurrentEpoch:
             break;
     }
 }
@@ -136,8 +136,8 @@ void ZabState::onPersisted(NodeState& node, const trace::Persisted& e, const tra
 void ZabState::onCommitted(const trace::Committed& e, VirtualTime at) {
     ProposalState* p = proposal(e.txn);
     if (!p) return;
-    if (!p->committed) --m_undecided[p->leader];
-    p->committed = true;
+    if (!p->isCommitted) --m_undecided[p->leader];
+    p->isCommitted = true;
     p->committedAt = at;
 }
 
@@ -147,9 +147,9 @@ void ZabState::apply(const trace::Record& r, NodeState& node, const trace::Table
     std::visit(overload{
                    [](const UnhandledEvent auto&) {},
                    [&](const trace::TxnLogged& e) {
-                       node.logged = e.zxid;
-                       node.log = e.txn;
-                       if (ProposalState* p = proposal(e.txn)) p->logged.insert(r.node);
+                       node.lastLoggedZxid = e.zxid;
+                       node.lastLoggedTxn = e.txn;
+                       if (ProposalState* p = proposal(e.txn)) p->loggedBy.insert(r.node);
                    },
                    [&](const trace::Persisted& e) { onPersisted(node, e, tables); },
                    [](const trace::SnapshotStarted&) {},
@@ -167,7 +167,7 @@ void ZabState::apply(const trace::Record& r, NodeState& node, const trace::Table
                    [](const trace::EpochEstablished&) {},
                    [](const trace::SyncChosen&) {},
                    [&](const trace::ProposalAcked& e) {
-                       if (ProposalState* p = proposal(e.zxid, r.node)) p->acked.insert(e.by);
+                       if (ProposalState* p = proposal(e.zxid, r.node)) p->ackedBy.insert(e.by);
                    },
                    [](const trace::PacketRejected&) {},
                    [&](const trace::ReadOnlyChanged& e) { node.zab.readOnly = e.on; },

@@ -27,9 +27,9 @@ struct ZabNodeState {
     /// treated as a follower with no leader.
     NodeId leader;
     Epoch epoch;
-    bool readOnly = false;                 ///< Whether the node is serving reads without a leader.
-    VoteState vote;                        ///< The node's latest vote. Meaningful only while LOOKING.
-    std::map<NodeId, VoteState> peerVote;  ///< The latest vote from each peer since entering LOOKING.
+    bool readOnly = false;                  ///< Whether the node is serving reads without a leader.
+    VoteState vote;                         ///< The node's latest vote. Meaningful only while LOOKING.
+    std::map<NodeId, VoteState> peerVotes;  ///< The latest vote from each peer since entering LOOKING.
 };
 
 struct ProposalState {
@@ -37,15 +37,15 @@ struct ProposalState {
     trace::TxnRef txn;
     NodeId leader;
     VirtualTime proposedAt;
-    NodeSet logged;   ///< Replicas that appended the proposal to their log, possibly without syncing.
-    NodeSet durable;  ///< Replicas that synced the proposal to disk.
-    NodeSet acked;    ///< Replicas whose ACK reached the leader, before or after the commit.
-    bool committed = false;
+    NodeSet loggedBy;     ///< Replicas that appended the proposal to their log, possibly without syncing.
+    NodeSet persistedBy;  ///< Replicas that synced the proposal to disk.
+    NodeSet ackedBy;      ///< Replicas whose ACK reached the leader, before or after the commit.
+    bool isCommitted = false;
     VirtualTime committedAt;
     bool isEpochOver = false;    ///< Whether the proposal's leader has stopped leading its epoch.
     bool closesSession = false;  ///< Whether this is a closeSession transaction.
     /// Returns the replicas that the leader knows have the proposal on disk.
-    NodeSet confirmed() const { return acked.intersect(durable); }
+    NodeSet durablyAckedBy() const { return ackedBy.intersect(persistedBy); }
 };
 
 class ZabState {
@@ -58,7 +58,7 @@ public:
     void advance(VirtualTime now);
     /// Drops the uncommitted proposals of a node that is no longer the leader.
     void endLeadership(NodeId leader);
-    void loseDisk(NodeId node);
+    void onDiskLost(NodeId node);
 
     /// Returns the uncommitted and recently committed proposals in proposal order. Session creations are omitted
     /// because they are implicit.

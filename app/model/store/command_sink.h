@@ -17,7 +17,7 @@ inline QString commandText(const command::Command& command) {
 /// The maximum number of characters of a command to display. A command can carry a megabyte of data.
 constexpr qsizetype MaxCommandLength = 300;
 /// Truncates a command to MaxCommandLength characters and appends an ellipsis if needed.
-inline QString briefCommand(const QString& text) {
+inline QString elidedCommandText(const QString& text) {
     return text.size() > MaxCommandLength ? text.first(MaxCommandLength) + u'\u2026' : text;
 }
 

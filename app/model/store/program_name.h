@@ -9,7 +9,7 @@ namespace qs::app {
 inline constexpr const char* SuffixSeparator = " #";
 
 /// Returns the program name for a session name, such as "ann" for both "ann" and "ann #1".
-inline std::string programOf(const std::string& sessionName) {
+inline std::string programNameOf(const std::string& sessionName) {
     return sessionName.substr(0, sessionName.find(SuffixSeparator));
 }
 

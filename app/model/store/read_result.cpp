@@ -33,17 +33,17 @@ std::string prefixOf(const tree::Data& data) {
 
 }  // namespace
 
-ReadResult readResult(const std::string& path, trace::TxnRef seen, trace::TxnRef committed,
+ReadResult readResult(const std::string& path, trace::TxnRef lastApplied, trace::TxnRef committed,
                       const trace::Tables& tables) {
     ReadResult out;
     int steps = 0;
-    for (trace::TxnRef at = committed; at && tables.zxid(at) > tables.zxid(seen) && ++steps < MaxSteps;
+    for (trace::TxnRef at = committed; at && tables.zxid(at) > tables.zxid(lastApplied) && ++steps < MaxSteps;
          at = tables.previous(at)) {
-        if (writtenBy(at, path, tables)) ++out.missedWrites;
+        if (writtenBy(at, path, tables)) ++out.unappliedWriteCount;
     }
     steps = 0;
-    for (trace::TxnRef at = seen; at && ++steps < MaxSteps; at = tables.previous(at)) {
-        const trace::TreePtr& state = tables.state(at);
+    for (trace::TxnRef at = lastApplied; at && ++steps < MaxSteps; at = tables.previous(at)) {
+        const trace::TreePtr& state = tables.treeAfter(at);
         const tree::Znode* znode = state ? state->find(path) : nullptr;
         const tree::Data* data = znode ? &znode->data : writtenBy(at, path, tables);
         if (!data) continue;

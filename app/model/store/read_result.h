@@ -14,14 +14,15 @@ struct ReadResult {
     /// Only the start of each value is kept. Many reads of one large znode would otherwise exhaust memory.
     static constexpr std::size_t MaxValueBytes = 1200;
 
-    /// Nullopt if the value was not found within the search limit. Siblings are on separate lines, newest first.
+    /// The data, or nullopt if it was not found within the search limit. Siblings are on separate lines, newest first.
     std::optional<std::string> data;
-    int missedWrites = 0;  ///< Committed writes to the znode that the node had not applied yet.
+    int unappliedWriteCount = 0;  ///< Committed writes to the znode that the node had not applied yet.
     bool operator==(const ReadResult&) const = default;
 };
 
-/// `seen` is the node's last applied transaction, and `committed` is the ensemble's last committed transaction.
-ReadResult readResult(const std::string& path, trace::TxnRef seen, trace::TxnRef committed,
+/// Returns the result of reading `path`. `lastApplied` is the node's last applied transaction, and `committed` is the
+/// ensemble's last committed transaction.
+ReadResult readResult(const std::string& path, trace::TxnRef lastApplied, trace::TxnRef committed,
                       const trace::Tables& tables);
 /// Overload for an AP store. `versions` are the versions on the node's disk.
 ReadResult readResult(const check::DurableVersions::Versions& versions, const trace::Tables& tables);

@@ -29,7 +29,7 @@ void RecordStore::append(const trace::Batch& batch) {
     }
 }
 
-std::uint64_t RecordStore::lastAt(VirtualTime time) const {
+std::uint64_t RecordStore::lastSeqAt(VirtualTime time) const {
     const auto chunk = std::partition_point(m_chunks.begin(), m_chunks.end(),
                                             [&](const auto& each) { return each->records.front().at <= time; });
     if (chunk == m_chunks.begin()) return 0;
@@ -49,7 +49,7 @@ std::vector<std::uint64_t> RecordStore::effectsOf(std::uint64_t seq) const {
     return out;
 }
 
-std::uint64_t RecordStore::proposedAt(trace::TxnRef txn) const {
+std::uint64_t RecordStore::proposalSeqOf(trace::TxnRef txn) const {
     return txn.index < m_proposed.size() ? m_proposed[txn.index] : 0;
 }
 

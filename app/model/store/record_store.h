@@ -13,7 +13,7 @@ namespace qs::app {
 class RecordStore {
 public:
     /// `roles` is used to name the nodes of a Paxos ensemble.
-    explicit RecordStore(const PaxosRules& roles = {}) { m_tables.setRoles(roles); }
+    explicit RecordStore(const PaxosRules& roles = {}) { m_tables.setPaxosRoles(roles); }
 
     /// Requires: the batch follows the previous one with no gap in sequence numbers.
     void append(const trace::Batch& batch);
@@ -25,11 +25,11 @@ public:
     /// Requires: contains(seq).
     const trace::Record& at(std::uint64_t seq) const { return chunkOf(seq).records[(seq - 1) % ChunkSize]; }
     /// Returns the sequence number of the last record at or before `time`, or 0.
-    std::uint64_t lastAt(VirtualTime time) const;
+    std::uint64_t lastSeqAt(VirtualTime time) const;
     /// Returns the sequence numbers of the records caused by `seq`, in ascending order.
     std::vector<std::uint64_t> effectsOf(std::uint64_t seq) const;
     /// Returns the sequence number of the first record that proposes `txn`, or 0.
-    std::uint64_t proposedAt(trace::TxnRef txn) const;
+    std::uint64_t proposalSeqOf(trace::TxnRef txn) const;
 
 private:
     static constexpr std::size_t ChunkSize = 4096;

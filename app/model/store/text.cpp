@@ -11,7 +11,7 @@
 namespace qs::app {
 
 QString translated(const BilingualText& bilingual) {
-    return toQString(QLocale().name() == QStringLiteral("zh_CN") ? bilingual.chineseOrDefault() : bilingual.text);
+    return toQString(QLocale().name() == QStringLiteral("zh_CN") ? bilingual.chineseOrEnglish() : bilingual.text);
 }
 
 QString translated(const Text& text) {
@@ -27,10 +27,10 @@ QString translated(const trace::Description& description) {
     for (const trace::Description& argument : description.arguments)
         arguments.push_back(translated(argument));
     if (!description.pattern) return std::accumulate(arguments.begin(), arguments.end(), translated(description.text));
-    const int count = description.count ? static_cast<int>(*description.count) : -1;
+    const int count = description.pluralCount ? static_cast<int>(*description.pluralCount) : -1;
     QString pattern = QCoreApplication::translate("Trace", description.pattern, nullptr, count);
     // The English translation file does not repeat these patterns, so their plural forms follow trace::trPlural().
-    if (description.count) pattern.replace(QLatin1String("(s)"), QLatin1String(count == 1 ? "" : "s"));
+    if (description.pluralCount) pattern.replace(QLatin1String("(s)"), QLatin1String(count == 1 ? "" : "s"));
     return substituteArgs(pattern, arguments);
 }
 

@@ -4,14 +4,14 @@
 
 namespace qs::app {
 
-tree::Tree TreeHistories::at(trace::TxnRef txn, const trace::Tables& tables) {
+tree::Tree TreeHistories::treeAfter(trace::TxnRef txn, const trace::Tables& tables) {
     std::vector<trace::TxnRef> after;  // transactions after the keyframe, newest first
-    while (txn && !m_keyframes.contains(txn.index) && !tables.state(txn)) {
+    while (txn && !m_keyframes.contains(txn.index) && !tables.treeAfter(txn)) {
         after.push_back(txn);
         txn = tables.previous(txn);
     }
     const auto keyframe = m_keyframes.find(txn.index);
-    tree::Tree out = keyframe != m_keyframes.end() ? keyframe->second : txn ? *tables.state(txn) : m_first;
+    tree::Tree out = keyframe != m_keyframes.end() ? keyframe->second : txn ? *tables.treeAfter(txn) : m_first;
     for (auto it = after.rbegin(); it != after.rend(); ++it) {
         out.apply(*tables.txn(*it));
         maybeAddKeyframe(*it, out);

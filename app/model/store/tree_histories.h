@@ -15,7 +15,7 @@ public:
     explicit TreeHistories(std::int32_t firstSequence) : m_first(firstSequence) {}
 
     /// Returns the tree after `txn`, or the initial tree for a null `txn`.
-    tree::Tree at(trace::TxnRef txn, const trace::Tables& tables);
+    tree::Tree treeAfter(trace::TxnRef txn, const trace::Tables& tables);
     /// Stores `tree` as a keyframe if one is due. Requires: `tree` is the tree after `txn`.
     void maybeAddKeyframe(trace::TxnRef txn, const tree::Tree& tree);
 

@@ -35,21 +35,21 @@ QString TxnText::describeMulti(const tree::MultiTxn& txn) {
     return tr("multi with %n operation(s)", nullptr, static_cast<int>(txn.parts.size()));
 }
 
-QString TxnText::brief(const tree::TxnBody& body) {
+QString TxnText::describeBriefly(const tree::TxnBody& body) {
     const auto change = changeOf(body);
     if (const auto* multi = std::get_if<tree::MultiTxn>(&body)) return describeMulti(*multi);
     const auto text = change ? textOf(change->data) : std::nullopt;
     return text ? tr("%1 = \"%2\"").arg(elidedPath(change->path), *text) : describe(body);
 }
 
-QString TxnText::outcome(const tree::TxnBody& body) {
-    if (const auto change = changeOf(body)) return value(elidedPath(change->path), change->data);
+QString TxnText::describeOutcome(const tree::TxnBody& body) {
+    if (const auto change = changeOf(body)) return describeValue(elidedPath(change->path), change->data);
     if (const auto* multi = std::get_if<tree::MultiTxn>(&body)) return describeMulti(*multi);
     const auto* deleted = std::get_if<tree::DeleteTxn>(&body);
     return deleted ? tr("%1 was deleted").arg(elidedPath(deleted->path)) : describe(body);
 }
 
-QString TxnText::value(const QString& path, const tree::Data& data) {
+QString TxnText::describeValue(const QString& path, const tree::Data& data) {
     if (const auto text = textOf(data)) return tr("%1 is \"%2\"").arg(path, *text);
     if (data.size() == 0) return tr("%1 exists with no data").arg(path);
     return tr("%1 has %n byte(s)", nullptr, static_cast<int>(data.size())).arg(path);

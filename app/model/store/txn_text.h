@@ -19,11 +19,11 @@ public:
     // The following functions produce text for captions. Long paths are elided, and long data is replaced by its size.
 
     /// Describes the requested change, such as `/a = "x"` or `delete /a`.
-    static QString brief(const tree::TxnBody& body);
+    static QString describeBriefly(const tree::TxnBody& body);
     /// Describes the resulting state, such as `/a is "x"` or `/a was deleted`.
-    static QString outcome(const tree::TxnBody& body);
+    static QString describeOutcome(const tree::TxnBody& body);
     /// Describes the data at a path, such as `/a is "x"` or `/a has 300 bytes`.
-    static QString value(const QString& path, const tree::Data& data);
+    static QString describeValue(const QString& path, const tree::Data& data);
     static QString elidedPath(const std::string& path);
 
 private:

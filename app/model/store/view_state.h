@@ -17,7 +17,7 @@ namespace qs::app {
 /// A position in history, either just after a record or at a time between two records.
 struct Cursor {
     VirtualTime time;
-    quint64 record = 0;  ///< The record just before the cursor, or 0 to position by time alone.
+    quint64 recordSeq = 0;  ///< The record just before the cursor, or 0 to position by time alone.
     bool operator==(const Cursor&) const = default;
 };
 
@@ -30,7 +30,7 @@ public:
     NodeId selectedNode() const { return m_node; }
     /// Returns the sequence number of the selected record, or 0.
     quint64 selectedRecord() const { return m_record; }
-    QString znodePath() const { return m_path; }
+    QString selectedZnode() const { return m_path; }
     /// Returns the selected client's name as used in commands, or an empty string.
     const std::string& selectedClient() const { return m_client; }
     /// Returns the path of the lock whose holders the timeline shows, or an empty string.
@@ -51,7 +51,7 @@ public:
     void setShown(MessageKind kind, bool shown);
 
 signals:
-    void changed();  ///< Emitted when a selection changes.
+    void selectionChanged();  ///< Emitted when a selection changes.
     void cursorChanged();
     void filterChanged();
     /// Requests that the named panel be opened.
@@ -62,7 +62,7 @@ private:
     void select(T& selection, const T& value) {
         if (selection == value) return;
         selection = value;
-        emit changed();
+        emit selectionChanged();
     }
 
     NodeId m_node;

@@ -53,8 +53,8 @@ QString timestampText(std::int64_t ms, bool asEpoch) {
 
 bool isPlainText(std::string_view bytes) {
     using namespace std::string_view_literals;
-    static_assert(LinePieceMark == QChar(0xfff8));
-    // The editor returns these characters as line feeds or spaces, or not at all, so they would not survive an edit.
+    static_assert(LineSegmentMarker == QChar(0xfff8));
+    // The editor converts these characters to line feeds or spaces, or drops them, so they would not survive an edit.
     constexpr std::array Lost{"\u00a0"sv, "\u2028"sv, "\u2029"sv, "\ufdd0"sv, "\ufdd1"sv, "\ufff8"sv};
     for (std::size_t at = 0; at < bytes.size(); ++at) {
         const auto u = static_cast<unsigned char>(bytes[at]);
@@ -119,11 +119,12 @@ std::optional<std::string> fromHexText(const QString& text) {
 
 namespace {
 
-/// `acl` is null if the server did not return it. A long ACL is shown with one entry per line.
+/// Formats an ACL as rich text. `acl` is null if the server did not return it. A long ACL is shown with one entry per
+/// line.
 QString aclAsRichText(const tree::AclList& acl) {
     if (!acl) return ZnodeText::tr("unknown", "an ACL");
     QString text = QString::fromStdString(tree::formatAcl(*acl));
-    if (text.size() > MaxNameLength) text = wrappable(text.replace(u',', u'\n'), MaxAclLength);
+    if (text.size() > MaxNameLength) text = toWrappableText(text.replace(u',', u'\n'), MaxAclLength);
     return text.toHtmlEscaped().replace(u'\n', u"<br>"_s);
 }
 

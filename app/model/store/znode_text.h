@@ -35,7 +35,8 @@ struct StatLine {
     QString label;
     QString text;  ///< Rich text, with links such as "zxid:1:5" and "session:0x...".
 };
-/// `owner` is the name of the client that owns an ephemeral znode, or empty if unknown.
+/// Returns the rows of the znode's stat display. `owner` is the name of the client that owns an ephemeral znode, or
+/// empty if unknown.
 QList<StatLine> statLines(const tree::Znode& znode, bool epochTimes, const QString& owner = {});
 
 /// Describes an error as a clause, such as "the znode does not exist".

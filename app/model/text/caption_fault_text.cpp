@@ -27,7 +27,7 @@ public:
                 return killed();
             case CaptionKind::Restarted:
                 return {tr("Node %1 restarted").arg(node()),
-                        isLeaderless() ? tr("It loads its data from disk and reconciles it with the other nodes.")
+                        isLeaderless() ? tr("It loads its data from disk and reconciles with the other nodes.")
                                        : tr("It must sync with a leader before it accepts writes."),
                         status()};
             case CaptionKind::Frozen:
@@ -40,8 +40,8 @@ public:
                 return linksCut();
             case CaptionKind::LinksHealed:
                 return linksHealed();
-            case CaptionKind::Held:
-                return {tr("Messages are held"), tr("Messages on %1 wait until released.").arg(linkText()),
+            case CaptionKind::HoldStarted:
+                return {tr("Messages are held"), tr("Messages on %1 are held until released.").arg(linkText()),
                         orderingNote()};
             case CaptionKind::HoldEnded:
                 if (!remainingFaults().empty()) return partlyCleared();
@@ -49,7 +49,7 @@ public:
             case CaptionKind::MessageLost:
             case CaptionKind::MessageDuplicated:
                 return messageFault();
-            case CaptionKind::Slowed:
+            case CaptionKind::TimingFault:
                 return slowed();
             case CaptionKind::FaultCleared:
                 return faultCleared();
@@ -57,7 +57,7 @@ public:
                 return diskFault();
             case CaptionKind::DiskCrash:
                 return {tr("Node %1 crashed on a disk error").arg(node()),
-                        m_c.event<trace::DiskFailed>().unreadable ? tr("It cannot recover from the data on its disk.")
+                        m_c.event<trace::DiskFailed>().unreadable ? tr("It cannot recover its state from disk.")
                                                                   : tr("It failed to persist its state."),
                         status()};
             case CaptionKind::DiskAltered:
@@ -74,9 +74,9 @@ public:
     }
 
 private:
-    QString node() const { return nameOf(m_c.node, m_index.tables()); }
+    QString node() const { return nodeDisplayName(m_c.node, m_index.tables()); }
     QString status() const { return ensembleStatusText(m_index); }
-    bool isLeaderless() const { return m_index.shown().isLeaderless(); }
+    bool isLeaderless() const { return m_index.shownState().isLeaderless(); }
     static QString orderingNote() { return tr("A connection guarantees message order, but not delivery time."); }
     static QString deliveryNote() { return tr("Queued messages arrive in order unless their connection was closed."); }
 
@@ -90,8 +90,9 @@ private:
         QString title = m_c.previousRole == Role::Leading ? tr("The leader, node %1, crashed") : tr("Node %1 crashed");
         if (power) title = tr("Node %1 lost power");
         QString what = power ? tr("Data not synced to disk is lost.") : tr("Its data on disk is intact.");
-        if (m_c.previousRole == Role::Leading && m_c.uncommitted > 0)
-            what = tr("Its %n uncommitted write(s) may be committed later or discarded.", nullptr, m_c.uncommitted);
+        if (m_c.previousRole == Role::Leading && m_c.uncommittedCount > 0)
+            what =
+                tr("Its %n uncommitted write(s) may be committed later or discarded.", nullptr, m_c.uncommittedCount);
         if (m_c.pendingWrites > 0)
             what = tr("%n write(s) got no response, so the outcome is unknown.", nullptr, m_c.pendingWrites);
         return {title.arg(node()), what, status()};
@@ -103,7 +104,7 @@ private:
                     isLeaderless() ? tr("Replicas still converge, but reads can be stale for longer.")
                                    : tr("Delays can cause timeouts, but never break agreement or ordering.")};
         if (trace::as<trace::TimersHeld>(m_c.record))
-            return {tr("Node %1's timers are paused").arg(node()), tr("They fire only on command."),
+            return {tr("Node %1's timers are paused").arg(node()), tr("Timers fire only on command."),
                     isLeaderless()
                         ? tr("Meanwhile, it does not retransmit or run anti-entropy.")
                         : tr("Safety does not depend on timers, but elections and session expiry may stall.")};
@@ -114,10 +115,10 @@ private:
     CaptionText clockSkewed() const {
         const QString title = tr("Node %1's clock is skewed").arg(node());
         if (!isLeaderless())
-            return {title, tr("This affects its sessions, TTLs and timeouts."),
+            return {title, tr("Skew affects its sessions, TTLs and timeouts."),
                     tr("Agreement and ordering do not depend on clocks.")};
         return {title, tr("Its writes get skewed timestamps."),
-                m_index.shown().store().keepsSiblings
+                m_index.shownState().storeRules().keepsSiblings
                     ? tr("Concurrent writes are kept as siblings, regardless of timestamps.")
                     : tr("With last-writer-wins, an earlier write can overwrite a later one.")};
     }
@@ -126,12 +127,12 @@ private:
     QString slowNodeImpact() const {
         if (isLeaderless()) return tr("This delays its clients and any request that needs its response.");
         if (m_index.leader() == m_c.node) return tr("It is the leader, so every write is delayed.");
-        if (!hasQuorumOf([](const NodeState& node) { return node.cost.us == 0; }))
+        if (!hasQuorumOf([](const NodeState& node) { return node.processingDelay.us == 0; }))
             return tr("Every quorum includes a slow node, so every decision is delayed.");
-        return tr("Commits are not delayed, but its own clients are.");
+        return tr("Its clients are delayed, but commits are not.");
     }
 
-    std::vector<Link> remainingFaults() const { return faultyLinks(m_c, m_index.shown()); }
+    std::vector<Link> remainingFaults() const { return faultyLinks(m_c, m_index.shownState()); }
     CaptionText partlyCleared() const {
         return {tr("One link fault cleared"),
                 tr("Another fault still blocks or delays messages on %1.")
@@ -144,22 +145,22 @@ private:
         if (!m_c.links.empty())
             return {tr("Link delay removed"), tr("Latency on %1 is back to normal.").arg(linkText()), {}};
         if (trace::as<trace::TimersHeld>(m_c.record))
-            return {tr("Node %1's timers resumed").arg(node()), tr("They fire on schedule again."), {}};
+            return {tr("Node %1's timers resumed").arg(node()), tr("Timers fire on schedule again."), {}};
         if (trace::as<trace::ClockChanged>(m_c.record))
             return {tr("Node %1's clock is back in sync").arg(node()), tr("It has no offset or drift."), {}};
         if (trace::as<trace::DiskChanged>(m_c.record))
-            return {tr("Node %1's disk recovered").arg(node()), tr("Any data that it lost is not restored."), {}};
+            return {tr("Node %1's disk recovered").arg(node()), tr("Lost data is not restored."), {}};
         return {tr("Node %1 is no longer slow").arg(node()), tr("It processes events at normal speed."), {}};
     }
 
-    /// Returns whether the nodes that satisfy the predicate form a quorum. For Paxos, this is a quorum of acceptors.
+    /// Returns whether the nodes that satisfy the predicate form a quorum. For Paxos, only acceptors count.
     template <class Predicate>
     bool hasQuorumOf(Predicate predicate) const {
-        const PaxosRules& paxos = m_index.setting().paxos;
-        const bool isPaxos = m_index.setting().protocol == Protocol::Paxos;
+        const PaxosRules& paxos = m_index.settings().paxosRules;
+        const bool isPaxos = m_index.settings().protocol == Protocol::Paxos;
         NodeSet matching;
         for (const auto& [id, node] : m_index.nodes())
-            if ((node.voter || isPaxos) && predicate(node)) matching.insert(id);
+            if ((node.isVoter || isPaxos) && predicate(node)) matching.insert(id);
         return isPaxos ? paxos.isQuorum(matching) : m_index.membership().isQuorum(matching);
     }
 
@@ -177,7 +178,7 @@ private:
         QString title;
         QString what = tr("A node exits when it hits a disk error.");
         QString why = tr("It never acknowledges data that is not durable.");
-        const QString late = tr("Its ACKs wait for the disk.");
+        const QString late = tr("It ACKs only after a disk sync.");
         switch (m_c.event<trace::DiskChanged>().state) {
             case trace::DiskState::Full:
                 title = tr("Node %1's disk is full");
@@ -204,8 +205,8 @@ private:
                 title = tr("Node %1 is out of file handles");
                 break;
             case trace::DiskState::Short:
-                title = tr("Node %1's disk does short writes");
-                what = tr("Each write is only half done at first.");
+                title = tr("Node %1's disk has partial writes");
+                what = tr("Each write() stores only half of the data.");
                 why = tr("Checksums detect incomplete writes.");
                 break;
             case trace::DiskState::Ok:
@@ -219,7 +220,7 @@ private:
         const auto* damaged = trace::as<trace::DiskDamaged>(m_c.record);
         if (damaged && !damaged->readable)
             return {tr("Node %1's disk is corrupted").arg(node()), tr("Its stored data was altered."),
-                    tr("Checksums detect this, and the node refuses to start from corrupt data.")};
+                    tr("Checksums detect the corruption, and the node refuses to start from that data.")};
         return {tr("Node %1's disk lost data").arg(node()), tr("The data was supposed to be durable."),
                 isLeaderless()
                     ? tr("This is outside the fault model. Writes stored only on this node are lost.")
@@ -231,12 +232,13 @@ private:
     CaptionText linksCut() const {
         const NodeSet side = minoritySide();
         if (side.empty()) {
-            const auto reach = isLeaderless() ? std::nullopt : connectivityOf(m_index.shown(), m_index.membership());
+            const auto reach =
+                isLeaderless() ? std::nullopt : connectivityOf(m_index.shownState(), m_index.membership());
             if (reach) return {reach->title, reach->quorumSummary, status()};
             return {tr("%n link(s) cut", nullptr, linkCount()), tr("Messages on %1 are blocked.").arg(linkText()),
                     status()};
         }
-        const NodeSet rest = m_index.membership().all().without(side);
+        const NodeSet rest = m_index.membership().allMembers().without(side);
         const QString title =
             side.size() == 1 ? tr("Node %1 is isolated from %2") : tr("Nodes %1 are partitioned from %2");
         return {title.arg(nodeListPhrase(side), nodeListPhrase(rest)), tr("No messages can cross the partition."),
@@ -247,7 +249,7 @@ private:
     /// set.
     NodeSet minoritySide() const {
         const std::set<Link> links(m_c.links.begin(), m_c.links.end());
-        const NodeSet all = m_index.membership().all();
+        const NodeSet all = m_index.membership().allMembers();
         const NodeId first = all.nodes().front();
         NodeSet other;
         for (const NodeId node : all.nodes()) {
@@ -263,21 +265,21 @@ private:
 
     CaptionText linksHealed() const {
         if (!remainingFaults().empty()) return partlyCleared();
-        if (m_c.quorum) return {tr("All links healed"), tr("Queued messages arrive in order."), status()};
+        if (m_c.hasQuorum) return {tr("All links healed"), tr("Queued messages arrive in order."), status()};
         return {tr("%n link(s) healed", nullptr, linkCount()),
                 tr("Healed: %1. Other links are still cut.").arg(linkText()), status()};
     }
 
     CaptionText messageFault() const {
-        const QString kind = fromLatin1(toString(m_c.message));
+        const QString kind = fromLatin1(toString(m_c.messageKind));
         const bool lost = m_c.kind == CaptionKind::MessageLost;
-        const QString title =
-            lost ? tr("%n message(s) dropped", nullptr, m_c.count) : tr("%n message(s) duplicated", nullptr, m_c.count);
+        const QString title = lost ? tr("%n message(s) dropped", nullptr, m_c.recordCount)
+                                   : tr("%n message(s) duplicated", nullptr, m_c.recordCount);
         const QString what =
             (lost ? tr("%1 was dropped on %2.") : tr("%1 was duplicated on %2.")).arg(kind, linkText());
         if (isLeaderless())
             return {title, what, tr("This is within the fault model. Servers retransmit and run anti-entropy.")};
-        if (m_c.message == trace::MessageKind::Notification)
+        if (m_c.messageKind == trace::MessageKind::Notification)
             return {title, what,
                     tr("Votes are resent until a leader is elected, so this can only delay the election.")};
         return {title, what, tr("This is outside the fault model. ZAB assumes reliable FIFO channels, such as TCP.")};
@@ -318,7 +320,7 @@ QString listLinks(const std::vector<Link>& links, const trace::Tables& tables) {
         if (both && to < from) continue;
         const QString arrow = both ? QCoreApplication::translate("CaptionFormatter", "%1↔%2")
                                    : QCoreApplication::translate("CaptionFormatter", "%1→%2");
-        out << arrow.arg(nameOf(from, tables), nameOf(to, tables));
+        out << arrow.arg(nodeDisplayName(from, tables), nodeDisplayName(to, tables));
     }
     const QString list = out.mid(0, MaxListed).join(QCoreApplication::translate("CaptionFormatter", ", "));
     return out.size() <= MaxListed ? list : QCoreApplication::translate("CaptionFormatter", "%1 and others").arg(list);

@@ -18,8 +18,8 @@ public:
         : m_c(caption),
           m_index(index),
           m_tables(index.tables()),
-          m_paxos(index.shown().paxos()),
-          m_rules(index.setting().paxos) {}
+          m_paxos(index.shownState().paxos()),
+          m_rules(index.settings().paxosRules) {}
 
     std::optional<CaptionText> format() const {
         switch (m_c.kind) {
@@ -38,17 +38,18 @@ public:
                 return CaptionText{tr("%n link(s) cut", nullptr, linkCount()),
                                    tr("Messages on %1 are blocked.").arg(linkText()), status()};
             case CaptionKind::LinksHealed:
-                if (!faultyLinks(m_c, m_index.shown()).empty()) return {};
+                if (!faultyLinks(m_c, m_index.shownState()).empty()) return {};
                 return CaptionText{tr("%n link(s) healed", nullptr, linkCount()),
                                    tr("Messages flow again on %1.").arg(linkText()), status()};
             case CaptionKind::MessageLost:
-                return CaptionText{tr("%n message(s) dropped", nullptr, m_c.count),
-                                   tr("%1 was dropped on %2.").arg(fromLatin1(toString(m_c.message)), linkText()),
+                return CaptionText{tr("%n message(s) dropped", nullptr, m_c.recordCount),
+                                   tr("%1 was dropped on %2.").arg(fromLatin1(toString(m_c.messageKind)), linkText()),
                                    tr("Paxos tolerates message loss. Unanswered requests are sent again.")};
             case CaptionKind::MessageDuplicated:
-                return CaptionText{tr("%n message(s) duplicated", nullptr, m_c.count),
-                                   tr("%1 was duplicated on %2.").arg(fromLatin1(toString(m_c.message)), linkText()),
-                                   tr("Paxos tolerates duplicates. No acceptor is counted twice.")};
+                return CaptionText{
+                    tr("%n message(s) duplicated", nullptr, m_c.recordCount),
+                    tr("%1 was duplicated on %2.").arg(fromLatin1(toString(m_c.messageKind)), linkText()),
+                    tr("Paxos tolerates duplicates. No acceptor is counted twice.")};
             default:
                 return {};
         }
@@ -64,7 +65,7 @@ private:
     /// Returns why the Paxos safety guarantee does not apply to this run, or an empty string if it does.
     QString unsafeReason() const {
         if (m_rules.variant != ProtocolVariant::None) return tr("A bug is enabled, so safety is not guaranteed.");
-        if (m_c.paxos.hasLostVotes) return tr("An acceptor lost its votes, so safety is not guaranteed.");
+        if (m_c.paxos.hasLostAcceptorState) return tr("An acceptor lost its votes, so safety is not guaranteed.");
         return {};
     }
     QString unlessUnsafe(const QString& why) const {
@@ -121,7 +122,8 @@ private:
     }
 
     QString promiseDetails(const QString& proposer) const {
-        if (m_c.paxos.isFaulty) return tr("A promise does not count if the acceptor cannot read its last vote.");
+        if (m_c.paxos.isAcceptedValueUnreadable)
+            return tr("A promise does not count if the acceptor cannot read its last vote.");
         if (m_c.paxos.value.index == 0)
             return single() ? tr("It will reject lower ballots and has no accepted value to report.")
                             : tr("They will reject lower ballots and have no accepted value to report.");
@@ -129,7 +131,7 @@ private:
             return tr("Because of the injected bug, %1 does not learn about %2.").arg(proposer, text(m_c.paxos.value));
         return (single() ? tr("It reports to %1 that it accepted %2 in ballot %3.")
                          : tr("They report to %1 that they accepted %2 in ballot %3."))
-            .arg(proposer, text(m_c.paxos.value), toQString(m_c.paxos.ballot));
+            .arg(proposer, text(m_c.paxos.value), toQString(m_c.paxos.acceptedBallot));
     }
 
     CaptionText proposed(const trace::ValueProposed& e) const {
@@ -141,23 +143,23 @@ private:
         if (!e.reporter)
             return {tr("%1 proposes %2").arg(node(), value),
                     m_rules.variant == ProtocolVariant::IgnoreAccepted
-                        ? tr("The promises reported nothing, so it uses its own value.")
+                        ? tr("The promises contain no value, so it proposes its own.")
                         : tr("No promise reported a value, so it can use its own."),
                     tr("It asks the acceptors to accept %1 in ballot %2.").arg(value, toQString(e.ballot))};
         const QString what =
             m_c.paxos.isReportedByQuorum
-                ? tr("A quorum of acceptors reported accepting it in ballot %1.").arg(toQString(e.from))
-                : (hasCompetingValue(e) ? tr("%1 accepted it in ballot %2, the highest ballot reported.")
-                                        : tr("%1 accepted it in ballot %2 and reported it in its promise."))
+                ? tr("A quorum reported accepting the value in ballot %1.").arg(toQString(e.from))
+                : (hasCompetingValue(e) ? tr("%1 accepted the value in ballot %2, the highest reported.")
+                                        : tr("%1's promise reported accepting the value in ballot %2."))
                       .arg(nodePhrase(e.reporter, m_tables), toQString(e.from));
         const bool knows = m_c.paxos.isReportedByQuorum || m_c.paxos.hasLearned;
         if (m_c.paxos.value.index == 0 || m_c.paxos.value == e.value)
             return {tr("%1 proposes %2 again").arg(node(), value), what,
                     knows ? tr("%1 knows that a value is already chosen.").arg(node())
-                          : tr("It may already be chosen, so later ballots must not change it.")};
-        const QString why = knows ? tr("%1 must adopt the value of the highest-numbered accepted ballot reported, not "
-                                       "%2. It also knows that a value is already chosen.")
-                                  : tr("%1 cannot rule out that it is already chosen, so it drops its own value, %2.");
+                          : tr("The value may already be chosen, so later ballots must keep it.")};
+        const QString why = knows ? tr("%1 must adopt the value from the highest reported ballot, not %2. It also "
+                                       "knows that a value is already chosen.")
+                                  : tr("That value may already be chosen, so %1 drops its own value, %2.");
         return {tr("%1 must propose %2").arg(node(), value), what, why.arg(node(), text(m_c.paxos.value))};
     }
 
@@ -165,16 +167,16 @@ private:
     bool isHalfQuorum(const Ballot& ballot) const {
         const auto found = m_paxos.ballots().find(ballot);
         return m_rules.variant == ProtocolVariant::HalfQuorum && found != m_paxos.ballots().end() &&
-               2 * found->second.promised.size() == m_rules.acceptors.size();
+               2 * found->second.promisedBy.size() == m_rules.acceptors.size();
     }
 
     /// Returns whether an acceptor that promised the ballot has accepted a value other than the proposed one.
     bool hasCompetingValue(const trace::ValueProposed& e) const {
         const auto ballot = m_paxos.ballots().find(e.ballot);
         if (ballot == m_paxos.ballots().end()) return false;
-        const std::vector<NodeId> promised = ballot->second.promised.nodes();
+        const std::vector<NodeId> promised = ballot->second.promisedBy.nodes();
         return std::ranges::any_of(promised, [&](NodeId node) {
-            const trace::TextRef accepted = m_paxos.node(node).accepted;
+            const trace::TextRef accepted = m_paxos.node(node).acceptedValue;
             return accepted.index != 0 && accepted != e.value;
         });
     }
@@ -202,16 +204,16 @@ private:
 
     QString acceptProgress(trace::TextRef value) const {
         if (m_c.paxos.acceptorsNeeded == 0) return status();
-        if (std::ranges::find(m_paxos.chosen(), value, &ChosenValue::value) != m_paxos.chosen().end())
+        if (std::ranges::find(m_paxos.chosenValues(), value, &ChosenValue::value) != m_paxos.chosenValues().end())
             return tr("The value is already chosen. This ballot only repeats it.");
-        return tr("The value needs %n more acceptor(s) in this ballot to be chosen.", nullptr,
+        return tr("The value is chosen once %n more acceptor(s) accept this ballot.", nullptr,
                   m_c.paxos.acceptorsNeeded);
     }
 
     CaptionText rejected(const trace::MessageReceived& e) const {
         const trace::SentBallot& late = *std::get<trace::MessageSent>(m_index.records().at(e.sent).event).ballot();
         const QString value = text(late.value);
-        // The state shows a promise once it is on disk, but the acceptor enforces it earlier.
+        // The state shows a promise only once it is on disk, but the acceptor enforces the promise earlier.
         const bool isWritten = std::ranges::all_of(
             m_c.nodes.nodes(), [&](NodeId each) { return m_paxos.node(each).promised > late.ballot; });
         if (!single())
@@ -235,12 +237,12 @@ private:
             return {tr("A second value is chosen"), what,
                     tr("%1 was already chosen, so this violates agreement.").arg(text(m_c.paxos.previouslyChosen)) +
                         u' ' + unsafeReason()};
-        const QString why =
-            m_c.otherNode
-                ? tr("%1 wants %2, but every quorum includes %3 and will report the chosen value.")
-                      .arg(nodePhrase(m_c.otherNode, m_tables), text(m_c.paxos.value), anyNodePhrase(by, m_tables))
-                : tr("Every quorum includes %1, so every later ballot will find %2.")
-                      .arg(anyNodePhrase(by, m_tables), value);
+        const QString why = m_c.otherNode
+                                ? tr("%1 wants %2, but every quorum includes %3, which will report the chosen value.")
+                                      .arg(nodePhrase(m_c.otherNode, m_tables), text(m_c.paxos.value),
+                                           nodeAlternativesPhrase(by, m_tables))
+                                : tr("Every quorum includes %1, so every later ballot will find %2.")
+                                      .arg(nodeAlternativesPhrase(by, m_tables), value);
         return {tr("Chosen"), what, unlessUnsafe(why)};
     }
 
@@ -251,7 +253,7 @@ private:
                                 : nullptr;
         const QString title = single() ? tr("%1 learns that %2 is chosen") : tr("%1 learn that %2 is chosen");
         const QString what = cause && cause->kind == MessageKind::Accepted
-                                 ? tr("A quorum reported accepting it in ballot %1.").arg(toQString(e.ballot))
+                                 ? tr("A quorum reported accepting the value in ballot %1.").arg(toQString(e.ballot))
                              : cause ? tr("%1 announced it.").arg(nodePhrase(cause->from, m_tables))
                                      : tr("It was chosen in ballot %1.").arg(toQString(e.ballot));
         return {title.arg(nodes(), text(e.value)), what, status()};
@@ -259,17 +261,17 @@ private:
 
     CaptionText unreadable() const {
         return {tr("%1 cannot read its accepted value").arg(node()),
-                tr("Its promises do not count until it accepts again."),
-                tr("That value may be chosen, so it must not claim to have accepted nothing.")};
+                tr("Its promises do not count until it accepts a value."),
+                tr("The unreadable value may be chosen, so the acceptor must not report \"no value\".")};
     }
 
     // --- Faults ----------------------------------------------------------------------------------------------------
 
     QString crashDetails() const {
         if (m_rules.acceptors.contains(m_c.node)) {
-            if (m_index.shown().node(m_c.node).disk.has(trace::DiskState::Lying))
+            if (m_index.shownState().node(m_c.node).disk.has(trace::DiskState::Lying))
                 return tr("Its disk ignores fsync, so a power failure can lose promises and votes.");
-            return m_rules.variant == ProtocolVariant::Forgetful
+            return m_rules.variant == ProtocolVariant::VolatilePromises
                        ? tr("Because of the injected bug, it forgets its promises.")
                        : tr("Its promises and accepted values are on disk.");
         }
@@ -287,19 +289,19 @@ private:
                              : tr("It restores its promises and votes from disk.");
         }
         if (!m_rules.proposers.contains(m_c.node)) return tr("It asks the acceptors what they have accepted.");
-        return m_paxos.node(m_c.node).hasLostDisk ? tr("Its disk lost data, so it may reuse a ballot, which is unsafe.")
+        return m_paxos.node(m_c.node).hasLostDisk ? tr("Its disk lost data, so it may unsafely reuse a ballot.")
                                                   : tr("It has lost its value, but never reuses a ballot.");
     }
 
     /// Returns the acceptor's highest promise if the injected bug made it forget that promise. With the bug, a promise
     /// is persisted only together with an accepted value.
     Ballot forgottenPromise() const {
-        if (m_rules.variant != ProtocolVariant::Forgetful) return {};
+        if (m_rules.variant != ProtocolVariant::VolatilePromises) return {};
         const auto& ballots = m_paxos.ballots();
         const auto last = std::find_if(ballots.rbegin(), ballots.rend(), [this](const auto& each) {
-            return each.second.promised.contains(m_c.node) || each.second.accepted.contains(m_c.node);
+            return each.second.promisedBy.contains(m_c.node) || each.second.acceptedBy.contains(m_c.node);
         });
-        const bool isPersisted = last == ballots.rend() || last->second.accepted.contains(m_c.node);
+        const bool isPersisted = last == ballots.rend() || last->second.acceptedBy.contains(m_c.node);
         return isPersisted ? Ballot{} : last->first;
     }
 
@@ -319,7 +321,7 @@ std::optional<CaptionText> paxosCaptionText(const Caption& caption, const TraceI
     std::optional<CaptionText> text = PaxosCaptions(caption, index).format();
     if (!text) return {};
     for (QString* each : {&text->title, &text->summary, &text->explanation})
-        if (!each->isEmpty()) each->front() = each->front().toUpper();  // it may start with "node 2"
+        if (!each->isEmpty()) each->front() = each->front().toUpper();  // the text may start with "node 2"
     return text;
 }
 

@@ -18,7 +18,7 @@ public:
                                                            : tr("%1 believes it holds the lock", "a client"))
                         .arg(client),
                     tr("Its session expired while the response was in flight, so its znode is gone."),
-                    tr("Only checking its fencing token, %1, can stop its writes.").arg(toQString(e.token))};
+                    tr("Its writes can be stopped only by checking fencing token %1.").arg(toQString(e.token))};
         if (e.recipe == command::Recipe::Election)
             return {tr("%1 is the leader", "a client").arg(client),
                     tr("Its znode has the lowest sequence number. Its token is %1.").arg(toQString(e.token)),
@@ -34,11 +34,11 @@ public:
                 return {tr("%1 read the registry", "a client").arg(client),
                         what.isEmpty() ? tr("No instances were registered.")
                                        : tr("It believes these instances are up: %1.").arg(what),
-                        tr("A watch notifies it when the list changes, and it reads the list again.")};
+                        tr("When the list changes, a watch fires and the client reads it again.")};
             case command::Recipe::Config:
                 return {tr("%1 read the configuration", "a client").arg(client),
                         what.isEmpty() ? tr("No value was set.") : tr("It now uses %1.").arg(what),
-                        tr("A watch notification does not include the new value, so the client reads it again.")};
+                        tr("A watch notification does not include the new value, so the client reads again.")};
             default:
                 break;
         }
@@ -51,15 +51,17 @@ public:
         const QString highest = toQString(e.highest);
         if (e.refused)
             return {tr("Stale token rejected"),
-                    tr("%1 wrote with token %2, but the resource has seen %3.", "a client").arg(client, token, highest),
+                    tr("%1 wrote with token %2, but the resource has seen token %3.", "a client")
+                        .arg(client, token, highest),
                     tr("A token is rejected once the shared resource has seen a higher one.")};
         if (e.token == e.highest)
             return {tr("Write without the lock"),
                     tr("%1 wrote with token %2, the newest the resource has seen.", "a client").arg(client, token),
-                    tr("The next holder has not written yet, so fencing cannot detect the lost lock.")};
-        return {tr("Newer data overwritten"),
-                tr("%1 wrote with token %2 after the resource had seen %3.", "a client").arg(client, token, highest),
-                tr("Both clients believe they hold the lock. Fencing would reject the old token.")};
+                    tr("The next holder has not written yet, so fencing cannot tell the lock was lost.")};
+        return {
+            tr("Newer data overwritten"),
+            tr("%1 wrote with token %2 after the resource had seen token %3.", "a client").arg(client, token, highest),
+            tr("Both clients believe they hold the lock. Fencing would reject the old token.")};
     }
 
     static CaptionText format(const trace::ClientChanged& e, const QString& client, bool isLeaderless) {
@@ -68,7 +70,7 @@ public:
                 return {tr("%1 is frozen", "a client").arg(client),
                         tr("Its process is paused, but its connection stays open."),
                         isLeaderless ? tr("The servers are not affected.")
-                                     : tr("It sends no heartbeats, so its session expires if a leader is serving.")};
+                                     : tr("It sends no heartbeats, so an active leader will expire its session.")};
             case trace::ClientProcessState::Dead:
                 return {tr("%1 crashed", "a client").arg(client),
                         isLeaderless ? tr("The data that it wrote remains.")
@@ -83,19 +85,19 @@ public:
 
     static CaptionText format(const trace::ClientLinkChanged& e, const QString& client, const TraceIndex& index) {
         if (const NodeSet cut{e.cutFrom}; !cut.empty()) {
-            const bool isIsolated = index.membership().all().without(cut).empty();
+            const bool isIsolated = index.membership().allMembers().without(cut).empty();
             return {
                 (isIsolated ? tr("%1 is isolated", "a client") : tr("%1 is partly isolated", "a client")).arg(client),
                 tr("It cannot communicate with %1.", "nodes").arg(nodesPhrase(cut, index.tables())),
-                index.shown().isLeaderless() ? tr("It can use any server that it can still reach.")
-                : isIsolated ? tr("If this outlasts its session timeout, the leader expires the session.")
+                index.shownState().isLeaderless() ? tr("It can use any server that it can still reach.")
+                : isIsolated ? tr("If the fault outlasts the session timeout, the session expires.")
                              : tr("To keep its session, it must reach a server that is in contact with the leader.")};
         }
         if (e.delay.us != 0)
             return {tr("%1 has a slow link", "a client").arg(client),
                     tr("Its messages are delayed by %1 in each direction.").arg(toQString(formatDuration(e.delay))),
                     tr("It cannot tell a slow network from a slow server.")};
-        return {tr("%1 is no longer isolated or delayed", "a client").arg(client),
+        return {tr("%1's link is back to normal", "a client").arg(client),
                 tr("Its links to the nodes are back to normal."),
                 {}};
     }
@@ -109,7 +111,7 @@ CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index, c
         return toQString(requests.currentName(tables.text(event.client), caption.record.seq));
     };
     if (const auto* believed = trace::as<trace::ClientLockChanged>(caption.record)) {
-        const auto& clients = index.shown().recipes().clients();
+        const auto& clients = index.shownState().recipes().clients();
         const auto client = clients.find(tables.text(believed->client));
         // The state can be ahead of the caption, so check that it still shows this attempt.
         const bool hasExpired =
@@ -121,10 +123,10 @@ CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index, c
     if (const auto* learned = trace::as<trace::ClientLearned>(caption.record))
         return RecipeCaptions::format(*learned, nameOf(*learned), toQString(tables.text(learned->cachedValue)));
     if (const auto* link = trace::as<trace::ClientLinkChanged>(caption.record))
-        return RecipeCaptions::format(*link, RecipeCaptions::tr("Client %1").arg(nameOf(*link)), index);
+        return RecipeCaptions::format(*link, capitalizedClientName(nameOf(*link).toStdString()), index);
     const auto& changed = caption.event<trace::ClientChanged>();
-    return RecipeCaptions::format(changed, RecipeCaptions::tr("Client %1").arg(nameOf(changed)),
-                                  index.shown().isLeaderless());
+    return RecipeCaptions::format(changed, capitalizedClientName(nameOf(changed).toStdString()),
+                                  index.shownState().isLeaderless());
 }
 
 }  // namespace qs::app

@@ -40,7 +40,7 @@ public:
                 return established();
             case CaptionKind::SyncChosen:
                 return sync();
-            case CaptionKind::Joined:
+            case CaptionKind::LearnersJoined:
                 return joined();
             case CaptionKind::FirstProposal:
                 return proposal();
@@ -57,7 +57,7 @@ public:
             case CaptionKind::ClientAdded:
                 return clientAdded();
             case CaptionKind::ClientReset:
-                return {tr("%1 was disconnected from node %2", "a client").arg(client(*m_c.clients.begin()), node()),
+                return {tr("%1 was disconnected from node %2", "a client").arg(client(*m_c.sessions.begin()), node()),
                         tr("Its session is still valid, and it reconnects automatically."), sessionSurvivalNote()};
             case CaptionKind::ReadServed:
                 return readServed();
@@ -75,11 +75,11 @@ public:
             case CaptionKind::Thawed:
             case CaptionKind::LinksCut:
             case CaptionKind::LinksHealed:
-            case CaptionKind::Held:
+            case CaptionKind::HoldStarted:
             case CaptionKind::HoldEnded:
             case CaptionKind::MessageLost:
             case CaptionKind::MessageDuplicated:
-            case CaptionKind::Slowed:
+            case CaptionKind::TimingFault:
             case CaptionKind::FaultCleared:
             case CaptionKind::DiskFault:
             case CaptionKind::DiskCrash:
@@ -111,7 +111,7 @@ private:
     }
 
     QString electionReason() const {
-        const TimeLimits& limits = m_index.setting().limits;
+        const TimeLimits& limits = m_index.settings().timeLimits;
         switch (m_c.reason) {
             case StepDownReason::LeaderTimeout:
                 return (single() ? tr("It received nothing from node %1 for %2 s.")
@@ -137,16 +137,16 @@ private:
     static QString seconds(VirtualTime time) { return QString::number(static_cast<double>(time.us) / 1e6); }
 
     CaptionText stepsDown() const {
-        const TimeLimits& limits = m_index.setting().limits;
+        const TimeLimits& limits = m_index.settings().timeLimits;
         QString what = tr("It is now looking for a leader.");
         if (m_c.reason == StepDownReason::QuorumLost) what = tr("It lost contact with a quorum.");
         if (m_c.reason == StepDownReason::NoFollowers)
-            what = tr("A quorum did not sync with it within %1 s.").arg(seconds(limits.initTimeout()));
+            what = tr("It failed to sync with a quorum within %1 s.").arg(seconds(limits.initTimeout()));
         if (m_c.reason == StepDownReason::ZxidRollover) what = tr("It ran out of zxids for its epoch.");
         return {tr("Node %1 stepped down").arg(node()), what,
-                m_c.uncommitted == 0
-                    ? status()
-                    : tr("Its %n uncommitted write(s) may be committed later or discarded.", nullptr, m_c.uncommitted)};
+                m_c.uncommittedCount == 0 ? status()
+                                          : tr("Its %n uncommitted write(s) may be committed later or discarded.",
+                                               nullptr, m_c.uncommittedCount)};
     }
 
     CaptionText votesChanged() const {
@@ -156,7 +156,7 @@ private:
     }
 
     CaptionText elected() const {
-        if (!m_c.quorum)
+        if (!m_c.hasQuorum)
             return {tr("Node %1 believes it was elected").arg(node()),
                     tr("It has votes from %1.").arg(minorityText(m_c.nodes, m_membership)), status()};
         return {tr("Node %1 is elected").arg(node()),
@@ -166,7 +166,7 @@ private:
 
     CaptionText established() const {
         const QString epoch = toQString(m_c.event<trace::EpochEstablished>().epoch);
-        if (!m_c.quorum)
+        if (!m_c.hasQuorum)
             return {tr("Epoch %1 started without a quorum").arg(epoch),
                     tr("Node %1 synced with only %2.").arg(node(), minorityText(m_c.nodes, m_membership)),
                     tr("Two leaders can now commit conflicting writes, which violates an invariant.")};
@@ -177,11 +177,12 @@ private:
 
     /// Describes the outcome of the proposals that were undecided when the epoch started.
     QString earlierProposalsOutcome() const {
-        QString kept = tr("This commits %n pending write(s) in that history.", nullptr, m_c.uncommitted);
-        QString dropped = tr("%n pending write(s) not in that history will be discarded.", nullptr, m_c.dropped);
-        if (m_c.uncommitted > 0 && m_c.dropped > 0) return tr("%1 %2", "two sentences").arg(kept, dropped);
-        if (m_c.uncommitted > 0) return kept;
-        if (m_c.dropped > 0) return dropped;
+        QString kept = tr("This commits %n pending write(s) in the leader's log.", nullptr, m_c.uncommittedCount);
+        QString dropped =
+            tr("%n pending write(s) not in the leader's log will be discarded.", nullptr, m_c.droppedCount);
+        if (m_c.uncommittedCount > 0 && m_c.droppedCount > 0) return tr("%1 %2", "two sentences").arg(kept, dropped);
+        if (m_c.uncommittedCount > 0) return kept;
+        if (m_c.droppedCount > 0) return dropped;
         return tr("Earlier leaders can no longer commit anything.");
     }
 
@@ -224,11 +225,11 @@ private:
         const auto& e = m_c.event<trace::Proposed>();
         const bool plain = m_membership.weights.empty() && m_membership.groups.empty();
         return {tr("Node %1 proposes a write").arg(node()),
-                tr("%1, with zxid %2.").arg(TxnText::brief(m_tables.txn(e.txn)->body), toQString(e.zxid)),
-                plain ? tr("The leader commits it once %1 of %2 nodes confirm it is on disk.")
+                tr("%1, with zxid %2.").arg(TxnText::describeBriefly(m_tables.txn(e.txn)->body), toQString(e.zxid)),
+                plain ? tr("The leader commits the write once %1 of %2 nodes have it on disk.")
                             .arg(voters() / 2 + 1)
                             .arg(voters())
-                      : tr("The leader commits it once a quorum confirms it is on disk.")};
+                      : tr("The leader commits the write once a quorum has it on disk.")};
     }
 
     /// Returns whether the caption's node could not reach any other voter.
@@ -239,7 +240,7 @@ private:
     }
 
     CaptionText proposalWithoutQuorum() const {
-        const QString write = TxnText::brief(m_tables.txn(m_c.event<trace::Proposed>().txn)->body);
+        const QString write = TxnText::describeBriefly(m_tables.txn(m_c.event<trace::Proposed>().txn)->body);
         return {tr("Node %1 cannot commit").arg(node()),
                 isIsolated()
                     ? tr("It proposes %1 but cannot reach any other node.").arg(write)
@@ -250,14 +251,15 @@ private:
     CaptionText committed() const {
         const auto& e = m_c.event<trace::Committed>();
         const tree::TxnBody& body = m_tables.txn(e.txn)->body;
-        if (!m_c.quorum)
-            return {tr("Committed without a quorum"),
-                    tr("Write %1 is on disk on only %2.").arg(toQString(e.zxid), minorityText(m_c.nodes, m_membership)),
-                    tr("A future leader may not have it, which violates an invariant.")};
+        if (!m_c.hasQuorum)
+            return {
+                tr("Committed without a quorum"),
+                tr("Write %1 was persisted by only %2.").arg(toQString(e.zxid), minorityText(m_c.nodes, m_membership)),
+                tr("A future leader may lack this write, which violates an invariant.")};
         const QString where = ackSummary(e);
-        if (m_c.count > 1)
-            return {tr("%n write(s) committed", nullptr, m_c.count),
-                    tr("The latest is %1; %2.").arg(toQString(e.zxid), where), durabilityNote()};
+        if (m_c.recordCount > 1)
+            return {tr("%n write(s) committed", nullptr, m_c.recordCount),
+                    tr("Latest write: %1; %2.").arg(toQString(e.zxid), where), durabilityNote()};
         const QString inOrder = tr("A failed write changes nothing, but is still ordered with all other writes.");
         if (const auto* error = std::get_if<tree::ErrorTxn>(&body))
             return {tr("Write failed"),
@@ -265,16 +267,16 @@ private:
         if (const auto* multi = std::get_if<tree::MultiTxn>(&body); multi && multi->failed())
             return {tr("Write failed"), tr("One operation in the multi failed, so none was applied."), inOrder};
         return {std::holds_alternative<tree::DeleteTxn>(body) ? tr("Deleted") : tr("Committed"),
-                tr("%1: %2.").arg(TxnText::outcome(body), where), durabilityNote()};
+                tr("%1: %2.").arg(TxnText::describeOutcome(body), where), durabilityNote()};
     }
 
-    /// Describes the voters whose ACKs the leader has at the cursor. For an older write, these are the voters whose
-    /// ACKs committed it.
+    /// Describes which voters have acknowledged the write as of the cursor. For an older write, describes the voters
+    /// whose ACKs committed it.
     QString ackSummary(const trace::Committed& e) const {
         NodeSet acked = m_c.nodes;
         for (const ProposalState& p : m_index.proposals())
-            if (p.txn == e.txn) acked = p.confirmed().intersect(m_membership.voters);
-        if (acked.size() > 1 && acked == m_membership.all())
+            if (p.txn == e.txn) acked = p.durablyAckedBy().intersect(m_membership.voters);
+        if (acked.size() > 1 && acked == m_membership.allMembers())
             return tr("all %1 nodes acknowledged it").arg(acked.size());
         if (acked.size() == 1) return tr("only node %1 has it").arg(nodeListPhrase(acked));
         return tr("%1 of %2 nodes acknowledged it (%3)").arg(acked.size()).arg(voters()).arg(nodeListPhrase(acked));
@@ -285,7 +287,9 @@ private:
         return reason;
     }
 
-    static QString durabilityNote() { return tr("Every future leader will have it unless these disks lose data."); }
+    static QString durabilityNote() {
+        return tr("Every future leader will have the write unless these disks lose data.");
+    }
 
     CaptionText readServed() const {
         const auto& e = m_c.event<trace::ClientReturn>();
@@ -295,32 +299,32 @@ private:
             return {tr("Read"), tr("Node %1 does not have %2.").arg(node(), path), why};
         if (e.error != tree::ErrorCode::Ok)
             return {tr("Failed"), tr("%1 (%2).").arg(capitalized(errorReasonText(e.error)), toQString(e.error)), {}};
-        return {tr("Read"), tr("On node %1, %2.").arg(node(), TxnText::value(path, m_c.data)), why};
+        return {tr("Read"), tr("On node %1, %2.").arg(node(), TxnText::describeValue(path, m_c.data)), why};
     }
 
     /// Uses the past tense because the caption may still be shown after the node finds a leader.
     CaptionText abandoned() const {
         const auto refused = [&](const QString& what) {
-            return CaptionText{tr("Rejected"), what, tr("It had no effect.") + u' ' + status()};
+            return CaptionText{tr("Refused"), what, tr("It had no effect.") + u' ' + status()};
         };
         switch (m_c.event<trace::RequestAbandoned>().outcome) {
-            case trace::AbandonReason::NoServer:
+            case trace::AbandonReason::ServerUnresponsive:
                 return refused(tr("Node %1 did not respond.").arg(node()));
             case trace::AbandonReason::NoQuorum:
                 if (isIsolated()) return refused(tr("Node %1 could not reach any other node.").arg(node()));
                 return refused(tr("Node %1 could reach only %2.").arg(node(), minorityText(m_c.nodes, m_membership)));
             case trace::AbandonReason::NoLeader:
                 return refused(tr("Node %1 had no leader.").arg(node()));
-            case trace::AbandonReason::Unknown:
+            case trace::AbandonReason::OutcomeUnknown:
                 break;
         }
         return {tr("Connection loss"), tr("The request to node %1 may or may not have been applied.").arg(node()),
-                tr("The outcome is unknown. Read the znode to find out.")};
+                tr("Outcome unknown. Read the znode to verify the write.")};
     }
 
     CaptionText responsesLost() const {
         return {tr("Connection loss"), tr("%n write(s) may or may not have been applied.", nullptr, m_c.pendingWrites),
-                tr("Node %1 closed the connection before responding. Read the znode to find out.").arg(node())};
+                tr("Node %1 disconnected without responding. Read the znode to check the outcome.").arg(node())};
     }
 
     // --- Sessions and watches --------------------------------------------------------------------------------------
@@ -333,20 +337,20 @@ private:
         return name;
     }
 
-    int clients() const { return static_cast<int>(m_c.clients.size()); }
+    int clients() const { return static_cast<int>(m_c.sessions.size()); }
 
     CaptionText sessionClosed() const {
-        if (m_c.count > 1)
-            return {m_c.expired ? tr("%n session(s) expired", nullptr, m_c.count)
-                                : tr("%n session(s) closed", nullptr, m_c.count),
-                    tr("Their ephemeral znodes were deleted."), m_c.expired ? expiryReason() : ephemeralsNote()};
+        if (m_c.recordCount > 1)
+            return {m_c.isExpired ? tr("%n session(s) expired", nullptr, m_c.recordCount)
+                                  : tr("%n session(s) closed", nullptr, m_c.recordCount),
+                    tr("Their ephemeral znodes were deleted."), m_c.isExpired ? expiryReason() : ephemeralsNote()};
         const tree::Txn& txn = *m_tables.txn(m_c.event<trace::Committed>().txn);
         const auto& deleted = std::get<tree::CloseSessionTxn>(txn.body).paths;
         const QString title =
-            (m_c.expired ? tr("%1 lost its session", "a client") : tr("%1 closed its session", "a client"))
+            (m_c.isExpired ? tr("%1 lost its session", "a client") : tr("%1 closed its session", "a client"))
                 .arg(client(txn.session));
-        const QString why = m_c.expired ? expiryReason() : ephemeralsNote();
-        if (deleted.empty() && m_c.expired) return {title, tr("It had no ephemeral znodes."), why};
+        const QString why = m_c.isExpired ? expiryReason() : ephemeralsNote();
+        if (deleted.empty() && m_c.isExpired) return {title, tr("It had no ephemeral znodes."), why};
         if (deleted.empty()) return {title, tr("The session ended normally."), tr("It had no ephemeral znodes.")};
         return {title,
                 tr("This deleted %n ephemeral znode(s): %1.", nullptr, static_cast<int>(deleted.size()))
@@ -370,14 +374,14 @@ private:
     /// Uses the past tense because the caption may still be shown after the fault is healed.
     QString expiryReason() const {
         switch (m_c.expiryCause) {
-            case ExpiryCause::Client:
+            case ExpiryCause::ClientSilent:
                 break;
             case ExpiryCause::Forced:
                 return tr("A command forced the session to expire.");
             case ExpiryCause::NodeDown:
-                return tr("Its server, node %1, crashed, and it did not reconnect in time.").arg(otherNode());
+                return tr("The client did not reconnect in time after node %1 crashed.").arg(otherNode());
             case ExpiryCause::NodeFrozen:
-                return tr("Its server, node %1, was frozen, and it did not reconnect in time.").arg(otherNode());
+                return tr("The client did not reconnect in time after node %1 froze.").arg(otherNode());
             case ExpiryCause::NodePartitioned:
                 return tr("Its server, node %1, was partitioned from the leader, node %2.").arg(otherNode(), node());
         }
@@ -386,19 +390,19 @@ private:
 
     CaptionText expired() const {
         if (m_c.expiryCause == ExpiryCause::Forced)
-            return {tr("A command expired the session of %1", "a client")
+            return {tr("A command expired %1's session", "a client")
                         .arg(shortSessionName(m_c.event<trace::SessionExpired>().session, m_requests)),
                     tr("The leader, node %1, closed the session as if it had timed out.").arg(node()),
-                    tr("The client may still be running, unaware of this.")};
+                    tr("The client may still be running, unaware of the expiry.")};
         return {tr("%1 timed out", "a client").arg(client(m_c.event<trace::SessionExpired>().session)), expiryReason(),
-                tr("The client may be alive and unaware. Pending requests have unknown outcomes.")};
+                tr("The client may not know its session expired. Pending requests have unknown outcomes.")};
     }
 
     CaptionText moved() const {
         const QString clientLabel = client(m_c.event<trace::SessionOpened>().session);
         QString title = tr("%1 connected to node %2", "a client").arg(clientLabel, node());
         if (m_c.otherNode == m_c.node) title = tr("%1 reconnected to node %2", "a client").arg(clientLabel, node());
-        if (m_c.clients.size() > 1) title = tr("%n client(s) moved to other nodes", nullptr, clients());
+        if (m_c.sessions.size() > 1) title = tr("%n client(s) moved to other nodes", nullptr, clients());
         if (m_c.pendingWrites > 0)
             return {title, tr("%n write(s) got no response, so the outcome is unknown.", nullptr, m_c.pendingWrites),
                     status()};
@@ -407,12 +411,13 @@ private:
 
     /// Returns an empty string for an AP store, whose sessions own nothing.
     QString sessionSurvivalNote() const {
-        if (m_index.shown().isLeaderless()) return {};
+        if (m_index.shownState().isLeaderless()) return {};
         return tr("A session survives a reconnect, along with its watches and ephemeral znodes.");
     }
 
     CaptionText clientAdded() const {
-        const QString clientLabel = tr("Client %1").arg(toQString(m_tables.text(m_c.text)).section(u' ', 1, 1));
+        const QString clientLabel =
+            capitalizedClientName(toQString(m_tables.text(m_c.text)).section(u' ', 1, 1).toStdString());
         return {tr("%1 connected to node %2", "a client").arg(clientLabel, node()), nodeService(), status()};
     }
 
@@ -422,13 +427,13 @@ private:
         if (!view.alive || view.frozen) return tr("Node %1 is not responding.").arg(node());
         if (view.zab.readOnly) return tr("Node %1 has no leader and serves only reads.").arg(node());
         if (!view.serving) return tr("Node %1 has no leader and is not serving clients.").arg(node());
-        if (m_index.shown().isLeaderless())
-            return (m_index.shown().store().isAlwaysAvailable()
+        if (m_index.shownState().isLeaderless())
+            return (m_index.shownState().storeRules().isAlwaysAvailable()
                         ? tr("Node %1 responds without contacting other nodes.")
                         : tr("Node %1 responds after contacting other replicas."))
                 .arg(node());
         if (view.zab.leader == m_c.node) return tr("Node %1 is the leader and orders all writes.").arg(node());
-        return tr("Node %1 serves its reads and forwards its writes to the leader, node %2.")
+        return tr("Node %1 serves reads and forwards writes to the leader, node %2.")
             .arg(node(), toQString(view.zab.leader));
     }
 
@@ -437,7 +442,7 @@ private:
         const QString path = TxnText::elidedPath(m_tables.text(e.path));
         const QString type = toQString(e.type);
         return {tr("Watch fired on %1").arg(path),
-                m_c.clients.size() == 1
+                m_c.sessions.size() == 1
                     ? tr("%1 was notified by node %2 (%3).", "a client").arg(client(e.session), node(), type)
                     : tr("Notified %n client(s) (%1).", nullptr, clients()).arg(type),
                 tr("The event carries no data. The client must read again and may miss some changes.")};
@@ -453,7 +458,7 @@ private:
 }  // namespace
 
 CaptionText captionText(const Caption& caption, const TraceIndex& index, const RequestTracker& requests) {
-    if (index.setting().protocol == Protocol::Paxos)
+    if (index.settings().protocol == Protocol::Paxos)
         if (const auto text = paxosCaptionText(caption, index)) return *text;
     return CaptionFormatter(caption, index, requests).format();
 }

@@ -1,6 +1,6 @@
-// Formats a caption as text: what happened, and why it is or is not safe. The text claims only what the caption
-// supports. A write with no response has an unknown outcome, an uncommitted proposal may survive, and a disk may have
-// ignored fsync.
+// Formats a caption as text: what happened, and why it is or is not safe. The text must not claim more than the trace
+// shows. For example, a write with no response has an unknown outcome, an uncommitted proposal may survive, and a disk
+// may have ignored fsync.
 #pragma once
 
 #include <QString>

@@ -42,7 +42,7 @@ std::vector<NodeSet> sidesOf(const std::set<std::pair<NodeId, NodeId>>& cuts, co
 /// Returns the sides of the ensemble. If only crashed or frozen nodes bridge the sides, those nodes form a separate
 /// group.
 std::vector<NodeSet> sidesOf(const ClusterState& state, const Membership& membership) {
-    const std::vector<NodeId> all = membership.all().nodes();
+    const std::vector<NodeId> all = membership.allMembers().nodes();
     std::vector<NodeSet> sides = sidesOf(state.cuts(), all);
     if (!sides.empty()) return sides;
     std::vector<NodeId> running;
@@ -63,7 +63,7 @@ std::vector<NodeSet> sidesOf(const ClusterState& state, const Membership& member
 /// Returns whether a quorum follows a serving leader on this side. For an AP store, returns whether enough servers are
 /// running for a write.
 bool canWrite(const PartitionSide& side, const ClusterState& state, const Membership& membership) {
-    if (state.isLeaderless()) return side.runningVoters.size() >= state.store().writeQuorum;
+    if (state.isLeaderless()) return side.runningVoters.size() >= state.storeRules().writeQuorum;
     for (const NodeId leader : side.runningVoters.nodes()) {
         const NodeState& view = state.node(leader);
         if (view.zab.role != trace::Role::Leading || !view.serving) continue;
@@ -78,9 +78,9 @@ bool canWrite(const PartitionSide& side, const ClusterState& state, const Member
 SideStatus stateOf(const PartitionSide& side, const ClusterState& state, const Membership& membership) {
     if (canWrite(side, state, membership)) return SideStatus::HasQuorum;
     if (state.isLeaderless())
-        return side.runningVoters.empty()                              ? SideStatus::NoQuorum
-               : side.runningVoters.size() >= state.store().readQuorum ? SideStatus::ReadOnly
-                                                                       : SideStatus::CannotAcknowledge;
+        return side.runningVoters.empty()                                   ? SideStatus::NoQuorum
+               : side.runningVoters.size() >= state.storeRules().readQuorum ? SideStatus::ReadOnly
+                                                                            : SideStatus::CannotAcknowledge;
     const auto isServing = [&](NodeId node) { return isRunning(state.node(node)) && state.node(node).serving; };
     if (membership.isQuorum(side.runningVoters)) {
         const bool noticed = !std::ranges::all_of(side.runningVoters.nodes(), isServing);
@@ -114,7 +114,7 @@ QString connectivityTitle(const ClusterState& state, const Membership& membershi
     if (cuts.size() == 2 && cuts.contains({to, from}))
         return PartitionText::tr("Nodes %1 and %2 cannot reach each other").arg(from.value).arg(to.value);
     NodeSet fullyConnected;
-    for (const NodeId node : membership.all().nodes())
+    for (const NodeId node : membership.allMembers().nodes())
         if (isRunning(state.node(node))) fullyConnected.insert(node);
     for (const auto& [a, b] : cuts) {
         fullyConnected.erase(a);
@@ -128,7 +128,7 @@ QString connectivityTitle(const ClusterState& state, const Membership& membershi
 
 /// In an AP store, a server needs to reach only as many peers as a request requires.
 QString storeAvailability(const ClusterState& state) {
-    const StoreRules& rules = state.store();
+    const StoreRules& rules = state.storeRules();
     if (rules.isAlwaysAvailable()) return PartitionText::tr("Each node serves requests on its own.");
     const NodeSet running = state.runningVoters();
     NodeSet able;
@@ -167,16 +167,16 @@ std::optional<Connectivity> connectivityOf(const ClusterState& state, const Memb
 
 std::vector<PartitionSide> partitionSides(const ClusterState& state, const Membership& membership) {
     std::vector<PartitionSide> sides;
-    if (!state.paxos().rules().all().empty()) return sides;  // Paxos nodes are laid out by role
+    if (!state.paxos().rules().allNodes().empty()) return sides;  // Paxos nodes are laid out by role
     for (const NodeSet& sideNodes : sidesOf(state, membership)) {
         PartitionSide side{sideNodes, sideNodes.intersect(state.runningVoters()), {}};
-        side.state = stateOf(side, state, membership);
+        side.status = stateOf(side, state, membership);
         sides.push_back(side);
     }
     return sides;
 }
 
-QString sideShare(const PartitionSide& side, const Membership& membership) {
+QString voteShareText(const PartitionSide& side, const Membership& membership) {
     const NodeSet all = membership.voters;
     if (!membership.groups.empty()) {
         return PartitionText::tr("%1 of %2 groups")
@@ -193,8 +193,8 @@ QString sideShare(const PartitionSide& side, const Membership& membership) {
         .arg(all.size());
 }
 
-QString sideStatusText(SideStatus state) {
-    switch (state) {
+QString sideStatusText(SideStatus status) {
+    switch (status) {
         case SideStatus::HasQuorum:
             return PartitionText::tr("has quorum");
         case SideStatus::Electing:
@@ -214,7 +214,7 @@ QString sideStatusText(SideStatus state) {
 }
 
 QString sideTitle(const PartitionSide& side, const Membership& membership) {
-    return PartitionText::tr("%1: %2").arg(sideShare(side, membership), sideStatusText(side.state));
+    return PartitionText::tr("%1: %2").arg(voteShareText(side, membership), sideStatusText(side.status));
 }
 
 }  // namespace qs::app

@@ -22,7 +22,7 @@ enum class SideStatus {
 struct PartitionSide {
     NodeSet nodes;
     NodeSet runningVoters;  ///< The voters in `nodes` that are neither crashed nor frozen.
-    SideStatus state = SideStatus::NoQuorum;
+    SideStatus status = SideStatus::NoQuorum;
     bool operator==(const PartitionSide&) const = default;
 };
 
@@ -31,11 +31,11 @@ struct PartitionSide {
 /// form clean sides (a bridge or a one-way cut), or if the ensemble runs Paxos.
 std::vector<PartitionSide> partitionSides(const ClusterState& state, const Membership& membership);
 
-/// Returns the side's share of the votes, such as "3 of 5". It counts voters, their weights if weights are configured,
-/// or the groups in which the side has a majority if groups are configured.
-QString sideShare(const PartitionSide& side, const Membership& membership);
+/// Returns the side's share of the votes, such as "3 of 5". By default it counts voters. With weights, it sums the
+/// weights. With groups, it counts the groups in which the side has a majority.
+QString voteShareText(const PartitionSide& side, const Membership& membership);
 /// Returns the status as text, such as "has quorum".
-QString sideStatusText(SideStatus state);
+QString sideStatusText(SideStatus status);
 /// Returns the share and the status, such as "3 of 5: has quorum".
 QString sideTitle(const PartitionSide& side, const Membership& membership);
 

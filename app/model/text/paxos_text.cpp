@@ -16,7 +16,7 @@ public:
         : m_paxos(state.paxos()), m_tables(tables), m_outlook(m_paxos.choosableValues(tables)) {}
 
     PaxosStatus status() const {
-        const auto& chosen = m_paxos.chosen();
+        const auto& chosen = m_paxos.chosenValues();
         if (chosen.empty()) return undecided();
         const trace::TextRef value = chosen.front().value;
         if (chosen.size() > 1)
@@ -37,9 +37,9 @@ private:
         const NodeSet knowing = m_paxos.nodesThatLearned(value);
         const int count = knowing.size();
         if (count == 0)
-            return m_paxos.wasLearned() ? tr("%1 is chosen, but no running node knows it")
-                                        : tr("%1 is chosen, but no node knows it yet");
-        if (knowing == m_paxos.rules().all()) return tr("%1 is chosen, and every node knows it");
+            return m_paxos.wasAnyValueLearned() ? tr("%1 is chosen, but no running node knows it")
+                                                : tr("%1 is chosen, but no node knows it yet");
+        if (knowing == m_paxos.rules().allNodes()) return tr("%1 is chosen, and every node knows it");
         if (count > MaxNames) return tr("%1 is chosen and known to %n node(s)", nullptr, count);
         const QString pattern = count == 1 ? tr("%1 is chosen, and %2 knows it") : tr("%1 is chosen, and %2 know it");
         return pattern.arg(QStringLiteral("%1"), nodesPhrase(knowing, m_tables));
@@ -47,15 +47,16 @@ private:
 
     PaxosStatus undecided() const {
         if (m_paxos.values().empty()) return {tr("No proposals yet: any value can be chosen")};
-        if (!m_outlook.isKnown || (!m_outlook.any && m_outlook.values.empty())) return {tr("Nothing is chosen yet")};
-        if (m_outlook.any) return {tr("Nothing is chosen yet: any value can still win")};
+        if (!m_outlook.isKnown || (!m_outlook.allowsAnyValue && m_outlook.values.empty()))
+            return {tr("Nothing is chosen yet")};
+        if (m_outlook.allowsAnyValue) return {tr("Nothing is chosen yet: any value is possible")};
         const trace::TextRef first = m_outlook.values.front();
         if (m_outlook.values.size() == 1) return {tr("Only %1 can be chosen now").arg(text(first)), first};
         QStringList values;
         for (const trace::TextRef value : m_outlook.values)
             values << text(value);
         const QString last = values.takeLast();
-        return {tr("Nothing is chosen yet: %1 or %2 can win").arg(values.join(tr(", ", "between values")), last)};
+        return {tr("Only %1 or %2 can be chosen now").arg(values.join(tr(", ", "between values")), last)};
     }
 
     const PaxosState& m_paxos;
@@ -67,7 +68,7 @@ private:
 QString joinNames(NodeSet nodes, const trace::Tables& tables, const QString& lastTwo) {
     QStringList names;
     for (const NodeId node : nodes.nodes())
-        names << nameOf(node, tables);
+        names << nodeDisplayName(node, tables);
     if (names.size() < 2) return names.join(QString());
     const QString last = names.takeLast();
     return lastTwo.arg(names.join(QCoreApplication::translate("Text", ", ", "between the numbers of nodes")), last);
@@ -81,7 +82,7 @@ QString withNodePrefix(NodeSet nodes, const QString& names) {
 
 }  // namespace
 
-QString nameOf(NodeId node, const trace::Tables& tables) {
+QString nodeDisplayName(NodeId node, const trace::Tables& tables) {
     return toQString(tables.nameOf(node));
 }
 
@@ -99,7 +100,7 @@ QString nodePhrase(NodeId node, const trace::Tables& tables) {
     return nodesPhrase(only, tables);
 }
 
-QString anyNodePhrase(NodeSet nodes, const trace::Tables& tables) {
+QString nodeAlternativesPhrase(NodeSet nodes, const trace::Tables& tables) {
     return withNodePrefix(nodes, joinNames(nodes, tables, PaxosText::tr("%1 or %2", "the last two names of nodes")));
 }
 
@@ -108,8 +109,9 @@ PaxosStatus paxosStatus(const ClusterState& state, const trace::Tables& tables) 
 }
 
 QString ensembleStatusText(const TraceIndex& index) {
-    if (index.setting().protocol == Protocol::Paxos) return asSentence(paxosStatus(index.shown(), index.tables()).text);
-    return statusSentence(index.shown(), index.membership());
+    if (index.settings().protocol == Protocol::Paxos)
+        return asSentence(paxosStatus(index.shownState(), index.tables()).text);
+    return statusSentence(index.shownState(), index.membership());
 }
 
 }  // namespace qs::app

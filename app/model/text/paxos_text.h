@@ -9,14 +9,14 @@
 namespace qs::app {
 
 /// Returns the node's display name, such as "A2", or its ID.
-QString nameOf(NodeId node, const trace::Tables& tables);
+QString nodeDisplayName(NodeId node, const trace::Tables& tables);
 /// Returns a list of node names, such as "A1, A2 and A3" or "1 and 3".
 QString nodeNames(NodeSet nodes, const trace::Tables& tables);
 /// Returns node names for use in a sentence, such as "A1, A2 and A3", "node 2" or "nodes 1 and 3".
 QString nodesPhrase(NodeSet nodes, const trace::Tables& tables);
 QString nodePhrase(NodeId node, const trace::Tables& tables);
 /// Like nodesPhrase(), but joined with "or", such as "A1 or A2".
-QString anyNodePhrase(NodeSet nodes, const trace::Tables& tables);
+QString nodeAlternativesPhrase(NodeSet nodes, const trace::Tables& tables);
 
 struct PaxosStatus {
     QString text;               ///< Has no final period.

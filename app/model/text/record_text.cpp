@@ -10,30 +10,31 @@ namespace qs::app {
 namespace {
 
 /// Refers to clients by name and shortens long commands.
-class GuiPresentation : public trace::Presentation {
+class GuiPresentation : public trace::DescriptionContext {
 public:
     GuiPresentation(const ClientInfo* clients, std::uint64_t seq) : m_clients(clients), m_seq(seq) {}
 
-    std::string clientOf(SessionId session) const override {
+    std::string clientNameOf(SessionId session) const override {
         return m_clients && session ? clientName(session, m_clients->requests).toStdString() : std::string();
     }
     SessionId sessionOf(ConnectionId connection) const override {
         const ConnectionSpan* span = m_clients ? m_clients->sessions.connection(connection) : nullptr;
         return span ? span->session : SessionId{};
     }
-    std::string currentName(const std::string& client) const override {
+    std::string currentClientName(const std::string& client) const override {
         return m_clients ? m_clients->requests.currentName(client, m_seq) : client;
     }
-    std::string command(const std::string& text) const override {
-        QString brief = briefCommand(toQString(text));
+    std::string commandDisplayText(const std::string& text) const override {
+        QString brief = elidedCommandText(toQString(text));
         if (m_clients && brief.startsWith(u"name conn ")) {
             const QString name = brief.section(u' ', -1);
-            const QString before = toQString(m_clients->requests.nameAt(currentName(name.toStdString()), m_seq - 1));
+            const QString before =
+                toQString(m_clients->requests.nameAt(currentClientName(name.toStdString()), m_seq - 1));
             if (before != name) brief = RecordText::tr("%1 (%2 renamed to %3)").arg(brief, before, name);
         }
         return brief.toStdString();
     }
-    bool explainsKeywords() const override { return true; }
+    bool explainsDiskFaultKeywords() const override { return true; }
 
 private:
     const ClientInfo* m_clients;  ///< Null if the clients are unknown.
@@ -46,7 +47,7 @@ QString RecordText::describe(const trace::Record& record, const trace::Tables& t
     return translated(trace::describe(record, tables, GuiPresentation(clients, record.seq)));
 }
 
-QString RecordText::line(const trace::Record& record, const trace::Tables& tables, const ClientInfo* clients) {
+QString RecordText::describeLine(const trace::Record& record, const trace::Tables& tables, const ClientInfo* clients) {
     return translated(trace::describeLine(record, tables, GuiPresentation(clients, record.seq)));
 }
 

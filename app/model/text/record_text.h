@@ -18,7 +18,8 @@ public:
     static QString describe(const trace::Record& record, const trace::Tables& tables,
                             const ClientInfo* clients = nullptr);
     /// Translates trace::describeLine(): "12.345 s  node 3  leads epoch 2".
-    static QString line(const trace::Record& record, const trace::Tables& tables, const ClientInfo* clients = nullptr);
+    static QString describeLine(const trace::Record& record, const trace::Tables& tables,
+                                const ClientInfo* clients = nullptr);
 };
 
 }  // namespace qs::app

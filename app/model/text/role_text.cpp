@@ -10,11 +10,11 @@ class RoleText {
     Q_DECLARE_TR_FUNCTIONS(Role)
 public:
     static QString text(const NodeState& node, const StoreRules& store) {
-        if (!node.alive) return node.started ? tr("Crashed") : tr("Not started");
+        if (!node.alive) return node.hasStarted ? tr("Crashed") : tr("Not started");
         if (node.frozen) return tr("Frozen");
         switch (node.zab.role) {
             case trace::Role::Looking:
-                return node.voter ? tr("LOOKING") : tr("No leader");
+                return node.isVoter ? tr("LOOKING") : tr("No leader");
             case trace::Role::Following:
                 if (node.zab.leader) return tr("FOLLOWING");
                 return store.isAlwaysAvailable() ? tr("Serves locally") : tr("Serves with peers");
@@ -39,7 +39,7 @@ QStringList allRoleLabels() {
     using enum trace::Role;
     NodeState node;
     QStringList out{roleText(node)};
-    node.started = true;
+    node.hasStarted = true;
     out << roleText(node);
     node.alive = true;
     for (const trace::Role role : {Down, Looking, Following, Leading, Observing}) {

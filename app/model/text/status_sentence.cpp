@@ -32,7 +32,7 @@ public:
         if (!m_membership.isQuorum(served))
             return tr("Node %1 is elected and will accept writes once a quorum syncs.").arg(leader.value);
         if (served.size() == 1) return tr("Node %1 is the leader and accepts writes.").arg(leader.value);
-        if (served == m_membership.all())
+        if (served == m_membership.allMembers())
             return tr("Node %1 is the leader. All %2 nodes accept writes.").arg(leader.value).arg(served.size());
         return tr("Node %1 is the leader. Nodes %2 accept writes.").arg(toQString(leader), nodeListPhrase(served));
     }
@@ -41,12 +41,12 @@ private:
     QString leaderlessStoreText() const {
         const NodeSet running = m_state.runningVoters();
         if (running.empty()) return tr("Writes are unavailable: no node is running.");
-        const int needed = m_state.store().writeQuorum;
-        if (running.size() < needed) return tr("Writes are unavailable: they need %n node(s).", nullptr, needed);
+        const int needed = m_state.storeRules().writeQuorum;
+        if (running.size() < needed) return tr("Writes are unavailable: a write needs %n node(s).", nullptr, needed);
         if (needed > 1)
             return tr("Nodes %1 accept writes. Each write needs %2 of them.").arg(nodeListPhrase(running)).arg(needed);
         if (running.size() == 1) return tr("Node %1 accepts writes on its own.").arg(nodeListPhrase(running));
-        if (running == m_membership.all()) return tr("Every node accepts writes on its own.");
+        if (running == m_membership.allMembers()) return tr("Every node accepts writes on its own.");
         return tr("Nodes %1 accept writes on their own.").arg(nodeListPhrase(running));
     }
 
@@ -66,7 +66,8 @@ private:
         if (hasConnectedQuorum) return tr("Writes are unavailable during leader election.");
         if (!m_membership.weights.empty() || !m_membership.groups.empty())
             return tr("Writes are unavailable: no quorum can communicate.");
-        return tr("Writes are unavailable: no %1 nodes can reach each other.").arg(m_membership.voters.size() / 2 + 1);
+        return tr("Writes are unavailable: fewer than %1 nodes can communicate.")
+            .arg(m_membership.voters.size() / 2 + 1);
     }
 
     /// Returns the serving nodes that follow this leader and can reach it.

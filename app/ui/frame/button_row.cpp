@@ -21,7 +21,7 @@ ButtonRow::ButtonRow(QWidget* parent)
     m_row->addWidget(m_statusLabel, 1);
 }
 
-LargeButton* ButtonRow::add(Icon icon, const QString& name, const QString& text) {
+LargeButton* ButtonRow::addLargeButton(Icon icon, const QString& name, const QString& text) {
     auto* button = new LargeButton(icon, text, this);
     button->setObjectName(name);
     m_row->insertWidget(m_row->count() - 1, button);

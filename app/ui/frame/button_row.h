@@ -21,12 +21,12 @@ public:
     explicit ButtonRow(QWidget* parent = nullptr);
 
     /// Appends a button with the object name `name`.
-    LargeButton* add(Icon icon, const QString& name, const QString& text);
+    LargeButton* addLargeButton(Icon icon, const QString& name, const QString& text);
     void setStatusText(const QString& text);
 
 protected:
-    /// Disables the button and shows `disabledReason` as its tooltip. If the reason is empty, enables the button and
-    /// shows `tip`.
+    /// If `disabledReason` is empty, enables the button and uses `tip` as its tooltip. Otherwise, disables the button
+    /// and uses the reason as its tooltip.
     static void setButtonState(LargeButton& button, const QString& disabledReason, const QString& tip);
 
     void paintEvent(QPaintEvent* event) override;

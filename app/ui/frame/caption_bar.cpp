@@ -79,7 +79,7 @@ CaptionBar::CaptionBar(const Actions& actions, QWidget* parent) : QWidget(parent
     row->addSpacing(12);
     if (actions.goLive) row->addWidget(makeGoLiveButton(actions.goLive));
     row->addSpacing(8);
-    if (actions.why) row->addWidget(makeButton(actions.why, u"sentenceWhy"_s));
+    if (actions.explain) row->addWidget(makeButton(actions.explain, u"sentenceWhy"_s));
     updateAppearance();
 }
 
@@ -132,18 +132,19 @@ void CaptionBar::updateAppearance() {
 void CaptionBar::setCaption(const CaptionContent& caption) {
     if (caption == m_caption) return;
     m_caption = caption;
-    setAccessibleDescription(QStringList{caption.title, caption.what, caption.why}.join(u' ').simplified());
+    setAccessibleDescription(
+        QStringList{caption.title, caption.description, caption.explanation}.join(u' ').simplified());
     update();
     refreshToolTip(*this);
 }
 
-void CaptionBar::setTopic(const QString& question) {
+void CaptionBar::setRunQuestion(const QString& question) {
     if (question == m_topic) return;
     m_topic = question;
     update();
 }
 
-QRect CaptionBar::textBox() const {
+QRect CaptionBar::textRect() const {
     return QRect(m_textArea->x(), 0, m_textArea->width(), height());
 }
 
@@ -152,17 +153,18 @@ void CaptionBar::paintEvent(QPaintEvent*) {
     const Theme theme = themeOf(palette());
     p.fillRect(rect(), theme.surface);
     p.fillRect(0, 0, width(), 1, theme.border);
-    const QRect box = textBox();
+    const QRect box = textRect();
     const QFont bold = uiFont(FontSize::Caption, true);
     const QFont plain = uiFont(FontSize::Caption);
     const QFont small = uiFont(FontSize::Body);
     const QFont headline = uiFont(FontSize::Body, true);
     const QString title = QFontMetrics(bold).elidedText(m_caption.title, Qt::ElideRight, box.width());
     const int indent = title.isEmpty() ? 0 : QFontMetrics(bold).horizontalAdvance(title) + scaled(TitleGap);
-    const QString what = firstLineOf(m_caption.what, box.width() - indent, QFontMetrics(plain));
-    const QString rest = m_caption.what.startsWith(what) ? m_caption.what.mid(what.size()).trimmed() : QString();
+    const QString what = firstLineOf(m_caption.description, box.width() - indent, QFontMetrics(plain));
+    const QString rest =
+        m_caption.description.startsWith(what) ? m_caption.description.mid(what.size()).trimmed() : QString();
     const bool isLong = !rest.isEmpty();  // The overflow replaces the explanation on the second line.
-    const QString& why = isLong ? rest : m_caption.why;
+    const QString& why = isLong ? rest : m_caption.explanation;
 
     const int gap = scaled(m_topic.isEmpty() ? 4 : 1);
     const int first = QFontMetrics(plain).height();
@@ -177,21 +179,22 @@ void CaptionBar::paintEvent(QPaintEvent*) {
         p.drawText(line.adjusted(x, 0, 0, 0), TextFlags, text);
     };
     if (!m_topic.isEmpty()) {
-        draw(headline, theme.muted, QFontMetrics(headline).elidedText(m_topic, Qt::ElideRight, box.width()), 0);
+        draw(headline, theme.mutedText, QFontMetrics(headline).elidedText(m_topic, Qt::ElideRight, box.width()), 0);
         line.moveTop(line.y() + above);
     }
     draw(bold, theme.text, title, 0);
     draw(plain, theme.text, what, indent);
     if (why.isEmpty()) return;
     line.moveTop(line.y() + first + gap);
-    draw(below, isLong ? theme.text : theme.muted, fitSentences(why, box.width(), QFontMetrics(below)), 0);
+    draw(below, isLong ? theme.text : theme.mutedText, fitSentences(why, box.width(), QFontMetrics(below)), 0);
 }
 
 bool CaptionBar::event(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QWidget::event(event);
     const auto* help = static_cast<QHelpEvent*>(event);
-    if (!textBox().contains(help->pos())) return QWidget::event(event);
-    const QString fullText = u"%1 %2\n\n%3"_s.arg(m_caption.title, m_caption.what, m_caption.why).trimmed();
+    if (!textRect().contains(help->pos())) return QWidget::event(event);
+    const QString fullText =
+        u"%1 %2\n\n%3"_s.arg(m_caption.title, m_caption.description, m_caption.explanation).trimmed();
     QToolTip::showText(help->globalPos(), fullText, this);
     return true;
 }

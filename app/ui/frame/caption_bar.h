@@ -12,13 +12,13 @@ namespace qs::app {
 
 struct CaptionContent {
     QString title;  ///< Short summary of the event. May be empty.
-    QString what;
-    QString why;  ///< May be empty.
+    QString description;
+    QString explanation;  ///< May be empty.
     bool operator==(const CaptionContent&) const = default;
 };
 
-/// Returns the leading complete sentences of `text` that fit in `width`. If the first sentence does not fit, returns it
-/// elided.
+/// Returns the leading complete sentences of `text` that fit in `width`. If even the first sentence is too wide,
+/// returns the elided text.
 QString fitSentences(const QString& text, int width, const QFontMetrics& metrics);
 
 /// Like fitSentences(), but for text that continues on the next line. If the first sentence does not fit, breaks it
@@ -35,7 +35,7 @@ public:
     struct Actions {
         QAction* back = nullptr;
         QAction* forward = nullptr;
-        QAction* why = nullptr;
+        QAction* explain = nullptr;
         QAction* goLive = nullptr;
         QAction* pauseAtCaptions = nullptr;  ///< A toggle next to the step buttons.
     };
@@ -43,9 +43,9 @@ public:
 
     void setCaption(const CaptionContent& caption);
     /// Sets the question that the run answers, which is shown above every caption. An empty string hides it.
-    void setTopic(const QString& question);
+    void setRunQuestion(const QString& question);
     /// Returns the area in which the text is drawn.
-    QRect textBox() const;
+    QRect textRect() const;
     const CaptionContent& caption() const { return m_caption; }
 
 protected:

@@ -18,8 +18,8 @@ FrameBody::FrameBody(QWidget* parent)
     : QWidget(parent), m_rail(new Rail(this)), m_column(new PanelColumn(this)), m_grip(new Grip(Qt::Vertical, this)) {
     m_grip->hide();
     connect(m_rail, &Rail::panelClicked, m_column, &PanelColumn::toggle);
-    connect(m_column, &PanelColumn::changed, this, [this] {
-        m_rail->setOpen(m_column->openPanels());
+    connect(m_column, &PanelColumn::openPanelsChanged, this, [this] {
+        m_rail->highlightOpenPanels(m_column->openPanels());
         updateLayout();
     });
     connect(m_column, &PanelColumn::focusReleased, this, [this] {
@@ -35,7 +35,7 @@ void FrameBody::setPanels(const QList<Panel>& panels) {
     m_rail->setPanels(panels);
 }
 
-void FrameBody::setView(QWidget* view) {
+void FrameBody::setMainView(QWidget* view) {
     if (m_view) m_view->hide();
     m_view = view;
     m_view->setParent(this);

@@ -1,5 +1,5 @@
-// The upper part of the window: the main view, the column of open panels and the rail. In a narrow window, the column
-// overlays the main view.
+// The upper part of the window: the main view, the column of open panels and the rail (the sidebar of panel buttons).
+// In a narrow window, the column overlays the main view.
 #pragma once
 
 #include <QWidget>
@@ -20,11 +20,11 @@ public:
 
     explicit FrameBody(QWidget* parent);
 
-    PanelColumn& panels() { return *m_column; }
+    PanelColumn& panelColumn() { return *m_column; }
     Rail& rail() { return *m_rail; }
     void setPanels(const QList<Panel>& panels);
     /// Shows `view` as the main view and hides the previous one.
-    void setView(QWidget* view);
+    void setMainView(QWidget* view);
     /// Saves the list of open panels if the rail is visible. Returns the saved list.
     QStringList saveOpenPanels();
     /// Hiding the rail closes all panels. Showing it again reopens the saved ones.

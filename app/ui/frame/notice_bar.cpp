@@ -104,7 +104,7 @@ void NoticeBar::paintEvent(QPaintEvent*) {
     QPainter p(this);
     const Theme theme = themeOf(palette());
     const QRect around = noticeRect();
-    paintRoundedBox(p, around, theme.surface, theme.muted);
+    paintRoundedBox(p, around, theme.surface, theme.mutedText);
     p.setFont(noticeFont());
     p.setPen(theme.text);
     const QRect textRect = around.adjusted(scaled(NoticeMargin), 0, -scaled(NoticeMargin + CloseButtonSize), 0);

@@ -14,10 +14,10 @@ struct Panel {
     QString name;  ///< Identifier used in settings and in code, such as "faults".
     QString title;
     Icon icon;
-    QString tip;                       ///< Tooltip: the question that the panel answers.
-    std::function<QWidget*()> create;  ///< Creates the panel when it is first opened.
-    std::function<int()> badge = {};   ///< Returns the number shown on the icon, or 0 for none. Optional.
-    QString disabledReason = {};       ///< Why the panel is unavailable in this window. Empty if it is available.
+    QString toolTip;                         ///< Tooltip: the question that the panel answers.
+    std::function<QWidget*()> createWidget;  ///< Creates the panel when it is first opened.
+    std::function<int()> badgeCount = {};    ///< Returns the number shown on the icon, or 0 for none. Optional.
+    QString disabledReason = {};             ///< Why the panel is unavailable in this window. Empty if it is available.
 };
 
 }  // namespace qs::app

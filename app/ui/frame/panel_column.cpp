@@ -28,7 +28,7 @@ PanelFrame* PanelColumn::ensureFrame(const QString& name) {
     if (PanelFrame* frame = frameOf(name)) return frame;
     const auto panel = std::find_if(m_panels.begin(), m_panels.end(), [&](const Panel& p) { return p.name == name; });
     if (panel == m_panels.end()) qFatal("unknown panel: %s", qPrintable(name));
-    auto* frame = new PanelFrame(name, panel->title, panel->create());
+    auto* frame = new PanelFrame(name, panel->title, panel->createWidget());
     frame->setParent(this);
     frame->hide();
     m_frames.append(frame);
@@ -93,7 +93,7 @@ void PanelColumn::setOpenPanels(const QStringList& names) {
     }
     distributeHeight();
     setVisible(!names.isEmpty());
-    emit changed();
+    emit openPanelsChanged();
     if (!leavesFocus) return;
     if (names.isEmpty()) {
         emit focusReleased();

@@ -32,18 +32,18 @@ public:
     /// Opens the panel in place of any others and, if `focus` is true, focuses it. Does nothing if the panel is
     /// unavailable.
     void open(const QString& name, bool focus = false);
-    /// Handles a click on the rail. Opens the panel in place of any others, or closes it if it is the only open panel.
-    /// If `stacked` is true, opens it below the current panel instead, or closes it if it is already open.
+    /// Handles a click on a panel's sidebar button. Normally, the panel replaces all open panels, or closes if it is
+    /// the only one open. If `stacked` is true, the panel opens below the top panel, or closes if it is already open.
     void toggle(const QString& name, bool stacked);
     void closeAll();
-    /// Shows exactly these panels in the column. Floating panels stay floating unless they are listed. If a panel with
-    /// focus is closed, focus moves to the newly opened panel, or focusReleased() is emitted if none is open.
+    /// Shows exactly these panels in the column. Floating panels stay floating unless they are listed. If the focused
+    /// panel is closed, focus moves to a newly opened panel. If no panel remains open, emits focusReleased().
     void setOpenPanels(const QStringList& names);
     /// Names of the panels in the column, from top to bottom.
     QStringList openPanels() const;
 
 signals:
-    void changed();
+    void openPanelsChanged();
     /// Emitted when the user presses Esc in a panel or closes the panel that has focus.
     void focusReleased();
     /// Emitted when a panel has moved to a separate window.

@@ -40,8 +40,9 @@ PanelFrame::PanelFrame(const QString& name, const QString& title, QWidget* conte
     : m_name(name),
       m_header(new QWidget(this)),
       m_title(new ElidedLabel(m_header)),
-      m_window(headerButton(Icon::SeparateWindow, u"panelWindow"_s, tr("Open in separate window"), m_header)),
-      m_close(headerButton(Icon::Close, u"panelClose"_s, tr("Close (Esc returns focus to the main view)"), m_header)),
+      m_floatButton(headerButton(Icon::SeparateWindow, u"panelWindow"_s, tr("Open in separate window"), m_header)),
+      m_closeButton(
+          headerButton(Icon::Close, u"panelClose"_s, tr("Close (Esc returns focus to the main view)"), m_header)),
       m_scroll(new QScrollArea(this)),
       m_content(content) {
     setObjectName(u"panel_"_s + name);
@@ -51,8 +52,8 @@ PanelFrame::PanelFrame(const QString& name, const QString& title, QWidget* conte
     row->setContentsMargins(16, 0, 8, 0);
     row->setSpacing(0);
     row->addWidget(m_title, 1);
-    row->addWidget(m_window);
-    row->addWidget(m_close);
+    row->addWidget(m_floatButton);
+    row->addWidget(m_closeButton);
     // In a small column, scroll the panel instead of squeezing it.
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setFocusPolicy(Qt::NoFocus);
@@ -64,8 +65,8 @@ PanelFrame::PanelFrame(const QString& name, const QString& title, QWidget* conte
     column->addWidget(m_header);
     column->addWidget(m_scroll, 1);
     updateAppearance();
-    connect(m_window, &QAbstractButton::clicked, this, &PanelFrame::floatRequested);
-    connect(m_close, &QAbstractButton::clicked, this, &PanelFrame::closeRequested);
+    connect(m_floatButton, &QAbstractButton::clicked, this, &PanelFrame::floatRequested);
+    connect(m_closeButton, &QAbstractButton::clicked, this, &PanelFrame::closeRequested);
 }
 
 QWidget* PanelFrame::releaseContent() {
@@ -86,13 +87,13 @@ void PanelFrame::reclaimContent() {
 void PanelFrame::updateAppearance() {
     m_header->setFixedHeight(scaled(HeaderHeight));
     m_title->setFont(uiFont(FontSize::Body, true));
-    for (QAbstractButton* button : {m_window, m_close})
+    for (QAbstractButton* button : {m_floatButton, m_closeButton})
         button->setFixedSize(scaled(ButtonSize), scaled(ButtonSize));
 }
 
 void PanelFrame::setFloating(bool on, QWidget* owner) {
     if (isWindow() == on) return;
-    for (QWidget* button : {m_window, m_close})
+    for (QWidget* button : {m_floatButton, m_closeButton})
         button->setVisible(!on);  // A floating panel uses the title bar's buttons.
     const QRect beside = owner->window()->frameGeometry();
     setParent(owner, on ? Qt::Window : Qt::Widget);

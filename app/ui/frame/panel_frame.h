@@ -23,8 +23,8 @@ public:
     void reclaimContent();
     /// Returns the height needed to show the whole panel.
     int requiredHeight() const { return m_header->height() + m_content->minimumSizeHint().height(); }
-    /// If `on` is true, turns the frame into a window next to (or on top of) the window of `owner`. Otherwise, makes it
-    /// a hidden child of `owner`.
+    /// If `on` is true, turns the frame into a window next to (or on top of) the window of `owner`. Otherwise, makes
+    /// the frame a hidden child of `owner`.
     void setFloating(bool on, QWidget* owner);
 
 signals:
@@ -45,8 +45,8 @@ private:
     const QString m_name;
     QWidget* m_header;
     QWidget* m_title;
-    QAbstractButton* m_window;
-    QAbstractButton* m_close;
+    QAbstractButton* m_floatButton;
+    QAbstractButton* m_closeButton;
     QScrollArea* m_scroll;
     QWidget* m_content;
 };

@@ -30,11 +30,11 @@ public:
     /// `name` is the prefix of the object names of the button and the clock.
     PlaybackControls(const QString& name, QAction* pause, QWidget* parent = nullptr);
 
-    QLabel& clock() { return *m_clock; }
+    QLabel& clockLabel() { return *m_clock; }
     void showTime(std::int64_t timeUs, int decimals);
 
 protected:
-    /// Adds a button that mirrors the action to the top row.
+    /// Adds a button for `action` to the top row. The button mirrors the action's text, icon and state.
     QPushButton* addButton(const QString& name, QAction* action, int column);
     /// Sets the fixed widths, which depend on the font size.
     virtual void updateSizes();

@@ -15,7 +15,7 @@ namespace {
 constexpr int MaxButtonHeight = 60;
 constexpr int RailMargin = 8;
 constexpr int RailIconSize = 20;
-constexpr int MarkWidth = 3;  ///< Width of the indicator line next to an open panel.
+constexpr int MarkWidth = 3;  ///< Width of the line that marks the button of an open panel.
 constexpr int BadgeRadius = 9;
 
 }  // namespace
@@ -25,7 +25,7 @@ public:
     RailButton(const Panel& panel, QWidget* parent) : QAbstractButton(parent), m_icon(panel.icon) {
         setObjectName(QStringLiteral("rail_") + panel.name);
         setText(panel.title);
-        setToolTip(panel.disabledReason.isEmpty() ? panel.tip : panel.disabledReason);
+        setToolTip(panel.disabledReason.isEmpty() ? panel.toolTip : panel.disabledReason);
         setEnabled(panel.disabledReason.isEmpty());
         setCheckable(true);
         setFocusPolicy(Qt::TabFocus);
@@ -52,12 +52,12 @@ protected:
         QPainter p(this);
         const Theme theme = themeOf(palette());
         if (isChecked()) {
-            p.fillRect(rect(), theme.soft);
+            p.fillRect(rect(), theme.selectionBackground);
             p.fillRect(0, 0, scaled(MarkWidth), height(), theme.accent);
         } else if (underMouse() && isEnabled()) {
             p.fillRect(rect(), theme.surface);
         }
-        const QColor ink = isChecked() ? theme.text : isEnabled() ? theme.muted : theme.edge;
+        const QColor ink = isChecked() ? theme.text : isEnabled() ? theme.mutedText : theme.controlBorder;
         const QFont font = uiFont(FontSize::Small);
         const int line = QFontMetrics(font).height();
         const bool hasLabel = m_showLabels && height() >= scaled(RailIconSize) + line;
@@ -115,14 +115,14 @@ void Rail::setPanels(const QList<Panel>& panels) {
     updateLayout();
 }
 
-void Rail::setOpen(const QStringList& names) {
+void Rail::highlightOpenPanels(const QStringList& names) {
     for (qsizetype i = 0; i < m_panels.size(); ++i)
         m_buttons[i]->setChecked(names.contains(m_panels[i].name));
 }
 
 void Rail::refreshBadges() {
     for (qsizetype i = 0; i < m_panels.size(); ++i)
-        if (m_panels[i].badge) m_buttons[i]->setBadge(m_panels[i].badge());
+        if (m_panels[i].badgeCount) m_buttons[i]->setBadge(m_panels[i].badgeCount());
 }
 
 void Rail::setShowLabels(bool showLabels) {

@@ -23,7 +23,7 @@ public:
 
     void setPanels(const QList<Panel>& panels);
     /// Highlights the buttons of the open panels.
-    void setOpen(const QStringList& names);
+    void highlightOpenPanels(const QStringList& names);
     /// Polls every panel for its badge count.
     void refreshBadges();
     /// If `showLabels` is true, buttons that are tall enough show their titles. Otherwise, they show only icons.

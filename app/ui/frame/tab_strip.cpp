@@ -42,7 +42,7 @@ protected:
             const QRect tab = tabRect(i);
             const bool current = i == currentIndex();
             p.setFont(uiFont(FontSize::Body, current));
-            p.setPen(current ? theme.text : theme.muted);
+            p.setPen(current ? theme.text : theme.mutedText);
             p.drawText(tab, Qt::AlignCenter, tabText(i));
             const int line = scaled(LineHeight);
             if (current) p.fillRect(tab.left(), tab.bottom() + 1 - line, tab.width(), line, theme.accent);
@@ -76,13 +76,13 @@ TabStrip::TabStrip(QWidget* parent)
     connect(m_tabs, &QTabBar::currentChanged, this, &TabStrip::currentChanged);
 }
 
-void TabStrip::add(const QString& title, const QString& tip) {
+void TabStrip::addWorkspaceTab(const QString& title, const QString& tip) {
     const QSignalBlocker quiet(m_tabs);  // Qt selects the first tab automatically.
     m_tabs->setTabToolTip(m_tabs->addTab(title), tip);
     m_tabs->updateGeometry();
 }
 
-void TabStrip::setCorner(QWidget* corner) {
+void TabStrip::setCornerWidget(QWidget* corner) {
     m_corner = corner;
     m_row->addWidget(corner, 0, Qt::AlignVCenter);
 }

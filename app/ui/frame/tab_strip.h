@@ -18,12 +18,12 @@ public:
 
     explicit TabStrip(QWidget* parent);
 
-    void add(const QString& title, const QString& tip);
-    void setCurrent(int index) { m_tabs->setCurrentIndex(index); }
+    void addWorkspaceTab(const QString& title, const QString& tip);
+    void setCurrentIndex(int index) { m_tabs->setCurrentIndex(index); }
     /// Places the widget at the right end of the strip.
-    void setCorner(QWidget* corner);
+    void setCornerWidget(QWidget* corner);
     void setCornerVisible(bool shown);
-    NoticeBar& notice() { return *m_notice; }
+    NoticeBar& noticeBar() { return *m_notice; }
     /// In presenter mode, only the notice and the exit button are visible.
     void setPresenterMode(bool on);
 

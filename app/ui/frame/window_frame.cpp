@@ -52,7 +52,7 @@ WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* diagram, QWidget* time
     m_diagram->hide();
     connect(m_tabs, &TabStrip::currentChanged, this, [this](int tab) { open(tab); });
     connect(m_tabs, &TabStrip::exitPresenterModeRequested, this, &WindowFrame::exitPresenterModeRequested);
-    connect(&m_tabs->notice(), &NoticeBar::closeRequested, this, &WindowFrame::noticeCloseRequested);
+    connect(&m_tabs->noticeBar(), &NoticeBar::closeRequested, this, &WindowFrame::noticeCloseRequested);
     m_diagramGrip->setBackgroundRole(QPalette::Base);  // Match the time bar below.
     m_diagramGrip->setAutoFillBackground(true);
     m_diagramGrip->setToolTip(tr("Drag or double-click to open the sequence diagram"));
@@ -69,11 +69,11 @@ void WindowFrame::addWorkspace(const Workspace& workspace) {
     m_workspaces.append(workspace);
     m_views.append(nullptr);
     m_rows.append(nullptr);
-    m_tabs->add(workspace.title, tr("%1 (Ctrl+%2)").arg(workspace.title).arg(workspace.number));
+    m_tabs->addWorkspaceTab(workspace.title, tr("%1 (Ctrl+%2)").arg(workspace.title).arg(workspace.shortcutDigit));
 }
 
-void WindowFrame::setCorner(QWidget* corner) {
-    m_tabs->setCorner(corner);
+void WindowFrame::setCornerWidget(QWidget* corner) {
+    m_tabs->setCornerWidget(corner);
 }
 
 void WindowFrame::open(int workspace) {
@@ -81,19 +81,19 @@ void WindowFrame::open(int workspace) {
     m_body->saveOpenPanels();  // Do this before the new view embeds one of the panels.
     ensureView(workspace);
     const bool fromTabs = m_tabs->isAncestorOf(QApplication::focusWidget());
-    m_body->setView(m_views.at(workspace));
+    m_body->setMainView(m_views.at(workspace));
     if (!fromTabs) m_views.at(workspace)->setFocus();
-    m_tabs->setCurrent(workspace);
+    m_tabs->setCurrentIndex(workspace);
     updateBarVisibility();
     updateTabOrder();
-    emit opened(m_workspaces.at(workspace));
+    emit workspaceOpened(m_workspaces.at(workspace));
 }
 
 void WindowFrame::updateTabOrder() {
     QWidget* last = nullptr;
     for (QWidget* area :
          {m_views.at(m_current), m_rows.at(m_current), static_cast<QWidget*>(m_captionBar), m_diagram, m_timeBar,
-          static_cast<QWidget*>(&m_body->rail()), static_cast<QWidget*>(&m_body->panels())}) {
+          static_cast<QWidget*>(&m_body->rail()), static_cast<QWidget*>(&m_body->panelColumn())}) {
         if (!area) continue;
         for (QWidget* each : inTabOrder(*area)) {
             if (last) setTabOrder(last, each);
@@ -133,7 +133,8 @@ void WindowFrame::updateBarVisibility() {
         if (m_rows.at(i)) m_rows.at(i)->setVisible(i == m_current);
     m_buttonArea->setVisible(m_rows.at(m_current) != nullptr);
     m_captionBar->setVisible(shown.hasTimeBar);
-    // In presenter mode in a short window, a lesson needs the space for its answers and has its own navigation buttons.
+    // Hide the time bar when a lesson is presented in a short window. The lesson needs the space and has its own
+    // navigation buttons.
     constexpr int ShortWindowHeight = 640;
     const bool isTight = m_presenterMode && !shown.showsEnsemble && window()->height() < scaled(ShortWindowHeight);
     for (QWidget* bar : {static_cast<QWidget*>(m_diagramGrip), m_timeBar})
@@ -150,7 +151,7 @@ void WindowFrame::setPresenterMode(bool on) {
 }
 
 void WindowFrame::setNotice(const QString& message) {
-    m_tabs->notice().setNotice(message);
+    m_tabs->noticeBar().setNotice(message);
 }
 
 int WindowFrame::defaultDiagramHeight() {
@@ -173,7 +174,7 @@ void WindowFrame::setDiagramHeight(int pixels) {
 
 /// Bar heights depend only on the window height, never on their content.
 void WindowFrame::setBarHeights() {
-    const bool compact = window()->height() < scaled(CompactWindowHeight);
+    const bool compact = window()->height() < scaled(CompactHeightThreshold);
     m_captionBar->setFixedHeight(scaled(compact ? CaptionBar::CompactHeight : CaptionBar::Height));
     m_buttonArea->setFixedHeight(scaled(compact ? ButtonRow::CompactHeight : ButtonRow::Height));
     m_diagram->setFixedHeight(m_diagramHeight);

@@ -20,8 +20,8 @@ class WindowFrame : public QWidget {
 public:
     static constexpr int TimeBarHeight = 88;  ///< Height of the time bar in unscaled pixels.
     static constexpr int CompactTimeBarHeight = 72;
-    static constexpr int CompactWindowHeight = 800;  ///< Shorter windows use compact bars.
-    static constexpr int MinDiagramHeight = 160;     ///< Minimum height of the sequence diagram.
+    static constexpr int CompactHeightThreshold = 800;  ///< Shorter windows use compact bars.
+    static constexpr int MinDiagramHeight = 160;        ///< Minimum height of the sequence diagram.
     static constexpr int DefaultDiagramHeight = 240;
 
     /// Takes ownership of the caption bar, the time bar, and the sequence diagram, which opens above the time bar.
@@ -29,27 +29,27 @@ public:
 
     void setPanels(const QList<Panel>& panels) { m_body->setPanels(panels); }
     void addWorkspace(const Workspace& workspace);
-    void setCorner(QWidget* corner);
+    void setCornerWidget(QWidget* corner);
 
     const QList<Workspace>& workspaces() const { return m_workspaces; }
     /// Opens the workspace, creating its view on first use.
     void open(int workspace);
-    /// The name must be valid.
+    /// Opens the named workspace, which must exist.
     void open(const QString& name) { open(indexOf(name)); }
-    int current() const { return m_current; }
+    int currentIndex() const { return m_current; }
     /// Returns the main view of the current workspace.
     QWidget* currentView() const { return m_views.at(m_current); }
     /// Returns the main view of the named workspace, creating it if necessary. The name must be valid.
     QWidget* view(const QString& name);
-    PanelColumn& panels() { return m_body->panels(); }
+    PanelColumn& panelColumn() { return m_body->panelColumn(); }
     FrameBody& body() { return *m_body; }
     Rail& rail() { return m_body->rail(); }
 
     /// Returns the height of the sequence diagram in pixels, or 0 if it is closed. The user resizes it by dragging its
     /// top edge.
     int diagramHeight() const { return m_diagramHeight; }
-    /// A value below half the minimum height closes the diagram. The height is limited so that the main view keeps its
-    /// minimum size.
+    /// Sets the diagram height, limited so that the main view keeps its minimum size. A value below half of
+    /// MinDiagramHeight closes the diagram.
     void setDiagramHeight(int pixels);
     void toggleDiagram() { setDiagramHeight(m_diagramHeight > 0 ? 0 : defaultDiagramHeight()); }
     /// Presenter mode hides the tabs, the rail and the panels. Notices and an exit button replace the tabs.
@@ -59,7 +59,7 @@ public:
 
 signals:
     void diagramToggled(bool open);
-    void opened(const qs::app::Workspace& workspace);
+    void workspaceOpened(const qs::app::Workspace& workspace);
     void exitPresenterModeRequested();
     void noticeCloseRequested();
 

@@ -229,7 +229,7 @@ bool isToolTip(const QObject* object) {
 /// Wraps a tooltip at its maximum width. Qt wraps plain text only at the width of the screen.
 void wrapToolTip(QLabel& tip) {
     if (!tip.wordWrap() && tip.width() < tip.maximumWidth() && tip.text().count(u'\n') < MaxToolTipLines) return;
-    tip.setText(wrappable(tip.text(), MaxToolTipLength));
+    tip.setText(toWrappableText(tip.text(), MaxToolTipLength));
     tip.setWordWrap(true);
     const int width =
         std::min(tip.fontMetrics().size(0, tip.text()).width() + 4 * tip.margin() + 4, tip.maximumWidth());
@@ -266,7 +266,7 @@ void FlatStyle::polish(QWidget* widget) {
         widget->setMaximumWidth(scaled(MaxToolTipWidth));
         widget->installEventFilter(this);
     }
-    if (auto* box = qobject_cast<QMessageBox*>(widget)) box->setText(wrappable(box->text(), MaxMessageLength));
+    if (auto* box = qobject_cast<QMessageBox*>(widget)) box->setText(toWrappableText(box->text(), MaxMessageLength));
     const QWidget* field = label ? label->buddy() : nullptr;
     if (field && field->focusProxy()) field = field->focusProxy();
     if (qobject_cast<const QComboBox*>(field) || qobject_cast<const QAbstractSpinBox*>(field) ||
@@ -473,7 +473,7 @@ int FlatStyle::styleHint(StyleHint hint, const QStyleOption* option, const QWidg
     return QProxyStyle::styleHint(hint, option, widget, data);
 }
 
-/// Question dialogs have no icon. The question mark in the text is enough.
+/// Returns no icon for question dialogs, and the warning icon for other message boxes.
 QIcon FlatStyle::standardIcon(StandardPixmap icon, const QStyleOption* option, const QWidget* widget) const {
     switch (icon) {
         case SP_MessageBoxQuestion:

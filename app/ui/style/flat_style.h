@@ -1,8 +1,8 @@
 // The style of all standard widgets: flat surfaces with thin borders and no gradients or shadows. Colors come from the
 // palette set by applyTheme().
 //
-// The style also makes the standard widgets safe for external text: tooltips and message boxes show plain text, and
-// long text does not make them, menus or combo boxes arbitrarily large.
+// The style also makes the standard widgets safe for untrusted text. Tooltips and message boxes show only plain text.
+// Tooltips, message boxes, menus and combo boxes have a maximum size.
 #pragma once
 
 #include <QProxyStyle>

@@ -41,19 +41,19 @@ void applyTheme(const Theme& theme) {
     p.setColor(QPalette::Window, theme.background);
     p.setColor(QPalette::WindowText, theme.text);
     p.setColor(QPalette::Base, theme.surface);
-    p.setColor(QPalette::AlternateBase, theme.raised);
+    p.setColor(QPalette::AlternateBase, theme.raisedSurface);
     p.setColor(QPalette::Text, theme.text);
-    p.setColor(QPalette::PlaceholderText, theme.muted);
-    p.setColor(QPalette::Button, theme.raised);
+    p.setColor(QPalette::PlaceholderText, theme.mutedText);
+    p.setColor(QPalette::Button, theme.raisedSurface);
     p.setColor(QPalette::ButtonText, theme.text);
-    p.setColor(QPalette::ToolTipBase, theme.raised);
+    p.setColor(QPalette::ToolTipBase, theme.raisedSurface);
     p.setColor(QPalette::ToolTipText, theme.text);
     p.setColor(QPalette::Highlight, theme.accent);
-    p.setColor(QPalette::HighlightedText, theme.onAccent);
+    p.setColor(QPalette::HighlightedText, theme.textOnAccent);
     p.setColor(QPalette::Link, theme.accent);
     p.setColor(QPalette::Mid, theme.border);
-    p.setColor(QPalette::Dark, theme.edge);
-    p.setColor(QPalette::Midlight, theme.soft);
+    p.setColor(QPalette::Dark, theme.controlBorder);
+    p.setColor(QPalette::Midlight, theme.selectionBackground);
     // Disabled text has less contrast than any text that must be readable.
     const QColor disabled = theme.isDark() ? QColor(0x8a, 0x97, 0xa6) : QColor(0x75, 0x81, 0x8f);
     for (const auto role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText})
@@ -61,7 +61,7 @@ void applyTheme(const Theme& theme) {
     QApplication::setPalette(p);
 }
 
-QFont numericFont(const QFont& base) {
+QFont monospaceFont(const QFont& base) {
     QFont font = base;
     font.setFamilies({QStringLiteral("DejaVu Sans Mono"), QStringLiteral("monospace")});
     font.setStyleHint(QFont::Monospace);

@@ -17,6 +17,6 @@ Scheme systemScheme();
 /// Applies the flat style, the fonts and the theme's palette to the application.
 void applyTheme(const Theme& theme);
 /// Returns a monospace variant of `base`.
-QFont numericFont(const QFont& base);
+QFont monospaceFont(const QFont& base);
 
 }  // namespace qs::app

@@ -50,11 +50,12 @@ ValueLine& ValueLine::add(const QString& text, const QFont& font, const QColor& 
     return *this;
 }
 
-ValueLine& ValueLine::add(const ValueItem& value, const QFont& font, const QColor& ink) {
+ValueLine& ValueLine::add(const IndexedPaxosValue& value, const QFont& font, const QColor& overrideColor) {
     const QFontMetricsF metrics(font);
     const QString name = metrics.elidedText(value.name, Qt::ElideMiddle, metrics.averageCharWidth() * 14);
     const qreal width = metrics.horizontalAdvance(name) + 2 * markerRadius(font) + SegmentGap;
-    m_segments.push_back({name, font, ink.isValid() ? ink : valueColor(value.number, m_theme), width, value.number});
+    m_segments.push_back(
+        {name, font, overrideColor.isValid() ? overrideColor : valueColor(value.index, m_theme), width, value.index});
     return *this;
 }
 

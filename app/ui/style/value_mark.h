@@ -12,14 +12,14 @@
 namespace qs::app {
 
 /// A value and its index among the run's values. The index determines the shape and the color.
-struct ValueItem {
+struct IndexedPaxosValue {
     QString name;  ///< Empty if there is no value.
-    int number = 0;
+    int index = 0;
     explicit operator bool() const { return !name.isEmpty(); }
-    bool operator==(const ValueItem&) const = default;
+    bool operator==(const IndexedPaxosValue&) const = default;
 };
 
-/// `number` is a ValueItem::number.
+/// Returns the color of the value whose IndexedPaxosValue::index is `number`.
 QColor valueColor(int number, const Theme& theme);
 /// Returns the background for text and outlines in the value's color.
 QColor valueFill(int number, const Theme& theme);
@@ -31,8 +31,8 @@ public:
     explicit ValueLine(const Theme& theme) : m_theme(theme) {}
 
     ValueLine& add(const QString& text, const QFont& font, const QColor& color);
-    /// Appends the value in its own color, or in `ink` if that color is valid. Long names are elided.
-    ValueLine& add(const ValueItem& value, const QFont& font, const QColor& ink = {});
+    /// Appends the value in its own color, or in `overrideColor` if that color is valid. Long names are elided.
+    ValueLine& add(const IndexedPaxosValue& value, const QFont& font, const QColor& overrideColor = {});
     qreal width() const;
     /// `left` is the midpoint of the line's left edge.
     void paint(QPainter& p, QPointF left) const;
@@ -44,7 +44,7 @@ private:
         QFont font;
         QColor color;
         qreal width;
-        int mark;  ///< ValueItem::number, or -1 if the segment has no marker.
+        int mark;  ///< IndexedPaxosValue::index, or -1 if the segment has no marker.
     };
     static qreal markerRadius(const QFont& font);
 

@@ -37,7 +37,7 @@ Label* wrappingLabel(QWidget* parent) {
     return wrappingLabel({}, parent);
 }
 
-QToolButton* toolButton(const QString& name, const QString& text, const QString& toolTip, QWidget* parent) {
+QToolButton* makeToolButton(const QString& name, const QString& text, const QString& toolTip, QWidget* parent) {
     auto* button = named(new QToolButton(parent), name);
     button->setText(text);
     button->setToolTip(toolTip);
@@ -45,7 +45,7 @@ QToolButton* toolButton(const QString& name, const QString& text, const QString&
     return button;
 }
 
-QDialogButtonBox* dialogButtons(QDialog* dialog) {
+QDialogButtonBox* makeDialogButtons(QDialog* dialog) {
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, dialog);
     QObject::connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
     QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);

@@ -22,9 +22,9 @@ T* named(T* object, const QString& name) {
 /// Creates a label with word wrap enabled.
 Label* wrappingLabel(const QString& text, QWidget* parent);
 Label* wrappingLabel(QWidget* parent);
-QToolButton* toolButton(const QString& name, const QString& text, const QString& toolTip, QWidget* parent);
-/// Creates a button box with a Cancel button. The box accepts and rejects `dialog`.
-QDialogButtonBox* dialogButtons(QDialog* dialog);
+QToolButton* makeToolButton(const QString& name, const QString& text, const QString& toolTip, QWidget* parent);
+/// Creates a button box with a Cancel button, connected to the accept() and reject() slots of `dialog`.
+QDialogButtonBox* makeDialogButtons(QDialog* dialog);
 
 /// Empty space in a box layout, as added by QBoxLayout::addStretch().
 struct Spacer {

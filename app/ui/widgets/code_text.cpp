@@ -21,7 +21,7 @@ constexpr int CopiedMs = 1200;
 CodeText::CodeText(QWidget* parent) : QPlainTextEdit(parent) {
     setReadOnly(true);
     setTabChangesFocus(true);
-    setFont(numericFont(font()));
+    setFont(monospaceFont(font()));
     setWordWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);

@@ -14,7 +14,7 @@ public:
     explicit CodeText(QWidget* parent = nullptr);
 
     /// Creates a button that copies the text and is disabled while the text is empty. `tip` describes what is copied.
-    /// Set this widget's object name first, because the button uses that name with the suffix "Copy".
+    /// Set this widget's object name first, because the button's name is derived from it by appending "Copy".
     QPushButton* makeCopyButton(const QString& tip);
 
 protected:

@@ -1,4 +1,4 @@
-// A one-line label that takes whatever width the layout has left, however long its text is.
+// A single-line label that uses the width left over in its layout and elides text that does not fit.
 #pragma once
 
 #include "app/ui/widgets/label.h"

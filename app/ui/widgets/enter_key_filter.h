@@ -1,5 +1,5 @@
 // Keyboard handling for buttons and combo boxes outside dialogs. Enter clicks the focused button or opens the focused
-// combo box. Both ignore Space, which is the window's shortcut for pausing the run.
+// combo box. These widgets ignore Space, which is the window's shortcut for pausing the run.
 #pragma once
 
 #include <QObject>

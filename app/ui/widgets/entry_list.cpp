@@ -34,7 +34,7 @@ public:
         const bool marked = selected || (option.state & QStyle::State_MouseOver) != 0;
         painter->save();
         if (marked) {
-            const QColor background = selected ? theme.soft : theme.background;
+            const QColor background = selected ? theme.selectionBackground : theme.background;
             const bool ring = selected && option.widget->hasFocus();
             paintRoundedBox(*painter, option.rect, background, ring ? theme.accent : background, ring ? 2 : 1);
         }
@@ -42,7 +42,7 @@ public:
         const int side = scaled(RowIconSize);
         paintIcon(*painter, static_cast<Icon>(index.data(EntryList::IconRole).toInt()),
                   QRect(inside.left(), inside.center().y() - side / 2, side, side),
-                  marked ? theme.accent : theme.muted);
+                  marked ? theme.accent : theme.mutedText);
         inside.setLeft(inside.left() + side + scaled(RowGap));
         paintTexts(*painter, inside, index, theme);
         painter->restore();
@@ -67,7 +67,7 @@ private:
             std::min(scaled(MinNoteWidth), QFontMetrics(uiFont(FontSize::Small)).horizontalAdvance(note));
         if (!note.isEmpty() && available >= minWidth) {
             inside.setLeft(whole.right() - available);
-            const int taken = draw(note, uiFont(FontSize::Small), theme.muted, Qt::AlignRight);
+            const int taken = draw(note, uiFont(FontSize::Small), theme.mutedText, Qt::AlignRight);
             inside = whole.adjusted(0, 0, -taken - scaled(RowGap), 0);
         }
         draw(index.data().toString(), uiFont(FontSize::Body), theme.text, Qt::AlignLeft);
@@ -85,7 +85,7 @@ EntryList::EntryList(QWidget* parent) : QListView(parent) {
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setEditTriggers(NoEditTriggers);
     viewport()->setCursor(Qt::PointingHandCursor);
-    connect(this, &QListView::clicked, this, &EntryList::opened);
+    connect(this, &QListView::clicked, this, &EntryList::entryOpened);
 }
 
 int EntryList::rowHeight() {
@@ -99,7 +99,7 @@ void EntryList::moveSelection(int rows) {
 }
 
 void EntryList::openCurrent() {
-    if (currentIndex().isValid()) emit opened(currentIndex());
+    if (currentIndex().isValid()) emit entryOpened(currentIndex());
 }
 
 void EntryList::keyPressEvent(QKeyEvent* event) {

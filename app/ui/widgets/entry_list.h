@@ -10,7 +10,7 @@ class EntryList : public QListView {
     Q_OBJECT
 public:
     /// Additional item data. NoteRole is smaller, right-aligned text. IconRole is an Icon, stored as an integer.
-    enum Role { NoteRole = Qt::UserRole, IconRole, FirstFreeRole };
+    enum Role { NoteRole = Qt::UserRole, IconRole, FirstCustomRole };
 
     explicit EntryList(QWidget* parent = nullptr);
 
@@ -22,7 +22,7 @@ public:
     void openCurrent();
 
 signals:
-    void opened(const QModelIndex& entry);
+    void entryOpened(const QModelIndex& entry);
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;

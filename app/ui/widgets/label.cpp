@@ -44,7 +44,7 @@ const QString& Label::shownText() const {
     if (const qsizetype limit = maxLength(); limit != m_sourceLimit || text() != m_source) {
         m_source = text();
         m_sourceLimit = limit;
-        m_shown = wordWrap() ? wrappable(m_source, limit)
+        m_shown = wordWrap() ? toWrappableText(m_source, limit)
                              : abbreviated(m_source, limit).replace(u'\n', u' ').replace(QChar::LineSeparator, u' ');
     }
     return m_shown;

@@ -1,8 +1,7 @@
 // A QLabel that is safe for external text. Use it instead of QLabel.
 //
-// The text is plain unless the caller sets another format. A long text cannot enlarge the window: the label wraps long
-// words, draws an ellipsis in place of what does not fit, and shows the rest as its tooltip. text() returns the whole
-// text.
+// The text is plain unless the caller sets another format. Long text cannot enlarge the window, because the label
+// breaks long words and elides what does not fit. The tooltip and text() provide the full text.
 #pragma once
 
 #include <QLabel>
@@ -14,7 +13,7 @@ public:
     explicit Label(QWidget* parent = nullptr);
     explicit Label(const QString& text, QWidget* parent = nullptr);
 
-    /// Returns true if a part of the text is replaced by an ellipsis.
+    /// Returns true if the text is elided.
     bool isElided() const;
 
     QSize sizeHint() const override;
@@ -26,7 +25,7 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    /// Returns the text after shortening it, but before eliding it to the current width.
+    /// Returns the text truncated to the maximum length, but not yet elided to the current width.
     const QString& shownText() const;
     qsizetype maxLength() const;
     /// Returns true if the label must measure and draw shownText() itself.

@@ -60,14 +60,14 @@ void LargeButton::paintEvent(QPaintEvent*) {
     QPainter p(this);
     const Theme theme = themeOf(palette());
     const bool filled = m_primary && isEnabled();
-    QColor ink = filled        ? theme.onAccent
+    QColor ink = filled        ? theme.textOnAccent
                  : isEnabled() ? theme.text
                                : palette().color(QPalette::Disabled, QPalette::ButtonText);
     QColor fill = filled ? theme.accent : theme.surface;
-    if (isEnabled() && isDown()) fill = filled ? theme.accent.darker(115) : theme.soft;
-    if (isEnabled() && !isDown() && underMouse()) fill = filled ? theme.accent.darker(106) : theme.raised;
+    if (isEnabled() && isDown()) fill = filled ? theme.accent.darker(115) : theme.selectionBackground;
+    if (isEnabled() && !isDown() && underMouse()) fill = filled ? theme.accent.darker(106) : theme.raisedSurface;
     if (!isEnabled()) fill = theme.background;
-    const QColor line = filled ? fill : isEnabled() ? theme.edge : theme.border;
+    const QColor line = filled ? fill : isEnabled() ? theme.controlBorder : theme.border;
     paintRoundedBox(p, rect(), fill, line);
     if (hasFocus()) {
         const int inset = filled ? 3 : 0;
@@ -85,7 +85,7 @@ void LargeButton::paintEvent(QPaintEvent*) {
     p.drawText(QRect(left + side + scaled(IconGap), 0, textWidth + 1, height()),
                Qt::AlignVCenter | Qt::AlignLeft | Qt::TextShowMnemonic, text());
     if (!m_menu) return;
-    QColor divider = filled ? theme.onAccent : theme.border;
+    QColor divider = filled ? theme.textOnAccent : theme.border;
     p.fillRect(QRect(available, height() / 4, 1, height() / 2), divider);
     const int open = scaled(MenuArrowSize);
     paintIcon(p, Icon::DropDown, QRectF(available + (menuWidth() - open) / 2.0, (height() - open) / 2.0, open, open),

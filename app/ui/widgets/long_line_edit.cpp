@@ -143,7 +143,7 @@ std::vector<int> LongLineEdit::lineStarts() const {
     return out;
 }
 
-void LongLineEdit::goTo(int line, int column) {
+void LongLineEdit::moveCursorTo(int line, int column) {
     const std::vector<int> starts = lineStarts();
     const auto index = static_cast<std::size_t>(std::clamp(line, 1, static_cast<int>(starts.size()) - 1));
     int position = starts[index - 1] + std::max(column, 1) - 1;

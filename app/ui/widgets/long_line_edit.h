@@ -17,7 +17,7 @@ namespace qs::app {
 class LongLineEdit : public QPlainTextEdit {
     Q_OBJECT
 public:
-    static constexpr QChar ContinuationMark = LinePieceMark;
+    static constexpr QChar ContinuationMark = LineSegmentMarker;
     static constexpr qsizetype ChunkLength = 1'000;  ///< Initial length of a chunk. Typing can make it longer.
     static constexpr qsizetype LargeTextThreshold =
         20'000;  ///< Number of characters above which short lines share blocks.
@@ -29,8 +29,8 @@ public:
     QString text() const;
     void setText(const QString& text);
     void appendText(const QString& text);
-    /// Like setText(), but undoable. tag() returns `tag` for this text, so that the caller can identify which text an
-    /// undo or redo has restored.
+    /// Like setText(), but undoable. `tag` is stored with the text, so the caller can use tag() to identify the text
+    /// that an undo or redo has restored.
     void replaceText(const QString& text, int tag = 0);
     /// Returns the tag passed to replaceText(), or 0 after setText().
     int tag() const;
@@ -38,7 +38,7 @@ public:
     /// document.
     std::vector<int> lineStarts() const;
     /// Moves the cursor. `line` and `column` are 1-based and are clamped to the text.
-    void goTo(int line, int column);
+    void moveCursorTo(int line, int column);
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;

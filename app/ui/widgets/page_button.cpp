@@ -89,7 +89,7 @@ bool PageButton::isElided() const {
     return widthOf(font(), plainText()) > availableTextWidth();
 }
 
-/// A button with a note shows a file name, which can be arbitrarily long.
+/// A button with a note shows a file name, which can be arbitrarily long, so its size hint ignores the label.
 QSize PageButton::sizeHint() const {
     if (!m_note.isEmpty()) return minimumSizeHint();
     return {nonTextWidth() + widthOf(font(), plainText()), baseHeight()};
@@ -111,13 +111,13 @@ void PageButton::paintEvent(QPaintEvent*) {
     const Theme theme = themeOf(palette());
     QPainter painter(this);
     const bool filled = m_primary && isEnabled();
-    const QColor ink = filled        ? theme.onAccent
+    const QColor ink = filled        ? theme.textOnAccent
                        : isEnabled() ? theme.text
                                      : palette().color(QPalette::Disabled, QPalette::ButtonText);
-    QColor fill = isDown() ? theme.soft : underMouse() ? theme.raised : theme.surface;
+    QColor fill = isDown() ? theme.selectionBackground : underMouse() ? theme.raisedSurface : theme.surface;
     if (filled) fill = isDown() || underMouse() ? theme.accent.darker(106) : theme.accent;
     if (!isEnabled()) fill = theme.background;
-    const QColor line = isEnabled() ? theme.edge : theme.border;
+    const QColor line = isEnabled() ? theme.controlBorder : theme.border;
     paintRoundedBox(painter, rect(), fill, filled ? fill : hasFocus() ? theme.accent : line, hasFocus() ? 2 : 1);
     if (filled && hasFocus()) paintRoundedBox(painter, rect().adjusted(3, 3, -3, -3), Qt::transparent, ink, 2);
 
@@ -126,7 +126,7 @@ void PageButton::paintEvent(QPaintEvent*) {
     QRect inside = rect().adjusted(scaled(ButtonPadding), above, -scaled(ButtonPadding), 0);
     if (!m_note.isEmpty()) {
         painter.setFont(uiFont(FontSize::Small));
-        painter.setPen(theme.muted);
+        painter.setPen(theme.mutedText);
         painter.drawText(inside, Qt::AlignRight | Qt::AlignVCenter, m_note);
     }
     const QString shown =

@@ -7,7 +7,7 @@ class Searchable {
 public:
     virtual ~Searchable() = default;
     /// Focuses the search field.
-    virtual void find() = 0;
+    virtual void focusSearchField() = 0;
 };
 
 }  // namespace qs::app

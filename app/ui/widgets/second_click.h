@@ -1,5 +1,5 @@
-// The first click of a double-click can bring a different button under the mouse, which the second click would then
-// activate by accident.
+// Prevents accidental clicks. The first click of a double-click can cause a different button to appear under the mouse,
+// where it would receive the second click.
 #pragma once
 
 namespace qs::app {

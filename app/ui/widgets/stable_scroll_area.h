@@ -1,5 +1,5 @@
-// A scroll area for a full-width widget with word-wrapped text. QScrollArea reacts to size changes immediately, and
-// because narrower text is taller, this can recurse forever. This class ignores nested changes until the next event.
+// A scroll area for a full-width widget with word-wrapped text. QScrollArea reacts to size changes immediately. Because
+// narrower text is taller, that can cause infinite recursion, so this class ignores nested size changes.
 #pragma once
 
 #include <QScrollArea>
@@ -14,8 +14,8 @@ public:
         setFocusPolicy(Qt::NoFocus);  // Clicking a button inside must not move the focus.
         setFrameShape(QFrame::NoFrame);
         setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-        // An as-needed scroll bar would change the text width, and therefore its height and the need for the scroll
-        // bar.
+        // Always show the scroll bar. Otherwise, showing it would rewrap the text, which could change whether the
+        // scroll bar is needed.
         setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn);
     }
 

@@ -15,7 +15,7 @@ constexpr int TextWidth = 560;
 
 }  // namespace
 
-QWidget* makeUnavailablePage(const UnavailableReason& reason, const std::function<void()>& startEnsemble) {
+QWidget* makeUnavailablePage(const UnavailablePageContent& reason, const std::function<void()>& startEnsemble) {
     auto* page = new QWidget;
     page->setBackgroundRole(QPalette::Base);
     page->setAutoFillBackground(true);
@@ -26,7 +26,7 @@ QWidget* makeUnavailablePage(const UnavailableReason& reason, const std::functio
     explanation->setFixedWidth(scaled(TextWidth));
     explanation->setWrappedText(reason.explanation);
     auto* another = new PageButton(reason.buttonText, page);
-    another->setObjectName(reason.buttonName);
+    another->setObjectName(reason.buttonObjectName);
     another->setPrimary(true);
     QObject::connect(another, &QAbstractButton::clicked, page, startEnsemble);
     auto* column = new QVBoxLayout(page);

@@ -9,14 +9,14 @@ class QWidget;
 
 namespace qs::app {
 
-struct UnavailableReason {
+struct UnavailablePageContent {
     QString title;
     QString explanation;
     QString buttonText;
-    QString buttonName;  ///< Object name of the button.
+    QString buttonObjectName;  ///< Object name of the button.
 };
 
-/// Clicking the button calls `startEnsemble`.
-QWidget* makeUnavailablePage(const UnavailableReason& reason, const std::function<void()>& startEnsemble);
+/// Creates the page. Its button calls `startEnsemble`.
+QWidget* makeUnavailablePage(const UnavailablePageContent& reason, const std::function<void()>& startEnsemble);
 
 }  // namespace qs::app

@@ -17,8 +17,9 @@ inline QSize maxSizeOnScreen(const QWidget& window) {
 /// Maximum width of the border that a window manager draws on the sides and the bottom of a window.
 inline constexpr int WindowBorder = 5;
 
-/// Returns the position for a window frame of the given size: to the right or left of `other` if it fits on `screen`,
-/// otherwise over the right part of `other`. The frame is fully on screen unless it is larger than the screen.
+/// Returns the position for a window frame of the given size. The frame goes to the right or left of `other` if it fits
+/// on `screen`, and otherwise overlaps the right part of `other`. It is fully visible unless it is larger than the
+/// screen.
 inline QPoint positionBeside(const QSize& size, const QRect& other, const QRect& screen) {
     const QPoint last(screen.right() + 1 - size.width(), screen.bottom() + 1 - size.height());
     int x = other.right() + 1;

@@ -19,11 +19,11 @@ const QString CurrentTabKey = u"clients/page"_s;
 
 }  // namespace
 
-ClientsPanel::ClientsPanel(const Context& context, const QString& host, QWidget* parent)
+ClientsPanel::ClientsPanel(const ViewContext& context, const QString& host, QWidget* parent)
     : QTabWidget(parent),
       m_context(context),
       m_client(context.sink, context.run.clients.requests),
-      m_sessions(new SessionView(context.run.index, context.run.clients, context.run.state, m_client)),
+      m_sessions(new SessionView(context.run.index, context.run.clients, context.run.viewState, m_client)),
       m_connectionPanel(new ConnectionPanel(host)),
       m_replica(context.run.index.nodes().begin()->first) {
     setObjectName(u"clientTabs"_s);
@@ -57,10 +57,10 @@ void ClientsPanel::refreshNow() {
     m_sessions->setReadOnly(m_context.sink.disabledReason(command::ClientRequest{}));
     m_sessions->refresh(m_replica);
     m_connectionPanel->setEndpoints(m_context.live.endpoints());
-    QList<ExternalClient> clients = m_context.live.clients();
+    QList<ExternalClient> clients = m_context.live.externalClients();
     std::map<ConnectionId, SessionId> sessions;
     std::map<ConnectionId, QString> names;
-    for (const auto& [connection, client] : index.live().clients()) {
+    for (const auto& [connection, client] : index.liveState().clients()) {
         // Server processes own their connections, so those connections are known only from the trace.
         const bool isListed = std::ranges::find(clients, connection, &ExternalClient::connection) != clients.end();
         if (client.external && !isListed) clients.append(ExternalClient{connection, client.node, {}});

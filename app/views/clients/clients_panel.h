@@ -6,7 +6,7 @@
 #include <QTimer>
 
 #include "app/model/clients/gui_client.h"
-#include "app/model/run/context.h"
+#include "app/model/run/view_context.h"
 
 namespace qs::app {
 
@@ -17,7 +17,7 @@ class ClientsPanel : public QTabWidget {
     Q_OBJECT
 public:
     /// `host` is the ensemble's listen address for external clients.
-    ClientsPanel(const Context& context, const QString& host, QWidget* parent = nullptr);
+    ClientsPanel(const ViewContext& context, const QString& host, QWidget* parent = nullptr);
 
     /// Shows and selects the session.
     void showSession(SessionId session);
@@ -32,7 +32,7 @@ protected:
 private:
     void refreshNow();
 
-    const Context m_context;
+    const ViewContext m_context;
     GuiClient m_client;
     SessionView* m_sessions;
     ConnectionPanel* m_connectionPanel;

@@ -46,7 +46,7 @@ QString sessionText(const std::map<ConnectionId, SessionId>& sessions, Connectio
 ConnectionPanel::ConnectionPanel(const QString& host, QWidget* parent)
     : QWidget(parent),
       m_host(host),
-      m_connect(named(new CodeText(this), u"connectString"_s)),
+      m_connectString(named(new CodeText(this), u"connectString"_s)),
       m_library(named(new QComboBox(this), u"clientLibrary"_s)),
       m_snippet(named(new CodeText(this), u"clientLine"_s)),
       m_noClients(named(wrappingLabel(this), u"noClients"_s)),
@@ -56,8 +56,8 @@ ConnectionPanel::ConnectionPanel(const QString& host, QWidget* parent)
     column->setSpacing(8);
     auto* name = new Label(tr("Connect string"), this);
     name->setForegroundRole(QPalette::PlaceholderText);
-    m_connect->setAccessibleName(name->text());
-    addCopyableText(*column, name, m_connect, tr("Copy the connect string"));
+    m_connectString->setAccessibleName(name->text());
+    addCopyableText(*column, name, m_connectString, tr("Copy the connect string"));
     m_library->setAccessibleName(tr("Client library"));
     for (const ClientSnippet& line : clientSnippets(QString()))
         m_library->addItem(line.library);
@@ -66,7 +66,7 @@ ConnectionPanel::ConnectionPanel(const QString& host, QWidget* parent)
     connect(m_library, &QComboBox::currentIndexChanged, this, &ConnectionPanel::updateSnippets);
 
     m_noClients->setText(
-        tr("No external clients are connected. Run the zkCli.sh or C client command in a terminal, or paste another "
+        tr("No external clients are connected. Run the zkCli.sh or C client command in a terminal, or paste a library "
            "snippet into your code."));
     m_list->setAccessibleName(tr("Connected clients"));
     m_list->setHeaderLabels({tr("Client"), tr("Node"), tr("Session")});
@@ -89,7 +89,7 @@ void ConnectionPanel::addCopyableText(QBoxLayout& column, QWidget* head, CodeTex
 }
 
 void ConnectionPanel::setEndpoints(const QList<Endpoint>& endpoints) {
-    const QList<Endpoint> known = withEarlierPorts(endpoints, m_endpoints);
+    const QList<Endpoint> known = withLastKnownPorts(endpoints, m_endpoints);
     if (std::exchange(m_endpoints, known) != known) updateSnippets();
 }
 
@@ -105,7 +105,7 @@ void ConnectionPanel::setClients(const QList<ExternalClient>& clients,
 
 void ConnectionPanel::updateSnippets() {
     const QString connect = connectString(m_endpoints, m_host);
-    m_connect->setPlainText(connect);
+    m_connectString->setPlainText(connect);
     m_snippet->setPlainText(connect.isEmpty() ? QString() : clientSnippets(connect).at(m_library->currentIndex()).code);
 }
 

@@ -25,7 +25,7 @@ public:
     /// A node that is not listening keeps its last port in the connect string, because a client needs the address of
     /// every node to reconnect after a crash.
     void setEndpoints(const QList<Endpoint>& endpoints);
-    /// `sessions` and `names` have an entry for each connection that has a session or a name.
+    /// `sessions` and `names` map connections to their session IDs and client names, where known.
     void setClients(const QList<ExternalClient>& clients, const std::map<ConnectionId, SessionId>& sessions = {},
                     const std::map<ConnectionId, QString>& names = {});
 
@@ -39,7 +39,7 @@ private:
     QList<ExternalClient> m_clients;
     std::map<ConnectionId, SessionId> m_sessions;
     std::map<ConnectionId, QString> m_names;
-    CodeText* m_connect;
+    CodeText* m_connectString;
     QComboBox* m_library;
     CodeText* m_snippet;
     QLabel* m_noClients;

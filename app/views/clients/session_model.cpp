@@ -11,7 +11,7 @@ namespace qs::app {
 
 namespace {
 
-/// Internal ID of a session's model index. The index of a child row stores the session ID instead, which stays valid
+/// The internal ID of every top-level (session) index. A child index stores its session's ID instead, which stays valid
 /// when rows move.
 constexpr quintptr SessionRow = 0;
 static_assert(sizeof(quintptr) >= sizeof(SessionId));
@@ -31,20 +31,21 @@ SessionModel::Session SessionModel::makeSession(SessionId id, std::int32_t timeo
     out.id = id;
     out.name = clientListName(id, m_clientState.requests);
     out.timeoutMs = timeoutMs;
-    out.life = sessionLifetime(id, timeoutMs, m_index, m_clientState);
-    const std::string client = m_clientState.requests.nameAt(m_clientState.requests.nameOf(id), m_index.shown().seq());
+    out.lifetime = sessionLifetime(id, timeoutMs, m_index, m_clientState);
+    const std::string client =
+        m_clientState.requests.nameAt(m_clientState.requests.nameOf(id), m_index.shownState().seq());
     const VirtualTime now = m_index.now();
     for (auto [each, end] = connections.equal_range(id); each != end; ++each) {
         out.details.push_back(each->second);
-        out.link = linkOf(m_index.shown(), client, each->second.node);
+        out.linkState = linkStateOf(m_index.shownState(), client, each->second.node);
     }
     for (const std::string& path : tree.ephemeralsOf(id)) {
         out.details.push_back({SessionDetail::Kind::Ephemeral, {}, {}, path, {}});
     }
     const ConnectionSpan* span = m_clientState.sessions.connectionOf(id, now);
-    if (!span || !span->at(now)) return out;
+    if (!span || !span->isOpenAt(now)) return out;
     for (const WatchSpan& watch : span->watches) {
-        const auto tables = watch.at(now);
+        const auto tables = watch.watchTablesAt(now);
         if (!tables) continue;
         const std::string& path = m_index.tables().text(watch.path);
         out.details.push_back({SessionDetail::Kind::Watch, {}, {}, path, watch.kind, *tables});
@@ -55,38 +56,38 @@ SessionModel::Session SessionModel::makeSession(SessionId id, std::int32_t timeo
 /// Adds the most recently expired session of each isolated client that has no entry in `sessions`.
 void SessionModel::addIsolatedClients(std::vector<Session>& sessions) const {
     const RequestTracker& requests = m_clientState.requests;
-    for (const auto& [then, fault] : m_index.shown().clientFaults()) {
-        const std::string client = requests.currentName(then, m_index.shown().seq());
+    for (const auto& [then, fault] : m_index.shownState().clientFaults()) {
+        const std::string client = requests.currentName(then, m_index.shownState().seq());
         const auto belongsToClient = [&](SessionId session) { return requests.nameOf(session) == client; };
         if (fault.cutFrom == 0 || std::ranges::any_of(sessions, belongsToClient, &Session::id)) continue;
         std::pair<VirtualTime, SessionId> last;
-        for (const auto& [session, at] : m_clientState.sessions.expired())
+        for (const auto& [session, at] : m_clientState.sessions.expiredSessions())
             if (at <= m_index.now() && belongsToClient(session)) last = std::max(last, {at, session});
         if (!last.second) continue;
         const SessionLifetime life{SessionLifetime::State::Expired, {}, true};
-        sessions.push_back({last.second, clientListName(client), 0, life, ClientLink::Cut, {}});
+        sessions.push_back({last.second, clientListName(client), 0, life, ClientLinkState::Cut, {}});
     }
 }
 
 /// Sorts the sessions so that a client that reconnects with a new session keeps its position.
 void SessionModel::sortSessions(std::vector<Session>& sessions) const {
-    // Expiry time, whether it is the program's newest session, session ID.
+    // Sort key: expiry time, whether this is the client's newest session, and session ID.
     using Age = std::tuple<VirtualTime, bool, SessionId>;
     const RequestTracker& requests = m_clientState.requests;
     std::map<std::string, Age> firsts;
     const auto consider = [&](SessionId session, VirtualTime expired) {
         const std::string& name = requests.nameOf(session);
-        const Age age{expired, programOf(name) == name, session};
-        Age& first = firsts.try_emplace(programOf(name), age).first->second;
+        const Age age{expired, programNameOf(name) == name, session};
+        Age& first = firsts.try_emplace(programNameOf(name), age).first->second;
         first = std::min(first, age);
     };
-    for (const auto& [session, at] : m_clientState.sessions.expired())
+    for (const auto& [session, at] : m_clientState.sessions.expiredSessions())
         consider(session, at);
     for (const Session& each : sessions)
         consider(each.id, VirtualTime::never());
     for (Session& each : sessions) {
-        const std::string program = programOf(requests.nameOf(each.id));
-        each.first = program.empty() ? each.id : std::get<SessionId>(firsts.at(program));
+        const std::string program = programNameOf(requests.nameOf(each.id));
+        each.firstSessionId = program.empty() ? each.id : std::get<SessionId>(firsts.at(program));
     }
     std::ranges::sort(sessions, {}, &Session::sortKey);
 }
@@ -108,7 +109,7 @@ void SessionModel::refresh(NodeId replica) {
     addIsolatedClients(fresh);
     sortSessions(fresh);
     if (!std::ranges::equal(m_sessions, fresh, {}, &Session::sortKey, &Session::sortKey)) {
-        // Rows are removed and inserted one by one, so that the others stay expanded.
+        // Remove and insert rows one by one, so that the remaining rows stay expanded.
         for (std::size_t i = m_sessions.size(); i-- > 0;) {
             if (std::ranges::binary_search(fresh, m_sessions[i].sortKey(), {}, &Session::sortKey)) continue;
             beginRemoveRows({}, static_cast<int>(i), static_cast<int>(i));
@@ -119,7 +120,7 @@ void SessionModel::refresh(NodeId replica) {
         for (std::size_t i = 0; i < fresh.size(); ++i) {
             if (i < m_sessions.size() && m_sessions[i].id == fresh[i].id) continue;
             beginInsertRows({}, static_cast<int>(i), static_cast<int>(i));
-            m_firstSessions[fresh[i].id] = fresh[i].first;
+            m_firstSessions[fresh[i].id] = fresh[i].firstSessionId;
             m_sessions.insert(m_sessions.begin() + static_cast<std::ptrdiff_t>(i), fresh[i]);
             endInsertRows();
         }
@@ -128,8 +129,8 @@ void SessionModel::refresh(NodeId replica) {
         setDetails(i, std::move(fresh[i].details));
         m_sessions[i].name = fresh[i].name;
         m_sessions[i].timeoutMs = fresh[i].timeoutMs;
-        m_sessions[i].life = fresh[i].life;
-        m_sessions[i].link = fresh[i].link;
+        m_sessions[i].lifetime = fresh[i].lifetime;
+        m_sessions[i].linkState = fresh[i].linkState;
     }
     if (!m_sessions.empty()) {
         emit dataChanged(index(0, 0), index(static_cast<int>(m_sessions.size()) - 1, ColumnCount - 1));
@@ -158,7 +159,7 @@ SessionId SessionModel::sessionAt(const QModelIndex& index) const {
 }
 
 bool SessionModel::hasExpired(const QModelIndex& index) const {
-    return index.isValid() && m_sessions.at(rowOf(sessionAt(index))).life.state == SessionLifetime::State::Expired;
+    return index.isValid() && m_sessions.at(rowOf(sessionAt(index))).lifetime.state == SessionLifetime::State::Expired;
 }
 
 ConnectionId SessionModel::externalConnectionOf(SessionId session) const {
@@ -219,13 +220,14 @@ QString SessionModel::detailText(const SessionDetail& detail, int column) const 
         case SessionDetail::Kind::Ephemeral:
             return column == NameColumn ? path : tr("ephemeral");
         case SessionDetail::Kind::Watch:
-            return column == NameColumn ? path : tr("watch: %1").arg(watchTypeText(detail.watch, detail.tables));
+            return column == NameColumn ? path
+                                        : tr("watch: %1").arg(watchTypeText(detail.watchKind, detail.watchTables));
     }
     return {};
 }
 
-/// Returns the distinct paths that the session owns or watches. The shortest path comes first because it often
-/// identifies the client, whereas a lock's path ends in a long sequence number.
+/// Returns the distinct paths that the session owns or watches, shortest first. A short path often identifies the
+/// client, whereas a lock's path ends in a long sequence number.
 QStringList SessionModel::pathsOf(const Session& session, int column) {
     const auto wanted = column == EphemeralsColumn ? SessionDetail::Kind::Ephemeral : SessionDetail::Kind::Watch;
     QStringList out;
@@ -246,9 +248,9 @@ QString SessionModel::serverText(const Session& session) {
 }
 
 QVariant SessionModel::sessionData(const Session& session, int column, int role) const {
-    const bool isExpiring = session.life.state == SessionLifetime::State::Expiring;
-    if (role == FractionRole && column == StateColumn && isExpiring && session.timeoutMs > 0) {
-        return static_cast<double>(session.life.remaining.us) / 1000.0 / session.timeoutMs;
+    const bool isExpiring = session.lifetime.state == SessionLifetime::State::Expiring;
+    if (role == TimeoutFractionRole && column == StateColumn && isExpiring && session.timeoutMs > 0) {
+        return static_cast<double>(session.lifetime.remaining.us) / 1000.0 / session.timeoutMs;
     }
     if (role == Qt::EditRole) return QString::fromStdString(m_clientState.requests.externalName(session.id));
     if (role == PathsRole) return pathsOf(session, column);
@@ -260,12 +262,13 @@ QVariant SessionModel::sessionData(const Session& session, int column, int role)
         const auto more = static_cast<int>(paths.size()) - 1;
         return more > 0 ? tr("%1 and %n more", nullptr, more).arg(paths.first()) : paths.value(0);
     }
-    const bool isConnected = session.life.state == SessionLifetime::State::Renewed;
-    if (column == StateColumn && isConnected && session.link == ClientLink::Delayed) return tr("delayed", "a client");
-    if (column == StateColumn) return lifetimeText(session.life);
+    const bool isConnected = session.lifetime.state == SessionLifetime::State::Renewed;
+    if (column == StateColumn && isConnected && session.linkState == ClientLinkState::Delayed)
+        return tr("delayed", "a client");
+    if (column == StateColumn) return lifetimeText(session.lifetime);
     if (role == Qt::DisplayRole) return session.name;
     if (session.timeoutMs == 0)
-        return tr("%1: the session has expired. The client cannot find out while it is isolated.")
+        return tr("%1: the session has expired. The client cannot detect this while isolated.")
             .arg(sessionName(session.id, m_clientState.requests));
     return tr("%1, timeout %2 ms. The leader expires the session at the first tick after the timeout.")
         .arg(sessionName(session.id, m_clientState.requests), QString::number(session.timeoutMs));
@@ -293,7 +296,7 @@ Qt::ItemFlags SessionModel::flags(const QModelIndex& index) const {
 
 bool SessionModel::setData(const QModelIndex& index, const QVariant& value, int role) {
     const std::string name = value.toString().trimmed().toStdString();
-    if (role != Qt::EditRole || !command::isClientName(name)) return false;
+    if (role != Qt::EditRole || !command::isValidClientName(name)) return false;
     const SessionId session = sessionAt(index);
     if (name != m_clientState.requests.externalName(session))
         emit renameRequested(activeExternalConnection(session), name);

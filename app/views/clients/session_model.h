@@ -20,8 +20,8 @@ struct SessionDetail {
     NodeId node;              ///< Connection only: the replica that the client is connected to.
     ConnectionId connection;  ///< Connection only: the connection ID.
     std::string path;         ///< Ephemeral and Watch only: the znode path.
-    tree::WatchKind watch{};
-    tree::WatcherType tables{};  ///< Watch only: the server's watch tables that contain the watch.
+    tree::WatchKind watchKind{};
+    tree::WatcherType watchTables{};  ///< Watch only: the server's watch tables that contain the watch.
     bool operator==(const SessionDetail&) const = default;
 };
 
@@ -29,10 +29,10 @@ class SessionModel : public QAbstractItemModel {
     Q_OBJECT
 public:
     enum Column { NameColumn, StateColumn, ServerColumn, EphemeralsColumn, WatchesColumn, ColumnCount };
-    /// FractionRole is the remaining fraction of the session timeout, a double from 0 to 1. It is invalid if the
-    /// session is connected, has already expired, or there is no leader. PathsRole is a QStringList of the znode paths
-    /// in an Ephemerals or Watches cell.
-    enum ExtraRole { FractionRole = Qt::UserRole, PathsRole };
+    /// TimeoutFractionRole is the remaining fraction of the session timeout, a double from 0 to 1. The value is invalid
+    /// unless the session is counting down to expiry. PathsRole is a QStringList of the znode paths in an Ephemerals or
+    /// Watches cell.
+    enum ExtraRole { TimeoutFractionRole = Qt::UserRole, PathsRole };
 
     SessionModel(const TraceIndex& index, const ClientInfo& clientState, QObject* parent = nullptr);
 
@@ -72,12 +72,12 @@ private:
         SessionId id;
         QString name;
         std::int32_t timeoutMs = 0;  ///< 0 if the replica no longer has the session.
-        SessionLifetime life;
-        ClientLink link = ClientLink::Good;  ///< State of the link between the client and its node.
+        SessionLifetime lifetime;
+        ClientLinkState linkState = ClientLinkState::Good;  ///< State of the link between the client and its node.
         std::vector<SessionDetail> details;
-        SessionId first = {};  ///< The client's first session, which determines the row's position.
+        SessionId firstSessionId = {};  ///< The client's first session, which determines the row's position.
 
-        std::pair<SessionId, SessionId> sortKey() const { return {first, id}; }
+        std::pair<SessionId, SessionId> sortKey() const { return {firstSessionId, id}; }
     };
     using Connections = std::multimap<SessionId, SessionDetail>;
 
@@ -97,8 +97,9 @@ private:
 
     const TraceIndex& m_index;
     const ClientInfo& m_clientState;
-    std::vector<Session> m_sessions;                 ///< Sorted by sortKey().
-    std::map<SessionId, SessionId> m_firstSessions;  ///< Maps each session in m_sessions to its Session::first.
+    std::vector<Session> m_sessions;  ///< Sorted by sortKey().
+    /// Maps each listed session to the first session of the same client.
+    std::map<SessionId, SessionId> m_firstSessions;
     int m_openSessionCount = 0;
 };
 

@@ -28,7 +28,7 @@ public:
     using QStyledItemDelegate::QStyledItemDelegate;
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
         QStyledItemDelegate::paint(painter, option, index);
-        const QVariant fraction = index.data(SessionModel::FractionRole);
+        const QVariant fraction = index.data(SessionModel::TimeoutFractionRole);
         if (!fraction.isValid()) return;
         QRect bar = option.rect.adjusted(3, 0, -3, -1);
         bar.setTop(bar.bottom() - 2);
@@ -53,12 +53,12 @@ public:
         });
     }
     State validate(QString& text, int&) const override {
-        return text.isEmpty() ? Intermediate : command::isClientName(text.toStdString()) ? Acceptable : Invalid;
+        return text.isEmpty() ? Intermediate : command::isValidClientName(text.toStdString()) ? Acceptable : Invalid;
     }
 };
 
-/// Preserves the text being edited. The rows change several times per second, and Qt would otherwise reset the editor
-/// each time.
+/// Preserves the name while the user edits it. The model changes several times per second, and Qt would otherwise reset
+/// the editor each time.
 class NameDelegate : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
@@ -120,11 +120,11 @@ SessionView::SessionView(const TraceIndex& index, const ClientInfo& clientState,
         refreshActions();
         if (!m_refreshing && now.isValid()) m_state.selectClient(currentClientName());
     });
-    connect(&m_state, &ViewState::changed, this, &SessionView::syncWithViewState);
+    connect(&m_state, &ViewState::selectionChanged, this, &SessionView::syncWithViewState);
     refreshActions();
 }
 
-/// Sizes the State column for its longest text, so that its width does not change with the state.
+/// Sizes the State column to fit the longest possible text, so that the column width stays constant.
 void SessionView::fitColumns() {
     using enum SessionLifetime::State;
     constexpr VirtualTime Long = VirtualTime::ofMs(39'900);
@@ -188,7 +188,8 @@ void SessionView::setWideMode(const QString& placeholder) {
     for (const int column : {SessionModel::EphemeralsColumn, SessionModel::WatchesColumn})
         header.setSectionResizeMode(column, QHeaderView::Stretch);
     connect(&header, &QHeaderView::geometriesChanged, this, [this] {
-        constexpr int MinCharsForAllColumns = 72;  // a narrower list gives the space to the ephemerals
+        // Below this width, columns are hidden to make space for the ephemerals.
+        constexpr int MinCharsForAllColumns = 72;
         for (const int column : {SessionModel::ServerColumn, SessionModel::WatchesColumn})
             m_view->setColumnHidden(column, width() < MinCharsForAllColumns * fontMetrics().averageCharWidth());
     });
@@ -212,7 +213,7 @@ void SessionView::refresh(NodeId replica) {
         return refreshActions();
     }
     m_count->setText(sessions == 0 ? tr("No sessions. Clients appear here when they connect.")
-                                   : tr("%n session(s). Ephemerals are tied to the session, not to the connection.",
+                                   : tr("%n session(s). Ephemeral znodes belong to the session, not the connection.",
                                         nullptr, m_model->openSessionCount()));
     refreshActions();
 }
@@ -246,10 +247,10 @@ void SessionView::openMenu(QPoint pos) {
     menu.setToolTipsVisible(true);
     menu.addActions(m_view->actions());
     const auto clientItems =
-        clientActions(currentClientName(), m_model->externalConnectionOf(currentSession()), m_index.live());
+        clientActions(currentClientName(), m_model->externalConnectionOf(currentSession()), m_index.liveState());
     menu.addSeparator();
     for (const ClientMenuItem& item : clientItems) {
-        // The menu already has these two actions, even for a session without a client.
+        // Skip Break connection and Expire session, which the menu always contains.
         if (std::holds_alternative<command::ExpireSession>(item.command) || &item == &clientItems.front()) continue;
         QAction* action = menu.addAction(item.text, this, [this, item] { m_client.submit(item.command); });
         action->setEnabled(m_readOnlyReason.isEmpty());
@@ -268,7 +269,7 @@ void SessionView::addPathActions(QMenu& menu) {
     for (const int column : {SessionModel::EphemeralsColumn, SessionModel::WatchesColumn})
         for (const QString& path :
              row.siblingAtColumn(column).data(SessionModel::PathsRole).toStringList().mid(0, MaxPaths))
-            menu.addAction(tr("Go to %1").arg(buttonText(path)), this,
+            menu.addAction(tr("Go to %1").arg(toButtonText(path)), this,
                            [this, path] { emit znodeSelected(path.toStdString()); });
 }
 
@@ -284,7 +285,7 @@ SessionId SessionView::currentSession() const {
 }
 
 std::string SessionView::currentClient() const {
-    return m_clientState.requests.clientOf(currentSession());
+    return m_clientState.requests.builtInClientOf(currentSession());
 }
 
 /// Returns the name of the selected session's client, whether built-in or external.

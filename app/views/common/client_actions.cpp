@@ -16,7 +16,7 @@ struct ClientActions {
     Q_DECLARE_TR_FUNCTIONS(ClientActions)
 };
 
-/// Returns the fault between the client and the nodes, or a value with no cut and no delay if there is none.
+/// Returns the client's link fault, or a default value (no cut, no delay) if the client has none.
 trace::ClientLinkChanged faultOf(const std::string& client, const ClusterState& state) {
     const auto known = state.clientFaults().find(client);
     return known == state.clientFaults().end() ? trace::ClientLinkChanged{} : known->second;
@@ -32,7 +32,7 @@ ClientMenuItem reconnectAction(const std::string& client, NodeSet cutFrom) {
 std::vector<ClientMenuItem> clientActions(const std::string& client, ConnectionId external, const ClusterState& state) {
     std::vector<ClientMenuItem> out{{Icon::Partition, ClientActions::tr("Break connection"),
                                      resetConnectionCommand(client, external), ClientActions::tr("will reconnect")}};
-    if (!command::isClientName(client)) return out;
+    if (!command::isValidClientName(client)) return out;
     const trace::ClientLinkChanged fault = faultOf(client, state);
     out.push_back(fault.cutFrom != 0 ? reconnectAction(client, NodeSet{fault.cutFrom})
                                      : isolateClientAction(client, state));

@@ -2,7 +2,7 @@
 
 namespace qs::app {
 
-MessageShape shapeOf(MessageKind kind) {
+MessageShape messageShapeOf(MessageKind kind) {
     switch (kind) {
         case MessageKind::Notification:
         case MessageKind::Prepare:
@@ -64,7 +64,7 @@ QColor colorOf(MessageShape shape, const Theme& t) {
         case MessageShape::Heartbeat:
             return t.heartbeat;
     }
-    return t.muted;
+    return t.mutedText;
 }
 
 QColor colorOf(trace::Role role, const Theme& t) {
@@ -80,7 +80,7 @@ QColor colorOf(trace::Role role, const Theme& t) {
         case trace::Role::Observing:
             return t.observing;
     }
-    return t.muted;
+    return t.mutedText;
 }
 
 }  // namespace qs::app

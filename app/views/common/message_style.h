@@ -10,7 +10,7 @@ namespace qs::app {
 /// Message categories. All messages in a category are drawn the same way.
 enum class MessageShape { Vote, Sync, Proposal, Ack, Commit, Request, Heartbeat };
 inline constexpr std::size_t MessageShapeCount = 7;
-MessageShape shapeOf(MessageKind kind);
+MessageShape messageShapeOf(MessageKind kind);
 QColor colorOf(MessageShape shape, const Theme& theme);
 QColor colorOf(trace::Role role, const Theme& theme);
 

@@ -23,7 +23,7 @@ bool isFatal(trace::DiskState fault) {
 
 }  // namespace
 
-QString commandLabel(const QString& command) {
+QString labelForCommand(const QString& command) {
     static constexpr std::pair<const char*, const char*> ActionNames[] = {
         {"kill", QT_TRANSLATE_NOOP("FaultHistory", "crash")},
         {"poweroff", QT_TRANSLATE_NOOP("FaultHistory", "power off")},
@@ -73,12 +73,12 @@ void FaultHistory::redo() {
     revertLast(m_redoStack, Kind::Redo);
 }
 
-/// Reverts the newest entry that still has an effect. A clog, for example, may have expired already.
+/// Reverts the newest entry that still has an effect. For example, a link stall that has already ended is skipped.
 void FaultHistory::revertLast(std::deque<Entry>& entries, Kind kind) {
     while (!entries.empty()) {
         const Entry entry = std::move(entries.back());
         entries.pop_back();
-        const auto commands = m_state.restore(entry.before);
+        const auto commands = m_state.planRestore(entry.previousStates);
         submitEntry(commands, kind, entry.text);
         emit changed();
         if (!commands.empty()) return;
@@ -92,7 +92,7 @@ bool FaultHistory::wouldKillNode(const std::deque<Entry>& entries) const {
     };
     FaultState state = m_state;
     for (auto entry = entries.rbegin(); entry != entries.rend(); ++entry)
-        if (const auto commands = state.restore(entry->before); !commands.empty())
+        if (const auto commands = state.planRestore(entry->previousStates); !commands.empty())
             return std::ranges::any_of(commands, killsNode);
     return false;
 }
@@ -106,11 +106,12 @@ void FaultHistory::apply(const trace::Record& record) {
     const auto* issued = trace::as<trace::CommandIssued>(record);
     if (issued && issued->source == trace::CommandSource::User)
         beginCommand(record, m_records.tables().text(issued->text));
-    if (const Renaming* named = m_requests.renamingAt(record.seq)) renameClient(programOf(named->from), named->to);
+    if (const ClientRename* named = m_requests.renameAt(record.seq))
+        renameClient(programNameOf(named->oldName), named->newName);
     const auto* link = trace::as<trace::ClientLinkChanged>(record);
     if (!link || !isCausedByRename(record, m_records)) return recordChanges(record);
-    // The first record sets the faults of the new name, and the second clears those of the old name. Neither counts as
-    // a change.
+    // A rename produces two records: one sets the faults under the new name, and one clears them under the old name.
+    // Neither is an undoable change.
     const std::string& name = m_records.tables().text(link->client);
     if (m_newName.empty()) {
         m_newName = name;
@@ -126,13 +127,13 @@ void FaultHistory::dropBefore(std::uint64_t seq) {
 /// Finds the pending command for a CommandIssued record. Commands enter the trace in submission order, so any earlier
 /// command that is still pending was rejected.
 void FaultHistory::beginCommand(const trace::Record& record, const std::string& text) {
-    Running running{++m_clicks, Kind::Do, QString::fromStdString(text)};
+    RunningCommand running{++m_clicks, Kind::Do, QString::fromStdString(text)};
     for (std::size_t i = 0; i < m_pending.size(); ++i) {
         if (m_pending[i].text != text) continue;
-        const Pending& found = m_pending[i];
-        running.click = found.click;
+        const PendingCommand& found = m_pending[i];
+        running.clickId = found.clickId;
         running.kind = found.kind;
-        if (!found.entry.isEmpty()) running.text = found.entry;
+        if (!found.entryName.isEmpty()) running.text = found.entryName;
         m_pending.erase(m_pending.begin(), m_pending.begin() + static_cast<std::ptrdiff_t>(i) + 1);
         break;
     }
@@ -158,37 +159,38 @@ void FaultHistory::recordChanges(const trace::Record& record) {
     if (running == m_running.end()) return;
     const auto* disk = trace::as<trace::DiskChanged>(record);
     if (disk && isFatal(disk->state) && !changes.empty() && running->second.kind != Kind::Undo)
-        m_faultyDisks.insert_or_assign(record.node, FaultyDisk{running->second.click, m_state.processOf(record.node)});
+        m_faultyDisks.insert_or_assign(record.node,
+                                       FaultyDisk{running->second.clickId, m_state.processSnapshot(record.node)});
     for (const FaultSnapshot& change : changes)
         push(running->second, change);
 }
 
-/// Adds the crash to the entry that injected the disk fault, so that undoing that entry also restarts the process.
-/// Undoing a separate entry would restart the process with the faulty disk, and it would crash again.
+/// Adds the crash to the entry that injected the disk fault, so that one undo repairs the disk and restarts the
+/// process. With a separate entry, the process would restart on the faulty disk and crash again.
 void FaultHistory::recordDiskCrash(NodeId node) {
     const auto faulty = m_faultyDisks.find(node);
     if (faulty == m_faultyDisks.end()) return;
-    const auto entry = std::ranges::find(m_undoStack, faulty->second.click, &Entry::click);
-    if (entry != m_undoStack.end()) add(*entry, faulty->second.process);
+    const auto entry = std::ranges::find(m_undoStack, faulty->second.clickId, &Entry::clickId);
+    if (entry != m_undoStack.end()) add(*entry, faulty->second.processState);
 }
 
 void FaultHistory::renameClient(const std::string& from, const std::string& to) {
     m_state.renameClient(from, to);
     for (auto* entries : {&m_undoStack, &m_redoStack})
         for (Entry& entry : *entries)
-            for (FaultSnapshot& fault : entry.before)
+            for (FaultSnapshot& fault : entry.previousStates)
                 app::renameClient(fault, from, to);
 }
 
 void FaultHistory::add(Entry& entry, const FaultSnapshot& change) {
-    if (std::ranges::find(entry.before, change.target, &FaultSnapshot::target) == entry.before.end())
-        entry.before.push_back(change);
+    if (std::ranges::find(entry.previousStates, change.target, &FaultSnapshot::target) == entry.previousStates.end())
+        entry.previousStates.push_back(change);
 }
 
-void FaultHistory::push(const Running& running, const FaultSnapshot& change) {
+void FaultHistory::push(const RunningCommand& running, const FaultSnapshot& change) {
     auto& stack = running.kind == Kind::Undo ? m_redoStack : m_undoStack;
-    if (stack.empty() || stack.back().click != running.click) {
-        stack.push_back({running.click, running.text, {}});
+    if (stack.empty() || stack.back().clickId != running.clickId) {
+        stack.push_back({running.clickId, running.text, {}});
         if (running.kind == Kind::Do) m_redoStack.clear();
         if (stack.size() > MaxEntries) stack.pop_front();
     }

@@ -16,7 +16,7 @@
 namespace qs::app {
 
 /// Returns the command prefixed with the translated name of its action, such as "crash (kill leader)".
-QString commandLabel(const QString& command);
+QString labelForCommand(const QString& command);
 
 class FaultHistory : public QObject, public CommandSink, private Projection {
     Q_OBJECT
@@ -38,8 +38,8 @@ public:
     QString undoText() const { return canUndo() ? m_undoStack.back().text : QString(); }
     QString redoText() const { return canRedo() ? m_redoStack.back().text : QString(); }
     /// Returns true if undo() or redo() would kill a node's process.
-    bool undoKillsNode() const { return wouldKillNode(m_undoStack); }
-    bool redoKillsNode() const { return wouldKillNode(m_redoStack); }
+    bool undoWouldKillNode() const { return wouldKillNode(m_undoStack); }
+    bool redoWouldKillNode() const { return wouldKillNode(m_redoStack); }
 
 public slots:
     void undo();
@@ -52,28 +52,29 @@ private:
     enum class Kind { Do, Undo, Redo };
     /// The changes caused by one click.
     struct Entry {
-        quint64 click = 0;
+        quint64 clickId = 0;
         QString text;
-        std::vector<FaultSnapshot> before;  ///< The previous state of each changed target, in order of first change.
+        std::vector<FaultSnapshot>
+            previousStates;  ///< The previous state of each changed target, in order of first change.
     };
     /// A submitted command that has not appeared in the trace yet.
-    struct Pending {
+    struct PendingCommand {
         std::string text;
-        quint64 click = 0;
+        quint64 clickId = 0;
         Kind kind = Kind::Do;
-        QString entry;  ///< Undo and Redo only: the name of the entry being reverted.
+        QString entryName;  ///< Undo and Redo only: the name of the entry being reverted.
     };
     /// A command that is in the trace and may still have effects.
-    struct Running {
-        quint64 click = 0;
+    struct RunningCommand {
+        quint64 clickId = 0;
         Kind kind = Kind::Do;
         QString text;
     };
 
     /// The last command that injected a fatal disk fault on a node.
     struct FaultyDisk {
-        quint64 click = 0;
-        FaultSnapshot process;  ///< The state of the node's process at that time.
+        quint64 clickId = 0;
+        FaultSnapshot processState;  ///< The state of the node's process when the fault was injected.
     };
 
     void apply(const trace::Record& record) override;
@@ -87,19 +88,19 @@ private:
     static void add(Entry& entry, const FaultSnapshot& change);
     void revertLast(std::deque<Entry>& entries, Kind kind);
     bool wouldKillNode(const std::deque<Entry>& entries) const;
-    void push(const Running& running, const FaultSnapshot& change);
+    void push(const RunningCommand& running, const FaultSnapshot& change);
 
     CommandSink& m_sink;
     const RecordStore& m_records;
     const RequestTracker& m_requests;
     std::uint64_t m_recordsRead = 0;
     quint64 m_clicks = 0;
-    std::deque<Pending> m_pending;
+    std::deque<PendingCommand> m_pending;
     /// The user's most recent commands in the trace (at most MaxRunningCommands), keyed by the seq of their
     /// CommandIssued records.
-    std::map<std::uint64_t, Running> m_running;
+    std::map<std::uint64_t, RunningCommand> m_running;
     FaultState m_state;
-    /// Set between the two records with which a `name` command transfers a client's faults.
+    /// A client's new name while a `name` command is moving its faults, which takes two records. Otherwise empty.
     std::string m_newName;
     /// For each node, the seq of the last command that armed a crash on disk access.
     std::map<NodeId, std::uint64_t> m_diskCrashCommands;

@@ -54,7 +54,7 @@ FaultPalette::FaultPalette(const TraceIndex& index, const ViewState& view, Comma
                                {{tr("process crash"), "kill"}, {tr("power loss (silent)"), "poweroff"}})),
       m_slowKind(makeComboBox(u"faultSlow"_s, tr("Slowdown type"),
                               {{tr("delay messages on a link"), "delay"},
-                               {tr("clog a link temporarily"), "clog"},
+                               {tr("stall a link temporarily"), "clog"},
                                {tr("slow down a node"), "slow"}})),
       m_time(named(new QLineEdit(u"200ms"_s, this), u"faultTime"_s)),
       m_distribution(
@@ -84,7 +84,7 @@ FaultPalette::FaultPalette(const TraceIndex& index, const ViewState& view, Comma
     m_form->setVerticalSpacing(8);
     vbox(this, NoMargins, {makeTools(), m_form, m_preview, m_apply, makeShapeButtons()})->setSpacing(8);
     connect(m_apply, &QPushButton::clicked, this, &FaultPalette::apply);
-    connect(&m_view, &ViewState::changed, this, &FaultPalette::syncSelection);
+    connect(&m_view, &ViewState::selectionChanged, this, &FaultPalette::syncSelection);
     selectTool(FaultTool::Cut);
     refreshShapes();
 }
@@ -97,7 +97,8 @@ QWidget* FaultPalette::makeTools() {
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setSpacing(8);
     const QList<QToolButton*> tools{
-        addTool(FaultTool::Cut, Icon::Partition, tr("Cut"), tr("Cut a link. Messages are queued until it heals.")),
+        addTool(FaultTool::Cut, Icon::Partition, tr("Cut"),
+                tr("Cut a link. Messages are queued until the link heals.")),
         addTool(FaultTool::Crash, Icon::Fault, tr("Crash"), tr("Crash a node")),
         addTool(FaultTool::Freeze, Icon::Freeze, tr("Freeze"), tr("Freeze a node. Its connections stay open.")),
         addTool(FaultTool::Slow, Icon::Slow, tr("Slow"), tr("Delay messages or slow down a node")),
@@ -111,7 +112,7 @@ QWidget* FaultPalette::makeTools() {
 }
 
 QToolButton* FaultPalette::addTool(FaultTool tool, Icon icon, const QString& name, const QString& toolTipText) {
-    auto* button = toolButton(u"faultTool"_s, name, toolTipText, this);
+    auto* button = makeToolButton(u"faultTool"_s, name, toolTipText, this);
     button->setIcon(lineIcon(icon));
     button->setIconSize({20, 20});
     button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
@@ -138,7 +139,7 @@ QComboBox* FaultPalette::makeNodeComboBox(const QString& name, const QString& ac
     box->setInsertPolicy(QComboBox::NoInsert);
     box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     box->setToolTip(tr("Enter node IDs separated by commas, or select from the list"));
-    const bool isPaxos = m_index.setting().protocol == Protocol::Paxos;
+    const bool isPaxos = m_index.settings().protocol == Protocol::Paxos;
     if (isPaxos) {
         box->addItem(tr("proposers"), u"proposers"_s);
         box->addItem(tr("acceptors"), u"acceptors"_s);
@@ -153,8 +154,8 @@ QComboBox* FaultPalette::makeNodeComboBox(const QString& name, const QString& ac
     }
     box->addItem(tr("all"), u"all"_s);
     for (const auto& [id, node] : m_index.nodes())
-        box->addItem(nameOf(id, m_index.tables()), nameOf(id, m_index.tables()));
-    const QString firstNode = nameOf(m_index.nodes().begin()->first, m_index.tables());
+        box->addItem(nodeDisplayName(id, m_index.tables()), nodeDisplayName(id, m_index.tables()));
+    const QString firstNode = nodeDisplayName(m_index.nodes().begin()->first, m_index.tables());
     setNodes(box, !isPaxos ? first : first == u"leader" ? firstNode : u"all"_s);
     connect(box, &QComboBox::currentTextChanged, this, &FaultPalette::refresh);
     connect(box->lineEdit(), &QLineEdit::returnPressed, this, &FaultPalette::apply);
@@ -232,11 +233,10 @@ void FaultPalette::updateVisibleRows() {
     set(m_perMille, m_tool == FaultTool::Clock && !skew);
 }
 
-/// Fills in the selected replica as the target node and as the sender of the link. Skips fields that the user is
-/// editing.
+/// Uses the selected replica as the target node and as the source of the link. Skips fields that the user is editing.
 void FaultPalette::syncSelection() {
     const NodeId node = m_view.selectedNode();
-    const QString number = node ? nameOf(node, m_index.tables()) : QString();
+    const QString number = node ? nodeDisplayName(node, m_index.tables()) : QString();
     if (!node || nodeSelectorOf(m_nodes) == number) return;
     if (!m_nodes->lineEdit()->hasFocus()) setNodes(m_nodes, number);
     if (m_from->lineEdit()->hasFocus() || m_to->lineEdit()->hasFocus()) return;
@@ -294,7 +294,7 @@ QGridLayout* FaultPalette::makeShapeButtons() {
     auto* grid = new QGridLayout;
     grid->setSpacing(8);
     for (const NetworkShape shape : NetworkShapes) {
-        auto* button = toolButton(u"networkShape"_s, shapeName(shape), {}, this);
+        auto* button = makeToolButton(u"networkShape"_s, shapeName(shape), {}, this);
         button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
         button->setAccessibleDescription(shapeDescription(shape));
         // The first two shapes have long names and share a row. The other three share the next row.
@@ -306,7 +306,7 @@ QGridLayout* FaultPalette::makeShapeButtons() {
         }
         m_shapes.append(button);
         connect(button, &QToolButton::clicked, this, [this, shape] {
-            const ShapePlan plan = planShape(shape, m_index, m_sink);
+            const NetworkShapePlan plan = planNetworkShape(shape, m_index, m_sink);
             if (!plan.commands.empty()) m_sink.submitAll(plan.commands);
         });
     }
@@ -320,7 +320,7 @@ void FaultPalette::refreshNow() {
 
 void FaultPalette::refreshShapes() {
     for (std::size_t i = 0; i < NetworkShapes.size(); ++i) {
-        const ShapePlan plan = planShape(NetworkShapes[i], m_index, m_sink);
+        const NetworkShapePlan plan = planNetworkShape(NetworkShapes[i], m_index, m_sink);
         QStringList lines{shapeDescription(NetworkShapes[i])};
         for (const command::Command& each : plan.commands)
             lines.append(commandText(each));

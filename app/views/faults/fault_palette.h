@@ -30,7 +30,7 @@ public:
     FaultPalette(const TraceIndex& index, const ViewState& view, CommandSink& sink, QWidget* parent = nullptr);
 
     void selectTool(FaultTool tool);
-    /// Enables the selected fault and each shape if it is available at the displayed time.
+    /// Enables or disables the selected tool and the shape buttons, based on the state at the displayed time.
     void refreshNow();
 
 private:
@@ -59,8 +59,8 @@ private:
     QComboBox* m_to;
     QCheckBox* m_bothWays;
     QComboBox* m_crashKind;     ///< Crash tool: process crash or power loss.
-    QComboBox* m_slowKind;      ///< Slow tool: whether to delay a link, clog a link or slow down a replica.
-    QLineEdit* m_time;          ///< Slow tool: the added delay, or the duration of a clog.
+    QComboBox* m_slowKind;      ///< Slow tool: whether to delay a link, stall a link or slow down a replica.
+    QLineEdit* m_time;          ///< Slow tool: the added delay, or the duration of a stall.
     QComboBox* m_distribution;  ///< Slow tool: the distribution of the delay.
     QComboBox* m_disk;
     QSpinBox* m_factor;  ///< Disk tool: the slowdown factor for syncs.

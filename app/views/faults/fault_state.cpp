@@ -22,29 +22,28 @@ command::DiskFault diskCommand(NodeId node, const trace::DiskChanged& disk) {
             case trace::DiskState::Failing:
                 return Disk::Failing;
             case trace::DiskState::Lying:
-                return Disk::Lying;
+                return Disk::IgnoresFsync;
             case trace::DiskState::Slow:
                 return Disk::Slow;
             case trace::DiskState::Held:
                 return Disk::Hold;
             case trace::DiskState::NoFiles:
-                return Disk::NoFiles;
+                return Disk::NoFileDescriptors;
             case trace::DiskState::Short:
-                return Disk::Short;
+                return Disk::ShortWrites;
         }
         return Disk::Ok;
     }();
     return {command::selectNode(node), kind, kind == Disk::Slow ? disk.factor : 0, {}};
 }
 
-/// Replaces the end time of a clog with its remaining duration.
+/// If `fault` is a Clog command, replaces its end time with the remaining duration.
 command::Command withTimeLeft(command::Command fault, VirtualTime now) {
-    if (auto* clog = std::get_if<command::Clog>(&fault)) clog->time = std::max(clog->time - now, VirtualTime{});
+    if (auto* clog = std::get_if<command::Clog>(&fault)) clog->duration = std::max(clog->duration - now, VirtualTime{});
     return fault;
 }
 
-/// If `existing` is the same command as `added` for the opposite direction of a link, makes it bidirectional and
-/// returns true.
+/// Merges two commands that differ only in link direction by making `existing` bidirectional. Returns true on success.
 template <class L>
 bool mergeLinkCommand(const command::Command& added, command::Command& existing) {
     const auto* forward = std::get_if<L>(&added);
@@ -55,7 +54,7 @@ bool mergeLinkCommand(const command::Command& added, command::Command& existing)
     return true;
 }
 
-/// If `existing` is the same command as `added` for another node, extends it to both nodes and returns true.
+/// Merges two commands for the same client by adding the nodes of `added` to `existing`. Returns true on success.
 template <class C>
 bool mergeClientCommand(const command::Command& added, command::Command& existing) {
     const auto* one = std::get_if<C>(&added);
@@ -72,7 +71,7 @@ bool mergeCommand(const command::Command& added, command::Command& existing) {
 }
 
 bool isDiskTarget(const FaultTarget& target, NodeId node) {
-    return (target.kind == Kind::Disk || target.kind == Kind::DiskCrash) && target.from == node;
+    return (target.kind == Kind::Disk || target.kind == Kind::DiskCrash) && target.node == node;
 }
 
 /// Returns true if `state` describes a crashed client, which no command can restart.
@@ -88,9 +87,10 @@ bool isAlive(const command::Command& process) {
 /// Appends the commands that move a process from state `now` to state `wanted`.
 void appendTransition(const command::Command& now, const command::Command& wanted, NodeId node,
                       std::vector<command::Command>& out) {
-    const command::Selection only = command::selectNode(node);
+    const command::NodeSelection only = command::selectNode(node);
     if (!isAlive(wanted)) {
-        if (!isAlive(now)) out.push_back(command::Restart{only});  // it crashed in a different way
+        // Restart first, because the node went down in a different way.
+        if (!isAlive(now)) out.push_back(command::Restart{only});
         out.push_back(wanted);
         return;
     }
@@ -105,7 +105,7 @@ void appendTransition(const command::Command& now, const command::Command& wante
 }  // namespace
 
 void FaultState::onNode(const trace::Record& r, Changes& out) const {
-    const command::Selection node = command::selectNode(r.node);
+    const command::NodeSelection node = command::selectNode(r.node);
     const command::DiskFault diskOk{node, command::DiskFault::Kind::Ok, 0, {}};
     const auto process = [&](command::Command fault) {
         out.push_back({{Kind::Process, r.node}, {std::move(fault), command::Restart{node}}});
@@ -184,8 +184,8 @@ void FaultState::onClientLink(const trace::ClientLinkChanged& changed, const tra
     const std::string& name = tables.text(changed.client);
     const NodeSet cut{changed.cutFrom};
     for (const auto& [target, fault] : m_faults) {
-        if (target.kind != Kind::ClientCut || target.detail != name || cut.contains(target.from)) continue;
-        const command::HealClient healed{name, command::selectNode(target.from)};
+        if (target.kind != Kind::ClientCut || target.qualifier != name || cut.contains(target.node)) continue;
+        const command::HealClient healed{name, command::selectNode(target.node)};
         out.push_back({target, {healed, healed}});
     }
     for (const NodeId node : cut.nodes())
@@ -196,25 +196,25 @@ void FaultState::onClientLink(const trace::ClientLinkChanged& changed, const tra
                    {command::DelayClient{name, changed.delay}, command::DelayClient{name, {}}}});
 }
 
-command::Command FaultState::at(const FaultTarget& target, const command::Command& none) const {
+command::Command FaultState::currentFault(const FaultTarget& target, const command::Command& none) const {
     const auto it = m_faults.find(target);
     return withTimeLeft(it == m_faults.end() ? none : it->second, m_now);
 }
 
-FaultSnapshot FaultState::processOf(NodeId node) const {
+FaultSnapshot FaultState::processSnapshot(NodeId node) const {
     const FaultTarget target{Kind::Process, node};
-    return {target, at(target, command::Restart{command::selectNode(node)})};
+    return {target, currentFault(target, command::Restart{command::selectNode(node)})};
 }
 
 void renameClient(FaultSnapshot& fault, const std::string& from, const std::string& to) {
     const bool isOfClient = fault.target.kind == Kind::ClientCut || fault.target.kind == Kind::ClientDelay;
-    if (!isOfClient || fault.target.detail != from) return;
-    fault.target.detail = to;
+    if (!isOfClient || fault.target.qualifier != from) return;
+    fault.target.qualifier = to;
     std::visit(
         [&](auto& command) {
             if constexpr (requires { command.client = to; }) command.client = to;
         },
-        fault.fault);
+        fault.restoreCommand);
 }
 
 void FaultState::renameClient(const std::string& from, const std::string& to) {
@@ -223,7 +223,7 @@ void FaultState::renameClient(const std::string& from, const std::string& to) {
         for (const auto& [target, fault] : *known) {
             FaultSnapshot each{target, fault};
             app::renameClient(each, from, to);
-            renamed.insert_or_assign(each.target, each.fault);
+            renamed.insert_or_assign(each.target, each.restoreCommand);
         }
         *known = std::move(renamed);
     }
@@ -252,10 +252,10 @@ std::vector<FaultSnapshot> FaultState::apply(const trace::Record& r, const trace
     std::vector<FaultSnapshot> out;
     for (auto& [target, change] : changes) {
         m_assumed.erase(target);
-        command::Command before = at(target, change.none);
-        if (before != withTimeLeft(change.fault, m_now) && !isDeadClient(change.fault))
+        command::Command before = currentFault(target, change.clearCommand);
+        if (before != withTimeLeft(change.injectCommand, m_now) && !isDeadClient(change.injectCommand))
             out.push_back({target, std::move(before)});
-        m_faults.insert_or_assign(target, std::move(change.fault));
+        m_faults.insert_or_assign(target, std::move(change.injectCommand));
     }
     return out;
 }
@@ -272,7 +272,7 @@ void FaultState::restoreDisk(NodeId node, const std::vector<FaultSnapshot>& want
             if (isDiskTarget(target, node)) now.insert_or_assign(target, fault);
     auto then = now;
     for (const FaultSnapshot& each : wanted)
-        if (isDiskTarget(each.target, node)) then.insert_or_assign(each.target, each.fault);
+        if (isDiskTarget(each.target, node)) then.insert_or_assign(each.target, each.restoreCommand);
     const bool ends =
         std::ranges::any_of(now, [&](const auto& each) { return each.second != none && then[each.first] == none; });
     if (ends) out.push_back(none);
@@ -283,20 +283,20 @@ void FaultState::restoreDisk(NodeId node, const std::vector<FaultSnapshot>& want
     }
 }
 
-std::vector<command::Command> FaultState::restore(const std::vector<FaultSnapshot>& wanted) {
+std::vector<command::Command> FaultState::planRestore(const std::vector<FaultSnapshot>& wanted) {
     Commands out;
-    Commands starts;         // these go after every command that could affect startup
+    Commands starts;         // restarts run after every command that could affect startup
     Commands crashes;        // a disk crash can be armed only on a running process
     std::set<NodeId> disks;  // nodes whose disks are restored
     for (auto it = wanted.rbegin(); it != wanted.rend(); ++it) {
         const auto& [target, fault] = *it;
         const auto assumed = m_assumed.find(target);
-        const command::Command now = assumed == m_assumed.end() ? at(target, fault) : assumed->second;
-        if (now == fault || isDeadClient(at(target, fault))) continue;
+        const command::Command now = assumed == m_assumed.end() ? currentFault(target, fault) : assumed->second;
+        if (now == fault || isDeadClient(currentFault(target, fault))) continue;
         if (target.kind == Kind::Process) {
-            appendTransition(now, fault, target.from, isAlive(now) ? out : starts);
-        } else if (isDiskTarget(target, target.from)) {
-            if (disks.insert(target.from).second) restoreDisk(target.from, wanted, out, crashes);
+            appendTransition(now, fault, target.node, isAlive(now) ? out : starts);
+        } else if (isDiskTarget(target, target.node)) {
+            if (disks.insert(target.node).second) restoreDisk(target.node, wanted, out, crashes);
         } else if (out.empty() || !mergeCommand(fault, out.back())) {
             out.push_back(fault);
         }

@@ -32,23 +32,23 @@ struct FaultTarget {
         ClientDelay
     };
     Kind kind = Kind::Process;
-    NodeId from;     ///< The node, or the sender of a link. Null for Client and ClientDelay.
-    NodeId to = {};  ///< The receiver of a link. Null if the target is a node or client.
-    /// For Hold, the text of the `hold` command. For Disk, the fault's name from trace::toString(). For Client,
-    /// ClientCut and ClientDelay, the client's name.
-    std::string detail = {};
+    NodeId node;           ///< The node, or the sender of a link. Null for Client and ClientDelay.
+    NodeId receiver = {};  ///< The receiver of a link. Null if the target is a node or client.
+    /// Distinguishes targets of the same kind: the command text for Hold, the fault name for Disk, and the client name
+    /// for Client, ClientCut and ClientDelay.
+    std::string qualifier = {};
     auto operator<=>(const FaultTarget&) const = default;
 };
 
 /// The earlier state of a target, which is either a fault or the absence of one.
 struct FaultSnapshot {
     FaultTarget target;
-    /// The command that restores this state. For Clog, its time is the remaining duration. For Process, it is Restart
-    /// (running), Freeze, Kill or PowerOff. For Client, it is Thaw (running) or Freeze.
-    command::Command fault;
+    /// The command that restores this state. A Clog command holds the remaining duration. A Process target uses Restart
+    /// (running), Freeze, Kill or PowerOff. A Client target uses Thaw (running) or Freeze.
+    command::Command restoreCommand;
 };
 
-/// Changes the client that the fault refers to from `from` to `to`. Other faults are left unchanged.
+/// Renames the snapshot's client from `from` to `to`. Does nothing if the snapshot does not refer to that client.
 void renameClient(FaultSnapshot& fault, const std::string& from, const std::string& to);
 
 class FaultState {
@@ -59,19 +59,19 @@ public:
     /// Moves the faults of a client to its new name.
     void renameClient(const std::string& from, const std::string& to);
     /// Returns the current state of the node's process.
-    FaultSnapshot processOf(NodeId node) const;
+    FaultSnapshot processSnapshot(NodeId node) const;
     /// Returns the commands that restore the given snapshots, in a valid execution order. Targets that are already in
-    /// the wanted state are skipped. Each target is then assumed to be restored until a record reports its actual
+    /// the requested state are skipped. Each target is then assumed to be restored until a record reports its actual
     /// state.
-    std::vector<command::Command> restore(const std::vector<FaultSnapshot>& wanted);
+    std::vector<command::Command> planRestore(const std::vector<FaultSnapshot>& wanted);
 
 private:
     using Commands = std::vector<command::Command>;
 
     /// The command that injects a fault, and the command that clears the same target.
     struct Fault {
-        command::Command fault;
-        command::Command none;
+        command::Command injectCommand;
+        command::Command clearCommand;
     };
     using Changes = std::vector<std::pair<FaultTarget, Fault>>;
 
@@ -81,12 +81,13 @@ private:
     void onClientLink(const trace::ClientLinkChanged& changed, const trace::Tables& tables, Changes& out) const;
     void restoreDisk(NodeId node, const std::vector<FaultSnapshot>& wanted, Commands& out, Commands& crashes) const;
     /// Returns the target's current fault, or `none` if the trace has no record of the target.
-    command::Command at(const FaultTarget& target, const command::Command& none) const;
+    command::Command currentFault(const FaultTarget& target, const command::Command& none) const;
 
-    std::map<FaultTarget, command::Command> m_faults;  ///< For Clog, the time is when the clog ends.
-    /// States requested by restore() that no record has confirmed yet.
+    /// The current fault of each target. A Clog command holds the end time of the stall.
+    std::map<FaultTarget, command::Command> m_faults;
+    /// States requested by planRestore() that no record has confirmed yet.
     std::map<FaultTarget, command::Command> m_assumed;
-    /// A command that arms a crash on disk access. The Noted records that it causes identify the nodes.
+    /// The current command, if it may arm a crash on disk access. Its Notice records identify the affected nodes.
     std::optional<command::DiskFault> m_diskCrashCommand;
     std::uint64_t m_diskCrashSeq = 0;
     VirtualTime m_now;

@@ -1,16 +1,16 @@
 #include "app/views/faults/faults_panel.h"
 
 #include "app/ui/widgets/builders.h"
+#include "app/views/faults/active_fault_list.h"
 #include "app/views/faults/fault_palette.h"
-#include "app/views/faults/fault_panel.h"
 
 namespace qs::app {
 
-FaultsPanel::FaultsPanel(const Context& context, QWidget* parent)
+FaultsPanel::FaultsPanel(const ViewContext& context, QWidget* parent)
     : StableScrollArea(parent),
       m_index(context.run.index),
-      m_palette(new FaultPalette(context.run.index, context.run.state, context.sink)),
-      m_active(new FaultPanel(context.sink)) {
+      m_palette(new FaultPalette(context.run.index, context.run.viewState, context.sink)),
+      m_active(new ActiveFaultList(context.sink)) {
     auto* both = new QWidget;
     vbox(both, panelMargins(), {m_active, m_palette, Spacer{}})->setSpacing(16);
     setWidget(both);
@@ -21,7 +21,7 @@ FaultsPanel::FaultsPanel(const Context& context, QWidget* parent)
     connect(&m_index, &TraceIndex::cursorChanged, this, refresh);
     const auto refreshTrigger = [this, &live = context.live] { m_active->setArmedTrigger(live.armedTrigger()); };
     connect(&context.live, &LiveStatus::armedTriggerChanged, m_active, refreshTrigger);
-    connect(m_active, &FaultPanel::disarmRequested, &context.live, &LiveStatus::disarmRequested);
+    connect(m_active, &ActiveFaultList::disarmRequested, &context.live, &LiveStatus::disarmRequested);
     refreshTrigger();
     refreshNow();
 }

@@ -1,18 +1,18 @@
 // The Faults panel. It combines the list of active and armed faults with the fault injection tools.
 #pragma once
 
-#include "app/model/run/context.h"
+#include "app/model/run/view_context.h"
 #include "app/ui/widgets/stable_scroll_area.h"
 
 namespace qs::app {
 
 class FaultPalette;
-class FaultPanel;
+class ActiveFaultList;
 
 class FaultsPanel : public StableScrollArea {
     Q_OBJECT
 public:
-    explicit FaultsPanel(const Context& context, QWidget* parent = nullptr);
+    explicit FaultsPanel(const ViewContext& context, QWidget* parent = nullptr);
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -22,7 +22,7 @@ private:
 
     const TraceIndex& m_index;
     FaultPalette* m_palette;
-    FaultPanel* m_active;
+    ActiveFaultList* m_active;
 };
 
 }  // namespace qs::app

@@ -12,7 +12,7 @@ class Shapes {
 
 using command::NodeSelector;
 
-command::Cut cutBetween(const command::Selection& a, const command::Selection& b) {
+command::Cut cutBetween(const command::NodeSelection& a, const command::NodeSelection& b) {
     return {a, b, true};
 }
 
@@ -48,8 +48,8 @@ std::vector<command::Command> bridge(const std::vector<NodeId>& nodes) {
 
 }  // namespace
 
-command::Selection selectionOf(const std::vector<NodeId>& nodes) {
-    command::Selection out;
+command::NodeSelection selectionOf(const std::vector<NodeId>& nodes) {
+    command::NodeSelection out;
     for (const NodeId node : nodes)
         out.set.push_back(NodeSelector::of(node));
     return out;
@@ -79,7 +79,7 @@ QString shapeDescription(NetworkShape shape) {
             return Shapes::tr(
                 "A minority is partitioned from the majority. The leader, if any, is on the minority side.");
         case NetworkShape::Bridge:
-            return Shapes::tr("Two halves cannot reach each other, but one bridge node can reach both.");
+            return Shapes::tr("The two halves cannot reach each other, but a bridge node can reach both.");
         case NetworkShape::Ring:
             return Shapes::tr("Each node can reach only its two neighbors.");
         case NetworkShape::Chain:
@@ -88,7 +88,7 @@ QString shapeDescription(NetworkShape shape) {
     return {};
 }
 
-ShapePlan planShape(NetworkShape shape, const TraceIndex& index, const CommandSink& sink) {
+NetworkShapePlan planNetworkShape(NetworkShape shape, const TraceIndex& index, const CommandSink& sink) {
     const std::vector<NodeId> nodes = nodesOf(index);
     const std::size_t n = nodes.size();
     const std::size_t minNodes = shape == NetworkShape::Ring                                     ? 4
@@ -96,8 +96,8 @@ ShapePlan planShape(NetworkShape shape, const TraceIndex& index, const CommandSi
                                                                                                  : 2;
     if (n < minNodes) return {{}, Shapes::tr("Requires at least %n node(s).", nullptr, static_cast<int>(minNodes))};
     if (shape == NetworkShape::IsolatedLeader && !index.leader()) return {{}, Shapes::tr("There is no leader.")};
-    ShapePlan out;
-    const command::Selection all{NodeSelector::all()};
+    NetworkShapePlan out;
+    const command::NodeSelection all{NodeSelector::all()};
     if (!index.cuts().empty()) out.commands.emplace_back(command::Heal{all, all, true});
     const auto add = [&](std::vector<command::Command> cuts) {
         out.commands.insert(out.commands.end(), cuts.begin(), cuts.end());
@@ -120,19 +120,19 @@ ShapePlan planShape(NetworkShape shape, const TraceIndex& index, const CommandSi
             break;
     }
     const QString refusal = sink.disabledReason(out.commands.front());
-    return refusal.isEmpty() ? out : ShapePlan{{}, refusal};
+    return refusal.isEmpty() ? out : NetworkShapePlan{{}, refusal};
 }
 
-std::optional<DetectedShape> detectShape(const TraceIndex& index) {
+std::optional<DetectedNetworkShape> detectRingOrChain(const TraceIndex& index) {
     const std::vector<NodeId> nodes = nodesOf(index);
     const std::size_t n = nodes.size();
-    const auto find = [&](NetworkShape shape) -> std::optional<DetectedShape> {
-        DetectedShape out{shape, 0};
+    const auto find = [&](NetworkShape shape) -> std::optional<DetectedNetworkShape> {
+        DetectedNetworkShape out{shape, 0};
         for (std::size_t i = 0; i < n; ++i)
             for (std::size_t j = i + 1; j < n; ++j) {
-                const int cuts = index.linkCut(nodes[i], nodes[j]) + index.linkCut(nodes[j], nodes[i]);
+                const int cuts = index.isLinkCut(nodes[i], nodes[j]) + index.isLinkCut(nodes[j], nodes[i]);
                 if (areNeighbors(shape, i, j, n)) {
-                    out.extraCuts += cuts > 0 ? 1 : 0;
+                    out.extraCutCount += cuts > 0 ? 1 : 0;
                 } else if (cuts < 2) {
                     return {};
                 }

@@ -16,23 +16,23 @@ enum class NetworkShape { IsolatedLeader, Partition, Bridge, Ring, Chain };
 inline constexpr std::array NetworkShapes{NetworkShape::IsolatedLeader, NetworkShape::Partition, NetworkShape::Bridge,
                                           NetworkShape::Ring, NetworkShape::Chain};
 
-command::Selection selectionOf(const std::vector<NodeId>& nodes);
+command::NodeSelection selectionOf(const std::vector<NodeId>& nodes);
 
 QString shapeName(NetworkShape shape);
 QString shapeDescription(NetworkShape shape);  ///< Returns a one-sentence description.
 
-struct ShapePlan {
+struct NetworkShapePlan {
     /// The commands that create the shape. Empty if the shape is unavailable.
     std::vector<command::Command> commands;
     QString disabledReason;  ///< Why the shape is unavailable.
 };
 /// Returns the commands for `shape`. `sink` decides whether the backend can currently run them.
-ShapePlan planShape(NetworkShape shape, const TraceIndex& index, const CommandSink& sink);
-struct DetectedShape {
+NetworkShapePlan planNetworkShape(NetworkShape shape, const TraceIndex& index, const CommandSink& sink);
+struct DetectedNetworkShape {
     NetworkShape shape = NetworkShape::Ring;
-    int extraCuts = 0;  ///< Number of additional links that are cut in one or both directions.
+    int extraCutCount = 0;  ///< Number of additional links that are cut in one or both directions.
 };
 /// Returns the ring or chain that the cut links form, or nullopt if they form neither.
-std::optional<DetectedShape> detectShape(const TraceIndex& index);
+std::optional<DetectedNetworkShape> detectRingOrChain(const TraceIndex& index);
 
 }  // namespace qs::app

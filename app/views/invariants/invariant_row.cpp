@@ -40,8 +40,8 @@ QString stateText(InvariantState state) {
 }
 
 QString checkCountText(const trace::CheckerStatus& status) {
-    if (status.premiseTrue == 0) return InvariantRow::tr("Nothing to check yet.");
-    return InvariantRow::tr("Checks so far: %1.").arg(status.premiseTrue);
+    if (status.exercisedCount == 0) return InvariantRow::tr("Nothing to check yet.");
+    return InvariantRow::tr("Checks so far: %1.").arg(status.exercisedCount);
 }
 
 /// Translates the name or description of an invariant. `literal` must be a string literal from trace::CheckerStatus.
@@ -52,11 +52,11 @@ QString translateInvariant(std::string_view literal) {
 }  // namespace
 
 InvariantState invariantState(const trace::CheckerStatus& status) {
-    if (status.violations > 0) return InvariantState::Violated;
-    return status.premiseTrue > 0 ? InvariantState::Holds : InvariantState::NotExercised;
+    if (status.violationCount > 0) return InvariantState::Violated;
+    return status.exercisedCount > 0 ? InvariantState::Holds : InvariantState::NotExercised;
 }
 
-/// A disc with a check mark if the invariant holds, with a cross if it is violated, and otherwise empty.
+/// A status disc: a check mark if the invariant holds, a cross if it is violated, and empty if it is untested.
 class InvariantIcon : public QWidget {
 public:
     explicit InvariantIcon(QWidget* parent) : QWidget(parent) { setFixedSize(18, 18); }
@@ -108,7 +108,7 @@ InvariantRow::InvariantRow(QWidget* parent)
     textColumn->setSpacing(2);
     hbox(this, NoMargins, {{m_icon, 0, Qt::AlignTop}, {textColumn, 1}})->setSpacing(8);
     connect(m_jump, &QPushButton::clicked, this, [this] {
-        if (m_violation) emit jumpRequested(m_violation->record);
+        if (m_violation) emit jumpRequested(m_violation->recordSeq);
     });
     refresh();
 }
@@ -138,7 +138,7 @@ void InvariantRow::refresh() {
     m_stateLabel->setText(stateText(state()));
     QPalette colored = palette();
     colored.setColor(QPalette::WindowText,
-                     state() == InvariantState::NotExercised ? m_theme.muted : stateColor(state(), m_theme));
+                     state() == InvariantState::NotExercised ? m_theme.mutedText : stateColor(state(), m_theme));
     m_stateLabel->setPalette(colored);
     const QString description = tr("%1 %2").arg(translateInvariant(m_status.description), checkCountText(m_status));
     const QString sentence = m_violation ? translated(m_violation->text) : description;
@@ -150,9 +150,9 @@ void InvariantRow::refresh() {
     setAccessibleDescription(sentence);
     const QString counts = tr("%1. Evaluated: %2, applicable: %3, violated: %4")
                                .arg(QString::fromUtf8(m_status.id))
-                               .arg(m_status.evaluated)
-                               .arg(m_status.premiseTrue)
-                               .arg(m_status.violations);
+                               .arg(m_status.evaluationCount)
+                               .arg(m_status.exercisedCount)
+                               .arg(m_status.violationCount);
     setToolTip(description + u"\n\n"_s + counts);
 }
 

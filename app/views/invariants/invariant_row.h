@@ -25,7 +25,7 @@ public:
     explicit InvariantRow(QWidget* parent = nullptr);
 
     void setStatus(const trace::CheckerStatus& status);
-    /// Marks the invariant as violated. Only the first violation is kept, because later ones may be its consequences.
+    /// Marks the invariant as violated. Only the first violation is kept, because later ones may just be side effects.
     void setViolation(const trace::Violation& violation);
     void setTheme(const Theme& theme);
     InvariantState state() const { return m_violation ? InvariantState::Violated : invariantState(m_status); }

@@ -16,7 +16,7 @@ InvariantsPanel::InvariantsPanel(QWidget* parent)
       m_summary(named(wrappingLabel(this), u"invariantSummary"_s)),
       m_scroll(new StableScrollArea(this)),
       m_empty(wrappingLabel(tr("Invariants appear here once the ensemble is running."), nullptr)),
-      m_untested(toolButton(u"invariantsUntested"_s, {}, {}, nullptr)),
+      m_untested(makeToolButton(u"invariantsUntested"_s, {}, {}, nullptr)),
       m_column(vbox(new QWidget, m_scroll->panelMargins(), {m_empty, m_untested, Spacer{}})) {
     m_summary->setContentsMargins(16, 0, 16, 8);
     m_summary->setTextFormat(Qt::RichText);
@@ -51,7 +51,7 @@ void InvariantsPanel::updateFromIndex() {
     const auto& violations = m_index->violations();
     addViolations({violations.begin() + static_cast<std::ptrdiff_t>(m_violationsRead), violations.end()});
     m_violationsRead = violations.size();
-    if (!m_index->checks().empty()) setChecks(m_index->checks());
+    if (!m_index->checkerStatuses().empty()) setCheckerStatuses(m_index->checkerStatuses());
 }
 
 void InvariantsPanel::showEvent(QShowEvent* event) {
@@ -63,7 +63,7 @@ void InvariantsPanel::positionRow(InvariantRow& row) {
     const bool untested = row.state() == InvariantState::NotExercised;
     const int fold = m_column->indexOf(m_untested);
     const int at = m_column->indexOf(&row);
-    // Ends up below the toggle, which moves up when the row is removed.
+    // Removing the row shifts the toggle up by one, so the row lands just below the toggle.
     if (untested && at < fold) m_column->insertWidget(fold, &row);
     if (!untested && at > fold) m_column->insertWidget(fold, &row);
     row.setVisible(!untested || m_untested->isChecked());
@@ -95,7 +95,7 @@ void InvariantsPanel::setViewingHistory(bool viewingHistory) {
     if (!m_rows.empty()) updateSummary();
 }
 
-void InvariantsPanel::setChecks(const std::vector<trace::CheckerStatus>& checks) {
+void InvariantsPanel::setCheckerStatuses(const std::vector<trace::CheckerStatus>& checks) {
     for (const trace::CheckerStatus& status : checks) {
         InvariantRow* row = rowOf(std::string(status.id));
         row->setStatus(status);
@@ -132,7 +132,7 @@ void InvariantsPanel::updateSummary() {
     const QString counts = parts.join(u" · "_s);
     m_summary->setText(m_viewingHistory ? tr("Entire run: %1").arg(counts) : counts);
     QPalette colored = palette();
-    colored.setColor(QPalette::WindowText, m_theme.muted);
+    colored.setColor(QPalette::WindowText, m_theme.mutedText);
     m_summary->setPalette(colored);
     m_summary->show();
     m_untested->setText(tr("%n not tested yet", nullptr, waiting));

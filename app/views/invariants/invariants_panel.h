@@ -26,12 +26,12 @@ public:
 
     /// Shows the invariants and violations in `index`, and keeps them up to date.
     void setTraceIndex(const TraceIndex& index);
-    void setChecks(const std::vector<trace::CheckerStatus>& checks);
-    /// Marks each affected invariant as violated and moves it to the top. Its button jumps to the record of its first
+    void setCheckerStatuses(const std::vector<trace::CheckerStatus>& checks);
+    /// Marks each affected invariant as violated and moves its row to the top. The row's button jumps to the first
     /// violation.
     void addViolations(const std::vector<trace::Violation>& violations);
     void setTheme(const Theme& theme);
-    /// Sets whether the user is viewing history. The counts still cover the whole run, and the summary then says so.
+    /// Sets whether the user is viewing history. In that case the summary notes that its counts cover the whole run.
     void setViewingHistory(bool viewingHistory);
 
 signals:

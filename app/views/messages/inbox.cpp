@@ -26,7 +26,7 @@ bool carriesTxnAbout(const trace::MessageSent& message, const std::string& patte
 
 bool holdMatches(const trace::HoldChanged& hold, const InboxItem& item, const TraceIndex& index) {
     const std::string& path = index.tables().text(hold.path);
-    return hold.from == item.from && hold.to == item.node && (hold.anyKind || hold.kind == item.message.kind) &&
+    return hold.from == item.sender && hold.to == item.node && (hold.anyKind || hold.kind == item.message.kind) &&
            (hold.zxid == Zxid{} || hold.zxid == item.message.zxid()) &&
            (path.empty() || carriesTxnAbout(item.message, path, index));
 }
@@ -40,7 +40,7 @@ const trace::HoldChanged* holdOf(const InboxItem& item, const TraceIndex& index)
 
 command::MessageSelector selectorOf(const InboxItem& item) {
     command::MessageSelector out;
-    out.from = command::selectNode(item.from);
+    out.from = command::selectNode(item.sender);
     out.to = command::selectNode(item.node);
     out.kind = item.message.kind;
     return out;
@@ -65,35 +65,35 @@ command::MessageSelector uniqueSelector(const InboxItem& item, const TraceIndex&
     command::MessageSelector out = selectorByContent(item);
     const auto isIdentical = [&item](const auto& f) {
         const InFlightMessage& flight = f.second;
-        return f.first != item.sent && flight.from == item.from && flight.message.to == item.node &&
+        return f.first != item.sentSeq && flight.from == item.sender && flight.message.to == item.node &&
                flight.message.kind == item.message.kind && flight.message.zxid() == item.message.zxid();
     };
     // Messages without a zxid, such as forwarded requests, also repeat. Another copy of a repeated message may be in
     // flight by the time the command runs.
     const bool unique = out.zxid && !isRepeated(item.message.kind) &&
                         std::none_of(index.inFlightMessages().begin(), index.inFlightMessages().end(), isIdentical);
-    if (!unique) out.sentSeq = item.sent;
+    if (!unique) out.sentSeq = item.sentSeq;
     return out;
 }
 
-/// Returns a selector for the message in `item`, which is first in its connection's queue. If another connection on the
-/// same link holds a message of the same kind, the selector also names the item's MessageSent record.
+/// Returns a selector for the message in `item`, which is first in its connection's queue. If a message of the same
+/// kind is held on another connection of the same link, the selector also names the item's MessageSent record.
 command::MessageSelector queueHeadSelector(const InboxItem& item, const TraceIndex& index) {
     command::MessageSelector out = selectorOf(item);
     const bool isAmbiguous =
         std::any_of(index.inFlightMessages().begin(), index.inFlightMessages().end(), [&item](const auto& f) {
             const InFlightMessage& flight = f.second;
-            return flight.held && flight.from == item.from && flight.message.to == item.node &&
+            return flight.held && flight.from == item.sender && flight.message.to == item.node &&
                    flight.message.kind == item.message.kind && flight.message.connection != item.message.connection;
         });
-    if (isAmbiguous) out.sentSeq = item.sent;
+    if (isAmbiguous) out.sentSeq = item.sentSeq;
     return out;
 }
 
 QString outOfModelReason() {
     return Inbox::tr(
-        "Outside the fault model: a connection never drops or duplicates individual messages. Allow such faults above "
-        "first.");
+        "Outside the fault model: a connection never drops or duplicates individual messages. To do so anyway, select "
+        "\"Allow drops and duplicates\".");
 }
 
 QString messagesOnlyReason() {
@@ -104,16 +104,16 @@ QString messagesOnlyReason() {
 /// lane, identified by its seq.
 using Lane = std::tuple<NodeId, trace::Channel, std::uint64_t>;
 
-/// Returns true if a Paxos timer was canceled, which the trace does not record. This is inferred if the timer is
-/// overdue, or if a quorum has accepted the ballot whose messages it would resend.
+/// Returns true if a Paxos timer appears to be canceled. The trace does not record cancellations, so a timer counts as
+/// canceled if it is overdue or if a quorum has already accepted the ballot that it would resend.
 bool wasCancelled(TimerKind kind, const TimerState& timer, NodeId node, const TraceIndex& index) {
     if (kind != TimerKind::Retransmit && kind != TimerKind::Backoff && kind != TimerKind::Ask) return false;
     if (timer.due < index.now()) return true;
-    const PaxosState& paxos = index.shown().paxos();
+    const PaxosState& paxos = index.shownState().paxos();
     const PaxosNodeState& view = paxos.node(node);
     const auto ballot = paxos.ballots().find(view.ballot);
-    return kind == TimerKind::Retransmit && view.learned.index != 0 && ballot != paxos.ballots().end() &&
-           paxos.rules().isQuorum(ballot->second.accepted);
+    return kind == TimerKind::Retransmit && view.learnedValue.index != 0 && ballot != paxos.ballots().end() &&
+           paxos.rules().isQuorum(ballot->second.acceptedBy);
 }
 
 InboxItem::State stateOf(const InFlightMessage& flight, const InboxItem& item, bool first, const TraceIndex& index) {
@@ -122,7 +122,7 @@ InboxItem::State stateOf(const InFlightMessage& flight, const InboxItem& item, b
         if (index.node(item.node).frozen && flight.endAt <= index.now()) return ArrivedAtFrozenNode;
         return first ? InFlight : InFlightQueued;
     }
-    if (index.linkCut(item.from, item.node)) return Cut;
+    if (index.isLinkCut(item.sender, item.node)) return OnCutLink;
     return first ? Held : BehindHeld;
 }
 
@@ -135,10 +135,10 @@ std::vector<InboxItem> inboxOf(const TraceIndex& index, NodeId node, const ViewS
         if (flight.message.to != node) continue;
         InboxItem item;
         item.node = node;
-        item.sent = sent;
+        item.sentSeq = sent;
         item.message = flight.message;
-        item.from = flight.from;
-        item.due = flight.endAt;
+        item.sender = flight.from;
+        item.dueTime = flight.endAt;
         const trace::Channel channel = flight.message.channel;
         const std::uint64_t lane = channel == trace::Channel::Datagram ? sent : flight.message.connection;
         const bool first = begun.insert({flight.from, channel, lane}).second;
@@ -150,9 +150,9 @@ std::vector<InboxItem> inboxOf(const TraceIndex& index, NodeId node, const ViewS
         if (!isTimerActiveInRole(kind, self) || wasCancelled(kind, timer, node, index)) continue;
         InboxItem item;
         item.node = node;
-        item.timer = kind;
+        item.timerKind = kind;
         item.state = self.timersHeld ? InboxItem::State::TimerHeld : InboxItem::State::TimerRunning;
-        item.due = timer.due;
+        item.dueTime = timer.due;
         out.push_back(item);
     }
     return out;
@@ -166,18 +166,18 @@ InboxAction deliverAction(const InboxItem& item, const TraceIndex& index) {
         case Held:
             return {command::Deliver{queueHeadSelector(item, index)}};
         case InFlight:
-            return {deliverCommand(item.from, item.message, item.sent)};
+            return {deliverCommand(item.sender, item.message, item.sentSeq)};
         case ArrivedAtFrozenNode:
             return {{}, Inbox::tr("The message has arrived, but the frozen process cannot read it.")};
         case InFlightQueued:
         case BehindHeld:
             return {{}, Inbox::tr("Connections are FIFO. Deliver the earlier messages on this connection first.")};
-        case Cut:
+        case OnCutLink:
             return {{}, Inbox::tr("The link is cut. Heal it first.")};
         case TimerRunning:
         case TimerHeld:
             if (index.node(item.node).frozen) return {{}, Inbox::tr("The process is frozen.")};
-            return {command::FireTimer{item.timer, command::selectNode(item.node)}};
+            return {command::FireTimer{item.timerKind, command::selectNode(item.node)}};
     }
     return {};
 }
@@ -185,7 +185,7 @@ InboxAction deliverAction(const InboxItem& item, const TraceIndex& index) {
 InboxAction holdAction(const InboxItem& item) {
     using enum InboxItem::State;
     if (item.state == TimerRunning) return {command::HoldTimers{command::selectNode(item.node)}};
-    if (item.state == TimerHeld) return {{}, Inbox::tr("This node's timers are already held.")};
+    if (item.state == TimerHeld) return {{}, Inbox::tr("The timers on this node are already held.")};
     if (item.state == ArrivedAtFrozenNode)
         return {{}, Inbox::tr("The message has already arrived and cannot be held.")};
     if (item.state != InFlight && item.state != InFlightQueued)
@@ -196,16 +196,16 @@ InboxAction holdAction(const InboxItem& item) {
 InboxAction releaseAction(const InboxItem& item, const TraceIndex& index) {
     using enum InboxItem::State;
     if (item.state == TimerHeld) return {command::ReleaseTimers{command::selectNode(item.node)}};
-    if (item.state == Cut)
-        return {command::Heal{command::selectNode(item.from), command::selectNode(item.node), false}};
+    if (item.state == OnCutLink)
+        return {command::Heal{command::selectNode(item.sender), command::selectNode(item.node), false}};
     const trace::HoldChanged* hold = item.isTimer() ? nullptr : holdOf(item, index);
     if (!hold && item.state == BehindHeld)
-        return {{}, Inbox::tr("This message is not held. It is queued behind another.")};
+        return {{}, Inbox::tr("This message is not held. It is queued behind another message.")};
     if (!hold) return {{}, Inbox::tr("This item is not held.")};
     return {command::Release{selectorOf(*hold, index.tables())}};
 }
 
-bool isOutsideModel(const InboxItem& item) {
+bool isLossOutsideFaultModel(const InboxItem& item) {
     return !trace::isLossy(item.message.channel);
 }
 
@@ -213,19 +213,19 @@ InboxAction dropAction(const InboxItem& item, const TraceIndex& index, bool allo
     if (item.isTimer()) return {{}, messagesOnlyReason()};
     if (item.state == InboxItem::State::ArrivedAtFrozenNode)
         return {{}, Inbox::tr("The message has already arrived and cannot be dropped.")};
-    if (isOutsideModel(item) && !allowOutOfModel) return {{}, outOfModelReason()};
+    if (isLossOutsideFaultModel(item) && !allowOutOfModel) return {{}, outOfModelReason()};
     return {command::Drop{uniqueSelector(item, index)}};
 }
 
 InboxAction duplicateAction(const InboxItem& item, const TraceIndex& index, bool allowOutOfModel) {
     if (item.isTimer()) return {{}, messagesOnlyReason()};
     if (item.state == InboxItem::State::ArrivedAtFrozenNode) return {{}, Inbox::tr("The message has already arrived.")};
-    if (isOutsideModel(item) && !allowOutOfModel) return {{}, outOfModelReason()};
+    if (isLossOutsideFaultModel(item) && !allowOutOfModel) return {{}, outOfModelReason()};
     return {command::Duplicate{uniqueSelector(item, index)}};
 }
 
-InboxAction ifPermitted(const InboxAction& action, const TraceIndex& index, const CommandSink& sink) {
-    if (!index.isLive()) return {{}, Inbox::tr("You are viewing history. Go to live to make changes.")};
+InboxAction restrictToPermitted(const InboxAction& action, const TraceIndex& index, const CommandSink& sink) {
+    if (!index.isLive()) return {{}, Inbox::tr("You are viewing history. Return to the live view to make changes.")};
     const QString reason = action.command ? sink.disabledReason(*action.command) : QString();
     return reason.isEmpty() ? action : InboxAction{{}, reason};
 }
@@ -241,7 +241,7 @@ QString ballotText(MessageKind kind, const trace::SentBallot& content, const tra
     if (content.isFaulty) return Inbox::tr("%1, vote unreadable").arg(out);
     if (content.requestsBallot) return Inbox::tr("%1 for a new ballot").arg(out);
     if (kind == MessageKind::Promise && content.other)
-        return Inbox::tr("%1: %2 in %3, for %4", "an acceptor has accepted a value in a ballot")
+        return Inbox::tr("%1 %4: accepted %2 in %3", "an acceptor has accepted a value in a ballot")
             .arg(fromLatin1(toString(kind)), value, toQString(content.other), toQString(content.ballot));
     if (kind == MessageKind::Promise) return Inbox::tr("%1: nothing", "an acceptor has accepted nothing").arg(out);
     if (kind == MessageKind::Reject) return Inbox::tr("%1, promised %2").arg(out, toQString(content.other));
@@ -252,8 +252,9 @@ QString ballotText(MessageKind kind, const trace::SentBallot& content, const tra
 
 QString inboxItemText(const InboxItem& item, const TraceIndex& index) {
     if (item.isTimer())
-        return item.timer == TimerKind::Retransmit ? Inbox::tr("timer: resend")
-                                                   : Inbox::tr("timer %1").arg(fromLatin1(toString(item.timer)));
+        return item.timerKind == TimerKind::Retransmit
+                   ? Inbox::tr("timer: resend")
+                   : Inbox::tr("timer %1").arg(fromLatin1(toString(item.timerKind)));
     const trace::MessageSent& m = item.message;
     if (const auto* vote = m.vote()) {
         return vote->voteFor ? Inbox::tr("vote for %1, round %2").arg(toQString(vote->voteFor)).arg(vote->round)
@@ -268,12 +269,13 @@ QString inboxItemText(const InboxItem& item, const TraceIndex& index) {
 
 QString inboxRouteText(const InboxItem& item, const TraceIndex& index) {
     const QString node = nodePhrase(item.node, index.tables());
-    return item.isTimer() ? node : Inbox::tr("%1 to %2", "a message").arg(nodePhrase(item.from, index.tables()), node);
+    return item.isTimer() ? node
+                          : Inbox::tr("%1 to %2", "a message").arg(nodePhrase(item.sender, index.tables()), node);
 }
 
 QString inboxStateText(const InboxItem& item, VirtualTime now) {
     using enum InboxItem::State;
-    const VirtualTime left{std::max<std::int64_t>(item.due.us - now.us, 0)};
+    const VirtualTime left{std::max<std::int64_t>(item.dueTime.us - now.us, 0)};
     switch (item.state) {
         case InFlight:
         case InFlightQueued:
@@ -284,7 +286,7 @@ QString inboxStateText(const InboxItem& item, VirtualTime now) {
             return Inbox::tr("held, next");
         case BehindHeld:
             return Inbox::tr("queued");
-        case Cut:
+        case OnCutLink:
             return Inbox::tr("link is cut");
         case TimerRunning:
             return left.us > 0 ? Inbox::tr("%1 left").arg(toQString(left)) : Inbox::tr("reset");
@@ -306,14 +308,14 @@ command::MessageSelector selectorOf(const trace::HoldChanged& hold, const trace:
     return out;
 }
 
-bool holdsAll(const trace::HoldChanged& hold) {
+bool holdsAllMessages(const trace::HoldChanged& hold) {
     return hold.anyKind && hold.zxid == Zxid{} && hold.path.index == 0;
 }
 
 bool isManualDelivery(const TraceIndex& index) {
     std::set<std::pair<NodeId, NodeId>> held;
     for (const trace::HoldChanged& h : index.holds()) {
-        if (holdsAll(h)) held.insert({h.from, h.to});
+        if (holdsAllMessages(h)) held.insert({h.from, h.to});
     }
     const std::size_t nodes = index.nodes().size();
     return held.size() == nodes * (nodes - 1) &&

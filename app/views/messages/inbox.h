@@ -21,19 +21,19 @@ struct InboxItem {
         ArrivedAtFrozenNode,  ///< A message that has arrived at a frozen process.
         Held,                 ///< A held message that is first on its connection.
         BehindHeld,           ///< A message queued behind a held message.
-        Cut,                  ///< A message queued on a cut link.
+        OnCutLink,            ///< A message queued on a cut link.
         TimerRunning,         ///< A running timer.
         TimerHeld,            ///< A held timer, which may be overdue.
     };
-    NodeId node;             ///< The replica that owns the inbox.
-    std::uint64_t sent = 0;  ///< The seq of the MessageSent record, or 0 for a timer.
+    NodeId node;                ///< The replica that owns the inbox.
+    std::uint64_t sentSeq = 0;  ///< The seq of the MessageSent record, or 0 for a timer.
     trace::MessageSent message{};
-    NodeId from;
-    trace::TimerKind timer{};
+    NodeId sender;
+    trace::TimerKind timerKind{};
     State state = State::InFlight;
     /// The arrival time of a message that is in flight or has arrived, or the deadline of a timer.
-    VirtualTime due;
-    bool isTimer() const { return sent == 0; }
+    VirtualTime dueTime;
+    bool isTimer() const { return sentSeq == 0; }
 };
 
 /// Returns the messages to `node` in the order they were sent, followed by its timers. Message kinds that the view
@@ -51,9 +51,9 @@ InboxAction releaseAction(const InboxItem& item, const TraceIndex& index);
 /// `allowOutOfModel` permits faults outside the fault model.
 InboxAction dropAction(const InboxItem& item, const TraceIndex& index, bool allowOutOfModel);
 InboxAction duplicateAction(const InboxItem& item, const TraceIndex& index, bool allowOutOfModel);
-bool isOutsideModel(const InboxItem& item);
+bool isLossOutsideFaultModel(const InboxItem& item);
 /// Returns `action`, or a disabled action if the user is viewing history or `sink` rejects the command.
-InboxAction ifPermitted(const InboxAction& action, const TraceIndex& index, const CommandSink& sink);
+InboxAction restrictToPermitted(const InboxAction& action, const TraceIndex& index, const CommandSink& sink);
 
 /// Describes the item, such as "PROPOSAL 1:5 create /a", "vote for 3, round 2" or "timer syncLimit".
 QString inboxItemText(const InboxItem& item, const TraceIndex& index);
@@ -65,7 +65,7 @@ QString inboxStateText(const InboxItem& item, VirtualTime now);
 /// Returns the selector of the messages that a hold applies to.
 command::MessageSelector selectorOf(const trace::HoldChanged& hold, const trace::Tables& tables);
 /// Returns true if the hold applies to all messages on its link, rather than to one kind, zxid or path.
-bool holdsAll(const trace::HoldChanged& hold);
+bool holdsAllMessages(const trace::HoldChanged& hold);
 /// Returns true if all messages and timers are held.
 bool isManualDelivery(const TraceIndex& index);
 

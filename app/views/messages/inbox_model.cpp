@@ -13,7 +13,7 @@ InboxModel::InboxModel(const TraceIndex& index, const ViewState& view, Grouping 
 
 InboxModel::Rows InboxModel::currentRows() const {
     const auto keyOf = [](const auto& row) { return row->key; };
-    // Returns the child with the key. If there is none, inserts one for the item.
+    // Returns the child row with the given key, inserting one for the item if necessary.
     const auto child = [&](Row& parent, const Key& key, const InboxItem& item) -> Row& {
         auto row = std::ranges::lower_bound(parent.children, key, {}, keyOf);
         if (row == parent.children.end() || (*row)->key != key)
@@ -27,10 +27,10 @@ InboxModel::Rows InboxModel::currentRows() const {
         heading.node = id;
         Row& group = byNode ? child(root, {Kind::Node, 0, id, {}}, heading) : root;
         for (const InboxItem& item : inboxOf(m_index, id, m_view)) {
-            const Key key{item.isTimer() ? Kind::Timer : Kind::Message, item.sent, id, item.timer};
+            const Key key{item.isTimer() ? Kind::Timer : Kind::Message, item.sentSeq, id, item.timerKind};
             const bool folds = byNode && !item.isTimer() && trace::isHeartbeat(item.message.kind);
-            Row& row = child(group, folds ? Key{Kind::Heartbeats, item.from.value, id, {}} : key, item);
-            if (row.item.sent != item.sent) child(row, key, item);
+            Row& row = child(group, folds ? Key{Kind::Heartbeats, item.sender.value, id, {}} : key, item);
+            if (row.item.sentSeq != item.sentSeq) child(row, key, item);
         }
     }
     return std::move(root.children);
@@ -81,7 +81,7 @@ const InboxItem* InboxModel::itemAt(const QModelIndex& index) const {
 QModelIndex InboxModel::indexOf(std::uint64_t sent, const QModelIndex& parent) const {
     for (int row = 0; sent != 0 && row < rowCount(parent); ++row) {
         const QModelIndex child = index(row, 0, parent);
-        const QModelIndex found = rowAt(child).item.sent == sent ? child : indexOf(sent, child);
+        const QModelIndex found = rowAt(child).item.sentSeq == sent ? child : indexOf(sent, child);
         if (found.isValid()) return found;
     }
     return {};
@@ -91,7 +91,7 @@ int InboxModel::messageCount(const QModelIndex& parent) const {
     int count = 0;
     for (int row = 0; row < rowCount(parent); ++row) {
         const QModelIndex child = index(row, 0, parent);
-        count += (rowAt(child).item.sent != 0 ? 1 : 0) + messageCount(child);
+        count += (rowAt(child).item.sentSeq != 0 ? 1 : 0) + messageCount(child);
     }
     return count;
 }
@@ -114,7 +114,7 @@ int InboxModel::rowCount(const QModelIndex& parent) const {
 }
 
 QString InboxModel::nodeSummary(const QModelIndex& index) const {
-    const QString node = nameOf(nodeAt(index), m_index.tables());
+    const QString node = nodeDisplayName(nodeAt(index), m_index.tables());
     if (!m_index.node(nodeAt(index)).alive) return tr("Node %1: crashed").arg(node);
     const int messages = messageCount(index);
     const auto timers =
@@ -127,7 +127,8 @@ QVariant InboxModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || (role != Qt::DisplayRole && role != Qt::ToolTipRole)) return {};
     const InboxItem* item = itemAt(index);
     if (!item) return index.column() == ItemColumn ? nodeSummary(index) : QString();
-    if (index.column() == FromColumn) return item->isTimer() ? QString() : nameOf(item->from, m_index.tables());
+    if (index.column() == FromColumn)
+        return item->isTimer() ? QString() : nodeDisplayName(item->sender, m_index.tables());
     if (index.column() == StateColumn) return inboxStateText(*item, m_index.now());
     const QString text = inboxItemText(*item, m_index);
     if (m_grouping == Grouping::None)

@@ -14,8 +14,9 @@ class InboxModel : public QAbstractItemModel {
 public:
     enum Column { ItemColumn, FromColumn, StateColumn, ColumnCount };
     enum class Grouping {
-        ByNode,  ///< A tree with one branch per receiver. A sender's heartbeats are children of its oldest heartbeat.
-        None,    ///< A list with one column: all messages in the order they were sent, then all timers.
+        /// A tree with one branch per receiver. Heartbeats from the same sender are grouped under the oldest one.
+        ByNode,
+        None,  ///< A list with one column: all messages in the order they were sent, then all timers.
     };
 
     InboxModel(const TraceIndex& index, const ViewState& view, Grouping grouping = Grouping::ByNode);
@@ -25,7 +26,8 @@ public:
     /// Returns the message or timer in a row, or null for a node's row and for an invalid index.
     const InboxItem* itemAt(const QModelIndex& index) const;
     NodeId nodeAt(const QModelIndex& index) const { return rowAt(index).item.node; }
-    /// Returns the row below `parent` of the message with the given MessageSent record, or an invalid index.
+    /// Searches below `parent` for the message whose MessageSent record has the seq `sent`. Returns an invalid index if
+    /// there is no such message.
     QModelIndex indexOf(std::uint64_t sent, const QModelIndex& parent = {}) const;
     /// Returns the number of messages below `parent`, at any depth.
     int messageCount(const QModelIndex& parent = {}) const;
@@ -39,7 +41,7 @@ public:
 
 private:
     enum class Kind { Node, Message, Heartbeats, Timer };
-    /// Identifies and orders siblings. The number is the seq of a message, or the sender of heartbeats.
+    /// The sort key of sibling rows. The number is a message's seq, or the sender's ID for a group of heartbeats.
     using Key = std::tuple<Kind, std::uint64_t, NodeId, TimerKind>;
     struct Row;
     using Rows = std::vector<std::unique_ptr<Row>>;

@@ -25,18 +25,18 @@ constexpr int RowHeight = 44;
 constexpr int CompactRowHeight = 28;
 constexpr int ButtonSize = 28;
 
-InboxAction permittedDeliver(const InboxItem& item, const Context& context) {
-    return ifPermitted(deliverAction(item, context.run.index), context.run.index, context.sink);
+InboxAction permittedDeliver(const InboxItem& item, const ViewContext& context) {
+    return restrictToPermitted(deliverAction(item, context.run.index), context.run.index, context.sink);
 }
 
-InboxAction permittedDrop(const InboxItem& item, const Context& context) {
-    return ifPermitted(dropAction(item, context.run.index, false), context.run.index, context.sink);
+InboxAction permittedDrop(const InboxItem& item, const ViewContext& context) {
+    return restrictToPermitted(dropAction(item, context.run.index, false), context.run.index, context.sink);
 }
 
 /// Paints a message, its route and its two buttons. The route is below the message, or beside it in a compact row.
 class MessageDelegate : public QStyledItemDelegate {
 public:
-    MessageDelegate(const Context& context, MessageList& list)
+    MessageDelegate(const ViewContext& context, MessageList& list)
         : QStyledItemDelegate(&list), m_context(context), m_list(list) {}
 
     QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override { return {0, m_list.rowHeight()}; }
@@ -44,11 +44,11 @@ public:
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
         const Theme theme = themeOf(option.palette);
         const bool isSelected = (option.state & QStyle::State_Selected) != 0;
-        const InboxItem& item = *m_list.messages().itemAt(index);
-        const MessageList::Buttons buttons = MessageList::buttonRects(option.rect);
+        const InboxItem& item = *m_list.inboxModel().itemAt(index);
+        const MessageList::ButtonRects buttons = MessageList::buttonRects(option.rect);
         painter->save();
         painter->setRenderHint(QPainter::Antialiasing);
-        painter->fillRect(option.rect, isSelected ? theme.soft : theme.surface);
+        painter->fillRect(option.rect, isSelected ? theme.selectionBackground : theme.surface);
         painter->setPen(theme.border);
         painter->drawLine(option.rect.bottomLeft(), option.rect.bottomRight());
         const bool isCompact = m_list.hasCompactRows();
@@ -57,11 +57,11 @@ public:
         title.paint(*painter, left + QPointF(0, option.rect.height() * (isCompact ? 0.5 : 0.32)));
         if (!isCompact)
             ValueLine(theme)
-                .add(inboxRouteText(item, m_context.run.index), uiFont(FontSize::Small), theme.muted)
+                .add(inboxRouteText(item, m_context.run.index), uiFont(FontSize::Small), theme.mutedText)
                 .paint(*painter, left + QPointF(0, option.rect.height() * 0.7));
-        paintDeliverButton(*painter, buttons.deliver, item, isSelected, theme);
+        paintDeliverButton(*painter, buttons.deliverButton, item, isSelected, theme);
         if (permittedDrop(item, m_context).command)
-            paintIcon(*painter, Icon::Close, QRectF(buttons.drop).adjusted(7, 7, -7, -7), theme.text);
+            paintIcon(*painter, Icon::Close, QRectF(buttons.dropButton).adjusted(7, 7, -7, -7), theme.text);
         painter->restore();
     }
 
@@ -77,35 +77,38 @@ private:
         ValueLine title(theme);
         title.add(name, uiFont(FontSize::Table, true), theme.text);
         if (ballot && ballot->value.index != 0) {
-            const ValueItem value{toQString(tables.text(ballot->value)), index.shown().paxos().indexOf(ballot->value)};
+            const IndexedPaxosValue value{toQString(tables.text(ballot->value)),
+                                          index.shownState().paxos().indexOf(ballot->value)};
             if (value) title.add(value, uiFont(FontSize::Table));
         }
-        const QString sender = item.isTimer() ? QString() : nameOf(item.from, tables) + u'→';
+        const QString sender = item.isTimer() ? QString() : nodeDisplayName(item.sender, tables) + u'→';
         if (m_list.hasCompactRows())
-            title.add(sender + nameOf(item.node, tables), uiFont(FontSize::Small), theme.muted);
+            title.add(sender + nodeDisplayName(item.node, tables), uiFont(FontSize::Small), theme.mutedText);
         return title;
     }
 
-    /// With manual delivery, the next message is highlighted unless a hint proposes another step.
+    /// With manual delivery, the next message is highlighted unless a hint suggests another step.
     bool isHighlighted(const InboxItem& item, bool isSelected) const {
-        if (!m_context.live.speedSetting().manualDelivery || !m_context.live.hintedStep().isEmpty()) return isSelected;
-        const InFlightMessage* next = nextToDeliver(m_context.run.index.shown(), m_context.run.state.selectedRecord());
-        return next && next->sent == item.sent;
+        if (!m_context.live.speedSetting().manualDelivery || !m_context.live.hintedCommand().isEmpty())
+            return isSelected;
+        const InFlightMessage* next =
+            nextToDeliver(m_context.run.index.shownState(), m_context.run.viewState.selectedRecord());
+        return next && next->sentSeq == item.sentSeq;
     }
 
     void paintDeliverButton(QPainter& painter, const QRect& box, const InboxItem& item, bool isSelected,
                             const Theme& theme) const {
         const bool isPossible = permittedDeliver(item, m_context).command.has_value();
         const bool isFilled = isPossible && isHighlighted(item, isSelected);
-        painter.setPen(QPen(isFilled ? theme.accent : theme.edge, 1));
+        painter.setPen(QPen(isFilled ? theme.accent : theme.controlBorder, 1));
         painter.setBrush(isFilled ? theme.accent : theme.surface);
         painter.drawRoundedRect(QRectF(box).adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
         painter.setFont(uiFont(FontSize::Table));
-        painter.setPen(!isPossible ? theme.down : isFilled ? theme.onAccent : theme.text);
+        painter.setPen(!isPossible ? theme.down : isFilled ? theme.textOnAccent : theme.text);
         painter.drawText(box, Qt::AlignCenter, item.isTimer() ? MessageList::tr("Fire") : MessageList::tr("Deliver"));
     }
 
-    const Context m_context;
+    const ViewContext m_context;
     const MessageList& m_list;
 };
 
@@ -114,7 +117,7 @@ constexpr int RepeatClickMs = 1000;
 
 }  // namespace
 
-MessageList::MessageList(const Context& context, InboxModel& model, QWidget* parent)
+MessageList::MessageList(const ViewContext& context, InboxModel& model, QWidget* parent)
     : QListView(parent), m_context(context), m_model(model) {
     setObjectName(u"inbox"_s);
     setAccessibleName(tr("Pending messages and timers"));
@@ -127,12 +130,12 @@ MessageList::MessageList(const Context& context, InboxModel& model, QWidget* par
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setMinimumHeight(scaled(RowHeight));
     connect(selectionModel(), &QItemSelectionModel::currentChanged, this, &MessageList::select);
-    connect(&context.run.state, &ViewState::changed, this, &MessageList::syncSelection);
+    connect(&context.run.viewState, &ViewState::selectionChanged, this, &MessageList::syncSelection);
     connect(&context.live, &LiveStatus::hintChanged, viewport(), qOverload<>(&QWidget::update));
 }
 
 void MessageList::syncSelection() {
-    const QModelIndex row = m_model.indexOf(m_context.run.state.selectedRecord());
+    const QModelIndex row = m_model.indexOf(m_context.run.viewState.selectedRecord());
     const InboxItem* current = m_model.itemAt(currentIndex());
     if (row.isValid() || (current && !current->isTimer())) setCurrentIndex(row);
     viewport()->update();  // the highlighted next message may have changed
@@ -146,7 +149,7 @@ int MessageList::rowHeight() const {
     return scaled(m_isCompact ? CompactRowHeight : RowHeight);
 }
 
-MessageList::Buttons MessageList::buttonRects(const QRect& row) {
+MessageList::ButtonRects MessageList::buttonRects(const QRect& row) {
     const int side = std::min(scaled(ButtonSize), row.height() - 4);
     const int top = row.center().y() - side / 2;
     const QRect drop(row.right() - side, top, side, side);
@@ -155,7 +158,7 @@ MessageList::Buttons MessageList::buttonRects(const QRect& row) {
 
 void MessageList::select(const QModelIndex& row) {
     const InboxItem* item = m_model.itemAt(row);
-    if (item && !item->isTimer()) m_context.run.state.selectRecord(item->sent);
+    if (item && !item->isTimer()) m_context.run.viewState.selectRecord(item->sentSeq);
 }
 
 void MessageList::submitAction(const InboxAction& action) {
@@ -166,26 +169,25 @@ void MessageList::mouseReleaseEvent(QMouseEvent* event) {
     QListView::mouseReleaseEvent(event);
     const QModelIndex row = indexAt(event->position().toPoint());
     if (event->button() != Qt::LeftButton || !row.isValid()) return;
-    const Buttons buttons = buttonRects(visualRect(row));
+    const ButtonRects buttons = buttonRects(visualRect(row));
     const QPoint at = event->position().toPoint();
     const InboxItem& item = *m_model.itemAt(row);
-    if (buttons.deliver.contains(at)) {
+    if (buttons.deliverButton.contains(at)) {
         handleButtonClick(item, permittedDeliver(item, m_context), at);
-    } else if (buttons.drop.contains(at)) {
+    } else if (buttons.dropButton.contains(at)) {
         handleButtonClick(item, permittedDrop(item, m_context), at);
     }
 }
 
-/// When a message disappears, the next one moves up, so repeated clicks at one position handle the messages in order.
-/// After the last message, a timer moves there (or an earlier message in a scrolled list). A quick click on such a row
-/// is ignored as accidental.
+/// Ignores accidental repeat clicks. Rows move up as messages disappear, so clicking repeatedly in one place handles
+/// the messages in order. A quick click is ignored if a timer or an earlier message has moved under the pointer.
 void MessageList::handleButtonClick(const InboxItem& item, const InboxAction& action, QPoint at) {
     const bool isSoon = m_clickTimer.isValid() && m_clickTimer.elapsed() < RepeatClickMs;
     const bool isSamePosition = (at - m_clickPos).manhattanLength() < rowHeight() / 2;
-    if (isSoon && (item.isTimer() || (isSamePosition && item.sent < m_clickedSent))) return;
+    if (isSoon && (item.isTimer() || (isSamePosition && item.sentSeq < m_clickedSent))) return;
     if (!item.isTimer()) {
         m_clickTimer.start();
-        m_clickedSent = item.sent;
+        m_clickedSent = item.sentSeq;
         m_clickPos = at;
     }
     submitAction(action);
@@ -209,13 +211,13 @@ void MessageList::contextMenuEvent(QContextMenuEvent* event) {
         add(tr("Deliver"), permittedDeliver(item, m_context));
         add(tr("Drop"), permittedDrop(item, m_context));
         const TraceIndex& index = m_context.run.index;
-        add(tr("Duplicate"), ifPermitted(duplicateAction(item, index, false), index, m_context.sink));
+        add(tr("Duplicate"), restrictToPermitted(duplicateAction(item, index, false), index, m_context.sink));
     }
     menu->popup(event->reason() == QContextMenuEvent::Mouse ? event->globalPos()
                                                             : viewport()->mapToGlobal(visualRect(row).center()));
 }
 
-/// Keeps the selected message visible when the hint below the list shrinks the list.
+/// Keeps the selected message visible when the list shrinks to make space for a hint.
 void MessageList::resizeEvent(QResizeEvent* event) {
     QListView::resizeEvent(event);
     if (currentIndex().isValid()) scrollTo(currentIndex());
@@ -236,7 +238,7 @@ bool MessageList::viewportEvent(QEvent* event) {
     const QModelIndex row = indexAt(help->pos());
     if (!row.isValid()) return true;
     const InboxItem& item = *m_model.itemAt(row);
-    const bool isDrop = buttonRects(visualRect(row)).drop.contains(help->pos());
+    const bool isDrop = buttonRects(visualRect(row)).dropButton.contains(help->pos());
     const InboxAction action = isDrop ? permittedDrop(item, m_context) : permittedDeliver(item, m_context);
     const QString description = isDrop           ? tr("Drop the message so that it never arrives.")
                                 : item.isTimer() ? tr("Fire the timer now.")

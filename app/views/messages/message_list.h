@@ -6,7 +6,7 @@
 #include <QElapsedTimer>
 #include <QListView>
 
-#include "app/model/run/context.h"
+#include "app/model/run/view_context.h"
 #include "app/views/messages/inbox_model.h"
 
 namespace qs::app {
@@ -15,22 +15,22 @@ class MessageList : public QListView {
     Q_OBJECT
 public:
     /// `model` must be ungrouped.
-    MessageList(const Context& context, InboxModel& model, QWidget* parent = nullptr);
+    MessageList(const ViewContext& context, InboxModel& model, QWidget* parent = nullptr);
 
-    const InboxModel& messages() const { return m_model; }
+    const InboxModel& inboxModel() const { return m_model; }
     /// Compact rows show each message on a single line, so that more messages fit.
     void setCompactRows(bool compact);
     bool hasCompactRows() const { return m_isCompact; }
     int rowHeight() const;
 
-    /// The buttons of a row.
-    struct Buttons {
-        QRect deliver;
-        QRect drop;
+    /// The bounding rectangles of a row's buttons.
+    struct ButtonRects {
+        QRect deliverButton;
+        QRect dropButton;
     };
-    static Buttons buttonRects(const QRect& row);
+    static ButtonRects buttonRects(const QRect& row);
 
-    /// Asks for the minimum size, so that a short panel has space for the widgets below the list.
+    /// Returns the minimum size, so that a short panel has space for the widgets below the list.
     QSize sizeHint() const override { return minimumSize(); }
 
 protected:
@@ -46,11 +46,11 @@ private:
     void select(const QModelIndex& row);
     void syncSelection();
 
-    const Context m_context;
+    const ViewContext m_context;
     const InboxModel& m_model;
     bool m_isCompact = false;
     QElapsedTimer m_clickTimer;  ///< Time since the last click on a message's button. Invalid before the first click.
-    std::uint64_t m_clickedSent = 0;  ///< InboxItem::sent of the clicked message.
+    std::uint64_t m_clickedSent = 0;  ///< The seq of the clicked message's MessageSent record.
     QPoint m_clickPos;                ///< Position of that click, in viewport coordinates.
 };
 

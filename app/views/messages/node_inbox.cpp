@@ -31,7 +31,7 @@ NodeInbox::NodeInbox(const TraceIndex& index, ViewState& view, CommandSink& sink
     m_column->addWidget(m_tree, 1);
     setUpTree();
     addButtons();
-    connect(&m_view, &ViewState::changed, this, [this, known = quint64{0}]() mutable {
+    connect(&m_view, &ViewState::selectionChanged, this, [this, known = quint64{0}]() mutable {
         if (known == m_view.selectedRecord() || !isVisible()) return;
         known = m_view.selectedRecord();
         const QModelIndex row = m_model.indexOf(known);
@@ -87,8 +87,8 @@ void NodeInbox::onCurrentChanged(const QModelIndex& index) {
     const InboxItem* item = m_model.itemAt(index);
     const bool isMessage = item && !item->isTimer();
     // If another view selected this message, the selected node must not change.
-    if (isMessage && item->sent == m_view.selectedRecord()) return refreshControls();
-    if (isMessage) m_view.selectRecord(item->sent);
+    if (isMessage && item->sentSeq == m_view.selectedRecord()) return refreshControls();
+    if (isMessage) m_view.selectRecord(item->sentSeq);
     if (const NodeId node = m_model.nodeAt(index)) m_view.selectNode(node);
     refreshControls();
 }
@@ -96,9 +96,10 @@ void NodeInbox::onCurrentChanged(const QModelIndex& index) {
 void NodeInbox::refreshControls() {
     const bool isManual = m_live.speedSetting().manualDelivery;
     m_manualDelivery->setChecked(isManual);
-    m_manualDelivery->setEnabled(m_live.capabilities().timeControl);
-    m_hint->setText(isManual ? tr("Time is paused and no timers fire. Select a message to deliver only that message.")
-                             : tr("Messages and timers run normally. You can deliver or hold any of them."));
+    m_manualDelivery->setEnabled(m_live.capabilities().hasTimeControl);
+    m_hint->setText(
+        isManual ? tr("Time is paused and no timers fire. Select a message to deliver it manually.")
+                 : tr("Messages and timers are processed automatically. You can also deliver, fire or hold them."));
     const InboxItem* item = m_model.itemAt(m_tree->currentIndex());
     m_buttons[Deliver]->setText(item && item->isTimer() ? tr("&Fire") : tr("&Deliver"));
     if (!item) {
@@ -107,7 +108,7 @@ void NodeInbox::refreshControls() {
         return;
     }
     const bool outOfModel = m_outOfModel->isChecked();
-    const bool badge = outOfModel && !item->isTimer() && isOutsideModel(*item);
+    const bool badge = outOfModel && !item->isTimer() && isLossOutsideFaultModel(*item);
     m_buttons[Drop]->setText(badge ? tr("Dro&p (outside model)") : tr("Dro&p"));
     m_buttons[Duplicate]->setText(badge ? tr("D&uplicate (outside model)") : tr("D&uplicate"));
     setButtonAction(Deliver, deliverAction(*item, m_index));
@@ -118,7 +119,7 @@ void NodeInbox::refreshControls() {
 }
 
 void NodeInbox::setButtonAction(std::size_t action, const InboxAction& inboxAction) {
-    const InboxAction& allowed = m_buttonActions[action] = ifPermitted(inboxAction, m_index, m_sink);
+    const InboxAction& allowed = m_buttonActions[action] = restrictToPermitted(inboxAction, m_index, m_sink);
     m_buttons[action]->setEnabled(allowed.command.has_value());
     m_buttons[action]->setToolTip(allowed.command ? commandText(*allowed.command) : allowed.disabledReason);
 }

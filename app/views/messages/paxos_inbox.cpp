@@ -16,8 +16,8 @@ constexpr int CompactBelowHeight = 560;  ///< Below this height, a list with a f
 
 }  // namespace
 
-PaxosInbox::PaxosInbox(const Context& context, QWidget* parent)
-    : InboxPanel(context.run.index, context.run.state, context.live, InboxModel::Grouping::None, parent),
+PaxosInbox::PaxosInbox(const ViewContext& context, QWidget* parent)
+    : InboxPanel(context.run.index, context.run.viewState, context.live, InboxModel::Grouping::None, parent),
       m_live(context.live),
       m_count(named(new Label(this), u"inboxCount"_s)),
       m_list(new MessageList(context, m_model, this)) {
@@ -31,7 +31,7 @@ PaxosInbox::PaxosInbox(const Context& context, QWidget* parent)
 void PaxosInbox::refreshControls() {
     const bool isManual = m_live.speedSetting().manualDelivery;
     m_manualDelivery->setChecked(isManual);
-    // A challenge uses manual delivery, so it needs the switch only to turn manual delivery back on.
+    // Challenges start with manual delivery, so they show the switch only while manual delivery is off.
     m_manualDelivery->setVisible(!m_isAutoPlay && !(m_hasFooter && isManual));
     const int messages = m_model.messageCount();
     m_count->setText(messages == 0 ? tr("No messages in flight.") : tr("%n message(s) in flight", nullptr, messages));
@@ -49,7 +49,7 @@ void PaxosInbox::setMessagesVisible(bool on) {
     m_column->setStretchFactor(m_list, on ? 1 : 0);
 }
 
-void PaxosInbox::hideManualDelivery() {
+void PaxosInbox::hideManualDeliverySwitch() {
     m_isAutoPlay = true;
     refreshControls();
 }

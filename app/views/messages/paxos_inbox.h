@@ -13,13 +13,13 @@ namespace qs::app {
 class PaxosInbox : public InboxPanel {
     Q_OBJECT
 public:
-    explicit PaxosInbox(const Context& context, QWidget* parent = nullptr);
+    explicit PaxosInbox(const ViewContext& context, QWidget* parent = nullptr);
 
     void addFooter(QWidget* footer);
-    /// Shows or hides the message list. While it is hidden, the footer takes its space.
+    /// Shows or hides the message list. The footer expands to fill the space of a hidden list.
     void setMessagesVisible(bool on);
     /// Hides the manual delivery switch. Used during automatic playback, when no message waits for the user.
-    void hideManualDelivery();
+    void hideManualDeliverySwitch();
 
 protected:
     void refreshControls() override;
@@ -28,7 +28,7 @@ protected:
 private:
     const LiveStatus& m_live;
     bool m_hasFooter = false;
-    bool m_isAutoPlay = false;  ///< Set by hideManualDelivery().
+    bool m_isAutoPlay = false;  ///< Set by hideManualDeliverySwitch().
     QLabel* m_count;
     MessageList* m_list;
 };

@@ -18,7 +18,7 @@ FaultTrigger::FaultTrigger(PlaybackController& playback, CommandSink& sink, cons
             [this](const RunGoal& goal) { m_isRunningToGoal = goal == m_goal; });
     connect(&playback, &PlaybackController::goalReached, this, [this] {
         if (!std::exchange(m_resumeAfterGoal, false)) return;
-        Speed on = m_playback.pace();
+        Speed on = m_playback.speedSetting();
         on.paused = false;
         m_playback.requestSpeed(on);
     });
@@ -34,21 +34,21 @@ FaultTrigger::FaultTrigger(PlaybackController& playback, CommandSink& sink, cons
 
 /// If the ensemble runs in real time, notifies the user and returns true. A trigger must be able to pause time.
 bool FaultTrigger::rejectIfRealTime() {
-    if (!m_playback.controlsTime())
-        emit m_live.noticePosted(tr("This requires the simulator. A local cluster runs in real time."));
-    return !m_playback.controlsTime();
+    if (!m_playback.canControlTime())
+        emit m_live.noticePosted(tr("This action requires the simulator. A local cluster runs in real time."));
+    return !m_playback.canControlTime();
 }
 
 void FaultTrigger::killLeaderAtNextAck() {
     if (rejectIfRealTime()) return;
-    const NodeId leader = m_index.live().leader();
+    const NodeId leader = m_index.liveState().leader();
     if (!leader) return emit m_live.noticePosted(tr("There is no leader to crash."));
     const QString message = tr("Node %1, the leader, will crash when it receives the next ACK.").arg(toQString(leader));
     emit m_live.noticePosted(message);
-    arm(next<trace::ProposalAcked>(leader), {command::Kill{{NodeSelector::of(leader)}}}, message, false);
+    arm(nextEventGoal<trace::ProposalAcked>(leader), {command::Kill{{NodeSelector::of(leader)}}}, message, false);
 }
 
-void FaultTrigger::withholdBestVote() {
+void FaultTrigger::holdBestCandidateVotes() {
     if (rejectIfRealTime()) return;
     const NodeId best = bestCandidate();
     if (!best) return emit m_live.noticePosted(tr("This requires at least two running voters that can become leader."));
@@ -56,7 +56,7 @@ void FaultTrigger::withholdBestVote() {
     votes.from = {NodeSelector::of(best)};
     votes.to = {NodeSelector::all()};
     votes.kind = MessageKind::Notification;
-    const NodeId leader = m_index.live().leader();
+    const NodeId leader = m_index.liveState().leader();
     std::vector<command::Command> now{command::Hold{votes}};
     if (leader) now.push_back(command::Reset{{NodeSelector::of(leader)}, {NodeSelector::all()}, true});
     m_sink.submitAll(now);
@@ -65,7 +65,7 @@ void FaultTrigger::withholdBestVote() {
             ? tr("Leader %1 is disconnected. Votes from the best candidate, node %2, are held until another node wins.")
                   .arg(toQString(leader), toQString(best))
             : tr("Votes from the best candidate, node %1, are held until another node wins.").arg(toQString(best)));
-    arm(next<trace::EpochProposed>(), {command::Release{votes}},
+    arm(nextEventGoal<trace::EpochProposed>(), {command::Release{votes}},
         tr("Votes from node %1 are held until another node wins.").arg(toQString(best)), true);
 }
 
@@ -78,7 +78,7 @@ void FaultTrigger::arm(const RunGoal& goal, std::vector<command::Command> comman
     m_lastCheckedSeq = m_index.records().size();
     m_resumeAfterGoal = false;
     m_live.setArmedTrigger(description);
-    if (!m_playback.pace().paused) m_playback.runUntil(m_goal);
+    if (!m_playback.speedSetting().paused) m_playback.runUntil(m_goal);
 }
 
 void FaultTrigger::disarm() {
@@ -94,7 +94,7 @@ void FaultTrigger::checkGoal() {
     if (!isArmed()) return;
     const RecordStore& records = m_index.records();
     while (m_lastCheckedSeq < records.size()) {
-        if (!m_goal.metBy(records.at(++m_lastCheckedSeq))) continue;
+        if (!m_goal.isMetBy(records.at(++m_lastCheckedSeq))) continue;
         m_resumeAfterGoal = std::exchange(m_isRunningToGoal, false);
         m_live.setArmedTrigger({});
         return m_sink.submitAll(std::exchange(m_commands, {}));
@@ -104,11 +104,11 @@ void FaultTrigger::checkGoal() {
 /// Returns the running voter that would win an election by epoch, last zxid and ID, or a null ID if fewer than two
 /// voters can lead.
 NodeId FaultTrigger::bestCandidate() const {
-    const auto rank = [](const NodeState& n) { return std::tuple(n.zab.epoch, n.logged, n.id); };
+    const auto rank = [](const NodeState& n) { return std::tuple(n.zab.epoch, n.lastLoggedZxid, n.id); };
     const NodeState* best = nullptr;
     int candidates = 0;
-    for (const auto& [id, node] : m_index.live().nodes()) {
-        if (!node.voter || !node.alive || m_index.membership().weightOf(id) == 0) continue;
+    for (const auto& [id, node] : m_index.liveState().nodes()) {
+        if (!node.isVoter || !node.alive || m_index.membership().weightOf(id) == 0) continue;
         ++candidates;
         if (!best || rank(*best) < rank(node)) best = &node;
     }

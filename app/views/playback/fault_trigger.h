@@ -1,6 +1,6 @@
-// Triggers precisely timed faults for demonstrations, such as crashing the leader at its next ACK. A trigger consists
-// of ordinary commands and a goal at which the run pauses briefly, so it is fully visible in the trace, the console and
-// recordings. Until it fires, the trigger is listed with the active faults (see LiveStatus).
+// Triggers precisely timed faults for demonstrations, such as crashing the leader at its next ACK. A trigger pauses the
+// run briefly at a goal and then submits ordinary commands, which appear in the trace, the console and recordings.
+// Until it fires, the trigger is listed with the active faults (see LiveStatus).
 #pragma once
 
 #include <QObject>
@@ -18,14 +18,14 @@ public:
     FaultTrigger(PlaybackController& playback, CommandSink& sink, const TraceIndex& index, LiveStatus& live,
                  QObject* parent = nullptr);
 
-    /// Kills the leader as soon as it counts the next ACK. Unless a quorum has acknowledged the proposal by then, its
-    /// outcome is undecided.
+    /// Kills the leader as soon as it receives the next ACK. The proposal's outcome is undecided unless a quorum has
+    /// acknowledged it by then.
     void killLeaderAtNextAck();
     /// Holds the votes of the best candidate until another server wins an election. If there is a leader, its
     /// connections are reset to start the election.
-    void withholdBestVote();
-    /// Returns true if a trigger is waiting for its goal. A trigger survives a pause, and is replaced by the next
-    /// trigger.
+    void holdBestCandidateVotes();
+    /// Returns true if a trigger is waiting for its goal. A trigger stays armed during a pause. Arming another trigger
+    /// replaces it.
     bool isArmed() const { return !m_commands.empty(); }
 
     /// Cancels the trigger and releases any votes that it holds.

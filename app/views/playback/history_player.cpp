@@ -40,14 +40,15 @@ void HistoryPlayer::stop() {
 quint64 HistoryPlayer::nextNotableRecord(quint64 seq) const {
     const RecordStore& records = m_index.records();
     for (++seq; records.contains(seq); ++seq)
-        if (!slow_motion::isRoutine(records.at(seq))) return seq;
+        if (!slow_motion::isHeartbeatOrTimerRecord(records.at(seq))) return seq;
     return 0;
 }
 
 double HistoryPlayer::speed(quint64 eventSeq, VirtualTime next) {
     const Speed& pace = m_live.speedSetting();
     if (!pace.automatic) return pace.factor;
-    const double wanted = m_index.leader() ? slow_motion::WriteUs : slow_motion::ElectionUs;
+    const double wanted =
+        m_index.leader() ? slow_motion::WriteMessageDurationUs : slow_motion::ElectionMessageDurationUs;
     double shortest = 0;
     for (const auto& [sent, flight] : m_index.inFlightMessages()) {
         if (flight.held || flight.message.opensSession || trace::isHeartbeat(flight.message.kind)) continue;
@@ -67,32 +68,32 @@ void HistoryPlayer::advance(qint64 wallUs) {
     m_holdUs -= heldUs;
     m_backlogUs = std::min(m_backlogUs + static_cast<double>(wallUs - heldUs), MaxBacklogUs);
     const VirtualTime now = m_index.now();
-    const quint64 seq = m_index.shown().seq();
+    const quint64 seq = m_index.shownState().seq();
     const quint64 eventSeq = nextNotableRecord(seq);
-    const VirtualTime next = eventSeq ? m_index.records().at(eventSeq).at : m_index.live().now();
+    const VirtualTime next = eventSeq ? m_index.records().at(eventSeq).at : m_index.liveState().now();
     const double factor = speed(eventSeq, next);
     const VirtualTime reached = now + VirtualTime{static_cast<std::int64_t>(m_backlogUs * factor)};
     if (reached == now && next > now) return;
-    const VirtualTime until = std::min(reached, next);  // the speed may change there
+    const VirtualTime until = std::min(reached, next);  // the speed may change at the next event
     m_backlogUs = std::max(0.0, m_backlogUs - static_cast<double>((until - now).us) / factor);
-    const std::optional<Cursor> nextCaption = m_index.captions().after(seq);
+    const std::optional<Cursor> nextCaption = m_index.captions().nextCaptionCursor(seq);
     if (m_live.speedSetting().pausesAtCaptions && nextCaption && nextCaption->time <= until) {
         m_state.setCursor(*nextCaption);
         return stop();
     }
-    if (until >= m_index.live().now()) {
+    if (until >= m_index.liveState().now()) {
         stop();
         return m_state.setCursor({});
     }
     m_state.setCursor(Cursor{until, 0});
-    const bool isZab = m_index.setting().protocol == Protocol::Zab;
-    for (quint64 i = seq + 1; m_live.speedSetting().automatic && i <= m_index.shown().seq(); ++i) {
+    const bool isZab = m_index.settings().protocol == Protocol::Zab;
+    for (quint64 i = seq + 1; m_live.speedSetting().automatic && i <= m_index.shownState().seq(); ++i) {
         const trace::Record& r = m_index.records().at(i);
-        if (slow_motion::isValueAdopted(r)) m_holdUs = slow_motion::ValueAdoptedUs;
+        if (slow_motion::isValueAdopted(r)) m_holdUs = slow_motion::ValueAdoptedPauseUs;
         const auto* committed = trace::as<trace::Committed>(r);
         if (isZab && committed && !opensSession(committed->txn, m_index.tables()) &&
             slow_motion::isEarlyCommit(r, m_index.membership().voters.size()))
-            m_holdUs = slow_motion::CommitUs;
+            m_holdUs = slow_motion::CommitPauseUs;
     }
 }
 

@@ -1,6 +1,6 @@
-// Replays the recorded run by moving the cursor from a point in history to the live state. In slow motion, a message
-// takes as long as it did live, and an idle period takes at most one second. With "Pause at each caption", the replay
-// stops at the next caption. The ensemble is not involved.
+// Replays the recorded run by moving the cursor from a point in history to the live state. In slow motion, messages
+// move at the same speed as in the live view, and idle periods last at most one second. With "Pause at each caption",
+// the replay stops at the next caption. Replaying does not affect the ensemble.
 #pragma once
 
 #include <QElapsedTimer>
@@ -19,7 +19,7 @@ public:
     HistoryPlayer(const TraceIndex& index, ViewState& state, const LiveStatus& live, QObject* parent);
 
     bool isPlaying() const { return m_frameTimer.isActive(); }
-    /// Requires that the user is viewing history.
+    /// Starts the replay. The user must be viewing history.
     void play();
     void stop();
     /// Advances the replay by `wallUs` microseconds of wall-clock time. A timer calls this during playback.
@@ -29,8 +29,8 @@ signals:
     void playingChanged();
 
 private:
-    /// Returns the ratio of virtual time to wall-clock time at the cursor. `eventSeq` is the next notable event, or 0
-    /// if there is none, and `next` is its time.
+    /// Returns the ratio of virtual time to wall-clock time at the cursor. `eventSeq` identifies the next notable event
+    /// (0 if there is none), and `next` is the time of that event.
     double speed(quint64 eventSeq, VirtualTime next);
     /// Returns the seq of the first non-routine record after `seq`, or 0 if there is none.
     quint64 nextNotableRecord(quint64 seq) const;

@@ -34,11 +34,11 @@ constexpr int SameActionMs = 500;  ///< Responses to commands that were submitte
 
 }  // namespace
 
-Narrator::Narrator(const Context& context, QObject* parent)
+Narrator::Narrator(const ViewContext& context, QObject* parent)
     : QObject(parent),
       m_index(context.run.index),
       m_requests(context.run.clients.requests),
-      m_state(context.run.state),
+      m_state(context.run.viewState),
       m_live(context.live),
       m_backAction(
           makeAction(tr("&Back to previous caption"), tr("Back"), QKeySequence(u"Alt+Left"_s), &Narrator::goBack)),
@@ -52,7 +52,7 @@ Narrator::Narrator(const Context& context, QObject* parent)
     m_forwardAction->setIcon(lineIcon(Icon::Forward));
     m_whyAction->setIcon(lineIcon(Icon::Cause));
     m_backAction->setToolTip(tr("Go to the previous caption (Alt+Left)"));
-    m_goToLiveAction->setToolTip(tr("Return to the live state and follow it (Ctrl+End)"));
+    m_goToLiveAction->setToolTip(tr("Return to the live view and follow new events (Ctrl+End)"));
     m_timer.setSingleShot(true);
     m_noticeTimer.setSingleShot(true);
     m_noticeTimer.setTimerType(Qt::PreciseTimer);  // the notice's age is derived from the remaining time
@@ -82,8 +82,8 @@ void Narrator::refreshLater() {
     if (m_index.isLive() && !m_timer.isActive()) m_timer.start(CaptionRefreshMs);
 }
 
-/// The explanation often stays the same from one event to the next, in which case it adds no reading time.
-int Narrator::readingMs(const Text& newText, const Text& before) {
+/// An unchanged explanation adds no reading time. Consecutive events often share the same explanation.
+int Narrator::readingTimeMs(const CaptionParts& newText, const CaptionParts& before) {
     int out = MinEventMs;
     for (const QChar character : newText.title + newText.description +
                                      (newText.explanation == before.explanation ? QString() : newText.explanation))
@@ -91,36 +91,36 @@ int Narrator::readingMs(const Text& newText, const Text& before) {
     return std::min(out, MaxEventMs);
 }
 
-/// Keeps the text on screen long enough to be read, then shows only the newest of the events that occurred in the
-/// meantime. Scenario narration and the result of a user command are shown immediately. So is a proposer adopting a
-/// value, because playback pauses for that caption.
+/// Keeps the text on screen long enough to be read, then skips to the newest event. Scenario narration and the result
+/// of a user command are shown immediately. So is the caption of a proposer adopting a value, because playback pauses
+/// for it.
 void Narrator::refreshWhenRead() {
-    const quint64 seq = m_index.shown().seq();
-    const Caption* caption = m_index.captions().at(seq);
+    const quint64 seq = m_index.shownState().seq();
+    const Caption* caption = m_index.captions().captionAt(seq);
     const bool isUrgent =
-        m_index.captions().narration(seq) || (caption && slow_motion::isValueAdopted(caption->record));
+        m_index.captions().narrationAt(seq) || (caption && slow_motion::isValueAdopted(caption->record));
     const qint64 left =
-        m_textAge.isValid() && !isUrgent && !m_live.speedSetting().paused ? m_readingMs - m_textAge.elapsed() : 0;
+        m_textAge.isValid() && !isUrgent && !m_live.speedSetting().paused ? m_readingTimeMs - m_textAge.elapsed() : 0;
     if (left > 0) return m_timer.start(static_cast<int>(std::min<qint64>(left, CaptionRefreshMs)));
     refreshNow();
 }
 
 void Narrator::refreshNow() {
     const CaptionLog& log = m_index.captions();
-    const quint64 seq = m_index.shown().seq();
-    const Caption* caption = log.at(seq);
+    const quint64 seq = m_index.shownState().seq();
+    const Caption* caption = log.captionAt(seq);
     const bool isNewCaption = caption && caption->record.seq != m_noticeCaptionSeq;
     if (isNewCaption && !m_noticeTimer.isActive()) dismissNotice();
-    m_backAction->setEnabled(log.before(seq).has_value());
+    m_backAction->setEnabled(log.previousCaptionCursor(seq).has_value());
     refreshForward();
     m_goToLiveAction->setEnabled(!m_index.isLive());
     const bool caused = displayedCause() != 0;
     m_whyAction->setEnabled(caused);
     m_whyAction->setToolTip(caused ? tr("Go to the event that caused this one (Ctrl+Left)")
                                    : tr("No earlier event caused this one."));
-    const Text newText = currentText();
+    const CaptionParts newText = currentText();
     if (newText == m_captionText) return;
-    m_readingMs = readingMs(newText, m_captionText);
+    m_readingTimeMs = readingTimeMs(newText, m_captionText);
     m_captionText = newText;
     if (caption || displayedCommand()) {
         m_textAge.start();
@@ -130,34 +130,34 @@ void Narrator::refreshNow() {
     emit changed();
 }
 
-/// When live, Forward advances the run itself to the next caption.
+/// In the live view, Forward runs the ensemble until the next caption.
 void Narrator::refreshForward() {
     const bool live = m_index.isLive();
-    m_forwardAction->setEnabled(!live || (m_live.capabilities().timeControl && m_live.failure().isEmpty()));
+    m_forwardAction->setEnabled(!live || (m_live.capabilities().hasTimeControl && m_live.failureReason().isEmpty()));
     m_forwardAction->setToolTip(live ? tr("Run until the next caption, then pause (Alt+Right)")
-                                     : tr("Go to the next caption, or to live after the last one (Alt+Right)"));
+                                     : tr("Go to the next caption, or go live after the last caption (Alt+Right)"));
 }
 
-Narrator::Text Narrator::currentText() const {
-    const quint64 seq = m_index.shown().seq();
-    if (m_index.isLive() && !m_live.failure().isEmpty())
-        return {tr("The ensemble has stopped."), asSentence(m_live.failure()), {}};
-    Text event = eventText(seq);
+Narrator::CaptionParts Narrator::currentText() const {
+    const quint64 seq = m_index.shownState().seq();
+    if (m_index.isLive() && !m_live.failureReason().isEmpty())
+        return {tr("The ensemble has stopped."), asSentence(m_live.failureReason()), {}};
+    CaptionParts event = eventText(seq);
     const QString brief = (event.title + u' ' + event.description).trimmed();
-    if (const trace::Narration* narration = m_index.captions().narration(seq))
+    if (const trace::Narration* narration = m_index.captions().narrationAt(seq))
         return {{}, tr("\u201c%1\u201d").arg(translated(narration->message)), brief};
     return event;
 }
 
-Narrator::Text Narrator::eventText(quint64 seq) const {
+Narrator::CaptionParts Narrator::eventText(quint64 seq) const {
     if (const auto* command = displayedCommand()) return describeCommand(*command);
-    const Caption* caption = m_index.captions().at(seq);
+    const Caption* caption = m_index.captions().captionAt(seq);
     if (!caption) return {{}, tr("Nothing has happened yet."), {}};
     const CaptionText text = app::captionText(*caption, m_index, m_requests);
     const QString violationText = latestViolationText(seq);
     // The Paxos view already shows this sentence as its headline.
     const bool isHeadline =
-        m_index.setting().protocol == Protocol::Paxos && text.explanation == ensembleStatusText(m_index);
+        m_index.settings().protocol == Protocol::Paxos && text.explanation == ensembleStatusText(m_index);
     const QString why = isHeadline ? QString() : text.explanation;
     return {tr("%1.", "a title before its sentence").arg(text.title), text.summary,
             violationText.isEmpty() ? why : violationText};
@@ -167,16 +167,16 @@ Narrator::Text Narrator::eventText(quint64 seq) const {
 QString Narrator::latestViolationText(quint64 seq) const {
     const std::vector<trace::Violation>& all = m_index.violations();
     const auto newest =
-        std::find_if(all.rbegin(), all.rend(), [seq](const trace::Violation& each) { return each.record <= seq; });
+        std::find_if(all.rbegin(), all.rend(), [seq](const trace::Violation& each) { return each.recordSeq <= seq; });
     if (newest == all.rend()) return {};
     // Paxos lessons refer to the invariants as safety rules.
-    const bool isPaxos = m_index.setting().protocol == Protocol::Paxos;
+    const bool isPaxos = m_index.settings().protocol == Protocol::Paxos;
     return asSentence(
         (isPaxos ? tr("Safety violated: %1") : tr("Invariant violated: %1")).arg(translated(newest->text)));
 }
 
 /// Describes a command. Commands are the root cause of most events.
-Narrator::Text Narrator::describeCommand(const trace::CommandIssued& command) const {
+Narrator::CaptionParts Narrator::describeCommand(const trace::CommandIssued& command) const {
     const auto title = [&] {
         switch (command.source) {
             case trace::CommandSource::User:
@@ -192,8 +192,8 @@ Narrator::Text Narrator::describeCommand(const trace::CommandIssued& command) co
     };
     const std::string& text = m_index.tables().text(command.text);
     const QString effect = effectOf(text);
-    const QString brief = briefCommand(toQString(text));
-    if (effect.isEmpty()) return {title(), brief, tr("It was not caused by any event in the ensemble.")};
+    const QString brief = elidedCommandText(toQString(text));
+    if (effect.isEmpty()) return {title(), brief, tr("No event in the ensemble caused this command.")};
     return {title(), effect, tr("Command: %1").arg(brief)};
 }
 
@@ -205,7 +205,7 @@ QString Narrator::effectOf(const std::string& text) const {
     if (request) return tr("Client %1 sent this request.").arg(toQString(request->client));
     constexpr int MaxLookahead = 8;  // a command takes effect within a few captions
     const CaptionLog& log = m_index.captions();
-    const quint64 seq = m_index.shown().seq();
+    const quint64 seq = m_index.shownState().seq();
     auto each = std::ranges::upper_bound(log.captions(), seq, {}, [](const Caption& c) { return c.record.seq; });
     for (int i = 0; i < MaxLookahead && each != log.captions().end(); ++i, ++each)
         if (causeOf(*each, log, m_index.records()) == seq)
@@ -214,7 +214,7 @@ QString Narrator::effectOf(const std::string& text) const {
 }
 
 void Narrator::showNotice(const QString& notice) {
-    const Caption* caption = m_index.captions().at(m_index.shown().seq());
+    const Caption* caption = m_index.captions().captionAt(m_index.shownState().seq());
     m_notice = asSentence(notice);
     m_noticeCaptionSeq = caption ? caption->record.seq : 0;
     m_noticeTimer.start(MinNoticeMs + NoticeMsPerChar * static_cast<int>(m_notice.size()));
@@ -229,7 +229,7 @@ void Narrator::dismissNotice() {
     emit noticeChanged();
 }
 
-/// If one command in a batch is rejected, the other commands do not dismiss its notice.
+/// If one command in a batch is rejected, the other commands do not dismiss the rejection notice.
 void Narrator::onCommandFinished() {
     m_textAge.invalidate();
     dismissStaleNotice();
@@ -245,33 +245,33 @@ void Narrator::dismissOnPauseChange() {
     if (std::exchange(m_wasPaused, paused) != paused) dismissNotice();
 }
 
-/// Installed while a notice is shown. Esc is still delivered to the focused view.
+/// Dismisses the notice on Esc. The key event is still delivered to the focused view.
 bool Narrator::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::KeyPress && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Escape) dismissNotice();
     return QObject::eventFilter(watched, event);
 }
 
 const trace::CommandIssued* Narrator::displayedCommand() const {
-    const quint64 seq = m_index.shown().seq();
+    const quint64 seq = m_index.shownState().seq();
     if (m_index.isLive() || !m_index.records().contains(seq)) return nullptr;
     return trace::as<trace::CommandIssued>(m_index.records().at(seq));
 }
 
 quint64 Narrator::displayedCause() const {
-    const Caption* shown = displayedCommand() ? nullptr : m_index.captions().at(m_index.shown().seq());
+    const Caption* shown = displayedCommand() ? nullptr : m_index.captions().captionAt(m_index.shownState().seq());
     return shown ? causeOf(*shown, m_index.captions(), m_index.records()) : 0;
 }
 
 /// Selects the event that the caption describes, rather than the messages sent after it.
 void Narrator::goTo(const Cursor& cursor) {
     dismissNotice();
-    const Caption* caption = m_index.captions().at(cursor.record);
-    m_state.selectRecord(caption && caption->last == cursor.record ? caption->record.seq : cursor.record);
+    const Caption* caption = m_index.captions().captionAt(cursor.recordSeq);
+    m_state.selectRecord(caption && caption->lastSeq == cursor.recordSeq ? caption->record.seq : cursor.recordSeq);
     m_state.setCursor(cursor);
 }
 
 void Narrator::goBack() {
-    if (const auto cursor = m_index.captions().before(m_index.shown().seq())) goTo(*cursor);
+    if (const auto cursor = m_index.captions().previousCaptionCursor(m_index.shownState().seq())) goTo(*cursor);
 }
 
 void Narrator::goForward() {
@@ -279,7 +279,7 @@ void Narrator::goForward() {
         dismissNotice();
         return emit m_live.nextCaptionRequested();
     }
-    if (const auto cursor = m_index.captions().after(m_index.shown().seq())) {
+    if (const auto cursor = m_index.captions().nextCaptionCursor(m_index.shownState().seq())) {
         goTo(*cursor);
     } else {
         goToLive();
@@ -289,7 +289,7 @@ void Narrator::goForward() {
 void Narrator::goToCause() {
     const quint64 cause = displayedCause();
     if (cause == 0) return;
-    const Caption* caption = m_index.captions().at(cause);
+    const Caption* caption = m_index.captions().captionAt(cause);
     const bool hasCaption = caption && caption->record.seq == cause;
     goTo(hasCaption ? m_index.captions().cursorFor(*caption) : Cursor{m_index.records().at(cause).at, cause});
 }

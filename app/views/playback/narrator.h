@@ -1,14 +1,16 @@
-// Provides the text of the caption bar: the latest notable event up to the displayed time, or the scenario's narration
-// at that point. Its actions navigate to the previous event, the next event, an event's cause and the live state. When
-// live, Forward runs to the next event. The narrator also owns the current notice. A notice is dismissed by the user's
-// next action, by Esc, or by the next event once there has been time to read it.
+// Provides the text of the caption bar: the latest notable event at the displayed time, or the scenario's narration.
+// Its actions navigate to the previous event, the next event, an event's cause and the live state. In the live view,
+// Forward runs to the next event.
+//
+// The narrator also owns the current notice. The user's next action or Esc dismisses the notice. So does the next
+// event, after a minimum reading time.
 #pragma once
 
 #include <QElapsedTimer>
 #include <QObject>
 #include <QTimer>
 
-#include "app/model/run/context.h"
+#include "app/model/run/view_context.h"
 
 class QAction;
 
@@ -18,24 +20,24 @@ class Narrator : public QObject {
     Q_OBJECT
 public:
     /// The parts of a caption: a short title, a one-sentence description and an explanation. Any of them may be empty.
-    struct Text {
+    struct CaptionParts {
         QString title;
         QString description;
         QString explanation;
-        bool operator==(const Text&) const = default;
+        bool operator==(const CaptionParts&) const = default;
     };
 
-    explicit Narrator(const Context& context, QObject* parent = nullptr);
+    explicit Narrator(const ViewContext& context, QObject* parent = nullptr);
 
     /// Returns how long, in milliseconds, `newText` must stay on screen to be read when it replaces `before`.
-    static int readingMs(const Text& newText, const Text& before);
+    static int readingTimeMs(const CaptionParts& newText, const CaptionParts& before);
 
-    const Text& captionText() const { return m_captionText; }
-    /// Returns the current notice, which is a message unrelated to any event, or an empty string.
+    const CaptionParts& captionText() const { return m_captionText; }
+    /// Returns the current notice (a status message that is not tied to an event), or an empty string if there is none.
     const QString& notice() const { return m_notice; }
     QAction* backAction() const { return m_backAction; }
     QAction* forwardAction() const { return m_forwardAction; }
-    QAction* whyAction() const { return m_whyAction; }
+    QAction* explainAction() const { return m_whyAction; }
     QAction* goToLiveAction() const { return m_goToLiveAction; }
     void refreshNow();
     void dismissNotice();
@@ -55,12 +57,12 @@ private:
     void refreshLater();
     void refreshWhenRead();
     void refreshForward();
-    Text currentText() const;
-    Text eventText(quint64 seq) const;
+    CaptionParts currentText() const;
+    CaptionParts eventText(quint64 seq) const;
     QString latestViolationText(quint64 seq) const;
-    Text describeCommand(const trace::CommandIssued& command) const;
+    CaptionParts describeCommand(const trace::CommandIssued& command) const;
     QString effectOf(const std::string& text) const;
-    /// When viewing history right after a command, returns that command. Otherwise returns null.
+    /// Returns the command at the history cursor, or null if the cursor is not on a command.
     const trace::CommandIssued* displayedCommand() const;
     /// Returns the seq of the record that caused the displayed event, or 0 if there is none.
     quint64 displayedCause() const;
@@ -81,12 +83,12 @@ private:
     QAction* m_forwardAction;
     QAction* m_whyAction;
     QAction* m_goToLiveAction;
-    Text m_captionText;
-    int m_readingMs = 0;      ///< Time needed to read the current text.
+    CaptionParts m_captionText;
+    int m_readingTimeMs = 0;  ///< Time needed to read the current text.
     QElapsedTimer m_textAge;  ///< Time since the text changed. Invalid if the text may be replaced immediately.
     QString m_notice;
     quint64 m_noticeCaptionSeq = 0;  ///< The record of the caption that was current when the notice appeared.
-    QTimer m_noticeTimer;  ///< While this timer runs, events that the user did not cause do not dismiss the notice.
+    QTimer m_noticeTimer;            ///< While this timer runs, only the user can dismiss the notice.
     bool m_wasPaused;
     QTimer m_timer;
 };

@@ -41,10 +41,10 @@ QString speedText(double speed) {
     return u"%1x"_s.arg(speed, 0, 'g', 2);
 }
 
-QString speedLabel(const Speed& pace) {
-    if (pace.manualDelivery) return PlaybackController::tr("manual");
-    if (pace.automatic) return PlaybackController::tr("slow motion");
-    return pace.factor == 1 ? PlaybackController::tr("real time") : speedText(pace.factor);
+QString speedLabel(const Speed& setting) {
+    if (setting.manualDelivery) return PlaybackController::tr("manual");
+    if (setting.automatic) return PlaybackController::tr("slow motion");
+    return setting.factor == 1 ? PlaybackController::tr("real time") : speedText(setting.factor);
 }
 
 PlaybackController::PlaybackController(const TraceIndex& index, ViewState& state, LiveStatus& live, QWidget& window)
@@ -79,8 +79,8 @@ PlaybackController::PlaybackController(const TraceIndex& index, ViewState& state
     connect(m_pause, &QAction::triggered, this, &PlaybackController::togglePause);
     connect(m_historyPlayer, &HistoryPlayer::playingChanged, this, &PlaybackController::refresh);
     connect(m_stepEvent, &QAction::triggered, this, [this] {
-        if (!controlsTime() || leaveHistory()) return;
-        if (!pace().paused) return setPaused(true);
+        if (!canControlTime() || leaveHistory()) return;
+        if (!speedSetting().paused) return setPaused(true);
         emit stepEventRequested();
     });
     connect(m_stepMessage, &QAction::triggered, this, &PlaybackController::step);
@@ -107,17 +107,17 @@ void PlaybackController::makeUntilMenu() {
     const auto add = [this](const QString& label, const RunGoal& goal) {
         m_untilMenu->addAction(label, this, [this, goal] { runUntil(goal); });
     };
-    add(tr("A &leader establishes its epoch"), next<trace::EpochEstablished>());
-    add(tr("The next &proposal"), next<trace::Proposed>());
-    add(tr("The next &commit"), next<trace::Committed>());
+    add(tr("A &leader establishes its epoch"), nextEventGoal<trace::EpochEstablished>());
+    add(tr("The next &proposal"), nextEventGoal<trace::Proposed>());
+    add(tr("The next &commit"), nextEventGoal<trace::Committed>());
     add(tr("A &role changes"), RunGoal{RunGoal::Kind::RoleChange});
-    add(tr("A client gets &a response"), next<trace::ClientReturn>());
+    add(tr("A client gets &a response"), nextEventGoal<trace::ClientReturn>());
     add(tr("An invariant is &violated"), RunGoal{RunGoal::Kind::Violation});
     m_untilMenu->addSeparator();
     for (const int seconds : {1, 10, 60}) {
         m_untilMenu->addAction(tr("&%n virtual second(s) from now", nullptr, seconds), this, [this, seconds] {
             RunGoal goal;
-            goal.time = m_index.live().now() + VirtualTime::ofMs(std::int64_t{1000} * seconds);
+            goal.time = m_index.liveState().now() + VirtualTime::ofMs(std::int64_t{1000} * seconds);
             runUntil(goal);
         });
     }
@@ -125,19 +125,19 @@ void PlaybackController::makeUntilMenu() {
     m_untilMenu->addAction(tr("Cu&stom condition..."), Qt::Key_F7, this, &PlaybackController::showRunUntilDialog);
 }
 
-QAction* PlaybackController::addSpeedAction(QMenu& menu, const QString& title, const Speed& pace) {
-    QAction* action = menu.addAction(title, this, [this, pace] {
+QAction* PlaybackController::addSpeedAction(QMenu& menu, const QString& title, const Speed& setting) {
+    QAction* action = menu.addAction(title, this, [this, setting] {
         Speed wanted = m_live.speedSetting();
         wanted.paused = wanted.paused && !wanted.manualDelivery;
         wanted.manualDelivery = false;
-        wanted.automatic = pace.automatic;
-        wanted.factor = pace.factor;
+        wanted.automatic = setting.automatic;
+        wanted.factor = setting.factor;
         requestSpeed(wanted);
     });
     action->setCheckable(true);
-    const auto show = [this, action, pace] {
+    const auto show = [this, action, setting] {
         const Speed& now = m_live.speedSetting();
-        const bool same = now.automatic == pace.automatic && (pace.automatic || now.factor == pace.factor);
+        const bool same = now.automatic == setting.automatic && (setting.automatic || now.factor == setting.factor);
         action->setChecked(same && !now.manualDelivery);
     };
     connect(&m_live, &LiveStatus::playbackChanged, action, show);
@@ -179,17 +179,17 @@ void PlaybackController::makeSpeedMenu() {
     m_speedMenu->addAction(tr("F&aster"), QKeySequence(u"Ctrl+Up"_s), this, [this] { changeSpeed(1); });
 }
 
-void PlaybackController::requestSpeed(const Speed& pace) {
+void PlaybackController::requestSpeed(const Speed& setting) {
     m_speedAfterGoal.reset();
-    if (pace == m_live.speedSetting() || !controlsTime()) return;
+    if (setting == m_live.speedSetting() || !canControlTime()) return;
     m_isRunningToGoal = false;
-    m_live.setSpeedSetting(pace);
-    emit speedRequested(pace);
+    m_live.setSpeedSetting(setting);
+    emit speedRequested(setting);
 }
 
 void PlaybackController::setPaused(bool paused) {
     if (!paused) leaveHistory();
-    Speed wanted = pace();
+    Speed wanted = speedSetting();
     wanted.paused = paused;
     wanted.manualDelivery = wanted.manualDelivery && paused;
     if (paused && std::exchange(m_pauseOnce, false)) wanted.pausesAtCaptions = false;
@@ -200,21 +200,21 @@ void PlaybackController::togglePause() {
     if (m_historyPlayer->isPlaying()) {
         m_isPausedForHistory = false;
         m_historyPlayer->stop();
-    } else if (pace().paused && !m_index.isLive()) {
+    } else if (speedSetting().paused && !m_index.isLive()) {
         m_isPausedForHistory = true;
         m_historyPlayer->play();
     } else {
-        setPaused(!pace().paused);
+        setPaused(!speedSetting().paused);
     }
 }
 
-/// Pauses the run while the user views history. The run continues if it is heading to a goal, or if an external client
-/// is connected and would be left waiting for responses.
+/// Pauses the run while the user views history. The run is not paused if it is running to a goal, or if an external
+/// client is connected, because that client would be left waiting for responses.
 void PlaybackController::onCursorChanged() {
     if (m_index.isLive()) {
         if (std::exchange(m_isPausedForHistory, false)) setPaused(false);
-    } else if (!pace().paused && !m_isRunningToGoal && controlsTime() && m_live.clients().isEmpty()) {
-        Speed wanted = pace();
+    } else if (!speedSetting().paused && !m_isRunningToGoal && canControlTime() && m_live.externalClients().isEmpty()) {
+        Speed wanted = speedSetting();
         wanted.paused = true;
         requestSpeed(wanted);
         m_isPausedForHistory = true;
@@ -232,22 +232,22 @@ bool PlaybackController::leaveHistory() {
 
 void PlaybackController::setManualDelivery(bool on) {
     leaveHistory();
-    Speed wanted = pace();
+    Speed wanted = speedSetting();
     wanted.paused = wanted.manualDelivery = on;
     requestSpeed(wanted);
 }
 
 void PlaybackController::setPauseAtCaptions(bool on) {
     m_pauseOnce = false;
-    Speed wanted = pace();
+    Speed wanted = speedSetting();
     wanted.pausesAtCaptions = on;
     requestSpeed(wanted);
 }
 
 void PlaybackController::runToNextCaption() {
-    if (!controlsTime()) return;
+    if (!canControlTime()) return;
     leaveHistory();
-    Speed wanted = pace();
+    Speed wanted = speedSetting();
     m_pauseOnce = m_pauseOnce || !wanted.pausesAtCaptions;
     wanted.paused = wanted.manualDelivery = false;
     wanted.pausesAtCaptions = true;
@@ -257,35 +257,35 @@ void PlaybackController::runToNextCaption() {
 /// A caption that is merely extended, for example by another follower joining, does not count as new.
 quint64 PlaybackController::latestCaptionSeq() const {
     const CaptionLog& log = m_index.captions();
-    const quint64 caption = log.captions().empty() ? 0 : log.captions().back().first;
-    const trace::Narration* narration = log.narration(m_index.live().seq());
-    return std::max<quint64>(caption, narration ? narration->after + 1 : 0);
+    const quint64 caption = log.captions().empty() ? 0 : log.captions().back().firstSeq;
+    const trace::Narration* narration = log.narrationAt(m_index.liveState().seq());
+    return std::max<quint64>(caption, narration ? narration->precedingSeq + 1 : 0);
 }
 
 void PlaybackController::pauseIfNewCaption() {
     const quint64 newest = latestCaptionSeq();
     if (newest <= m_latestCaptionSeq) return;
     m_latestCaptionSeq = newest;
-    if (!pace().pausesAtCaptions || m_isRunningToGoal) return;
+    if (!speedSetting().pausesAtCaptions || m_isRunningToGoal) return;
     m_isPausedForHistory = false;
     setPaused(true);
 }
 
 void PlaybackController::step() {
-    if (!controlsTime() || leaveHistory()) return;
-    if (!pace().paused) return setPaused(true);
-    if (pace().manualDelivery && m_index.setting().protocol == Protocol::Paxos) return stepManually();
+    if (!canControlTime() || leaveHistory()) return;
+    if (!speedSetting().paused) return setPaused(true);
+    if (speedSetting().manualDelivery && m_index.settings().protocol == Protocol::Paxos) return stepManually();
     emit stepMessageRequested();
 }
 
 void PlaybackController::stepManually() {
-    const auto next = nextStep(m_index.live(), m_state.selectedRecord(), m_live);
+    const auto next = nextManualStepCommand(m_index.liveState(), m_state.selectedRecord(), m_live);
     if (next) return emit manualStepRequested(*next);
     emit m_live.noticePosted(tr("No messages are in flight. Propose a value."));
 }
 
 void PlaybackController::handleGoalReached() {
-    Speed now = pace();
+    Speed now = speedSetting();
     now.paused = true;
     if (std::exchange(m_pauseOnce, false)) now.pausesAtCaptions = false;
     m_isRunningToGoal = m_isPausedForHistory = false;
@@ -296,9 +296,9 @@ void PlaybackController::handleGoalReached() {
 
 void PlaybackController::runUntil(const RunGoal& goal) {
     m_speedAfterGoal.reset();
-    if (!controlsTime()) return;
+    if (!canControlTime()) return;
     leaveHistory();
-    Speed now = pace();
+    Speed now = speedSetting();
     now.paused = now.manualDelivery = false;
     m_isRunningToGoal = true;
     m_live.setSpeedSetting(now);
@@ -306,24 +306,24 @@ void PlaybackController::runUntil(const RunGoal& goal) {
 }
 
 void PlaybackController::fastForwardTo(const RunGoal& goal) {
-    if (!controlsTime()) return;
-    const Speed before = pace();
+    if (!canControlTime()) return;
+    const Speed before = speedSetting();
     runUntil(goal);
     m_speedAfterGoal = before;
 }
 
-/// Setting the speed again cancels the goal.
+/// Requests the current speed again, which cancels the goal.
 void PlaybackController::cancelGoal() {
-    if (!pace().paused && controlsTime()) emit speedRequested(pace());
+    if (!speedSetting().paused && canControlTime()) emit speedRequested(speedSetting());
 }
 
 void PlaybackController::showRunUntilDialog() {
-    RunUntilDialog dialog(m_index.membership().all(), m_index.live().now(), &m_window);
+    RunUntilDialog dialog(m_index.membership().allMembers(), m_index.liveState().now(), &m_window);
     if (dialog.exec() == QDialog::Accepted && dialog.goal()) runUntil(*dialog.goal());
 }
 
 void PlaybackController::changeSpeed(int direction) {
-    const double from = pace().automatic ? 1 : pace().factor;
+    const double from = speedSetting().automatic ? 1 : speedSetting().factor;
     double wanted = from;
     if (direction > 0) {
         const auto faster = std::find_if(Speeds.begin(), Speeds.end(), [&](double each) { return each > from; });
@@ -332,7 +332,7 @@ void PlaybackController::changeSpeed(int direction) {
         const auto slower = std::find_if(Speeds.rbegin(), Speeds.rend(), [&](double each) { return each < from; });
         wanted = slower == Speeds.rend() ? Speeds.front() : *slower;
     }
-    Speed chosen = pace();
+    Speed chosen = speedSetting();
     chosen.paused = chosen.paused && !chosen.manualDelivery;
     chosen.manualDelivery = chosen.automatic = false;
     chosen.factor = wanted;
@@ -340,15 +340,15 @@ void PlaybackController::changeSpeed(int direction) {
 }
 
 void PlaybackController::refreshPause() {
-    const bool paused = pace().paused && !m_historyPlayer->isPlaying();
+    const bool paused = speedSetting().paused && !m_historyPlayer->isPlaying();
     QString tip;
     if (paused && !m_index.isLive()) tip = tr("Replay from here to the live state (Space)");
-    if (!controlsTime()) tip = tr("A local cluster runs in real time and cannot be paused");
+    if (!canControlTime()) tip = tr("A local cluster runs in real time and cannot be paused");
     m_pause->showPaused(paused, tip);
 }
 
 void PlaybackController::refresh() {
-    const bool runs = controlsTime() && m_live.failure().isEmpty();
+    const bool runs = canControlTime() && m_live.failureReason().isEmpty();
     refreshPause();
     m_record->setChecked(m_live.isRecording());
     m_record->setText(m_live.isRecording() ? tr("Save &recording...") : tr("Reco&rd"));

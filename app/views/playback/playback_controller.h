@@ -24,8 +24,8 @@ public:
     /// `window` becomes the parent of this object, its menus and its dialogs.
     PlaybackController(const TraceIndex& index, ViewState& state, LiveStatus& live, QWidget& window);
 
-    const Speed& pace() const { return m_live.speedSetting(); }
-    bool controlsTime() const { return m_live.capabilities().timeControl; }
+    const Speed& speedSetting() const { return m_live.speedSetting(); }
+    bool canControlTime() const { return m_live.capabilities().hasTimeControl; }
     QAction* pauseAction() const { return m_pause; }
     /// Pauses, or advances to the next message if already paused.
     QAction* stepAction() const { return m_stepMessage; }
@@ -39,17 +39,17 @@ public:
     QAction* pauseAtCaptionsAction() const { return m_pauseAtCaptions; }
 
 public slots:
-    /// Resuming also turns off manual delivery and jumps from history to the live state.
+    /// Pauses or resumes the run. Resuming also turns off manual delivery and leaves history for the live state.
     void setPaused(bool paused);
-    /// Turning this on pauses the run and holds every message for the user. Turning it off resumes at the previous
-    /// speed.
+    /// Turns manual delivery on or off. Turning it on pauses the run and holds every message. Turning it off resumes
+    /// the run at the previous speed.
     void setManualDelivery(bool on);
-    /// Pauses the run, or advances to the next message if already paused. With manual delivery no time passes, and a
-    /// Paxos run takes the step given by nextStep(). When viewing history, goes to the live state instead.
+    /// Pauses the run, or advances to the next message if already paused. With manual delivery, no time passes, and a
+    /// Paxos run performs the step returned by nextStep(). When viewing history, goes to the live state instead.
     void step();
     /// Runs until the next caption, then pauses.
     void runToNextCaption();
-    void requestSpeed(const qs::app::Speed& pace);
+    void requestSpeed(const qs::app::Speed& setting);
     /// Marks the run as paused at its goal, and emits goalReached().
     void handleGoalReached();
     /// Emits goalRequested() so that the run continues until it reaches `goal`. Does nothing on a real-time backend.
@@ -62,7 +62,7 @@ public slots:
     void changeSpeed(int direction);
 
 signals:
-    void speedRequested(const qs::app::Speed& pace);
+    void speedRequested(const qs::app::Speed& setting);
     void stepEventRequested();
     void stepMessageRequested();
     /// Emitted when the user takes a single manual step, such as delivering one message.
@@ -76,7 +76,7 @@ signals:
 private:
     void makeUntilMenu();
     void makeSpeedMenu();
-    QAction* addSpeedAction(QMenu& menu, const QString& title, const Speed& pace);
+    QAction* addSpeedAction(QMenu& menu, const QString& title, const Speed& setting);
     QAction* addToggleAction(const QString& title, bool Speed::*field, void (PlaybackController::*set)(bool));
     void setPauseAtCaptions(bool on);
     /// Returns the first record of the latest caption, or 0 if there is no caption yet.
@@ -114,6 +114,6 @@ private:
 /// Formats a speed factor, such as "1x", "1/20x" or "2x". A paused run is "0x".
 QString speedText(double speed);
 /// Returns a short label for the speed setting, such as "slow motion" or "10x".
-QString speedLabel(const Speed& pace);
+QString speedLabel(const Speed& setting);
 
 }  // namespace qs::app

@@ -9,10 +9,11 @@
 
 namespace qs::app {
 
-ProposeController::ProposeController(const Context& context, QObject* parent) : QObject(parent), m_context(context) {}
+ProposeController::ProposeController(const ViewContext& context, QObject* parent)
+    : QObject(parent), m_context(context) {}
 
 NodeId ProposeController::nextProposer() const {
-    const ClusterState& state = m_context.run.index.live();
+    const ClusterState& state = m_context.run.index.liveState();
     NodeId out;
     for (const NodeId node : state.paxos().rules().proposers.nodes()) {
         if (!state.node(node).alive || state.node(node).frozen) continue;
@@ -23,12 +24,12 @@ NodeId ProposeController::nextProposer() const {
 
 std::string ProposeController::nextValue() const {
     const auto& index = m_context.run.index;
-    const auto& known = index.live().paxos().values();
+    const auto& known = index.liveState().paxos().values();
     const auto isNew = [&](const char* value) {
         return std::ranges::none_of(known, [&](trace::TextRef ref) { return index.tables().text(ref) == value; });
     };
-    const auto next = std::ranges::find_if(Values, isNew);
-    return next == Values.end() ? Values.front() : *next;
+    const auto next = std::ranges::find_if(SampleValues, isNew);
+    return next == SampleValues.end() ? SampleValues.front() : *next;
 }
 
 QString ProposeController::disabledReason() const {
@@ -37,7 +38,7 @@ QString ProposeController::disabledReason() const {
 }
 
 QString ProposeController::labelFor(NodeId node, const std::string& value) const {
-    return tr("Propose %1 at %2").arg(toQString(value), nameOf(node, m_context.run.index.tables()));
+    return tr("Propose %1 at %2").arg(toQString(value), nodeDisplayName(node, m_context.run.index.tables()));
 }
 
 void ProposeController::proposeNext() {
@@ -47,12 +48,12 @@ void ProposeController::proposeNext() {
 void ProposeController::fillMenu(QMenu& menu, NodeId node) {
     constexpr std::size_t MenuValueCount = 3;
     const TraceIndex& index = m_context.run.index;
-    const NodeState& view = index.live().node(node);
+    const NodeState& view = index.liveState().node(node);
     for (std::size_t i = 0; i < MenuValueCount; ++i) {
-        const command::Propose command = propose(node, Values[i]);
+        const command::Propose command = makeProposeCommand(node, SampleValues[i]);
         const QString reason =
             view.alive && !view.frozen ? m_context.sink.disabledReason(command) : tr("The node is not running.");
-        QAction* action = menu.addAction(lineIcon(Icon::Write), labelFor(node, Values[i]), this,
+        QAction* action = menu.addAction(lineIcon(Icon::Write), labelFor(node, SampleValues[i]), this,
                                          [this, command] { m_context.sink.submit(command); });
         action->setEnabled(reason.isEmpty());
         action->setToolTip(reason);

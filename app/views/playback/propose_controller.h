@@ -1,10 +1,10 @@
-// Submits values to the proposers of a Paxos ensemble. Each click gives the next value to the next proposer.
+// Submits values to the proposers of a Paxos ensemble. Each click submits a new value to the next proposer.
 #pragma once
 
 #include <QObject>
 #include <array>
 
-#include "app/model/run/context.h"
+#include "app/model/run/view_context.h"
 
 class QMenu;
 
@@ -13,31 +13,31 @@ namespace qs::app {
 class ProposeController : public QObject {
     Q_OBJECT
 public:
-    static constexpr std::array Values{"tea", "coffee", "cocoa", "milk", "juice", "water"};
+    static constexpr std::array SampleValues{"tea", "coffee", "cocoa", "milk", "juice", "water"};
 
-    ProposeController(const Context& context, QObject* parent);
+    ProposeController(const ViewContext& context, QObject* parent);
 
     /// Returns the running proposer with the lowest ballot, or a null ID if no proposer is running.
     NodeId nextProposer() const;
-    /// Returns the first of Values that has not been proposed yet, or the first value if all have been.
+    /// Returns the first sample value that has not been proposed yet. If all have been proposed, returns the first one.
     std::string nextValue() const;
     /// Returns why nothing can be proposed, or an empty string if proposing is possible.
     QString disabledReason() const;
     /// Returns the command that proposeNext() submits. Requires disabledReason() to be empty.
-    command::Propose nextCommand() const { return propose(nextProposer(), nextValue()); }
+    command::Propose nextCommand() const { return makeProposeCommand(nextProposer(), nextValue()); }
     void proposeNext();
     /// Returns the label for proposeNext(). Requires disabledReason() to be empty.
-    QString nextLabel() const { return labelFor(nextProposer(), nextValue()); }
-    /// Adds menu items that make the proposer `node` propose each of the first few values.
+    QString nextProposalLabel() const { return labelFor(nextProposer(), nextValue()); }
+    /// Adds menu items that make the proposer `node` propose one of the first few sample values.
     void fillMenu(QMenu& menu, NodeId node);
 
 private:
     QString labelFor(NodeId node, const std::string& value) const;
-    static command::Propose propose(NodeId node, const std::string& value) {
+    static command::Propose makeProposeCommand(NodeId node, const std::string& value) {
         return {command::selectNode(node), value};
     }
 
-    const Context m_context;
+    const ViewContext m_context;
 };
 
 }  // namespace qs::app

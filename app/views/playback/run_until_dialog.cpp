@@ -18,13 +18,13 @@ using namespace Qt::StringLiterals;
 namespace {
 
 template <class E>
-GoalEvent goalEvent(const QString& label) {
+GoalEventType goalEvent(const QString& label) {
     return {label, trace::Event(E{}).index()};
 }
 
 }  // namespace
 
-QList<GoalEvent> goalEvents() {
+QList<GoalEventType> goalEventTypes() {
     return {
         goalEvent<trace::EpochEstablished>(RunUntilDialog::tr("a leader establishes its epoch")),
         goalEvent<trace::Proposed>(RunUntilDialog::tr("a proposal is made")),
@@ -60,8 +60,8 @@ RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent)
     setWindowTitle(tr("Run until"));
     m_goalKind->setObjectName(u"untilWhat"_s);
     m_goalKind->setAccessibleName(tr("Run until"));
-    for (const GoalEvent& each : goalEvents())
-        m_event->addItem(each.label, QVariant::fromValue<qulonglong>(each.event));
+    for (const GoalEventType& each : goalEventTypes())
+        m_event->addItem(each.label, QVariant::fromValue<qulonglong>(each.eventIndex));
     m_event->setObjectName(u"untilEvent"_s);
     m_timeEdit->setObjectName(u"untilMoment"_s);
     m_timeEdit->setText(QString::fromStdString(formatDuration(VirtualTime{(now.us / 1'000'000 + 10) * 1'000'000})));
@@ -78,7 +78,7 @@ RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent)
     page(tr("an invariant is violated"), {});
     m_fullSpeed->setObjectName(u"untilFlatOut"_s);
     m_fullSpeed->setChecked(true);
-    m_fullSpeed->setToolTip(tr("If unchecked, runs at the current speed"));
+    m_fullSpeed->setToolTip(tr("If unchecked, the simulation runs at the current speed"));
     m_errorLabel->setObjectName(u"untilProblem"_s);
     m_errorLabel->setWordWrap(true);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
@@ -136,7 +136,7 @@ std::optional<RunGoal> RunUntilDialog::parseGoal() const {
     switch (m_goalKind->currentIndex()) {
         case 0:
             out.kind = RunGoal::Kind::Event;
-            out.event = static_cast<std::size_t>(m_event->currentData().toULongLong());
+            out.eventTypeIndex = static_cast<std::size_t>(m_event->currentData().toULongLong());
             out.node = nodeOf(m_eventNode);
             return out;
         case 1:
@@ -170,7 +170,7 @@ void RunUntilDialog::refresh() {
     m_errorLabel->setVisible(!good);
     if (m_goalKind->currentIndex() == 2) m_errorLabel->setText(tr("Enter a zxid as epoch:counter, such as 1:5."));
     if (m_goalKind->currentIndex() == 3)
-        m_errorLabel->setText(tr("Enter a time such as 12s or 2500ms that is later than the current time (%1).")
+        m_errorLabel->setText(tr("Enter a time later than the current time (%1), in a format such as 12s or 2500ms.")
                                   .arg(QString::fromStdString(toString(m_now))));
 }
 

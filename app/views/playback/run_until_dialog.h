@@ -17,11 +17,11 @@ class QStackedWidget;
 namespace qs::app {
 
 /// A kind of event that a run can wait for.
-struct GoalEvent {
+struct GoalEventType {
     QString label;
-    std::size_t event;  ///< Index of the event type in the trace::Event variant.
+    std::size_t eventIndex;  ///< Index of the event type in the trace::Event variant.
 };
-QList<GoalEvent> goalEvents();
+QList<GoalEventType> goalEventTypes();
 
 class RunUntilDialog : public QDialog {
     Q_OBJECT

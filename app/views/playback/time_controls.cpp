@@ -60,23 +60,23 @@ void TimeControls::updateSizes() {
 void TimeControls::refreshSpeed() {
     const SpeedStatus& speed = m_live.speed();
     const bool waits = m_live.isExternalClientWaiting();
-    m_speedButton->setText(!m_live.capabilities().timeControl ? tr("real time")
-                           : waits                            ? tr("use real time")
-                                                              : speedLabel(m_live.speedSetting()));
+    m_speedButton->setText(!m_live.capabilities().hasTimeControl ? tr("real time")
+                           : waits                               ? tr("use real time")
+                                                                 : speedLabel(m_live.speedSetting()));
     offerRealTime(waits);
-    m_speedButton->setEnabled(m_live.capabilities().timeControl);
+    m_speedButton->setEnabled(m_live.capabilities().hasTimeControl);
     QStringList tip;
     if (waits) tip << tr("An external client is waiting for a response. Click to switch to real time.");
-    if (m_live.capabilities().timeControl) {
-        const QString now = speedText(speed.current);
+    if (m_live.capabilities().hasTimeControl) {
+        const QString now = speedText(speed.currentSpeed);
         tip << (speed.reason.phrase == Phrase{} ? now : tr("%1, %2").arg(now, translated(speed.reason)));
     }
-    if (speed.current > 0) tip << tr("%1 events/s").arg(QLocale().toString(std::llround(speed.recordsPerSecond)));
+    if (speed.currentSpeed > 0) tip << tr("%1 events/s").arg(QLocale().toString(std::llround(speed.recordsPerSecond)));
     m_speedButton->setToolTip(tip.join(u'\n'));
     refreshTime();
 }
 
-/// While real time is offered, the speed menu is available only from the Ensemble menu.
+/// While the button offers a switch to real time, the speed menu is available only from the Ensemble menu.
 void TimeControls::offerRealTime(bool offered) {
     if (offered == (m_speedButton->menu() == nullptr)) return;
     m_speedButton->setMenu(offered ? nullptr : m_speedMenu);
@@ -98,8 +98,8 @@ void TimeControls::refreshTime() {
     const bool isPaused = m_live.speedSetting().paused || !m_index.isLive();
     m_isClockStale = false;
     showTime(m_index.now().us, isPaused ? 3 : 1);
-    clock().setToolTip(m_live.capabilities().timeControl ? tr("Virtual time of the ensemble")
-                                                         : tr("Time since the servers started"));
+    clockLabel().setToolTip(m_live.capabilities().hasTimeControl ? tr("Virtual time of the ensemble")
+                                                                 : tr("Time since the servers started"));
 }
 
 }  // namespace qs::app

@@ -18,7 +18,7 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-std::string valueAfter(const std::string& value) {
+std::string nextAlphabeticValue(const std::string& value) {
     const auto isLetter = [](char c) { return c >= 'a' && c <= 'z'; };
     constexpr std::size_t MaxLength = 4;
     if (value.empty() || value.size() > MaxLength || !std::all_of(value.begin(), value.end(), isLetter)) return "a";
@@ -33,7 +33,7 @@ std::string valueAfter(const std::string& value) {
     return "a" + out;
 }
 
-std::string clientNameAt(NodeId node, int count) {
+std::string pinnedClientName(NodeId node, int count) {
     static constexpr std::array Names{"amy",  "ben", "cleo", "dan", "emma", "finn", "gina", "hugo", "iris",
                                       "jack", "kim", "leo",  "mia", "nick", "olga", "paul", "rosa", "sam"};
     const std::size_t index = node.value - 1U;
@@ -42,7 +42,7 @@ std::string clientNameAt(NodeId node, int count) {
     return out;
 }
 
-Writer::Writer(const Context& context, QWidget& window)
+Writer::Writer(const ViewContext& context, QWidget& window)
     : QObject(&window), m_context(context), m_window(window), m_client(context.sink, context.run.clients.requests) {
     connect(&context.run.clients, &ClientInfo::responseReceived, this, &Writer::handleResponse);
 }
@@ -58,7 +58,7 @@ void Writer::handleResponse(const RequestOutcome& response) {
 }
 
 const tree::Znode* Writer::find(const std::string& path) const {
-    const ClusterState& state = m_context.run.index.live();
+    const ClusterState& state = m_context.run.index.liveState();
     const NodeState* newest = nullptr;
     for (const auto& [id, node] : state.nodes())
         if (!newest || newest->applied < node.applied) newest = &node;
@@ -68,40 +68,42 @@ const tree::Znode* Writer::find(const std::string& path) const {
 std::string Writer::nextValue() const {
     const tree::Znode* znode = find(DefaultPath);
     const std::string known = znode && znode->data ? std::string(*znode->data) : std::string();
-    // Count an uncommitted write too, so that two quick clicks write different values. Free-form text has no successor
-    // and ranks lowest.
+    // Consider an uncommitted write too, so that two quick clicks write different values. Text outside the letter
+    // sequence ranks lowest.
     const auto rank = [](const std::string& value) {
-        return valueAfter(value) == "a" ? std::pair(std::size_t{0}, std::string()) : std::pair(value.size(), value);
+        return nextAlphabeticValue(value) == "a" ? std::pair(std::size_t{0}, std::string())
+                                                 : std::pair(value.size(), value);
     };
-    return valueAfter(std::max(known, m_lastValue, [&](const auto& a, const auto& b) { return rank(a) < rank(b); }));
+    return nextAlphabeticValue(
+        std::max(known, m_lastValue, [&](const auto& a, const auto& b) { return rank(a) < rank(b); }));
 }
 
-void Writer::writeNext() {
-    writeNextAt({});
+void Writer::writeNextValue() {
+    writeNextValueToNode({});
 }
 
-NodeId Writer::nextNode() const {
+NodeId Writer::defaultWriteNode() const {
     const RequestTracker& requests = m_context.run.clients.requests;
-    return nodeOf(guiClientName(requests), m_context.run.index.live(), requests);
+    return servingNodeOf(guiClientName(requests), m_context.run.index.liveState(), requests);
 }
 
-void Writer::writeNextAt(NodeId node) {
-    writeNextValue(WriteRequest{DefaultPath, {}, node});
+void Writer::writeNextValueToNode(NodeId node) {
+    submitNextValue(WriteRequest{DefaultPath, {}, node});
 }
 
-void Writer::writeNextValue(WriteRequest params) {
+void Writer::submitNextValue(WriteRequest params) {
     params.data = nextValue();
     write(params);
     m_lastValue = params.data;
 }
 
-void Writer::readAt(NodeId node) {
+void Writer::readFromNode(NodeId node) {
     command::ClientRequest request;
     request.path = DefaultPath;
     submitAt(node, std::move(request));
 }
 
-void Writer::addClientAt(NodeId node) {
+void Writer::addPinnedClient(NodeId node) {
     m_context.sink.submit(startCommand(node, newClientAt(node)));
 }
 
@@ -140,20 +142,21 @@ std::string Writer::clientAt(NodeId node) const {
 
 std::string Writer::newClientAt(NodeId node) const {
     int count = 1;
-    while (m_context.run.clients.requests.hasStarted(clientNameAt(node, count)))
+    while (m_context.run.clients.requests.hasStarted(pinnedClientName(node, count)))
         ++count;
-    return clientNameAt(node, count);
+    return pinnedClientName(node, count);
 }
 
-/// The client withdraws a request that the node has not accepted within two ticks, which is longer than an election.
-command::ClientStart Writer::startCommand(NodeId node, const std::string& client) const {
-    command::ClientStart out{client, command::selectNode(node)};
-    out.readOnly = true;
-    out.sendTimeout = VirtualTime{2 * m_context.run.index.setting().limits.tick.us};
+/// Returns the command that starts a pinned client. The client cancels a request that the node has not accepted within
+/// two ticks, which is longer than an election takes.
+command::StartClient Writer::startCommand(NodeId node, const std::string& client) const {
+    command::StartClient out{client, command::selectNode(node)};
+    out.allowReadOnly = true;
+    out.sendTimeout = VirtualTime{2 * m_context.run.index.settings().timeLimits.tick.us};
     return out;
 }
 
-void Writer::fillMenu(QMenu& menu, NodeId node) {
+void Writer::fillNodeMenu(QMenu& menu, NodeId node) {
     const QString reason = disabledReason();
     const auto add = [&](Icon icon, const QString& text, auto handler) {
         QAction* action = menu.addAction(lineIcon(icon), text, this, handler);
@@ -162,9 +165,9 @@ void Writer::fillMenu(QMenu& menu, NodeId node) {
         return action;
     };
     const QString path = fromLatin1(DefaultPath);
-    QAction* next = add(Icon::Write, tr("Write here"), [this, node] { writeNextAt(node); });
-    QAction* read = add(Icon::Watch, tr("Read here"), [this, node] { readAt(node); });
-    QAction* put = add(Icon::Client, tr("Add a client here"), [this, node] { addClientAt(node); });
+    QAction* next = add(Icon::Write, tr("Write here"), [this, node] { writeNextValueToNode(node); });
+    QAction* read = add(Icon::Watch, tr("Read here"), [this, node] { readFromNode(node); });
+    QAction* put = add(Icon::Client, tr("Add a client here"), [this, node] { addPinnedClient(node); });
     add(Icon::Write, tr("Write custom data here..."), [this, node] { showWriteDialog(node); });
     if (!reason.isEmpty()) return;
     next->setToolTip(tr("Write the next value to %1").arg(path));
@@ -174,11 +177,12 @@ void Writer::fillMenu(QMenu& menu, NodeId node) {
 
 /// Returns why a built-in client cannot accept requests right now, or an empty string if it can.
 QString Writer::requestDisabledReason(const std::string& client) const {
-    const auto& clients = m_context.run.index.live().recipes().clients();
+    const auto& clients = m_context.run.index.liveState().recipes().clients();
     const auto known = clients.find(client);
     if (known == clients.end()) return {};
     if (known->second.session)
-        return tr("This client is running a recipe and does not accept requests. Control it from the Recipes tab.");
+        return tr(
+            "This client is running a recipe and does not accept requests. Use the Recipes tab to control the client.");
     return known->second.state == trace::ClientProcessState::Frozen ? tr("This client is frozen.") : QString();
 }
 
@@ -201,15 +205,16 @@ void Writer::fillClientMenu(QMenu& menu, const SelectedClient& client) {
         read.path = DefaultPath;
         add(Icon::Write, tr("Write"), tr("Write the next value to %1").arg(fromLatin1(DefaultPath)), read,
             [this, name = client.name] {
-                writeNextValue(WriteRequest{DefaultPath, {}, {}, name});
+                submitNextValue(WriteRequest{DefaultPath, {}, {}, name});
             });
         addCommand(Icon::Watch, tr("Read"), read);
         menu.addSeparator();
     }
-    for (const ClientMenuItem& item : clientActions(client.name, client.externalConnection, m_context.run.index.live()))
+    for (const ClientMenuItem& item :
+         clientActions(client.name, client.externalConnection, m_context.run.index.liveState()))
         addCommand(item.icon, item.text, item.command);
     if (client.externalConnection) return;
-    const auto& clients = m_context.run.index.live().recipes().clients();
+    const auto& clients = m_context.run.index.liveState().recipes().clients();
     const auto known = clients.find(client.name);
     const bool isFrozen = known != clients.end() && known->second.state == trace::ClientProcessState::Frozen;
     using enum command::ClientAction::Kind;
@@ -228,8 +233,8 @@ void Writer::showWriteDialog(NodeId at) {
     auto* node = new QComboBox(dialog);
     node->addItem(tr("any node"), 0);
     for (const auto& [id, view] : m_context.run.index.nodes())
-        node->addItem(tr("node %1").arg(id.value), int{id.byte()});
-    node->setCurrentIndex(node->findData(int{(at ? at : nextNode()).byte()}));
+        node->addItem(tr("node %1").arg(id.value), int{id.toByte()});
+    node->setCurrentIndex(node->findData(int{(at ? at : defaultWriteNode()).toByte()}));
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, dialog);
     buttons->button(QDialogButtonBox::Ok)->setText(tr("Write"));
     auto* form = new QFormLayout(dialog);

@@ -9,7 +9,7 @@
 
 #include "app/model/clients/gui_client.h"
 #include "app/model/clients/placed_clients.h"
-#include "app/model/run/context.h"
+#include "app/model/run/view_context.h"
 
 class QAction;
 class QMenu;
@@ -18,10 +18,11 @@ class QWidget;
 namespace qs::app {
 
 /// Returns the next value in the sequence "a", "b", ... "z", "aa". Any other value is followed by "a".
-std::string valueAfter(const std::string& value);
+std::string nextAlphabeticValue(const std::string& value);
 
-/// Returns the name of a client pinned to `node`. Each node has its own name, and `count` numbers its clients from 1.
-std::string clientNameAt(NodeId node, int count);
+/// Returns the name of a client pinned to `node`. Each node has its own base name. `count` is the client's 1-based
+/// number on that node.
+std::string pinnedClientName(NodeId node, int count);
 
 class Writer : public QObject {
     Q_OBJECT
@@ -29,21 +30,22 @@ public:
     static constexpr const char* DefaultPath = "/hello";
 
     /// `window` becomes the parent of this object and its dialogs.
-    Writer(const Context& context, QWidget& window);
+    Writer(const ViewContext& context, QWidget& window);
 
-    void writeNext();
-    /// Returns the node that writeNext() writes to, or a null ID for any serving node.
-    NodeId nextNode() const;
+    void writeNextValue();
+    /// Returns the node that receives a write by default, or a null ID if any serving node may receive it.
+    NodeId defaultWriteNode() const;
     /// Writes the next value through `node`.
-    void writeNextAt(NodeId node);
+    void writeNextValueToNode(NodeId node);
     /// Reads DefaultPath from `node`.
-    void readAt(NodeId node);
+    void readFromNode(NodeId node);
     /// Starts another client pinned to `node`.
-    void addClientAt(NodeId node);
-    /// Opens a dialog for the path, data and node, then writes. `node` is preselected and defaults to nextNode().
+    void addPinnedClient(NodeId node);
+    /// Opens a dialog that asks for the path, data and node, then performs the write. `node` is preselected and
+    /// defaults to defaultWriteNode().
     void showWriteDialog(NodeId node = {});
     /// Adds the client actions for `node` to the menu.
-    void fillMenu(QMenu& menu, NodeId node);
+    void fillNodeMenu(QMenu& menu, NodeId node);
     /// Adds the requests and faults for `client` to the menu.
     void fillClientMenu(QMenu& menu, const SelectedClient& client);
     /// Returns why writing is unavailable, or an empty string if it is available.
@@ -59,19 +61,19 @@ private:
 
     void write(const WriteRequest& params);
     /// Writes the next value to DefaultPath, using the node and client in `params`.
-    void writeNextValue(WriteRequest params);
+    void submitNextValue(WriteRequest params);
     /// Submits the request through a client pinned to `node`, starting one if necessary.
     void submitAt(NodeId node, command::ClientRequest request);
     std::string clientAt(NodeId node) const;
     std::string newClientAt(NodeId node) const;
-    command::ClientStart startCommand(NodeId node, const std::string& client) const;
+    command::StartClient startCommand(NodeId node, const std::string& client) const;
     std::string nextValue() const;
     QString requestDisabledReason(const std::string& client) const;
     void handleResponse(const RequestOutcome& response);
     /// Returns the znode at `path` on the most up-to-date node, or null if it does not exist.
     const tree::Znode* find(const std::string& path) const;
 
-    const Context m_context;
+    const ViewContext m_context;
     QWidget& m_window;
     GuiClient m_client;
     std::string m_lastValue;  ///< The last value written to DefaultPath, or empty if there is none.

@@ -15,7 +15,7 @@ std::vector<QRectF> cardObstacles(const Scene& scene, const Layout& layout, Node
     reserved.nodes = scene.nodes;
     reserved.connectivity = scene.connectivity;
     for (std::size_t i = 0; i < layout.sides.size(); ++i) {
-        const SideStatus state = scene.sides.empty() ? SideStatus::HasQuorum : scene.sides[i].state;
+        const SideStatus state = scene.sides.empty() ? SideStatus::HasQuorum : scene.sides[i].status;
         const NodeSet& members = layout.sides[i].nodes;
         const auto leader = std::ranges::find_if(scene.nodes, [&members](const NodeItem& node) {
             return members.contains(node.id) && node.alive && node.role == trace::Role::Leading;
@@ -24,21 +24,21 @@ std::vector<QRectF> cardObstacles(const Scene& scene, const Layout& layout, Node
         const bool mayElectLeader =
             state == SideStatus::HasQuorum || state == SideStatus::Electing || state == SideStatus::LostLeader;
         if (isLeaderless || (!hasLeader && !mayElectLeader)) continue;  // This side makes no proposals.
-        reserved.pies.emplace_back();
-        reserved.pies.back().leader = hasLeader ? leader->id : members.nodes().front();
+        reserved.proposals.emplace_back();
+        reserved.proposals.back().leader = hasLeader ? leader->id : members.nodes().front();
     }
     std::vector<QRectF> occupied = labelBoxes(reserved, layout);
     for (const NodeItem& node : scene.nodes) {
         const qreal r = layout.nodeRadius;
-        occupied.emplace_back(layout.centers.at(node.id) - QPointF(r, 1.5 * r),
+        occupied.emplace_back(layout.nodeCenters.at(node.id) - QPointF(r, 1.5 * r),
                               QSizeF(2 * r, 2.5 * r));  // Includes the crown.
         // The node's only client is shown as a card.
         if (withCards.contains(node.id) && node.clients.empty()) continue;
         NodeItem withClients = node;
         withClients.clients.resize(
-            std::clamp(node.clients.size(), std::size_t{1}, MaxSatellites));  // A client may connect later.
+            std::clamp(node.clients.size(), std::size_t{1}, MaxClientSymbols));  // A client may connect later.
         for (std::size_t i = 0; i < withClients.clients.size(); ++i)
-            occupied.emplace_back(satellitePoint(layout, withClients, i) - QPointF(8, 8), QSizeF(16, 16));
+            occupied.emplace_back(clientSymbolCenter(layout, withClients, i) - QPointF(8, 8), QSizeF(16, 16));
     }
     return occupied;
 }
@@ -80,7 +80,7 @@ std::vector<QRectF> CardLayer::dirtyBoxes(const std::vector<ClientCard>& cards, 
     if (cards == m_paintedCards) return boxes;
     for (const CardPositions* positions : {&m_paintedPositions, &m_positions})
         for (const auto& [node, rect] : *positions)
-            boxes.push_back(cardBox(rect, layout.centers.at(node)));
+            boxes.push_back(cardBoundingBox(rect, layout.nodeCenters.at(node)));
     return boxes;
 }
 
@@ -89,7 +89,7 @@ void CardLayer::markPainted(const std::vector<ClientCard>& cards) {
     m_paintedPositions = m_positions;
 }
 
-const ClientCard* CardLayer::at(QPointF point) const {
+const ClientCard* CardLayer::cardAt(QPointF point) const {
     for (const ClientCard& card : m_paintedCards) {
         const auto rect = m_paintedPositions.find(card.node);
         if (rect != m_paintedPositions.end() && rect->second.contains(point)) return &card;

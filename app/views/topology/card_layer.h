@@ -10,8 +10,8 @@ class CardLayer {
 public:
     /// Discards all positions.
     void reset();
-    /// Positions the new cards of `scene` within `area`. If a card does not fit, the client's symbol is added to its
-    /// node instead. `painted` is the scene on the screen.
+    /// Positions the new cards of `scene` within `area`. If a card does not fit, the client is shown as a symbol beside
+    /// its node instead. `painted` is the scene currently on screen.
     void placeAll(Scene& scene, const Scene& painted, const Layout& layout, const QRectF& area, bool isLeaderless);
     const CardPositions& positions() const { return m_positions; }
 
@@ -19,7 +19,7 @@ public:
     std::vector<QRectF> dirtyBoxes(const std::vector<ClientCard>& cards, const Layout& layout) const;
     void markPainted(const std::vector<ClientCard>& cards);
     /// Returns the painted card at the point, or null.
-    const ClientCard* at(QPointF point) const;
+    const ClientCard* cardAt(QPointF point) const;
     /// Returns whether a painted card overlaps the box.
     bool intersects(const QRectF& box) const;
 

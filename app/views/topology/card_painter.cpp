@@ -16,9 +16,9 @@ namespace {
 // Lengths at scale 1.
 constexpr qreal CardHeight = 78;
 constexpr qreal MaxCardWidth = 290;  ///< Used for long requests.
-/// Candidate widths. A card uses the first that has a good position.
+/// Candidate card widths, in order of preference.
 constexpr std::array<qreal, 4> CardWidths{230, 200, 170, 150};
-/// A narrower card wins if its distance to the node is below this fraction of the wider card's.
+/// A narrower card is preferred if its distance to the node is less than this fraction of the wider card's distance.
 constexpr qreal NarrowerCardDistanceRatio = 0.6;
 /// Minimum distance to nodes, labels, other cards and the frame of the partition side.
 constexpr qreal CardGap = 10;
@@ -32,13 +32,13 @@ constexpr qreal StatusIconSize = 14;
 
 /// Returns the width needed to show the whole request.
 qreal preferredWidth(const ClientCard& card, qreal scale) {
-    const qreal textWidth = QFontMetricsF(uiFont(FontSize::Table)).horizontalAdvance(card.request) + 2;
+    const qreal textWidth = QFontMetricsF(uiFont(FontSize::Table)).horizontalAdvance(card.requestText) + 2;
     return std::clamp(textWidth + 2 * CardPadding * scale, CardWidths.front() * scale, MaxCardWidth * scale);
 }
 
 /// Returns the minimum width at which the response is not elided.
 qreal minWidthOf(const ClientCard& card, qreal scale) {
-    const qreal textWidth = QFontMetricsF(uiFont(FontSize::Table, true)).horizontalAdvance(card.response) + 2;
+    const qreal textWidth = QFontMetricsF(uiFont(FontSize::Table, true)).horizontalAdvance(card.responseText) + 2;
     return textWidth + (StatusIconSize + 5 + 2 * CardPadding) * scale;
 }
 
@@ -53,11 +53,11 @@ QRectF boundsFor(NodeId node, const Layout& layout, const QRectF& area) {
 class PositionSearch {
 public:
     PositionSearch(NodeId node, const Layout& layout, const std::vector<QRectF>& occupied)
-        : m_center(layout.centers.at(node)), m_layout(layout), m_occupied(occupied) {
+        : m_center(layout.nodeCenters.at(node)), m_layout(layout), m_occupied(occupied) {
         const std::vector<NodeId> members = layout.sideOf(node).nodes.nodes();
         for (const NodeId a : members)
             for (const NodeId b : members)
-                if (a < b) m_links.emplace_back(layout.centers.at(a), layout.centers.at(b));
+                if (a < b) m_links.emplace_back(layout.nodeCenters.at(a), layout.nodeCenters.at(b));
     }
 
     struct Candidate {
@@ -84,15 +84,16 @@ private:
         if (std::any_of(m_occupied.begin(), m_occupied.end(), hits)) return;
         // A connector that passes through another node would appear to belong to that node.
         const QLineF connector(m_center, rect.center());
-        for (const auto& [id, center] : m_layout.centers)
+        for (const auto& [id, center] : m_layout.nodeCenters)
             if (center != m_center && distanceToSegment(center, connector) < m_layout.nodeRadius + gap / 2) return;
         // Avoid links, because messages travel along them. The connector should not cross labels either.
         const qreal half = MessageHalfWidth * m_layout.scale;
         const QRectF near = rect.adjusted(-half, -half, half, half);
-        const bool isOnLink = std::ranges::any_of(m_links, [&](const QLineF& link) { return crosses(link, near); });
+        const bool isOnLink =
+            std::ranges::any_of(m_links, [&](const QLineF& link) { return lineIntersectsBox(link, near); });
         if (isOnLink) cost += LinkCost * m_layout.scale;
         for (const QRectF& box : m_occupied)
-            if (!box.contains(m_center) && crosses(connector, box)) cost += LabelCost * m_layout.scale;
+            if (!box.contains(m_center) && lineIntersectsBox(connector, box)) cost += LabelCost * m_layout.scale;
         if (m_best && cost >= m_cost) return;
         m_best = {rect, isOnLink};
         m_cost = cost;
@@ -118,7 +119,7 @@ QColor statusColor(ResponseStatus sign, const Theme& theme) {
         case ResponseStatus::Outdated:
             break;
     }
-    return theme.muted;
+    return theme.mutedText;
 }
 
 Icon iconOf(ResponseStatus sign) {
@@ -150,25 +151,24 @@ void paintCard(QPainter& p, const ClientCard& card, const QRectF& rect, qreal sc
     p.setBrush(theme.clientSoft);
     p.drawRoundedRect(box, 4, 4);
     paintIcon(p, Icon::Client, box.adjusted(3, 3, -3, -3), theme.request);
-    const QString more = card.otherClients == 0 ? QString() : QStringLiteral("+%1").arg(card.otherClients);
+    const QString more = card.otherClientCount == 0 ? QString() : QStringLiteral("+%1").arg(card.otherClientCount);
     const QFont small = uiFont(FontSize::Small);
     const qreal moreWidth = more.isEmpty() ? 0 : QFontMetricsF(small).horizontalAdvance(more) + 6;
-    drawCardLine(p, line(0, plug + 7 * scale).adjusted(0, 0, -moreWidth, 0), card.client, small, theme.muted);
-    drawCardLine(p, line(0, inside.width() - moreWidth + 6), more, small, theme.muted);
-    drawCardLine(p, line(1, 0), card.request, uiFont(FontSize::Table), theme.text);
-    if (card.response.isEmpty()) return;
+    drawCardLine(p, line(0, plug + 7 * scale).adjusted(0, 0, -moreWidth, 0), card.title, small, theme.mutedText);
+    drawCardLine(p, line(0, inside.width() - moreWidth + 6), more, small, theme.mutedText);
+    drawCardLine(p, line(1, 0), card.requestText, uiFont(FontSize::Table), theme.text);
+    if (card.responseText.isEmpty()) return;
     const QColor color = statusColor(card.status, theme);
     const qreal sign = StatusIconSize * scale;
     paintIcon(p, iconOf(card.status), {inside.left(), line(2, 0).center().y() - sign / 2, sign, sign}, color);
-    drawCardLine(p, line(2, sign + 5 * scale), card.response, uiFont(FontSize::Table, true), color);
+    drawCardLine(p, line(2, sign + 5 * scale), card.responseText, uiFont(FontSize::Table, true), color);
 }
 
-/// Returns the widest position that covers no link, unless a narrower one is much closer to the node. A card is never
-/// so narrow that its response is elided, unless the partition side is narrower still. Returns nullopt if the card does
-/// not fit.
+/// Returns the widest card rectangle that covers no link, unless a narrower one is much closer to the node. The card is
+/// wide enough for its response if the partition side allows. Returns nullopt if the card does not fit.
 std::optional<QRectF> findPosition(const ClientCard& card, const Layout& layout, const QRectF& bounds,
                                    const std::vector<QRectF>& occupied) {
-    const QPointF node = layout.centers.at(card.node);
+    const QPointF node = layout.nodeCenters.at(card.node);
     const auto distance = [&node](const QRectF& rect) { return QLineF(node, rect.center()).length(); };
     std::vector<qreal> widths{preferredWidth(card, layout.scale)};
     const qreal minWidth = minWidthOf(card, layout.scale);
@@ -205,7 +205,7 @@ void placeCards(CardPositions& positions, const std::vector<ClientCard>& cards, 
     }
 }
 
-QRectF cardBox(const QRectF& rect, QPointF node) {
+QRectF cardBoundingBox(const QRectF& rect, QPointF node) {
     return (rect | QRectF(node, QSizeF(1, 1))).adjusted(-2, -2, 2, 2);
 }
 
@@ -216,7 +216,7 @@ void paintConnectors(QPainter& p, const std::vector<ClientCard>& cards, const Ca
         const auto rect = positions.find(card.node);
         if (rect == positions.end()) continue;
         p.setPen(QPen(theme.request, 1.8, card.symbol.connection ? Qt::SolidLine : Qt::DotLine));
-        p.drawLine(layout.centers.at(card.node), rect->second.center());
+        p.drawLine(layout.nodeCenters.at(card.node), rect->second.center());
     }
 }
 

@@ -11,7 +11,7 @@ namespace qs::app {
 
 namespace {
 
-/// How long a response counts as recent. The card then collapses into the client's symbol.
+/// How long a card stays visible after the response. The card then collapses into the client's symbol.
 constexpr VirtualTime RecentDuration = VirtualTime::ofMs(8000);
 
 struct CardText {
@@ -19,14 +19,15 @@ struct CardText {
 };
 
 VirtualTime lastActivityAt(const PlacedClient& client) {
-    if (client.lostAt) return *client.lostAt;
-    if (!client.last) return VirtualTime{};
-    return client.last->at.isNever() ? client.last->requestedAt : client.last->at;
+    if (client.sessionLostAt) return *client.sessionLostAt;
+    if (!client.lastRequest) return VirtualTime{};
+    return client.lastRequest->respondedAt.isNever() ? client.lastRequest->requestedAt
+                                                     : client.lastRequest->respondedAt;
 }
 
 /// Returns the request's command without the client name, such as `set /hello "c"`.
 QString requestText(const RequestOutcome& response, bool external) {
-    QString text = GuiClient::text(response.request).section(QStringLiteral(": "), 1);
+    QString text = GuiClient::requestText(response.request).section(QStringLiteral(": "), 1);
     // The data written by an external client is not known.
     if (external && text.endsWith(QStringLiteral(" \"\""))) text.chop(3);
     return text;
@@ -35,14 +36,14 @@ QString requestText(const RequestOutcome& response, bool external) {
 /// `hasRecovered` is true if the client is being served again.
 QString refusalText(trace::AbandonReason reason, bool hasRecovered) {
     switch (reason) {
-        case trace::AbandonReason::NoServer:
+        case trace::AbandonReason::ServerUnresponsive:
             return hasRecovered ? CardText::tr("was refused: node unreachable")
                                 : CardText::tr("refused: node unreachable");
         case trace::AbandonReason::NoQuorum:
             return hasRecovered ? CardText::tr("was refused: no quorum") : CardText::tr("refused: no quorum");
         case trace::AbandonReason::NoLeader:
             return hasRecovered ? CardText::tr("was refused: no leader") : CardText::tr("refused: no leader yet");
-        case trace::AbandonReason::Unknown:
+        case trace::AbandonReason::OutcomeUnknown:
             break;
     }
     return CardText::tr("outcome unknown");
@@ -52,8 +53,8 @@ QString refusalText(trace::AbandonReason reason, bool hasRecovered) {
 QString readResultText(const ReadResult& read) {
     const QString text = QString::fromStdString(read.data.value_or("")).replace(u'\n', QStringLiteral(" | ")).left(40);
     const QString data = read.data ? QStringLiteral("\"%1\"").arg(text) : CardText::tr("a value");
-    if (read.missedWrites == 0) return CardText::tr("read %1").arg(data);
-    return CardText::tr("read %1: %n write(s) behind", nullptr, read.missedWrites).arg(data);
+    if (read.unappliedWriteCount == 0) return CardText::tr("read %1").arg(data);
+    return CardText::tr("read %1: %n write(s) behind", nullptr, read.unappliedWriteCount).arg(data);
 }
 
 bool isWrite(command::ClientVerb verb) {
@@ -63,42 +64,43 @@ bool isWrite(command::ClientVerb verb) {
 
 /// Returns true if the client was refused and has since connected to a server.
 bool hasRecovered(const PlacedClient& client) {
-    return client.connection && client.last->canceled && client.since > client.last->at;
+    return client.connection && client.lastRequest->cancelReason &&
+           client.connectedSince > client.lastRequest->respondedAt;
 }
 
 ResponseStatus statusOf(const RequestOutcome& last) {
-    if (last.at.isNever()) return ResponseStatus::Pending;
+    if (last.respondedAt.isNever()) return ResponseStatus::Pending;
     if (!last.isOutcomeKnown) return ResponseStatus::Unknown;
-    return last.canceled || last.error != tree::ErrorCode::Ok ? ResponseStatus::Failure : ResponseStatus::Success;
+    return last.cancelReason || last.error != tree::ErrorCode::Ok ? ResponseStatus::Failure : ResponseStatus::Success;
 }
 
 QString responseText(const PlacedClient& client, bool isPaused) {
-    const RequestOutcome& last = *client.last;
+    const RequestOutcome& last = *client.lastRequest;
     constexpr tree::ErrorCode NotReadOnly{-119};
     switch (statusOf(last)) {
         case ResponseStatus::Pending:
-            return isPaused ? CardText::tr("pending: paused") : CardText::tr("pending");
+            return isPaused ? CardText::tr("pending (paused)") : CardText::tr("pending");
         case ResponseStatus::Unknown:
             return CardText::tr("outcome unknown");
         case ResponseStatus::Outdated:
         case ResponseStatus::Failure:
-            if (last.canceled) return refusalText(*last.canceled, hasRecovered(client));
+            if (last.cancelReason) return refusalText(*last.cancelReason, hasRecovered(client));
             return last.error == NotReadOnly ? CardText::tr("refused: node is read-only") : errorReasonText(last.error);
         case ResponseStatus::Success:
             break;
     }
-    if (last.read) return readResultText(*last.read);
+    if (last.getResult) return readResultText(*last.getResult);
     return isWrite(last.request.verb) ? CardText::tr("committed") : CardText::tr("done");
 }
 
 QString cardTitle(const PlacedClient& client) {
-    const QString name = client.external                        ? toQString(client.name)
+    const QString name = client.isExternal                      ? toQString(client.name)
                          : client.name == GuiClient::ClientName ? CardText::tr("you")
                                                                 : CardText::tr("client %1").arg(toQString(client.name));
     if (!client.connection && !client.isPinned) return CardText::tr("%1, not connected").arg(name);
-    if (client.link == ClientLink::Cut)
+    if (client.link == ClientLinkState::Cut)
         return CardText::tr("%1, cut off from node %2").arg(name, QString::number(client.node.value));
-    if (client.link == ClientLink::Delayed)
+    if (client.link == ClientLinkState::Delayed)
         return CardText::tr("%1, on node %2, delayed").arg(name, QString::number(client.node.value));
     return CardText::tr("%1, on node %2").arg(name, QString::number(client.node.value));
 }
@@ -106,59 +108,61 @@ QString cardTitle(const PlacedClient& client) {
 ClientCard cardOf(const PlacedClient& client, const CardContext& context) {
     ClientCard out;
     out.node = client.node;
-    out.name = client.name;
-    out.symbol = symbolOf(client);
-    out.client = cardTitle(client);
-    if (client.last) out.request = requestText(*client.last, client.external);
-    const bool isWritten =
-        client.last && statusOf(*client.last) == ResponseStatus::Success && isWrite(client.last->request.verb);
-    if (isWritten && context.isLost && context.isLost(client.last->zxid)) {
-        out.response = CardText::tr("acknowledged, then lost");
+    out.clientName = client.name;
+    out.symbol = clientSymbolOf(client);
+    out.title = cardTitle(client);
+    if (client.lastRequest) out.requestText = requestText(*client.lastRequest, client.isExternal);
+    const bool isWritten = client.lastRequest && statusOf(*client.lastRequest) == ResponseStatus::Success &&
+                           isWrite(client.lastRequest->request.verb);
+    if (isWritten && context.isTransactionLost && context.isTransactionLost(client.lastRequest->zxid)) {
+        out.responseText = CardText::tr("acknowledged, then lost");
         out.status = ResponseStatus::Failure;
         return out;
     }
-    if (client.lostAt) {
-        out.response = isWritten && !client.last->request.ephemeral ? CardText::tr("committed; session lost")
-                                                                    : CardText::tr("session lost");
+    if (client.sessionLostAt) {
+        out.responseText = isWritten && !client.lastRequest->request.ephemeral ? CardText::tr("committed; session lost")
+                                                                               : CardText::tr("session lost");
         out.status = ResponseStatus::Failure;
         return out;
     }
     if (client.isFrozen) {
-        out.response = CardText::tr("frozen", "a client");
+        out.responseText = CardText::tr("frozen", "a client");
         return out;
     }
-    if (!client.last) return out;
-    // Otherwise it would look like a response from this partition side.
-    if (isWritten && client.last->at < context.cutAt) {
-        out.response = CardText::tr("committed before cut");
+    if (!client.lastRequest) return out;
+    // Mark a write from before the cut, so that it is not mistaken for a response from this partition side.
+    if (isWritten && client.lastRequest->respondedAt < context.lastLinkCutTime) {
+        out.responseText = CardText::tr("committed before cut");
         out.status = ResponseStatus::Outdated;
         return out;
     }
-    out.response = responseText(client, context.isPaused);
-    out.status = hasRecovered(client) ? ResponseStatus::Outdated : statusOf(*client.last);
+    out.responseText = responseText(client, context.isPaused);
+    out.status = hasRecovered(client) ? ResponseStatus::Outdated : statusOf(*client.lastRequest);
     return out;
 }
 
 /// Errors of external clients do not stay on screen, because those clients handle errors themselves.
 bool hasRecentActivity(const PlacedClient& client, VirtualTime now) {
-    if (client.lostAt) return client.since <= *client.lostAt || now - client.since < RecentDuration;
-    if (client.isFrozen || client.link != ClientLink::Good) return true;
-    if (!client.last) return false;
-    const VirtualTime answered = client.last->at;
-    const ResponseStatus status = statusOf(*client.last);
+    if (client.sessionLostAt)
+        return client.connectedSince <= *client.sessionLostAt || now - client.connectedSince < RecentDuration;
+    if (client.isFrozen || client.link != ClientLinkState::Good) return true;
+    if (!client.lastRequest) return false;
+    const VirtualTime answered = client.lastRequest->respondedAt;
+    const ResponseStatus status = statusOf(*client.lastRequest);
     if (status == ResponseStatus::Pending || status == ResponseStatus::Unknown || now - answered < RecentDuration)
         return true;
-    if (status == ResponseStatus::Success || client.external) return false;
-    return client.since <= answered || now - client.since < RecentDuration;
+    if (status == ResponseStatus::Success || client.isExternal) return false;
+    return client.connectedSince <= answered || now - client.connectedSince < RecentDuration;
 }
 
 }  // namespace
 
-ClientItem symbolOf(const PlacedClient& client) {
-    return {client.connection, client.external, isGuiClient(client.name)};
+ClientSymbol clientSymbolOf(const PlacedClient& client) {
+    return {client.connection, client.isExternal, isGuiClient(client.name)};
 }
 
-std::vector<ClientCard> takeCards(std::vector<PlacedClient>& clients, const CardContext& context, NodeId selected) {
+std::vector<ClientCard> extractClientCards(std::vector<PlacedClient>& clients, const CardContext& context,
+                                           NodeId selected) {
     std::map<NodeId, std::size_t> chosen;  // index of the most recently active client on each node
     std::map<NodeId, int> count;
     for (std::size_t i = 0; i < clients.size(); ++i) {
@@ -171,7 +175,7 @@ std::vector<ClientCard> takeCards(std::vector<PlacedClient>& clients, const Card
     std::vector<ClientCard> out;
     for (const auto& [node, i] : chosen) {
         out.push_back(cardOf(clients[i], context));
-        out.back().otherClients = count[node] - 1;
+        out.back().otherClientCount = count[node] - 1;
         clients[i].name.clear();
         clients[i].node = {};
     }

@@ -14,27 +14,28 @@
 
 namespace qs::app {
 
-/// Outdated marks a rejection whose cause has cleared, or a write from before a link was cut.
+/// The status of a card's response. Outdated means that the cause of a refusal has cleared, or that a write completed
+/// before a link was cut.
 enum class ResponseStatus { Pending, Success, Failure, Unknown, Outdated };
 
 /// The symbol that represents a client next to its node.
-struct ClientItem {
+struct ClientSymbol {
     ConnectionId connection;  ///< Null if the client is not connected.
-    bool external = false;
+    bool isExternal = false;
     bool isGuiClient = false;  ///< Whether this is the client `you`.
-    bool operator==(const ClientItem&) const = default;
+    bool operator==(const ClientSymbol&) const = default;
 };
-ClientItem symbolOf(const PlacedClient& client);
+ClientSymbol clientSymbolOf(const PlacedClient& client);
 
 struct ClientCard {
     NodeId node;
-    std::string name;   ///< The client's name, as in PlacedClient.
-    ClientItem symbol;  ///< Shown instead of the card if the card does not fit.
-    QString client;     ///< For example, "client ada, on node 4".
-    QString request;    ///< For example, `set /hello "c"`. Empty if the client has sent no request.
-    QString response;   ///< For example, "refused: no quorum".
+    std::string clientName;  ///< The client's name, as in PlacedClient.
+    ClientSymbol symbol;     ///< Shown instead of the card if the card does not fit.
+    QString title;           ///< For example, "client ada, on node 4".
+    QString requestText;     ///< For example, `set /hello "c"`. Empty if the client has sent no request.
+    QString responseText;    ///< For example, "refused: no quorum".
     ResponseStatus status = ResponseStatus::Pending;
-    int otherClients = 0;  ///< Number of other recently active clients on the node, which get no card.
+    int otherClientCount = 0;  ///< Number of other recently active clients on the node. These clients have no card.
     bool operator==(const ClientCard&) const = default;
 };
 
@@ -42,16 +43,18 @@ struct ClientCard {
 struct CardContext {
     VirtualTime now;
     bool isPaused = false;  ///< Whether virtual time is paused.
-    /// Returns true if the ensemble has lost the transaction. Unset if none was lost.
-    std::function<bool(Zxid)> isLost = {};
-    VirtualTime cutAt = {};  ///< Time of the most recent cut.
+    /// Returns true if the ensemble has lost the transaction. Empty if no transaction was lost.
+    std::function<bool(Zxid)> isTransactionLost = {};
+    VirtualTime lastLinkCutTime = {};  ///< Time of the most recent cut.
 };
 
-/// Returns at most one card per node, for the most recently active client, and removes those clients from `clients`. An
-/// inactive client gets a card only if its node is `selected`. A response counts as recent for a few seconds. A
-/// rejection stays until a few seconds after the client is served again, and a write with an unknown outcome stays
-/// until the client's next request, because both need an explanation.
-std::vector<ClientCard> takeCards(std::vector<PlacedClient>& clients, const CardContext& context, NodeId selected);
+/// Creates at most one card per node, for its most recently active client, and removes those clients from `clients`. An
+/// inactive client gets a card only if its node is `selected`.
+///
+/// A card normally disappears a few seconds after the response. A refusal stays visible until shortly after the client
+/// is served again. A write with an unknown outcome stays visible until the client's next request.
+std::vector<ClientCard> extractClientCards(std::vector<PlacedClient>& clients, const CardContext& context,
+                                           NodeId selected);
 
 /// The rectangle of each node's card, in scene coordinates.
 using CardPositions = std::map<NodeId, QRectF>;
@@ -67,6 +70,6 @@ void paintCards(QPainter& p, const std::vector<ClientCard>& cards, const CardPos
 void paintConnectors(QPainter& p, const std::vector<ClientCard>& cards, const CardPositions& positions,
                      const Layout& layout, const Theme& theme);
 /// Returns the bounding box of the card at `rect` and its connector.
-QRectF cardBox(const QRectF& rect, QPointF node);
+QRectF cardBoundingBox(const QRectF& rect, QPointF node);
 
 }  // namespace qs::app

@@ -5,13 +5,13 @@
 
 namespace qs::app {
 
-QString ClockLayer::partitionAge(const Scene& scene, VirtualTime now) const {
-    return scene.sides.empty() ? QString() : SceneText::age(now - m_index.shown().cutAt());
+QString ClockLayer::partitionAgeText(const Scene& scene, VirtualTime now) const {
+    return scene.sides.empty() ? QString() : SceneText::formatAge(now - m_index.shownState().lastCutTime());
 }
 
 /// The selected node shows all its timers. Other nodes show only the timer that ends an election.
 std::vector<TimerArc> ClockLayer::visibleArcs(const Scene& scene, const NodeState& node, VirtualTime now) const {
-    if (scene.paxos) return {};  // The tooltip lists them.
+    if (scene.paxos) return {};  // For Paxos, only the tooltip lists the timers.
     std::vector<TimerArc> arcs = timerArcs(node, now);
     if (node.id != m_state.selectedNode())
         std::erase_if(arcs, [](const TimerArc& arc) { return arc.kind != TimerKind::FinalizeWait; });
@@ -20,26 +20,26 @@ std::vector<TimerArc> ClockLayer::visibleArcs(const Scene& scene, const NodeStat
 
 void ClockLayer::paint(QPainter& p, const Scene& scene, const Layout& layout, VirtualTime now, const Theme& theme) {
     p.setRenderHint(QPainter::Antialiasing);
-    m_paintedAge = partitionAge(scene, now);
-    paintAge(p, m_paintedAge, layout, theme);
+    m_paintedAge = partitionAgeText(scene, now);
+    paintPartitionAge(p, m_paintedAge, layout, theme);
     m_paintedTimers.clear();
     for (const auto& [id, node] : m_index.nodes()) {
         const std::vector<TimerArc> arcs = visibleArcs(scene, node, now);
         if (!arcs.empty()) m_paintedTimers.insert(id);
-        paintTimerArcs(p, arcs, layout.centers.at(id), layout.nodeRadius, theme);
+        paintTimerArcs(p, arcs, layout.nodeCenters.at(id), layout.nodeRadius, theme);
     }
 }
 
 std::vector<QRectF> ClockLayer::dirtyBoxes(const Scene& scene, const Layout& layout, VirtualTime now,
                                            bool withTimers) const {
     std::vector<QRectF> boxes;
-    if (partitionAge(scene, now) != m_paintedAge)
-        for (const QRectF& gap : gapsOf(layout))
-            boxes.push_back(ageBox(gap, layout.scale));
+    if (partitionAgeText(scene, now) != m_paintedAge)
+        for (const QRectF& gap : partitionGaps(layout))
+            boxes.push_back(partitionAgeBox(gap, layout.scale));
     const qreal r = layout.nodeRadius;
     for (const auto& [id, node] : m_index.nodes())
         if (withTimers && (m_paintedTimers.contains(id) || !visibleArcs(scene, node, now).empty()))
-            boxes.emplace_back(layout.centers.at(id) - QPointF(r, r), QSizeF(2 * r, 2 * r));
+            boxes.emplace_back(layout.nodeCenters.at(id) - QPointF(r, r), QSizeF(2 * r, 2 * r));
     return boxes;
 }
 

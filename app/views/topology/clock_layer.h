@@ -1,4 +1,4 @@
-// Paints the parts of the topology canvas that change with time alone: the timer arcs and the age of a partition.
+// Paints the time-dependent parts of the topology canvas: the timer arcs and the age of a partition.
 #pragma once
 
 #include "app/views/topology/scene.h"
@@ -15,7 +15,7 @@ public:
     /// Returns the boxes, in scene coordinates, that must be repainted to show the time `now`.
     std::vector<QRectF> dirtyBoxes(const Scene& scene, const Layout& layout, VirtualTime now, bool withTimers) const;
     /// Returns the age of the partition as text, or an empty string if there is no partition.
-    QString partitionAge(const Scene& scene, VirtualTime now) const;
+    QString partitionAgeText(const Scene& scene, VirtualTime now) const;
 
 private:
     std::vector<TimerArc> visibleArcs(const Scene& scene, const NodeState& node, VirtualTime now) const;

@@ -27,8 +27,8 @@ bool isIsolated(NodeId node, const ClusterState& state) {
 }  // namespace
 
 std::vector<FaultAction> faultActionsFor(const NodeState& node, const ClusterState& state) {
-    const command::Selection it = command::selectNode(node.id);
-    const command::Selection all{command::NodeSelector::all()};
+    const command::NodeSelection it = command::selectNode(node.id);
+    const command::NodeSelection all{command::NodeSelector::all()};
     std::vector<FaultAction> out;
     if (isIsolated(node.id, state)) {
         out.push_back({Icon::Heal, FaultActions::tr("Reconnect"), command::Heal{it, all, true}});
@@ -45,7 +45,7 @@ std::vector<FaultAction> faultActionsFor(const NodeState& node, const ClusterSta
     } else {
         out.push_back({Icon::Freeze, FaultActions::tr("Freeze"), command::Freeze{it}, node.alive});
     }
-    const bool slow = node.cost.us != 0;
+    const bool slow = node.processingDelay.us != 0;
     out.push_back({Icon::Slow, slow ? FaultActions::tr("Restore speed") : FaultActions::tr("Slow down"),
                    command::Slow{it, VirtualTime::ofMs(slow ? 0 : 20)}});
     return out;

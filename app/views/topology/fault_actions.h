@@ -20,10 +20,10 @@ struct FaultAction {
     bool isEnabled = true;
 };
 
-/// Returns actions for the four most common faults. If a fault is active, its action clears it.
+/// Returns the actions for the four most common faults. The action for an active fault clears that fault.
 std::vector<FaultAction> faultActionsFor(const NodeState& node, const ClusterState& state);
 
-/// Adds a title that names the item that the menu applies to.
+/// Adds a title row that names the menu's target.
 void addMenuTitle(QMenu& menu, const QString& title);
 
 }  // namespace qs::app

@@ -16,18 +16,18 @@ qreal length(QPointF v) {
 
 /// Returns the node's box, or nullopt if the node is drawn as a disc.
 std::optional<QRectF> boxOf(const Layout& layout, NodeId node) {
-    const auto size = layout.boxes.find(node);
-    if (size == layout.boxes.end()) return {};
-    return QRectF(layout.centers.at(node) - QPointF(size->second.width(), size->second.height()) / 2, size->second);
+    const auto size = layout.nodeBoxSizes.find(node);
+    if (size == layout.nodeBoxSizes.end()) return {};
+    return QRectF(layout.nodeCenters.at(node) - QPointF(size->second.width(), size->second.height()) / 2, size->second);
 }
 
 /// Returns the endpoint at `node` of its link to `other`: the center of a disc, or the midpoint of the box edge that
 /// faces the other node.
 QPointF endOf(const Layout& layout, NodeId node, NodeId other) {
-    const QPointF c = layout.centers.at(node);
+    const QPointF c = layout.nodeCenters.at(node);
     const std::optional<QRectF> box = boxOf(layout, node);
     if (!box) return c;
-    const QPointF d = layout.centers.at(other) - c;
+    const QPointF d = layout.nodeCenters.at(other) - c;
     if (std::abs(d.x()) >= box->width()) return {d.x() > 0 ? box->right() : box->left(), c.y()};
     return {c.x(), d.y() > 0 ? box->bottom() : box->top()};
 }
@@ -47,16 +47,17 @@ qreal distanceToSegment(QPointF p, const QLineF& line) {
     return length(p - (line.p1() + t * d));
 }
 
-QLineF pairLine(const Layout& layout, NodeId a, NodeId b) {
+QLineF lineBetweenNodes(const Layout& layout, NodeId a, NodeId b) {
     const QLineF whole(endOf(layout, a, b), endOf(layout, b, a));
     const qreal rim = std::min(layout.nodeRadius / std::max(1.0, whole.length()), 0.5);
-    return {whole.pointAt(layout.boxes.contains(a) ? 0 : rim), whole.pointAt(layout.boxes.contains(b) ? 1 : 1 - rim)};
+    return {whole.pointAt(layout.nodeBoxSizes.contains(a) ? 0 : rim),
+            whole.pointAt(layout.nodeBoxSizes.contains(b) ? 1 : 1 - rim)};
 }
 
 QLineF linkLine(const Layout& layout, DirectedLink link) {
-    if (!layout.boxes.empty()) return pairLine(layout, link.first, link.second);
-    const QPointF a = layout.centers.at(link.first);
-    const QPointF b = layout.centers.at(link.second);
+    if (!layout.nodeBoxSizes.empty()) return lineBetweenNodes(layout, link.first, link.second);
+    const QPointF a = layout.nodeCenters.at(link.first);
+    const QPointF b = layout.nodeCenters.at(link.second);
     const QPointF d = b - a;
     const qreal l = std::max(1.0, length(d));
     const QPointF along = d / l;
@@ -65,7 +66,7 @@ QLineF linkLine(const Layout& layout, DirectedLink link) {
     return {a + along * trim + offset, b - along * trim + offset};
 }
 
-bool crosses(const QLineF& line, const QRectF& box) {
+bool lineIntersectsBox(const QLineF& line, const QRectF& box) {
     if (box.contains(line.p1()) || box.contains(line.p2())) return true;
     const QLineF sides[] = {{box.topLeft(), box.topRight()},
                             {box.topRight(), box.bottomRight()},
@@ -78,7 +79,7 @@ bool crosses(const QLineF& line, const QRectF& box) {
 
 bool coversNode(const Layout& layout, const QRectF& box) {
     const qreal r = layout.nodeRadius;
-    return std::any_of(layout.centers.begin(), layout.centers.end(), [&](const auto& node) {
+    return std::any_of(layout.nodeCenters.begin(), layout.nodeCenters.end(), [&](const auto& node) {
         const QPointF c = node.second;
         const QPointF nearest(std::clamp(c.x(), box.left(), box.right()), std::clamp(c.y(), box.top(), box.bottom()));
         const QPointF away = c - nearest;
@@ -87,7 +88,7 @@ bool coversNode(const Layout& layout, const QRectF& box) {
 }
 
 std::optional<NodeId> nodeAt(const Layout& layout, QPointF point) {
-    for (const auto& [id, center] : layout.centers) {
+    for (const auto& [id, center] : layout.nodeCenters) {
         if (const auto box = boxOf(layout, id)) {
             if (box->contains(point)) return id;
             continue;

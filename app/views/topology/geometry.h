@@ -14,18 +14,18 @@ namespace qs::app {
 /// A directed link: sender, receiver.
 using DirectedLink = std::pair<NodeId, NodeId>;
 
-/// Zoom and position of the scene in the widget: view = scene * scale + shift.
+/// Zoom and position of the scene in the widget: view point = scene point * scale + offset.
 struct Camera {
     static constexpr qreal MinScale = 0.5;
     static constexpr qreal MaxScale = 4;
 
     qreal scale = 1;
-    QPointF shift;
+    QPointF offset;
 
-    QPointF toView(QPointF scene) const { return scene * scale + shift; }
-    QPointF toScene(QPointF view) const { return (view - shift) / scale; }
+    QPointF toView(QPointF scene) const { return scene * scale + offset; }
+    QPointF toScene(QPointF view) const { return (view - offset) / scale; }
     QRectF toScene(const QRectF& view) const { return {toScene(view.topLeft()), toScene(view.bottomRight())}; }
-    QTransform transform() const { return {scale, 0, 0, scale, shift.x(), shift.y()}; }
+    QTransform transform() const { return {scale, 0, 0, scale, offset.x(), offset.y()}; }
     /// Returns a camera zoomed by `factor`, clamped to the scale limits. The scene point under `view` stays fixed.
     Camera zoomed(qreal factor, QPointF view) const;
     bool operator==(const Camera&) const = default;
@@ -35,16 +35,16 @@ struct Camera {
 qreal distanceToSegment(QPointF p, const QLineF& line);
 
 /// Returns the line between two nodes, from edge to edge.
-QLineF pairLine(const Layout& layout, NodeId a, NodeId b);
+QLineF lineBetweenNodes(const Layout& layout, NodeId a, NodeId b);
 
-/// Returns the line along which messages travel from link.first to link.second. It ends near the edges of the nodes and
-/// is offset from the center line, so that messages in opposite directions do not overlap. For nodes drawn as boxes it
-/// equals pairLine(), and the messages avoid each other instead (message_cards.h).
+/// Returns the line along which messages travel from link.first to link.second. The line ends near the edges of the
+/// nodes and is offset sideways, so that messages in opposite directions do not overlap. Nodes drawn as boxes get no
+/// offset, because their message cards avoid each other (message_cards.h).
 QLineF linkLine(const Layout& layout, DirectedLink link);
 
 /// Returns true if the segment crosses the box or ends inside it.
-bool crosses(const QLineF& line, const QRectF& box);
-/// True if the box overlaps the disc of any node.
+bool lineIntersectsBox(const QLineF& line, const QRectF& box);
+/// Returns true if the box overlaps the disc of any node.
 bool coversNode(const Layout& layout, const QRectF& box);
 /// Returns the node whose disc or border contains the point, if any.
 std::optional<NodeId> nodeAt(const Layout& layout, QPointF point);

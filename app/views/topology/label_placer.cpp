@@ -10,8 +10,8 @@ namespace {
 constexpr qreal LaneDistance = 10;  ///< Distance from a label to the message lane, so that messages pass beside it.
 constexpr qreal Clearance = 3;      ///< Minimum distance between a label and anything else.
 
-/// True if the boxes overlap. Faster than QRectF::intersects(), which also handles empty boxes: thousands are compared
-/// in each frame.
+/// Returns true if the boxes overlap. This runs thousands of times per frame, so it skips the empty-box checks of
+/// QRectF::intersects().
 bool overlap(const QRectF& a, const QRectF& b) {
     return a.x() < b.x() + b.width() && b.x() < a.x() + a.width() && a.y() < b.y() + b.height() &&
            b.y() < a.y() + a.height();
@@ -28,15 +28,15 @@ QRectF boxBeside(QPointF at, QPointF side, QSizeF size) {
 
 }  // namespace
 
-void LabelPlacer::begin(const Scene& scene, const Layout& layout, const std::vector<QRectF>& occupied,
-                        const QRectF& overlay, const std::vector<QLineF>& connectors) {
+void LabelPlacer::beginFrame(const Scene& scene, const Layout& layout, const std::vector<QRectF>& occupied,
+                             const QRectF& overlay, const std::vector<QLineF>& connectors) {
     m_scene = &scene;
     m_layout = &layout;
     m_occupied = &occupied;
     m_overlay = overlay;
     m_lines.clear();
     for (const LinkItem& link : scene.links)
-        m_lines.push_back(pairLine(layout, link.from, link.to));
+        m_lines.push_back(lineBetweenNodes(layout, link.from, link.to));
     m_lines.insert(m_lines.end(), connectors.begin(), connectors.end());
     m_labels.clear();
     m_attempts = 0;
@@ -54,7 +54,7 @@ bool LabelPlacer::isOnOtherLine(const QRectF& box, DirectedLink link) const {
     for (std::size_t i = 0; i < m_lines.size(); ++i) {
         const bool isOwn =
             i < m_scene->links.size() && DirectedLink{m_scene->links[i].from, m_scene->links[i].to} == own;
-        if (!isOwn && crosses(m_lines[i], box)) return true;
+        if (!isOwn && lineIntersectsBox(m_lines[i], box)) return true;
     }
     return false;
 }

@@ -19,13 +19,13 @@ public:
     };
     static constexpr std::size_t MaxLabels = 100;  ///< More labels per frame would be unreadable.
 
-    /// Clears all labels. Labels will avoid the nodes, `occupied` and `overlay`. `connectors` are the lines from nodes
-    /// to client cards. The arguments must outlive all calls to add().
-    void begin(const Scene& scene, const Layout& layout, const std::vector<QRectF>& occupied, const QRectF& overlay,
-               const std::vector<QLineF>& connectors);
-    /// Places a label of `size` on the side of the link that matches its direction, as close to the middle as possible.
-    /// All lengths are in scene coordinates. If `isRepeated` is true, the same text already appears elsewhere, so the
-    /// label is omitted rather than drawn over another line. Returns nullopt if the label does not fit.
+    /// Starts a new frame and clears all labels. New labels avoid the nodes, `occupied` and `overlay`. `connectors` are
+    /// the lines from nodes to client cards. The arguments must outlive all calls to add().
+    void beginFrame(const Scene& scene, const Layout& layout, const std::vector<QRectF>& occupied,
+                    const QRectF& overlay, const std::vector<QLineF>& connectors);
+    /// Places a label of the given size (in scene coordinates) beside the link, as close to the midpoint as possible.
+    /// `isRepeated` means that the same text already appears elsewhere, in which case the label may not cover another
+    /// line. Returns nullopt if the label does not fit.
     std::optional<QRectF> add(DirectedLink link, QSizeF size, bool isRepeated);
     /// Returns the labels placed so far. They never overlap.
     const std::vector<Label>& labels() const { return m_labels; }

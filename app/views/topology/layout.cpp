@@ -24,16 +24,17 @@ constexpr qreal ObserverWidth = 120;
 constexpr qreal SideGap = 52;         ///< Space between two sides, where the cut is drawn.
 constexpr qreal SideBaseWidth = 104;  ///< The part of a side's width that is independent of its node count.
 constexpr qreal Margin = 12;
-constexpr qreal ProposalsHalfWidth = 112;       ///< Half the width of three adjacent proposals, plus a margin.
-constexpr qreal MinWidthForCard = 340;          ///< Minimum width of a side that fits the proposals next to a card.
-constexpr qreal MinWidthForCenteredCard = 640;  ///< The same width when the proposals are centered.
+constexpr qreal ProposalsHalfWidth = 112;  ///< Half the width of three adjacent proposals, plus a margin.
+constexpr qreal MinWidthForCard = 340;     ///< Minimum width that a side needs to show the proposals next to a card.
+/// Minimum width that a side needs to show centered proposals next to a card.
+constexpr qreal MinWidthForCenteredCard = 640;
 
 struct NodeSlot {
     QPointF center;
     LabelSide label;
 };
 
-/// Slots for nodes that can reach each other, and the point between them.
+/// The slots of a group of connected nodes, and the group's center point.
 struct Group {
     std::vector<NodeSlot> nodeSlots;
     QPointF middle;
@@ -106,8 +107,8 @@ private:
         return out;
     }
 
-    /// Counts how often a link between a voter and an observer crosses another voter. Links of the last voter weigh
-    /// more, because it becomes the leader when all logs are equal.
+    /// Counts how often a link between a voter and an observer crosses another voter. The last voter's links have a
+    /// higher weight, because that voter becomes the leader when all logs are equal.
     int crossings(const std::vector<NodeSlot>& voters, const std::vector<NodeSlot>& observers) const {
         constexpr int LastVoterWeight = 4;
         int out = 0;
@@ -201,8 +202,8 @@ QPointF placeNodes(Layout& out, NodeSet nodes, const Membership& membership, con
     if (voters.empty()) voters.swap(observers);
     const auto assignSlots = [&out](const std::vector<NodeId>& ids, const std::vector<NodeSlot>& nodeSlots) {
         for (std::size_t i = 0; i < ids.size(); ++i) {
-            out.centers[ids[i]] = nodeSlots[i].center;
-            out.labels[ids[i]] = nodeSlots[i].label;
+            out.nodeCenters[ids[i]] = nodeSlots[i].center;
+            out.labelSides[ids[i]] = nodeSlots[i].label;
         }
     };
     QRectF forVoters = area;
@@ -247,8 +248,8 @@ std::vector<QRectF> boxesOf(const std::vector<NodeSet>& sides, const QRectF& are
 
 qreal minNodeDistance(const Layout& layout) {
     qreal minimum = std::numeric_limits<qreal>::max();
-    for (const auto& [a, from] : layout.centers)
-        for (const auto& [b, to] : layout.centers)
+    for (const auto& [a, from] : layout.nodeCenters)
+        for (const auto& [b, to] : layout.nodeCenters)
             if (a < b) minimum = std::min(minimum, std::hypot(from.x() - to.x(), from.y() - to.y()));
     return minimum;
 }
@@ -271,7 +272,7 @@ const SideRegion& Layout::sideOf(NodeId node) const {
     return *it;
 }
 
-std::vector<QRectF> gapsOf(const Layout& layout) {
+std::vector<QRectF> partitionGaps(const Layout& layout) {
     std::vector<QRectF> out;
     for (std::size_t i = 1; i < layout.sides.size(); ++i) {
         const QRectF& left = layout.sides[i - 1].box;
@@ -281,7 +282,7 @@ std::vector<QRectF> gapsOf(const Layout& layout) {
     return out;
 }
 
-Layout layoutOf(const Membership& membership, const std::vector<NodeSet>& sides, QSizeF size, qreal scale) {
+Layout computeLayout(const Membership& membership, const std::vector<NodeSet>& sides, QSizeF size, qreal scale) {
     const qreal extent = std::min(size.height(), size.width());
     const qreal margin = std::clamp(extent * 0.053, 8.0, 32 * scale);
     const QRectF area = QRectF({}, size).adjusted(margin, margin, -margin, -margin);
@@ -292,7 +293,8 @@ Layout layoutOf(const Membership& membership, const std::vector<NodeSet>& sides,
     out.nodeRadius = radiusFor(membership, sides, extent, scale);
     for (const QRectF& box : boxes)
         out.nodeRadius = std::clamp((inside(box).height() - LabelHeight * scale) / 2.8, 1.0, out.nodeRadius);
-    if (sides.empty()) out.sides.push_back({membership.all(), {}, placeNodes(out, membership.all(), membership, area)});
+    if (sides.empty())
+        out.sides.push_back({membership.allMembers(), {}, placeNodes(out, membership.allMembers(), membership, area)});
     for (std::size_t i = 0; i < sides.size(); ++i)
         out.sides.push_back({sides[i], boxes[i], placeNodes(out, sides[i], membership, inside(boxes[i]))});
     out.nodeRadius = std::min(out.nodeRadius, minNodeDistance(out) * MaxRadiusToDistanceRatio);
@@ -301,8 +303,8 @@ Layout layoutOf(const Membership& membership, const std::vector<NodeSet>& sides,
 
 Layout interpolate(const Layout& from, const Layout& to, qreal progress) {
     Layout out = to;
-    for (auto& [id, center] : out.centers)
-        center = from.centers.at(id) * (1 - progress) + center * progress;
+    for (auto& [id, center] : out.nodeCenters)
+        center = from.nodeCenters.at(id) * (1 - progress) + center * progress;
     out.nodeRadius = from.nodeRadius * (1 - progress) + to.nodeRadius * progress;
     return out;
 }

@@ -17,18 +17,18 @@ enum class LabelSide { Right, Left, Below, Above };
 /// The region of a group of nodes that can reach each other.
 struct SideRegion {
     NodeSet nodes;
-    QRectF box;      ///< The frame of the side. Null if there is no partition.
-    QPointF middle;  ///< The point between the nodes where the leader's proposals are drawn.
+    QRectF box;              ///< The frame of the side. Null if there is no partition.
+    QPointF proposalAnchor;  ///< The point between the nodes where the leader's proposals are drawn.
 };
 
 struct Layout {
-    std::map<NodeId, QPointF> centers;
-    std::map<NodeId, LabelSide> labels;
+    std::map<NodeId, QPointF> nodeCenters;
+    std::map<NodeId, LabelSide> labelSides;
     /// The partition sides from left to right, or a single region if there is no partition.
     std::vector<SideRegion> sides;
-    std::map<NodeId, QSizeF> boxes;  ///< Sizes of the nodes that are drawn as boxes. All other nodes are discs.
-    QRectF headline;                 ///< Area for the headline. Null if there is none.
-    QRectF tallies;                  ///< Area for the ballot tallies. Null if there are none.
+    std::map<NodeId, QSizeF> nodeBoxSizes;  ///< Sizes of the nodes that are drawn as boxes. All other nodes are discs.
+    QRectF headlineArea;                    ///< Area for the headline. Null if there is none.
+    QRectF tallyArea;                       ///< Area for the ballot tallies. Null if there are none.
     qreal nodeRadius = 0;
     qreal scale = 1;  ///< Font scale relative to the default size.
 
@@ -36,15 +36,15 @@ struct Layout {
 };
 
 /// Returns the gaps between horizontally adjacent partition sides.
-std::vector<QRectF> gapsOf(const Layout& layout);
+std::vector<QRectF> partitionGaps(const Layout& layout);
 
 /// Height of a side's title at scale 1.
 constexpr qreal SideTitleHeight = 56;
 
-/// Computes the layout. Three voters go left, top and right. Four go left, top, right and bottom. Five or more form a
-/// ring that starts at the top. Observers form columns on the right. Each of `sides` gets its own region, which is laid
-/// out by the same rules. `sides` is empty if there is no partition.
-Layout layoutOf(const Membership& membership, const std::vector<NodeSet>& sides, QSizeF size, qreal scale = 1);
+/// Computes the layout. Three voters form a triangle, four a diamond, and five or more a ring. Observers form columns
+/// on the right. Each partition side in `sides` gets its own region, which is laid out by the same rules. `sides` is
+/// empty if there is no partition.
+Layout computeLayout(const Membership& membership, const std::vector<NodeSet>& sides, QSizeF size, qreal scale = 1);
 
 /// Interpolates between two layouts. `progress` ranges from 0 to 1.
 Layout interpolate(const Layout& from, const Layout& to, qreal progress);

@@ -26,8 +26,8 @@ void paintArrow(QPainter& p, const QLineF& line, const QColor& color) {
 /// may pass behind an acceptor.
 std::vector<QRectF> reservedAreas(const Scene& scene, const Layout& layout) {
     std::vector<QRectF> out = proposalAreas(scene, layout);
-    for (const auto& [node, size] : layout.boxes)
-        out.emplace_back(layout.centers.at(node) - QPointF(size.width(), size.height()) / 2, size);
+    for (const auto& [node, size] : layout.nodeBoxSizes)
+        out.emplace_back(layout.nodeCenters.at(node) - QPointF(size.width(), size.height()) / 2, size);
     return out;
 }
 
@@ -48,8 +48,8 @@ void paintCut(QPainter& p, const LinkItem& link, const QLineF& line, QPointF c, 
     pen.setDashPattern({4, 3});
     p.setPen(pen);
     p.drawLine(line);
-    if (!link.cutBackward) paintArrow(p, line, theme.bad);
-    if (!link.cutForward) paintArrow(p, {line.p2(), line.p1()}, theme.bad);
+    if (!link.isCutBackward) paintArrow(p, line, theme.bad);
+    if (!link.isCutForward) paintArrow(p, {line.p2(), line.p1()}, theme.bad);
     p.setPen(Qt::NoPen);
     p.setBrush(theme.surface);
     p.drawEllipse(c, ScissorsRadius, ScissorsRadius);
@@ -58,11 +58,11 @@ void paintCut(QPainter& p, const LinkItem& link, const QLineF& line, QPointF c, 
 }
 
 void paintLine(QPainter& p, const LinkItem& link, const QLineF& line, const Theme& theme) {
-    p.setPen(QPen(link.isFaulty() ? theme.bad : theme.link, link.isActive ? 2 : 1));
+    p.setPen(QPen(link.hasNonCutFault() ? theme.bad : theme.link, link.isActive ? 2 : 1));
     p.drawLine(line);
 }
 
-/// Paints the icon of a link fault: two bars for a hold, a clock for a delay, and a blocked pipe for a clog.
+/// Paints the icon of a link fault: two bars for a hold, a clock for a delay, and a blocked pipe for a stall.
 void paintFaultIcon(QPainter& p, LinkFaultKind kind, QPointF c, const QColor& color) {
     p.setPen(QPen(color, 1.8, Qt::SolidLine, Qt::RoundCap));
     p.setBrush(Qt::NoBrush);
@@ -84,13 +84,13 @@ void paintFaultIcon(QPainter& p, LinkFaultKind kind, QPointF c, const QColor& co
     }
 }
 
-/// Returns the unit vector along which the link's labels are shifted away from the proposals. Returns a null vector if
-/// `labels`, the bounding box of the centered labels, covers no proposal, or if the link itself runs through the
-/// proposal area.
+/// Returns the unit vector that points the link's labels away from the proposals. `labels` is the bounding box of the
+/// unshifted labels. Returns a null vector if the labels cover no proposal, or if the link itself crosses the proposal
+/// area.
 QPointF labelShiftDirection(const LinkItem& link, const Layout& layout, const QRectF& labels,
                             const std::vector<QRectF>& occupied) {
     if (std::ranges::none_of(occupied, [&labels](const QRectF& each) { return each.intersects(labels); })) return {};
-    const QPointF away = labels.center() - layout.sideOf(link.from).middle;
+    const QPointF away = labels.center() - layout.sideOf(link.from).proposalAnchor;
     const qreal length = std::hypot(away.x(), away.y());
     return length < layout.nodeRadius ? QPointF() : away / length;
 }
@@ -103,8 +103,8 @@ std::vector<QRectF> faultBoxes(const LinkItem& link, const Layout& layout, const
     constexpr qreal IconWidth = 24;
     const QFontMetricsF metrics(uiFont(FontSize::Small));
     const qreal height = metrics.height() + 4;
-    const QLineF line = pairLine(layout, link.from, link.to);
-    const QPointF middle = layout.boxes.empty() ? line.center() : scissorsPosition(line, occupied);
+    const QLineF line = lineBetweenNodes(layout, link.from, link.to);
+    const QPointF middle = layout.nodeBoxSizes.empty() ? line.center() : scissorsPosition(line, occupied);
     const qreal all = static_cast<qreal>(link.faults.size()) * (height + Gap) - Gap;
     const auto widthOf = [&metrics](const LinkFault& fault) {
         return fault.text.isEmpty() ? IconWidth : metrics.horizontalAdvance(fault.text) + IconWidth + 4;
@@ -126,7 +126,7 @@ std::vector<QRectF> faultBoxes(const LinkItem& link, const Layout& layout, const
 }
 
 void paintFault(QPainter& p, const LinkFault& fault, const QRectF& chip, const Theme& theme) {
-    const QColor color = fault.isStaged ? theme.muted : theme.bad;
+    const QColor color = fault.isStaged ? theme.mutedText : theme.bad;
     p.setPen(QPen(color, 1.2));
     p.setBrush(theme.surface);
     p.drawRoundedRect(chip, 4, 4);
@@ -143,8 +143,8 @@ void paintLinks(QPainter& p, const Scene& scene, const Layout& layout, const The
     // Draw cut and faulty links last, so that they appear on top.
     for (const bool marked : {false, true}) {
         for (const LinkItem& link : scene.links) {
-            const QLineF line = pairLine(layout, link.from, link.to);
-            if ((link.isCut() || link.isFaulty()) != marked) continue;
+            const QLineF line = lineBetweenNodes(layout, link.from, link.to);
+            if ((link.isCut() || link.hasNonCutFault()) != marked) continue;
             if (link.isCut()) {
                 paintCut(p, link, line, scissorsPosition(line, occupied), theme);
             } else {

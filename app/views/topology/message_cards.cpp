@@ -33,14 +33,14 @@ QSizeF sizeOf(const QString& text, const InFlightMessage& flight) {
     return {metrics.horizontalAdvance(text) + 2 * FlightCardPadding + mark, metrics.height() + 8};
 }
 
-/// Returns true if one message duplicates the other and has traveled as far, so that their cards would overlap.
+/// Returns true if the messages are duplicates at nearly the same position, so that their cards would overlap.
 bool isDuplicate(const InFlightMessage& a, const InFlightMessage& b, VirtualTime time) {
     constexpr qreal Tolerance = 0.02;
     const trace::SentBallot* one = a.message.ballot();
     const trace::SentBallot* other = b.message.ballot();
     return a.from == b.from && a.message.to == b.message.to && a.message.kind == b.message.kind && one && other &&
            one->ballot == other->ballot && one->other == other->other && one->value == other->value &&
-           a.held == b.held && std::abs(a.fraction(time) - b.fraction(time)) < Tolerance;
+           a.held == b.held && std::abs(a.progressAt(time) - b.progressAt(time)) < Tolerance;
 }
 
 /// Returns the card's center when the message has traveled the fraction `progress` of the link. The card covers neither
@@ -62,7 +62,7 @@ bool isOnOtherLine(const QRectF& box, const InFlightMessage& flight, const Scene
     return std::ranges::any_of(scene.links, [&](const LinkItem& link) {
         const auto isEnd = [&](NodeId node) { return node == link.from || node == link.to; };
         if (isEnd(flight.from) && isEnd(flight.message.to)) return false;
-        return distanceToSegment(box.center(), pairLine(layout, link.from, link.to)) < 0.75 * box.height();
+        return distanceToSegment(box.center(), lineBetweenNodes(layout, link.from, link.to)) < 0.75 * box.height();
     });
 }
 
@@ -117,8 +117,8 @@ std::optional<QRectF> MessageCards::shiftVertically(const QRectF& box, const Lay
     };
     const QRectF up = moved(false);
     const QRectF down = moved(true);
-    const bool fitsAbove = up.top() > layout.headline.bottom();
-    const bool fitsBelow = down.bottom() < layout.tallies.top();
+    const bool fitsAbove = up.top() > layout.headlineArea.bottom();
+    const bool fitsBelow = down.bottom() < layout.tallyArea.top();
     if (!fitsAbove && !fitsBelow) return {};
     if (fitsAbove != fitsBelow) return fitsAbove ? up : down;
     // The card may not fit between the text and a node.
@@ -126,13 +126,13 @@ std::optional<QRectF> MessageCards::shiftVertically(const QRectF& box, const Lay
     return box.top() - up.top() < down.top() - box.top() ? up : down;
 }
 
-/// Positions a card at `progress` along its link, and returns false if it does not fit. A stationary card avoids other
-/// links, which is easiest near the acceptors, where a proposer's links fan out.
+/// Positions a card at `progress` along its link. Returns false if the card does not fit. A stationary card also avoids
+/// other links, so it tends to end up near the acceptors, where the links are farthest apart.
 bool MessageCards::positionCard(Card& card, const InFlightMessage& flight, const Scene& scene, const Layout& layout,
                                 qreal progress, bool moves) const {
     const QLineF line = linkLine(layout, {flight.from, flight.message.to});
-    // A small slanted arrow is hard to recognize.
-    card.heading = std::round(std::atan2(line.dy(), line.dx()) / M_PI_2) * M_PI_2;
+    // Round to a right angle, because a small slanted arrow is hard to read.
+    card.directionAngle = std::round(std::atan2(line.dy(), line.dx()) / M_PI_2) * M_PI_2;
     const auto isClear = [&](const QRectF& box) { return moves || !isOnOtherLine(box, flight, scene, layout); };
     const std::optional<QRectF> own = findFreeBox(line, sizeOf(card.text, flight), progress, isClear);
     card.showsRoute = !own;
@@ -141,8 +141,8 @@ bool MessageCards::positionCard(Card& card, const InFlightMessage& flight, const
         return true;
     }
     const trace::Tables& tables = m_index.tables();
-    card.text =
-        QStringLiteral("%1→%2 %3").arg(nameOf(flight.from, tables), nameOf(flight.message.to, tables), card.text);
+    card.text = QStringLiteral("%1→%2 %3")
+                    .arg(nodeDisplayName(flight.from, tables), nodeDisplayName(flight.message.to, tables), card.text);
     const QSizeF size = sizeOf(card.text, flight);
     // Links fan out at the acceptors and converge at the other nodes.
     const bool isToAcceptor = scene.paxos->rules.acceptors.contains(flight.message.to);
@@ -156,7 +156,7 @@ bool MessageCards::positionCard(Card& card, const InFlightMessage& flight, const
 /// Keeps the card's position from `before` if its message has not moved and the position is still free, so that
 /// delivering one message does not move the other cards. Returns true if the position was kept.
 bool MessageCards::keepPosition(Card& card, const std::vector<Card>& before) const {
-    const auto was = std::ranges::find(before, card.sent, &Card::sent);
+    const auto was = std::ranges::find(before, card.sentSeq, &Card::sentSeq);
     if (was == before.end() || was->preferredBox.size() != card.preferredBox.size()) return false;
     if (QLineF(was->preferredBox.center(), card.preferredBox.center()).length() > 1 || !isFree(was->box)) return false;
     card = *was;
@@ -168,16 +168,16 @@ bool MessageCards::keepPosition(Card& card, const std::vector<Card>& before) con
 void MessageCards::updateCaptionMessages() {
     m_captionMessages.clear();
     m_arrived.clear();
-    const Caption* caption = m_index.isLive() ? nullptr : m_index.captions().at(m_index.shown().seq());
+    const Caption* caption = m_index.isLive() ? nullptr : m_index.captions().captionAt(m_index.shownState().seq());
     if (!caption) return;
-    // The caption of a command describes its effect, whose messages have not been sent yet.
-    if (trace::as<trace::CommandIssued>(m_index.records().at(m_index.shown().seq()))) return;
-    m_captionMessages = messagesOf(*caption, m_index.records(), m_index.shown().seq());
+    // A command's caption describes an effect that has not happened yet, so there are no messages to show.
+    if (trace::as<trace::CommandIssued>(m_index.records().at(m_index.shownState().seq()))) return;
+    m_captionMessages = messagesOf(*caption, m_index.records(), m_index.shownState().seq());
     for (const std::uint64_t sent : m_captionMessages) {
         if (m_index.inFlightMessages().contains(sent)) continue;
         const trace::Record& r = m_index.records().at(sent);
         InFlightMessage& arrived = m_arrived[sent];
-        arrived.sent = sent;
+        arrived.sentSeq = sent;
         arrived.message = std::get<trace::MessageSent>(r.event);
         arrived.from = r.node;
         arrived.startFraction = 1;
@@ -185,7 +185,7 @@ void MessageCards::updateCaptionMessages() {
 }
 
 bool MessageCards::isHighlighted(const Card& card) const {
-    return card.sent == m_highlighted || std::ranges::count(m_captionMessages, card.sent) > 0;
+    return card.sentSeq == m_highlighted || std::ranges::count(m_captionMessages, card.sentSeq) > 0;
 }
 
 const InFlightMessage* MessageCards::find(std::uint64_t sent) const {
@@ -210,32 +210,32 @@ void MessageCards::placeAll(const Scene& scene, const Layout& layout, VirtualTim
             flights.push_back(&each.second);
     for (const InFlightMessage* each : flights) {
         const InFlightMessage& flight = *each;
-        if (!scene.visibleLinks.shows(flight, m_state)) continue;
+        if (!scene.visibleLinks.isMessageVisible(flight, m_state)) continue;
         const auto isSame = [&](const Stack& stack) { return isDuplicate(*stack.first, flight, time); };
         const auto same = std::ranges::find_if(stacks, isSame);
         if (same != stacks.end()) {
             ++same->count;
-            if (flight.sent == highlighted) same->first = &flight;
+            if (flight.sentSeq == highlighted) same->first = &flight;
         } else if (stacks.size() < MaxCards) {
             stacks.push_back({&flight, 1});
         }
     }
     // The highlighted message always gets a card.
-    const auto isMarked = [highlighted](const Stack& stack) { return stack.first->sent == highlighted; };
+    const auto isMarked = [highlighted](const Stack& stack) { return stack.first->sentSeq == highlighted; };
     std::ranges::stable_partition(stacks, isMarked);
     const std::vector<Card> before = std::exchange(m_cards, {});
     m_omittedCount = 0;
-    m_corner = layout.tallies.topRight() - QPointF(12, 12) * layout.scale;
+    m_corner = layout.tallyArea.topRight() - QPointF(12, 12) * layout.scale;
     const auto progressOf = [&](const InFlightMessage& flight) {
-        return motion != Motion::None ? flight.fraction(time) : flight.held ? 0 : 0.5;
+        return motion != Motion::Static ? flight.progressAt(time) : flight.held ? 0 : 0.5;
     };
     const auto moves = [motion](const InFlightMessage& flight) { return motion == Motion::Moving && !flight.held; };
     std::vector<std::pair<const InFlightMessage*, Card>> others;
     for (const auto& [flight, count] : stacks) {
-        const QString label = labelOf(*flight);
-        Card card{flight->sent, {},
-                  count,        count == 1 ? label : QStringLiteral("%1 ×%2").arg(label, QString::number(count)),
-                  false,        0};
+        const QString label = messageLabel(*flight);
+        Card card{flight->sentSeq, {},
+                  count,           count == 1 ? label : QStringLiteral("%1 ×%2").arg(label, QString::number(count)),
+                  false,           0};
         card.preferredBox = boxAt(linkLine(layout, {flight->from, flight->message.to}), sizeOf(card.text, *flight),
                                   progressOf(*flight));
         if (!moves(*flight) && keepPosition(card, before)) {
@@ -247,11 +247,11 @@ void MessageCards::placeAll(const Scene& scene, const Layout& layout, VirtualTim
     for (auto& [flight, card] : others) {
         if (positionCard(card, *flight, scene, layout, progressOf(*flight), moves(*flight))) {
             m_cards.push_back(std::move(card));
-        } else if (card.sent == highlighted && !m_cards.empty()) {
+        } else if (card.sentSeq == highlighted && !m_cards.empty()) {
             m_cards.clear();  // the cards that kept their positions leave no space, so start over
             return placeAll(scene, layout, time, motion, highlighted, occupied);
         } else {
-            m_omittedCount += card.count;
+            m_omittedCount += card.messageCount;
         }
     }
 }
@@ -260,11 +260,11 @@ void MessageCards::paint(QPainter& p, const Theme& theme) const {
     const QFont font = uiFont(FontSize::Small);
     if (m_omittedCount > 0) {
         ValueLine line(theme);
-        line.add(tr("%n more in the Messages panel", nullptr, m_omittedCount), font, theme.muted);
+        line.add(tr("%n more in the Messages panel", nullptr, m_omittedCount), font, theme.mutedText);
         line.paint(p, m_corner - QPointF(line.width(), 0));
     }
     for (const Card& card : m_cards) {
-        const InFlightMessage* found = find(card.sent);
+        const InFlightMessage* found = find(card.sentSeq);
         if (!found) continue;
         const InFlightMessage& flight = *found;
         const bool isMarked = isHighlighted(card);
@@ -275,27 +275,27 @@ void MessageCards::paint(QPainter& p, const Theme& theme) const {
         p.drawRoundedRect(card.box, 4, 4);
         QRectF rect = card.box.adjusted(FlightCardPadding, 0, -FlightCardPadding, 0);
         if (!card.showsRoute) {
-            const bool goesLeft = std::cos(card.heading) < -0.01;  // the arrow is on the card's leading edge
+            const bool goesLeft = std::cos(card.directionAngle) < -0.01;  // the arrow is on the card's leading edge
             rect.translate(goesLeft ? ArrowShift : -ArrowShift, 0);
             const qreal x = goesLeft ? rect.left() - ArrowLength : rect.right() + ArrowLength;
-            paintArrowhead(p, {x, rect.center().y()}, card.heading, ArrowLength,
-                           isMarked ? theme.onAccent : theme.muted);
+            paintArrowhead(p, {x, rect.center().y()}, card.directionAngle, ArrowLength,
+                           isMarked ? theme.textOnAccent : theme.mutedText);
         }
         p.setFont(font);
-        p.setPen(isMarked ? theme.onAccent : theme.text);
+        p.setPen(isMarked ? theme.textOnAccent : theme.text);
         p.drawText(rect, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, card.text);
         const trace::TextRef value = valueIn(flight);
         if (value.index == 0) continue;
-        const int number = m_index.shown().paxos().indexOf(value);
+        const int number = m_index.shownState().paxos().indexOf(value);
         const QPointF mark(rect.right() - 4, rect.center().y());
-        paintValueMark(p, number, mark, 4.6, isMarked ? theme.onAccent : valueColor(number, theme));
+        paintValueMark(p, number, mark, 4.6, isMarked ? theme.textOnAccent : valueColor(number, theme));
     }
 }
 
-const InFlightMessage* MessageCards::at(QPointF scene) const {
+const InFlightMessage* MessageCards::messageAt(QPointF scene) const {
     const auto card =
         std::find_if(m_cards.rbegin(), m_cards.rend(), [scene](const Card& each) { return each.box.contains(scene); });
-    return card == m_cards.rend() ? nullptr : find(card->sent);
+    return card == m_cards.rend() ? nullptr : find(card->sentSeq);
 }
 
 }  // namespace qs::app

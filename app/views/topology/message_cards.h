@@ -1,7 +1,6 @@
 // Paints the in-flight messages of a Paxos ensemble as cards on their links. A card shows the message kind, ballot,
-// value marker and a direction arrow. Cards avoid each other and the text below nodes. A card that does not fit on its
-// link, or that is equally close to another link, names its sender and receiver. Duplicate messages share one card with
-// a count.
+// value marker and a direction arrow. Cards avoid each other and the text below nodes. A card also shows the sender and
+// receiver if its position does not identify the link. Duplicate messages share one card with a count.
 //
 // When viewing history, the messages that the caption describes keep their cards after they arrive.
 #pragma once
@@ -24,18 +23,19 @@ class MessageCards {
     Q_DECLARE_TR_FUNCTIONS(MessageCards)
 public:
     struct Card {
-        std::uint64_t sent;  ///< The seq of the first message's MessageSent record.
-        QRectF box;          ///< In scene coordinates.
-        int count;           ///< Number of messages on the card.
+        std::uint64_t sentSeq;  ///< The seq of the first message's MessageSent record.
+        QRectF box;             ///< In scene coordinates.
+        int messageCount;       ///< Number of messages on the card.
         QString text;
         bool showsRoute;  ///< The text starts with the route, as in "P2→A1 PREPARE 1.2", and there is no arrow.
-        qreal heading;    ///< Direction of the link in radians, clockwise from the right, rounded to a right angle.
+        qreal
+            directionAngle;  ///< Direction of the link in radians, clockwise from the right, rounded to a right angle.
         QRectF preferredBox = {};  ///< Where the card would be if there were no other cards.
     };
     enum class Motion {
         Moving,  ///< Cards move along their links.
         Paused,  ///< Time is paused, so cards do not move.
-        None,    ///< Cards have fixed positions. The card of a held message is at its sender.
+        Static,  ///< Cards have fixed positions. The card of a held message is at its sender.
     };
 
     MessageCards(const TraceIndex& index, const ViewState& state) : m_index(index), m_state(state) {}
@@ -53,7 +53,7 @@ public:
     /// viewing history.
     bool isHighlighted(const Card& card) const;
     /// Returns the message whose card contains the point, or null.
-    const InFlightMessage* at(QPointF scene) const;
+    const InFlightMessage* messageAt(QPointF scene) const;
 
 private:
     void updateCaptionMessages();
@@ -74,7 +74,7 @@ private:
     const ViewState& m_state;
     std::vector<Card> m_cards;
     std::vector<std::uint64_t> m_captionMessages;  ///< The messages that the caption describes while viewing history.
-    /// The caption messages that have already arrived, keyed by `sent`.
+    /// The caption's messages that have already arrived, keyed by the seq of their MessageSent records.
     std::map<std::uint64_t, InFlightMessage> m_arrived;
     std::vector<QRectF> m_occupied;  ///< Boxes that cards avoid where possible.
     quint64 m_highlighted = 0;

@@ -56,13 +56,13 @@ QPainterPath shapePath(MessageShape shape, QPointF c) {
 
 }  // namespace
 
-QString labelOf(const InFlightMessage& flight) {
+QString messageLabel(const InFlightMessage& flight) {
     const trace::MessageSent& m = flight.message;
     const QString kind = fromLatin1(trace::toString(m.kind));
     if (const trace::SentBallot* ballot = m.ballot())
         return ballot->ballot ? kind + QLatin1Char(' ') + toQString(ballot->ballot) : kind;
     const QString zxid = QString::fromStdString(toString(m.zxid()));
-    switch (shapeOf(m.kind)) {
+    switch (messageShapeOf(m.kind)) {
         case MessageShape::Heartbeat:
             return {};
         case MessageShape::Vote:
@@ -104,7 +104,7 @@ QPixmap MessageGlyphs::blankPixmap(QSizeF size) const {
     return pixmap;
 }
 
-QPixmap MessageGlyphs::label(const QString& text) {
+QPixmap MessageGlyphs::labelPixmap(const QString& text) {
     if (text.isEmpty()) return {};
     const auto known = m_labels.constFind(text);
     if (known != m_labels.constEnd()) return *known;
@@ -121,9 +121,9 @@ QPixmap MessageGlyphs::label(const QString& text) {
     return pixmap;
 }
 
-QPixmap MessageGlyphs::overflowLabel(int count) {
+QPixmap MessageGlyphs::overflowPixmap(int count) {
     QPixmap& known = m_overflowLabels[count];
-    if (known.isNull()) known = label(QStringLiteral("+%1").arg(count));
+    if (known.isNull()) known = labelPixmap(QStringLiteral("+%1").arg(count));
     return known;
 }
 

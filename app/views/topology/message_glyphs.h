@@ -15,7 +15,7 @@ namespace qs::app {
 
 /// Returns a message's label, such as "PROPOSAL 1:5", "ACK 1:5" or "PREPARE 1.2". A vote shows its candidate and zxid
 /// ("3 @ 1:5"), or "?" if it has no candidate. A heartbeat has no label.
-QString labelOf(const InFlightMessage& flight);
+QString messageLabel(const InFlightMessage& flight);
 
 /// Paints a small arrowhead. `angle` is in radians, clockwise from the right. `length` is the distance from its base to
 /// its tip.
@@ -27,11 +27,13 @@ public:
 
     /// Discards the cache and redraws the shapes for a new theme, font, resolution or scale.
     void reset(const Theme& theme, const QFont& font, qreal devicePixelRatio, qreal scale);
-    const QPixmap& shape(MessageShape shape) const { return m_shapes[static_cast<std::size_t>(shape)]; }
+    const QPixmap& shapePixmap(MessageShape shapePixmap) const {
+        return m_shapes[static_cast<std::size_t>(shapePixmap)];
+    }
     /// Returns the text as a pixmap, or a null pixmap if the text is empty.
-    QPixmap label(const QString& text);
+    QPixmap labelPixmap(const QString& text);
     /// Returns an overflow count such as "+2" as a pixmap.
-    QPixmap overflowLabel(int count);
+    QPixmap overflowPixmap(int count);
 
 private:
     QPixmap draw(MessageShape shape) const;

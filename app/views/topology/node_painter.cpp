@@ -14,9 +14,9 @@ namespace qs::app {
 namespace {
 
 constexpr qreal NumberHeightRatio = 0.8;  ///< Height of a node's number as a fraction of its radius.
-constexpr qreal NameHeightRatio = 0.62;   ///< The same ratio for a name such as "P1".
-constexpr qreal SatelliteGap = 21;        ///< Distance from the edge of a node to the centers of its client symbols.
-constexpr qreal SatelliteStep = 16;
+constexpr qreal NameHeightRatio = 0.62;   ///< Height of a node's name, such as "P1", as a fraction of its radius.
+constexpr qreal ClientSymbolGap = 21;     ///< Distance from the edge of a node to the centers of its client symbols.
+constexpr qreal ClientSymbolStep = 16;
 constexpr qreal OverflowWidth = 4;  ///< Maximum width of the "+1234" count beside the clients, in line heights.
 constexpr qreal WarningIconWidth = 16;
 constexpr qreal FocusGap = 7;  ///< Distance from the edge of a node to its focus ring.
@@ -48,13 +48,13 @@ void paintCrown(QPainter& p, const QRectF& box, const QColor& color) {
 }
 
 QColor fillOf(const NodeItem& node, const Theme& theme) {
-    if (!node.alive) return theme.raised;
+    if (!node.alive) return theme.raisedSurface;
     if (node.role == trace::Role::Leading) return theme.leadingSoft;
     return node.role == trace::Role::Looking ? theme.lookingSoft : theme.followingSoft;
 }
 
 void paintShape(QPainter& p, const NodeItem& node, QPointF c, qreal r) {
-    if (node.voter) {
+    if (node.isVoter) {
         p.drawEllipse(c, r, r);
     } else {
         p.drawRoundedRect(QRectF(c.x() - r, c.y() - r * 0.82, 2 * r, r * 1.64), r * 0.3, r * 0.3);
@@ -68,7 +68,7 @@ public:
         add(node.roleText, uiFont(FontSize::Button, true), false);
         m_details = m_lines.size();
         add(node.details, uiFont(FontSize::Body), false);
-        for (const QString& fault : node.faults)
+        for (const QString& fault : node.faultDescriptions)
             add(fault, uiFont(FontSize::Small), true);
         place(node, layout);
     }
@@ -82,7 +82,7 @@ public:
             p.fillRect(line.box.adjusted(-2, 0, 2, 0), background);
             if (line.fault) paintWarningIcon(p, line.box, theme);
             p.setFont(line.font);
-            p.setPen(line.fault ? theme.bad : i < m_details ? roleColor(node, theme) : theme.muted);
+            p.setPen(line.fault ? theme.bad : i < m_details ? roleColor(node, theme) : theme.mutedText);
             p.drawText(line.box.adjusted(line.fault ? WarningIconWidth : 0, 0, 1, 0), Qt::AlignLeft | Qt::AlignVCenter,
                        line.text);
         }
@@ -110,9 +110,9 @@ private:
             width = std::max(width, line.box.width());
             height += line.box.height();
         }
-        const QPointF c = layout.centers.at(node.id);
+        const QPointF c = layout.nodeCenters.at(node.id);
         const qreal r = layout.nodeRadius;
-        const LabelSide side = layout.labels.at(node.id);
+        const LabelSide side = layout.labelSides.at(node.id);
         const bool crowned = isCrowned(node);
         qreal left = c.x() - width / 2;
         qreal top = c.y() - height / 2;
@@ -146,15 +146,15 @@ private:
 /// Paints a node's clients, each connected to the node by a line. External clients are filled squares and built-in
 /// clients are hollow. The client `you` has a pencil icon.
 void paintClients(QPainter& p, const NodeItem& node, const Layout& layout, const Theme& theme) {
-    const QPointF c = layout.centers.at(node.id);
-    const std::size_t shown = std::min(node.clients.size(), MaxSatellites);
+    const QPointF c = layout.nodeCenters.at(node.id);
+    const std::size_t shown = std::min(node.clients.size(), MaxClientSymbols);
     for (std::size_t i = 0; i < shown; ++i) {
-        const QPointF at = satellitePoint(layout, node, i);
+        const QPointF at = clientSymbolCenter(layout, node, i);
         const QLineF connector(c, at);
         p.setPen(QPen(theme.request, 1));
         p.drawLine(connector.pointAt((layout.nodeRadius + 2) / connector.length()), at);
         p.setPen(QPen(theme.request, 1.5));
-        p.setBrush(node.clients[i].external ? theme.request : theme.surface);
+        p.setBrush(node.clients[i].isExternal ? theme.request : theme.surface);
         const qreal half = node.clients[i].isGuiClient ? 8 : 5;
         const QRectF box(at.x() - half, at.y() - half, 2 * half, 2 * half);
         p.drawRoundedRect(box, half * 0.4, half * 0.4);
@@ -162,8 +162,9 @@ void paintClients(QPainter& p, const NodeItem& node, const Layout& layout, const
     }
     if (node.clients.size() == shown) return;
     p.setFont(uiFont(FontSize::Small));
-    p.setPen(theme.muted);
-    p.drawText(satellitePoint(layout, node, 0) + QPointF(8, 4), QStringLiteral("+%1").arg(node.clients.size() - shown));
+    p.setPen(theme.mutedText);
+    p.drawText(clientSymbolCenter(layout, node, 0) + QPointF(8, 4),
+               QStringLiteral("+%1").arg(node.clients.size() - shown));
 }
 
 }  // namespace
@@ -173,8 +174,9 @@ QColor roleColor(const NodeItem& node, const Theme& theme) {
     return node.frozen ? theme.frozen : colorOf(node.role, theme);
 }
 
-void paintBadge(QPainter& p, const NodeItem& node, QPointF c, qreal r, const QColor& background, const Theme& theme) {
-    if (node.alive ? !node.frozen : !node.started) return;
+void paintStatusBadge(QPainter& p, const NodeItem& node, QPointF c, qreal r, const QColor& background,
+                      const Theme& theme) {
+    if (node.alive ? !node.frozen : !node.hasStarted) return;
     const QPointF at = c + QPointF(r, -r) * 0.74;
     const qreal half = r * 0.27;
     p.setPen(Qt::NoPen);
@@ -184,7 +186,7 @@ void paintBadge(QPainter& p, const NodeItem& node, QPointF c, qreal r, const QCo
     paintIcon(p, node.alive ? Icon::Freeze : Icon::Close, box, node.alive ? theme.frozen : theme.bad);
 }
 
-QPen ringOf(const NodeItem& node, qreal radius, const Theme& theme) {
+QPen nodeOutlinePen(const NodeItem& node, qreal radius, const Theme& theme) {
     const bool leads = node.alive && node.role == trace::Role::Leading;
     QPen ring(roleColor(node, theme), std::max(1.6, radius * (leads ? 0.09 : 0.066)));
     if (!node.alive) {
@@ -197,18 +199,19 @@ QPen ringOf(const NodeItem& node, qreal radius, const Theme& theme) {
     return ring;
 }
 
-void paintDisc(QPainter& p, const NodeItem& node, const Layout& layout, const Theme& theme, const QColor& background) {
-    const QPointF c = layout.centers.at(node.id);
+void paintNodeCircle(QPainter& p, const NodeItem& node, const Layout& layout, const Theme& theme,
+                     const QColor& background) {
+    const QPointF c = layout.nodeCenters.at(node.id);
     const qreal r = layout.nodeRadius;
-    if (node.selected) {
+    if (node.isSelected) {
         p.setPen(QPen(theme.accent, 2));
-        p.setBrush(theme.soft);
+        p.setBrush(theme.selectionBackground);
         paintShape(p, node, c, r + FocusGap);
     }
-    p.setPen(ringOf(node, r, theme));
+    p.setPen(nodeOutlinePen(node, r, theme));
     p.setBrush(fillOf(node, theme));
     paintShape(p, node, c, r);
-    paintBadge(p, node, c, r, background, theme);
+    paintStatusBadge(p, node, c, r, background, theme);
     const qreal part = node.name.size() > 1 && node.name.front().isLetter() ? NameHeightRatio : NumberHeightRatio;
     QFont number = uiFont(FontSize::Body, true);
     number.setPixelSize(std::max(static_cast<int>(FontSize::Small), static_cast<int>(std::lround(r * part))));
@@ -219,35 +222,35 @@ void paintDisc(QPainter& p, const NodeItem& node, const Layout& layout, const Th
 }
 
 /// Clients are drawn below a node, or on its outer side if the label is below.
-QPointF satellitePoint(const Layout& layout, const NodeItem& node, std::size_t i) {
-    const QPointF c = layout.centers.at(node.id);
-    const qreal r = layout.nodeRadius + SatelliteGap;
-    const bool aside = layout.labels.at(node.id) == LabelSide::Below;
-    const bool left = c.x() < layout.sideOf(node.id).middle.x();
+QPointF clientSymbolCenter(const Layout& layout, const NodeItem& node, std::size_t i) {
+    const QPointF c = layout.nodeCenters.at(node.id);
+    const qreal r = layout.nodeRadius + ClientSymbolGap;
+    const bool aside = layout.labelSides.at(node.id) == LabelSide::Below;
+    const bool left = c.x() < layout.sideOf(node.id).proposalAnchor.x();
     const qreal towards = !aside ? M_PI / 2 : left ? M_PI : 0;
-    const auto count = static_cast<qreal>(std::min(node.clients.size(), MaxSatellites));
-    const qreal angle = towards + (static_cast<qreal>(i) - (count - 1) / 2) * SatelliteStep / r;
+    const auto count = static_cast<qreal>(std::min(node.clients.size(), MaxClientSymbols));
+    const qreal angle = towards + (static_cast<qreal>(i) - (count - 1) / 2) * ClientSymbolStep / r;
     return c + QPointF(std::cos(angle), std::sin(angle)) * r;
 }
 
 QRectF nodeBox(const NodeItem& node, const Layout& layout) {
-    // The clients extend farthest. The halo and the crown are closer to the node.
-    const qreal reach = layout.nodeRadius + SatelliteGap + SatelliteStep;
-    const QPointF c = layout.centers.at(node.id);
+    // The client symbols extend farther from the node than the selection ring and the crown.
+    const qreal reach = layout.nodeRadius + ClientSymbolGap + ClientSymbolStep;
+    const QPointF c = layout.nodeCenters.at(node.id);
     QRectF box = QRectF(c.x() - reach, c.y() - reach, 2 * reach, 2 * reach) | NodeLabel(node, layout).box();
-    if (node.clients.size() > MaxSatellites) {
+    if (node.clients.size() > MaxClientSymbols) {
         const qreal height = QFontMetricsF(uiFont(FontSize::Small)).height();
-        const QPointF more = satellitePoint(layout, node, 0);
+        const QPointF more = clientSymbolCenter(layout, node, 0);
         box |= QRectF(more.x(), more.y() - height, 8 + OverflowWidth * height, 2 * height);
     }
     return box;
 }
 
 std::vector<QRectF> labelBoxes(const Scene& scene, const Layout& layout) {
-    std::vector<QRectF> out = pieBoxes(layout, scene.pies);
+    std::vector<QRectF> out = proposalPieBoxes(layout, scene.proposals);
     for (const NodeItem& node : scene.nodes) {
         out.push_back(NodeLabel(node, layout).box());
-        if (isCrowned(node)) out.push_back(crownBox(layout.centers.at(node.id), layout.nodeRadius));
+        if (isCrowned(node)) out.push_back(crownBox(layout.nodeCenters.at(node.id), layout.nodeRadius));
     }
     if (scene.connectivity) out.push_back(connectivityBox(scene, layout));
     return out;
@@ -259,8 +262,8 @@ std::vector<QRectF> occupiedBoxes(const Scene& scene, const Layout& layout) {
     add(linkFaultBoxes(scene, layout));
     add(proposalAreas(scene, layout));
     for (const NodeItem& node : scene.nodes) {
-        for (std::size_t i = 0; i < std::min(node.clients.size(), MaxSatellites); ++i) {
-            const QPointF at = satellitePoint(layout, node, i);
+        for (std::size_t i = 0; i < std::min(node.clients.size(), MaxClientSymbols); ++i) {
+            const QPointF at = clientSymbolCenter(layout, node, i);
             out.emplace_back(at.x() - 8, at.y() - 8, 16, 16);
         }
     }
@@ -272,13 +275,13 @@ void paintNodes(QPainter& p, const Scene& scene, const Layout& layout, const The
     for (const NodeItem& node : scene.nodes) {
         if (!within.intersects(nodeBox(node, layout).toAlignedRect())) continue;
         paintClients(p, node, layout, theme);
-        const QColor background = backgroundOf(scene, node.id, theme);
-        paintDisc(p, node, layout, theme, background);
+        const QColor background = nodeBackgroundColor(scene, node.id, theme);
+        paintNodeCircle(p, node, layout, theme, background);
         NodeLabel(node, layout).paint(p, node, theme, background);
         if (node.id != scene.focusedNode) continue;
         p.setPen(QPen(theme.accent, 2));
         p.setBrush(Qt::NoBrush);
-        paintShape(p, node, layout.centers.at(node.id), layout.nodeRadius + FocusGap);
+        paintShape(p, node, layout.nodeCenters.at(node.id), layout.nodeRadius + FocusGap);
     }
 }
 

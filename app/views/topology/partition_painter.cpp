@@ -24,18 +24,18 @@ struct SideStyle {
 SideStyle styleOf(SideStatus state, const Theme& theme) {
     switch (state) {
         case SideStatus::HasQuorum:
-            return {theme.good, theme.goodSide, Icon::Checkmark};
+            return {theme.good, theme.quorumSideBackground, Icon::Checkmark};
         case SideStatus::Electing:
         case SideStatus::LostLeader:
-            return {theme.looking, theme.lookingSide, Icon::Clock};
+            return {theme.looking, theme.electingSideBackground, Icon::Clock};
         case SideStatus::ReadOnly:
-            return {theme.looking, theme.lookingSide, Icon::Watch};
+            return {theme.looking, theme.electingSideBackground, Icon::Watch};
         case SideStatus::CannotCommit:
         case SideStatus::CannotAcknowledge:
         case SideStatus::NoQuorum:
             break;
     }
-    return {theme.bad, theme.badSide, Icon::Close};
+    return {theme.bad, theme.noQuorumSideBackground, Icon::Close};
 }
 
 void paintStatusIcon(QPainter& p, Icon icon, QPointF at, qreal scale, const SideStyle& style) {
@@ -73,13 +73,13 @@ void paintConnectivity(QPainter& p, const Connectivity& reach, const QRectF& box
     p.setPen(theme.bad);
     p.drawText(QPointF(box.left() + lines.indent, box.top() + QFontMetricsF(lines.title).ascent()), reach.title);
     p.setFont(lines.details);
-    p.setPen(theme.muted);
+    p.setPen(theme.mutedText);
     p.drawText(QPointF(box.left(), box.top() + lines.titleHeight + 4 * scale + QFontMetricsF(lines.details).ascent()),
                reach.quorumSummary);
 }
 
 /// Paints the title in the largest font that fits `box`, or wraps it onto two or three lines.
-void paintTitle(QPainter& p, const SideItem& side, const QRectF& box, const QColor& color) {
+void paintTitle(QPainter& p, const PartitionSideItem& side, const QRectF& box, const QColor& color) {
     QFont font = uiFont(FontSize::Body, true);
     const int minSize = font.pixelSize();
     font.setPixelSize(scaled(TitlePixels));
@@ -100,25 +100,25 @@ QRectF scissorsBox(const QRectF& gap, qreal scale) {
 void paintGap(QPainter& p, const QRectF& gap, qreal scale, const Theme& theme) {
     const QRectF scissors = scissorsBox(gap, scale);
     const qreal x = gap.center().x();
-    p.setPen(QPen(theme.muted, 2 * scale, Qt::CustomDashLine, Qt::RoundCap));
+    p.setPen(QPen(theme.mutedText, 2 * scale, Qt::CustomDashLine, Qt::RoundCap));
     QPen pen = p.pen();
     pen.setDashPattern({0.1, 3.4});
     p.setPen(pen);
     p.drawLine(QPointF(x, gap.top() + 8), QPointF(x, scissors.top() - 22 * scale));
     p.drawLine(QPointF(x, gap.bottom() - 8), QPointF(x, scissors.bottom() + 44 * scale));
-    paintIcon(p, Icon::Partition, scissors, theme.muted);
+    paintIcon(p, Icon::Partition, scissors, theme.mutedText);
 }
 
 }  // namespace
 
-void paintSides(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme) {
+void paintPartitionSides(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme) {
     p.setRenderHint(QPainter::Antialiasing);
     const qreal scale = layout.scale;
     for (std::size_t i = 0; i < scene.sides.size(); ++i) {
-        const SideStyle style = styleOf(scene.sides[i].state, theme);
+        const SideStyle style = styleOf(scene.sides[i].status, theme);
         const QRectF box = layout.sides[i].box;
         QPen frame(style.color, 1.5);
-        if (scene.sides[i].state != SideStatus::HasQuorum) frame.setDashPattern({6, 4});
+        if (scene.sides[i].status != SideStatus::HasQuorum) frame.setDashPattern({6, 4});
         p.setPen(frame);
         p.setBrush(style.background);
         p.drawRoundedRect(box, 24, 24);
@@ -128,7 +128,7 @@ void paintSides(QPainter& p, const Scene& scene, const Layout& layout, const The
         paintTitle(p, scene.sides[i], QRectF(box.left() + left, box.top(), box.width() - left - 10, 2 * middle),
                    style.color);
     }
-    for (const QRectF& gap : gapsOf(layout))
+    for (const QRectF& gap : partitionGaps(layout))
         paintGap(p, gap, scale, theme);
     if (scene.connectivity) paintConnectivity(p, *scene.connectivity, connectivityBox(scene, layout), scale, theme);
 }
@@ -141,21 +141,21 @@ QRectF connectivityBox(const Scene& scene, const Layout& layout) {
     return {lines.corner, QSizeF(width, lines.titleHeight + 4 * layout.scale + lines.detailsHeight)};
 }
 
-QRectF ageBox(const QRectF& gap, qreal scale) {
+QRectF partitionAgeBox(const QRectF& gap, qreal scale) {
     const QRectF scissors = scissorsBox(gap, scale);
     return {gap.left(), scissors.bottom() + 4 * scale, gap.width(), 24 * scale};
 }
 
-void paintAge(QPainter& p, const QString& age, const Layout& layout, const Theme& theme) {
+void paintPartitionAge(QPainter& p, const QString& age, const Layout& layout, const Theme& theme) {
     p.setFont(uiFont(FontSize::Table));
-    p.setPen(theme.muted);
-    for (const QRectF& gap : gapsOf(layout))
-        p.drawText(ageBox(gap, layout.scale), Qt::AlignCenter, age);
+    p.setPen(theme.mutedText);
+    for (const QRectF& gap : partitionGaps(layout))
+        p.drawText(partitionAgeBox(gap, layout.scale), Qt::AlignCenter, age);
 }
 
-QColor backgroundOf(const Scene& scene, NodeId node, const Theme& theme) {
-    for (const SideItem& side : scene.sides)
-        if (side.nodes.contains(node)) return styleOf(side.state, theme).background;
+QColor nodeBackgroundColor(const Scene& scene, NodeId node, const Theme& theme) {
+    for (const PartitionSideItem& side : scene.sides)
+        if (side.nodes.contains(node)) return styleOf(side.status, theme).background;
     return theme.surface;
 }
 

@@ -30,9 +30,9 @@ public:
         const qreal headline = (isCompact ? 36 : 44) * m_scale;
         const qreal tallies = (isCompact ? 80 : 108) * m_scale;
         m_out.scale = m_scale;
-        m_out.headline = QRectF(margin, margin, m_size.width() - 2 * margin, headline);
-        m_out.tallies = QRectF(0, m_size.height() - tallies, m_size.width(), tallies);
-        m_area = QRectF(QPointF(0, m_out.headline.bottom() + margin / 2), m_out.tallies.topRight());
+        m_out.headlineArea = QRectF(margin, margin, m_size.width() - 2 * margin, headline);
+        m_out.tallyArea = QRectF(0, m_size.height() - tallies, m_size.width(), tallies);
+        m_area = QRectF(QPointF(0, m_out.headlineArea.bottom() + margin / 2), m_out.tallyArea.topRight());
         m_area.adjust(margin, 0, -margin, -margin / 2);
         if (m_rules.proposers == m_rules.acceptors) {
             placeRing();
@@ -44,14 +44,14 @@ public:
             placeBoxes(m_size.width() * 0.52);
             placeDiscs(m_rules.learners, m_size.width() - side);
         }
-        m_out.sides.push_back({m_rules.all(), {}, m_area.center()});
+        m_out.sides.push_back({m_rules.allNodes(), {}, m_area.center()});
         return std::move(m_out);
     }
 
 private:
     void put(NodeId node, QPointF center) {
-        m_out.centers[node] = center;
-        m_out.labels[node] = LabelSide::Below;
+        m_out.nodeCenters[node] = center;
+        m_out.labelSides[node] = LabelSide::Below;
     }
 
     qreal slot(int count) const { return m_area.height() / std::max(1, count); }
@@ -81,16 +81,16 @@ private:
         const QSizeF size(std::min(widest, m_size.width() * 0.36), height);
         qreal y = m_area.center().y() - step * (count - 1) / 2;
         for (const NodeId node : m_rules.acceptors.nodes()) {
-            m_out.boxes[node] = size;
+            m_out.nodeBoxSizes[node] = size;
             put(node, {x, y});
             y += step;
         }
     }
 
-    /// Three nodes go left, top and right. Four go left, top, right and bottom. More nodes form a ring that starts at
-    /// the top. Each box has two lines of text below it.
+    /// Arranges three nodes in a triangle, four in a diamond, and more in a ring that starts at the top. Each box has
+    /// two lines of text below it.
     void placeRing() {
-        const std::vector<NodeId> nodes = m_rules.all().nodes();
+        const std::vector<NodeId> nodes = m_rules.allNodes().nodes();
         const auto count = static_cast<int>(nodes.size());
         const qreal lines = (LinesBelow * PaxosLineHeight + 4) * m_scale;
         const int rows = count <= 2 ? 1 : count == 3 ? 2 : count <= 6 ? 3 : 4;
@@ -106,7 +106,7 @@ private:
             QPointF at(std::sin(angle) * wide, -std::cos(angle) * high);
             if (count <= 2) at = {count == 1 ? 0 : (2 * i - 1) * wide, 0};
             if (count == 3) at = {turned * wide, turned == 0 ? -high : high};
-            m_out.boxes[nodes[static_cast<std::size_t>(i)]] = size;
+            m_out.nodeBoxSizes[nodes[static_cast<std::size_t>(i)]] = size;
             put(nodes[static_cast<std::size_t>(i)], middle + at);
         }
         m_out.nodeRadius = height / 2;
@@ -121,7 +121,7 @@ private:
 
 }  // namespace
 
-Layout paxosLayoutOf(const PaxosRules& rules, QSizeF size, qreal scale) {
+Layout computePaxosLayout(const PaxosRules& rules, QSizeF size, qreal scale) {
     return PaxosPlacer(rules, size, scale).place();
 }
 

@@ -9,12 +9,12 @@ namespace qs::app {
 
 /// Line height of the small text beside a node, at scale 1.
 constexpr qreal PaxosLineHeight = 18;
-/// Minimum heights, at scale 1, of an acceptor's box with a framed value and of one with two lines of text. A shorter
-/// box has a single line.
+/// Minimum heights of an acceptor's box at scale 1: one for the full layout with a framed value, and one for two lines
+/// of text. A shorter box shows a single line.
 constexpr qreal FullPaxosBoxHeight = 64;
 constexpr qreal TwoLinePaxosBoxHeight = 2 * PaxosLineHeight + 4;
 
-/// Acceptors are boxes; proposers and learners are discs with two lines of text below them.
-Layout paxosLayoutOf(const PaxosRules& rules, QSizeF size, qreal scale);
+/// Computes the Paxos layout. Acceptors are boxes. Proposers and learners are discs with two lines of text below them.
+Layout computePaxosLayout(const PaxosRules& rules, QSizeF size, qreal scale);
 
 }  // namespace qs::app

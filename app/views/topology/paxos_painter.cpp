@@ -50,7 +50,7 @@ private:
     // --- Headline and titles ---------------------------------------------------------------------------------------
 
     void paintHeadline() {
-        const QRectF& area = m_layout.headline;
+        const QRectF& area = m_layout.headlineArea;
         const QFont font = uiFont(FontSize::Caption, true);
         const qreal half = m_paxos.headlineValue ? 8 * m_scale : 0;
         const qreal gap = half > 0 ? 14 * m_scale : 0;
@@ -61,7 +61,7 @@ private:
         const qreal width = metrics.horizontalAdvance(text) + 2 * (edge + half) + gap + 2;
         const QRectF box(area.center().x() - width / 2, area.top(), width, area.height());
         const bool isPlain = !m_paxos.headlineValue && !m_paxos.isViolation;
-        const int number = m_paxos.headlineValue.number;
+        const int number = m_paxos.headlineValue.index;
         m_p.setPen(QPen(m_paxos.isViolation ? m_theme.bad
                         : isPlain           ? m_theme.border
                                             : valueColor(number, m_theme),
@@ -76,11 +76,11 @@ private:
     }
 
     void paintTitles() {
-        const qreal y = m_layout.headline.bottom() + 18 * m_scale;
+        const qreal y = m_layout.headlineArea.bottom() + 18 * m_scale;
         const auto write = [&](const NodeSet& nodes, const QString& text) {
             if (nodes.empty()) return;
-            const qreal x = m_layout.centers.at(nodes.nodes().front()).x();
-            ValueLine(m_theme).add(text, uiFont(FontSize::Button, true), m_theme.muted).paintCentered(m_p, {x, y});
+            const qreal x = m_layout.nodeCenters.at(nodes.nodes().front()).x();
+            ValueLine(m_theme).add(text, uiFont(FontSize::Button, true), m_theme.mutedText).paintCentered(m_p, {x, y});
         };
         write(m_paxos.rules.proposers, tr("Proposers"));
         write(m_paxos.rules.acceptors, tr("Acceptors"));
@@ -89,12 +89,12 @@ private:
 
     // --- Nodes -----------------------------------------------------------------------------------------------------
 
-    bool isBox(const NodeItem& node) const { return m_layout.boxes.contains(node.id); }
+    bool isBox(const NodeItem& node) const { return m_layout.nodeBoxSizes.contains(node.id); }
 
     QRectF shapeOf(const NodeItem& node) const {
         const qreal side = 2 * m_layout.nodeRadius;
-        const QSizeF size = isBox(node) ? m_layout.boxes.at(node.id) : QSizeF(side, side);
-        return {m_layout.centers.at(node.id) - QPointF(size.width(), size.height()) / 2, size};
+        const QSizeF size = isBox(node) ? m_layout.nodeBoxSizes.at(node.id) : QSizeF(side, side);
+        return {m_layout.nodeCenters.at(node.id) - QPointF(size.width(), size.height()) / 2, size};
     }
 
     /// Returns the center of the first line of text below the node.
@@ -109,9 +109,9 @@ private:
             paintBox(node, shape);
             paintVotes(node, info, shape);
         } else {
-            paintDisc(m_p, node, m_layout, m_theme, m_theme.surface);
+            paintNodeCircle(m_p, node, m_layout, m_theme, m_theme.surface);
         }
-        if (!node.faults.isEmpty())
+        if (!node.faultDescriptions.isEmpty())
             paintIcon(m_p, Icon::Warning, QRectF(shape.topLeft() - QPointF(8, 8), QSizeF(18, 18)), m_theme.bad);
         if (node.id == m_scene.focusedNode) paintFrame(shape.adjusted(-6, -6, 6, 6), isBox(node));
         QPointF at = textAnchor(node);
@@ -129,40 +129,41 @@ private:
     }
 
     void paintBox(const NodeItem& node, const QRectF& box) {
-        if (node.selected) {
+        if (node.isSelected) {
             m_p.setPen(QPen(m_theme.accent, 2));
-            m_p.setBrush(m_theme.soft);
+            m_p.setBrush(m_theme.selectionBackground);
             m_p.drawRoundedRect(box.adjusted(-6, -6, 6, 6), 9, 9);
         }
         constexpr qreal Rim = 30;  // use the same pen as a disc of this radius
-        m_p.setPen(ringOf(node, Rim, m_theme));
-        m_p.setBrush(node.alive ? m_theme.followingSoft : m_theme.raised);
+        m_p.setPen(nodeOutlinePen(node, Rim, m_theme));
+        m_p.setBrush(node.alive ? m_theme.followingSoft : m_theme.raisedSurface);
         m_p.drawRoundedRect(box, 6, 6);
         const qreal r = std::min(box.height() / 2, 34 * m_scale);
-        paintBadge(m_p, node, box.topRight() - QPointF(r, -r) * 0.74, r, m_theme.surface, m_theme);
+        paintStatusBadge(m_p, node, box.topRight() - QPointF(r, -r) * 0.74, r, m_theme.surface, m_theme);
     }
 
     /// Paints an acceptor's name, its promise and its accepted value.
     void paintVotes(const NodeItem& node, const PaxosNodeItem& info, const QRectF& box) {
         const QColor ink = node.alive ? m_theme.text : m_theme.down;
-        const QColor pale = node.alive ? m_theme.muted : m_theme.down;
-        const QString promised = info.promised.isEmpty() ? node.alive ? tr("no promise yet") : tr("no promise on disk")
-                                 : !node.alive ? tr("promise on disk")
-                                 : info.isWriting        ? tr("writing promise")
-                                                         : tr("promised");
+        const QColor pale = node.alive ? m_theme.mutedText : m_theme.down;
+        const QString promised = info.promisedBallot.isEmpty()
+                                     ? node.alive ? tr("no promise yet") : tr("no promise on disk")
+                                 : !node.alive              ? tr("promise on disk")
+                                 : info.isPersistingPromise ? tr("writing promise")
+                                                            : tr("promised");
         const qreal left = box.left() + 16 * m_scale;
         if (box.height() < FullPaxosBoxHeight * m_scale) {
             ValueLine line(m_theme);
             line.add(info.name, uiFont(FontSize::Button, true), ink).add(promised, smallFont(), pale);
-            line.add(info.promised, smallFont(true), ink);
+            line.add(info.promisedBallot, smallFont(true), ink);
             const qreal half = PaxosLineHeight * m_scale / 2;
-            const bool hasTwoLines = info.accepted && box.height() > TwoLinePaxosBoxHeight * m_scale;
-            if (info.accepted && !hasTwoLines) line.add(info.accepted, smallFont(true));
+            const bool hasTwoLines = info.acceptedValue && box.height() > TwoLinePaxosBoxHeight * m_scale;
+            if (info.acceptedValue && !hasTwoLines) line.add(info.acceptedValue, smallFont(true));
             line.paint(m_p, {left, box.center().y() - (hasTwoLines ? half : 0)});
             if (!hasTwoLines) return;
             return ValueLine(m_theme)
-                .add(info.accepted, smallFont(true))
-                .add(tr("in %1", "a ballot").arg(info.acceptedIn), smallFont(), pale)
+                .add(info.acceptedValue, smallFont(true))
+                .add(tr("in %1", "a ballot").arg(info.acceptedBallot), smallFont(), pale)
                 .paint(m_p, {left, box.center().y() + half});
         }
         ValueLine(m_theme)
@@ -171,83 +172,83 @@ private:
         QRectF vote = box.adjusted(76 * m_scale, box.height() * 0.53, -14 * m_scale, -box.height() * 0.13);
         ValueLine(m_theme)
             .add(promised, smallFont(), pale)
-            .add(info.promised, normalFont(true), ink)
+            .add(info.promisedBallot, normalFont(true), ink)
             .paint(m_p, {vote.left() + 6, box.top() + box.height() * 0.31});
-        const QColor color = valueColor(info.accepted.number, m_theme);
-        QPen frame(info.isFaulty ? m_theme.bad : info.accepted ? color : m_theme.edge, 1.5);
-        if (!info.accepted || info.isFaulty) frame.setDashPattern({3, 2.5});
+        const QColor color = valueColor(info.acceptedValue.index, m_theme);
+        QPen frame(info.isValueUnreadable ? m_theme.bad : info.acceptedValue ? color : m_theme.controlBorder, 1.5);
+        if (!info.acceptedValue || info.isValueUnreadable) frame.setDashPattern({3, 2.5});
         m_p.setPen(frame);
-        m_p.setBrush(info.accepted && !info.isFaulty ? valueFill(info.accepted.number, m_theme)
-                                                     : QColor(Qt::transparent));
+        m_p.setBrush(info.acceptedValue && !info.isValueUnreadable ? valueFill(info.acceptedValue.index, m_theme)
+                                                                   : QColor(Qt::transparent));
         m_p.drawRoundedRect(vote, 5, 5);
-        if (info.isFaulty || !info.accepted) {
-            const QString none = info.isFaulty ? tr("unreadable") : tr("nothing accepted");
+        if (info.isValueUnreadable || !info.acceptedValue) {
+            const QString none = info.isValueUnreadable ? tr("unreadable") : tr("nothing accepted");
             return ValueLine(m_theme)
-                .add(none, smallFont(), info.isFaulty ? m_theme.bad : pale)
+                .add(none, smallFont(), info.isValueUnreadable ? m_theme.bad : pale)
                 .paintCentered(m_p, vote.center());
         }
         const qreal y = vote.center().y();
-        ValueLine(m_theme).add(info.accepted, normalFont(true)).paint(m_p, {vote.left() + 10 * m_scale, y});
+        ValueLine(m_theme).add(info.acceptedValue, normalFont(true)).paint(m_p, {vote.left() + 10 * m_scale, y});
         ValueLine in(m_theme);
-        in.add(tr("in %1", "a ballot").arg(info.acceptedIn), smallFont(), pale);
+        in.add(tr("in %1", "a ballot").arg(info.acceptedBallot), smallFont(), pale);
         in.paint(m_p, {vote.right() - 10 * m_scale - in.width(), y});
     }
 
-    /// Returns up to two lines of text for below the node: its requested and proposed values, or the value it has
-    /// learned.
+    /// Returns up to two lines of text to show below the node: its requested and proposed values, or its learned value.
     std::vector<ValueLine> textLinesOf(const NodeItem& node, const PaxosNodeItem& info) const {
         std::vector<ValueLine> out;
         const auto next = [&out](const ValueLine& line) { out.push_back(line); };
         const auto state = [&](const QString& text) {
-            next(ValueLine(m_theme).add(text, normalFont(true), m_theme.muted));
+            next(ValueLine(m_theme).add(text, normalFont(true), m_theme.mutedText));
         };
         if (!node.alive && !m_paxos.hasCombinedRoles() && !m_paxos.rules.acceptors.contains(node.id))
-            state(node.started ? tr("crashed") : tr("not started"));
+            state(node.hasStarted ? tr("crashed") : tr("not started"));
         if (m_paxos.rules.proposers.contains(node.id)) {
-            const ValueItem& outgoing = info.proposes ? info.proposes : info.wants;
+            const IndexedPaxosValue& outgoing = info.proposedValue ? info.proposedValue : info.requestedValue;
             if (!node.alive && outgoing)
                 next(ValueLine(m_theme)
-                         .add(outgoing, smallFont(), m_theme.muted)
-                         .add(info.ballot, smallFont(), m_theme.muted));
+                         .add(outgoing, smallFont(), m_theme.mutedText)
+                         .add(info.ballot, smallFont(), m_theme.mutedText));
             if (!node.alive) return out;
-            if (info.wants && !(m_paxos.hasCombinedRoles() && info.proposes))
-                next(
-                    ValueLine(m_theme).add(tr("wants"), normalFont(), m_theme.muted).add(info.wants, normalFont(true)));
-            if (info.proposes) {
+            if (info.requestedValue && !(m_paxos.hasCombinedRoles() && info.proposedValue))
                 next(ValueLine(m_theme)
-                         .add(tr("proposes"), smallFont(), m_theme.muted)
-                         .add(info.proposes, smallFont(true))
-                         .add(info.ballot, smallFont(), m_theme.muted));
+                         .add(tr("wants"), normalFont(), m_theme.mutedText)
+                         .add(info.requestedValue, normalFont(true)));
+            if (info.proposedValue) {
+                next(ValueLine(m_theme)
+                         .add(tr("proposes"), smallFont(), m_theme.mutedText)
+                         .add(info.proposedValue, smallFont(true))
+                         .add(info.ballot, smallFont(), m_theme.mutedText));
             } else if (!info.ballot.isEmpty()) {
-                next(ValueLine(m_theme).add(tr("ballot %1").arg(info.ballot), smallFont(), m_theme.muted));
+                next(ValueLine(m_theme).add(tr("ballot %1").arg(info.ballot), smallFont(), m_theme.mutedText));
             } else if (!m_paxos.hasCombinedRoles()) {
-                next(ValueLine(m_theme).add(tr("no value yet"), smallFont(), m_theme.muted));
+                next(ValueLine(m_theme).add(tr("no value yet"), smallFont(), m_theme.mutedText));
             }
         }
         if (!node.alive || !m_paxos.rules.learners.contains(node.id)) return out;
         if (m_paxos.hasCombinedRoles()) {
-            if (info.learned)
+            if (info.learnedValue)
                 next(ValueLine(m_theme)
-                         .add(tr("learned"), smallFont(), m_theme.muted)
-                         .add(info.learned, smallFont(true)));
+                         .add(tr("learned"), smallFont(), m_theme.mutedText)
+                         .add(info.learnedValue, smallFont(true)));
             return out;
         }
-        next(ValueLine(m_theme).add(tr("learned"), normalFont(), m_theme.muted));
-        next(info.learned ? ValueLine(m_theme).add(info.learned, normalFont(true))
-                          : ValueLine(m_theme).add(tr("nothing", "a learner has not learned a value"), normalFont(true),
-                                                   m_theme.text));
+        next(ValueLine(m_theme).add(tr("learned"), normalFont(), m_theme.mutedText));
+        next(info.learnedValue ? ValueLine(m_theme).add(info.learnedValue, normalFont(true))
+                               : ValueLine(m_theme).add(tr("nothing", "a learner has not learned a value"),
+                                                        normalFont(true), m_theme.text));
         return out;
     }
 
     // --- Tallies ---------------------------------------------------------------------------------------------------
 
     void paintTallies() {
-        const QRectF& area = m_layout.tallies;
+        const QRectF& area = m_layout.tallyArea;
         m_p.setPen(QPen(m_theme.border, 1));
         m_p.drawLine(area.topLeft(), area.topRight());
         if (m_paxos.tallies.empty()) {
-            const QString text = tr("No ballots yet. Each ballot's tally will appear here.");
-            return ValueLine(m_theme).add(text, normalFont(), m_theme.muted).paintCentered(m_p, area.center());
+            const QString text = tr("No ballots yet. Vote tallies will appear here.");
+            return ValueLine(m_theme).add(text, normalFont(), m_theme.mutedText).paintCentered(m_p, area.center());
         }
         constexpr qreal MinTallyWidth = 300;
         const auto fit = std::max<std::size_t>(1, static_cast<std::size_t>(area.width() / (MinTallyWidth * m_scale)));
@@ -261,15 +262,15 @@ private:
         const qreal radius = std::min(28 * m_scale, area.height() * 0.28);
         const qreal edge = std::min(26 * m_scale, area.width() * 0.05);
         const QPointF c(area.left() + edge + radius, area.center().y());
-        const QColor color = tally.value ? valueColor(tally.value.number, m_theme) : m_theme.following;
-        const QColor pale = tally.value ? valueFill(tally.value.number, m_theme) : m_theme.followingSoft;
-        std::vector<SliceItem> slices;
+        const QColor color = tally.value ? valueColor(tally.value.index, m_theme) : m_theme.following;
+        const QColor pale = tally.value ? valueFill(tally.value.index, m_theme) : m_theme.followingSoft;
+        std::vector<VoterPieSlice> slices;
         for (const int part : tally.acceptorStates)
             slices.push_back({1, part >= 1, part >= (tally.value ? 2 : 1)});
-        paintSlices(m_p, slices, QRectF(c.x() - radius, c.y() - radius, 2 * radius, 2 * radius), color, pale,
-                    m_theme.surface);
+        paintVoterSlices(m_p, slices, QRectF(c.x() - radius, c.y() - radius, 2 * radius, 2 * radius), color, pale,
+                         m_theme.surface);
         QPen rim(color, tally.isChosen ? 2.6 : 1.6);
-        if (!tally.isQuorum && !tally.isChosen) rim.setDashPattern({3, 2});
+        if (!tally.hasQuorum && !tally.isChosen) rim.setDashPattern({3, 2});
         m_p.setPen(rim);
         m_p.setBrush(Qt::NoBrush);
         m_p.drawEllipse(c, radius + 2, radius + 2);
@@ -279,12 +280,12 @@ private:
         if (tally.value) {
             title.add(tally.value, uiFont(FontSize::Button, true));
         } else {
-            title.add(tr("no value yet"), normalFont(), m_theme.muted);
+            title.add(tr("no value yet"), normalFont(), m_theme.mutedText);
         }
         title.paint(m_p, {left, c.y() - 11 * m_scale});
         const QFont font = smallFont();
         const QString text = QFontMetricsF(font).elidedText(tally.summary, Qt::ElideRight, area.right() - left - 8);
-        ValueLine(m_theme).add(text, font, m_theme.muted).paint(m_p, {left, c.y() + 12 * m_scale});
+        ValueLine(m_theme).add(text, font, m_theme.mutedText).paint(m_p, {left, c.y() + 12 * m_scale});
     }
 
     QPainter& m_p;

@@ -8,8 +8,8 @@
 
 namespace qs::app {
 
-/// Selects at most `maxCount` tallies to show. The newest ballot is always included, then ballots that chose a value,
-/// then the most recent others. `maxCount` must not be 0.
+/// Selects at most `maxCount` tallies to show. The newest ballot comes first in priority, then ballots that chose a
+/// value, then the remaining ballots from newest to oldest. `maxCount` must not be 0.
 std::vector<TallyItem> selectTallies(std::size_t maxCount, std::vector<TallyItem> tallies);
 
 /// Paints the scene and returns the boxes of the nodes and their text, which messages should not cover. scene.paxos

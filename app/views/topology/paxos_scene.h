@@ -16,28 +16,29 @@ struct PaxosNodeItem {
     NodeId id;
     QString name;  ///< A name such as "A2", or the node's number.
     // Proposer.
-    ValueItem wants;
-    ValueItem proposes;
+    IndexedPaxosValue requestedValue;
+    IndexedPaxosValue proposedValue;
     QString ballot;  ///< Empty if the proposer has not started a ballot.
     // Acceptor.
     /// The promised ballot, or empty if there is none. For a crashed acceptor, the ballot on its disk.
-    QString promised;
-    bool isWriting = false;  ///< The promise has not reached the disk yet.
-    ValueItem accepted;
-    QString acceptedIn;
-    bool isFaulty = false;  ///< The acceptor cannot read its accepted value.
+    QString promisedBallot;
+    bool isPersistingPromise = false;  ///< The promise has not reached the disk yet.
+    IndexedPaxosValue acceptedValue;
+    QString acceptedBallot;
+    bool isValueUnreadable = false;  ///< The acceptor cannot read its accepted value.
     // Any node.
-    ValueItem learned;
+    IndexedPaxosValue learnedValue;
     bool operator==(const PaxosNodeItem&) const = default;
 };
 
 /// The state of one ballot.
 struct TallyItem {
     QString title;  ///< For example, "Ballot 1.2".
-    ValueItem value;
+    IndexedPaxosValue value;
     QString summary;                  ///< Which acceptors have promised or accepted, and how many more are needed.
     std::vector<int> acceptorStates;  ///< For each acceptor: 0 for no response, 1 for promised, 2 for accepted.
-    bool isQuorum = false;            ///< A quorum has promised or, once the ballot has a value, accepted.
+    /// True if a quorum has accepted the ballot's value. Before the ballot has a value, true if a quorum has promised.
+    bool hasQuorum = false;
     bool isChosen = false;
     bool operator==(const TallyItem&) const = default;
 };
@@ -45,7 +46,7 @@ struct TallyItem {
 struct PaxosScene {
     PaxosRules rules;
     QString headline;
-    ValueItem headlineValue;
+    IndexedPaxosValue headlineValue;
     bool isViolation = false;          ///< The headline reports an invariant violation.
     std::vector<PaxosNodeItem> nodes;  ///< In the order of Scene::nodes.
     std::vector<TallyItem> tallies;    ///< Oldest ballot first.
@@ -53,7 +54,7 @@ struct PaxosScene {
     bool operator==(const PaxosScene&) const = default;
 };
 
-PaxosScene paxosSceneOf(const TraceIndex& index);
+PaxosScene buildPaxosScene(const TraceIndex& index);
 /// Returns the tooltip that describes the node's state. The ensemble must be running Paxos.
 QString paxosNodeToolTip(NodeId node, const TraceIndex& index);
 

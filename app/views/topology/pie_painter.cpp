@@ -17,30 +17,30 @@ constexpr qreal PieTextWidth = 92;
 constexpr qreal PieLabelHeight = 42;
 constexpr qreal PieRim = 4;
 
-std::size_t piesOnSameSide(const Layout& layout, const std::vector<PieItem>& pies, std::size_t i) {
+std::size_t piesOnSameSide(const Layout& layout, const std::vector<ProposalItem>& pies, std::size_t i) {
     const NodeSet& side = layout.sideOf(pies[i].leader).nodes;
     return static_cast<std::size_t>(
-        std::count_if(pies.begin(), pies.end(), [&](const PieItem& pie) { return side.contains(pie.leader); }));
+        std::count_if(pies.begin(), pies.end(), [&](const ProposalItem& pie) { return side.contains(pie.leader); }));
 }
 
-/// Returns the center of the largest triangle, formed by the leader and two adjacent nodes, in which a proposal covers
-/// none of the leader's links. Falls back to a position that at least covers no node.
+/// Returns the position for the leader's proposals: the center of the largest triangle that the leader forms with two
+/// adjacent nodes. Prefers a position that covers none of the leader's links, and otherwise one that covers no node.
 QPointF proposalCenter(const Layout& layout, NodeId leader) {
     const SideRegion& side = layout.sideOf(leader);
-    const QPointF from = layout.centers.at(leader);
+    const QPointF from = layout.nodeCenters.at(leader);
     std::vector<QPointF> others;
     for (const NodeId node : side.nodes.nodes())
-        if (node != leader) others.push_back(layout.centers.at(node) - from);
+        if (node != leader) others.push_back(layout.nodeCenters.at(node) - from);
     std::sort(others.begin(), others.end(),
               [](QPointF a, QPointF b) { return std::atan2(a.y(), a.x()) < std::atan2(b.y(), b.x()); });
-    const QSizeF size(PieTextWidth * layout.scale, 2 * pieRadius(layout) + PieLabelHeight * layout.scale);
+    const QSizeF size(PieTextWidth * layout.scale, 2 * proposalPieRadius(layout) + PieLabelHeight * layout.scale);
     const QPointF corner(size.width() / 2, size.height() / 2);
-    QPointF best = side.middle;
+    QPointF best = side.proposalAnchor;
     std::pair<int, qreal> bestRank{0, 0};
     const auto clearanceAt = [&](QPointF middle) {
         const QRectF box(middle - corner, size);
         if (coversNode(layout, box)) return 0;
-        const auto isCrossed = [&](QPointF other) { return crosses({from, from + other}, box); };
+        const auto isCrossed = [&](QPointF other) { return lineIntersectsBox({from, from + other}, box); };
         return std::ranges::any_of(others, isCrossed) ? 1 : 2;
     };
     for (std::size_t i = 0; i < others.size(); ++i) {
@@ -59,19 +59,19 @@ QPointF proposalCenter(const Layout& layout, NodeId leader) {
 
 }  // namespace
 
-qreal alignSlicesToVoters(std::vector<SliceItem>& slices, QPointF center, const Layout& layout) {
-    const auto bearing = [&](const SliceItem& slice) {
-        const QPointF offset = layout.centers.at(slice.voter) - center;
+qreal alignSlicesToVoters(std::vector<VoterPieSlice>& slices, QPointF center, const Layout& layout) {
+    const auto bearing = [&](const VoterPieSlice& slice) {
+        const QPointF offset = layout.nodeCenters.at(slice.voter) - center;
         return std::atan2(offset.x(), -offset.y());
     };
     std::ranges::sort(slices, {}, bearing);
     qreal totalWeight = 0;
-    for (const SliceItem& slice : slices)
+    for (const VoterPieSlice& slice : slices)
         totalWeight += static_cast<qreal>(slice.weight);
     // Average the angular offsets between the slices' midpoints and their voters.
     QPointF sum;
     qreal before = 0;
-    for (const SliceItem& slice : slices) {
+    for (const VoterPieSlice& slice : slices) {
         const auto weight = static_cast<qreal>(slice.weight);
         const qreal off = bearing(slice) - 2 * M_PI * (before + weight / 2) / totalWeight;
         sum += QPointF(std::cos(off), std::sin(off));
@@ -80,32 +80,32 @@ qreal alignSlicesToVoters(std::vector<SliceItem>& slices, QPointF center, const 
     return std::atan2(sum.y(), sum.x());
 }
 
-void paintSlices(QPainter& p, const std::vector<SliceItem>& slices, const QRectF& box, const QColor& color,
-                 const QColor& pale, const QColor& background, qreal begin) {
+void paintVoterSlices(QPainter& p, const std::vector<VoterPieSlice>& slices, const QRectF& box, const QColor& color,
+                      const QColor& pale, const QColor& background, qreal begin) {
     std::uint64_t totalWeight = 0;
-    for (const SliceItem& slice : slices)
+    for (const VoterPieSlice& slice : slices)
         totalWeight += slice.weight;
     const auto spanAngle = [totalWeight](std::uint64_t weight) {
         return static_cast<int>(
             std::lround(360.0 * 16 * static_cast<double>(weight) / static_cast<double>(totalWeight)));
     };
     std::uint64_t before = 0;
-    for (const SliceItem& slice : slices) {
+    for (const VoterPieSlice& slice : slices) {
         p.setPen(Qt::NoPen);
-        p.setBrush(slice.confirmed ? color : slice.logged ? pale : background);
+        p.setBrush(slice.isAcknowledged ? color : slice.isLogged ? pale : background);
         p.drawPie(box, 90 * 16 - static_cast<int>(std::lround(qRadiansToDegrees(begin) * 16)) - spanAngle(before),
                   -spanAngle(slice.weight));
         before += slice.weight;
     }
     if (slices.size() < 2) return;
     // The divider between two filled slices uses the background color.
-    bool filled = slices.back().confirmed;
+    bool filled = slices.back().isAcknowledged;
     before = 0;
-    for (const SliceItem& slice : slices) {
+    for (const VoterPieSlice& slice : slices) {
         const qreal angle = begin + 2 * M_PI * static_cast<qreal>(before) / static_cast<qreal>(totalWeight);
-        p.setPen(QPen(filled && slice.confirmed ? background : color, 1.5));
+        p.setPen(QPen(filled && slice.isAcknowledged ? background : color, 1.5));
         p.drawLine(box.center(), box.center() + QPointF(std::sin(angle), -std::cos(angle)) * box.width() / 2);
-        filled = slice.confirmed;
+        filled = slice.isAcknowledged;
         before += slice.weight;
     }
 }
@@ -123,8 +123,7 @@ void drawTextLine(QPainter& p, const QRectF& box, const QString& text, const QFo
     p.drawText(box, Qt::AlignCenter | Qt::TextDontClip, text);
 }
 
-/// Returns the longest form of the text that fits `width`. A long zxid keeps its last digits, which distinguish it from
-/// its neighbors.
+/// Elides the text to fit `width`. A long zxid keeps its last digits, because they distinguish it from adjacent zxids.
 QString elideTitle(const QString& text, const QString& zxid, const QFont& font, qreal width) {
     const QFontMetricsF metrics(font);
     QString out = text;
@@ -137,54 +136,55 @@ QString elideTitle(const QString& text, const QString& zxid, const QFont& font, 
 }
 
 /// The outline is dashed until the leader has a quorum of ACKs, then solid, and thick once the proposal is committed.
-void paintPie(QPainter& p, const PieItem& pie, const QRectF& box, bool alone, const Layout& layout, const Theme& theme,
-              const QColor& background) {
-    const QColor color = pie.committed ? theme.good : theme.proposal;
-    const qreal r = pieRadius(layout);
+void paintPie(QPainter& p, const ProposalItem& pie, const QRectF& box, bool alone, const Layout& layout,
+              const Theme& theme, const QColor& background) {
+    const QColor color = pie.isCommitted ? theme.good : theme.proposal;
+    const qreal r = proposalPieRadius(layout);
     const QPointF c(box.center().x(), box.top() + r + PieRim);
-    std::vector<SliceItem> slices = pie.slices;
+    std::vector<VoterPieSlice> slices = pie.slices;
     const qreal begin = alignSlicesToVoters(slices, c, layout);
-    paintSlices(p, slices, QRectF(c.x() - r, c.y() - r, 2 * r, 2 * r), color,
-                pie.committed ? theme.goodSoft : theme.leadingSoft, background, begin);
-    QPen rim(color, pie.committed ? 2.4 : 1.8);
-    if (!pie.quorum && !pie.committed) rim.setDashPattern({3, 2});
+    paintVoterSlices(p, slices, QRectF(c.x() - r, c.y() - r, 2 * r, 2 * r), color,
+                     pie.isCommitted ? theme.goodSoft : theme.leadingSoft, background, begin);
+    QPen rim(color, pie.isCommitted ? 2.4 : 1.8);
+    if (!pie.hasQuorum && !pie.isCommitted) rim.setDashPattern({3, 2});
     p.setPen(rim);
     p.setBrush(Qt::NoBrush);
     p.drawEllipse(c, r + 1.5, r + 1.5);
     const qreal line = PieLabelHeight * layout.scale / 2 - 2;
     const QRectF title(box.left(), c.y() + r + PieRim + 2, box.width(), line);
-    drawTextLine(p, title, pieTitle(pie, alone, box.width()), uiFont(FontSize::Table, true), color, background);
+    drawTextLine(p, title, proposalPieTitle(pie, alone, box.width()), uiFont(FontSize::Table, true), color, background);
     if (alone)
-        drawTextLine(p, title.translated(0, line), pie.details, uiFont(FontSize::Small), theme.muted, background);
+        drawTextLine(p, title.translated(0, line), pie.ackCountText, uiFont(FontSize::Small), theme.mutedText,
+                     background);
 }
 
 }  // namespace
 
-qreal pieRadius(const Layout& layout) {
+qreal proposalPieRadius(const Layout& layout) {
     return layout.nodeRadius * 0.64;
 }
 
-QString pieTitle(const PieItem& pie, bool alone, qreal width) {
+QString proposalPieTitle(const ProposalItem& pie, bool alone, qreal width) {
     constexpr qreal Between = 6;
     return elideTitle(alone ? pie.title : pie.zxid, pie.zxid, uiFont(FontSize::Table, true), width - Between);
 }
 
-QPointF piePoint(const Layout& layout, const std::vector<PieItem>& pies, std::size_t i) {
+QPointF proposalPieCenter(const Layout& layout, const std::vector<ProposalItem>& pies, std::size_t i) {
     const SideRegion& side = layout.sideOf(pies[i].leader);
     const auto before =
         static_cast<qreal>(std::count_if(pies.begin(), pies.begin() + static_cast<std::ptrdiff_t>(i),
-                                         [&](const PieItem& pie) { return side.nodes.contains(pie.leader); }));
+                                         [&](const ProposalItem& pie) { return side.nodes.contains(pie.leader); }));
     const auto count = static_cast<qreal>(piesOnSameSide(layout, pies, i));
     return proposalCenter(layout, pies[i].leader) +
            QPointF(PieStep * (before - (count - 1) / 2), -PieLabelHeight / 2) * layout.scale;
 }
 
-std::vector<QRectF> pieBoxes(const Layout& layout, const std::vector<PieItem>& pies) {
+std::vector<QRectF> proposalPieBoxes(const Layout& layout, const std::vector<ProposalItem>& pies) {
     std::vector<QRectF> out;
     for (std::size_t i = 0; i < pies.size(); ++i) {
-        const QPointF c = piePoint(layout, pies, i);
+        const QPointF c = proposalPieCenter(layout, pies, i);
         const qreal width = (piesOnSameSide(layout, pies, i) == 1 ? SinglePieWidth : PieStep) * layout.scale;
-        const qreal radius = pieRadius(layout) + PieRim;
+        const qreal radius = proposalPieRadius(layout) + PieRim;
         out.emplace_back(c.x() - width / 2, c.y() - radius, width, 2 * radius + PieLabelHeight * layout.scale);
     }
     return out;
@@ -192,22 +192,22 @@ std::vector<QRectF> pieBoxes(const Layout& layout, const std::vector<PieItem>& p
 
 std::vector<QRectF> proposalAreas(const Scene& scene, const Layout& layout) {
     if (scene.paxos) return {};
-    std::vector<PieItem> pies;
+    std::vector<ProposalItem> pies;
     for (const NodeItem& node : scene.nodes) {
         if (!node.alive || node.role != trace::Role::Leading) continue;
         pies.emplace_back();
         pies.back().leader = node.id;
     }
-    return pieBoxes(layout, pies);
+    return proposalPieBoxes(layout, pies);
 }
 
-void paintPies(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme) {
+void paintProposalPieCharts(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme) {
     p.setRenderHint(QPainter::Antialiasing);
-    const std::vector<QRectF> boxes = pieBoxes(layout, scene.pies);
+    const std::vector<QRectF> boxes = proposalPieBoxes(layout, scene.proposals);
     for (std::size_t i = 0; i < boxes.size(); ++i) {
-        const PieItem& pie = scene.pies[i];
-        paintPie(p, pie, boxes[i], piesOnSameSide(layout, scene.pies, i) == 1, layout, theme,
-                 backgroundOf(scene, pie.leader, theme));
+        const ProposalItem& pie = scene.proposals[i];
+        paintPie(p, pie, boxes[i], piesOnSameSide(layout, scene.proposals, i) == 1, layout, theme,
+                 nodeBackgroundColor(scene, pie.leader, theme));
     }
 }
 

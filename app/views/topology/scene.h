@@ -21,23 +21,23 @@ struct NodeItem {
     NodeId id;
     QString name;  ///< The node's number, or a name such as "A2" if each node has one role.
     trace::Role role = trace::Role::Down;
-    bool started = false;  ///< The node has been started at least once.
+    bool hasStarted = false;  ///< The node has been started at least once.
     bool alive = false;
     bool frozen = false;
-    bool voter = true;
-    bool selected = false;
+    bool isVoter = true;
+    bool isSelected = false;
     QString roleText;
-    QString details;     ///< Second line of the label, such as "epoch 2". May be empty.
-    QStringList faults;  ///< Descriptions of the node's disk, slowdown and clock faults.
-    std::vector<ClientItem> clients;
+    QString details;                ///< Second line of the label, such as "epoch 2". May be empty.
+    QStringList faultDescriptions;  ///< Descriptions of the node's disk, slowdown and clock faults.
+    std::vector<ClientSymbol> clients;
     bool operator==(const NodeItem&) const = default;
 };
 
 enum class LinkFaultKind { Hold, Delay, Clog };
 struct LinkFault {
     LinkFaultKind kind;
-    QString text;  ///< The direction and effect. For a clog, also the remaining time.
-    /// A scenario holds messages here to present them one at a time. Drawn as a muted icon.
+    QString text;  ///< Describes the direction and effect of the fault, and the remaining time of a stall.
+    /// True if a scenario holds messages on the link to present them one at a time. Drawn as a muted icon.
     bool isStaged = false;
     bool operator==(const LinkFault&) const = default;
 };
@@ -45,73 +45,75 @@ struct LinkFault {
 struct LinkItem {
     NodeId from;
     NodeId to;
-    /// The link carries messages, or normally would. An inactive link is drawn only on demand.
+    /// True if the link carries messages or normally would. An inactive link is drawn only if it is faulty, selected or
+    /// hovered.
     bool isActive = false;
-    bool cutForward = false;  ///< Cut in the direction `from` to `to`.
-    bool cutBackward = false;
+    bool isCutForward = false;  ///< Cut in the direction `from` to `to`.
+    bool isCutBackward = false;
     std::vector<LinkFault> faults;
-    bool isCut() const { return cutForward || cutBackward; }
+    bool isCut() const { return isCutForward || isCutBackward; }
     /// Returns true if the link has a fault other than a cut.
-    bool isFaulty() const {
+    bool hasNonCutFault() const {
         return std::ranges::any_of(faults, [](const LinkFault& fault) { return !fault.isStaged; });
     }
     bool operator==(const LinkItem&) const = default;
 };
 
 /// One voter's slice in the pie chart of a proposal.
-struct SliceItem {
+struct VoterPieSlice {
     std::uint64_t weight = 1;
-    bool logged = false;
-    bool confirmed = false;  ///< The leader knows that the voter has the proposal on disk.
-    NodeId voter = {};       ///< Null if the slice is not aligned with a node.
-    bool operator==(const SliceItem&) const = default;
+    bool isLogged = false;
+    bool isAcknowledged = false;  ///< The leader knows that the voter has the proposal on disk.
+    NodeId voter = {};            ///< Null if the slice is not aligned with a node.
+    bool operator==(const VoterPieSlice&) const = default;
 };
-struct PieItem {
+struct ProposalItem {
     trace::TxnRef txn;
     NodeId leader;
     QString zxid;
-    QString title;    ///< The zxid and state, such as "2:1 committed".
-    QString details;  ///< The ACKs that the leader has received, such as "3 of 5 ACKs".
-    std::vector<SliceItem> slices;
-    bool quorum = false;
-    bool committed = false;
-    bool operator==(const PieItem&) const = default;
+    QString title;         ///< The zxid and state, such as "2:1 committed".
+    QString ackCountText;  ///< The ACKs that the leader has received, such as "3 of 5 ACKs".
+    std::vector<VoterPieSlice> slices;
+    bool hasQuorum = false;
+    bool isCommitted = false;
+    bool operator==(const ProposalItem&) const = default;
 };
 
-struct SideItem {
+struct PartitionSideItem {
     NodeSet nodes;
-    SideStatus state = SideStatus::NoQuorum;
+    SideStatus status = SideStatus::NoQuorum;
     QString title;
     QString narrowTitle;  ///< The title split over two lines.
-    bool operator==(const SideItem&) const = default;
+    bool operator==(const PartitionSideItem&) const = default;
 };
 
 struct Scene {
-    std::vector<SideItem> sides;               ///< The sides of the partition. Empty if there is no partition.
+    std::vector<PartitionSideItem> sides;      ///< The sides of the partition. Empty if there is no partition.
     std::optional<Connectivity> connectivity;  ///< Describes cuts that do not form a partition.
     std::vector<LinkItem> links;
     std::vector<NodeItem> nodes;
-    std::vector<PieItem> pies;
+    std::vector<ProposalItem> proposals;
     std::vector<ClientCard> cards;
     std::optional<PaxosScene> paxos;  ///< Set only for Paxos.
     VisibleLinks visibleLinks;
-    NodeId focusedNode;                       ///< The focused node if SceneFocus::keyboard is set, otherwise null.
+    NodeId focusedNode;  ///< The node that has keyboard focus, or a null ID if no focus ring is shown.
     std::optional<DirectedLink> focusedLink;  ///< The link focused by keyboard or mouse. Unset if a node has focus.
     bool operator==(const Scene&) const = default;
 };
 
-/// Returns true if the nodes can exchange messages. In Paxos with separate roles, nodes with the same role do not.
+/// Returns true if the nodes can exchange messages. In Paxos with separate roles, two nodes with the same role never
+/// communicate.
 bool canCommunicate(NodeId a, NodeId b, const PaxosRules& rules);
 
 /// View state that is not part of the trace: focus, hover and pause.
 struct SceneFocus {
-    DirectedLink item;      ///< The focused item: a link, or a node if the second end is null.
-    bool keyboard = false;  ///< The item was focused by keyboard, so even a node shows a focus ring.
-    DirectedLink hovered;   ///< The item under the mouse, encoded like `item`. Both ends are null if there is none.
-    bool isPaused = false;  ///< Whether virtual time is paused.
+    DirectedLink focusedItem;      ///< The focused item: a link, or a node if the second end is null.
+    bool isKeyboardFocus = false;  ///< The item was focused by keyboard, so even a node shows a focus ring.
+    DirectedLink hoveredItem;      ///< The link or node under the mouse. Both ends are null if there is none.
+    bool isPaused = false;         ///< Whether virtual time is paused.
 };
 /// Builds the scene at the displayed time. `requests` provides the contents of the client cards.
-Scene sceneOf(const TraceIndex& index, const ViewState& state, const SceneFocus& focus,
-              const RequestTracker& requests = {});
+Scene buildScene(const TraceIndex& index, const ViewState& state, const SceneFocus& focus,
+                 const RequestTracker& requests = {});
 
 }  // namespace qs::app

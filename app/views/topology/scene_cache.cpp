@@ -21,7 +21,7 @@ const QPixmap& SceneCache::render(const Scene& scene, const CardLayer& cards, co
         m_links.fill(theme.surface);
         QPainter p(&m_links);
         p.setTransform(camera.transform());
-        paintSides(p, scene, layout, theme);
+        paintPartitionSides(p, scene, layout, theme);
         paintLinks(p, scene, layout, theme);
     }
     if (linksChanged || scene != m_scene) {
@@ -40,14 +40,14 @@ const QPixmap& SceneCache::render(const Scene& scene, const CardLayer& cards, co
         } else {
             paintConnectors(p, scene.cards, cards.positions(), layout, theme);
             paintNodes(p, scene, layout, theme, changed);
-            paintPies(p, scene, layout, theme);
+            paintProposalPieCharts(p, scene, layout, theme);
             paintLinkFaults(p, scene, layout, theme);
             paintCards(p, scene.cards, cards.positions(), layout, theme);
             m_occupied = occupiedBoxes(scene, layout);
             m_connectors.clear();
             for (const auto& [node, place] : cards.positions()) {
                 m_occupied.push_back(place);
-                m_connectors.emplace_back(layout.centers.at(node), place.center());
+                m_connectors.emplace_back(layout.nodeCenters.at(node), place.center());
             }
         }
     }
@@ -72,9 +72,9 @@ QRegion SceneCache::dirtyRegion(const Scene& scene, const CardLayer& cards, cons
     }
     for (const QRectF& box : cards.dirtyBoxes(scene.cards, layout))
         add(box);
-    if (scene.pies != m_scene.pies) {
-        for (const std::vector<PieItem>* pies : {&m_scene.pies, &scene.pies})
-            for (const QRectF& box : pieBoxes(layout, *pies))
+    if (scene.proposals != m_scene.proposals) {
+        for (const std::vector<ProposalItem>* pies : {&m_scene.proposals, &scene.proposals})
+            for (const QRectF& box : proposalPieBoxes(layout, *pies))
                 add(box);
     }
     return out;

@@ -11,15 +11,15 @@ namespace qs::app {
 
 // --- partition_painter.cpp -----------------------------------------------------------------------------------------
 
-void paintSides(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme);
+void paintPartitionSides(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme);
 /// Returns the box of the text that describes cuts that do not form a partition, or a null box if there are none.
 QRectF connectivityBox(const Scene& scene, const Layout& layout);
 /// Returns the box for the partition's age in a gap between two sides.
-QRectF ageBox(const QRectF& gap, qreal scale);
+QRectF partitionAgeBox(const QRectF& gap, qreal scale);
 /// Paints the partition's age in each gap.
-void paintAge(QPainter& p, const QString& age, const Layout& layout, const Theme& theme);
+void paintPartitionAge(QPainter& p, const QString& age, const Layout& layout, const Theme& theme);
 /// Returns the background color behind the node.
-QColor backgroundOf(const Scene& scene, NodeId node, const Theme& theme);
+QColor nodeBackgroundColor(const Scene& scene, NodeId node, const Theme& theme);
 
 // --- link_painter.cpp ----------------------------------------------------------------------------------------------
 
@@ -32,22 +32,23 @@ std::vector<QRectF> linkFaultBoxes(const Scene& scene, const Layout& layout);
 // --- node_painter.cpp ----------------------------------------------------------------------------------------------
 
 /// Maximum number of client symbols per node. Additional clients are shown as a count.
-constexpr std::size_t MaxSatellites = 6;
+constexpr std::size_t MaxClientSymbols = 6;
 
 /// Paints the nodes whose box overlaps `within`, a region of the scene.
 void paintNodes(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme, const QRegion& within);
 /// Returns the bounding box of the node's disc, label and clients.
 QRectF nodeBox(const NodeItem& node, const Layout& layout);
-/// Returns the center of the symbol for the node's client `i`. Requires i < MaxSatellites.
-QPointF satellitePoint(const Layout& layout, const NodeItem& node, std::size_t i);
+/// Returns the center of the symbol for the node's client `i`. Requires i < MaxClientSymbols.
+QPointF clientSymbolCenter(const Layout& layout, const NodeItem& node, std::size_t i);
 QColor roleColor(const NodeItem& node, const Theme& theme);
 /// Returns the outline pen: thick for a leader, dashed for a LOOKING node, and dotted for a crashed node.
-QPen ringOf(const NodeItem& node, qreal radius, const Theme& theme);
+QPen nodeOutlinePen(const NodeItem& node, qreal radius, const Theme& theme);
 /// Paints a badge at the top right of a crashed or frozen node.
-void paintBadge(QPainter& p, const NodeItem& node, QPointF center, qreal radius, const QColor& background,
-                const Theme& theme);
+void paintStatusBadge(QPainter& p, const NodeItem& node, QPointF center, qreal radius, const QColor& background,
+                      const Theme& theme);
 /// Paints the node and its name, without its label or clients.
-void paintDisc(QPainter& p, const NodeItem& node, const Layout& layout, const Theme& theme, const QColor& background);
+void paintNodeCircle(QPainter& p, const NodeItem& node, const Layout& layout, const Theme& theme,
+                     const QColor& background);
 
 /// Returns the boxes of node labels, proposals and their labels, crowns, and the text that describes cuts.
 std::vector<QRectF> labelBoxes(const Scene& scene, const Layout& layout);
@@ -57,23 +58,23 @@ std::vector<QRectF> occupiedBoxes(const Scene& scene, const Layout& layout);
 
 // --- pie_painter.cpp -----------------------------------------------------------------------------------------------
 
-/// Paints one slice per voter. Voters that have the proposal on disk are filled with `color`, and voters that are still
-/// writing it with `pale`. `begin` is the start angle in radians, clockwise from the top.
-void paintSlices(QPainter& p, const std::vector<SliceItem>& slices, const QRectF& box, const QColor& color,
-                 const QColor& pale, const QColor& background, qreal begin = 0);
+/// Paints one slice per voter. A slice is filled with `color` once the voter's ACK has been counted, and with `pale` if
+/// the voter has only logged the proposal. `begin` is the start angle in radians, clockwise from the top.
+void paintVoterSlices(QPainter& p, const std::vector<VoterPieSlice>& slices, const QRectF& box, const QColor& color,
+                      const QColor& pale, const QColor& background, qreal begin = 0);
 /// Sorts the slices by the direction of their voters from `center`, and returns the start angle that best aligns each
 /// slice with its voter. Every slice must have a voter that is in the layout.
-qreal alignSlicesToVoters(std::vector<SliceItem>& slices, QPointF center, const Layout& layout);
-void paintPies(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme);
+qreal alignSlicesToVoters(std::vector<VoterPieSlice>& slices, QPointF center, const Layout& layout);
+void paintProposalPieCharts(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme);
 /// Returns the center of the pie chart of proposal `i`. Proposals form a row on their leader's side.
-QPointF piePoint(const Layout& layout, const std::vector<PieItem>& pies, std::size_t i);
-qreal pieRadius(const Layout& layout);
+QPointF proposalPieCenter(const Layout& layout, const std::vector<ProposalItem>& pies, std::size_t i);
+qreal proposalPieRadius(const Layout& layout);
 /// Returns the text below a proposal, elided to `width` pixels. `alone` is true if no other proposal is beside it.
-QString pieTitle(const PieItem& pie, bool alone, qreal width);
+QString proposalPieTitle(const ProposalItem& pie, bool alone, qreal width);
 /// Returns the bounding boxes of the pie charts, including their labels.
-std::vector<QRectF> pieBoxes(const Layout& layout, const std::vector<PieItem>& pies);
-/// Returns the area reserved for each leader's proposals, even if it has none. Scissors icons and labels avoid these
-/// areas.
+std::vector<QRectF> proposalPieBoxes(const Layout& layout, const std::vector<ProposalItem>& pies);
+/// Returns the area reserved for each leader's proposals, even if no proposal is shown. Scissors icons and labels avoid
+/// these areas.
 std::vector<QRectF> proposalAreas(const Scene& scene, const Layout& layout);
 
 }  // namespace qs::app

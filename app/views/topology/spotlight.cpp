@@ -4,7 +4,7 @@
 
 namespace qs::app {
 
-void paintSpotlight(QPainter& p, const QRectF& area, const Spot& spot, const Theme& theme) {
+void paintSpotlight(QPainter& p, const QRectF& area, const SpotlightCircle& spot, const Theme& theme) {
     QColor dark = theme.isDark() ? QColor(Qt::black) : theme.text;
     QColor clear = dark;
     dark.setAlphaF(theme.isDark() ? 0.72F : 0.6F);

@@ -8,12 +8,12 @@
 namespace qs::app {
 
 /// The highlighted circle, in painter coordinates.
-struct Spot {
+struct SpotlightCircle {
     QPointF center;
     qreal radius;
 };
 
-/// Dims `area` except for the spot. Both are in painter coordinates.
-void paintSpotlight(QPainter& p, const QRectF& area, const Spot& spot, const Theme& theme);
+/// Dims `area` except for the circle. Both are in painter coordinates.
+void paintSpotlight(QPainter& p, const QRectF& area, const SpotlightCircle& spot, const Theme& theme);
 
 }  // namespace qs::app

@@ -35,7 +35,7 @@ QColor colorOf(TimerKind kind, const Theme& theme) {
         case TimerKind::LeaderTimeout:
             return theme.following;
     }
-    return theme.muted;
+    return theme.mutedText;
 }
 
 }  // namespace
@@ -49,7 +49,7 @@ std::vector<TimerArc> timerArcs(const NodeState& node, VirtualTime now) {
         const double remaining = static_cast<double>((timer.due - now).us) / static_cast<double>(whole);
         arcs.push_back({kind, std::clamp(remaining, 0.0, 1.0), timer.due});
     }
-    std::sort(arcs.begin(), arcs.end(), [](const TimerArc& a, const TimerArc& b) { return a.due < b.due; });
+    std::sort(arcs.begin(), arcs.end(), [](const TimerArc& a, const TimerArc& b) { return a.deadline < b.deadline; });
     if (arcs.size() > MaxTimerArcs) arcs.resize(MaxTimerArcs);
     return arcs;
 }
@@ -63,7 +63,7 @@ void paintTimerArcs(QPainter& p, const std::vector<TimerArc>& arcs, QPointF cent
         p.setPen(QPen(colorOf(arc.kind, theme), 2.2, Qt::SolidLine, Qt::FlatCap));
         // The remaining part of the circle, clockwise from the top.
         p.drawArc(QRectF(center.x() - r, center.y() - r, 2 * r, 2 * r), FullCircle / 4,
-                  -static_cast<int>(arc.remaining * FullCircle));
+                  -static_cast<int>(arc.remainingFraction * FullCircle));
         r -= 3.6;
     }
 }

@@ -12,13 +12,13 @@ namespace qs::app {
 
 struct TimerArc {
     TimerKind kind;
-    double remaining = 0;  ///< Remaining fraction of the timer's duration, from 0 to 1.
-    VirtualTime due;
+    double remainingFraction = 0;  ///< Remaining fraction of the timer's duration, from 0 to 1.
+    VirtualTime deadline;
 };
 
 inline constexpr std::size_t MaxTimerArcs = 3;
 /// Returns up to MaxTimerArcs timers that apply to the node's current role, sorted by deadline. Overdue timers are
-/// omitted, because the trace does not record rearming and their new deadline is unknown.
+/// omitted because the trace does not record the new deadline of a rearmed timer.
 std::vector<TimerArc> timerArcs(const NodeState& node, VirtualTime now);
 
 /// Paints the arcs from the outline inward, with the first arc outermost.

@@ -44,8 +44,8 @@ QImage imageOf(QWidget& widget) {
 const ClientConnectionState* clientAt(const Scene& scene, const Layout& layout, const TraceIndex& index,
                                       QPointF point) {
     for (const NodeItem& node : scene.nodes) {
-        for (std::size_t i = 0; i < std::min(node.clients.size(), MaxSatellites); ++i) {
-            const QPointF d = satellitePoint(layout, node, i) - point;
+        for (std::size_t i = 0; i < std::min(node.clients.size(), MaxClientSymbols); ++i) {
+            const QPointF d = clientSymbolCenter(layout, node, i) - point;
             if (std::hypot(d.x(), d.y()) > 8) continue;
             const auto it = index.clients().find(node.clients[i].connection);
             return it == index.clients().end() ? nullptr : &it->second;
@@ -56,11 +56,11 @@ const ClientConnectionState* clientAt(const Scene& scene, const Layout& layout, 
 
 /// Returns the proposal whose pie chart is at a point of the scene, or null.
 const ProposalState* proposalAt(const Scene& scene, const Layout& layout, const TraceIndex& index, QPointF point) {
-    for (std::size_t i = 0; i < scene.pies.size(); ++i) {
-        const QPointF d = piePoint(layout, scene.pies, i) - point;
-        if (std::hypot(d.x(), d.y()) > pieRadius(layout) + 2) continue;
+    for (std::size_t i = 0; i < scene.proposals.size(); ++i) {
+        const QPointF d = proposalPieCenter(layout, scene.proposals, i) - point;
+        if (std::hypot(d.x(), d.y()) > proposalPieRadius(layout) + 2) continue;
         for (const ProposalState& p : index.proposals())
-            if (p.txn == scene.pies[i].txn) return &p;
+            if (p.txn == scene.proposals[i].txn) return &p;
     }
     return nullptr;
 }
@@ -125,7 +125,7 @@ void TopologyCanvas::addViewActions() {
     };
     addExport(tr("Copy as &text"), u"copyAsText"_s, u"Ctrl+Shift+C"_s, [this] {
         QApplication::clipboard()->setText(
-            SceneText::describeAll(m_index, m_requests ? *m_requests : RequestTracker()));
+            SceneText::describeTopology(m_index, m_requests ? *m_requests : RequestTracker()));
     });
     addExport(tr("Co&py image"), u"copyPicture"_s, u"Ctrl+Alt+C"_s,
               [this] { QApplication::clipboard()->setImage(imageOf(*this)); });
@@ -175,7 +175,7 @@ void TopologyCanvas::setOverlayRect(const QRectF& box) {
     if (std::exchange(m_overlayRect, box) != box) update();
 }
 
-void TopologyCanvas::setSpotlight(bool on) {
+void TopologyCanvas::setSpotlightEnabled(bool on) {
     m_spotlight = on;
     update();
 }
@@ -183,10 +183,10 @@ void TopologyCanvas::setSpotlight(bool on) {
 // --- Layout and view -----------------------------------------------------------------------------------------------
 
 void TopologyCanvas::relayout() {
-    constexpr qreal Steps = 20;  // the scale is quantized so that a small resize moves little
+    constexpr qreal Steps = 20;  // quantize the scale so that a small resize does not rescale the scene
     const qreal ratio = std::min(width() / BaseWidth, height() / BaseHeight) / fontScale();
     const qreal fit = std::clamp(std::floor(ratio * Steps) / Steps, 1.0, MaxFitScale);
-    m_camera = {m_camera.scale * fit / m_fitScale, m_camera.shift};
+    m_camera = {m_camera.scale * fit / m_fitScale, m_camera.offset};
     m_fitScale = fit;
     m_isSceneStale = true;  // the cards need new positions
     placeNodes(false);
@@ -197,9 +197,9 @@ void TopologyCanvas::relayout() {
 void TopologyCanvas::placeNodes(bool animate) {
     m_animation.stop();
     const QSizeF area = QSizeF(size()) / m_fitScale;
-    const trace::EnsembleSettings& setting = m_index.setting();
-    m_to = setting.protocol == Protocol::Paxos ? paxosLayoutOf(setting.paxos, area, fontScale())
-                                               : layoutOf(setting.membership, m_sides, area, fontScale());
+    const trace::EnsembleSettings& setting = m_index.settings();
+    m_to = setting.protocol == Protocol::Paxos ? computePaxosLayout(setting.paxosRules, area, fontScale())
+                                               : computeLayout(setting.membership, m_sides, area, fontScale());
     m_from = animate ? m_layout : m_to;
     m_layout = animate ? interpolate(m_from, m_to, 0) : m_to;
     m_cards.reset();
@@ -239,40 +239,40 @@ void TopologyCanvas::invalidateScene() {
     update();
 }
 
-/// Recomputes the scene if it is stale. If `animate` is true, a partition or heal animates the nodes.
+/// Recomputes the scene if it is stale. If `animate` is true, the nodes move smoothly when a partition forms or heals.
 void TopologyCanvas::refreshScene(bool animate) {
     if (!std::exchange(m_isSceneStale, false)) return;
-    const SceneFocus focus{m_input.focused(), m_input.isFocusVisible() && hasFocus(), m_input.hovered(),
+    const SceneFocus focus{m_input.focusedItem(), m_input.isFocusVisible() && hasFocus(), m_input.hoveredItem(),
                            m_pausedByUser && m_index.isLive()};
-    m_scene = m_requests ? sceneOf(m_index, m_state, focus, *m_requests) : sceneOf(m_index, m_state, focus);
-    m_traffic = m_flights.traffic(m_scene.visibleLinks);
+    m_scene = m_requests ? buildScene(m_index, m_state, focus, *m_requests) : buildScene(m_index, m_state, focus);
+    m_traffic = m_flights.trafficSummary(m_scene.visibleLinks);
     std::vector<NodeSet> sides;
-    for (const SideItem& side : m_scene.sides)
+    for (const PartitionSideItem& side : m_scene.sides)
         sides.push_back(side.nodes);
     if (sides != m_sides) {
         m_sides = std::move(sides);
         placeNodes(animate && !m_reducedMotion && std::ranges::any_of(m_cache.scene().nodes, &NodeItem::alive));
     }
     m_cards.placeAll(m_scene, m_cache.scene(), m_to, QRectF({}, QSizeF(size()) / m_fitScale),
-                     m_index.shown().isLeaderless());
+                     m_index.shownState().isLeaderless());
 }
 
 /// Schedules a repaint of whatever has changed since the last frame. A hidden canvas catches up when it is shown.
 void TopologyCanvas::repaintChanges(bool animate) {
     if (!isVisible()) return;
     refreshScene(animate);
-    const bool messagesMoved = !m_reducedMotion && std::min(m_paintedTime, m_time) < m_traffic.until;
+    const bool messagesMoved = !m_reducedMotion && std::min(m_paintedTime, m_time) < m_traffic.lastArrivalTime;
     if (messagesMoved || m_traffic != m_paintedTraffic || m_scene != m_cache.scene()) return update();
     const bool skipsTimers = m_reducedMotion && m_time >= m_paintedTime && m_time - m_paintedTime < ReducedMotionStep;
     for (const QRectF& box : m_clocks.dirtyBoxes(m_scene, m_layout, m_time, !skipsTimers))
         update(m_camera.transform().mapRect(box).toAlignedRect());
 }
 
-FlightLayer::PaintContext TopologyCanvas::flightContext() const {
+MessageLayer::PaintContext TopologyCanvas::flightContext() const {
     // During manual delivery in Paxos, the next message is highlighted instead of the selected one.
     quint64 marked = m_state.selectedRecord();
     if (m_manualDelivery && m_highlightNext && m_scene.paxos && m_index.isLive())
-        if (const InFlightMessage* next = nextToDeliver(m_index.live(), marked)) marked = next->sent;
+        if (const InFlightMessage* next = nextToDeliver(m_index.liveState(), marked)) marked = next->sentSeq;
     const bool isStopped = m_paused || !m_index.isLive();
     return {m_scene,
             m_layout,
@@ -303,37 +303,38 @@ void TopologyCanvas::paintEvent(QPaintEvent*) {
 
 /// Returns the spotlight position: the selected message while it is in flight, otherwise the focused node or the
 /// midpoint of the focused link.
-Spot TopologyCanvas::spot() const {
+SpotlightCircle TopologyCanvas::spot() const {
     const qreal node = m_layout.nodeRadius * m_camera.scale * NodeSpotlightRatio;
-    if (const auto message = m_flights.pointOf(m_state.selectedRecord(), flightContext())) return {*message, node / 2};
-    return {focusedItem().second ? pointOf(focusedItem(), 0.5) : pointOf(focusedNode()), node};
+    if (const auto message = m_flights.messagePosition(m_state.selectedRecord(), flightContext()))
+        return {*message, node / 2};
+    return {focusedItem().second ? pointOnLink(focusedItem(), 0.5) : nodePosition(focusedNode()), node};
 }
 
 // --- Items at a point ----------------------------------------------------------------------------------------------
 
-TopologyCanvas::Hit TopologyCanvas::hitAt(QPointF point) const {
+TopologyCanvas::HitTestResult TopologyCanvas::hitTest(QPointF point) const {
     const QPointF scene = m_camera.toScene(point);
-    Hit hit;
-    if ((hit.card = m_cards.at(scene))) {
+    HitTestResult hit;
+    if ((hit.card = m_cards.cardAt(scene))) {
         hit.node = hit.card->node;  // A click on a card selects its node, which keeps the card open.
         return hit;
     }
-    if ((hit.flight = m_flights.at(scene, flightContext()))) return hit;
+    if ((hit.message = m_flights.messageAt(scene, flightContext()))) return hit;
     if ((hit.client = clientAt(m_cache.scene(), m_layout, m_index, scene))) return hit;
     if ((hit.proposal = proposalAt(m_cache.scene(), m_layout, m_index, scene))) return hit;
     if ((hit.node = nodeAt(m_layout, scene))) return hit;
     hit.link = linkAt(m_layout, scene);
-    if (hit.link && !canCommunicate(hit.link->first, hit.link->second, m_index.setting().paxos)) hit.link.reset();
+    if (hit.link && !canCommunicate(hit.link->first, hit.link->second, m_index.settings().paxosRules)) hit.link.reset();
     return hit;
 }
 
-std::optional<SelectedClient> TopologyCanvas::clientOf(const Hit& hit) const {
+std::optional<SelectedClient> TopologyCanvas::clientOf(const HitTestResult& hit) const {
     if (const ClientCard* card = hit.card)
-        return SelectedClient{card->name, card->symbol.external ? card->symbol.connection : ConnectionId()};
+        return SelectedClient{card->clientName, card->symbol.isExternal ? card->symbol.connection : ConnectionId()};
     const ClientConnectionState* client = hit.client;
     if (!client || !m_requests) return {};
     if (client->external) return SelectedClient{m_requests->externalName(client->session), client->connection};
-    const std::string& name = m_requests->clientOf(client->session);
+    const std::string& name = m_requests->builtInClientOf(client->session);
     return name.empty() ? std::nullopt : std::optional(SelectedClient{name, {}});
 }
 
@@ -343,17 +344,18 @@ QString TopologyCanvas::toolTipFor(DirectedLink item) const {
 }
 
 QString TopologyCanvas::toolTipFor(QPointF point) const {
-    const Hit hit = hitAt(point);
-    if (hit.card) return QStringList{hit.card->client, hit.card->request, hit.card->response}.join(u'\n').trimmed();
-    if (hit.flight) return SceneText::toolTip(*hit.flight, m_index, m_time, m_manualDelivery);
+    const HitTestResult hit = hitTest(point);
+    if (hit.card)
+        return QStringList{hit.card->title, hit.card->requestText, hit.card->responseText}.join(u'\n').trimmed();
+    if (hit.message) return SceneText::toolTip(*hit.message, m_index, m_time, m_manualDelivery);
     static const RequestTracker noRequests;
     if (hit.client) return SceneText::toolTip(*hit.client, m_requests ? *m_requests : noRequests);
     if (hit.proposal) return SceneText::toolTip(*hit.proposal, m_index);
-    if (!hit.item()) return backgroundToolTip(m_camera.toScene(point));
+    if (!hit.nodeOrLink()) return backgroundToolTip(m_camera.toScene(point));
     const auto note = hit.node ? m_notes.find(*hit.node) : m_notes.end();
     const bool hasNote =
         note != m_notes.end() && !note->second.isEmpty() && m_index.isLive() && m_index.node(*hit.node).alive;
-    return toolTipFor(*hit.item()) + (hasNote ? u'\n' + note->second : QString());
+    return toolTipFor(*hit.nodeOrLink()) + (hasNote ? u'\n' + note->second : QString());
 }
 
 /// Returns the tooltip for the title of a partition side, or for the gap between two sides.
@@ -361,10 +363,10 @@ QString TopologyCanvas::backgroundToolTip(QPointF scene) const {
     for (std::size_t i = 0; i < m_cache.scene().sides.size(); ++i) {
         QRectF title = m_layout.sides[i].box;
         title.setHeight(SideTitleHeight * m_layout.scale);
-        if (title.contains(scene)) return SceneText::toolTip(m_cache.scene().sides[i].state);
+        if (title.contains(scene)) return SceneText::toolTip(m_cache.scene().sides[i].status);
     }
-    for (const QRectF& gap : gapsOf(m_layout))
-        if (gap.contains(scene)) return SceneText::partitionToolTip(m_clocks.partitionAge(m_scene, m_time));
+    for (const QRectF& gap : partitionGaps(m_layout))
+        if (gap.contains(scene)) return SceneText::partitionToolTip(m_clocks.partitionAgeText(m_scene, m_time));
     return {};
 }
 

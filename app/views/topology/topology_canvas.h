@@ -1,6 +1,6 @@
 // The topology canvas shows nodes, links and every message in flight, as the trace records them. It owns the layout and
-// the camera, and composes each frame from SceneCache, CardLayer, ClockLayer and FlightLayer. TopologyInput handles the
-// mouse and the keyboard.
+// the camera, and composes each frame from SceneCache, CardLayer, ClockLayer and MessageLayer. TopologyInput handles
+// the mouse and the keyboard.
 #pragma once
 
 #include <QVariantAnimation>
@@ -12,7 +12,7 @@
 #include "app/model/store/view_state.h"
 #include "app/ui/style/theme.h"
 #include "app/views/topology/clock_layer.h"
-#include "app/views/topology/flight_layer.h"
+#include "app/views/topology/message_layer.h"
 #include "app/views/topology/scene_cache.h"
 #include "app/views/topology/spotlight.h"
 #include "app/views/topology/topology_input.h"
@@ -25,31 +25,33 @@ public:
     TopologyCanvas(const TraceIndex& index, ViewState& state, CommandSink& sink, QWidget* parent = nullptr);
 
     void setTheme(const Theme& theme);
-    /// Sets the virtual time to show; it determines the position of the messages.
+    /// Sets the virtual time to show, which determines the positions of the messages.
     void setTime(VirtualTime time);
-    /// While paused, every message shows its direction. `byUser` is true if the user paused the run, in which case the
-    /// cards of waiting clients say so. It is false during an automatic pause for reading a caption.
+    /// Sets the paused state, in which every message shows its direction. If `byUser` is true, the cards of waiting
+    /// clients also show that the run is paused. Pass false for an automatic pause at a caption.
     void setPaused(bool paused, bool byUser = true);
-    /// During manual delivery, message tooltips say that they are waiting for the user. If `highlightNext` is true, the
-    /// next Paxos message is highlighted. Otherwise only the selected message is.
+    /// Sets whether manual delivery is on, which changes the message tooltips. If `highlightNext` is true, the next
+    /// Paxos message is highlighted instead of the selected message.
     void setManualDelivery(bool on, bool highlightNext = true);
     /// With reduced motion, messages are drawn as badges with counts at the ends of their links, and layout changes are
     /// not animated.
     void setReducedMotion(bool reduced);
     /// Sets an extra tooltip line for each node, such as the CPU usage of its process. The lines describe the live
     /// state and are omitted when viewing history.
-    void setNotes(std::map<NodeId, QString> notes) { m_notes = std::move(notes); }
-    /// Sets the requests shown on client cards. `requests` must outlive the canvas.
-    void setRequests(const RequestTracker& requests) { m_requests = &requests; }
+    void setNodeToolTipNotes(std::map<NodeId, QString> notes) { m_notes = std::move(notes); }
+    /// Sets the source of the requests shown on client cards. `requests` must outlive the canvas.
+    void setRequestTracker(const RequestTracker& requests) { m_requests = &requests; }
     /// Sets the function that adds client actions to a node's context menu.
-    void setNodeMenuFiller(std::function<void(QMenu&, NodeId)> fill) { m_commands.nodeActions = std::move(fill); }
+    void setNodeMenuCallback(std::function<void(QMenu&, NodeId)> fill) {
+        m_commands.nodeMenuCallback = std::move(fill);
+    }
     /// Sets the function that fills a client's context menu.
-    void setClientMenuFiller(std::function<void(QMenu&, const SelectedClient&)> fill) {
-        m_commands.clientActions = std::move(fill);
+    void setClientMenuCallback(std::function<void(QMenu&, const SelectedClient&)> fill) {
+        m_commands.clientMenuCallback = std::move(fill);
     }
     /// Darkens everything except the selected message or the focused node or link.
-    void setSpotlight(bool on);
-    bool hasSpotlight() const { return m_spotlight; }
+    void setSpotlightEnabled(bool on);
+    bool isSpotlightEnabled() const { return m_spotlight; }
     const Camera& camera() const { return m_camera; }
     void setCamera(const Camera& camera);
     /// Zooms in by `steps` mouse wheel steps, or out if `steps` is negative. The point `around`, in widget coordinates,
@@ -59,15 +61,17 @@ public:
     QList<QAction*> viewActions() const { return m_viewActions; }
 
     /// Returns the focused node, or the source node of the focused link.
-    NodeId focusedNode() const { return m_input.focused().first; }
+    NodeId focusedNode() const { return m_input.focusedItem().first; }
     /// Returns the target of keyboard commands: a link, or a node if the second end is null.
-    DirectedLink focusedItem() const { return m_input.focused(); }
+    DirectedLink focusedItem() const { return m_input.focusedItem(); }
     /// Returns the center of the node in widget coordinates.
-    QPointF pointOf(NodeId node) const { return m_camera.toView(m_layout.centers.at(node)); }
+    QPointF nodePosition(NodeId node) const { return m_camera.toView(m_layout.nodeCenters.at(node)); }
     /// Returns the point at fraction `t` (0 to 1) along the link, in widget coordinates.
-    QPointF pointOf(DirectedLink link, qreal t) const { return m_camera.toView(linkLine(m_layout, link).pointAt(t)); }
+    QPointF pointOnLink(DirectedLink link, qreal t) const {
+        return m_camera.toView(linkLine(m_layout, link).pointAt(t));
+    }
     /// Returns true if a client card overlaps `box`, which is in widget coordinates.
-    bool hasCardIn(const QRectF& box) const { return m_cards.intersects(m_camera.toScene(box)); }
+    bool overlapsClientCard(const QRectF& box) const { return m_cards.intersects(m_camera.toScene(box)); }
     /// Keeps message labels out of `box`, an area in widget coordinates that another widget covers. An empty box clears
     /// the area.
     void setOverlayRect(const QRectF& box);
@@ -76,20 +80,20 @@ public:
     /// Describes a link, or a node if the second end is null.
     QString toolTipFor(DirectedLink item) const;
 
-    /// The topmost item at a point. At most one member is set, except that a card also counts as its node.
-    struct Hit {
+    /// The topmost item at a point. At most one member is set, except that hitting a card also sets `node`.
+    struct HitTestResult {
         const ClientCard* card = nullptr;
-        const InFlightMessage* flight = nullptr;
+        const InFlightMessage* message = nullptr;
         const ClientConnectionState* client = nullptr;
         const ProposalState* proposal = nullptr;
         std::optional<NodeId> node;
         std::optional<DirectedLink> link;
-        std::optional<DirectedLink> item() const { return node ? DirectedLink{*node, {}} : link; }
+        std::optional<DirectedLink> nodeOrLink() const { return node ? DirectedLink{*node, {}} : link; }
     };
-    /// `point` is in widget coordinates.
-    Hit hitAt(QPointF point) const;
+    /// Returns the topmost item at `point`, which is in widget coordinates.
+    HitTestResult hitTest(QPointF point) const;
     /// Returns the client whose card or symbol was hit, or nullopt if there is none or the client has no name.
-    std::optional<SelectedClient> clientOf(const Hit& hit) const;
+    std::optional<SelectedClient> clientOf(const HitTestResult& hit) const;
 
     QSize sizeHint() const override { return {900, 620}; }
     QSize minimumSizeHint() const override { return {320, 200}; }
@@ -107,8 +111,8 @@ private:
     void relayout();
     void placeNodes(bool animate);
     void resetCaches();
-    FlightLayer::PaintContext flightContext() const;
-    Spot spot() const;
+    MessageLayer::PaintContext flightContext() const;
+    SpotlightCircle spot() const;
     QString backgroundToolTip(QPointF scene) const;
 
     const TraceIndex& m_index;
@@ -124,7 +128,7 @@ private:
     bool m_reducedMotion = false;
     bool m_spotlight = false;
 
-    std::vector<NodeSet> m_sides;  ///< The sides of the partition for which m_to was computed.
+    std::vector<NodeSet> m_sides;  ///< The partition sides for which m_to was computed.
     Layout m_from;
     Layout m_to;
     Layout m_layout;  ///< Interpolated between m_from and m_to while m_animation runs, otherwise equal to m_to.
@@ -136,13 +140,13 @@ private:
     VirtualTime m_paintedTime;
     Scene m_scene;  ///< The scene at m_time, unless m_isSceneStale is set.
     bool m_isSceneStale = true;
-    FlightLayer::Traffic m_traffic;
-    FlightLayer::Traffic m_paintedTraffic;
+    MessageLayer::TrafficSummary m_traffic;
+    MessageLayer::TrafficSummary m_paintedTraffic;
 
     SceneCache m_cache;
     CardLayer m_cards;
     ClockLayer m_clocks;
-    FlightLayer m_flights;
+    MessageLayer m_flights;
     TopologyCommands m_commands;
     TopologyInput m_input;
     QList<QAction*> m_viewActions;

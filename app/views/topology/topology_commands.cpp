@@ -30,7 +30,7 @@ void TopologyCommands::addShortcuts(QWidget& widget, const std::function<Directe
     };
     // For a link, cut or heal only its own direction. For a node, cut or heal all of its links in both directions.
     const auto peers = [](DirectedLink item) {
-        return item.second ? command::selectNode(item.second) : command::Selection{NodeSelector::all()};
+        return item.second ? command::selectNode(item.second) : command::NodeSelection{NodeSelector::all()};
     };
     add(tr("Crash"), Qt::CTRL | Qt::Key_K, "kill N",
         [](DirectedLink item) { return command::Kill{command::selectNode(item.first)}; });
@@ -45,7 +45,7 @@ void TopologyCommands::addShortcuts(QWidget& widget, const std::function<Directe
 }
 
 void TopologyCommands::deliver(const InFlightMessage& message) const {
-    const command::Command arrival = deliverCommand(message.from, message.message, message.sent);
+    const command::Command arrival = deliverCommand(message.from, message.message, message.sentSeq);
     if (m_sink.disabledReason(arrival).isEmpty()) m_sink.submit(arrival);
 }
 
@@ -53,7 +53,7 @@ void TopologyCommands::fillClientMenu(QMenu& menu, const SelectedClient& client)
     menu.setToolTipsVisible(true);
     const QString name = QString::fromStdString(client.name);
     addMenuTitle(menu, client.externalConnection ? name : tr("Client %1").arg(name));
-    clientActions(menu, client);
+    clientMenuCallback(menu, client);
 }
 
 QAction* TopologyCommands::addCommand(QMenu& menu, const QString& text, const command::Command& command,
@@ -61,7 +61,7 @@ QAction* TopologyCommands::addCommand(QMenu& menu, const QString& text, const co
     QAction* action = menu.addAction(text);
     const QString reason = m_sink.disabledReason(command);
     // Commands identify nodes by number, but the Paxos view shows only their names.
-    const bool hasNumbers = m_index.setting().protocol != Protocol::Paxos;
+    const bool hasNumbers = m_index.settings().protocol != Protocol::Paxos;
     action->setToolTip(!reason.isEmpty() ? reason : hasNumbers ? commandText(command) : QString());
     action->setEnabled(enabled && reason.isEmpty());
     QObject::connect(action, &QAction::triggered, action, [this, command] { m_sink.submit(command); });
@@ -71,22 +71,23 @@ QAction* TopologyCommands::addCommand(QMenu& menu, const QString& text, const co
 void TopologyCommands::fillMenu(QMenu& menu, DirectedLink item) const {
     menu.setToolTipsVisible(true);
     if (item.second) {
-        addMenuTitle(
-            menu, tr("Link %1 → %2").arg(nameOf(item.first, m_index.tables()), nameOf(item.second, m_index.tables())));
+        addMenuTitle(menu, tr("Link %1 → %2")
+                               .arg(nodeDisplayName(item.first, m_index.tables()),
+                                    nodeDisplayName(item.second, m_index.tables())));
         fillLinkMenu(menu, item);
         return;
     }
-    addMenuTitle(menu, tr("Node %1").arg(nameOf(item.first, m_index.tables())));
+    addMenuTitle(menu, tr("Node %1").arg(nodeDisplayName(item.first, m_index.tables())));
     const NodeState& node = m_index.node(item.first);
-    if (nodeActions) {
+    if (nodeMenuCallback) {
         const auto before = menu.actions().size();
-        nodeActions(menu, node.id);
+        nodeMenuCallback(menu, node.id);
         if (menu.actions().size() > before) menu.addSeparator();
     }
-    for (const FaultAction& fault : faultActionsFor(node, m_index.shown()))
+    for (const FaultAction& fault : faultActionsFor(node, m_index.shownState()))
         addCommand(menu, fault.text, fault.command, fault.isEnabled)->setIcon(lineIcon(fault.icon));
     menu.addSeparator();
-    if (m_index.setting().protocol != Protocol::Paxos) {
+    if (m_index.settings().protocol != Protocol::Paxos) {
         menu.addAction(lineIcon(Icon::TransactionLog), tr("Show transaction log"), &menu, [this, id = node.id] {
             m_state.selectNode(id);
             emit m_state.panelRequested(QStringLiteral("logs"));
@@ -98,9 +99,9 @@ void TopologyCommands::fillMenu(QMenu& menu, DirectedLink item) const {
 void TopologyCommands::fillMessageMenu(QMenu& menu, const InFlightMessage& message) const {
     menu.setToolTipsVisible(true);
     addMenuTitle(menu, QStringLiteral("%1, %2 → %3")
-                           .arg(labelOf(message), nameOf(message.from, m_index.tables()),
-                                nameOf(message.message.to, m_index.tables())));
-    const command::Deliver arrival = deliverCommand(message.from, message.message, message.sent);
+                           .arg(messageLabel(message), nodeDisplayName(message.from, m_index.tables()),
+                                nodeDisplayName(message.message.to, m_index.tables())));
+    const command::Deliver arrival = deliverCommand(message.from, message.message, message.sentSeq);
     addCommand(menu, tr("Deliver"), arrival, true);
     addCommand(menu, tr("Drop"), command::Drop{arrival.messages}, true);
     addCommand(menu, tr("Duplicate"), command::Duplicate{arrival.messages}, true);
@@ -108,7 +109,7 @@ void TopologyCommands::fillMessageMenu(QMenu& menu, const InFlightMessage& messa
 
 void TopologyCommands::fillMoreFaults(QMenu& menu, const NodeState& node) const {
     menu.setToolTipsVisible(true);
-    const command::Selection it = command::selectNode(node.id);
+    const command::NodeSelection it = command::selectNode(node.id);
     addCommand(menu, tr("Power off"), command::PowerOff{it}, node.alive);
     fillDiskMenu(*menu.addMenu(tr("Disk")), node);
     menu.addSeparator();
@@ -121,10 +122,10 @@ void TopologyCommands::fillMoreFaults(QMenu& menu, const NodeState& node) const 
 void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
     const NodeId a = link.first;
     const NodeId b = link.second;
-    const QString from = nameOf(a, m_index.tables());
-    const QString to = nameOf(b, m_index.tables());
-    const bool forward = m_index.linkCut(a, b);
-    const bool back = m_index.linkCut(b, a);
+    const QString from = nodeDisplayName(a, m_index.tables());
+    const QString to = nodeDisplayName(b, m_index.tables());
+    const bool forward = m_index.isLinkCut(a, b);
+    const bool back = m_index.isLinkCut(b, a);
     addCommand(menu, tr("Cut %1 → %2").arg(from, to), cutOf(link, false), !forward);
     addCommand(menu, tr("Cut %1 ↔ %2").arg(from, to), cutOf(link, true), !forward || !back);
     menu.addSeparator();
@@ -143,14 +144,14 @@ void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
                     [&](const auto& f) { return f.second.held && f.second.from == a && f.second.message.to == b; });
     addCommand(menu, tr("Hold messages from %1 to %2").arg(from, to), command::Hold{messages}, !held);
     addCommand(menu, tr("Release messages"), command::Release{messages}, held);
-    addCommand(menu, tr("Deliver next held message"), command::Deliver{messages}, waits && !m_index.linkCut(a, b));
+    addCommand(menu, tr("Deliver next held message"), command::Deliver{messages}, waits && !m_index.isLinkCut(a, b));
     menu.addSeparator();
     const bool delayed = m_index.delays().contains(link);
     addCommand(menu, delayed ? tr("Remove delay") : tr("Delay by 200 ms"),
                command::Delay{command::selectNode(a), command::selectNode(b), false,
                               VirtualTime::ofMs(delayed ? 0 : 200), command::LatencyDistribution::None},
                true);
-    addCommand(menu, tr("Clog for 2 s"),
+    addCommand(menu, tr("Stall for 2 s"),
                command::Clog{command::selectNode(a), command::selectNode(b), false, VirtualTime::ofMs(2000)}, true);
     addCommand(menu, tr("Break connection"), command::Reset{command::selectNode(a), command::selectNode(b), true},
                true);
@@ -166,11 +167,11 @@ void TopologyCommands::fillDiskMenu(QMenu& menu, const NodeState& node) const {
     fault(tr("Full"), What::Full, !node.disk.has(trace::DiskState::Full));
     fault(tr("Next sync fails"), What::Failing, !node.disk.has(trace::DiskState::Failing));
     fault(tr("Slow syncs (20× slower)"), What::Slow, !node.disk.has(trace::DiskState::Slow), 20);
-    fault(tr("Repair"), What::Ok, node.disk.any());
+    fault(tr("Repair"), What::Ok, node.disk.hasAnyFault());
     menu.addSection(tr("Outside the fault model"));
-    fault(tr("Silently skip syncs"), What::Lying, !node.disk.has(trace::DiskState::Lying));
+    fault(tr("Silently skip syncs"), What::IgnoresFsync, !node.disk.has(trace::DiskState::Lying));
     fault(tr("Wipe disk"), What::Wipe, !node.alive);
-    fault(tr("Flip a bit in the log"), What::Rot, !node.alive);
+    fault(tr("Flip a bit in the log"), What::BitRot, !node.alive);
 }
 
 }  // namespace qs::app

@@ -16,25 +16,25 @@ class QWidget;
 
 namespace qs::app {
 
-/// An item is a link, or a node if the link's second end is null.
+/// Builds the menus and shortcuts for canvas items. An item is a link, or a node if the link's second end is null.
 class TopologyCommands {
     Q_DECLARE_TR_FUNCTIONS(TopologyCommands)
 public:
     TopologyCommands(const TraceIndex& index, ViewState& state, CommandSink& sink)
         : m_index(index), m_state(state), m_sink(sink) {}
 
-    /// Adds shortcuts to the widget that crash, restart, cut or heal the item returned by `focused`.
+    /// Adds keyboard shortcuts to `widget` for crashing, restarting, cutting or healing the item returned by `focused`.
     void addShortcuts(QWidget& widget, const std::function<DirectedLink()>& focused) const;
     void fillMenu(QMenu& menu, DirectedLink item) const;
-    /// Used only for Paxos, which tolerates the loss or duplication of any message.
+    /// Fills a message's context menu. Used only for Paxos, which tolerates the loss or duplication of any message.
     void fillMessageMenu(QMenu& menu, const InFlightMessage& message) const;
-    /// Requires `clientActions`.
+    /// Fills a client's context menu. `clientMenuCallback` must be set.
     void fillClientMenu(QMenu& menu, const SelectedClient& client) const;
     /// Delivers the message now, if the backend allows that.
     void deliver(const InFlightMessage& message) const;
 
-    std::function<void(QMenu&, NodeId)> nodeActions;  ///< Adds client requests to a node's menu. Optional.
-    std::function<void(QMenu&, const SelectedClient&)> clientActions;  ///< Fills a client's menu. Optional.
+    std::function<void(QMenu&, NodeId)> nodeMenuCallback;  ///< Adds client requests to a node's menu. Optional.
+    std::function<void(QMenu&, const SelectedClient&)> clientMenuCallback;  ///< Fills a client's menu. Optional.
 
 private:
     void fillMoreFaults(QMenu& menu, const NodeState& node) const;

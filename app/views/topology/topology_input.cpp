@@ -29,8 +29,8 @@ TopologyInput::TopologyInput(TopologyCanvas& canvas, const TraceIndex& index, Vi
     canvas.installEventFilter(this);
     commands.addShortcuts(canvas, [this] { return m_focused; });
     connect(&m_tipTimer, &QTimer::timeout, this, &TopologyInput::refreshTip);
-    // Keyboard commands act on a node that was selected in another view.
-    connect(&state, &ViewState::changed, this, [this] {
+    // When another view selects a node, make that node the target of keyboard commands.
+    connect(&state, &ViewState::selectionChanged, this, [this] {
         if (const NodeId selected = m_state.selectedNode()) m_focused = {selected, {}};
         emit changed();
     });
@@ -97,36 +97,36 @@ void TopologyInput::clearSelection() {
     m_state.selectRecord(0);
 }
 
-/// Selects the item: the trace record of a message or proposal, or the node of a client.
+/// Handles a click. Clicking a message or proposal selects its trace record, and clicking a client selects its node.
 void TopologyInput::mousePress(const QMouseEvent& event) {
     m_canvas.setFocus(Qt::MouseFocusReason);
     m_isFocusVisible = false;
     emit changed();
-    const Drag drag{event.position(), m_canvas.camera().shift};
+    const Drag drag{event.position(), m_canvas.camera().offset};
     if (event.button() == Qt::MiddleButton) {
         m_drag = drag;
         return;
     }
     const bool isLeft = event.button() == Qt::LeftButton;
-    const TopologyCanvas::Hit hit = m_canvas.hitAt(event.position());
-    if (hit.flight) {
-        m_state.selectRecord(hit.flight->sent);
-        if (isLeft && event.type() == QEvent::MouseButtonDblClick && m_index.isLive()) m_commands.deliver(*hit.flight);
+    const TopologyCanvas::HitTestResult hit = m_canvas.hitTest(event.position());
+    if (hit.message) {
+        m_state.selectRecord(hit.message->sentSeq);
+        if (isLeft && event.type() == QEvent::MouseButtonDblClick && m_index.isLive()) m_commands.deliver(*hit.message);
     } else if (hit.proposal) {
-        m_state.selectRecord(m_index.records().proposedAt(hit.proposal->txn));
+        m_state.selectRecord(m_index.records().proposalSeqOf(hit.proposal->txn));
     } else if (hit.client) {
         setFocused({hit.client->node, {}});
-    } else if (const auto item = hit.item()) {
+    } else if (const auto item = hit.nodeOrLink()) {
         setFocused(*item);
     } else {
-        m_focused.second = {};  // A link stays highlighted while it has the focus.
+        m_focused.second = {};  // Clear the link focus, or the link would stay highlighted.
         clearSelection();
         if (isLeft) m_drag = drag;
     }
 }
 
 void TopologyInput::mouseMove(QPointF position) {
-    if (!m_drag) return setHovered(m_canvas.hitAt(position).item().value_or(DirectedLink{}));
+    if (!m_drag) return setHovered(m_canvas.hitTest(position).nodeOrLink().value_or(DirectedLink{}));
     const QPointF offset = position - m_drag->origin;
     m_drag->moved = m_drag->moved || offset.manhattanLength() >= QApplication::startDragDistance();
     if (m_drag->moved) m_canvas.setCamera({m_canvas.camera().scale, m_drag->shift + offset});
@@ -134,7 +134,7 @@ void TopologyInput::mouseMove(QPointF position) {
 
 bool TopologyInput::keyPress(const QKeyEvent& event) {
     const int key = event.key();
-    // These keys may be meant for another view, as in Alt+Left.
+    // Ignore modifier keys and Tab, which may be meant for another view (for example, Alt+Left).
     for (const int other :
          {Qt::Key_Alt, Qt::Key_AltGr, Qt::Key_Control, Qt::Key_Shift, Qt::Key_Meta, Qt::Key_Tab, Qt::Key_Backtab})
         if (key == other) return false;
@@ -147,7 +147,7 @@ bool TopologyInput::keyPress(const QKeyEvent& event) {
     } else if (direction.isNull()) {
         return false;
     } else if (event.modifiers().testFlag(Qt::ShiftModifier)) {
-        m_canvas.setCamera({m_canvas.camera().scale, m_canvas.camera().shift - direction * PanStep});
+        m_canvas.setCamera({m_canvas.camera().scale, m_canvas.camera().offset - direction * PanStep});
     } else {
         moveFocus(direction);
     }
@@ -155,7 +155,7 @@ bool TopologyInput::keyPress(const QKeyEvent& event) {
 }
 
 void TopologyInput::moveFocus(QPoint direction) {
-    std::vector<NodeId> stops = m_index.membership().all().nodes();
+    std::vector<NodeId> stops = m_index.membership().allMembers().nodes();
     const bool isVertical = direction.y() != 0;
     if (isVertical) {  // The node itself, followed by the other end of each link.
         std::erase(stops, m_focused.first);
@@ -170,7 +170,7 @@ void TopologyInput::moveFocus(QPoint direction) {
 /// Opens the tooltip of the focused item. The tooltip stays up to date until it times out.
 void TopologyInput::openTip() {
     const QPoint position =
-        (m_focused.second ? m_canvas.pointOf(m_focused, 0.5) : m_canvas.pointOf(m_focused.first)).toPoint();
+        (m_focused.second ? m_canvas.pointOnLink(m_focused, 0.5) : m_canvas.nodePosition(m_focused.first)).toPoint();
     m_tip = {position, m_canvas.toolTipFor(position), QDeadlineTimer(TipDurationMs)};
     QToolTip::showText(m_canvas.mapToGlobal(position), m_tip.text, &m_canvas, {}, TipDurationMs);
     m_tipTimer.start(TipRefreshMs);
@@ -186,20 +186,20 @@ void TopologyInput::refreshTip() {
 
 void TopologyInput::openMenu(const QContextMenuEvent& event) {
     const bool byKey = event.reason() == QContextMenuEvent::Keyboard;
-    const auto hit = byKey ? TopologyCanvas::Hit{} : m_canvas.hitAt(event.pos());
+    const auto hit = byKey ? TopologyCanvas::HitTestResult{} : m_canvas.hitTest(event.pos());
     auto* menu = new QMenu(&m_canvas);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    if (const auto client = m_commands.clientActions ? m_canvas.clientOf(hit) : std::nullopt) {
+    if (const auto client = m_commands.clientMenuCallback ? m_canvas.clientOf(hit) : std::nullopt) {
         m_commands.fillClientMenu(*menu, *client);
-    } else if (hit.flight && m_index.setting().protocol == Protocol::Paxos) {
-        m_commands.fillMessageMenu(*menu, *hit.flight);
-    } else if (const auto item = hit.item(); item || byKey) {
+    } else if (hit.message && m_index.settings().protocol == Protocol::Paxos) {
+        m_commands.fillMessageMenu(*menu, *hit.message);
+    } else if (const auto item = hit.nodeOrLink(); item || byKey) {
         if (item) setFocused(*item);
         m_commands.fillMenu(*menu, m_focused);
     } else {
         menu->addActions(m_canvas.viewActions());
     }
-    menu->popup(byKey ? m_canvas.mapToGlobal(m_canvas.pointOf(m_focused.first).toPoint()) : event.globalPos());
+    menu->popup(byKey ? m_canvas.mapToGlobal(m_canvas.nodePosition(m_focused.first).toPoint()) : event.globalPos());
 }
 
 }  // namespace qs::app

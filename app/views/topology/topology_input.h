@@ -16,7 +16,7 @@ namespace qs::app {
 
 class TopologyCanvas;
 
-/// An item is a link, or a node if the link's second end is null.
+/// Tracks the focused and hovered items. An item is a link, or a node if the link's second end is null.
 class TopologyInput : public QObject {
     Q_OBJECT
 public:
@@ -24,14 +24,14 @@ public:
     TopologyInput(TopologyCanvas& canvas, const TraceIndex& index, ViewState& state, const TopologyCommands& commands);
 
     /// Returns the item on which keyboard commands act.
-    DirectedLink focused() const { return m_focused; }
-    /// Returns whether the focus was moved with the keyboard, and must therefore be drawn.
+    DirectedLink focusedItem() const { return m_focused; }
+    /// Returns true if the focus was moved with the keyboard and the focus ring must be drawn.
     bool isFocusVisible() const { return m_isFocusVisible; }
     /// Returns the item under the mouse. Both ends are null if there is none.
-    DirectedLink hovered() const { return m_hovered; }
+    DirectedLink hoveredItem() const { return m_hovered; }
 
 signals:
-    /// The focus, the hovered item or the selection has changed.
+    /// Emitted when the focus, the hovered item or the selection changes.
     void changed();
 
 protected:
@@ -40,7 +40,7 @@ protected:
 private:
     struct Drag {
         QPointF origin;  ///< The mouse position when the button was pressed.
-        QPointF shift;   ///< Camera::shift when the button was pressed.
+        QPointF shift;   ///< The camera offset when the button was pressed.
         bool moved = false;
     };
     /// The tooltip that the Enter key opens.

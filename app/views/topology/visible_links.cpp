@@ -7,7 +7,7 @@ VisibleLinks::VisibleLinks(const TraceIndex& index, bool isPartitioned) {
         for (const auto& [to, receiver] : index.nodes()) {
             if (from == to || !receiver.alive) continue;
             const std::uint64_t bit = std::uint64_t{1} << to.value;
-            const bool cut = index.linkCut(from, to);
+            const bool cut = index.isLinkCut(from, to);
             if (!cut) m_open[from.value] |= bit;
             if (!cut || !isPartitioned) m_visible[from.value] |= bit;
         }

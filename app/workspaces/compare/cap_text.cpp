@@ -13,23 +13,23 @@ class CapText {
 };
 
 /// Returns an empty string if every request succeeded.
-QString availabilityGivenUp(const PartitionCost& cost, int servers) {
-    if (cost.requests.succeeded == cost.requests.due) return {};
-    if (cost.noWrite.empty()) return CapText::tr("availability briefly");
-    if (cost.noWrite.size() == servers) return CapText::tr("availability on all nodes");
-    return CapText::tr("availability on %1").arg(nodesText(cost.noWrite));
+QString availabilityGivenUp(const PartitionImpact& cost, int servers) {
+    if (cost.successRate.succeeded == cost.successRate.eligibleRequestCount) return {};
+    if (cost.unwritableServers.empty()) return CapText::tr("some availability");
+    if (cost.unwritableServers.size() == servers) return CapText::tr("availability on all nodes");
+    return CapText::tr("availability on %1").arg(nodesText(cost.unwritableServers));
 }
 
 /// Returns an empty string if no client could observe a loss of consistency.
-QString consistencyGivenUp(const PartitionCost& cost) {
-    const bool losesWrites = cost.lost + cost.atRisk > 0;
-    if (cost.staleReads == 0) return losesWrites ? CapText::tr("acknowledged writes") : QString();
+QString consistencyGivenUp(const PartitionImpact& cost) {
+    const bool losesWrites = cost.lostWriteCount + cost.atRiskWriteCount > 0;
+    if (cost.staleReadCount == 0) return losesWrites ? CapText::tr("acknowledged writes") : QString();
     return losesWrites || cost.hasDiverged ? CapText::tr("consistency") : CapText::tr("fresh reads");
 }
 
 }  // namespace
 
-QString capExplanation() {
+QString capTheoremExplanation() {
     return CapText::tr(
         "CAP does not mean picking two out of three. Network partitions (P) happen. During a partition, no system can "
         "both respond to every request on every node (availability, A) and behave like a single copy of the data "
@@ -40,15 +40,15 @@ QString capExplanation() {
 QString capConclusion(const ComparisonState& state, std::size_t partition) {
     NodeSet stopped;
     for (const SystemState& system : state.systems)
-        stopped = stopped.unite(system.metrics.partitionCosts.at(partition).stopped);
-    const QString sizes = sideSizesText(state.partitions[partition]);
+        stopped = stopped.unite(system.metrics.partitionImpacts.at(partition).stoppedServers);
+    const QString sizes = partitionSizesText(state.partitions[partition]);
     const QString sentence = stopped.empty()
                                  ? CapText::tr("CAP, partition %1: %2.").arg(sizes)
                                  : CapText::tr("CAP, partition %1 with %2 down: %3.").arg(sizes, nodesText(stopped));
     QStringList parts;
     for (const SystemState& system : state.systems) {
         const auto servers = static_cast<int>(system.scene.nodes.size());
-        const PartitionCost& cost = system.metrics.partitionCosts.at(partition);
+        const PartitionImpact& cost = system.metrics.partitionImpacts.at(partition);
         if (!cost.isConclusive) return sentence.arg(CapText::tr("too few requests so far to measure the impact"));
         const QString name = systemNameInSentence(system.plan);
         const QString first = availabilityGivenUp(cost, servers);
@@ -68,7 +68,8 @@ QString latestCapConclusion(const ComparisonState& state) {
     const compare::Partition* partition = state.lastPartition();
     return partition
                ? capConclusion(state, static_cast<std::size_t>(partition - state.partitions.data()))
-               : CapText::tr("CAP is about what a system gives up during a network partition. None has occurred yet.");
+               : CapText::tr(
+                     "CAP is about what a system gives up during a network partition. No partition has occurred.");
 }
 
 }  // namespace qs::app

@@ -7,7 +7,7 @@
 namespace qs::app {
 
 /// Returns a short explanation of the CAP theorem that defines the terms used in the conclusions.
-QString capExplanation();
+QString capTheoremExplanation();
 /// Returns one sentence that covers all systems during the partition with the given index.
 QString capConclusion(const ComparisonState& state, std::size_t partition);
 /// Returns the conclusion for the most recent partition at the displayed time, or a note that there has been none.

@@ -9,7 +9,7 @@ namespace qs::app {
 Workspace compareWorkspace(LiveStatus& live, std::shared_ptr<SharedComparison> comparison,
                            std::function<void(const scenario::Scenario&)> explore) {
     const auto createPage = [&live, comparison = std::move(comparison), explore = std::move(explore)] {
-        auto* page = new ComparePage(comparison->run(), live);
+        auto* page = new ComparePage(comparison->session(), live);
         QObject::connect(page, &ComparePage::exploreRequested, page, explore);
         return page;
     };

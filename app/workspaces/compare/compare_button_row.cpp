@@ -15,11 +15,12 @@ using namespace Qt::StringLiterals;
 
 CompareButtonRow::CompareButtonRow(const compare::Workload& load, QWidget* parent)
     : ButtonRow(parent),
-      m_workloadText(tr("%1 requests per second per node, %2% reads").arg(load.rate).arg(load.reads)),
-      m_start(add(Icon::Resume, u"compareStart"_s, tr("Start"))),
-      m_partition(add(Icon::Partition, u"compareCut"_s, tr("Partition 3 | 2"))),
-      m_heal(add(Icon::Heal, u"compareHeal"_s, tr("Heal"))),
-      m_report(add(Icon::File, u"compareReport"_s, tr("Save report..."))),
+      m_workloadText(
+          tr("%1 requests per second per node, %2% reads").arg(load.requestsPerSecond).arg(load.readPercent)),
+      m_start(addLargeButton(Icon::Resume, u"compareStart"_s, tr("Start"))),
+      m_partition(addLargeButton(Icon::Partition, u"compareCut"_s, tr("Partition 3 | 2"))),
+      m_heal(addLargeButton(Icon::Heal, u"compareHeal"_s, tr("Heal"))),
+      m_report(addLargeButton(Icon::File, u"compareReport"_s, tr("Save report..."))),
       m_open(named(new QPushButton(tr("Open report"), this), u"compareOpenReport"_s)) {
     m_heal->setShortcut(QKeySequence(u"Ctrl+Shift+H"_s));  // same shortcut as for the main ensemble
     layout()->addWidget(m_report);                         // at the right edge, after the text
@@ -30,13 +31,13 @@ CompareButtonRow::CompareButtonRow(const compare::Workload& load, QWidget* paren
             [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(m_reportPath)); });
     m_start->reserveWidthFor(tr("Start over"));
     auto* menu = named(new QMenu(this), u"compareFaults"_s);
-    for (const auto& [preset, text] : presetMenu()) {
+    for (const auto& [preset, text] : presetMenuItems()) {
         if (preset == FaultPreset::FlappingLink) menu->addSeparator();
         menu->addAction(text, this, [this, chosen = preset] { emit presetRequested(chosen); });
     }
     m_partition->setMenu(menu);
     connect(m_start, &LargeButton::clicked, this, &CompareButtonRow::startRequested);
-    connect(m_partition, &LargeButton::clicked, this, [this] { emit presetRequested(FaultPreset::LeaderWithThree); });
+    connect(m_partition, &LargeButton::clicked, this, [this] { emit presetRequested(FaultPreset::LeaderInMajority); });
     connect(m_heal, &LargeButton::clicked, this, &CompareButtonRow::healRequested);
     connect(m_report, &LargeButton::clicked, this, &CompareButtonRow::reportRequested);
     refresh(nullptr, false);
@@ -51,23 +52,24 @@ void CompareButtonRow::setPresenterMode(bool on) {
     m_open->setVisible(!on && !m_reportPath.isEmpty());
 }
 
-void CompareButtonRow::setSavedReport(const QString& file) {
+void CompareButtonRow::setSavedReportPath(const QString& file) {
     m_reportPath = file;
     m_open->setToolTip(file);
     m_open->show();
 }
 
-/// The button for the suggested next step is highlighted.
+/// Highlights the button for the suggested next step.
 void CompareButtonRow::refresh(const ComparisonState* state, bool hasStarted) {
     const bool isFinished = state && state->isFinished;
     const bool isPast = state && state->isViewingHistory();
     const bool hasFaults = state && (!state->faults.isEmpty() || !state->nextCommandTime().isNever());
     const QString disabledReason = !state        ? tr("The systems are starting.")
                                    : !hasStarted ? tr("Click Start first.")
-                                   : isPast      ? tr("You are viewing history. Click Go to live first.")
-                                   : isFinished  ? tr("The comparison has finished. Click Start over to run a new one.")
-                                                 : QString();
-    setStatusText(state && state->activePartition() ? tr("Partitions happen. You only choose the trade-off.")
+                                   : isPast      ? tr("You are viewing history. Click \"Go to live\" first.")
+                                   : isFinished
+                                       ? tr("The comparison has finished. Click \"Start over\" to run a new one.")
+                                       : QString();
+    setStatusText(state && state->activePartition() ? tr("Partitions are inevitable. You choose the trade-off.")
                                                     : m_workloadText);
     m_start->setText(hasStarted ? tr("Start over") : tr("Start"));
     setButtonState(*m_start, state ? QString() : disabledReason,

@@ -15,12 +15,12 @@ public:
 
     /// `state` is null while the systems are starting. `hasStarted` is true once the user has clicked Start.
     void refresh(const ComparisonState* state, bool hasStarted);
-    /// Returns true if faults can be injected in the state passed to the last refresh().
+    /// Returns true if the state that was last passed to refresh() allows fault injection.
     bool canInjectFaults() const;
     /// Presenter mode hides the report buttons to leave more space for the text.
     void setPresenterMode(bool on);
     /// Shows a button that opens the saved report.
-    void setSavedReport(const QString& file);
+    void setSavedReportPath(const QString& file);
 
 signals:
     void startRequested();

@@ -42,17 +42,17 @@ std::vector<compare::SystemPlan> availableSystems(const compare::SystemPlan& bas
     zab.config.voters = base.config.voters;
     zab.config.seed = base.config.seed;
     zab.config.latency = base.config.latency;
-    zab.config.fsync = base.config.fsync;
+    zab.config.fsyncTime = base.config.fsyncTime;
     compare::SystemPlan synced = zab;
-    synced.syncsReads = true;
+    synced.syncsBeforeReads = true;
     compare::SystemPlan readOnly = zab;
     readOnly.config.readOnly = true;
     compare::SystemPlan store = zab;
     store.config.protocol = Protocol::Eventual;
     compare::SystemPlan leaderless = store;
-    leaderless.config.eventual.rules = {2, 2};
+    leaderless.config.eventualSettings.rules = {2, 2};
     compare::SystemPlan siblings = store;
-    siblings.config.eventual.rules.keepsSiblings = true;
+    siblings.config.eventualSettings.rules.keepsSiblings = true;
     return {zab, synced, readOnly, store, siblings, leaderless};
 }
 
@@ -76,7 +76,7 @@ ComparePage::ComparePage(ComparisonSession& run, LiveStatus& live, QWidget* pare
       m_panes(createPanes(run.thread.plan(), this)),
       m_conclusion(named(new ElidedLabel(this), u"compareConclusion"_s)),
       m_caption(new CaptionBar({nullptr, nullptr, m_why, m_goLive}, this)),
-      m_row(new CompareButtonRow(run.thread.plan().load, this)),
+      m_row(new CompareButtonRow(run.thread.plan().workload, this)),
       m_playback(new PlaybackControls(u"compare"_s, m_pause, this)),
       m_timeline(new CompareTimeline(this)),
       m_timeBar(createTimeBar()) {
@@ -112,9 +112,9 @@ void ComparePage::connectPane(std::size_t system) {
             system,
             m_displayedState && m_displayedState->isViewingHistory() ? m_displayedState->now : VirtualTime::never()));
     });
-    connect(pane, &ComparePane::plotsRequested, this, [this](bool on) {
+    connect(pane, &ComparePane::plotsToggled, this, [this](bool on) {
         for (ComparePane* each : m_panes)
-            each->showPlots(on);
+            each->setPlotsVisible(on);
     });
 }
 
@@ -144,7 +144,7 @@ void ComparePage::selectSystem(std::size_t pane, const compare::SystemPlan& syst
     if (compare::format(plan.systems[pane]) == compare::format(system)) return;
     plan.systems[pane] = system;
     goLive();
-    m_run.thread.begin(std::move(plan), m_run.hasStarted ? m_run.thread.latestState() : nullptr);
+    m_run.thread.startPlan(std::move(plan), m_run.hasStarted ? m_run.thread.latestState() : nullptr);
     updateRunning();
 }
 
@@ -169,14 +169,14 @@ QWidget* ComparePage::createTimeBar() {
     out->setBackgroundRole(QPalette::Base);
     out->setAutoFillBackground(true);
     addAction(m_pause);
-    m_playback->clock().setToolTip(tr("Virtual time, shared by both systems"));
+    m_playback->clockLabel().setToolTip(tr("Virtual time, shared by both systems"));
     auto* row = hbox(out, {TimeMargin, 3, 0, 3}, {m_playback, {m_timeline, 1}});
     row->setSpacing(TimelineGap);
     return out;
 }
 
 void ComparePage::updateHeights() {
-    const bool isCompact = window()->height() < scaled(WindowFrame::CompactWindowHeight);
+    const bool isCompact = window()->height() < scaled(WindowFrame::CompactHeightThreshold);
     for (ComparePane* pane : m_panes)
         pane->setLayoutMode(isCompact, m_isPresenting || window()->height() < scaled(MinHeightForDetails));
     m_conclusion->setFont(uiFont(FontSize::Body));
@@ -194,19 +194,19 @@ void ComparePage::setPresenterMode(bool on) {
     refresh();
 }
 
-std::vector<ComparePage::PresenterKey> ComparePage::presenterKeys() {
+std::vector<ComparePage::PresenterShortcut> ComparePage::presenterShortcuts() {
     return {
         {Qt::Key_S, tr("start or start over"), [](ComparePage& page) { page.start(); }},
         {Qt::Key_Period, tr("pause or resume (also Space)"), [](ComparePage& page) { page.m_pause->trigger(); }},
-        {Qt::Key_C, tr("partition 3 | 2"), [](ComparePage& page) { page.injectFault(FaultPreset::LeaderWithThree); }},
+        {Qt::Key_C, tr("partition 3 | 2"), [](ComparePage& page) { page.injectFault(FaultPreset::LeaderInMajority); }},
         {Qt::Key_M, tr("partition 2 | 2 | 1 (no majority)"),
          [](ComparePage& page) { page.injectFault(FaultPreset::NoMajority); }},
-        {Qt::Key_K, tr("crash the leader's node in both systems"),
+        {Qt::Key_K, tr("crash the leader node in both systems"),
          [](ComparePage& page) { page.injectFault(u"kill"_s, true); }},
-        {Qt::Key_F, tr("freeze the leader's node in both systems"),
+        {Qt::Key_F, tr("freeze the leader node in both systems"),
          [](ComparePage& page) { page.injectFault(u"freeze"_s, true); }},
         {Qt::Key_T, tr("thaw all nodes"), [](ComparePage& page) { page.injectFault(u"thaw"_s, false); }},
-        {Qt::Key_R, tr("Restart all crashed nodes"), [](ComparePage& page) { page.injectFault(u"restart"_s, false); }},
+        {Qt::Key_R, tr("restart all crashed nodes"), [](ComparePage& page) { page.injectFault(u"restart"_s, false); }},
         {Qt::Key_H, tr("heal all faults"), [](ComparePage& page) { page.heal(); }}};
 }
 
@@ -220,12 +220,12 @@ void ComparePage::heal() {
 }
 
 void ComparePage::injectFault(FaultPreset preset) {
-    if (m_row->canInjectFaults()) m_run.thread.execute(commandsOf(preset, *m_displayedState));
+    if (m_row->canInjectFaults()) m_run.thread.execute(faultPresetCommands(preset, *m_displayedState));
 }
 
 void ComparePage::injectFault(const QString& verb, bool leaderOnly) {
     if (m_row->canInjectFaults())
-        execute({verb + u' ' + (leaderOnly ? QString::number(leaderIn(*m_displayedState).value) : u"all"_s)});
+        execute({verb + u' ' + (leaderOnly ? QString::number(targetLeaderOf(*m_displayedState).value) : u"all"_s)});
 }
 
 void ComparePage::start() {
@@ -236,23 +236,23 @@ void ComparePage::start() {
 
 void ComparePage::setPaused(bool paused) {
     m_run.isPaused = paused;
-    m_run.resumeWhenLive = false;
+    m_run.resumeOnGoLive = false;
     updateRunning();
 }
 
 void ComparePage::showHistory(const HistoryCursor& moment, const QString& event) {
-    if (!m_run.hasStarted || !m_displayedState || moment.at >= m_displayedState->liveTime) return;
-    m_eventAt = moment.at;
+    if (!m_run.hasStarted || !m_displayedState || moment.time >= m_displayedState->liveTime) return;
+    m_eventAt = moment.time;
     m_event = event;
-    const bool wasRunning = !m_run.isPaused || m_run.resumeWhenLive;
+    const bool wasRunning = !m_run.isPaused || m_run.resumeOnGoLive;
     setPaused(true);
-    m_run.resumeWhenLive = wasRunning;
+    m_run.resumeOnGoLive = wasRunning;
     m_run.thread.requestState(moment);
 }
 
 void ComparePage::goLive() {
     m_run.thread.requestState({});
-    if (m_run.resumeWhenLive) setPaused(false);
+    if (m_run.resumeOnGoLive) setPaused(false);
 }
 
 void ComparePage::showWhyMenu() {
@@ -264,14 +264,16 @@ void ComparePage::showWhyMenu() {
     for (const SystemState& system : m_latest->systems) {
         if (!system.counterexample.empty()) addMenuTitle(*menu, anomalyText(system));
         for (const compare::Operation& op : system.counterexample) {
-            const VirtualTime seen = op.outcome == compare::Outcome::Ok ? op.completedAt : op.invokedAt;
+            const VirtualTime seen = op.outcome == compare::OperationOutcome::Ok ? op.completedAt : op.invokedAt;
             add(operationText(op), {seen, op.key});
         }
-        if (!system.lost.empty()) addMenuTitle(*menu, tr("%1: most recent lost writes").arg(systemName(system.plan)));
-        const std::span last = std::span(system.lost).last(std::min(system.lost.size(), MaxListedLostWrites));
+        if (!system.lostWrites.empty())
+            addMenuTitle(*menu, tr("%1: most recent lost writes").arg(systemName(system.plan)));
+        const std::span last =
+            std::span(system.lostWrites).last(std::min(system.lostWrites.size(), MaxListedLostWrites));
         const compare::LostWrite* example = exampleLostWrite(system, *m_latest);
         const auto addLost = [&add](const compare::LostWrite& lost) {
-            add(lostWriteText(lost), {std::max(lost.at, lost.write.completedAt), lost.write.key});
+            add(lostWriteText(lost), {std::max(lost.lostAt, lost.write.completedAt), lost.write.key});
         };
         if (example && example < last.data()) addLost(*example);  // the caption refers to this write
         for (const compare::LostWrite& lost : last)
@@ -295,7 +297,7 @@ void ComparePage::saveReport() {
         FileDialog(this, tr("Save report"), filter, tr("comparison", "file name") + u".html"_s).getFileName();
     if (file.isEmpty()) return;
     const QString problem = writeReport(file, *m_run.thread.liveState());
-    if (problem.isEmpty()) m_row->setSavedReport(file);
+    if (problem.isEmpty()) m_row->setSavedReportPath(file);
     emit m_live.noticePosted(problem.isEmpty() ? tr("Saved: %1").arg(file)
                                                : tr("Could not save the report: %1").arg(problem));
 }
@@ -335,12 +337,12 @@ void ComparePage::refresh() {
     m_pause->showPaused(isPaused);
     m_pause->setEnabled(isVisible() && m_run.hasStarted && m_displayedState && !m_displayedState->isFinished);
     m_why->setEnabled(m_latest && std::ranges::any_of(m_latest->systems, [](const SystemState& system) {
-                          return !system.counterexample.empty() || !system.lost.empty();
+                          return !system.counterexample.empty() || !system.lostWrites.empty();
                       }));
     m_goLive->setEnabled(m_displayedState && m_displayedState->isViewingHistory());
     if (!m_displayedState) return;
     m_conclusion->setText(latestCapConclusion(*m_displayedState));
-    m_conclusion->setToolTip(m_conclusion->text() + u"\n\n"_s + capExplanation());
+    m_conclusion->setToolTip(m_conclusion->text() + u"\n\n"_s + capTheoremExplanation());
     for (std::size_t i = 0; i < m_panes.size() && m_run.hasStarted; ++i)
         if (isReplayPending(i, m_displayedState.get()))
             return m_caption->setCaption({tr("Please wait."),

@@ -1,5 +1,5 @@
-// The page of the Compare tab. It has one pane per system and the CAP conclusion, followed by the caption, button row
-// and timeline in the same positions as in the other tabs. The comparison is independent of the main ensemble and
+// The page of the Compare tab. It has one pane per system and shows the CAP conclusion. The caption, button row and
+// timeline are in the same positions as in the other tabs. The comparison is independent of the main ensemble and
 // pauses while the page is hidden.
 #pragma once
 
@@ -28,18 +28,18 @@ public:
     ComparePage(ComparisonSession& run, LiveStatus& live, QWidget* parent = nullptr);
 
     /// A single-key shortcut for presenter mode.
-    struct PresenterKey {
+    struct PresenterShortcut {
         int key;  ///< a Qt::Key
         QString description;
         void (*handler)(ComparePage&);
     };
-    static std::vector<PresenterKey> presenterKeys();
+    static std::vector<PresenterShortcut> presenterShortcuts();
     /// In presenter mode, details and secondary controls are hidden to enlarge the topology views.
     void setPresenterMode(bool on);
 
     /// Returns the displayed state, or null if the systems have not started yet.
     const ComparisonStatePtr& displayedState() const { return m_displayedState; }
-    ComparisonThread& comparison() { return m_run.thread; }
+    ComparisonThread& comparisonThread() { return m_run.thread; }
 
 signals:
     /// Emitted when the user wants to continue one system's run in the Explore tab.
@@ -68,7 +68,8 @@ private:
     /// Overload that applies a command to the leader, or to all nodes if `leaderOnly` is false.
     void injectFault(const QString& verb, bool leaderOnly);
     void setPaused(bool paused);
-    /// Runs or pauses the simulation, depending on the user's choice and on whether the page is visible.
+    /// Runs the simulation if the page is visible and the user has started and not paused it. Otherwise, pauses the
+    /// simulation.
     void updateRunning();
     /// Pauses and shows an earlier point in the run. `event` optionally describes what happened at that point.
     void showHistory(const HistoryCursor& moment, const QString& event = {});

@@ -28,8 +28,9 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
     : QWidget(parent),
       m_name(named(new QToolButton(this), u"comparedSystem"_s)),
       m_description(new ElidedLabel(this)),
-      m_plotsButton(makeButton(u"comparePlots"_s, tr("Distance"),
-                               tr("Plot the effect of distance between nodes instead of showing the topology"))),
+      m_plotsButton(
+          makeButton(u"comparePlots"_s, tr("Distance"),
+                     tr("Replace the topology view with plots that show the effect of distance between nodes"))),
       m_explore(
           makeButton(u"compareExplore"_s, tr("Open in Explore"), tr("Continue from this point with only this system"))),
       m_topologyView(new CompareTopologyView(system.config.membership(), this)),
@@ -47,9 +48,9 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
     head->setSpacing(12);
     vbox(this, {PaneMargin, 0, PaneMargin, 0}, {head, {m_topologyView, 1}, {m_plots, 1}, m_metrics})->setSpacing(0);
     connect(m_topologyView, &CompareTopologyView::faultRequested, this, &ComparePane::faultRequested);
-    connect(m_plotsButton, &QPushButton::clicked, this, &ComparePane::plotsRequested);
+    connect(m_plotsButton, &QPushButton::clicked, this, &ComparePane::plotsToggled);
     connect(m_explore, &QPushButton::clicked, this, &ComparePane::exploreRequested);
-    showPlots(false);
+    setPlotsVisible(false);
     setLayoutMode(false, false);
 }
 
@@ -65,7 +66,7 @@ void ComparePane::setLayoutMode(bool isCompact, bool isBrief) {
     m_description->setFont(uiFont(FontSize::Body));
     m_name->setFixedHeight(scaled(PaneHeaderHeight));
     m_explore->setVisible(!isBrief);
-    m_metrics->setBrief(isBrief);
+    m_metrics->setBriefMode(isBrief);
     m_metrics->setFixedHeight((isBrief ? BriefMetricRows : MetricRows) *
                               scaled(isCompact ? MetricTable::CompactRowHeight : MetricTable::RowHeight));
 }
@@ -86,7 +87,7 @@ QWidget* ComparePane::topologyView() const {
     return m_topologyView;
 }
 
-void ComparePane::showPlots(bool on) {
+void ComparePane::setPlotsVisible(bool on) {
     m_plotsButton->setChecked(on);
     QWidget* shown = on ? static_cast<QWidget*>(m_plots) : m_topologyView;
     QWidget* hidden = on ? static_cast<QWidget*>(m_topologyView) : m_plots;

@@ -28,14 +28,14 @@ public:
     /// Shows the system with the given index.
     void showComparison(const ComparisonState& state, std::size_t system, bool animate);
     /// Switches between the plots and the topology view.
-    void showPlots(bool on);
+    void setPlotsVisible(bool on);
     /// `isCompact` reduces the height of the metric rows for small windows. `isBrief` hides details and secondary
     /// controls to enlarge the topology view.
     void setLayoutMode(bool isCompact, bool isBrief);
 
 signals:
     void faultRequested(const QString& command);
-    void plotsRequested(bool on);
+    void plotsToggled(bool on);
     /// Emitted when the user wants to open this system in the Explore tab.
     void exploreRequested();
 

@@ -46,9 +46,9 @@ public:
     /// The metrics in the report cover the whole run.
     explicit Report(const ComparisonState& state) : m_state(std::make_shared<ComparisonState>(state)) {
         for (SystemState& system : m_state->systems) {
-            system.metrics.recent = system.metrics.overall;
-            system.metrics.writes = system.metrics.allWrites;
-            system.metrics.reads = system.metrics.allReads;
+            system.metrics.recentAvailability = system.metrics.overallAvailability;
+            system.metrics.writeLatency = system.metrics.overallWriteLatency;
+            system.metrics.readLatency = system.metrics.overallReadLatency;
         }
     }
 
@@ -88,23 +88,23 @@ private:
     }
 
     QString setup() const {
-        const compare::Workload& load = m_state->plan.load;
-        const QString fault = faultText(*m_state);
+        const compare::Workload& load = m_state->plan.workload;
+        const QString fault = activeFaultText(*m_state);
         const QString end =
             fault.isEmpty() ? QString() : tr("A fault was still active when the run ended: %1.").arg(fault);
         return paragraph(tr("Each system has %1 nodes. Every node has one reader and one writer that connect only to "
                             "that node. Together they send %2 requests per second, of which %3% are reads. The run "
                             "lasted %4 s of virtual time.")
                              .arg(m_state->systems.front().scene.nodes.size())
-                             .arg(load.rate)
-                             .arg(load.reads)
+                             .arg(load.requestsPerSecond)
+                             .arg(load.readPercent)
                              .arg(inSeconds(m_state->now), 0, 'f', 1),
                          "muted") +
                (end.isEmpty() ? QString() : paragraph(end));
     }
 
     /// Returns the indexes of the partitions with a nonzero duration. Simultaneous commands can create zero-length
-    /// ones.
+    /// partitions.
     std::vector<std::size_t> nonEmptyPartitions() const {
         std::vector<std::size_t> out;
         for (std::size_t i = 0; i < m_state->partitions.size(); ++i)
@@ -118,7 +118,7 @@ private:
             out << paragraph(capConclusion(*m_state, cut), "conclusion");
         if (out.isEmpty()) out << paragraph(latestCapConclusion(*m_state), "conclusion");
         out.removeDuplicates();
-        return out.join(QString()) + paragraph(capExplanation());
+        return out.join(QString()) + paragraph(capTheoremExplanation());
     }
 
     /// Returns one paragraph for each system, with its name and the result of `describe`.
@@ -143,15 +143,18 @@ private:
             details.join(u'\n').toHtmlEscaped().replace(u'\n', u"<br>"_s));
     }
 
-    static QString cellOf(const PartitionCost& cost) {
+    static QString cellOf(const PartitionImpact& cost) {
         QStringList details;
-        if (!cost.noWrite.empty()) details << tr("no writes acknowledged on %1").arg(nodesText(cost.noWrite));
-        if (!cost.stopped.empty()) details << tr("excluded while crashed or frozen: %1").arg(nodesText(cost.stopped));
-        details << tr("stale reads: %1").arg(cost.staleReads)
-                << (cost.atRisk > 0 ? tr("writes at risk: %1").arg(cost.atRisk) : tr("lost writes: %1").arg(cost.lost));
-        return cell(
-            cost.requests.due == 0 ? tr("no requests to measure") : tr("%1% available").arg(cost.requests.percent()),
-            details, cost.requests.succeeded < cost.requests.due);
+        if (!cost.unwritableServers.empty())
+            details << tr("no writes acknowledged on %1").arg(nodesText(cost.unwritableServers));
+        if (!cost.stoppedServers.empty())
+            details << tr("excluded while crashed or frozen: %1").arg(nodesText(cost.stoppedServers));
+        details << tr("stale reads: %1").arg(cost.staleReadCount)
+                << (cost.atRiskWriteCount > 0 ? tr("writes at risk: %1").arg(cost.atRiskWriteCount)
+                                              : tr("lost writes: %1").arg(cost.lostWriteCount));
+        return cell(cost.successRate.eligibleRequestCount == 0 ? tr("no requests to measure")
+                                                               : tr("%1% available").arg(cost.successRate.percent()),
+                    details, cost.successRate.succeeded < cost.successRate.eligibleRequestCount);
     }
 
     QString partitionTable() const {
@@ -164,15 +167,15 @@ private:
             const QString time = tr("%1 to %2 s")
                                      .arg(inSeconds(cut.since), 0, 'f', 1)
                                      .arg(inSeconds(std::min(cut.until, m_state->now)), 0, 'f', 1);
-            rows += u"<tr>"_s +
-                    cell(tr("Partition %1").arg(sideSizesText(cut)), {tr("nodes %1").arg(sides.join(u" | "_s)), time});
+            rows += u"<tr>"_s + cell(tr("Partition %1").arg(partitionSizesText(cut)),
+                                     {tr("nodes %1").arg(sides.join(u" | "_s)), time});
             for (const SystemState& system : m_state->systems)
-                rows += cellOf(system.metrics.partitionCosts.at(i));
+                rows += cellOf(system.metrics.partitionImpacts.at(i));
             rows += u"</tr>\n"_s;
         }
         if (rows.isEmpty()) return {};
         return tableHead() + rows + u"</table>\n"_s +
-               paragraph(tr("Each row counts the requests that were sent and reached their deadline during that "
+               paragraph(tr("Each row counts only requests whose send time and deadline both fall within that "
                             "partition. An isolated node may keep serving reads until it detects the partition.") +
                              u' ' +
                              tr("In this table, lost writes are writes that were overwritten by the other side of the "
@@ -189,7 +192,8 @@ private:
         return u"<p>%1</p>\n"_s.arg(
             entry(light.good, light.goodSoft, tr("Green: all running nodes respond.")) +
             entry(light.looking, light.lookingSoft, tr("Yellow: some nodes serve only reads.")) +
-            entry(light.bad, light.badSoft, tr("Red: a running node does not respond, or no node is running.")) +
+            entry(light.bad, light.badSoft,
+                  tr("Red: at least one running node does not respond, or all nodes are down.")) +
             tr("Time runs from left to right and ends at the blue line.").toHtmlEscaped());
     }
 
@@ -208,7 +212,7 @@ private:
         for (std::size_t row = 0; row < columns.front().size(); ++row) {
             out += u"<tr><td class=\"muted\">%1</td>"_s.arg(columns.front()[row].name.toHtmlEscaped());
             for (const std::vector<MetricRow>& column : columns)
-                out += cell(column[row].value, {column[row].details}, column[row].isBad);
+                out += cell(column[row].value, {column[row].details}, column[row].isError);
             out += u"</tr>\n"_s;
         }
         return out + u"</table>\n"_s;
@@ -226,7 +230,7 @@ private:
             for (const compare::Operation& op : system.counterexample)
                 operations << operationText(op);
             QStringList lost;
-            for (const compare::LostWrite& each : system.lost)
+            for (const compare::LostWrite& each : system.lostWrites)
                 lost << lostWriteText(each);
             out += proof(asSentence(anomalyText(system)), operations) +
                    proof(tr("%1: most recent lost writes").arg(systemName(system.plan)),
@@ -244,16 +248,17 @@ private:
             out += u"<p><b>%1</b><br>%2</p>\n"_s.arg(systemName(m_state->systems[i].plan).toHtmlEscaped(),
                                                      renderImage(plots, PlotHeight));
         }
-        return out.isEmpty() ? out : out + paragraph(tr("Each point represents one node at one distance."), "muted");
+        return out.isEmpty() ? out
+                             : out + paragraph(tr("Each point represents one node at one distance setting."), "muted");
     }
 
     QString reproductionSteps() const {
         compare::Plan plan = m_state->plan;
-        plan.end = m_state->now;
+        plan.endTime = m_state->now;
         // Keep only one language so that the lines fit on a printed page.
         plan.name = {translated(plan.name).toStdString()};
         plan.question = {translated(plan.question).toStdString()};
-        std::erase_if(plan.script, [&plan](const compare::TimedCommand& order) { return order.at > plan.end; });
+        std::erase_if(plan.script, [&plan](const compare::TimedCommand& order) { return order.at > plan.endTime; });
         const QString command = u"quorumscope-sim compare FILE"_s;
         return paragraph(tr("To get exactly the same results, save these lines to a file and run %1.").arg(command)) +
                u"<pre class=\"recipe\">%1</pre>\n"_s.arg(QString::fromStdString(compare::format(plan)).toHtmlEscaped());
@@ -262,13 +267,13 @@ private:
     QString metricDefinitions() const {
         QString out;
         std::vector<MetricRow> lines = metricRowsOf(m_state->systems.front(), *m_state);
-        lines.front().tip =
+        lines.front().toolTip =
             tr("The percentage of all requests that succeeded before their deadline. Requests to crashed or frozen "
                "nodes are not counted.");
-        lines.back().tip =
-            tr("Time from request to response over the whole run. The first value is the median write latency.");
+        lines.back().toolTip = tr(
+            "Time from request to response, measured over the whole run. The first value is the median write latency.");
         for (const MetricRow& line : lines)
-            out += definition(line.name, line.tip);
+            out += definition(line.name, line.toolTip);
         return out;
     }
 
@@ -339,7 +344,7 @@ QString reportHtml(const ComparisonState& state) {
     // All placeholders are replaced in one pass, because the title and the body contain text from the comparison file.
     const QString html =
         QString::fromUtf8(file.readAll()).arg(QLocale().bcp47Name(), report.title().toHtmlEscaped(), report.body());
-    return QString::fromStdString(printableLines(html.toStdString()));
+    return QString::fromStdString(toPrintableLines(html.toStdString()));
 }
 
 QString writeReport(const QString& file, const ComparisonState& state) {
@@ -350,7 +355,7 @@ QString writeReport(const QString& file, const ComparisonState& state) {
         pdf.setTitle(Report(state).title());
         QTextDocument document;
         QFont font = document.defaultFont();
-        font.setPointSizeF(TextPoints);  // headings are multiples of it, and of no size in pixels
+        font.setPointSizeF(TextPoints);  // heading sizes are relative to this size, which must be in points
         document.setDefaultFont(font);
         document.setMetaInformation(QTextDocument::CssMedia, u"print"_s);
         document.setHtml(reportHtml(state));
@@ -360,12 +365,12 @@ QString writeReport(const QString& file, const ComparisonState& state) {
 }
 
 QString runAndWriteReport(const QString& comparison, const QString& report) {
-    const auto text = io::readFile(comparison.toStdString(), scenario::MaxScenarioBytes, io::Pipes::Allow);
+    const auto text = io::readFile(comparison.toStdString(), scenario::MaxScenarioBytes, io::PipePolicy::Allow);
     const auto plan = text ? compare::parsePlan(*text, comparison.toStdString()) : text.error();
     if (!plan) return QString::fromStdString(plan.error().message());
     constexpr std::uint64_t MaxRecords = 10'000'000;  // The report keeps the traces of all systems in memory.
     IndexedRun run(*plan, [](std::uint64_t records) { return records > MaxRecords; });
-    run.runFor(plan->end);
+    run.runFor(plan->endTime);
     if (const auto exceeded = run.exceededLimit()) return comparison + u": "_s + QString::fromStdString(*exceeded);
     if (run.isStopped())
         return u"%1: the run exceeds the limit of %2 trace records for a report"_s.arg(comparison,

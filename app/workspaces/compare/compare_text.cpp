@@ -41,15 +41,17 @@ struct FailingServers {
 FailingServers findFailingServers(const compare::Availability& availability) {
     FailingServers out;
     for (const auto& [node, all] : availability.byServer) {
-        const auto found = availability.writes.find(node);
-        const compare::SuccessRate writes = found == availability.writes.end() ? compare::SuccessRate() : found->second;
-        const compare::SuccessRate reads{all.due - writes.due, all.succeeded - writes.succeeded};
-        const bool noWrite = writes.due > 0 && writes.succeeded == 0;
-        const bool noRead = reads.due > 0 && reads.succeeded == 0;
+        const auto found = availability.writesByServer.find(node);
+        const compare::SuccessRate writes =
+            found == availability.writesByServer.end() ? compare::SuccessRate() : found->second;
+        const compare::SuccessRate reads{all.eligibleRequestCount - writes.eligibleRequestCount,
+                                         all.succeeded - writes.succeeded};
+        const bool noWrite = writes.eligibleRequestCount > 0 && writes.succeeded == 0;
+        const bool noRead = reads.eligibleRequestCount > 0 && reads.succeeded == 0;
         if (noWrite && noRead) out.unavailable.insert(node);
         if (noWrite) out.noWrite.insert(node);
         if (noRead && !noWrite) out.noRead.insert(node);
-        if (all.succeeded < all.due) out.anyFailed.insert(node);
+        if (all.succeeded < all.eligibleRequestCount) out.anyFailed.insert(node);
     }
     return out;
 }
@@ -70,41 +72,42 @@ compare::SuccessRate shareOf(const compare::Availability& availability, const No
     compare::SuccessRate out;
     for (const auto& [node, all] : availability.byServer) {
         if (!nodes.contains(node)) continue;
-        out.due += all.due;
+        out.eligibleRequestCount += all.eligibleRequestCount;
         out.succeeded += all.succeeded;
     }
     return out;
 }
 
 MetricRow availabilityRow(const SystemMetrics& metrics) {
-    const compare::SuccessRate& recent = metrics.recent.overall;
-    const compare::SuccessRate& overall = metrics.overall.overall;
+    const compare::SuccessRate& recent = metrics.recentAvailability.overall;
+    const compare::SuccessRate& overall = metrics.overallAvailability.overall;
     MetricRow out{CompareText::tr("Availability"), {}, {}, {}, {}};
-    out.tip = CompareText::tr(
-                  "The percentage of requests in the last two seconds that succeeded before their deadline. Since the "
-                  "start, %1 of %2 have succeeded.")
-                  .arg(overall.succeeded)
-                  .arg(overall.due) +
-              u' ' + CompareText::tr("Requests to crashed or frozen nodes are not counted.");
-    const NodeSet& stopped = metrics.recent.stopped;
-    if (recent.due == 0 && !stopped.empty()) {
+    out.toolTip =
+        CompareText::tr(
+            "The percentage of requests in the last two seconds that succeeded before their deadline. Since the "
+            "start, %1 of %2 have succeeded.")
+            .arg(overall.succeeded)
+            .arg(overall.eligibleRequestCount) +
+        u' ' + CompareText::tr("Requests to crashed or frozen nodes are not counted.");
+    const NodeSet& stopped = metrics.recentAvailability.stoppedServers;
+    if (recent.eligibleRequestCount == 0 && !stopped.empty()) {
         out.value = CompareText::tr("%1%").arg(0);
         out.details = CompareText::tr("no node is running");
         out.gauge = MetricRow::Gauge{0, 100};
-        out.isBad = true;
+        out.isError = true;
         return out;
     }
-    if (recent.due == 0) {
+    if (recent.eligibleRequestCount == 0) {
         out.value = CompareText::tr("...", "unknown");
         out.details = CompareText::tr("waiting for responses");
         return out;
     }
     out.gauge = MetricRow::Gauge{recent.percent(), 100};
     out.value = CompareText::tr("%1%").arg(recent.percent());
-    out.isBad = recent.succeeded < recent.due;
-    const FailingServers failing = findFailingServers(metrics.recent);
+    out.isError = recent.succeeded < recent.eligibleRequestCount;
+    const FailingServers failing = findFailingServers(metrics.recentAvailability);
     const auto at = [&metrics](const NodeSet& nodes, const QString& all, const QString& some) {
-        return nodes.size() == std::ssize(metrics.recent.byServer) ? all : some.arg(nodesText(nodes));
+        return nodes.size() == std::ssize(metrics.recentAvailability.byServer) ? all : some.arg(nodesText(nodes));
     };
     if (failing.anyFailed.empty()) {
         out.details =
@@ -125,21 +128,20 @@ MetricRow availabilityRow(const SystemMetrics& metrics) {
 }
 
 MetricRow consistencyRow(const SystemMetrics& metrics) {
-    const QString tip =
-        CompareText::tr("The strongest consistency model that is satisfied by all reads and writes since the start.");
+    const QString tip = CompareText::tr("The strongest consistency model satisfied by all reads and writes so far.");
     const auto line = [&tip](int strength, const QString& value, const QString& details) {
         return MetricRow{CompareText::tr("Consistency"), value, details, tip, MetricRow::Gauge{strength, 3}};
     };
     switch (metrics.consistency) {
-        case compare::Consistency::Linearizable:
+        case compare::ConsistencyLevel::Linearizable:
             return line(3, CompareText::tr("linearizable"), CompareText::tr("every read so far was up to date"));
-        case compare::Consistency::Sequential:
+        case compare::ConsistencyLevel::Sequential:
             return line(2, CompareText::tr("sequential"), CompareText::tr("reads lag but follow a single order"));
-        case compare::Consistency::Undecided:
+        case compare::ConsistencyLevel::Undecided:
             return line(1, CompareText::tr("per session"), CompareText::tr("monotonic reads; possibly sequential"));
-        case compare::Consistency::PerSession:
+        case compare::ConsistencyLevel::PerSession:
             return line(1, CompareText::tr("per session"), CompareText::tr("no single order explains all reads"));
-        case compare::Consistency::None:
+        case compare::ConsistencyLevel::None:
             break;
     }
     return line(0, CompareText::tr("none"), CompareText::tr("a client's reads went back in time"));
@@ -147,13 +149,12 @@ MetricRow consistencyRow(const SystemMetrics& metrics) {
 
 MetricRow staleReadsRow(const SystemMetrics& metrics) {
     MetricRow out{CompareText::tr("Stale reads"), QString::number(metrics.staleReads.count), {}, {}, {}};
-    out.tip = CompareText::tr(
-        "The number of reads since the start that returned an old value even though a newer write had been "
+    out.toolTip = CompareText::tr(
+        "The total number of stale reads. A read is stale if it returns an old value even though a newer write was "
         "acknowledged before the read began.");
-    out.details =
-        metrics.staleReads.count == 0
-            ? CompareText::tr("no read missed an acknowledged write")
-            : CompareText::tr("since the start; up to %1 stale").arg(ageText(metrics.staleReads.maxStaleness));
+    out.details = metrics.staleReads.count == 0
+                      ? CompareText::tr("no read missed an acknowledged write")
+                      : CompareText::tr("in total; max staleness %1").arg(ageText(metrics.staleReads.maxStaleness));
     return out;
 }
 
@@ -166,41 +167,41 @@ bool isReconciling(const ComparisonState& state) {
 
 MetricRow lostWritesRow(const SystemState& system, const ComparisonState& state) {
     const SystemMetrics& metrics = system.metrics;
-    const compare::LostWriteCounts& lost = metrics.lost;
+    const compare::LostWriteCounts& lost = metrics.lostWriteCounts;
     const std::size_t lostCount = lost.countExcludingConcurrent();
     MetricRow out{CompareText::tr("Lost writes"), QString::number(lostCount), {}, {}, {}};
-    out.tip = CompareText::tr(
+    out.toolTip = CompareText::tr(
         "Acknowledged writes that no longer exist. A write is lost if it is overwritten by the other side of a "
-        "partition, overwritten by a write that was acknowledged before it began, or lost from disk. A write is at "
-        "risk if healing the partition now would lose it. Writes overwritten by a concurrent write without a partition "
-        "are counted separately, because clients cannot distinguish that from an ordinary overwrite.");
-    out.isBad = lostCount > 0;
+        "partition, overwritten by an earlier write, or lost from disk. A write is at risk if healing the partition "
+        "now would cause its loss. Outside a partition, writes overwritten by a concurrent write are counted "
+        "separately, because clients cannot distinguish that from an ordinary overwrite.");
+    out.isError = lostCount > 0;
     if (isReconciling(state) && system.plan.config.protocol == Protocol::Eventual) {
         out.value = CompareText::tr("...", "unknown");
         out.details = CompareText::tr("the sides are exchanging writes");
-    } else if (metrics.atRisk > 0) {
-        out.isBad = true;
-        out.value =
-            lostCount == 0
-                ? CompareText::tr("%1 at risk").arg(metrics.atRisk)
-                : CompareText::tr("%1 lost, %2 at risk", "numbers of writes").arg(lostCount).arg(metrics.atRisk);
+    } else if (metrics.atRiskWriteCount > 0) {
+        out.isError = true;
+        out.value = lostCount == 0 ? CompareText::tr("%1 at risk").arg(metrics.atRiskWriteCount)
+                                   : CompareText::tr("%1 lost, %2 at risk", "numbers of writes")
+                                         .arg(lostCount)
+                                         .arg(metrics.atRiskWriteCount);
         out.details = CompareText::tr("will be lost when the partition heals");
     } else if (const compare::LostWrite* last = exampleLostWrite(system, state)) {
         const QString text = last->replacedBy.empty() ? CompareText::tr("key %1 = %2 on node %3 was lost")
-                             : last->toUnacknowledged
+                             : last->lostToUnacknowledgedWrite
                                  ? CompareText::tr("key %1 = %2 on node %3 overwritten by unacked %4")
                                  : CompareText::tr("key %1 = %2 on node %3 overwritten by %4");
         out.details = text.arg(last->write.key).arg(toQString(last->write.value)).arg(last->write.node.value);
         if (!last->replacedBy.empty()) out.details = out.details.arg(toQString(last->replacedBy));
-    } else if (metrics.siblingMerges > 0 && !metrics.siblings.empty()) {
+    } else if (metrics.siblingMergeCount > 0 && !metrics.lastMergedSiblings.empty()) {
         QStringList values;
-        for (const std::string& value : metrics.siblings)
+        for (const std::string& value : metrics.lastMergedSiblings)
             values << toQString(value);
         out.details = CompareText::tr("clients read siblings %n time(s), e.g. %1", nullptr,
-                                      static_cast<int>(metrics.siblingMerges))
+                                      static_cast<int>(metrics.siblingMergeCount))
                           .arg(values.join(u" | "_s));
-    } else if (lost.toOwnSide > 0) {
-        out.details = CompareText::tr("overwritten by concurrent writes: %1").arg(lost.toOwnSide);
+    } else if (lost.lostToConcurrentWrite > 0) {
+        out.details = CompareText::tr("overwritten by concurrent writes: %1").arg(lost.lostToConcurrentWrite);
     } else {
         out.details = CompareText::tr("no acknowledged write was lost");
     }
@@ -209,24 +210,24 @@ MetricRow lostWritesRow(const SystemState& system, const ComparisonState& state)
 
 MetricRow latencyRow(const SystemMetrics& metrics) {
     MetricRow out{CompareText::tr("Latency"), CompareText::tr("...", "unknown"), {}, {}, {}};
-    out.tip = CompareText::tr(
-        "Time from request to response since the last fault was injected or cleared. The first value is the median "
-        "write latency.");
-    if (metrics.writes.count == 0) return out;
-    out.value = CompareText::tr("%1 per write").arg(millisecondsText(metrics.writes.median));
-    out.details = metrics.reads.count == 0
-                      ? CompareText::tr("p99 %1; no successful reads").arg(millisecondsText(metrics.writes.p99))
-                      : CompareText::tr("p99 %1; %2 per read")
-                            .arg(millisecondsText(metrics.writes.p99), millisecondsText(metrics.reads.median));
+    out.toolTip = CompareText::tr(
+        "Time from request to response, measured since the last fault was injected or cleared. The first value is the "
+        "median write latency.");
+    if (metrics.writeLatency.count == 0) return out;
+    out.value = CompareText::tr("%1 per write").arg(millisecondsText(metrics.writeLatency.median));
+    out.details =
+        metrics.readLatency.count == 0
+            ? CompareText::tr("p99 %1; no successful reads").arg(millisecondsText(metrics.writeLatency.p99))
+            : CompareText::tr("p99 %1; %2 per read")
+                  .arg(millisecondsText(metrics.writeLatency.p99), millisecondsText(metrics.readLatency.median));
     return out;
 }
 
-/// Returns a clause that describes on which nodes the system was available, or an empty string if that is not known
-/// yet.
+/// Returns a clause that describes where the system was available, or an empty string if there is no data yet.
 QString availabilityClause(const SystemState& system, const compare::Availability& availability) {
     const QString name = systemNameInSentence(system.plan);
-    if (availability.overall.due == 0)
-        return availability.stopped.empty() ? QString() : CompareText::tr("%1 had no running nodes").arg(name);
+    if (availability.overall.eligibleRequestCount == 0)
+        return availability.stoppedServers.empty() ? QString() : CompareText::tr("%1 had no running nodes").arg(name);
     const FailingServers failing = findFailingServers(availability);
     const auto isAll = [&availability](const NodeSet& nodes) {
         return nodes.size() == std::ssize(availability.byServer);
@@ -244,7 +245,7 @@ QString availabilityClause(const SystemState& system, const compare::Availabilit
         NodeSet others;
         for (const auto& [node, all] : availability.byServer)
             if (!behind.contains(node)) others.insert(node);
-        return (availability.stopped.empty()
+        return (availability.stoppedServers.empty()
                     ? CompareText::tr("%1 served %2% of requests on %3 and %4% elsewhere")
                     : CompareText::tr("%1 served %2% of requests on %3 and %4% on the other running nodes"))
             .arg(name)
@@ -254,48 +255,49 @@ QString availabilityClause(const SystemState& system, const compare::Availabilit
     }
     if (!failing.anyFailed.empty())
         return CompareText::tr("%1 failed some requests on %2").arg(name, nodesText(failing.anyFailed));
-    if (!availability.stopped.empty()) return CompareText::tr("%1 was available on all running nodes").arg(name);
+    if (!availability.stoppedServers.empty()) return CompareText::tr("%1 was available on all running nodes").arg(name);
     return CompareText::tr("%1 was fully available").arg(name);
 }
 
 QString writeLatencyClause(const SystemState& system) {
     const SystemMetrics& metrics = system.metrics;
-    if (metrics.writes.count == 0) return {};
+    if (metrics.writeLatency.count == 0) return {};
     QString clause = CompareText::tr("a write to %1 takes %2")
-                         .arg(systemNameInSentence(system.plan), millisecondsText(metrics.writes.median));
+                         .arg(systemNameInSentence(system.plan), millisecondsText(metrics.writeLatency.median));
     if (metrics.slowServers.empty()) return clause;
     return CompareText::tr("%1 (%2 on %3)", "median write latency, latency on the slow nodes, those nodes")
         .arg(clause, millisecondsText(metrics.maxMedianLatency), nodesText(metrics.slowServers));
 }
 
 QString atRiskClause(const SystemState& system) {
-    if (system.metrics.atRisk == 0)
+    if (system.metrics.atRiskWriteCount == 0)
         return CompareText::tr("%1 has no acknowledged writes at risk").arg(systemNameInSentence(system.plan));
-    return CompareText::tr("%1 has %n acknowledged write(s) at risk", nullptr, static_cast<int>(system.metrics.atRisk))
+    return CompareText::tr("%1 has %n acknowledged write(s) at risk", nullptr,
+                           static_cast<int>(system.metrics.atRiskWriteCount))
         .arg(systemNameInSentence(system.plan));
 }
 
 QString totalLossClause(const SystemState& system) {
-    const int count = static_cast<int>(system.metrics.lost.countExcludingConcurrent());
+    const int count = static_cast<int>(system.metrics.lostWriteCounts.countExcludingConcurrent());
     return CompareText::tr("%1 lost %n acknowledged write(s)", nullptr, count).arg(systemNameInSentence(system.plan));
 }
 
 QString lossClause(const SystemState& system) {
-    const compare::LostWriteCounts& lost = system.metrics.lost;
+    const compare::LostWriteCounts& lost = system.metrics.lostWriteCounts;
     const int count = static_cast<int>(lost.countExcludingConcurrent());
     if (count == 0) return CompareText::tr("%1 lost no acknowledged writes").arg(systemNameInSentence(system.plan));
-    if (lost.toOtherSide == lost.countExcludingConcurrent())
+    if (lost.lostAcrossPartition == lost.countExcludingConcurrent())
         return CompareText::tr("%1 lost %n acknowledged write(s) to the partition", nullptr, count)
             .arg(systemNameInSentence(system.plan));
     QString all = totalLossClause(system);
-    if (lost.toOtherSide == 0) return all;
-    return CompareText::tr("%1, %2 of them due to a partition").arg(all).arg(lost.toOtherSide);
+    if (lost.lostAcrossPartition == 0) return all;
+    return CompareText::tr("%1, %2 of them due to a partition").arg(all).arg(lost.lostAcrossPartition);
 }
 
-/// Like lossClause(), but separates the last partition, which the CAP conclusion describes, from the rest of the run.
+/// Like lossClause(), but reports the losses of the last partition separately so that they match the CAP conclusion.
 QString lossAfterHealing(const SystemState& system) {
-    const std::size_t last = system.metrics.partitionCosts.back().lost;
-    if (last == system.metrics.lost.countExcludingConcurrent()) return lossClause(system);
+    const std::size_t last = system.metrics.partitionImpacts.back().lostWriteCount;
+    if (last == system.metrics.lostWriteCounts.countExcludingConcurrent()) return lossClause(system);
     return last == 0
                ? CompareText::tr("%1 in total, none due to the last partition").arg(totalLossClause(system))
                : CompareText::tr("%1 in total, %2 due to the last partition").arg(totalLossClause(system)).arg(last);
@@ -322,27 +324,29 @@ QString joinAsSentence(const ComparisonState& state, QString (*part)(const Syste
     return asSentence(joinClauses(state, part));
 }
 
-/// Describes the lost writes, whether or not a partition caused them. Describes the write latency if none were lost.
+/// Describes the lost writes, regardless of their cause. If no writes were lost, describes the write latency instead.
 QString costSentence(const ComparisonState& state) {
-    const bool hasLostWrites = std::ranges::any_of(
-        state.systems, [](const SystemState& system) { return system.metrics.lost.countExcludingConcurrent() > 0; });
+    const bool hasLostWrites = std::ranges::any_of(state.systems, [](const SystemState& system) {
+        return system.metrics.lostWriteCounts.countExcludingConcurrent() > 0;
+    });
     return joinAsSentence(state, hasLostWrites ? lossClause : writeLatencyClause);
 }
 
 /// Returns a sentence that describes the recent availability of the systems and names the period it covers.
 QString recentAvailabilitySentence(const ComparisonState& state) {
     const bool isFullyAvailable = std::ranges::all_of(state.systems, [](const SystemState& system) {
-        const compare::SuccessRate& recent = system.metrics.recent.overall;
-        return recent.due > 0 && recent.succeeded == recent.due && recent.excluded == 0;
+        const compare::SuccessRate& recent = system.metrics.recentAvailability.overall;
+        return recent.eligibleRequestCount > 0 && recent.succeeded == recent.eligibleRequestCount &&
+               recent.excludedCount == 0;
     });
     const auto recentClause = [](const SystemState& system) {
-        return availabilityClause(system, system.metrics.recent);
+        return availabilityClause(system, system.metrics.recentAvailability);
     };
     const QString clauses =
         isFullyAvailable ? CompareText::tr("both systems were fully available") : joinClauses(state, recentClause);
     if (clauses.isEmpty()) return CompareText::tr("Waiting for responses.");
     const bool isOld = state.isViewingHistory() || state.isFinished;
-    const bool isSinceChange = state.systems.front().metrics.isSinceFaultChange;
+    const bool isSinceChange = state.systems.front().metrics.isWindowSinceFaultChange;
     const QString when = isOld                    ? CompareText::tr("just before that, %1")
                          : !isSinceChange         ? CompareText::tr("in the last two seconds, %1")
                          : state.faults.isEmpty() ? CompareText::tr("since recovery, %1")
@@ -355,7 +359,7 @@ QString lostWriteExample(const ComparisonState& state) {
     for (const SystemState& system : state.systems)
         if (const compare::LostWrite* last = exampleLostWrite(system, state))
             return asSentence(CompareText::tr("for example, %1", "a lost write").arg(lostWriteText(*last))) + u' ' +
-                   CompareText::tr("Click Why? to jump there.");
+                   CompareText::tr("Click \"Why?\" to go to that write.");
     return {};
 }
 
@@ -369,12 +373,12 @@ QString nodesText(const NodeSet& nodes) {
 const compare::LostWrite* exampleLostWrite(const SystemState& system, const ComparisonState& state) {
     VirtualTime since;
     for (const FaultPeriod& span : state.faultHistory)
-        if (span.from <= state.now) since = span.from;
+        if (span.startTime <= state.now) since = span.startTime;
     const compare::LostWrite* out = nullptr;
     int best = 0;
-    for (const compare::LostWrite& lost : system.lost) {
-        const int score =
-            (lost.at >= since ? 4 : 0) + (lost.toOtherSide ? 2 : 0) + (lost.write.key == DefaultRegister ? 1 : 0);
+    for (const compare::LostWrite& lost : system.lostWrites) {
+        const int score = (lost.lostAt >= since ? 4 : 0) + (lost.lostAcrossPartition ? 2 : 0) +
+                          (lost.write.key == DefaultRegister ? 1 : 0);
         if (out && score < best) continue;
         out = &lost;
         best = score;
@@ -385,16 +389,16 @@ const compare::LostWrite* exampleLostWrite(const SystemState& system, const Comp
 QString lostWriteText(const compare::LostWrite& lost) {
     const QString what =
         lost.replacedBy.empty() ? CompareText::tr("key %1 = %2, acknowledged by node %3, was lost")
-        : lost.toUnacknowledged
+        : lost.lostToUnacknowledgedWrite
             ? CompareText::tr("key %1 = %2, acknowledged by node %3, was overwritten by the unacknowledged write %4")
-        : lost.toEarlier
+        : lost.lostToEarlierWrite
             ? CompareText::tr("key %1 = %2, acknowledged by node %3, was overwritten by the earlier write %4")
             : CompareText::tr("key %1 = %2, acknowledged by node %3, was overwritten by %4");
     const QString text = what.arg(lost.write.key).arg(toQString(lost.write.value)).arg(lost.write.node.value);
     return lost.replacedBy.empty() ? text : text.arg(toQString(lost.replacedBy));
 }
 
-QString sideSizesText(const compare::Partition& cut) {
+QString partitionSizesText(const compare::Partition& cut) {
     std::vector<int> sizes;
     for (const NodeSet& side : cut.sides)
         sizes.push_back(side.size());
@@ -409,52 +413,58 @@ std::vector<MetricRow> metricRowsOf(const SystemState& system, const ComparisonS
     const SystemMetrics& metrics = system.metrics;
     std::vector<MetricRow> out{availabilityRow(metrics), consistencyRow(metrics), staleReadsRow(metrics),
                                lostWritesRow(system, state), latencyRow(metrics)};
-    if (metrics.writes.count + metrics.reads.count + metrics.overall.overall.due > 0) return out;
+    if (metrics.writeLatency.count + metrics.readLatency.count +
+            metrics.overallAvailability.overall.eligibleRequestCount >
+        0)
+        return out;
     for (MetricRow& line : out)  // no responses yet, so there is nothing to measure
-        line = {line.name, CompareText::tr("...", "unknown"), {}, line.tip, {}};
+        line = {line.name, CompareText::tr("...", "unknown"), {}, line.toolTip, {}};
     return out;
 }
 
 QString shortAvailabilityText(const AvailabilitySpan& span, int servers) {
-    const int responding = servers - span.unavailable.size() - span.stopped.size();
-    if (!span.unavailable.empty() || span.readOnly.empty())
+    const int responding = servers - span.unavailableServers.size() - span.stoppedServers.size();
+    if (!span.unavailableServers.empty() || span.readOnlyServers.empty())
         return responding == servers
                    ? QString()
                    : CompareText::tr("%1 of %2", "number of available servers").arg(responding).arg(servers);
-    if (span.readOnly.size() == responding) return CompareText::tr("read-only");
+    if (span.readOnlyServers.size() == responding) return CompareText::tr("read-only");
     return CompareText::tr("%1/%2 writable", "number of servers that accept writes")
-        .arg(responding - span.readOnly.size())
+        .arg(responding - span.readOnlyServers.size())
         .arg(servers);
 }
 
 QString availabilityText(const AvailabilitySpan& span, int servers) {
-    const int responding = servers - span.unavailable.size() - span.stopped.size();
-    if (span.stopped.size() == servers) return CompareText::tr("no node is running");
+    const int responding = servers - span.unavailableServers.size() - span.stoppedServers.size();
+    if (span.stoppedServers.size() == servers) return CompareText::tr("no node is running");
     if (responding == 0) return CompareText::tr("no node responds");
-    if (!span.unavailable.empty()) return CompareText::tr("%1 of %2 nodes available").arg(responding).arg(servers);
-    if (!span.readOnly.empty()) return CompareText::tr("%1 read-only").arg(nodesText(span.readOnly));
-    return span.stopped.empty() ? CompareText::tr("all nodes respond") : CompareText::tr("all running nodes respond");
+    if (!span.unavailableServers.empty())
+        return CompareText::tr("%1 of %2 nodes available").arg(responding).arg(servers);
+    if (!span.readOnlyServers.empty()) return CompareText::tr("%1 read-only").arg(nodesText(span.readOnlyServers));
+    return span.stoppedServers.empty() ? CompareText::tr("all nodes respond")
+                                       : CompareText::tr("all running nodes respond");
 }
 
 QString runSummary(const SystemState& system) {
-    QStringList out{asSentence(availabilityClause(system, system.metrics.overall)),
-                    asSentence(CompareText::tr("observed consistency: %1 (%2)", "consistency model, explanation")
-                                   .arg(consistencyRow(system.metrics).value, consistencyRow(system.metrics).details)),
-                    system.metrics.lost.countExcludingConcurrent() == 0 && system.metrics.atRisk > 0
-                        ? QString()
-                        : asSentence(lossClause(system)),
-                    system.metrics.atRisk > 0 ? asSentence(atRiskClause(system)) : QString(),
-                    asSentence(writeLatencyClause(system))};
+    QStringList out{
+        asSentence(availabilityClause(system, system.metrics.overallAvailability)),
+        asSentence(CompareText::tr("observed consistency: %1 (%2)", "consistency model, explanation")
+                       .arg(consistencyRow(system.metrics).value, consistencyRow(system.metrics).details)),
+        system.metrics.lostWriteCounts.countExcludingConcurrent() == 0 && system.metrics.atRiskWriteCount > 0
+            ? QString()
+            : asSentence(lossClause(system)),
+        system.metrics.atRiskWriteCount > 0 ? asSentence(atRiskClause(system)) : QString(),
+        asSentence(writeLatencyClause(system))};
     out.removeAll(QString());
     return out.join(u' ').replace(u"。 "_s, u"。"_s);
 }
 
-QString faultText(const ComparisonState& state) {
+QString activeFaultText(const ComparisonState& state) {
     if (state.faults.isEmpty()) return {};
     if (const compare::Partition* cut = state.activePartition())
-        return CompareText::tr("Partition %1", "sizes of the sides").arg(sideSizesText(*cut));
+        return CompareText::tr("Partition %1", "sizes of the sides").arg(partitionSizesText(*cut));
     if (hasOnlyDelayFaults(state)) {
-        const std::map<NodeId, VirtualTime>& all = state.currentDistances().toQuorum;
+        const std::map<NodeId, VirtualTime>& all = state.currentDistances().roundTripByServer;
         VirtualTime farthest;
         for (const auto& [node, distance] : all)
             farthest = std::max(farthest, distance);
@@ -466,14 +476,14 @@ QString faultText(const ComparisonState& state) {
                    : CompareText::tr("Distant: %1", "the nodes").arg(nodesText(far));
     }
     const ActiveFault& first = state.faults.first();
-    if (state.faults.size() == 1) return first.summary.isEmpty() ? first.label : first.summary;
+    if (state.faults.size() == 1) return first.shortLabel.isEmpty() ? first.label : first.shortLabel;
     return CompareText::tr("%n fault(s)", nullptr, static_cast<int>(state.faults.size()));
 }
 
 QString anomalyText(const SystemState& system) {
     if (system.counterexample.empty()) return {};
     const QString text =
-        system.metrics.consistency == compare::Consistency::None
+        system.metrics.consistency == compare::ConsistencyLevel::None
             ? CompareText::tr("%1 violated monotonic reads: a client had already seen a newer value",
                               "within a sentence")
         : compare::countStaleReads(system.counterexample).count > 0
@@ -491,7 +501,8 @@ QString operationText(const compare::Operation& op) {
     const QString what =
         op.isWrite ? CompareText::tr("node %1 writes key %2 = %3") : CompareText::tr("node %1 reads key %2 = %3");
     const QString text = what.arg(op.node.value).arg(op.key).arg(value);
-    if (op.outcome != compare::Outcome::Ok) return CompareText::tr("from %1 s: %2").arg(second(op.invokedAt), text);
+    if (op.outcome != compare::OperationOutcome::Ok)
+        return CompareText::tr("from %1 s: %2").arg(second(op.invokedAt), text);
     return CompareText::tr("%1 to %2 s: %3").arg(second(op.invokedAt), second(op.completedAt), text);
 }
 
@@ -500,14 +511,15 @@ CaptionContent comparisonCaption(const ComparisonState& state, bool hasStarted, 
         return {CompareText::tr("Ready."), CompareText::tr("Both systems get the same workload and the same faults."),
                 CompareText::tr(
                     "Click Start. Each node then receives %1 requests per second from its own reader and writer.")
-                    .arg(state.plan.load.rate)};
+                    .arg(state.plan.workload.requestsPerSecond)};
     const QString what = recentAvailabilitySentence(state);
     if (state.isViewingHistory())
         return {CompareText::tr("Viewing history at %1.", "a time").arg(secondsText(state.now)),
-                event.isEmpty() ? what : asSentence(event), CompareText::tr("Paused until you click Go to live.")};
+                event.isEmpty() ? what : asSentence(event), CompareText::tr("Paused. Click \"Go to live\" to resume.")};
     if (state.isFinished)
-        return {CompareText::tr("Comparison finished."), what, CompareText::tr("Click Start over to run a new one.")};
-    const QString fault = asSentence(faultText(state));
+        return {CompareText::tr("Comparison finished."), what,
+                CompareText::tr("Click \"Start over\" to compare again.")};
+    const QString fault = asSentence(activeFaultText(state));
     if (state.activePartition()) return {fault, what, joinAsSentence(state, atRiskClause)};
     if (hasOnlyDelayFaults(state)) {
         const QString cost = costSentence(state);

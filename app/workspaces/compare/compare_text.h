@@ -11,12 +11,12 @@ namespace qs::app {
 /// Returns text such as "node 1" or "nodes 1 and 2".
 QString nodesText(const NodeSet& nodes);
 QString lostWriteText(const compare::LostWrite& lost);
-/// Picks the lost write to cite as an example, or returns null if none was lost. In order of priority, it prefers
-/// writes lost since the latest fault began, writes lost to the other side of a partition, and writes to the displayed
-/// register.
+/// Picks the lost write to cite as an example, or returns null if none was lost. Writes lost since the latest fault
+/// began have the highest priority, followed by writes lost to the other side of a partition, and then writes to the
+/// displayed register.
 const compare::LostWrite* exampleLostWrite(const SystemState& system, const ComparisonState& state);
 /// Returns the sizes of the sides of a partition, largest first: "3 | 2".
-QString sideSizesText(const compare::Partition& cut);
+QString partitionSizesText(const compare::Partition& cut);
 /// Returns the rows of the metrics table for one system.
 std::vector<MetricRow> metricRowsOf(const SystemState& system, const ComparisonState& state);
 /// Describes the availability during a span. `servers` is the total number of servers.
@@ -29,7 +29,7 @@ CaptionContent comparisonCaption(const ComparisonState& state, bool hasStarted, 
 /// Summarizes the system's behavior over the whole run in a few sentences.
 QString runSummary(const SystemState& system);
 /// Returns a short description of the fault active at the displayed time, or an empty string if there is none.
-QString faultText(const ComparisonState& state);
+QString activeFaultText(const ComparisonState& state);
 
 /// Describes the anomaly that the system's counterexample demonstrates, or returns an empty string if there is none.
 QString anomalyText(const SystemState& system);

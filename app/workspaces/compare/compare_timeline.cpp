@@ -55,28 +55,29 @@ std::vector<CompareTimeline::Bar> CompareTimeline::barsForRow(int row, const The
     std::vector<Bar> out;
     if (row == 0) {
         for (const FaultPeriod& fault : m_state->faultHistory) {
-            const VirtualTime until = std::min(fault.until, m_state->liveTime);
-            const QString text = tr("%1, %2", "fault, duration").arg(fault.text, SceneText::age(until - fault.from));
-            out.push_back({fault.from, until, text, fault.text, {theme.bad, theme.badSoft, true}});
+            const VirtualTime until = std::min(fault.endTime, m_state->liveTime);
+            const QString text =
+                tr("%1, %2", "fault, duration").arg(fault.text, SceneText::formatAge(until - fault.startTime));
+            out.push_back({fault.startTime, until, text, fault.text, {theme.bad, theme.badSoft, true}});
         }
         return out;
     }
     const SystemState& system = m_state->systems[static_cast<std::size_t>(row) - 1];
     const auto servers = static_cast<int>(system.scene.nodes.size());
     for (const AvailabilitySpan& span : system.availability) {
-        const bool isBad = !span.unavailable.empty() || span.stopped.size() == servers;
-        const bool isGood = !isBad && span.readOnly.empty();
+        const bool isBad = !span.unavailableServers.empty() || span.stoppedServers.size() == servers;
+        const bool isGood = !isBad && span.readOnlyServers.empty();
         const QColor color = isGood ? theme.good : isBad ? theme.bad : theme.looking;
         const QColor fill = isGood ? theme.goodSoft : isBad ? theme.badSoft : theme.lookingSoft;
-        out.push_back({span.from,
-                       span.until,
+        out.push_back({span.startTime,
+                       span.endTime,
                        availabilityText(span, servers),
                        shortAvailabilityText(span, servers),
                        {color, fill, !isGood}});
     }
-    if (!out.empty() && out.back().until < m_state->now)
+    if (!out.empty() && out.back().endTime < m_state->now)
         out.push_back(
-            {out.back().until, m_state->now, tr("responses pending"), {}, {theme.border, theme.surface, true}});
+            {out.back().endTime, m_state->now, tr("responses pending"), {}, {theme.border, theme.surface, true}});
     return out;
 }
 
@@ -87,7 +88,7 @@ void CompareTimeline::paintEvent(QPaintEvent*) {
     const Theme theme = themeOf(palette());
     const auto rowCount = static_cast<int>(m_state->systems.size()) + 1;
     for (int row = 0; row < rowCount; ++row) {
-        p.setPen(row == 0 ? theme.muted : theme.text);
+        p.setPen(row == 0 ? theme.mutedText : theme.text);
         const std::size_t system = static_cast<std::size_t>(std::max(row, 1)) - 1;
         const int top = row * rowHeight();
         p.setFont(uiFont(FontSize::Small, row > 0));
@@ -95,9 +96,9 @@ void CompareTimeline::paintEvent(QPaintEvent*) {
                    row == 0 ? tr("Faults") : systemName(m_state->systems[system].plan));
         p.setFont(uiFont(FontSize::Small));
         for (const Bar& bar : barsForRow(row, theme)) {
-            const double left = timeToX(bar.from);
+            const double left = timeToX(bar.startTime);
             const QRectF box = paintBar(
-                p, {left, top + LineGap / 2.0, timeToX(bar.until) - left, qreal(rowHeight() - LineGap)}, bar.style);
+                p, {left, top + LineGap / 2.0, timeToX(bar.endTime) - left, qreal(rowHeight() - LineGap)}, bar.style);
             paintBarLabel(p, {bar.text, bar.shortText}, {box.adjusted(scaled(7), 0, -3, 0)});
         }
     }
@@ -118,8 +119,8 @@ QString CompareTimeline::toolTipAt(QPointF point) const {
     const int row = std::min(point.toPoint().y() / rowHeight(), static_cast<int>(m_state->systems.size()));
     QString tip;
     for (const Bar& bar : barsForRow(row, themeOf(palette())))
-        if (timeToX(bar.from) <= point.x() && point.x() <= timeToX(bar.until))
-            tip = tr("%1, from %2 to %3").arg(bar.text, toQString(bar.from), toQString(bar.until));
+        if (timeToX(bar.startTime) <= point.x() && point.x() <= timeToX(bar.endTime))
+            tip = tr("%1, from %2 to %3").arg(bar.text, toQString(bar.startTime), toQString(bar.endTime));
     return tip;
 }
 

@@ -26,8 +26,8 @@ protected:
 private:
     /// A labeled bar.
     struct Bar {
-        VirtualTime from;
-        VirtualTime until;
+        VirtualTime startTime;
+        VirtualTime endTime;
         QString text;
         QString shortText;  ///< Used when space is limited.
         BarStyle style;

@@ -46,16 +46,17 @@ CompareTopologyView::CompareTopologyView(const Membership& membership, QWidget* 
 
 void CompareTopologyView::showSystem(const SystemState& system, bool animate) {
     m_faultActions = system.faultActions;
-    if (system.scene == m_scene && system.status == m_status && system.values == m_values && system.key == m_key)
+    if (system.scene == m_scene && system.statusText == m_status && system.lastReadValues == m_values &&
+        system.registerKey == m_key)
         return;
     const bool isFirst = m_scene.nodes.empty();
-    const auto sameSides = [](const SideItem& a, const SideItem& b) { return a.nodes == b.nodes; };
+    const auto sameSides = [](const PartitionSideItem& a, const PartitionSideItem& b) { return a.nodes == b.nodes; };
     const bool isLayoutUnchanged = std::ranges::equal(system.scene.sides, m_scene.sides, sameSides) &&
                                    system.scene.connectivity.has_value() == m_scene.connectivity.has_value();
     m_scene = system.scene;
-    m_status = system.status;
-    m_values = system.values;
-    m_key = system.key;
+    m_status = system.statusText;
+    m_values = system.lastReadValues;
+    m_key = system.registerKey;
     if (!isLayoutUnchanged || isFirst) relayout(animate && !isFirst);
     setAccessibleDescription(accessibleText());
     update();
@@ -64,7 +65,7 @@ void CompareTopologyView::showSystem(const SystemState& system, bool animate) {
 
 QString CompareTopologyView::accessibleText() const {
     QStringList out;
-    for (const SideItem& side : m_scene.sides)
+    for (const PartitionSideItem& side : m_scene.sides)
         out << side.title;
     return out.isEmpty() ? m_status : out.join(u'\n');
 }
@@ -74,9 +75,9 @@ void CompareTopologyView::relayout(bool animate) {
     m_animation.stop();
     m_startLayout = m_layout;
     std::vector<NodeSet> sides;
-    for (const SideItem& side : m_scene.sides)
+    for (const PartitionSideItem& side : m_scene.sides)
         sides.push_back(side.nodes);
-    Layout corner;  // only used to measure the note about cut links that do not form a partition
+    Layout corner;  // used only to measure the note shown when links are cut but there is no partition
     corner.scale = fontScale();
     const int above = m_scene.connectivity ? static_cast<int>(connectivityBox(m_scene, corner).bottom())
                       : sides.empty()      ? scaled(StatusHeight)
@@ -104,8 +105,8 @@ bool CompareTopologyView::event(QEvent* event) {
     for (std::size_t side = 0; side < m_values.size(); ++side)
         if (m_values[side] && (valuePosition(side) - help->pos()).manhattanLength() < scaled(2 * ValueHeight))
             tip = valueText(side) + u"\n\n"_s +
-                  tr("The value that clients on this side last read from one of their keys. Writes are numbered, so a "
-                     "higher number means a later write.");
+                  tr("The value of this key as last read by a client on this side. Writes are numbered, so a higher "
+                     "number means a later write.");
     if (nodeAt(m_layout, help->pos()) || linkAt(m_layout, help->pos()))
         tip = tr("Right-click to inject a fault into both systems.");
     QToolTip::showText(help->globalPos(), tip, this);
@@ -115,8 +116,8 @@ bool CompareTopologyView::event(QEvent* event) {
 QString CompareTopologyView::valueText(std::size_t side) const {
     const std::optional<QStringList>& values = m_values[side];
     if (values && !values->isEmpty()) return tr("key %1 = %2").arg(m_key).arg(values->join(u" | "_s));
-    const bool isRefused = !m_scene.sides.empty() && m_scene.sides[side].state == SideStatus::NoQuorum;
-    return isRefused ? tr("rejected") : tr("no response");
+    const bool isRefused = !m_scene.sides.empty() && m_scene.sides[side].status == SideStatus::NoQuorum;
+    return isRefused ? tr("refused") : tr("no response");
 }
 
 /// Equal values get the same marker, so that it is obvious whether the sides agree.
@@ -132,7 +133,7 @@ void CompareTopologyView::paintValue(QPainter& p, std::size_t side, const Theme&
     }
     const auto same = std::ranges::find(m_values, m_values[side]);
     const auto number = static_cast<int>(same - m_values.begin());
-    line.add(ValueItem{{}, number}, font).add(valueText(side), font, valueColor(number, theme));
+    line.add(IndexedPaxosValue{{}, number}, font).add(valueText(side), font, valueColor(number, theme));
     const QRectF sideBox = m_layout.sides[side].box;
     const qreal minWidth = sideBox.isNull() ? scaled(MinValueWidth)
                                             : std::min<qreal>(scaled(MinValueWidth), sideBox.width() - 2 * ValueMargin);
@@ -149,10 +150,10 @@ void CompareTopologyView::paintEvent(QPaintEvent*) {
     p.setRenderHint(QPainter::Antialiasing);
     const Theme theme = themeOf(palette());
     const Layout layout = currentLayout();
-    paintSides(p, m_scene, layout, theme);
+    paintPartitionSides(p, m_scene, layout, theme);
     paintLinks(p, m_scene, layout, theme);
     for (const NodeItem& node : m_scene.nodes)
-        paintDisc(p, node, layout, theme, backgroundOf(m_scene, node.id, theme));
+        paintNodeCircle(p, node, layout, theme, nodeBackgroundColor(m_scene, node.id, theme));
     for (std::size_t side = 0; side < m_values.size(); ++side)
         paintValue(p, side, theme);
     if (hasFocus() && m_showsFocusRing) {
@@ -162,7 +163,7 @@ void CompareTopologyView::paintEvent(QPaintEvent*) {
     }
     if (!m_scene.sides.empty() || m_scene.connectivity) return;
     p.setFont(uiFont(FontSize::Body));
-    p.setPen(theme.muted);
+    p.setPen(theme.mutedText);
     p.drawText(QRect(0, 0, width(), scaled(StatusHeight)), Qt::AlignCenter, m_status);
 }
 
@@ -180,13 +181,13 @@ void CompareTopologyView::fillMenu(QMenu& menu, NodeId node) {
 }
 
 void CompareTopologyView::fillMenu(QMenu& menu, DirectedLink link) {
-    const command::Selection one = command::selectNode(link.first);
-    const command::Selection other = command::selectNode(link.second);
+    const command::NodeSelection one = command::selectNode(link.first);
+    const command::NodeSelection other = command::selectNode(link.second);
     const DirectedLink ends = std::minmax(link.first, link.second);
     const auto item = std::ranges::find_if(
         m_scene.links, [&ends](const LinkItem& each) { return DirectedLink(each.from, each.to) == ends; });
     const bool isCut = item != m_scene.links.end() && item->isCut();
-    const bool isDelayed = item != m_scene.links.end() && item->isFaulty();
+    const bool isDelayed = item != m_scene.links.end() && item->hasNonCutFault();
     addFaultAction(menu, isCut ? FaultAction{Icon::Heal, tr("Heal"), command::Heal{one, other, true}}
                                : FaultAction{Icon::Partition, tr("Cut"), command::Cut{one, other, true}});
     addFaultAction(menu, {Icon::Slow, isDelayed ? tr("Remove delay") : tr("Delay by 100 ms each way"),

@@ -19,11 +19,11 @@ constexpr std::size_t MinRequestsPerServer = 2;  ///< One read and one write are
 constexpr VirtualTime MinSpanLength = VirtualTime::ofMs(500);
 
 bool succeededInTime(const compare::Operation& op, VirtualTime deadline) {
-    return op.outcome == compare::Outcome::Ok && op.completedAt - op.invokedAt <= deadline;
+    return op.outcome == compare::OperationOutcome::Ok && op.completedAt - op.invokedAt <= deadline;
 }
 
-/// Returns true if the request failed because its server was crashed or frozen. availabilityOf() excludes the same
-/// requests.
+/// Returns true if the request failed because its server was crashed or frozen. This matches the rule in
+/// availabilityOf().
 bool isExcluded(const compare::Operation& op, VirtualTime deadline) {
     return !succeededInTime(op, deadline) && op.serverStoppedAt - op.invokedAt < deadline;
 }
@@ -53,7 +53,7 @@ std::optional<QStringList> lastReadResult(const NodeSet& servers, std::uint32_t 
                                           VirtualTime deadline, VirtualTime since, VirtualTime now) {
     for (auto op = history.rbegin(); op != history.rend() && op->invokedAt >= since; ++op) {
         if (op->isWrite || op->key != key || !servers.contains(op->node) || op->invokedAt > now) continue;
-        if (op->outcome == compare::Outcome::Ok && op->completedAt <= now) {
+        if (op->outcome == compare::OperationOutcome::Ok && op->completedAt <= now) {
             QStringList out{toQString(op->value)};
             for (const std::string& value : op->siblings)
                 out << toQString(value);
@@ -67,15 +67,15 @@ std::optional<QStringList> lastReadResult(const NodeSet& servers, std::uint32_t 
 /// Returns the scene without messages, proposals and clients, which change too quickly to follow.
 Scene staticSceneOf(const TraceIndex& index) {
     const ViewState noSelection;
-    Scene out = sceneOf(index, noSelection, {});
+    Scene out = buildScene(index, noSelection, {});
     out.visibleLinks = {};
-    out.pies.clear();
+    out.proposals.clear();
     out.cards.clear();
     for (NodeItem& node : out.nodes) {
         node.clients.clear();
         node.details.clear();
     }
-    for (SideItem& side : out.sides) {
+    for (PartitionSideItem& side : out.sides) {
         if (hasRunningNode(out, side.nodes)) continue;
         side.title = ComparisonStateText::tr("No node is running");
         side.narrowTitle = ComparisonStateText::tr("No node\nis running");
@@ -90,7 +90,7 @@ void findSlowServers(SystemMetrics& out, const compare::History& history, Virtua
         if (op.isWrite && op.invokedAt >= since) writes[op.node].push_back(op);
     for (const auto& [node, own] : writes) {
         const VirtualTime median = compare::latencyOf(own, true).median;
-        if (median <= out.writes.median + out.writes.median) continue;
+        if (median <= out.writeLatency.median + out.writeLatency.median) continue;
         out.slowServers.insert(node);
         out.maxMedianLatency = std::max(out.maxMedianLatency, median);
     }
@@ -101,7 +101,7 @@ void findSlowServers(SystemMetrics& out, const compare::History& history, Virtua
 std::vector<std::string> lastSiblings(const compare::History& history, const compare::Lineage& lineage) {
     std::vector<std::string> out;
     for (auto op = history.rbegin(); op != history.rend() && out.empty(); ++op) {
-        const auto* write = op->isWrite ? lineage.find(compare::pathOf(op->key), op->value) : nullptr;
+        const auto* write = op->isWrite ? lineage.find(compare::registerPath(op->key), op->value) : nullptr;
         if (!write || write->parents.size() < 2) continue;
         for (const compare::Lineage::Id below : write->parents)
             out.push_back(lineage.writes()[below].value);
@@ -109,24 +109,25 @@ std::vector<std::string> lastSiblings(const compare::History& history, const com
     return out;
 }
 
-/// `ages` is readStaleness() of the history. The counts of lost and at-risk writes are left at 0.
-PartitionCost costOf(const compare::Partition& cut, const compare::History& history,
-                     const std::vector<VirtualTime>& ages, VirtualTime deadline, VirtualTime now) {
+/// `ages` is the result of readStaleness() for `history`. The counts of lost and at-risk writes are left at 0.
+PartitionImpact costOf(const compare::Partition& cut, const compare::History& history,
+                       const std::vector<VirtualTime>& ages, VirtualTime deadline, VirtualTime now) {
     const VirtualTime end = std::min(cut.until, now);
     const compare::Availability requested = compare::availabilityOf(history, deadline, cut.since, end);
-    PartitionCost out;
-    out.requests = requested.overall;
-    out.stopped = requested.stopped;
-    out.isConclusive = requested.overall.due > 0 && std::ranges::all_of(requested.byServer, [](const auto& server) {
-                           return server.second.due >= MinRequestsPerServer;
-                       });
-    for (const auto& [node, writes] : requested.writes)
-        if (writes.succeeded == 0) out.noWrite.insert(node);
+    PartitionImpact out;
+    out.successRate = requested.overall;
+    out.stoppedServers = requested.stoppedServers;
+    out.isConclusive =
+        requested.overall.eligibleRequestCount > 0 && std::ranges::all_of(requested.byServer, [](const auto& server) {
+            return server.second.eligibleRequestCount >= MinRequestsPerServer;
+        });
+    for (const auto& [node, writes] : requested.writesByServer)
+        if (writes.succeeded == 0) out.unwritableServers.insert(node);
     std::map<std::uint32_t, NodeSet> writers;  // by register
     for (std::size_t i = 0; i < history.size() && history[i].invokedAt < end; ++i) {
         const compare::Operation& op = history[i];
-        if (op.invokedAt < cut.since || op.completedAt > end || op.outcome != compare::Outcome::Ok) continue;
-        if (ages[i] > VirtualTime{}) ++out.staleReads;
+        if (op.invokedAt < cut.since || op.completedAt > end || op.outcome != compare::OperationOutcome::Ok) continue;
+        if (ages[i] > VirtualTime{}) ++out.staleReadCount;
         if (op.isWrite) writers[op.key].insert(op.node);
     }
     for (const auto& [key, nodes] : writers)
@@ -136,18 +137,19 @@ PartitionCost costOf(const compare::Partition& cut, const compare::History& hist
 }
 
 /// A lost write is attributed to the first partition that ended at or after the write's response.
-std::vector<PartitionCost> costsOf(const compare::System& system, VirtualTime deadline) {
+std::vector<PartitionImpact> costsOf(const compare::System& system, VirtualTime deadline) {
     const std::vector<compare::Partition>& cuts = system.partitions();
     if (cuts.empty()) return {};
     const std::vector<VirtualTime> ages = compare::readStaleness(system.history());
-    std::vector<PartitionCost> out;
+    std::vector<PartitionImpact> out;
     for (const compare::Partition& cut : cuts)
         out.push_back(costOf(cut, system.history(), ages, deadline, system.simulator().now()));
     for (const compare::LostWrite& lost : compare::lostWrites(system.history(), system.lineage(), cuts)) {
         const auto cut = std::ranges::find_if(cuts, [&lost](const compare::Partition& each) {
             return each.since < each.until && each.until >= lost.write.completedAt;
         });
-        if (lost.toOtherSide && cut != cuts.end()) ++out[static_cast<std::size_t>(cut - cuts.begin())].lost;
+        if (lost.lostAcrossPartition && cut != cuts.end())
+            ++out[static_cast<std::size_t>(cut - cuts.begin())].lostWriteCount;
     }
     return out;
 }
@@ -162,29 +164,30 @@ SystemMetrics metricsOf(const compare::System& system, VirtualTime deadline) {
     SystemMetrics out;
     // The window excludes its start so that it always contains the same number of requests.
     const VirtualTime from = now - deadline - RecentWindow + VirtualTime{1};
-    const VirtualTime changed = system.changedAt();
-    out.isSinceFaultChange = changed > from;
-    out.recent = compare::availabilityOf(history, deadline, std::max(from, changed), now);
-    for (const NodeId node : system.simulator().membership().all().nodes())
+    const VirtualTime changed = system.lastChangeTime();
+    out.isWindowSinceFaultChange = changed > from;
+    out.recentAvailability = compare::availabilityOf(history, deadline, std::max(from, changed), now);
+    for (const NodeId node : system.simulator().membership().allMembers().nodes())
         if (system.simulator().alive(node) && !system.simulator().frozen(node) &&
-            out.recent.byServer[node].due < MinRequestsPerServer) {
-            out.recent = {};
+            out.recentAvailability.byServer[node].eligibleRequestCount < MinRequestsPerServer) {
+            out.recentAvailability = {};
             break;
         }
-    out.overall = compare::availabilityOf(history, deadline, {}, now);
+    out.overallAvailability = compare::availabilityOf(history, deadline, {}, now);
     out.consistency = compare::classifyConsistency(history, lineage);
     out.staleReads = compare::countStaleReads(history);
-    out.partitionCosts = costsOf(system, deadline);
+    out.partitionImpacts = costsOf(system, deadline);
     if (!cuts.empty() && cuts.back().until.isNever())
-        out.atRisk = out.partitionCosts.back().atRisk = compare::atRisk(history, lineage, cuts.back().sides).size();
-    out.lost = compare::countLostWrites(history, lineage, cuts);
-    out.siblingMerges = lineage.mergeCount();
-    out.siblings = out.siblingMerges > 0 ? lastSiblings(history, lineage) : std::vector<std::string>();
-    out.writes = compare::latencyOf(history, true, changed);
-    out.reads = compare::latencyOf(history, false, changed);
+        out.atRiskWriteCount = out.partitionImpacts.back().atRiskWriteCount =
+            compare::writesAtRisk(history, lineage, cuts.back().sides).size();
+    out.lostWriteCounts = compare::countLostWrites(history, lineage, cuts);
+    out.siblingMergeCount = lineage.mergeCount();
+    out.lastMergedSiblings = out.siblingMergeCount > 0 ? lastSiblings(history, lineage) : std::vector<std::string>();
+    out.writeLatency = compare::latencyOf(history, true, changed);
+    out.readLatency = compare::latencyOf(history, false, changed);
     findSlowServers(out, history, changed);
-    out.allWrites = compare::latencyOf(history, true);
-    out.allReads = compare::latencyOf(history, false);
+    out.overallWriteLatency = compare::latencyOf(history, true);
+    out.overallReadLatency = compare::latencyOf(history, false);
     return out;
 }
 
@@ -199,17 +202,18 @@ std::vector<AvailabilitySpan> availabilitySpans(const compare::History& history,
     std::vector<AvailabilitySpan> out;
     for (auto op = history.begin(); op != history.end();) {
         AvailabilitySpan span;
-        span.from = VirtualTime{op->invokedAt.us / MinSpanLength.us * MinSpanLength.us};
-        span.until = span.from + MinSpanLength;
-        if (span.until > now) return out;
-        // At a low request rate, a slice has no request for some servers. They keep their previous state.
+        span.startTime = VirtualTime{op->invokedAt.us / MinSpanLength.us * MinSpanLength.us};
+        span.endTime = span.startTime + MinSpanLength;
+        if (span.endTime > now) return out;
+        // At a low request rate, some servers receive no request in a time slice. Those servers keep their previous
+        // state.
         const AvailabilitySpan previous = out.empty() ? AvailabilitySpan() : out.back();
         NodeSet excluded;
         NodeSet due;
         NodeSet receivedWrite;
         NodeSet wrote;
         NodeSet responded;
-        for (; op != history.end() && op->invokedAt < span.until; ++op) {
+        for (; op != history.end() && op->invokedAt < span.endTime; ++op) {
             if (isPending(*op, deadline, now)) return out;
             if (isExcluded(*op, deadline)) {
                 excluded.insert(op->node);
@@ -222,21 +226,23 @@ std::vector<AvailabilitySpan> availabilitySpans(const compare::History& history,
             if (op->isWrite) wrote.insert(op->node);
         }
         // A slice in which a partition begins or ends mixes two states, so it only extends the previous span.
-        const auto isInside = [&span](VirtualTime at) { return span.from <= at && at < span.until; };
+        const auto isInside = [&span](VirtualTime at) { return span.startTime <= at && at < span.endTime; };
         const bool isMixed = std::ranges::any_of(
             cuts, [&](const compare::Partition& cut) { return isInside(cut.since) || isInside(cut.until); });
-        if (isMixed && !out.empty() && out.back().until == span.from) {
-            out.back().until = span.until;
+        if (isMixed && !out.empty() && out.back().endTime == span.startTime) {
+            out.back().endTime = span.endTime;
             continue;
         }
-        span.stopped = previous.stopped.unite(excluded).without(due);
-        span.unavailable = previous.unavailable.unite(due).without(responded).without(span.stopped);
-        span.readOnly = receivedWrite.intersect(responded).without(wrote);
-        const bool extendsPrevious = !out.empty() && out.back().until == span.from &&
-                                     out.back().unavailable == span.unavailable &&
-                                     out.back().readOnly == span.readOnly && out.back().stopped == span.stopped;
+        span.stoppedServers = previous.stoppedServers.unite(excluded).without(due);
+        span.unavailableServers =
+            previous.unavailableServers.unite(due).without(responded).without(span.stoppedServers);
+        span.readOnlyServers = receivedWrite.intersect(responded).without(wrote);
+        const bool extendsPrevious = !out.empty() && out.back().endTime == span.startTime &&
+                                     out.back().unavailableServers == span.unavailableServers &&
+                                     out.back().readOnlyServers == span.readOnlyServers &&
+                                     out.back().stoppedServers == span.stoppedServers;
         if (extendsPrevious) {
-            out.back().until = span.until;
+            out.back().endTime = span.endTime;
         } else {
             out.push_back(span);
         }
@@ -268,28 +274,28 @@ SystemState systemStateOf(const compare::System& system, const TraceIndex& index
     const VirtualTime now = index.now();
     SystemState out;
     out.plan = system.plan();
-    out.key = key;
+    out.registerKey = key;
     out.scene = staticSceneOf(index);
-    out.status = statusSentence(index.shown(), index.membership());
+    out.statusText = statusSentence(index.shownState(), index.membership());
     std::vector<NodeSet> sides;
-    for (const SideItem& side : out.scene.sides)
+    for (const PartitionSideItem& side : out.scene.sides)
         sides.push_back(side.nodes);
-    if (sides.empty()) sides.push_back(index.membership().all());
+    if (sides.empty()) sides.push_back(index.membership().allMembers());
     for (const NodeSet& side : sides)
-        out.values.push_back(
+        out.lastReadValues.push_back(
             lastReadResult(side, key, system.history(), deadline, lastPartitionChange(system.partitions(), now), now));
-    // A single register is read too rarely to detect promptly that a side has stopped responding.
+    // One register is read too rarely to show promptly that a side has stopped responding, so use the side's status.
     for (std::size_t i = 0; i < out.scene.sides.size(); ++i)
-        if (out.scene.sides[i].state == SideStatus::NoQuorum) out.values[i] = QStringList();
+        if (out.scene.sides[i].status == SideStatus::NoQuorum) out.lastReadValues[i] = QStringList();
     for (std::size_t i = 0; i < sides.size(); ++i)
-        if (!hasRunningNode(out.scene, sides[i])) out.values[i].reset();
+        if (!hasRunningNode(out.scene, sides[i])) out.lastReadValues[i].reset();
     for (const auto& [id, node] : index.nodes())
-        out.faultActions[id] = faultActionsFor(node, index.shown());
+        out.faultActions[id] = faultActionsFor(node, index.shownState());
     out.availability = availabilitySpans(system.history(), system.partitions(), deadline, system.simulator().now());
-    out.served = compare::metricsByDistance(system);
-    out.lost = compare::lostWrites(system.history(), system.lineage(), system.partitions());
-    std::erase_if(out.lost,
-                  [now](const compare::LostWrite& lost) { return lost.isConcurrentOverwrite() || lost.at > now; });
+    out.distanceMetrics = compare::metricsByDistance(system);
+    out.lostWrites = compare::lostWrites(system.history(), system.lineage(), system.partitions());
+    std::erase_if(out.lostWrites,
+                  [now](const compare::LostWrite& lost) { return lost.isConcurrentOverwrite() || lost.lostAt > now; });
     return out;
 }
 

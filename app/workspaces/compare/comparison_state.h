@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "app/model/history/trace_index.h"
-#include "app/views/faults/fault_panel.h"
+#include "app/views/faults/active_fault_list.h"
 #include "app/views/topology/fault_actions.h"
 #include "app/views/topology/scene.h"
 #include "engine/simulation/compare/anomaly.h"
@@ -21,88 +21,91 @@ inline constexpr std::uint32_t DefaultRegister = 0;  ///< The register shown in 
 
 /// A point in history to display, and the register to show in the topology views.
 struct HistoryCursor {
-    VirtualTime at;
-    std::uint32_t key = DefaultRegister;
+    VirtualTime time;
+    std::uint32_t registerKey = DefaultRegister;
 };
 
 /// An interval during which the set of active faults did not change.
 struct FaultPeriod {
-    VirtualTime from;
-    VirtualTime until = VirtualTime::never();
+    VirtualTime startTime;
+    VirtualTime endTime = VirtualTime::never();
     QString text;
     bool operator==(const FaultPeriod&) const = default;
 };
 
 /// The impact of one partition on one system.
-struct PartitionCost {
-    compare::SuccessRate requests;  ///< Requests that were sent and reached their deadline during the partition.
-    NodeSet stopped;                ///< Crashed or frozen servers, whose requests are excluded from `requests`.
-    bool isConclusive = false;      ///< Every server with counted requests received at least one read and one write.
-    NodeSet noWrite;                ///< Servers that acknowledged none of the counted writes.
-    bool hasDiverged = false;       ///< Servers on two sides acknowledged writes to the same register.
-    std::size_t staleReads = 0;     ///< Stale reads that started and completed during the partition.
-    std::size_t lost = 0;           ///< Acknowledged writes that were overwritten by another side.
-    std::size_t atRisk = 0;         ///< Zero once the partition has healed.
+struct PartitionImpact {
+    compare::SuccessRate successRate;  ///< Requests that were sent and reached their deadline during the partition.
+    NodeSet stoppedServers;            ///< Crashed or frozen servers. Their requests are excluded from `successRate`.
+    /// True if every server included in the count received at least one read and one write.
+    bool isConclusive = false;
+    NodeSet unwritableServers;       ///< Servers that acknowledged none of the writes counted for this partition.
+    bool hasDiverged = false;        ///< Servers on two sides acknowledged writes to the same register.
+    std::size_t staleReadCount = 0;  ///< Stale reads that started and completed during the partition.
+    std::size_t lostWriteCount = 0;  ///< Acknowledged writes that were overwritten by another side.
+    /// Acknowledged writes that would be lost if the partition healed now. Zero after healing.
+    std::size_t atRiskWriteCount = 0;
 };
 
 /// The metrics of one system. The engine's compare module defines each of them.
 struct SystemMetrics {
-    /// Availability of the requests that were sent after the last fault change and had their deadline in the last two
-    /// seconds. Empty until every running server has received a few requests.
-    compare::Availability recent;
-    bool isSinceFaultChange = false;  ///< `recent` starts at the last fault change instead of two seconds ago.
-    compare::Availability overall;
-    compare::Consistency consistency = compare::Consistency::Linearizable;
-    compare::StaleReads staleReads;
-    std::size_t atRisk = 0;  ///< Zero if there is no partition.
-    compare::LostWriteCounts lost;
-    std::vector<PartitionCost>
-        partitionCosts;             ///< One entry per partition so far, in the order of ComparisonState::partitions.
-    std::size_t siblingMerges = 0;  ///< Number of writes that replaced a set of siblings.
-    std::vector<std::string> siblings;  ///< The siblings that the most recent such write replaced.
+    /// Availability over the last two seconds, counting only requests sent after the last fault was injected or
+    /// cleared. Empty until every running server has received a few requests.
+    compare::Availability recentAvailability;
+    /// True if `recentAvailability` covers only the time since a fault was injected or cleared.
+    bool isWindowSinceFaultChange = false;
+    compare::Availability overallAvailability;
+    compare::ConsistencyLevel consistency = compare::ConsistencyLevel::Linearizable;
+    compare::StaleReadStats staleReads;
+    std::size_t atRiskWriteCount = 0;  ///< Zero if there is no partition.
+    compare::LostWriteCounts lostWriteCounts;
+    std::vector<PartitionImpact>
+        partitionImpacts;  ///< One entry per partition so far, in the order of ComparisonState::partitions.
+    std::size_t siblingMergeCount = 0;            ///< Number of writes that replaced a set of siblings.
+    std::vector<std::string> lastMergedSiblings;  ///< The siblings that were replaced by the most recent merging write.
     /// Latencies since a fault was last injected or cleared.
-    compare::Latency writes;
-    compare::Latency reads;
+    compare::LatencySummary writeLatency;
+    compare::LatencySummary readLatency;
     NodeSet slowServers;           ///< Servers whose write latency is more than twice the overall write latency.
     VirtualTime maxMedianLatency;  ///< The highest median write latency among `slowServers`.
-    compare::Latency allWrites;
-    compare::Latency allReads;
+    compare::LatencySummary overallWriteLatency;
+    compare::LatencySummary overallReadLatency;
 };
 /// `deadline` is the workload's request deadline.
 SystemMetrics metricsOf(const compare::System& system, VirtualTime deadline);
 
 /// An interval during which the set of available servers did not change.
 struct AvailabilitySpan {
-    VirtualTime from;
-    VirtualTime until;
-    NodeSet unavailable;  ///< Running servers that served no request in time.
-    NodeSet readOnly;     ///< Servers that served reads but no writes.
-    NodeSet stopped;      ///< Crashed or frozen servers.
+    VirtualTime startTime;
+    VirtualTime endTime;
+    NodeSet unavailableServers;  ///< Running servers that served no request in time.
+    NodeSet readOnlyServers;     ///< Servers that served reads but no writes.
+    NodeSet stoppedServers;      ///< Crashed or frozen servers.
     bool operator==(const AvailabilitySpan&) const = default;
 };
-/// Returns the spans up to `now` in chronological order. They end before the first request that has not reached its
-/// deadline. A response that was delayed until a partition healed counts as a failure.
+/// Returns the spans up to `now` in chronological order. The last span ends before the first request whose outcome is
+/// still pending. A response that was delayed until a partition healed counts as a failure.
 std::vector<AvailabilitySpan> availabilitySpans(const compare::History& history,
                                                 const std::vector<compare::Partition>& cuts, VirtualTime deadline,
                                                 VirtualTime now);
 
 struct SystemState {
     compare::SystemPlan plan;
-    Scene scene;                          ///< Nodes, links and partition sides, without messages or clients.
-    QString status;                       ///< A sentence that describes which nodes accept writes.
-    std::uint32_t key = DefaultRegister;  ///< The register shown in the topology view.
-    /// The result of the last read of that register on each partition side, or in the whole ensemble. Each entry holds
-    /// the value or its siblings, or is empty if there was no response. It is nullopt if there has been no read yet or
-    /// no node is running.
-    std::vector<std::optional<QStringList>> values;
+    Scene scene;                                  ///< Nodes, links and partition sides, without messages or clients.
+    QString statusText;                           ///< A sentence that describes which nodes accept writes.
+    std::uint32_t registerKey = DefaultRegister;  ///< The register shown in the topology view.
+    /// The result of the last read of the displayed register, with one entry per partition side (or a single entry if
+    /// there is no partition). An entry holds the value or its siblings, and is empty if there was no response. An
+    /// entry is nullopt if there has been no read yet or no node is running.
+    std::vector<std::optional<QStringList>> lastReadValues;
     std::map<NodeId, std::vector<FaultAction>> faultActions;  ///< The fault actions available for each node.
     SystemMetrics metrics;
     std::vector<AvailabilitySpan> availability;  ///< Covers the whole run, even when viewing history.
     /// The operations that rule out a stronger consistency model than the reported one. May be empty.
     compare::History counterexample;
-    std::vector<compare::DistanceMetrics> served;  ///< Results by node and distance over the whole run.
+    std::vector<compare::DistanceMetrics> distanceMetrics;  ///< Results by node and distance over the whole run.
     /// Writes lost up to the displayed time. The size equals LostWriteCounts::countExcludingConcurrent().
-    std::vector<compare::LostWrite> lost;
+    std::vector<compare::LostWrite> lostWrites;
 };
 
 struct ComparisonState {

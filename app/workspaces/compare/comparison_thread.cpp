@@ -16,12 +16,12 @@ using std::chrono::milliseconds;
 constexpr milliseconds Tick{20};
 constexpr milliseconds MaxTick{100};  ///< On a slow machine, virtual time slows down instead of jumping.
 constexpr milliseconds StateInterval{250};
-/// After building a state, the thread simulates for this multiple of the build time. Building gets slower as the
-/// history to check grows.
+/// After building a state, the thread simulates for this many times the build duration. This limits the overhead as the
+/// history grows and builds get slower.
 constexpr int RunToBuildRatio = 4;
 
 std::unique_ptr<IndexedRun> startRun(compare::Plan plan, const ComparisonState* previous,
-                                     IndexedRun::ShouldStop stopCondition) {
+                                     IndexedRun::StopPredicate stopCondition) {
     if (previous) plan.script = previous->plan.script;
     auto out = std::make_unique<IndexedRun>(plan, std::move(stopCondition));
     if (previous) out->fastForward(previous->liveTime);
@@ -51,15 +51,15 @@ void ComparisonThread::post(F&& change) {
 }
 
 void ComparisonThread::restart() {
-    begin(*m_plan, nullptr);
+    startPlan(*m_plan, nullptr);
 }
 
-void ComparisonThread::begin(compare::Plan plan, const ComparisonStatePtr& previous) {
+void ComparisonThread::startPlan(compare::Plan plan, const ComparisonStatePtr& previous) {
     m_plan = std::make_shared<const compare::Plan>(std::move(plan));
     post([this, &previous](Requests& requests) {
         requests.shouldRestart = true;
         requests.plan = m_plan;
-        requests.previous = previous;
+        requests.previousState = previous;
         requests.commands.clear();
         requests.cursor.reset();
         m_latestState.reset();
@@ -121,7 +121,7 @@ ComparisonThread::Requests ComparisonThread::takeRequests() {
     }
     Requests out = m_requests;
     m_requests.shouldRestart = false;
-    m_requests.previous.reset();
+    m_requests.previousState.reset();
     m_requests.needsState = false;
     m_requests.commands.clear();
     return out;
@@ -140,7 +140,7 @@ void ComparisonThread::runLoop() {
         if (requests.shouldStop) return;
         const std::lock_guard working(m_runMutex);
         const Clock::time_point now = Clock::now();
-        if (requests.shouldRestart) m_run = startRun(*requests.plan, requests.previous.get(), isObsolete);
+        if (requests.shouldRestart) m_run = startRun(*requests.plan, requests.previousState.get(), isObsolete);
         if (requests.isRunning && wasRunning && !requests.shouldRestart) {
             const Clock::duration passed = std::min<Clock::duration>(now - last, MaxTick);
             const double wallUs = std::chrono::duration<double, std::micro>(passed).count();

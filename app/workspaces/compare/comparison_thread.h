@@ -27,7 +27,7 @@ public:
     void restart();
     /// Discards the run and starts a different plan. If `previous` is a state of the old run, the new run fast-forwards
     /// to the same time with the same commands. If it is null, the new run pauses where the workload begins.
-    void begin(compare::Plan plan, const ComparisonStatePtr& previous);
+    void startPlan(compare::Plan plan, const ComparisonStatePtr& previous);
     /// Runs or pauses the simulation. Running always shows the live state.
     void setRunning(bool on);
     /// `speed` is in virtual seconds per wall-clock second. The default is 1.
@@ -35,7 +35,8 @@ public:
     /// Sends the commands to all systems, even while paused. Their times are relative to the live time. Previously
     /// scheduled commands that have not run yet are canceled.
     void execute(const std::vector<compare::TimedCommand>& commands);
-    /// Requests the state at a point in history, or the live state if `past` is nullopt, in the current UI language.
+    /// Requests the state at a point in history, or the live state if `cursor` is nullopt. The state's text uses the
+    /// current UI language.
     void requestState(std::optional<HistoryCursor> cursor);
     /// Returns the most recently built state, or null if the systems have not started yet.
     ComparisonStatePtr latestState() const;
@@ -44,7 +45,7 @@ public:
     scenario::Scenario exportScenario(std::size_t system, VirtualTime until = VirtualTime::never()) const;
     /// Returns the live state, even when viewing history. Blocks for up to the time needed to build two states.
     ComparisonStatePtr liveState() const;
-    /// Returns the initial plan. Call this only from the thread that calls begin().
+    /// Returns the initial plan. Call this only from the thread that calls startPlan().
     const compare::Plan& plan() const { return *m_plan; }
 
 private:
@@ -53,7 +54,7 @@ private:
         bool shouldStop = false;
         bool shouldRestart = true;
         std::shared_ptr<const compare::Plan> plan;
-        ComparisonStatePtr previous;  ///< Used with `shouldRestart`. See begin().
+        ComparisonStatePtr previousState;  ///< Used with `shouldRestart`. See startPlan().
         std::vector<compare::TimedCommand> commands;
         bool isRunning = false;
         double speed = 1;

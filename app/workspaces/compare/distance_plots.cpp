@@ -36,27 +36,27 @@ std::array<DistancePlots::Plot, 2> DistancePlots::plotsOf(const std::vector<comp
     std::array<Plot, 2> out{Plot{tr("write latency (ms)"), tr("quorum round trip (ms)"), {}, {}},
                             Plot{tr("max staleness, no partition (ms)"), tr("write latency (ms)"), {}, {}}};
     for (const compare::DistanceMetrics& each : served) {
-        const double write = millis(each.writes.median);
+        const double write = millis(each.writeLatency.median);
         const double age = millis(each.staleReads.maxStaleness);
         const QString text = tr("Node %1: quorum round trip %2 ms, write latency %3 ms, reads up to %4 ms stale")
                                  .arg(each.node.value)
-                                 .arg(millis(each.distance), 0, 'f', 0)
+                                 .arg(millis(each.quorumRoundTrip), 0, 'f', 0)
                                  .arg(write, 0, 'f', 0)
                                  .arg(age, 0, 'f', 0);
-        out[0].points.push_back({each.node, {millis(each.distance), write}, text});
+        out[0].points.push_back({each.node, {millis(each.quorumRoundTrip), write}, text});
         out[1].points.push_back({each.node, {write, age}, text});
     }
     return out;
 }
 
 void DistancePlots::showComparison(const ComparisonState& state, std::size_t system) {
-    m_plots = plotsOf(state.systems[system].served);
+    m_plots = plotsOf(state.systems[system].distanceMetrics);
     m_hasDistanceChanged = state.distances.size() > 1;
     for (const SystemState& each : state.systems) {
-        const std::array<Plot, 2> plots = plotsOf(each.served);
+        const std::array<Plot, 2> plots = plotsOf(each.distanceMetrics);
         for (std::size_t i = 0; i < plots.size(); ++i)
             for (const DataPoint& point : plots[i].points)
-                m_plots[i].range = m_plots[i].range.expandedTo({point.at.x(), point.at.y()});
+                m_plots[i].range = m_plots[i].range.expandedTo({point.position.x(), point.position.y()});
     }
     const auto rounded = [](qreal max) { return GridDivisions * niceCeiling(max / GridDivisions); };
     for (Plot& plot : m_plots)
@@ -92,7 +92,7 @@ void DistancePlots::paintAxes(QPainter& p, const Plot& plot, const QRectF& plotA
         p.setPen(i == 0 ? theme.border : theme.grid);
         p.drawLine(QPointF(plotArea.left(), at.y()), QPointF(plotArea.right(), at.y()));
         p.drawLine(QPointF(at.x(), plotArea.top()), QPointF(at.x(), plotArea.bottom()));
-        p.setPen(theme.muted);
+        p.setPen(theme.mutedText);
         p.drawText(QRectF(plotArea.left() - scaled(LabelsWidth), at.y() - line / 2, scaled(LabelsWidth - 6), line),
                    Qt::AlignRight | Qt::AlignVCenter, QString::number(value.y()));
         p.drawText(QRectF(at.x() - line, plotArea.bottom() + 2, 2 * line, line), Qt::AlignCenter,
@@ -111,24 +111,24 @@ void DistancePlots::paintPoints(QPainter& p, const Plot& plot, const QRectF& plo
     const Theme theme = themeOf(palette());
     const DataPoint* before = nullptr;
     for (const DataPoint& point : plot.points) {
-        const QPointF at = toPixel(point.at, plot, plotArea);
+        const QPointF at = toPixel(point.position, plot, plotArea);
         if (before && before->node == point.node) {
             p.setPen(QPen(theme.link, 1));
-            p.drawLine(toPixel(before->at, plot, plotArea), at);
+            p.drawLine(toPixel(before->position, plot, plotArea), at);
         }
         before = &point;
     }
     p.setPen(QPen(theme.surface, 1));
     p.setBrush(theme.following);
     for (const DataPoint& point : plot.points)
-        p.drawEllipse(toPixel(point.at, plot, plotArea), PointRadius, PointRadius);
+        p.drawEllipse(toPixel(point.position, plot, plotArea), PointRadius, PointRadius);
     p.setFont(uiFont(FontSize::Small));
     p.setPen(theme.text);
     std::vector<QRectF> taken;  // overlapping points share one label
     for (std::size_t i = 0; i < plot.points.size(); ++i) {
         const DataPoint& point = plot.points[i];
         if (i + 1 < plot.points.size() && plot.points[i + 1].node == point.node) continue;
-        const QRectF label = pointLabelRect(toPixel(point.at, plot, plotArea), plotArea);
+        const QRectF label = pointLabelRect(toPixel(point.position, plot, plotArea), plotArea);
         const auto overlaps = [&label](const QRectF& other) { return other.intersects(label); };
         if (std::ranges::any_of(taken, overlaps)) continue;
         taken.push_back(label);
@@ -141,7 +141,7 @@ void DistancePlots::paintEvent(QPaintEvent*) {
     p.setRenderHint(QPainter::Antialiasing);
     if (!m_hasDistanceChanged) {
         p.setFont(uiFont(FontSize::Body));
-        p.setPen(themeOf(palette()).muted);
+        p.setPen(themeOf(palette()).mutedText);
         p.drawText(rect(), Qt::AlignCenter | Qt::TextWordWrap,
                    tr("The distances have not changed yet.\n"
                       "Select one of the last two items in the Partition menu."));
@@ -160,7 +160,7 @@ bool DistancePlots::event(QEvent* event) {
     QString text;
     for (std::size_t i = 0; i < m_plots.size() && m_hasDistanceChanged; ++i)
         for (const DataPoint& point : m_plots[i].points)
-            if ((toPixel(point.at, m_plots[i], plotRect(i)) - help->pos()).manhattanLength() < 3 * PointRadius)
+            if ((toPixel(point.position, m_plots[i], plotRect(i)) - help->pos()).manhattanLength() < 3 * PointRadius)
                 text = point.text;
     QToolTip::showText(help->globalPos(), text, this);
     return true;

@@ -25,7 +25,7 @@ protected:
 private:
     struct DataPoint {
         NodeId node;
-        QPointF at;  ///< In milliseconds.
+        QPointF position;  ///< In milliseconds.
         QString text;
     };
     struct Plot {

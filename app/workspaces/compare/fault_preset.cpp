@@ -22,16 +22,16 @@ std::string selectionOf(const NodeSet& nodes) {
 struct NodeGroups {
     NodeSet leader;
     NodeSet others;
-    NodeSet two;  ///< The first two nodes of `others`.
+    NodeSet firstTwoOthers;  ///< The first two nodes of `others`.
 };
 
 NodeGroups nodeGroupsOf(const ComparisonState& state) {
     NodeGroups out;
-    out.leader.insert(leaderIn(state));
+    out.leader.insert(targetLeaderOf(state));
     for (const NodeItem& node : state.systems.front().scene.nodes)
         if (!out.leader.contains(node.id)) out.others.insert(node.id);
     for (const NodeId node : out.others.nodes())
-        if (out.two.size() < 2) out.two.insert(node);
+        if (out.firstTwoOthers.size() < 2) out.firstTwoOthers.insert(node);
     return out;
 }
 
@@ -40,14 +40,14 @@ std::vector<NodeSet> sidesOf(FaultPreset preset, const NodeGroups& groups) {
     NodeSet withLeader = groups.leader;
     withLeader.insert(groups.others.nodes().back());
     switch (preset) {
-        case FaultPreset::LeaderWithThree:
-            return {groups.two, groups.others.without(groups.two).unite(groups.leader)};
-        case FaultPreset::LeaderWithTwo:
+        case FaultPreset::LeaderInMajority:
+            return {groups.firstTwoOthers, groups.others.without(groups.firstTwoOthers).unite(groups.leader)};
+        case FaultPreset::LeaderInMinority:
             return {withLeader, groups.others.without(withLeader)};
         case FaultPreset::LeaderIsolated:
             return {groups.leader, groups.others};
         case FaultPreset::NoMajority:
-            return {groups.two, groups.others.without(groups.two), groups.leader};
+            return {groups.firstTwoOthers, groups.others.without(groups.firstTwoOthers), groups.leader};
         case FaultPreset::FlappingLink:
         case FaultPreset::TwoDistantNodes:
         case FaultPreset::IncreasingDistance:
@@ -68,7 +68,7 @@ std::vector<compare::TimedCommand> partitionCommands(const std::vector<NodeSet>&
     return out;
 }
 
-/// The link stays down for longer than the leader's timeout for a follower.
+/// The link stays down long enough for the leader to time out the follower.
 std::vector<compare::TimedCommand> flappingCommands(const NodeGroups& groups) {
     constexpr VirtualTime Downtime = VirtualTime::ofMs(3000);
     const std::string link = selectionOf(groups.leader) + "<->" + toString(groups.others.nodes().front());
@@ -97,16 +97,16 @@ std::vector<compare::TimedCommand> increasingDelayCommands() {
 
 }  // namespace
 
-NodeId leaderIn(const ComparisonState& state) {
+NodeId targetLeaderOf(const ComparisonState& state) {
     for (const SystemState& system : state.systems)
         for (const NodeItem& node : system.scene.nodes)
             if (node.alive && node.role == trace::Role::Leading) return node.id;
     return state.systems.front().scene.nodes.back().id;
 }
 
-std::vector<std::pair<FaultPreset, QString>> presetMenu() {
-    return {{FaultPreset::LeaderWithThree, PresetText::tr("3 | 2, leader on the majori&ty side")},
-            {FaultPreset::LeaderWithTwo, PresetText::tr("3 | 2, leader on the m&inority side")},
+std::vector<std::pair<FaultPreset, QString>> presetMenuItems() {
+    return {{FaultPreset::LeaderInMajority, PresetText::tr("3 | 2, leader on the majori&ty side")},
+            {FaultPreset::LeaderInMinority, PresetText::tr("3 | 2, leader on the m&inority side")},
             {FaultPreset::LeaderIsolated, PresetText::tr("4 | 1, leader isol&ated")},
             {FaultPreset::NoMajority, PresetText::tr("2 | 2 | 1, &no majority")},
             {FaultPreset::FlappingLink, PresetText::tr("&Flapping link")},
@@ -114,7 +114,7 @@ std::vector<std::pair<FaultPreset, QString>> presetMenu() {
             {FaultPreset::IncreasingDistance, PresetText::tr("No partition: nodes &move apart")}};
 }
 
-std::vector<compare::TimedCommand> commandsOf(FaultPreset preset, const ComparisonState& state) {
+std::vector<compare::TimedCommand> faultPresetCommands(FaultPreset preset, const ComparisonState& state) {
     const NodeGroups groups = nodeGroupsOf(state);
     const std::vector<NodeSet> sides = sidesOf(preset, groups);
     const compare::Partition* cut = state.activePartition();
@@ -123,8 +123,8 @@ std::vector<compare::TimedCommand> commandsOf(FaultPreset preset, const Comparis
     if (preset == FaultPreset::FlappingLink) out = flappingCommands(groups);
     if (preset == FaultPreset::TwoDistantNodes)
         out = {{{},
-                delay(selectionOf(groups.two) + "<->" + selectionOf(groups.others.without(groups.two)) + "," +
-                          selectionOf(groups.leader),
+                delay(selectionOf(groups.firstTwoOthers) + "<->" +
+                          selectionOf(groups.others.without(groups.firstTwoOthers)) + "," + selectionOf(groups.leader),
                       100)}};
     if (preset == FaultPreset::IncreasingDistance) out = increasingDelayCommands();
     if (!state.faults.isEmpty()) out.insert(out.begin(), {{}, "heal all"});

@@ -10,8 +10,8 @@ namespace qs::app {
 
 enum class FaultPreset {
     // Partitions of the default five servers.
-    LeaderWithThree,
-    LeaderWithTwo,
+    LeaderInMajority,
+    LeaderInMinority,
     LeaderIsolated,
     NoMajority,
     FlappingLink,  ///< The link between the leader and another node fails and recovers three times.
@@ -20,11 +20,11 @@ enum class FaultPreset {
 };
 
 /// Returns the leader of the first system that has one, or the highest-numbered server if no system has a leader.
-NodeId leaderIn(const ComparisonState& state);
+NodeId targetLeaderOf(const ComparisonState& state);
 /// Returns each preset with the text of its menu item, in menu order.
-std::vector<std::pair<FaultPreset, QString>> presetMenu();
+std::vector<std::pair<FaultPreset, QString>> presetMenuItems();
 /// Returns the commands that clear the current faults and inject the preset, with times relative to now. Returns no
 /// commands if that partition is already active.
-std::vector<compare::TimedCommand> commandsOf(FaultPreset preset, const ComparisonState& state);
+std::vector<compare::TimedCommand> faultPresetCommands(FaultPreset preset, const ComparisonState& state);
 
 }  // namespace qs::app

@@ -8,34 +8,35 @@ namespace qs::app {
 
 namespace {
 
-/// Returns true if a later counterexample would not be more informative. One with a stale read is preferred because it
-/// identifies the incorrect response.
+/// Returns true if a later counterexample would not be more informative. A counterexample with a stale read is
+/// preferred because it identifies the incorrect response.
 bool isFinal(const compare::History& counterexample, const SystemMetrics& metrics) {
     if (counterexample.empty()) return false;
-    return metrics.consistency == compare::Consistency::None || metrics.staleReads.count == 0 ||
+    return metrics.consistency == compare::ConsistencyLevel::None || metrics.staleReads.count == 0 ||
            compare::countStaleReads(counterexample).count > 0;
 }
 
-/// `before` is the previous counterexample. A violation is permanent, so the search is skipped if `isSame` is true.
-compare::History findCounterexample(const compare::System& system, compare::Consistency now,
+/// `before` is the previous counterexample. If `isSame` is true, it is reused without a search, because a violation is
+/// permanent.
+compare::History findCounterexample(const compare::System& system, compare::ConsistencyLevel now,
                                     const compare::History& before, bool isSame) {
-    if (now == compare::Consistency::Linearizable) return {};
+    if (now == compare::ConsistencyLevel::Linearizable) return {};
     if (isSame) return before;
-    return now == compare::Consistency::None ? compare::findMonotonicityAnomaly(system.history(), system.lineage())
-                                             : compare::findLinearizabilityAnomaly(system.history());
+    return now == compare::ConsistencyLevel::None ? compare::findMonotonicityAnomaly(system.history(), system.lineage())
+                                                  : compare::findLinearizabilityAnomaly(system.history());
 }
 
 }  // namespace
 
-IndexedRun::IndexedRun(const compare::Plan& plan, ShouldStop shouldStop)
+IndexedRun::IndexedRun(const compare::Plan& plan, StopPredicate shouldStop)
     : m_comparison(plan), m_shouldStop(std::move(shouldStop)) {
     for (const compare::System& system : m_comparison.systems())
-        m_indices.emplace_back(system.simulator().setting());
-    runUntil(plan.load.from);
+        m_indices.emplace_back(system.simulator().ensembleSettings());
+    runUntil(plan.workload.startTime);
 }
 
 void IndexedRun::runUntil(VirtualTime until) {
-    const VirtualTime end = std::min(until, m_comparison.plan().end);
+    const VirtualTime end = std::min(until, m_comparison.plan().endTime);
     while (!m_isStopped) {
         m_comparison.runSlice(end);
         collectTraces();
@@ -61,7 +62,7 @@ void IndexedRun::execute(const std::vector<compare::TimedCommand>& timedCommands
 void IndexedRun::fastForward(VirtualTime until) {
     constexpr VirtualTime MinStep = VirtualTime::ofMs(500);
     constexpr std::int64_t MaxSteps = 60;  // each step gets more expensive as the run grows
-    const VirtualTime end = std::min(until, m_comparison.plan().end);
+    const VirtualTime end = std::min(until, m_comparison.plan().endTime);
     const VirtualTime step = std::max(MinStep, VirtualTime{(end - m_comparison.now()).us / MaxSteps});
     while (m_comparison.now() < end) {
         runUntil(std::min(m_comparison.now() + step, end));
@@ -75,16 +76,16 @@ void IndexedRun::recordMetrics() {
     MetricsSample out{m_comparison.now(), {}, {}};
     for (std::size_t i = 0; i < m_indices.size(); ++i) {
         const compare::System& system = m_comparison.systems()[i];
-        out.metrics.push_back(metricsOf(system, m_comparison.plan().load.deadline));
-        const compare::Consistency now = out.metrics.back().consistency;
+        out.metrics.push_back(metricsOf(system, m_comparison.plan().workload.deadline));
+        const compare::ConsistencyLevel now = out.metrics.back().consistency;
         const MetricsSample* before = m_samples.empty() ? nullptr : &m_samples.back();
-        const bool wasNone = before && before->metrics[i].consistency == compare::Consistency::None;
+        const bool wasNone = before && before->metrics[i].consistency == compare::ConsistencyLevel::None;
         const bool isSame = before && isFinal(before->counterexamples[i], out.metrics.back()) &&
-                            wasNone == (now == compare::Consistency::None);
+                            wasNone == (now == compare::ConsistencyLevel::None);
         out.counterexamples.push_back(
             findCounterexample(system, now, before ? before->counterexamples[i] : compare::History(), isSame));
     }
-    if (!m_samples.empty() && m_samples.back().at == out.at) m_samples.pop_back();
+    if (!m_samples.empty() && m_samples.back().time == out.time) m_samples.pop_back();
     m_samples.push_back(std::move(out));
 }
 
@@ -104,14 +105,14 @@ std::vector<FaultPeriod> IndexedRun::faultHistory() {
         ComparisonState partial;
         partial.now = at;
         partial.partitions = system.partitions();
-        partial.distances = system.distances();
+        partial.distances = system.quorumDistanceHistory();
         m_indices.front().seekToTime(at);
         partial.faults = activeFaults(m_indices.front());
         m_indices.front().goLive();
-        const QString text = faultText(partial);
-        if (!m_faultHistory.empty() && m_faultHistory.back().until.isNever()) {
+        const QString text = activeFaultText(partial);
+        if (!m_faultHistory.empty() && m_faultHistory.back().endTime.isNever()) {
             if (m_faultHistory.back().text == text) continue;
-            m_faultHistory.back().until = at;
+            m_faultHistory.back().endTime = at;
         }
         if (!text.isEmpty()) m_faultHistory.push_back({at, VirtualTime::never(), text});
     }
@@ -124,25 +125,25 @@ scenario::Scenario IndexedRun::exportScenario(std::size_t system, VirtualTime un
     return out;
 }
 
-/// A point in history uses the first sample recorded at or after it, so that the metrics include the effect of an
-/// event.
+/// For a point in history, uses the first sample recorded at or after that point, so that the metrics include the
+/// effect of an event at that time.
 ComparisonStatePtr IndexedRun::buildState(std::optional<HistoryCursor> cursor) {
     recordMetrics();
     auto out = std::make_shared<ComparisonState>();
     out->liveTime = m_comparison.now();
-    out->now = cursor ? std::min(cursor->at, out->liveTime) : out->liveTime;
+    out->now = cursor ? std::min(cursor->time, out->liveTime) : out->liveTime;
     out->isFinished = isFinished();
     out->plan = m_comparison.plan();
     out->partitions = m_comparison.systems().front().partitions();
-    out->distances = m_comparison.systems().front().distances();
+    out->distances = m_comparison.systems().front().quorumDistanceHistory();
     out->faultHistory = faultHistory();
-    const MetricsSample& sample = *std::ranges::lower_bound(m_samples, out->now, {}, &MetricsSample::at);
+    const MetricsSample& sample = *std::ranges::lower_bound(m_samples, out->now, {}, &MetricsSample::time);
     for (std::size_t i = 0; i < m_indices.size(); ++i) {
         TraceIndex& index = m_indices[i];
         if (out->isViewingHistory()) index.seekToTime(out->now);
         if (i == 0) out->faults = activeFaults(index);
-        out->systems.push_back(systemStateOf(m_comparison.systems()[i], index, out->plan.load.deadline,
-                                             cursor ? cursor->key : DefaultRegister));
+        out->systems.push_back(systemStateOf(m_comparison.systems()[i], index, out->plan.workload.deadline,
+                                             cursor ? cursor->registerKey : DefaultRegister));
         out->systems.back().metrics = sample.metrics[i];
         out->systems.back().counterexample = sample.counterexamples[i];
         index.goLive();

@@ -14,22 +14,22 @@ namespace qs::app {
 class IndexedRun {
 public:
     /// Called with the total number of trace records after each slice of a long run. Returns true to stop the run.
-    using ShouldStop = std::function<bool(std::uint64_t records)>;
+    using StopPredicate = std::function<bool(std::uint64_t records)>;
 
     /// Runs up to the point where the workload begins.
-    explicit IndexedRun(const compare::Plan& plan, ShouldStop shouldStop = {});
+    explicit IndexedRun(const compare::Plan& plan, StopPredicate shouldStop = {});
 
-    /// Returns true if the ShouldStop callback or a limit has stopped the run. A stopped run no longer advances.
+    /// Returns true if the stop predicate or a limit has stopped the run. A stopped run no longer advances.
     bool isStopped() const { return m_isStopped; }
     std::optional<std::string> exceededLimit() const { return m_comparison.exceededLimit(); }
-    bool isFinished() const { return m_comparison.now() >= m_comparison.plan().end; }
+    bool isFinished() const { return m_comparison.now() >= m_comparison.plan().endTime; }
     void runFor(VirtualTime span) { runUntil(m_comparison.now() + span); }
     /// Runs up to the given time, recording metrics along the way so that the history can be displayed.
     void fastForward(VirtualTime until);
     /// Schedules the commands on all systems and cancels earlier commands that have not run yet. Their times are
     /// relative to the live time.
     void execute(const std::vector<compare::TimedCommand>& timedCommands);
-    /// Returns the state at `past`, or the live state if `past` is nullopt.
+    /// Returns the state at `cursor`, or the live state if `cursor` is nullopt.
     ComparisonStatePtr buildState(std::optional<HistoryCursor> cursor = {});
     /// Returns one system's run as a scenario, up to `until` or the live time.
     scenario::Scenario exportScenario(std::size_t system, VirtualTime until = VirtualTime::never()) const;
@@ -43,13 +43,13 @@ private:
     /// The metrics of all systems at one time. They are cached because they depend on the entire history up to that
     /// time.
     struct MetricsSample {
-        VirtualTime at;
+        VirtualTime time;
         std::vector<SystemMetrics> metrics;
         std::vector<compare::History> counterexamples;
     };
 
     compare::Comparison m_comparison;
-    ShouldStop m_shouldStop;
+    StopPredicate m_shouldStop;
     bool m_isStopped = false;
     std::uint64_t m_records = 0;  ///< The number of trace records in m_indices.
     std::deque<TraceIndex> m_indices;

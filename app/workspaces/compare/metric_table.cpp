@@ -25,20 +25,21 @@ constexpr int BoxGap = 3;
 constexpr int GaugeGap = 10;  ///< Space before and after the value.
 
 int widthOf(const MetricRow::Gauge& gauge) {
-    return scaled(gauge.parts > MaxBoxes ? BarWidth : gauge.parts * (BoxSide + BoxGap) - BoxGap);
+    return scaled(gauge.totalSegments > MaxBoxes ? BarWidth : gauge.totalSegments * (BoxSide + BoxGap) - BoxGap);
 }
 
 void paintGauge(QPainter& p, const MetricRow::Gauge& gauge, QPoint left, const Theme& theme) {
-    if (gauge.parts > MaxBoxes) {
+    if (gauge.totalSegments > MaxBoxes) {
         const QRect bar(left.x(), left.y() - scaled(BarHeight) / 2, scaled(BarWidth), scaled(BarHeight));
         p.fillRect(bar, theme.grid);
-        p.fillRect(QRect(bar.topLeft(), QSize(bar.width() * gauge.filled / gauge.parts, bar.height())), theme.good);
+        p.fillRect(QRect(bar.topLeft(), QSize(bar.width() * gauge.filledSegments / gauge.totalSegments, bar.height())),
+                   theme.good);
         return;
     }
     const int side = scaled(BoxSide);
-    for (int i = 0; i < gauge.parts; ++i) {
+    for (int i = 0; i < gauge.totalSegments; ++i) {
         p.setPen(QPen(theme.following, 1.5));
-        p.setBrush(i < gauge.filled ? QBrush(theme.following) : QBrush(Qt::NoBrush));
+        p.setBrush(i < gauge.filledSegments ? QBrush(theme.following) : QBrush(Qt::NoBrush));
         p.drawRoundedRect(QRectF(left.x() + i * scaled(BoxSide + BoxGap), left.y() - side / 2.0, side, side), 2, 2);
     }
 }
@@ -61,23 +62,23 @@ void MetricTable::setMetrics(std::vector<MetricRow> lines) {
     refreshToolTip(*this);
 }
 
-void MetricTable::setBrief(bool on) {
+void MetricTable::setBriefMode(bool on) {
     m_isBrief = on;
     update();
 }
 
-MetricTable::Columns MetricTable::columns() const {
+MetricTable::ColumnOffsets MetricTable::columns() const {
     const QFontMetrics plain(uiFont(FontSize::Body));
     int names = 0;
     for (const MetricRow& line : m_rows)
         names = std::max(names, plain.horizontalAdvance(line.name));
-    Columns out;
-    out.value = names + scaled(m_isBrief ? GaugeGap : ColumnGap);
-    out.details = m_isBrief ? width() / 2 : out.value + scaled(ValueWidth);
+    ColumnOffsets out;
+    out.valueOffset = names + scaled(m_isBrief ? GaugeGap : ColumnGap);
+    out.detailsOffset = m_isBrief ? width() / 2 : out.valueOffset + scaled(ValueWidth);
     return out;
 }
 
-QRect MetricTable::rowAt(std::size_t row) const {
+QRect MetricTable::rowRect(std::size_t row) const {
     const int perRow = m_isBrief ? 2 : 1;
     const int position = static_cast<int>(row);
     const QSize size(width() / perRow, height() / ((static_cast<int>(m_rows.size()) + perRow - 1) / perRow));
@@ -85,13 +86,14 @@ QRect MetricTable::rowAt(std::size_t row) const {
 }
 
 QStringList MetricTable::elidedTexts() const {
-    const Columns at = columns();
+    const ColumnOffsets at = columns();
     QStringList out;
     for (const MetricRow& line : m_rows) {
         const int gauge = line.gauge && !m_isBrief ? widthOf(*line.gauge) + scaled(GaugeGap) : 0;
         const int value = gauge + QFontMetrics(uiFont(FontSize::Body, true)).horizontalAdvance(line.value);
-        if (at.value + value > at.details - scaled(GaugeGap)) out << line.value;
-        if (!m_isBrief && QFontMetrics(uiFont(FontSize::Table)).horizontalAdvance(line.details) > width() - at.details)
+        if (at.valueOffset + value > at.detailsOffset - scaled(GaugeGap)) out << line.value;
+        if (!m_isBrief &&
+            QFontMetrics(uiFont(FontSize::Table)).horizontalAdvance(line.details) > width() - at.detailsOffset)
             out << line.details;
     }
     return out;
@@ -101,7 +103,7 @@ void MetricTable::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
     const Theme theme = themeOf(palette());
-    const Columns at = columns();
+    const ColumnOffsets at = columns();
     const auto draw = [&p](const QRect& box, const QFont& font, const QColor& color, const QString& text) {
         p.setFont(font);
         p.setPen(color);
@@ -110,16 +112,18 @@ void MetricTable::paintEvent(QPaintEvent*) {
     };
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
         const MetricRow& line = m_rows[i];
-        const QRect row = rowAt(i);
+        const QRect row = rowRect(i);
         p.fillRect(QRect(0, row.top(), width(), 1), theme.border);
-        draw(row.adjusted(0, 0, at.value - row.width(), 0), uiFont(FontSize::Body), theme.muted, line.name);
-        QRect value(row.left() + at.value, row.top(), at.details - at.value - scaled(GaugeGap), row.height());
+        draw(row.adjusted(0, 0, at.valueOffset - row.width(), 0), uiFont(FontSize::Body), theme.mutedText, line.name);
+        QRect value(row.left() + at.valueOffset, row.top(), at.detailsOffset - at.valueOffset - scaled(GaugeGap),
+                    row.height());
         if (line.gauge && !m_isBrief) {
             paintGauge(p, *line.gauge, {value.left(), row.center().y()}, theme);
             value.setLeft(value.left() + widthOf(*line.gauge) + scaled(GaugeGap));
         }
-        draw(value, uiFont(FontSize::Body, true), line.isBad ? theme.bad : theme.text, line.value);
-        if (!m_isBrief) draw(row.adjusted(at.details, 0, 0, 0), uiFont(FontSize::Table), theme.muted, line.details);
+        draw(value, uiFont(FontSize::Body, true), line.isError ? theme.bad : theme.text, line.value);
+        if (!m_isBrief)
+            draw(row.adjusted(at.detailsOffset, 0, 0, 0), uiFont(FontSize::Table), theme.mutedText, line.details);
     }
 }
 
@@ -127,7 +131,7 @@ bool MetricTable::event(QEvent* event) {
     if (event->type() != QEvent::ToolTip || m_rows.empty()) return QWidget::event(event);
     const auto* help = static_cast<QHelpEvent*>(event);
     for (std::size_t i = 0; i < m_rows.size(); ++i)
-        if (rowAt(i).contains(help->pos())) QToolTip::showText(help->globalPos(), m_rows[i].tip, this);
+        if (rowRect(i).contains(help->pos())) QToolTip::showText(help->globalPos(), m_rows[i].toolTip, this);
     return true;
 }
 

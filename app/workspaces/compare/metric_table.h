@@ -9,18 +9,18 @@
 namespace qs::app {
 
 struct MetricRow {
-    /// A gauge with `filled` out of `parts` segments filled.
+    /// A gauge that consists of equal segments, some of which are filled.
     struct Gauge {
-        int filled = 0;
-        int parts = 0;  ///< Up to five segments are drawn as boxes, and more as a bar.
+        int filledSegments = 0;
+        int totalSegments = 0;  ///< Up to five segments are drawn as boxes, and more as a bar.
         bool operator==(const Gauge&) const = default;
     };
     QString name;
     QString value;
     QString details;
-    QString tip;
+    QString toolTip;
     std::optional<Gauge> gauge = {};
-    bool isBad = false;  ///< Draws the value in the error color.
+    bool isError = false;  ///< Draws the value in the error color.
     bool operator==(const MetricRow&) const = default;
 };
 
@@ -34,7 +34,7 @@ public:
 
     void setMetrics(std::vector<MetricRow> lines);
     /// Brief mode shows two metrics per row, without gauges or details.
-    void setBrief(bool on);
+    void setBriefMode(bool on);
     const std::vector<MetricRow>& rows() const { return m_rows; }
     /// Returns the strings that do not fit and are elided.
     QStringList elidedTexts() const;
@@ -45,12 +45,12 @@ protected:
 
 private:
     /// Column offsets from the left edge of a metric, in pixels.
-    struct Columns {
-        int value = 0;
-        int details = 0;
+    struct ColumnOffsets {
+        int valueOffset = 0;
+        int detailsOffset = 0;
     };
-    Columns columns() const;
-    QRect rowAt(std::size_t row) const;
+    ColumnOffsets columns() const;
+    QRect rowRect(std::size_t row) const;
 
     std::vector<MetricRow> m_rows;
     bool m_isBrief = false;

@@ -17,7 +17,7 @@ constexpr qreal TitledWidth = 172;  ///< Width that a side needs for its icon an
 constexpr qreal EdgeGap = 8;
 constexpr std::size_t MaxSidesPerRow = 3;
 
-using Centres = std::map<NodeId, QPointF>;
+using NodeCenters = std::map<NodeId, QPointF>;
 
 /// Arranges the sides in a row. With two sides, the larger side is wider. Three sides share the width equally so that
 /// their titles fit.
@@ -37,10 +37,10 @@ std::vector<SideRegion> rowOf(const std::vector<NodeSet>& sides, const QRectF& a
 
 /// Returns the nodes' arrangement in the main topology view, stretched to fill `bounds`, with space for the leader's
 /// crown.
-Centres stretchedCenters(const NodeSet& nodes, const QRectF& bounds, qreal radius) {
+NodeCenters stretchedCenters(const NodeSet& nodes, const QRectF& bounds, qreal radius) {
     Membership subset;
     subset.voters = nodes;
-    Centres out = layoutOf(subset, {}, QSizeF(600, 600)).centers;
+    NodeCenters out = computeLayout(subset, {}, QSizeF(600, 600)).nodeCenters;
     QPolygonF figure;
     for (const auto& [node, center] : out)
         figure << center;
@@ -58,7 +58,7 @@ Centres stretchedCenters(const NodeSet& nodes, const QRectF& bounds, qreal radiu
 }
 
 /// Returns true if the nodes are far enough apart and no link passes through a third node.
-bool hasNoOverlaps(const Centres& centres, qreal radius) {
+bool hasNoOverlaps(const NodeCenters& centres, qreal radius) {
     for (const auto& [a, from] : centres) {
         for (const auto& [b, to] : centres) {
             if (a >= b) continue;
@@ -74,7 +74,7 @@ bool hasNoOverlaps(const Centres& centres, qreal radius) {
 
 Layout paneLayoutOf(const Membership& membership, const std::vector<NodeSet>& sides, const QRectF& area, qreal below,
                     qreal scale) {
-    Layout out = layoutOf(membership, sides, area.size(), scale);
+    Layout out = computeLayout(membership, sides, area.size(), scale);
     if (sides.size() > MaxSidesPerRow) return out;
     if (!sides.empty()) out.sides = rowOf(sides, area.adjusted(2, 2, -2, -EdgeGap), PartitionGap * scale);
     for (const SideRegion& box : out.sides)
@@ -83,10 +83,10 @@ Layout paneLayoutOf(const Membership& membership, const std::vector<NodeSet>& si
         bool fits = true;
         for (const SideRegion& box : out.sides) {
             const QRectF bounds = box.box.isNull() ? area : box.box.adjusted(0, SideTitleHeight * out.scale, 0, 0);
-            const Centres centres = stretchedCenters(box.nodes, bounds.adjusted(0, 0, 0, -below), out.nodeRadius);
+            const NodeCenters centres = stretchedCenters(box.nodes, bounds.adjusted(0, 0, 0, -below), out.nodeRadius);
             fits = fits && hasNoOverlaps(centres, out.nodeRadius);
             for (const auto& [node, center] : centres)
-                out.centers[node] = center;
+                out.nodeCenters[node] = center;
         }
         if (fits || out.nodeRadius <= MinNodeRadius) return out;
     }

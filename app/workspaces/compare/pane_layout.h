@@ -1,5 +1,5 @@
 // Node layout for the topology view of a pane. Nodes are in the same order as in the main topology view. They have no
-// labels, so they are as large as the space between a side's title and its value allows.
+// labels, so they are drawn as large as possible between a side's title and its value.
 #pragma once
 
 #include "app/views/topology/layout.h"

@@ -18,7 +18,7 @@ compare::Plan builtInPlan() {
 
 }  // namespace
 
-ComparisonSession& SharedComparison::run() {
+ComparisonSession& SharedComparison::session() {
     if (!m_run) m_run = std::make_unique<ComparisonSession>(builtInPlan());
     return *m_run;
 }

@@ -13,13 +13,13 @@ struct ComparisonSession {
     ComparisonThread thread;
     bool hasStarted = false;  ///< The user has clicked Start.
     bool isPaused = false;
-    bool resumeWhenLive = false;  ///< Paused only while viewing history.
+    bool resumeOnGoLive = false;  ///< True if the run was paused only to view history, so Go to live resumes it.
 };
 
 class SharedComparison {
 public:
     /// Starts the systems on the first call.
-    ComparisonSession& run();
+    ComparisonSession& session();
 
 private:
     std::unique_ptr<ComparisonSession> m_run;

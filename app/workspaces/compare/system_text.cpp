@@ -26,11 +26,11 @@ SystemTexts SystemTexts::forZab(const compare::SystemPlan& system) {
            "quorum accepts no writes. This makes writes consistent (the C in CAP). ZAB is CP only for writes: reads do "
            "not go through a quorum, so ZAB as a whole is not linearizable.") +
         u' ';
-    if (system.syncsReads)
+    if (system.syncsBeforeReads)
         return {tr("ZAB with sync"), tr("ZAB with sync", "within a sentence"), tr("sync, then read (CP for writes)"),
-                zab + tr("In this variant, each client calls sync before it reads. Its node first catches up with the "
-                         "leader, so reads are slower and a side without a leader serves none. A stale read is "
-                         "possible only through a leader that has not yet detected that it is isolated.")};
+                zab + tr("In this variant, each client calls sync before it reads. The client's node first catches up "
+                         "with the leader, so reads are slower and a side without a leader cannot serve them. A stale "
+                         "read is possible only if an isolated leader has not yet detected the partition.")};
     if (system.config.readOnly)
         return {
             tr("ZAB, read-only"), tr("ZAB in read-only mode", "within a sentence"), tr("reads on any node"),
@@ -42,23 +42,24 @@ SystemTexts SystemTexts::forZab(const compare::SystemPlan& system) {
 
 SystemTexts SystemTexts::forStore(const StoreRules& rules) {
     if (!rules.isAlwaysAvailable())
-        return {tr("Leaderless r=%1 w=%2").arg(rules.readQuorum).arg(rules.writeQuorum),
-                tr("the leaderless store", "within a sentence"),
-                tr("needs %n node(s)", nullptr, std::max(rules.readQuorum, rules.writeQuorum)),
-                tr("There is no leader. The read quorum is %1 and the write quorum is %2, so a side with fewer nodes "
-                   "cannot serve that kind of request. An unacknowledged write can still take effect.")
-                        .arg(rules.readQuorum)
-                        .arg(rules.writeQuorum) +
-                    u' ' +
-                    (rules.keepsSiblings ? tr("Concurrent writes are kept as siblings.")
-                                         : tr("The write with the latest timestamp wins (last-writer-wins). With clock "
-                                              "skew, an earlier write can win."))};
+        return {
+            tr("Leaderless r=%1 w=%2").arg(rules.readQuorum).arg(rules.writeQuorum),
+            tr("the leaderless store", "within a sentence"),
+            tr("needs %n node(s)", nullptr, std::max(rules.readQuorum, rules.writeQuorum)),
+            tr("There is no leader. The read quorum is %1 and the write quorum is %2. A side with too few nodes for a "
+               "quorum cannot serve the corresponding requests. An unacknowledged write can still take effect.")
+                    .arg(rules.readQuorum)
+                    .arg(rules.writeQuorum) +
+                u' ' +
+                (rules.keepsSiblings ? tr("Concurrent writes are kept as siblings.")
+                                     : tr("The write with the latest timestamp wins (last-writer-wins). With clock "
+                                          "skew, an earlier write can win."))};
     if (rules.keepsSiblings)
         return {tr("AP store, siblings"), tr("the store with siblings", "within a sentence"), tr("keeps siblings (AP)"),
                 tr("Every node serves reads and writes without contacting other nodes. This makes the store available "
-                   "(the A in CAP). Concurrent writes are kept as siblings, so a write is lost only if it is lost from "
-                   "disk. After a partition, a read can return several values. A write replaces the values that its "
-                   "client has read, so each client reads before it writes.")};
+                   "(the A in CAP). Concurrent writes are kept as siblings, so only a disk failure can lose a write. "
+                   "After a partition, a read can return several values. A write replaces the values that its client "
+                   "has read, so each client reads before it writes.")};
     return {
         tr("AP store"), tr("the AP store", "within a sentence"), tr("always available (AP)"),
         tr("Every node serves reads and writes without contacting other nodes. This makes the store available (the A "
@@ -66,7 +67,7 @@ SystemTexts SystemTexts::forStore(const StoreRules& rules) {
 }
 
 SystemTexts textsOf(const compare::SystemPlan& system) {
-    return system.config.protocol == Protocol::Eventual ? SystemTexts::forStore(system.config.eventual.rules)
+    return system.config.protocol == Protocol::Eventual ? SystemTexts::forStore(system.config.eventualSettings.rules)
                                                         : SystemTexts::forZab(system);
 }
 

@@ -20,7 +20,7 @@ constexpr int AddressBarHeight = 44;
 
 }  // namespace
 
-AddressBar::AddressBar(const Context& context, const QString& host, QWidget* parent)
+AddressBar::AddressBar(const ViewContext& context, const QString& host, QWidget* parent)
     : QWidget(parent), m_context(context), m_host(host), m_address(new CodeText(this)), m_count(new Label(this)) {
     auto* text = new Label(tr("Connect your program to"), this);
     text->setForegroundRole(QPalette::PlaceholderText);
@@ -38,12 +38,12 @@ AddressBar::AddressBar(const Context& context, const QString& host, QWidget* par
 
 void AddressBar::refresh() {
     setFixedHeight(scaled(AddressBarHeight));
-    m_endpoints = withEarlierPorts(m_context.live.endpoints(), m_endpoints);
+    m_endpoints = withLastKnownPorts(m_context.live.endpoints(), m_endpoints);
     const QString address = connectString(m_endpoints, m_host);
     if (m_address->toPlainText() != address) m_address->setPlainText(address);
     const int letters = std::max<int>(static_cast<int>(address.size()), 24) + 3;
     m_address->setMaximumWidth(letters * m_address->fontMetrics().horizontalAdvance(u'0'));
-    std::set<SessionId> sessions;  // an isolated session may briefly keep its old connection as well
+    std::set<SessionId> sessions;  // an isolated client may briefly have two connections for one session
     for (const auto& [connection, client] : m_context.run.index.clients())
         if (client.external && client.session) sessions.insert(client.session);
     const auto programs = static_cast<int>(sessions.size());

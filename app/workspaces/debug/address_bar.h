@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "app/model/run/context.h"
+#include "app/model/run/view_context.h"
 
 class QLabel;
 
@@ -15,7 +15,7 @@ class AddressBar : public QWidget {
     Q_OBJECT
 public:
     /// `host` is the ensemble's listen address.
-    AddressBar(const Context& context, const QString& host, QWidget* parent = nullptr);
+    AddressBar(const ViewContext& context, const QString& host, QWidget* parent = nullptr);
 
     void refresh();
 
@@ -23,9 +23,9 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    const Context m_context;
+    const ViewContext m_context;
     const QString m_host;
-    QList<Endpoint> m_endpoints;  ///< The port is 0 if the node has never listened.
+    QList<Endpoint> m_endpoints;  ///< An endpoint's port is 0 if its node has never opened a client port.
     CodeText* m_address;
     QLabel* m_count;
 };

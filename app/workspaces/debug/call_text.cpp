@@ -86,21 +86,21 @@ const tree::Tree& CallFormatter::treeAfter(trace::TxnRef txn) {
     return *m_tree;
 }
 
-std::string CallFormatter::clientOf(const Call& call) const {
-    const auto* fault = trace::as<trace::ClientLinkChanged>(m_run.index.records().at(call.begin));
+std::string CallFormatter::clientNameOf(const Call& call) const {
+    const auto* fault = trace::as<trace::ClientLinkChanged>(m_run.index.records().at(call.beginSeq));
     const RequestTracker& requests = m_run.clients.requests;
-    return fault ? requests.currentName(m_run.index.tables().text(fault->client), call.begin)
+    return fault ? requests.currentName(m_run.index.tables().text(fault->client), call.beginSeq)
                  : requests.nameOf(sessionOf(call));
 }
 
 SessionId CallFormatter::sessionOf(const Call& call) const {
-    if (const SessionId refused = m_run.clients.expiries.rejectedSession(call.begin)) return refused;
+    if (const SessionId refused = m_run.clients.expiries.rejectedSession(call.beginSeq)) return refused;
     return std::visit(
         [](const auto& event) {
             if constexpr (requires { event.session; }) return SessionId{event.session};
             return SessionId{};
         },
-        m_run.index.records().at(call.begin).event);
+        m_run.index.records().at(call.beginSeq).event);
 }
 
 QString CallFormatter::writeResultText(const tree::Txn& txn, const std::string& path) const {
@@ -138,22 +138,22 @@ QString CallFormatter::successText(const Call& call, const trace::ClientCall& cl
 void CallFormatter::formatRequest(const Call& call, const trace::ClientCall& clientCall, CallText& out) {
     const RecordStore& records = m_run.index.records();
     const VirtualTime now = m_run.index.now();
-    const VirtualTime sent = out.at - VirtualTime::ofMs(call.requestDelayMs);
+    const VirtualTime sent = out.time - VirtualTime::ofMs(call.requestDelayMs);
     out.verb = verbOfCall(clientCall.opcode);
-    out.object = toQString(m_run.index.tables().text(clientCall.path));
-    const bool isFinished = call.end != 0 && call.end <= m_run.index.shown().seq();
+    out.target = toQString(m_run.index.tables().text(clientCall.path));
+    const bool isFinished = call.endSeq != 0 && call.endSeq <= m_run.index.shownState().seq();
     const VirtualTime receivedAt =
-        isFinished ? records.at(call.end).at + VirtualTime::ofMs(call.responseDelayMs) : VirtualTime::never();
+        isFinished ? records.at(call.endSeq).at + VirtualTime::ofMs(call.responseDelayMs) : VirtualTime::never();
     if (receivedAt > now) {
         out.result = isFinished ? CallStrings::tr("in flight, delayed") : CallStrings::tr("pending");
         out.latency = elapsedText(now - sent);
         return;
     }
     out.latency = elapsedText(receivedAt - sent);
-    const auto* response = trace::as<trace::ClientReturn>(records.at(call.end));
+    const auto* response = trace::as<trace::ClientReturn>(records.at(call.endSeq));
     if (!response) {
-        out.sign = ResponseStatus::Unknown;
-        out.result = CallStrings::tr("connection loss: unknown");
+        out.status = ResponseStatus::Unknown;
+        out.result = CallStrings::tr("connection lost; outcome unknown");
         return;
     }
     tree::ErrorCode error = response->error;
@@ -163,18 +163,18 @@ void CallFormatter::formatRequest(const Call& call, const trace::ClientCall& cli
         if (multi && multi->failed()) error = errorOf(*multi);
     }
     const bool succeeded = error == tree::ErrorCode::Ok;
-    out.sign = succeeded ? ResponseStatus::Success : ResponseStatus::Failure;
+    out.status = succeeded ? ResponseStatus::Success : ResponseStatus::Failure;
     out.result = succeeded ? successText(call, clientCall, *response) : callErrorText(error);
 }
 
 /// The trace does not record pings, so the time of the session's last heartbeat is unknown.
 void CallFormatter::formatExpiry(const Call& call, const trace::SessionExpired& expired, CallText& out) {
     const RecordStore& records = m_run.index.records();
-    const std::uint64_t cause = records.at(call.begin).cause;
+    const std::uint64_t cause = records.at(call.beginSeq).cause;
     const bool isByCommand = records.contains(cause) && trace::as<trace::CommandIssued>(records.at(cause));
     const tree::SessionInfo* session = treeAfter(call.lastApplied).sessions().find(expired.session);
-    out.object = CallStrings::tr("leader expires the session");
-    out.sign = ResponseStatus::Failure;
+    out.target = CallStrings::tr("leader expires the session");
+    out.status = ResponseStatus::Failure;
     out.result = isByCommand ? CallStrings::tr("forced by a command")
                  : session
                      ? CallStrings::tr("last ping over %1 ago").arg(elapsedText(VirtualTime::ofMs(session->timeoutMs)))
@@ -188,16 +188,16 @@ void CallFormatter::formatDisconnect(const Call& call, const trace::ClientDiscon
     const ConnectionSpan* span = m_run.clients.sessions.connection(disconnected.connection);
     const bool isAttempt = !disconnected.session || (span && !span->session);
     out.verb = isAttempt ? QStringLiteral("connect") : QStringLiteral("disconnect");
-    out.sign = disconnected.session ? ResponseStatus::Outdated : ResponseStatus::Failure;
-    if (!sessionOf(call)) out.client = CallStrings::tr("a program");
+    out.status = disconnected.session ? ResponseStatus::Outdated : ResponseStatus::Failure;
+    if (!sessionOf(call)) out.clientName = CallStrings::tr("a program");
     if (const auto* broken =
-            call.end != 0 ? trace::as<trace::CommandIssued>(m_run.index.records().at(call.end)) : nullptr) {
+            call.endSeq != 0 ? trace::as<trace::CommandIssued>(m_run.index.records().at(call.endSeq)) : nullptr) {
         out.result = broken->source == trace::CommandSource::User ? CallStrings::tr("dropped by you")
                                                                   : CallStrings::tr("dropped by the scenario");
     } else if (!disconnected.session) {
         out.result = why.phrase == Phrase::SessionExpired
-                         ? CallStrings::tr("rejected: session expired")
-                         : CallStrings::tr("rejected, restart the client: %1").arg(translated(why));
+                         ? CallStrings::tr("refused: session expired")
+                         : CallStrings::tr("refused (restart the client): %1").arg(translated(why));
     } else if (isAttempt && (why.phrase == Phrase::SessionReconnected || why.phrase == Phrase::ClientClosed)) {
         out.result = CallStrings::tr("earlier attempt, abandoned");
     } else if (why.phrase == Phrase::ClientClosed) {
@@ -210,9 +210,9 @@ void CallFormatter::formatDisconnect(const Call& call, const trace::ClientDiscon
 void CallFormatter::formatFault(const trace::ClientLinkChanged& fault, CallText& out) const {
     const NodeSet cut{fault.cutFrom};
     const bool isFinished = cut.empty() && fault.delay.us == 0;
-    out.object = isFinished ? CallStrings::tr("network restored") : CallStrings::tr("network fault");
-    out.sign = isFinished ? ResponseStatus::Success : ResponseStatus::Failure;
-    const bool isIsolated = m_run.index.membership().all().without(cut).empty();
+    out.target = isFinished ? CallStrings::tr("network restored") : CallStrings::tr("network fault");
+    out.status = isFinished ? ResponseStatus::Success : ResponseStatus::Failure;
+    const bool isIsolated = m_run.index.membership().allMembers().without(cut).empty();
     out.result = isFinished    ? CallStrings::tr("can reach all servers")
                  : isIsolated  ? CallStrings::tr("isolated from all servers")
                  : cut.empty() ? CallStrings::tr("delayed by %1").arg(elapsedText(fault.delay))
@@ -220,31 +220,31 @@ void CallFormatter::formatFault(const trace::ClientLinkChanged& fault, CallText&
 }
 
 CallText CallFormatter::format(const Call& call) {
-    const trace::Record& record = m_run.index.records().at(call.begin);
+    const trace::Record& record = m_run.index.records().at(call.beginSeq);
     const trace::Tables& tables = m_run.index.tables();
     CallText out;
-    out.at = record.at;
-    out.client = clientListName(sessionOf(call), m_run.clients.requests);
-    out.sign = ResponseStatus::Success;
+    out.time = record.at;
+    out.clientName = clientListName(sessionOf(call), m_run.clients.requests);
+    out.status = ResponseStatus::Success;
     const QString node = record.node ? CallStrings::tr("node %1").arg(record.node.value) : QString();
     if (const auto* clientCall = trace::as<trace::ClientCall>(record)) {
-        out.sign = ResponseStatus::Pending;
+        out.status = ResponseStatus::Pending;
         formatRequest(call, *clientCall, out);
     } else if (const auto* fired = trace::as<trace::WatchFired>(record)) {
         out.verb = QStringLiteral("event");
-        out.object = toQString(tables.text(fired->path));
+        out.target = toQString(tables.text(fired->path));
         out.result = watchEventText(fired->type);
     } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
         out.verb = QStringLiteral("connect");
-        out.object = node;
+        out.target = node;
         out.result = opened->resumed ? CallStrings::tr("session resumed") : CallStrings::tr("new session");
     } else if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
         formatExpiry(call, *expired, out);
     } else if (const auto* disconnected = trace::as<trace::ClientDisconnected>(record)) {
-        out.object = node;
+        out.target = node;
         formatDisconnect(call, *disconnected, out);
     } else if (const auto* fault = trace::as<trace::ClientLinkChanged>(record)) {
-        out.client = clientListName(clientOf(call));
+        out.clientName = clientListName(clientNameOf(call));
         formatFault(*fault, out);
     }
     return out;

@@ -9,25 +9,26 @@
 namespace qs::app {
 
 struct CallText {
-    VirtualTime at;
-    QString client;  ///< As formatted by clientListName().
-    QString verb;    ///< For example "set", "event" or "connect". Empty if the client was not involved.
-    QString object;  ///< A path or a node. If there is no verb, describes what happened.
+    VirtualTime time;
+    QString clientName;  ///< As formatted by clientListName().
+    QString verb;        ///< For example "set", "event" or "connect". Empty if the client was not involved.
+    QString target;      ///< A path or a node. If there is no verb, describes what happened.
     QString result;
-    ResponseStatus sign = ResponseStatus::Pending;
+    ResponseStatus status = ResponseStatus::Pending;
     /// Time from request to response, or until now if still pending. Empty if the entry is not a request.
     QString latency;
 
-    QString request() const { return verb.isEmpty() || object.isEmpty() ? verb + object : verb + u' ' + object; }
+    QString request() const { return verb.isEmpty() || target.isEmpty() ? verb + target : verb + u' ' + target; }
 };
 
-/// Formats calls as of the run's cursor. Caches the last znode tree, because adjacent entries often share it.
+/// Formats calls as they appeared at the run's cursor. Caches the last znode tree, because adjacent entries often share
+/// it.
 class CallFormatter {
 public:
     explicit CallFormatter(const Run& run) : m_run(run) {}
     CallText format(const Call& call);
     /// Returns the name that commands use for the entry's client, or an empty string if it has none.
-    std::string clientOf(const Call& call) const;
+    std::string clientNameOf(const Call& call) const;
 
 private:
     /// Returns the entry's session, or a null ID if it is unknown.

@@ -9,20 +9,20 @@
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/page_button.h"
 #include "app/views/common/client_actions.h"
-#include "app/views/faults/fault_panel.h"
+#include "app/views/faults/active_fault_list.h"
 
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-std::optional<PlacedClient> clientNamed(const std::string& name, const Run& run) {
+std::optional<PlacedClient> findClientByName(const std::string& name, const Run& run) {
     if (name.empty()) return std::nullopt;
-    const std::vector<PlacedClient> clients = clientsAt(run.index.shown(), run.clients.requests);
+    const std::vector<PlacedClient> clients = clientsAt(run.index.shownState(), run.clients.requests);
     const auto found = std::ranges::find(clients, name, &PlacedClient::name);
     return found == clients.end() ? std::nullopt : std::optional(*found);
 }
 
-ClientFaults::ClientFaults(const Context& context, QWidget* parent)
+ClientFaultPanel::ClientFaultPanel(const ViewContext& context, QWidget* parent)
     : QWidget(parent),
       m_context(context),
       m_title(named(new ElidedLabel(this), u"testedClient"_s)),
@@ -46,7 +46,7 @@ ClientFaults::ClientFaults(const Context& context, QWidget* parent)
     updateButtonStyle(false);
 }
 
-void ClientFaults::updateButtonStyle(bool compact) {
+void ClientFaultPanel::updateButtonStyle(bool compact) {
     m_title->setFont(uiFont(FontSize::Body, true));
     m_column->setSpacing(scaled(compact ? 4 : 8));
     for (PageButton* button : m_buttons) {
@@ -56,17 +56,17 @@ void ClientFaults::updateButtonStyle(bool compact) {
     refresh();
 }
 
-void ClientFaults::resizeEvent(QResizeEvent* event) {
+void ClientFaultPanel::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     refresh();
 }
 
-void ClientFaults::trigger(ButtonId id) {
-    if (id == Heal) return healEverything(m_context);
+void ClientFaultPanel::trigger(ButtonId id) {
+    if (id == Heal) return clearAllFaults(m_context);
     if (m_commands[id]) m_context.sink.submit(*m_commands[id]);
 }
 
-void ClientFaults::configureButton(ButtonId id, const ClientMenuItem& action, const QString& disabledReason) {
+void ClientFaultPanel::configureButton(ButtonId id, const ClientMenuItem& action, const QString& disabledReason) {
     PageButton& button = *m_buttons.at(id);
     button.setPlainText(action.text);
     button.setLineIcon(action.icon);
@@ -80,18 +80,18 @@ void ClientFaults::configureButton(ButtonId id, const ClientMenuItem& action, co
     m_commands[id] = disabledReason.isEmpty() ? std::optional(action.command) : std::nullopt;
 }
 
-void ClientFaults::updateClientButtons(const PlacedClient* client) {
-    const ClusterState& now = m_context.run.index.shown();
-    const bool isUnnamed = client && !command::isClientName(client->name);
+void ClientFaultPanel::updateClientButtons(const PlacedClient* client) {
+    const ClusterState& now = m_context.run.index.shownState();
+    const bool isUnnamed = client && !command::isValidClientName(client->name);
     // An isolated client loses its session, but its network can still be restored.
-    const std::string& selected = m_context.run.state.selectedClient();
-    const std::string name = command::isClientName(selected) ? selected : std::string("client");
-    const ConnectionId externalConnection = client && client->external ? client->connection : ConnectionId();
+    const std::string& selected = m_context.run.viewState.selectedClient();
+    const std::string name = command::isValidClientName(selected) ? selected : std::string("client");
+    const ConnectionId externalConnection = client && client->isExternal ? client->connection : ConnectionId();
     const bool hasSelection = !selected.empty();
     const QString noSessionText =
         hasSelection ? tr("This client has no session.") : tr("Select a client in the Sessions list first.");
     const QString noClientReason = client ? QString() : noSessionText;
-    const QString noSessionReason = client && !client->lostAt ? QString() : noSessionText;
+    const QString noSessionReason = client && !client->sessionLostAt ? QString() : noSessionText;
     const QString disconnectedReason =
         client && !client->connection ? tr("This client is not connected.") : noClientReason;
     const QString unnamedReason = isUnnamed ? tr("This client needs a name before commands can refer to it. "
@@ -112,7 +112,7 @@ void ClientFaults::updateClientButtons(const PlacedClient* client) {
             configureButton(Delay, action, disabledReason(action.command, isUnnamed ? unnamedReason : noClientReason));
         if (action.icon == Icon::Partition && !std::holds_alternative<command::CutClient>(action.command)) {
             if (isUnnamed) action.command = resetConnectionCommand(client->name, externalConnection);
-            configureButton(Break, action, disabledReason(action.command, disconnectedReason));
+            configureButton(ResetConnection, action, disabledReason(action.command, disconnectedReason));
         }
     }
     const NodeId node = client ? client->node : now.nodes().begin()->first;
@@ -126,13 +126,13 @@ void ClientFaults::updateClientButtons(const PlacedClient* client) {
                                                           : isolatedReason));
     const ClientMenuItem all = isolateClientAction(name, now);
     const bool heals = std::holds_alternative<command::HealClient>(all.command);
-    configureButton(CutAll, all,
+    configureButton(Isolate, all,
                     disabledReason(all.command, isUnnamed ? unnamedReason
                                                 : heals   ? QString()
                                                           : noClientReason));
 }
 
-void ClientFaults::updateEnsembleButtons() {
+void ClientFaultPanel::updateEnsembleButtons() {
     const TraceIndex& index = m_context.run.index;
     const command::Command crash = command::Kill{{command::NodeSelector::leader()}};
     const NodeId leader = index.leader();
@@ -149,9 +149,9 @@ void ClientFaults::updateEnsembleButtons() {
     configureButton(Heal, {Icon::Heal, tr("Heal all"), command::HealAll{}, tr("%n fault(s)", nullptr, faults)}, why);
 }
 
-void ClientFaults::refresh() {
-    const std::string& name = m_context.run.state.selectedClient();
-    const std::optional<PlacedClient> client = clientNamed(name, m_context.run);
+void ClientFaultPanel::refresh() {
+    const std::string& name = m_context.run.viewState.selectedClient();
+    const std::optional<PlacedClient> client = findClientByName(name, m_context.run);
     m_title->setText(name.empty() ? tr("Test a program") : tr("Test %1").arg(clientListName(name)));
     m_location->setText(!client              ? QString()
                         : client->connection ? tr("on node %1").arg(client->node.value)

@@ -1,11 +1,11 @@
-// Fault buttons for the selected client. Each button describes the fault's effect, and clears the fault while it is
-// active. Two buttons for the ensemble follow below.
+// Fault buttons for the selected client. Each button describes the effect of a fault. While that fault is active, the
+// button clears it instead. Two buttons for ensemble-wide faults appear below.
 #pragma once
 
 #include <QWidget>
 
 #include "app/model/clients/placed_clients.h"
-#include "app/model/run/context.h"
+#include "app/model/run/view_context.h"
 
 class QLabel;
 class QVBoxLayout;
@@ -15,10 +15,10 @@ namespace qs::app {
 class PageButton;
 struct ClientMenuItem;
 
-class ClientFaults : public QWidget {
+class ClientFaultPanel : public QWidget {
     Q_OBJECT
 public:
-    explicit ClientFaults(const Context& context, QWidget* parent = nullptr);
+    explicit ClientFaultPanel(const ViewContext& context, QWidget* parent = nullptr);
 
     void refresh();
     /// Sets the font and height of the buttons. `compact` makes them shorter for small windows.
@@ -28,14 +28,14 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    enum ButtonId { Break, Expire, Delay, Cut, CutAll, Crash, Heal, ButtonCount };
+    enum ButtonId { ResetConnection, Expire, Delay, Cut, Isolate, Crash, Heal, ButtonCount };
 
     void configureButton(ButtonId id, const ClientMenuItem& action, const QString& disabledReason);
     void updateClientButtons(const PlacedClient* client);
     void updateEnsembleButtons();
     void trigger(ButtonId id);
 
-    const Context m_context;
+    const ViewContext m_context;
     QLabel* m_title;
     QLabel* m_location;
     QVBoxLayout* m_column;
@@ -45,6 +45,6 @@ private:
 };
 
 /// Returns the named client and its current connection, or nullopt if no such client has a session.
-std::optional<PlacedClient> clientNamed(const std::string& name, const Run& run);
+std::optional<PlacedClient> findClientByName(const std::string& name, const Run& run);
 
 }  // namespace qs::app

@@ -1,4 +1,4 @@
-// The Debug tab. Runs your own program against the ensemble and injects faults between the two.
+// The Debug tab. Lets users connect their own program to the ensemble and inject faults into its connections.
 #pragma once
 
 #include "app/ui/frame/workspace.h"
@@ -6,7 +6,7 @@
 
 namespace qs::app {
 
-Workspace debugWorkspace(const Context& context, const DebugHooks& hooks);
+Workspace debugWorkspace(const ViewContext& context, const DebugHooks& hooks);
 /// A placeholder for ensembles that use another protocol. It explains why the tab is unavailable and offers a button
 /// that calls `startZab` to start a ZAB ensemble.
 Workspace debugPlaceholderWorkspace(const std::function<void()>& startZab);

@@ -24,7 +24,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int DebugRefreshMs = 100;
-/// After a refresh, the page idles for this multiple of the time that the refresh took.
+/// After a refresh, the page waits this many times the refresh duration before refreshing again.
 constexpr int DebugIdleFactor = 8;
 constexpr int CompactDebugHeight = 620;  ///< Below this height, the buttons and the topology view shrink.
 constexpr int OverviewHeight = 250;
@@ -52,18 +52,18 @@ QWidget* makeSurface(std::initializer_list<BoxItem> items) {
 
 }  // namespace
 
-DebugPage::DebugPage(const Context& context, DebugHooks hooks, QWidget* parent)
+DebugPage::DebugPage(const ViewContext& context, DebugHooks hooks, QWidget* parent)
     : QWidget(parent),
       m_context(context),
       m_hooks(std::move(hooks)),
       m_client(context.sink, context.run.clients.requests),
       m_address(new AddressBar(context, m_hooks.host)),
       m_title(new Label(tr("Sessions"))),
-      m_sessions(new SessionView(context.run.index, context.run.clients, context.run.state, m_client)),
+      m_sessions(new SessionView(context.run.index, context.run.clients, context.run.viewState, m_client)),
       m_lock(new LockStatusBar(context, m_hooks.showLock)),
       m_requests(new RequestView(context)),
       m_overview(new EnsembleOverview(context)),
-      m_faults(new ClientFaults(context)),
+      m_faults(new ClientFaultPanel(context)),
       m_znodeContainer(new QWidget),
       m_columns(new QSplitter(this)),
       m_replica(context.run.index.nodes().begin()->first) {
@@ -90,7 +90,7 @@ DebugPage::DebugPage(const Context& context, DebugHooks hooks, QWidget* parent)
     for (const auto signal :
          {&LiveStatus::connectionsChanged, &LiveStatus::refreshRequested, &LiveStatus::armedTriggerChanged})
         connect(&context.live, signal, this, &DebugPage::refresh);
-    connect(&context.run.state, &ViewState::changed, m_faults, &ClientFaults::refresh);
+    connect(&context.run.viewState, &ViewState::selectionChanged, m_faults, &ClientFaultPanel::refresh);
 }
 
 QWidget* DebugPage::createSessionPane() {
@@ -102,7 +102,7 @@ QWidget* DebugPage::createSessionPane() {
     return makeSurface({m_title, {m_sessions, 1}, m_lock});
 }
 
-void DebugPage::find() {
+void DebugPage::focusSearchField() {
     m_requests->focusSearch();
 }
 
@@ -134,7 +134,7 @@ void DebugPage::applyStyle() {
     m_title->setFixedHeight(scaled(36));
 }
 
-/// The overview gets the space that the buttons leave, and is hidden if that is too small.
+/// The overview gets the space left over by the buttons, and is hidden if that space is too small.
 void DebugPage::layoutFaultColumn() {
     const bool isCompact = height() < scaled(CompactDebugHeight);
     m_faults->updateButtonStyle(isCompact);
@@ -173,10 +173,10 @@ void DebugPage::refresh() {
 
 /// Selects the first program that connects, unless a client is already selected.
 void DebugPage::selectFirstClient() {
-    if (!m_context.run.state.selectedClient().empty()) return;
-    for (const auto& [connection, client] : m_context.run.index.live().clients()) {
+    if (!m_context.run.viewState.selectedClient().empty()) return;
+    for (const auto& [connection, client] : m_context.run.index.liveState().clients()) {
         const std::string& name = m_context.run.clients.requests.externalName(client.session);
-        if (client.external && !name.empty()) return m_context.run.state.selectClient(name);
+        if (client.external && !name.empty()) return m_context.run.viewState.selectClient(name);
     }
 }
 

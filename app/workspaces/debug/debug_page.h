@@ -6,7 +6,7 @@
 #include <QWidget>
 
 #include "app/model/clients/gui_client.h"
-#include "app/model/run/context.h"
+#include "app/model/run/view_context.h"
 #include "app/ui/widgets/searchable.h"
 
 class QLabel;
@@ -15,7 +15,7 @@ class QSplitter;
 namespace qs::app {
 
 class AddressBar;
-class ClientFaults;
+class ClientFaultPanel;
 class EnsembleOverview;
 class LockStatusBar;
 class RequestView;
@@ -25,16 +25,16 @@ class SessionView;
 struct DebugHooks {
     QString host;                                       ///< The ensemble's listen address for external clients.
     std::function<QWidget*()> takeZnodePanel;           ///< Returns the Znodes panel, which the page then reparents.
-    std::function<void(const std::string&)> goToZnode;  ///< Selects a znode in that panel.
+    std::function<void(const std::string&)> goToZnode;  ///< Selects a znode in the Znodes panel.
     std::function<void(const std::string&)> showLock;   ///< Opens the view of the lock at the given path.
 };
 
 class DebugPage : public QWidget, public Searchable {
     Q_OBJECT
 public:
-    DebugPage(const Context& context, DebugHooks hooks, QWidget* parent = nullptr);
+    DebugPage(const ViewContext& context, DebugHooks hooks, QWidget* parent = nullptr);
 
-    void find() override;
+    void focusSearchField() override;
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -50,7 +50,7 @@ private:
     void refresh();
     void selectFirstClient();
 
-    const Context m_context;
+    const ViewContext m_context;
     const DebugHooks m_hooks;
     GuiClient m_client;
     AddressBar* m_address;
@@ -59,7 +59,7 @@ private:
     LockStatusBar* m_lock;
     RequestView* m_requests;
     EnsembleOverview* m_overview;
-    ClientFaults* m_faults;
+    ClientFaultPanel* m_faults;
     QWidget* m_znodeContainer;
     QSplitter* m_columns;
     QTimer m_refreshTimer;

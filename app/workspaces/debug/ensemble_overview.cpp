@@ -21,41 +21,41 @@ namespace {
 constexpr int NameGap = 8;   ///< Space between a node and its client labels.
 constexpr int MaxNames = 2;  ///< Maximum number of labels per node. Additional clients are shown as a count.
 constexpr int MaxNameWidth = 110;
-/// Label space as a fraction of that in the main topology view. The ring would not fit with the full amount.
+/// Label space as a fraction of the label space in the main topology view. The ring of nodes would not fit otherwise.
 constexpr qreal LabelFraction = 0.55;
 
 }  // namespace
 
-EnsembleOverview::EnsembleOverview(const Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
+EnsembleOverview::EnsembleOverview(const ViewContext& context, QWidget* parent) : QWidget(parent), m_context(context) {
     setObjectName(QStringLiteral("ensembleSketch"));
     setAccessibleName(tr("Ensemble"));
-    connect(&context.run.state, &ViewState::changed, this, &EnsembleOverview::refresh);
+    connect(&context.run.viewState, &ViewState::selectionChanged, this, &EnsembleOverview::refresh);
     // Repaints the selection highlight.
-    connect(&context.run.state, &ViewState::changed, this, qOverload<>(&QWidget::update));
+    connect(&context.run.viewState, &ViewState::selectionChanged, this, qOverload<>(&QWidget::update));
     refresh();
 }
 
 void EnsembleOverview::refresh() {
     const TraceIndex& index = m_context.run.index;
-    Scene scene = sceneOf(index, m_context.run.state, {});
+    Scene scene = buildScene(index, m_context.run.viewState, {});
     std::map<NodeId, std::vector<std::string>> clients;
-    for (const PlacedClient& client : clientsAt(index.shown(), m_context.run.clients.requests))
+    for (const PlacedClient& client : clientsAt(index.shownState(), m_context.run.clients.requests))
         if (!client.name.empty() && client.connection) clients[client.node].push_back(client.name);
-    const auto sameSides = [](const SideItem& a, const SideItem& b) { return a.nodes == b.nodes; };
+    const auto sameSides = [](const PartitionSideItem& a, const PartitionSideItem& b) { return a.nodes == b.nodes; };
     const bool isLayoutUnchanged = std::ranges::equal(scene.sides, m_scene.sides, sameSides) && clients == m_clients;
     if (isLayoutUnchanged && scene == m_scene) return;
     m_scene = std::move(scene);
     m_clients = std::move(clients);
-    if (!isLayoutUnchanged || m_layout.centers.empty()) relayout();
+    if (!isLayoutUnchanged || m_layout.nodeCenters.empty()) relayout();
     update();
 }
 
 void EnsembleOverview::relayout() {
     std::vector<NodeSet> sides;
-    for (const SideItem& side : m_scene.sides)
+    for (const PartitionSideItem& side : m_scene.sides)
         sides.push_back(side.nodes);
     const qreal labels = sides.empty() ? LabelFraction : 1;  // partition sides need the space for their titles
-    m_layout = layoutOf(m_context.run.index.membership(), sides, size(), labels * fontScale());
+    m_layout = computeLayout(m_context.run.index.membership(), sides, size(), labels * fontScale());
     m_layout.scale = fontScale();
     m_names.clear();
     for (const auto& [node, clients] : m_clients)
@@ -65,8 +65,8 @@ void EnsembleOverview::relayout() {
 /// Stacks the client labels where the main topology view shows the node's label.
 void EnsembleOverview::layoutClientLabels(NodeId node, const std::vector<std::string>& clients) {
     const QFontMetricsF metrics(uiFont(FontSize::Small, true));
-    const QPointF center = m_layout.centers.at(node);
-    const LabelSide side = m_layout.labels.at(node);
+    const QPointF center = m_layout.nodeCenters.at(node);
+    const LabelSide side = m_layout.labelSides.at(node);
     const qreal offset = m_layout.nodeRadius + scaled(NameGap);
     const qreal line = metrics.height();
     const qreal beside = side == LabelSide::Right  ? width() - center.x() - offset
@@ -94,7 +94,7 @@ void EnsembleOverview::layoutClientLabels(NodeId node, const std::vector<std::st
 const EnsembleOverview::ClientLabel* EnsembleOverview::clientLabelAt(QPointF point) const {
     const auto found =
         std::ranges::find_if(m_names, [point](const ClientLabel& name) { return name.box.contains(point); });
-    return found == m_names.end() || found->client.empty() ? nullptr : &*found;
+    return found == m_names.end() || found->clientName.empty() ? nullptr : &*found;
 }
 
 void EnsembleOverview::paintEvent(QPaintEvent*) {
@@ -102,28 +102,28 @@ void EnsembleOverview::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.fillRect(rect(), theme.surface);
     p.setRenderHint(QPainter::Antialiasing);
-    paintSides(p, m_scene, m_layout, theme);
+    paintPartitionSides(p, m_scene, m_layout, theme);
     paintLinks(p, m_scene, m_layout, theme);
     for (const NodeItem& node : m_scene.nodes)
-        paintDisc(p, node, m_layout, theme, backgroundOf(m_scene, node.id, theme));
+        paintNodeCircle(p, node, m_layout, theme, nodeBackgroundColor(m_scene, node.id, theme));
     for (const ClientLabel& name : m_names) {
-        const bool isSelected = !name.client.empty() && name.client == m_context.run.state.selectedClient();
+        const bool isSelected = !name.clientName.empty() && name.clientName == m_context.run.viewState.selectedClient();
         if (isSelected) {
             p.setPen(Qt::NoPen);
             p.setBrush(theme.clientSoft);
             p.drawRoundedRect(name.box.adjusted(-4, 0, 4, 0), 4, 4);
         }
         p.setFont(uiFont(FontSize::Small, isSelected));
-        p.setPen(name.client.empty() ? theme.muted : theme.request);
+        p.setPen(name.clientName.empty() ? theme.mutedText : theme.request);
         p.drawText(name.box, Qt::AlignCenter | Qt::TextDontClip, name.text);
     }
 }
 
 void EnsembleOverview::mousePressEvent(QMouseEvent* event) {
     if (const ClientLabel* name = clientLabelAt(event->position()))
-        return m_context.run.state.selectClient(name->client);
+        return m_context.run.viewState.selectClient(name->clientName);
     const auto node = nodeAt(m_layout, event->position());
-    m_context.run.state.selectNode(node.value_or(NodeId{}));
+    m_context.run.viewState.selectNode(node.value_or(NodeId{}));
 }
 
 void EnsembleOverview::contextMenuEvent(QContextMenuEvent* event) {
@@ -134,7 +134,7 @@ void EnsembleOverview::contextMenuEvent(QContextMenuEvent* event) {
     menu->setToolTipsVisible(true);
     addMenuTitle(*menu, tr("Node %1").arg(node->value));
     const TraceIndex& index = m_context.run.index;
-    for (const FaultAction& act : faultActionsFor(index.node(*node), index.shown())) {
+    for (const FaultAction& act : faultActionsFor(index.node(*node), index.shownState())) {
         const QString why = m_context.sink.disabledReason(act.command);
         QAction* action =
             menu->addAction(lineIcon(act.icon), act.text, this, [this, act] { m_context.sink.submit(act.command); });

@@ -6,7 +6,7 @@
 #include <map>
 #include <vector>
 
-#include "app/model/run/context.h"
+#include "app/model/run/view_context.h"
 #include "app/views/topology/scene.h"
 
 namespace qs::app {
@@ -14,7 +14,7 @@ namespace qs::app {
 class EnsembleOverview : public QWidget {
     Q_OBJECT
 public:
-    explicit EnsembleOverview(const Context& context, QWidget* parent = nullptr);
+    explicit EnsembleOverview(const ViewContext& context, QWidget* parent = nullptr);
 
     void refresh();
 
@@ -31,7 +31,7 @@ protected:
 private:
     /// The label for one client, or for the number of clients that do not fit.
     struct ClientLabel {
-        std::string client;  ///< The client's name in commands, or empty for the overflow label.
+        std::string clientName;  ///< The client's name in commands, or empty for the overflow label.
         QString text;
         QRectF box;
     };
@@ -40,7 +40,7 @@ private:
     void layoutClientLabels(NodeId node, const std::vector<std::string>& clients);
     const ClientLabel* clientLabelAt(QPointF point) const;
 
-    const Context m_context;
+    const ViewContext m_context;
     Scene m_scene;
     Layout m_layout;
     std::map<NodeId, std::vector<std::string>> m_clients;

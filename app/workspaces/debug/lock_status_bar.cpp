@@ -16,12 +16,12 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-LockStatusBar::LockStatusBar(const Context& context, const std::function<void(const std::string&)>& show,
+LockStatusBar::LockStatusBar(const ViewContext& context, const std::function<void(const std::string&)>& show,
                              QWidget* parent)
     : QWidget(parent), m_context(context), m_label(new WrappedLabel(this)) {
     m_label->setObjectName(u"lockWords"_s);
     m_label->setAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    QToolButton* button = toolButton(u"showLock"_s, tr("Show lock"), {}, this);
+    QToolButton* button = makeToolButton(u"showLock"_s, tr("Show lock"), {}, this);
     connect(button, &QToolButton::clicked, this, [this, show] { show(m_path); });
     hbox(this, {16, 4, 8, 4}, {{m_label, 1}, button});
     hide();
@@ -33,28 +33,27 @@ void LockStatusBar::refresh() {
     const VirtualTime now = run.index.now();
     const std::vector<LockHold>& holds = run.clients.locks.lockHolds();
     const std::vector<LostLock> losses = lostLocks({}, run.index, run.clients);
-    const auto lost = std::ranges::find_if(losses, &LostLock::isLock);
+    const auto lost = std::ranges::find_if(losses, &LostLock::matchesLockNodePattern);
     const bool isLost = lost != losses.end();
     const auto newest = std::find_if(holds.rbegin(), holds.rend(), [&](const LockHold& each) {
-        return each.isLock && each.from <= now && (!isLost || each.path == lost->path);
+        return each.matchesLockNodePattern && each.acquiredAt <= now && (!isLost || each.path == lost->path);
     });
     if (newest != holds.rend()) {
         m_path = newest->path;
-        const QString who = abbreviated(holderOf(*newest, run.clients.requests));
+        const QString who = abbreviated(lockHolderName(*newest, run.clients.requests));
         const QString dataText = lockDataText(newest->data, who);
-        QString message = newest->until <= now ? tr("Lock %1 is not held.").arg(abbreviated(toQString(m_path)))
-                          : dataText.isEmpty() ? tr("%1 holds lock %2.").arg(who, abbreviated(toQString(m_path)))
-                                               : tr("%1 holds lock %2. Its znode contains %3.",
-                                                    "client, lock path, description of the data")
+        QString message = newest->deletedAt <= now ? tr("Lock %1 is not held.").arg(abbreviated(toQString(m_path)))
+                          : dataText.isEmpty()     ? tr("%1 holds lock %2.").arg(who, abbreviated(toQString(m_path)))
+                                                   : tr("%1 holds lock %2. The lock's znode contains %3.",
+                                                        "client, lock path, description of the data")
                                                      .arg(who, abbreviated(toQString(m_path)), dataText);
         if (isLost)
-            message +=
-                u'\n' +
-                tr("%1 lost it earlier. %2", "client name, explanation").arg(lost->clientLabel, describeLoss(*lost));
+            message += u'\n' + tr("%1 lost the lock earlier. %2", "client name, explanation")
+                                   .arg(lost->clientLabel, describeLoss(*lost));
         m_label->setWrappedText(message);
     }
     setVisible(newest != holds.rend());
-    run.state.selectLock(isLost ? m_path : std::string());
+    run.viewState.selectLock(isLost ? m_path : std::string());
     const bool warns = isLost && lost->activeUntil.isNever();
     if (std::exchange(m_showsWarning, warns) != warns) update();
 }

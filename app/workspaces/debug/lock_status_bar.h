@@ -5,7 +5,7 @@
 #include <QWidget>
 #include <functional>
 
-#include "app/model/run/context.h"
+#include "app/model/run/view_context.h"
 
 namespace qs::app {
 
@@ -15,17 +15,17 @@ class LockStatusBar : public QWidget {
     Q_OBJECT
 public:
     /// `show` is called to open the view of the lock at a path.
-    LockStatusBar(const Context& context, const std::function<void(const std::string&)>& show,
+    LockStatusBar(const ViewContext& context, const std::function<void(const std::string&)>& show,
                   QWidget* parent = nullptr);
 
-    /// Updates the text. Also selects a lock that was lost, so that the timeline shows its holders.
+    /// Updates the text. If a client has lost a lock, also selects that lock so that the timeline shows its holders.
     void refresh();
 
 protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    const Context m_context;
+    const ViewContext m_context;
     WrappedLabel* m_label;
     std::string m_path;           ///< The parent of the lock's znodes.
     bool m_showsWarning = false;  ///< A client has lost the lock and may not know yet.

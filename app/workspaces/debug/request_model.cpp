@@ -20,8 +20,8 @@ const Call& RequestModel::callAt(int row) const {
 }
 
 int RequestModel::startedCount() const {
-    const std::uint64_t shown = m_run.index.shown().seq();
-    const auto hadStarted = [&](const Call& call) { return call.begin <= shown; };
+    const std::uint64_t shown = m_run.index.shownState().seq();
+    const auto hadStarted = [&](const Call& call) { return call.beginSeq <= shown; };
     if (m_filter.isEmpty()) {
         if (m_run.index.isLive()) return static_cast<int>(calls().size());
         return static_cast<int>(std::ranges::partition_point(calls(), hadStarted) - calls().begin());
@@ -68,7 +68,7 @@ void RequestModel::setFilter(const QString& text) {
 
 bool RequestModel::matchesFilter(const Call& call) {
     const CallText cells = m_formatter.format(call);
-    return std::ranges::any_of(std::initializer_list<QString>{cells.client, cells.request(), cells.result},
+    return std::ranges::any_of(std::initializer_list<QString>{cells.clientName, cells.request(), cells.result},
                                [this](const QString& text) { return text.contains(m_filter, Qt::CaseInsensitive); });
 }
 
@@ -79,17 +79,17 @@ void RequestModel::continueFiltering() {
         const auto at = static_cast<std::uint32_t>(m_scannedCount++);
         if (matchesFilter(calls()[at])) {
             m_matches.push_back(at);
-        } else if (calls()[at].end == 0) {
+        } else if (calls()[at].endSeq == 0) {
             m_pendingCalls.push_back(at);
         }
     }
     if (m_scannedCount < calls().size()) m_filterTimer.start();
 }
 
-/// Filters again the calls that were pending when the filter first reached them.
+/// Reapplies the filter to calls that have completed since they were first examined.
 void RequestModel::refilterCompleted() {
     const auto completed =
-        std::ranges::stable_partition(m_pendingCalls, [this](std::uint32_t i) { return calls()[i].end == 0; });
+        std::ranges::stable_partition(m_pendingCalls, [this](std::uint32_t i) { return calls()[i].endSeq == 0; });
     const std::vector<std::uint32_t> again(completed.begin(), completed.end());
     m_pendingCalls.erase(completed.begin(), completed.end());
     for (const std::uint32_t at : again)
@@ -109,11 +109,11 @@ void RequestModel::insertMatch(std::uint32_t call) {
     endInsertRows();
 }
 
-int RequestModel::rowOf(quint64 seq) const {
+int RequestModel::rowForSeq(quint64 seq) const {
     int first = 0;
     for (int count = m_rows; count > 0;) {
         const int half = count / 2;
-        const bool isBefore = callAt(first + half).begin < seq;
+        const bool isBefore = callAt(first + half).beginSeq < seq;
         if (isBefore) first += half + 1;
         count = isBefore ? count - half - 1 : half;
     }
@@ -133,18 +133,18 @@ QVariant RequestModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || index.row() >= m_rows) return {};
     const bool isNumber = index.column() == Time || index.column() == Latency;
     if (role == Qt::TextAlignmentRole) return int((isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
-    if (role == SeqRole) return QVariant::fromValue<quint64>(callAt(index.row()).begin);
-    if (role == NameRole) return toQString(m_formatter.clientOf(callAt(index.row())));
+    if (role == SeqRole) return QVariant::fromValue<quint64>(callAt(index.row()).beginSeq);
+    if (role == ClientNameRole) return toQString(m_formatter.clientNameOf(callAt(index.row())));
     const bool isText = role == Qt::DisplayRole || role == Qt::ToolTipRole;
     if (!isText && role != StatusRole && role != VerbRole) return {};
     const CallText& cells = textAt(index.row());
-    if (role == StatusRole) return static_cast<int>(cells.sign);
+    if (role == StatusRole) return static_cast<int>(cells.status);
     if (role == VerbRole) return cells.verb;
     switch (index.column()) {
         case Time:
-            return toQString(toString(cells.at));
+            return toQString(toString(cells.time));
         case Client:
-            return cells.client;
+            return cells.clientName;
         case Request:
             return cells.request();
         case Result:

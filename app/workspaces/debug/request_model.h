@@ -14,20 +14,20 @@ class RequestModel : public QAbstractTableModel {
     Q_OBJECT
 public:
     enum Column { Time, Client, Request, Result, Latency, ColumnCount };
-    /// SeqRole is the sequence number of the record that started the call. NameRole is the client's name in commands,
-    /// or empty if it has none. StatusRole is the result's ResponseStatus as an int. VerbRole is the first word of the
-    /// request.
-    enum Role { SeqRole = Qt::UserRole, NameRole, StatusRole, VerbRole };
+    /// SeqRole is the sequence number of the record that started the call. ClientNameRole is the name that commands use
+    /// for the client, or empty if it has none. StatusRole is the result's ResponseStatus as an int. VerbRole is the
+    /// first word of the request.
+    enum Role { SeqRole = Qt::UserRole, ClientNameRole, StatusRole, VerbRole };
 
     explicit RequestModel(const Run& run, QObject* parent = nullptr);
 
     /// Updates the rows to match the run's cursor.
     void refresh();
-    /// Shows only calls whose client name, request or result contains `text`, ignoring case. The result is matched as
-    /// it is when the filter reaches the call. An empty string clears the filter.
+    /// Shows only calls whose client name, request or result contains `text`, ignoring case. A call is matched against
+    /// the result that it has when the filter examines it. An empty string clears the filter.
     void setFilter(const QString& text);
     /// Returns the row of the first call that started at or after record `seq`, or rowCount() if there is none.
-    int rowOf(quint64 seq) const;
+    int rowForSeq(quint64 seq) const;
 
     int rowCount(const QModelIndex& parent = {}) const override { return parent.isValid() ? 0 : m_rows; }
     int columnCount(const QModelIndex& parent = {}) const override { return parent.isValid() ? 0 : ColumnCount; }
@@ -43,7 +43,8 @@ private:
     void continueFiltering();
     void refilterCompleted();
     void insertMatch(std::uint32_t call);
-    /// Returns the number of calls that had started by the cursor, counting only matches if there is a filter.
+    /// Returns the number of calls that started at or before the cursor. If there is a filter, only matching calls
+    /// count.
     int startedCount() const;
 
     const Run& m_run;

@@ -45,7 +45,7 @@ std::pair<QColor, std::optional<Icon>> styleOf(ResponseStatus sign, const Theme&
         case ResponseStatus::Outdated:
             break;
     }
-    return {theme.muted, std::nullopt};
+    return {theme.mutedText, std::nullopt};
 }
 
 /// Draws the operation in bold before its path, and an icon before the result. The selected client's name is bold.
@@ -92,8 +92,8 @@ public:
             const bool isClient = index.column() == RequestModel::Client;
             const std::string& client = m_state.selectedClient();
             font.setBold(isClient && !client.empty() &&
-                         index.data(RequestModel::NameRole).toString().toStdString() == client);
-            draw(text, isClient || isSelected ? foreground : theme.muted);
+                         index.data(RequestModel::ClientNameRole).toString().toStdString() == client);
+            draw(text, isClient || isSelected ? foreground : theme.mutedText);
         }
         painter->restore();
     }
@@ -105,7 +105,7 @@ private:
 
 }  // namespace
 
-RequestView::RequestView(const Context& context, QWidget* parent)
+RequestView::RequestView(const ViewContext& context, QWidget* parent)
     : QWidget(parent),
       m_context(context),
       m_model(new RequestModel(context.run, this)),
@@ -164,7 +164,7 @@ QWidget* RequestView::createHeader() {
 void RequestView::setUpTable() {
     m_table->setAccessibleName(tr("Requests"));
     m_table->setModel(m_model);
-    m_table->setItemDelegate(new RequestDelegate(m_context.run.state, m_table));
+    m_table->setItemDelegate(new RequestDelegate(m_context.run.viewState, m_table));
     m_table->setFrameShape(QFrame::NoFrame);
     m_table->setShowGrid(false);
     m_table->setTabKeyNavigation(false);
@@ -193,17 +193,17 @@ void RequestView::connectTable() {
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& now) {
         if (!now.isValid() || m_refreshing) return;
         m_autoScroll = false;  // stop scrolling so that the second click of a double-click hits the same row
-        const QString client = now.data(RequestModel::NameRole).toString();
-        if (!client.isEmpty()) m_context.run.state.selectClient(client.toStdString());
+        const QString client = now.data(RequestModel::ClientNameRole).toString();
+        if (!client.isEmpty()) m_context.run.viewState.selectClient(client.toStdString());
     });
     connect(m_table, &QTableView::activated, this, [this](const QModelIndex& row) {
         const quint64 seq = row.data(RequestModel::SeqRole).toULongLong();
-        m_context.run.state.selectRecord(seq);
-        m_context.run.state.setCursor(Cursor{m_context.run.index.records().at(seq).at, seq});
+        m_context.run.viewState.selectRecord(seq);
+        m_context.run.viewState.setCursor(Cursor{m_context.run.index.records().at(seq).at, seq});
     });
-    connect(&m_context.run.state, &ViewState::changed, m_table->viewport(), qOverload<>(&QWidget::update));
-    connect(&m_context.run.state, &ViewState::cursorChanged, this, [this] {
-        if (m_context.run.state.cursor()) return;
+    connect(&m_context.run.viewState, &ViewState::selectionChanged, m_table->viewport(), qOverload<>(&QWidget::update));
+    connect(&m_context.run.viewState, &ViewState::cursorChanged, this, [this] {
+        if (m_context.run.viewState.cursor()) return;
         m_table->setCurrentIndex({});
         m_autoScroll = true;
         m_table->scrollToBottom();

@@ -5,7 +5,7 @@
 
 #include <QWidget>
 
-#include "app/model/run/context.h"
+#include "app/model/run/view_context.h"
 
 class QLabel;
 class QLineEdit;
@@ -18,7 +18,7 @@ class RequestModel;
 class RequestView : public QWidget {
     Q_OBJECT
 public:
-    explicit RequestView(const Context& context, QWidget* parent = nullptr);
+    explicit RequestView(const ViewContext& context, QWidget* parent = nullptr);
 
     void refresh();
     void focusSearch();
@@ -35,7 +35,7 @@ private:
     void search();
     void updatePlaceholder();
 
-    const Context m_context;
+    const ViewContext m_context;
     RequestModel* m_model;
     QLineEdit* m_search;
     QTableView* m_table;

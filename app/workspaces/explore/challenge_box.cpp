@@ -27,18 +27,18 @@ constexpr int DemoMoveMs = 900;  ///< Delay between the moves of a demo.
 constexpr int SolverPollMs = 20;
 constexpr int SlowSearchMs = 200;  ///< A progress message is shown for searches that take longer.
 constexpr std::array AvailableVariants{ProtocolVariant::None, ProtocolVariant::IgnoreAccepted,
-                                       ProtocolVariant::Forgetful, ProtocolVariant::HalfQuorum};
+                                       ProtocolVariant::VolatilePromises, ProtocolVariant::HalfQuorum};
 
 }  // namespace
 
-ChallengeBox::ChallengeBox(const Context& context, const Challenge& challenge, int best, QWidget* parent)
+ChallengeBox::ChallengeBox(const ViewContext& context, const Challenge& challenge, int best, QWidget* parent)
     : QFrame(parent),
       m_context(context),
       m_challenge(challenge),
       m_best(best),
       m_evaluator(context.run.index, challenge.kind),
       m_title(new Label(ChallengeText::title(challenge.kind), this)),
-      m_attempt(new Label(tr("Attempt %1").arg(challenge.attempt), this)),
+      m_attempt(new Label(tr("Attempt %1").arg(challenge.attemptNumber), this)),
       m_goal(new WrappedLabel(this)),
       m_state(named(new WrappedLabel(this), u"challengeState"_s)),
       m_hint(named(new WrappedLabel(this), u"challengeHint"_s)),
@@ -65,7 +65,7 @@ ChallengeBox::ChallengeBox(const Context& context, const Challenge& challenge, i
     });
     connect(&context.live, &LiveStatus::refreshRequested, this, &ChallengeBox::refresh);
     connect(&context.run.index, &TraceIndex::cursorChanged, this, &ChallengeBox::refresh);
-    connect(&context.run.state, &ViewState::changed, this, &ChallengeBox::onSelectionChanged);
+    connect(&context.run.viewState, &ViewState::selectionChanged, this, &ChallengeBox::onSelectionChanged);
     connect(m_undo, &QPushButton::clicked, &context.live, &LiveStatus::undoMoveRequested);
     connect(m_restart, &QPushButton::clicked, this, [this] { requestAttempt({}, false); });
     connect(m_hintButton, &QPushButton::clicked, this, &ChallengeBox::requestHint);
@@ -81,9 +81,9 @@ QComboBox* ChallengeBox::createRulesBox() {
     box->setAccessibleName(tr("Rules"));
     box->setToolTip(tr("The protocol variant that the nodes run. Changing it starts a new attempt."));
     for (const ProtocolVariant rules : AvailableVariants)
-        box->addItem(ChallengeText::rules(rules, m_challenge), QVariant::fromValue(static_cast<int>(rules)));
+        box->addItem(ChallengeText::variantName(rules, m_challenge), QVariant::fromValue(static_cast<int>(rules)));
     box->setCurrentIndex(box->findData(static_cast<int>(m_challenge.variant)));
-    box->setVisible(m_challenge.kind == Challenge::Kind::BreakIt);
+    box->setVisible(m_challenge.kind == Challenge::Kind::BreakSafety);
     connect(box, &QComboBox::activated, this, [this, box] {
         const auto chosen = static_cast<ProtocolVariant>(box->currentData().toInt());
         if (chosen != m_challenge.variant) requestAttempt(chosen, false);
@@ -120,7 +120,7 @@ void ChallengeBox::refresh() {
         clearSolution();
         if (m_demoTimer.isActive()) m_demoTimer.start(DemoMoveMs);  // gives the user time to read the next move
     }
-    if (m_challenge.kind == Challenge::Kind::BreakIt) {
+    if (m_challenge.kind == Challenge::Kind::BreakSafety) {
         refreshBreakIt();
     } else {
         refreshStallIt();
@@ -137,38 +137,40 @@ void ChallengeBox::refresh() {
     show(*m_hint, hintText());
     const bool wasWon = !m_solutionLabel->isHidden();
     show(*m_solutionLabel, solutionText());
-    if (wasWon == m_solutionLabel->isHidden()) emit wonChanged(!wasWon);
-    // Next to a hint, the "in progress" status adds nothing and takes space from the messages.
-    const bool isOpenGame =
-        m_challenge.kind == Challenge::Kind::BreakIt && !m_challenge.showsSolution && verdict() == Verdict::Open;
+    if (wasWon == m_solutionLabel->isHidden()) emit winStateChanged(!wasWon);
+    // Hide the "in progress" status while a hint is shown, to leave more space for the messages.
+    const bool isOpenGame = m_challenge.kind == Challenge::Kind::BreakSafety && !m_challenge.showsSolution &&
+                            verdict() == Verdict::InProgress;
     m_state->setHidden(isOpenGame && !m_hint->isHidden());
 }
 
 bool ChallengeBox::canUndo() const {
-    return m_challenge.replaced || (m_evaluator.moveCount() > 0 && !m_challenge.showsSolution);
+    return m_challenge.previousAttempt || (m_evaluator.moveCount() > 0 && !m_challenge.showsSolution);
 }
 
 void ChallengeBox::refreshBreakIt() {
     const trace::Tables& tables = m_context.run.index.tables();
-    m_hintButton->setEnabled(verdict() == Verdict::Open && !m_challenge.showsSolution);
+    m_hintButton->setEnabled(verdict() == Verdict::InProgress && !m_challenge.showsSolution);
     m_play->setVisible(verdict() == Verdict::Won);
     switch (verdict()) {
-        case Verdict::Open:
+        case Verdict::InProgress:
         case Verdict::Undetermined:
-            return m_state->setWrappedText(m_challenge.showsSolution && !m_context.run.index.isLive()
-                                               ? tr("Viewing history. The demo continues when you go to live.")
-                                           : m_challenge.showsSolution ? tr("Playing the solution. Watch the messages.")
-                                           : !m_challenge.previousDefeat.value.empty()
-                                               ? ChallengeText::previousFailure(m_challenge.previousDefeat, tables)
-                                           : m_evaluator.moveCount() > 0
-                                               ? tr("Attempt in progress.")
-                                               : tr("Propose a value, then deliver messages."));
+            return m_state->setWrappedText(
+                m_challenge.showsSolution && !m_context.run.index.isLive()
+                    ? tr("Viewing history. Return to the live view to continue the demo.")
+                : m_challenge.showsSolution ? tr("Playing the solution. Watch the messages.")
+                : !m_challenge.previousDefeat.value.empty()
+                    ? ChallengeText::previousFailureExplanation(m_challenge.previousDefeat, tables)
+                : m_evaluator.moveCount() > 0 ? tr("Attempt in progress.")
+                                              : tr("Propose a value, then deliver messages."));
         case Verdict::Lost:
-            return m_state->setWrappedText(tr("This attempt can no longer succeed. %1")
-                                               .arg(ChallengeText::failure(m_evaluator.failure(), tables)));
+            return m_state->setWrappedText(
+                tr("This attempt can no longer succeed. %1")
+                    .arg(ChallengeText::failureExplanation(m_evaluator.failureReason(), tables)));
         case Verdict::Invalid:
-            return m_state->setWrappedText(tr(
-                "An acceptor lost votes from its disk. No protocol tolerates that, so this attempt does not count."));
+            return m_state->setWrappedText(
+                tr("An acceptor lost votes stored on its disk. No protocol tolerates this fault, so this attempt does "
+                   "not count."));
         case Verdict::Won:
             m_demoTimer.stop();
             return m_state->setWrappedText(tr("Safety violated: two values were chosen."));
@@ -176,17 +178,17 @@ void ChallengeBox::refreshBreakIt() {
 }
 
 void ChallengeBox::refreshStallIt() {
-    const int messages = m_evaluator.deliveredCount();
+    const int messages = m_evaluator.deliveredMessageCount();
     const bool beatsBest = m_evaluator.verdict() == Verdict::Lost && messages > m_best;
     if (beatsBest && !m_usedHint) {
         m_best = messages;
         emit bestScoreChanged(messages);
     }
-    const QString bestText = beatsBest && m_usedHint ? tr("Attempts with hints set no record.")
+    const QString bestText = beatsBest && m_usedHint ? tr("No new record because you used hints.")
                              : m_best > 0            ? tr("Your best: %1.").arg(m_best)
                                                      : QString();
-    m_hintButton->setEnabled(m_evaluator.verdict() == Verdict::Open);
-    if (m_evaluator.verdict() == Verdict::Invalid && m_evaluator.hasLostMessage())
+    m_hintButton->setEnabled(m_evaluator.verdict() == Verdict::InProgress);
+    if (m_evaluator.verdict() == Verdict::Invalid && m_evaluator.hasDroppedMessage())
         return m_state->setWrappedText(tr("A message was dropped, so this attempt does not count."));
     if (m_evaluator.verdict() == Verdict::Invalid)
         return m_state->setWrappedText(tr("Two nodes were down at the same time, so this attempt does not count."));
@@ -199,8 +201,9 @@ void ChallengeBox::refreshStallIt() {
 void ChallengeBox::requestAttempt(std::optional<ProtocolVariant> rules, bool isDemo) {
     Challenge next = m_challenge;
     next.variant = rules.value_or(m_challenge.variant);
-    next.attempt = isDemo || m_challenge.showsSolution ? m_challenge.attempt : m_challenge.attempt + 1;
-    next.previousDefeat = verdict() == Verdict::Lost ? m_evaluator.failure() : Challenge::Defeat{};
+    next.attemptNumber =
+        isDemo || m_challenge.showsSolution ? m_challenge.attemptNumber : m_challenge.attemptNumber + 1;
+    next.previousDefeat = verdict() == Verdict::Lost ? m_evaluator.failureReason() : Challenge::DefeatReason{};
     next.showsSolution = isDemo;
     emit m_context.live.challengeRequested(next);
 }
@@ -209,7 +212,7 @@ void ChallengeBox::requestAttempt(std::optional<ProtocolVariant> rules, bool isD
 
 ChallengeEvaluator::Verdict ChallengeBox::verdict() const {
     if (m_evaluator.verdict() != Verdict::Undetermined) return m_evaluator.verdict();
-    return m_solution && m_solution->empty() ? Verdict::Lost : Verdict::Open;
+    return m_solution && m_solution->empty() ? Verdict::Lost : Verdict::InProgress;
 }
 
 /// The solution is valid only for the state from which it was computed.
@@ -227,7 +230,7 @@ void ChallengeBox::startSolver() {
     const bool isNeeded =
         isWon || isRequested || m_evaluator.verdict() == Verdict::Undetermined || m_demoTimer.isActive();
     if (!isNeeded || m_solution || m_pollTimer.isActive()) return;
-    m_solver.solve(isWon ? explorer::PaxosCoach(m_context.run.index.setting().paxos) : m_evaluator.coach());
+    m_solver.solve(isWon ? explorer::PaxosCoach(m_context.run.index.settings().paxosRules) : m_evaluator.solverModel());
     m_solverTime.start();
     m_pollTimer.start(SolverPollMs);
 }
@@ -241,27 +244,27 @@ void ChallengeBox::pollSolver() {
 
 /// Selects the message of the next move, or clears the selection if the move is not a delivery.
 void ChallengeBox::selectMove() {
-    if (m_solution && !m_solution->empty()) m_context.run.state.selectRecord(m_solution->front().sent);
+    if (m_solution && !m_solution->empty()) m_context.run.viewState.selectRecord(m_solution->front().sentSeq);
 }
 
 void ChallengeBox::onSelectionChanged() {
-    const quint64 selected = m_context.run.state.selectedRecord();
-    const bool isOther = m_solution && !m_solution->empty() && selected != 0 && selected != m_solution->front().sent;
+    const quint64 selected = m_context.run.viewState.selectedRecord();
+    const bool isOther = m_solution && !m_solution->empty() && selected != 0 && selected != m_solution->front().sentSeq;
     if (!isOther || !std::exchange(m_wantsHint, false)) return;
     refresh();
 }
 
 void ChallengeBox::publishHint() {
     const bool isShown = m_wantsHint && m_solution && !m_solution->empty() && verdict() != Verdict::Won;
-    m_context.live.setHintedStep(isShown ? QString::fromStdString(m_solution->front().command) : QString());
+    m_context.live.setHintedCommand(isShown ? QString::fromStdString(m_solution->front().command) : QString());
 }
 
 void ChallengeBox::requestHint() {
-    // Refresh first so that earlier events dismiss the previous hint, not this one.
+    // Refresh first so that pending events cannot dismiss the new hint.
     emit m_context.live.refreshRequested();
     m_wantsHint = true;
     ++m_hintCount;
-    if (m_challenge.kind == Challenge::Kind::StallIt) {
+    if (m_challenge.kind == Challenge::Kind::PreventProgress) {
         m_usedHint = true;
         if (const auto move = stallingMove()) m_solution = Solver::Solution{*move};
     }
@@ -272,7 +275,7 @@ void ChallengeBox::requestHint() {
 /// Prefers a PREPARE that raises an acceptor's promise, then a reply that lets a proposer start its next ballot, then
 /// an ACCEPT that is late enough to be rejected.
 std::optional<explorer::PaxosMove> ChallengeBox::stallingMove() const {
-    const ClusterState& cluster = m_context.run.index.live();
+    const ClusterState& cluster = m_context.run.index.liveState();
     constexpr int Unsuitable = 3;
     const auto rankOf = [&cluster](const InFlightMessage& flight) {
         const trace::SentBallot* sent = flight.message.ballot();
@@ -309,7 +312,7 @@ std::optional<explorer::PaxosMove> ChallengeBox::stallingMove() const {
 
 /// Returns the text above the buttons, or an empty string if there is none.
 QString ChallengeBox::hintText() const {
-    if (m_challenge.kind == Challenge::Kind::StallIt && m_evaluator.verdict() == Verdict::Lost)
+    if (m_challenge.kind == Challenge::Kind::PreventProgress && m_evaluator.verdict() == Verdict::Lost)
         return tr(
             "Two proposers can preempt each other forever. This is a livelock (dueling proposers): Paxos stays safe, "
             "but never chooses a value. Real systems avoid it with a single leader or randomized backoff.");
@@ -317,13 +320,13 @@ QString ChallengeBox::hintText() const {
     QString progressText = isSlow ? tr("Searching for the shortest solution...") : QString();
     const bool isWanted = m_wantsHint || m_demoTimer.isActive();
     if (!isWanted || m_evaluator.verdict() == Verdict::Won) return progressText;
-    if (m_challenge.kind == Challenge::Kind::StallIt) {
+    if (m_challenge.kind == Challenge::Kind::PreventProgress) {
         const QString next =
-            m_solution ? ChallengeText::move(m_solution->front(), m_context.run.index.tables()) : QString();
+            m_solution ? ChallengeText::describeMove(m_solution->front(), m_context.run.index.tables()) : QString();
         QString now = next.isEmpty() ? QString() : tr("Next: %1.").arg(next);
         if (m_hintCount > 1 && !now.isEmpty()) return now;  // the first hint already explained the strategy
         return tr("Let one proposer collect its promises. Before its ACCEPT arrives, deliver the other proposer's "
-                  "PREPARE, so that the acceptors reject the value. Then swap roles and repeat.") +
+                  "PREPARE, so that the acceptors reject the ACCEPT. Then swap roles and repeat.") +
                (now.isEmpty() ? now : u'\n' + now);
     }
     if (m_challenge.variant == ProtocolVariant::None && m_evaluator.moveCount() == 0)
@@ -331,11 +334,11 @@ QString ChallengeBox::hintText() const {
             "Try this: let A1 and A2 accept tea. Then let P2 propose coffee, and deliver its messages to A2 and A3.");
     if (m_challenge.variant == ProtocolVariant::None)
         return tr(
-            "This is impossible in correct Paxos. Any two quorums share an acceptor, whose promise reports the "
-            "accepted value to the later proposer. Select a different variant above. Each one has a single bug.");
+            "This is impossible in correct Paxos. Any two quorums share an acceptor, which reports the accepted value "
+            "to the later proposer. Select a different variant above. Each variant has a single bug.");
     if (!m_solution) return progressText;
     if (m_solution->empty()) return tr("There is no known solution from here. Start over.");
-    const QString move = ChallengeText::move(m_solution->front(), m_context.run.index.tables());
+    const QString move = ChallengeText::describeMove(m_solution->front(), m_context.run.index.tables());
     if (m_solution->size() == 1) return tr("%1. This is the last move.").arg(move);
     return tr("%1. Then %n more move(s).", nullptr, static_cast<int>(m_solution->size()) - 1).arg(move);
 }
@@ -345,7 +348,7 @@ QString ChallengeBox::hintText() const {
 QString ChallengeBox::solutionText() const {
     if (m_evaluator.verdict() != Verdict::Won || !m_solution) return {};
     return tr("The shortest known solution takes %n move(s):", nullptr, static_cast<int>(m_solution->size())) + u'\n' +
-           ChallengeText::schedule(*m_solution, m_context.run.index.tables()).join(u'\n');
+           ChallengeText::describeMoves(*m_solution, m_context.run.index.tables()).join(u'\n');
 }
 
 /// Plays the next move of the shortest solution, once it is known.

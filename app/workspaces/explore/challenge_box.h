@@ -1,5 +1,5 @@
 // The section of the Messages panel that guides the user through a challenge. It shows the goal, the status of the
-// attempt, why it failed, and hints, and has buttons to undo a move or start over.
+// attempt, the reason for a failure, and hints. Its buttons undo a move or start over.
 #pragma once
 
 #include <QElapsedTimer>
@@ -7,7 +7,7 @@
 #include <QTimer>
 #include <optional>
 
-#include "app/model/run/context.h"
+#include "app/model/run/view_context.h"
 #include "app/workspaces/explore/challenge_evaluator.h"
 #include "app/workspaces/explore/solver.h"
 
@@ -23,19 +23,19 @@ class ChallengeBox : public QFrame {
     Q_OBJECT
 public:
     /// `best` is the highest number of messages delivered before a value was chosen, or 0 if there is no score yet.
-    ChallengeBox(const Context& context, const Challenge& challenge, int best, QWidget* parent = nullptr);
+    ChallengeBox(const ViewContext& context, const Challenge& challenge, int best, QWidget* parent = nullptr);
 
     /// Returns true if there is a move to undo.
     bool canUndo() const;
 
 signals:
-    /// Emitted when the user delivers more messages than ever before without a value being chosen.
+    /// Emitted when the user sets a new record for the number of messages delivered before a value is chosen.
     void bestScoreChanged(int messages);
     /// Emitted when canUndo() may have changed.
     void canUndoChanged(bool possible);
     /// Emitted when the attempt is won or the win is undone. After a win, the shortest solution replaces the message
     /// list.
-    void wonChanged(bool isWon);
+    void winStateChanged(bool isWon);
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -49,8 +49,8 @@ private:
     void refresh();
     void refreshBreakIt();
     void refreshStallIt();
-    /// Returns the verdict so far. An undetermined attempt counts as open until the solver finds that it has no
-    /// solution.
+    /// Returns the verdict so far. An undetermined attempt counts as open until the solver proves that no solution
+    /// exists.
     Verdict verdict() const;
     void clearSolution();
     void startSolver();
@@ -69,7 +69,7 @@ private:
     void requestHint();
     void playNextMove();
 
-    const Context m_context;
+    const ViewContext m_context;
     const Challenge m_challenge;
     int m_best;
     ChallengeEvaluator m_evaluator;
@@ -93,7 +93,7 @@ private:
     std::optional<Solver::Solution> m_solution;
     bool m_wantsHint = false;
     int m_hintCount = 0;      ///< Hints requested in this attempt.
-    bool m_usedHint = false;  ///< StallIt only. An attempt with hints cannot set the best score.
+    bool m_usedHint = false;  ///< PreventProgress only. An attempt with hints cannot set the best score.
 };
 
 }  // namespace qs::app

@@ -10,11 +10,12 @@ namespace qs::app {
 class ChallengeEvaluator final : private Projection {
 public:
     enum class Verdict : std::uint8_t {
-        Open,
-        Won,           ///< BreakIt: two values were chosen.
-        Lost,          ///< BreakIt: a second value can no longer be chosen. StallIt: a value was chosen.
-        Undetermined,  ///< BreakIt with a buggy variant: lost unless the solver finds a solution.
-        Invalid,       ///< The user broke a rule of the challenge.
+        InProgress,
+        Won,   ///< BreakSafety: two values were chosen.
+        Lost,  ///< BreakSafety: a second value can no longer be chosen. PreventProgress: a value was chosen.
+        /// BreakSafety with a buggy variant: the attempt is lost unless the solver finds a solution.
+        Undetermined,
+        Invalid,  ///< The user broke a rule of the challenge.
     };
 
     /// `index` must belong to a Paxos ensemble in which each node has a single role.
@@ -25,20 +26,20 @@ public:
 
     Verdict verdict() const { return m_verdict; }
     /// Returns why the attempt is lost, or appears to be.
-    const Challenge::Defeat& failure() const { return m_failure; }
+    const Challenge::DefeatReason& failureReason() const { return m_failure; }
     /// Returns the number of messages delivered before a value was first chosen.
-    int deliveredCount() const { return m_deliveredCount; }
+    int deliveredMessageCount() const { return m_deliveredCount; }
     /// Returns true if a message between two running nodes was dropped before a value was chosen.
-    bool hasLostMessage() const { return m_hasLostMessage; }
+    bool hasDroppedMessage() const { return m_hasLostMessage; }
     /// Returns the number of commands that the user has issued.
     int moveCount() const { return m_moveCount; }
     /// Returns the model of the run's current state that the solver searches from.
-    const explorer::PaxosCoach& coach() const { return m_coach; }
+    const explorer::PaxosCoach& solverModel() const { return m_coach; }
 
 private:
     void apply(const trace::Record& r) override;
     Verdict evaluate();
-    Challenge::Defeat currentFailure() const;
+    Challenge::DefeatReason currentFailure() const;
 
     const TraceIndex& m_index;
     const Challenge::Kind m_kind;
@@ -50,8 +51,8 @@ private:
     int m_deliveredCount = 0;
     int m_moveCount = 0;
     bool m_isValueChosen = false;
-    Verdict m_verdict = Verdict::Open;
-    Challenge::Defeat m_failure;
+    Verdict m_verdict = Verdict::InProgress;
+    Challenge::DefeatReason m_failure;
 };
 
 }  // namespace qs::app

@@ -6,25 +6,25 @@
 namespace qs::app {
 
 QString ChallengeText::title(Challenge::Kind kind) {
-    return kind == Challenge::Kind::BreakIt ? tr("Break it") : tr("Stall it");
+    return kind == Challenge::Kind::BreakSafety ? tr("Break it") : tr("Stall it");
 }
 
 QString ChallengeText::goal(Challenge::Kind kind) {
-    return kind == Challenge::Kind::BreakIt
+    return kind == Challenge::Kind::BreakSafety
                ? tr("Get two different values chosen. You control the network and can delay, drop or duplicate "
                     "messages.")
                : tr("Prevent a value from being chosen for as long as you can. Every message must eventually be "
                     "delivered, and at most one node may be down at a time.");
 }
 
-QString ChallengeText::rules(ProtocolVariant variant, const Challenge& challenge) {
+QString ChallengeText::variantName(ProtocolVariant variant, const Challenge& challenge) {
     switch (variant) {
         case ProtocolVariant::IgnoreAccepted:
             return tr("Accepted values are ignored");
-        case ProtocolVariant::Forgetful:
+        case ProtocolVariant::VolatilePromises:
             return tr("Promises are lost in a crash");
         case ProtocolVariant::HalfQuorum: {
-            const int acceptors = challenge.acceptorsUnder(variant);
+            const int acceptors = challenge.acceptorCountFor(variant);
             return tr("Quorum is only %1 of %2 acceptors").arg(acceptors / 2).arg(acceptors);
         }
         case ProtocolVariant::None:
@@ -34,36 +34,40 @@ QString ChallengeText::rules(ProtocolVariant variant, const Challenge& challenge
     return tr("Correct Paxos");
 }
 
-QString ChallengeText::failure(const Challenge::Defeat& failure, const trace::Tables& tables) {
-    const QString value = toQString(failure.value);
-    if (failure.adopter)
+QString ChallengeText::failureExplanation(const Challenge::DefeatReason& failureExplanation,
+                                          const trace::Tables& tables) {
+    const QString value = toQString(failureExplanation.value);
+    if (failureExplanation.adoptingProposer)
         return tr("%1 reported %3 to %2, so %2 proposes %3.")
-            .arg(nodePhrase(failure.reporter, tables), nodePhrase(failure.adopter, tables), value);
-    if (failure.holders.empty()) return tr("Only %1 can still be chosen.").arg(value);
-    return tr("Every quorum includes %1, which will report %2.").arg(anyNodePhrase(failure.holders, tables), value);
+            .arg(nodePhrase(failureExplanation.reportingAcceptor, tables),
+                 nodePhrase(failureExplanation.adoptingProposer, tables), value);
+    if (failureExplanation.acceptedByNodes.empty()) return tr("Only %1 can still be chosen.").arg(value);
+    return tr("Every quorum includes %1, which will report %2.")
+        .arg(nodeAlternativesPhrase(failureExplanation.acceptedByNodes, tables), value);
 }
 
-QString ChallengeText::previousFailure(const Challenge::Defeat& failure, const trace::Tables& tables) {
+QString ChallengeText::previousFailureExplanation(const Challenge::DefeatReason& failure, const trace::Tables& tables) {
     const QString value = toQString(failure.value);
-    if (failure.adopter)
+    if (failure.adoptingProposer)
         return tr("Last time, %1 reported %3 to %2, so %2 had to propose %3.")
-            .arg(nodePhrase(failure.reporter, tables), nodePhrase(failure.adopter, tables), value);
+            .arg(nodePhrase(failure.reportingAcceptor, tables), nodePhrase(failure.adoptingProposer, tables), value);
     return tr("Last time, only %1 could still be chosen.").arg(value);
 }
 
-QString ChallengeText::deliver(const explorer::PaxosMove& move, NodeSet acceptors, const trace::Tables& tables) {
-    const QString message = fromLatin1(toString(move.message)) + u' ' + toQString(move.ballot);
-    const bool isReply = move.message == MessageKind::Promise || move.message == MessageKind::Reject;
+QString ChallengeText::describeDelivery(const explorer::PaxosMove& move, NodeSet acceptors,
+                                        const trace::Tables& tables) {
+    const QString message = fromLatin1(toString(move.messageKind)) + u' ' + toQString(move.ballot);
+    const bool isReply = move.messageKind == MessageKind::Promise || move.messageKind == MessageKind::Reject;
     return (isReply ? tr("Deliver %1 from %2") : tr("Deliver %1 to %2")).arg(message, nodesPhrase(acceptors, tables));
 }
 
-QString ChallengeText::move(const explorer::PaxosMove& move, const trace::Tables& tables) {
-    const QString node = nodePhrase(move.node, tables);
-    switch (move.kind) {
+QString ChallengeText::describeMove(const explorer::PaxosMove& describeMove, const trace::Tables& tables) {
+    const QString node = nodePhrase(describeMove.node, tables);
+    switch (describeMove.kind) {
         case explorer::PaxosMove::Kind::Propose:
-            return tr("Have %2 propose %1").arg(toQString(move.value), node);
-        case explorer::PaxosMove::Kind::Repeat:
-            return tr("Fire the timer on %1 so that it resends").arg(node);
+            return tr("Have %2 propose %1").arg(toQString(describeMove.value), node);
+        case explorer::PaxosMove::Kind::Retransmit:
+            return tr("Fire the retransmission timer on %1").arg(node);
         case explorer::PaxosMove::Kind::Crash:
             return tr("Crash and restart %1").arg(node);
         case explorer::PaxosMove::Kind::Start:
@@ -71,23 +75,23 @@ QString ChallengeText::move(const explorer::PaxosMove& move, const trace::Tables
         case explorer::PaxosMove::Kind::Deliver:
             break;
     }
-    return schedule({move}, tables).join(QString());
+    return describeMoves({describeMove}, tables).join(QString());
 }
 
-QStringList ChallengeText::schedule(const std::vector<explorer::PaxosMove>& moves, const trace::Tables& tables) {
+QStringList ChallengeText::describeMoves(const std::vector<explorer::PaxosMove>& moves, const trace::Tables& tables) {
     QStringList out;
     NodeSet acceptors;
     for (std::size_t i = 0; i < moves.size(); ++i) {
         const explorer::PaxosMove& each = moves[i];
         if (each.kind != explorer::PaxosMove::Kind::Deliver) {
-            out << move(each, tables);
+            out << describeMove(each, tables);
             continue;
         }
         acceptors.insert(each.from == each.ballot.proposer() ? each.node : each.from);
         const bool continuesGroup = i + 1 < moves.size() && moves[i + 1].kind == each.kind &&
-                                    moves[i + 1].message == each.message && moves[i + 1].ballot == each.ballot;
+                                    moves[i + 1].messageKind == each.messageKind && moves[i + 1].ballot == each.ballot;
         if (continuesGroup) continue;
-        out << deliver(each, acceptors, tables);
+        out << describeDelivery(each, acceptors, tables);
         acceptors.clear();
     }
     return out;

@@ -16,18 +16,18 @@ public:
     static QString title(Challenge::Kind kind);
     static QString goal(Challenge::Kind kind);
     /// Returns the name of the protocol variant: correct Paxos, or Paxos with one bug.
-    static QString rules(ProtocolVariant variant, const Challenge& challenge);
+    static QString variantName(ProtocolVariant variant, const Challenge& challenge);
     /// Explains why a second value cannot be chosen. The attempt must be lost.
-    static QString failure(const Challenge::Defeat& failure, const trace::Tables& tables);
+    static QString failureExplanation(const Challenge::DefeatReason& failureExplanation, const trace::Tables& tables);
     /// Explains why the previous attempt failed.
-    static QString previousFailure(const Challenge::Defeat& failure, const trace::Tables& tables);
+    static QString previousFailureExplanation(const Challenge::DefeatReason& failure, const trace::Tables& tables);
     /// Formats the move as an instruction to the player, without a final period.
-    static QString move(const explorer::PaxosMove& move, const trace::Tables& tables);
+    static QString describeMove(const explorer::PaxosMove& describeMove, const trace::Tables& tables);
     /// Formats the moves one per line. Consecutive deliveries of the same message type and ballot share a line.
-    static QStringList schedule(const std::vector<explorer::PaxosMove>& moves, const trace::Tables& tables);
+    static QStringList describeMoves(const std::vector<explorer::PaxosMove>& moves, const trace::Tables& tables);
 
 private:
-    static QString deliver(const explorer::PaxosMove& move, NodeSet acceptors, const trace::Tables& tables);
+    static QString describeDelivery(const explorer::PaxosMove& move, NodeSet acceptors, const trace::Tables& tables);
 };
 
 }  // namespace qs::app

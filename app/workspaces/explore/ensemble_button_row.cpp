@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "app/ui/widgets/large_button.h"
-#include "app/views/faults/fault_panel.h"
+#include "app/views/faults/active_fault_list.h"
 
 namespace qs::app {
 
@@ -22,14 +22,14 @@ QString formatCommands(const std::vector<command::Command>& commands) {
     return lines.join(u'\n');
 }
 
-EnsembleButtonRow::EnsembleButtonRow(const Context& context, QWidget* parent)
+EnsembleButtonRow::EnsembleButtonRow(const ViewContext& context, QWidget* parent)
     : ButtonRow(parent),
       m_context(context),
       m_manualDeliveryText(tr("Manual delivery: messages wait until you deliver them")) {}
 
 void EnsembleButtonRow::finishSetup() {
-    m_heal = add(Icon::Heal, u"largeHeal"_s, tr("Heal"));
-    connect(m_heal, &LargeButton::clicked, this, [this] { healEverything(m_context); });
+    m_heal = addLargeButton(Icon::Heal, u"largeHeal"_s, tr("Heal"));
+    connect(m_heal, &LargeButton::clicked, this, [this] { clearAllFaults(m_context); });
     m_refreshTimer.setSingleShot(true);
     connect(&m_refreshTimer, &QTimer::timeout, this, &EnsembleButtonRow::refresh);
     connect(&m_context.run.index, &TraceIndex::updated, this, [this] {
@@ -46,7 +46,7 @@ void EnsembleButtonRow::finishSetup() {
 }
 
 QString EnsembleButtonRow::historyStatusText() const {
-    if (!m_context.live.capabilities().timeControl) return tr("Viewing history. The servers are still running.");
+    if (!m_context.live.capabilities().hasTimeControl) return tr("Viewing history. The servers are still running.");
     return m_context.live.speedSetting().paused ? tr("Viewing history. The simulation is paused.")
                                                 : tr("Viewing history. The simulation is still running.");
 }
@@ -67,7 +67,7 @@ void EnsembleButtonRow::refresh() {
         return setStatusText(m_context.live.speedSetting().manualDelivery ? m_manualDeliveryText : QString());
     if (faults.size() > 1) return setStatusText(tr("%n active fault(s)", nullptr, static_cast<int>(faults.size())));
     const ActiveFault& only = faults.first();
-    setStatusText(only.summary.isEmpty() ? only.label : tr("Active: %1").arg(only.summary));
+    setStatusText(only.shortLabel.isEmpty() ? only.label : tr("Active: %1").arg(only.shortLabel));
 }
 
 }  // namespace qs::app

@@ -1,10 +1,10 @@
-// Base class for the main button row of every protocol. It adds the Heal button and a status text that describes the
-// active or armed faults, or explains that the buttons are disabled while viewing history.
+// Base class for the main button row of every protocol. It adds the Heal button and a status text. The status text
+// describes the active or armed faults, or explains why the buttons are disabled while viewing history.
 #pragma once
 
 #include <QTimer>
 
-#include "app/model/run/context.h"
+#include "app/model/run/view_context.h"
 #include "app/ui/frame/button_row.h"
 
 namespace qs::app {
@@ -15,7 +15,7 @@ QString formatCommands(const std::vector<command::Command>& commands);
 class EnsembleButtonRow : public ButtonRow {
     Q_OBJECT
 protected:
-    EnsembleButtonRow(const Context& context, QWidget* parent);
+    EnsembleButtonRow(const ViewContext& context, QWidget* parent);
 
     /// Adds the Heal button and starts automatic updates. Call this at the end of the subclass constructor.
     void finishSetup();
@@ -24,7 +24,7 @@ protected:
     /// is empty in the live state.
     virtual void refreshButtons(const QString& historyReason) = 0;
 
-    const Context m_context;
+    const ViewContext m_context;
     QString m_manualDeliveryText;  ///< The status text in manual delivery mode.
 
 private:

@@ -21,21 +21,21 @@ std::map<NodeId, QString> usageLabels(const QList<ReplicaUsage>& usage) {
     std::map<NodeId, QString> notes;
     for (const auto& [node, used] : usage) {
         notes[node] = Explore::tr("%1% CPU · %2 MiB")
-                          .arg(used.cores * 100, 0, 'f', 1)
-                          .arg(static_cast<double>(used.bytes) / Mebi, 0, 'f', 1);
+                          .arg(used.cpuCores * 100, 0, 'f', 1)
+                          .arg(static_cast<double>(used.residentBytes) / Mebi, 0, 'f', 1);
     }
     return notes;
 }
 
-/// Creates the topology view. It displays the trace, and gets the theme, the pause state, the resource usage of the
-/// servers and the live time from LiveStatus. `fillMenu` adds the client actions to a node's context menu.
-TopologyCanvas* createTopologyView(const Context& context, std::function<void(QMenu&, NodeId)> fillMenu) {
+/// Creates the topology view, which displays the trace. The theme, pause state, server resource usage and live time
+/// come from LiveStatus. `fillMenu` adds the client actions to a node's context menu.
+TopologyCanvas* createTopologyView(const ViewContext& context, std::function<void(QMenu&, NodeId)> fillMenu) {
     TraceIndex& index = context.run.index;
     LiveStatus& live = context.live;
-    auto* canvas = new TopologyCanvas(index, context.run.state, context.sink);
+    auto* canvas = new TopologyCanvas(index, context.run.viewState, context.sink);
     canvas->setObjectName(u"picture"_s);
-    canvas->setRequests(context.run.clients.requests);
-    canvas->setNodeMenuFiller(std::move(fillMenu));
+    canvas->setRequestTracker(context.run.clients.requests);
+    canvas->setNodeMenuCallback(std::move(fillMenu));
     const auto connectTo = [&](auto signal, auto refresh) {
         QObject::connect(&live, signal, canvas, refresh);
         refresh();
@@ -45,13 +45,13 @@ TopologyCanvas* createTopologyView(const Context& context, std::function<void(QM
         canvas->setReducedMotion(live.appearance().reducedMotion);
     });
     connectTo(&LiveStatus::playbackChanged,
-              [canvas, &live] { canvas->setPaused(live.speed().current == 0, live.speedSetting().paused); });
+              [canvas, &live] { canvas->setPaused(live.speed().currentSpeed == 0, live.speedSetting().paused); });
     const auto updateManualDelivery = [canvas, &live] {
-        canvas->setManualDelivery(live.speedSetting().manualDelivery, live.hintedStep().isEmpty());
+        canvas->setManualDelivery(live.speedSetting().manualDelivery, live.hintedCommand().isEmpty());
     };
     connectTo(&LiveStatus::playbackChanged, updateManualDelivery);
     connectTo(&LiveStatus::hintChanged, updateManualDelivery);
-    connectTo(&LiveStatus::usageChanged, [canvas, &live] { canvas->setNotes(usageLabels(live.usage())); });
+    connectTo(&LiveStatus::usageChanged, [canvas, &live] { canvas->setNodeToolTipNotes(usageLabels(live.usage())); });
     connectTo(&LiveStatus::displayTimeChanged, [canvas, &live, &index] {
         if (index.isLive()) canvas->setTime(live.displayTime());
     });
@@ -65,22 +65,22 @@ TopologyCanvas* createTopologyView(const Context& context, std::function<void(QM
 
 }  // namespace
 
-Workspace exploreWorkspace(const Context& context, Writer& writer, ProposeController& proposing,
+Workspace exploreWorkspace(const ViewContext& context, Writer& writer, ProposeController& proposing,
                            const Challenge& challenge) {
     Workspace out{u"explore"_s, Explore::tr("Explore"), 3, {}, {}};
-    if (context.run.index.setting().protocol == Protocol::Paxos) {
+    if (context.run.index.settings().protocol == Protocol::Paxos) {
         const auto fillMenu = [context, &proposing](QMenu& menu, NodeId node) {
-            if (context.run.index.setting().paxos.proposers.contains(node)) proposing.fillMenu(menu, node);
+            if (context.run.index.settings().paxosRules.proposers.contains(node)) proposing.fillMenu(menu, node);
         };
         out.createView = [context, fillMenu] { return createTopologyView(context, fillMenu); };
         out.createButtonRow = [context, &proposing, challenge] {
             return new PaxosButtonRow(context, proposing, challenge);
         };
     } else {
-        const auto fillMenu = [&writer](QMenu& menu, NodeId node) { writer.fillMenu(menu, node); };
+        const auto fillMenu = [&writer](QMenu& menu, NodeId node) { writer.fillNodeMenu(menu, node); };
         out.createView = [context, fillMenu, &writer] {
             TopologyCanvas* view = createTopologyView(context, fillMenu);
-            view->setClientMenuFiller(
+            view->setClientMenuCallback(
                 [&writer](QMenu& menu, const SelectedClient& client) { writer.fillClientMenu(menu, client); });
             return view;
         };

@@ -2,7 +2,7 @@
 // (zab_button_row.h, paxos_button_row.h) write to the ensemble, inject faults and clear them.
 #pragma once
 
-#include "app/model/run/context.h"
+#include "app/model/run/view_context.h"
 #include "app/ui/frame/workspace.h"
 #include "app/views/playback/propose_controller.h"
 #include "app/views/playback/writer.h"
@@ -10,7 +10,7 @@
 namespace qs::app {
 
 /// `challenge` is the active challenge, if any. `writer` and `proposing` must outlive the workspace.
-Workspace exploreWorkspace(const Context& context, Writer& writer, ProposeController& proposing,
+Workspace exploreWorkspace(const ViewContext& context, Writer& writer, ProposeController& proposing,
                            const Challenge& challenge = {});
 
 }  // namespace qs::app

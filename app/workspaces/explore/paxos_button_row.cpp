@@ -13,15 +13,15 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-PaxosButtonRow::PaxosButtonRow(const Context& context, ProposeController& proposing, const Challenge& challenge,
+PaxosButtonRow::PaxosButtonRow(const ViewContext& context, ProposeController& proposing, const Challenge& challenge,
                                QWidget* parent)
     : EnsembleButtonRow(context, parent),
       m_proposing(proposing),
       m_deliver(challenge.kind == Challenge::Kind::None || challenge.showsSolution
                     ? nullptr
-                    : add(Icon::StepMessage, u"largeDeliver"_s, tr("Deliver next"))),
-      m_propose(add(Icon::Write, u"largePropose"_s, tr("Propose"))),
-      m_crash(add(Icon::Fault, u"largeCrash"_s, tr("Crash"))) {
+                    : addLargeButton(Icon::StepMessage, u"largeDeliver"_s, tr("Deliver next"))),
+      m_propose(addLargeButton(Icon::Write, u"largePropose"_s, tr("Propose"))),
+      m_crash(addLargeButton(Icon::Fault, u"largeCrash"_s, tr("Crash"))) {
     (m_deliver ? m_deliver : m_propose)->setPrimary(!challenge.showsSolution);
     if (challenge.showsSolution) m_manualDeliveryText.clear();  // the demo delivers the messages
     if (m_deliver) m_deliver->reserveWidthFor(tr("Follow hint"));
@@ -37,14 +37,14 @@ PaxosButtonRow::PaxosButtonRow(const Context& context, ProposeController& propos
     connect(m_crash, &LargeButton::clicked, this, [this] {
         if (const NodeId node = crashTarget()) m_context.sink.submit(command::Kill{command::selectNode(node)});
     });
-    connect(&context.run.state, &ViewState::changed, this, &PaxosButtonRow::refresh);
+    connect(&context.run.viewState, &ViewState::selectionChanged, this, &PaxosButtonRow::refresh);
     connect(&context.live, &LiveStatus::hintChanged, this, &PaxosButtonRow::refresh);
     if (m_deliver) {
         connect(m_deliver, &LargeButton::clicked, this, [this] {
             if (const auto next = nextStep()) m_context.sink.submit(*next);
         });
     }
-    LargeButton* challenges = add(Icon::Simulator, u"largeChallenge"_s, tr("Challenge"));
+    LargeButton* challenges = addLargeButton(Icon::Simulator, u"largeChallenge"_s, tr("Challenge"));
     challenges->setToolTip(tr("Play the role of the network and deliver each message yourself"));
     challenges->setMenu(makeChallengeMenu());
     connect(challenges, &LargeButton::clicked, challenges, &LargeButton::openMenu);
@@ -58,37 +58,38 @@ QMenu* PaxosButtonRow::makeChallengeMenu() {
         QAction* action = menu->addAction(title, this, [this, kind] {
             Challenge wanted;
             wanted.kind = kind;
-            wanted.acceptors = m_context.run.index.setting().paxos.acceptors.size() < 5 ? 3 : 5;
+            wanted.acceptorCount = m_context.run.index.settings().paxosRules.acceptors.size() < 5 ? 3 : 5;
             emit m_context.live.challengeRequested(wanted);
         });
         action->setToolTip(ChallengeText::goal(kind));
     };
-    addOne(Challenge::Kind::BreakIt, tr("&Break it: get two values chosen"));
-    addOne(Challenge::Kind::StallIt, tr("&Stall it: prevent any value from being chosen"));
+    addOne(Challenge::Kind::BreakSafety, tr("&Break it: get two values chosen"));
+    addOne(Challenge::Kind::PreventProgress, tr("&Stall it: prevent any value from being chosen"));
     return menu;
 }
 
 std::optional<command::Command> PaxosButtonRow::nextStep() const {
-    return app::nextStep(m_context.run.index.live(), m_context.run.state.selectedRecord(), m_context.live);
+    return app::nextManualStepCommand(m_context.run.index.liveState(), m_context.run.viewState.selectedRecord(),
+                                      m_context.live);
 }
 
 /// Describes the step that the first button performs. Hinted steps are described in the Messages panel instead.
 QString PaxosButtonRow::nextStepText() const {
-    if (!m_context.live.hintedStep().isEmpty()) return tr("Perform the step suggested in the Messages panel");
-    const ClusterState& cluster = m_context.run.index.live();
-    const InFlightMessage* next = nextToDeliver(cluster, m_context.run.state.selectedRecord());
+    if (!m_context.live.hintedCommand().isEmpty()) return tr("Perform the step suggested in the Messages panel");
+    const ClusterState& cluster = m_context.run.index.liveState();
+    const InFlightMessage* next = nextToDeliver(cluster, m_context.run.viewState.selectedRecord());
     if (!next) return {};
     const trace::Tables& tables = m_context.run.index.tables();
     const trace::SentBallot* content = next->message.ballot();
     const QString ballot = content && content->ballot ? u' ' + toQString(content->ballot) : QString();
     return QStringLiteral("%1%2, %3 → %4")
-        .arg(fromLatin1(toString(next->message.kind)), ballot, nameOf(next->from, tables),
-             nameOf(next->message.to, tables));
+        .arg(fromLatin1(toString(next->message.kind)), ballot, nodeDisplayName(next->from, tables),
+             nodeDisplayName(next->message.to, tables));
 }
 
 NodeId PaxosButtonRow::crashTarget() const {
-    const ClusterState& cluster = m_context.run.index.live();
-    const NodeId selected = m_context.run.state.selectedNode();
+    const ClusterState& cluster = m_context.run.index.liveState();
+    const NodeId selected = m_context.run.viewState.selectedNode();
     if (selected && cluster.node(selected).alive) return selected;
     const auto& ballots = cluster.paxos().ballots();
     for (auto it = ballots.rbegin(); it != ballots.rend(); ++it)
@@ -100,7 +101,7 @@ NodeId PaxosButtonRow::crashTarget() const {
 void PaxosButtonRow::populateProposeMenu() {
     QMenu& menu = *m_propose->menu();
     menu.clear();
-    for (const NodeId node : m_context.run.index.live().paxos().rules().proposers.nodes()) {
+    for (const NodeId node : m_context.run.index.liveState().paxos().rules().proposers.nodes()) {
         if (!menu.isEmpty()) menu.addSeparator();
         m_proposing.fillMenu(menu, node);
     }
@@ -110,17 +111,17 @@ void PaxosButtonRow::populateCrashMenu() {
     const TraceIndex& index = m_context.run.index;
     QMenu& menu = *m_crash->menu();
     menu.clear();
-    for (const auto& [id, node] : index.live().nodes()) {
+    for (const auto& [id, node] : index.liveState().nodes()) {
         const command::Kill command{command::selectNode(id)};
-        QAction* action =
-            menu.addAction(nameOf(id, index.tables()), this, [this, command] { m_context.sink.submit(command); });
+        QAction* action = menu.addAction(nodeDisplayName(id, index.tables()), this,
+                                         [this, command] { m_context.sink.submit(command); });
         action->setEnabled(node.alive && m_context.sink.disabledReason(command).isEmpty());
     }
 }
 
 void PaxosButtonRow::refreshButtons(const QString& historyReason) {
     if (m_deliver) {
-        m_deliver->setText(m_context.live.hintedStep().isEmpty() ? tr("Deliver next") : tr("Follow hint"));
+        m_deliver->setText(m_context.live.hintedCommand().isEmpty() ? tr("Deliver next") : tr("Follow hint"));
         const auto next = nextStep();
         const QString none = next ? QString() : tr("No messages are in flight. Propose a value.");
         setButtonState(*m_deliver, historyReason.isEmpty() ? none : historyReason, nextStepText());
@@ -128,7 +129,7 @@ void PaxosButtonRow::refreshButtons(const QString& historyReason) {
     const QString disabledReason = m_proposing.disabledReason();
     const trace::Tables& tables = m_context.run.index.tables();
     setButtonState(*m_propose, historyReason.isEmpty() ? disabledReason : historyReason,
-                   disabledReason.isEmpty() ? m_proposing.nextLabel() : QString());
+                   disabledReason.isEmpty() ? m_proposing.nextProposalLabel() : QString());
     const NodeId node = crashTarget();
     const QString noNodeReason = tr("No node is running.");
     const QString tip =

@@ -12,7 +12,7 @@ namespace qs::app {
 class PaxosButtonRow : public EnsembleButtonRow {
     Q_OBJECT
 public:
-    PaxosButtonRow(const Context& context, ProposeController& proposing, const Challenge& challenge = {},
+    PaxosButtonRow(const ViewContext& context, ProposeController& proposing, const Challenge& challenge = {},
                    QWidget* parent = nullptr);
 
 private:

@@ -25,8 +25,8 @@ public:
     /// Starts a search from the current state of `coach`, canceling any earlier search.
     void solve(const explorer::PaxosCoach& coach);
     void cancel();
-    /// Returns the result of the last search (see PaxosCoach::way()), or nullopt if it is still running or was
-    /// canceled.
+    /// Returns the result of the last search (see PaxosCoach::solve()), or nullopt if the search is still running or
+    /// was canceled.
     std::optional<Solution> result() const;
 
 private:

@@ -16,17 +16,17 @@ const command::Command CrashLeader = command::Kill{{command::NodeSelector::leade
 
 }  // namespace
 
-ZabButtonRow::ZabButtonRow(const Context& context, Writer& writer, QWidget* parent)
+ZabButtonRow::ZabButtonRow(const ViewContext& context, Writer& writer, QWidget* parent)
     : EnsembleButtonRow(context, parent),
       m_writer(writer),
-      m_write(add(Icon::Write, u"largeWrite"_s, tr("Write"))),
-      m_crash(add(Icon::Fault, u"largeCrash"_s,
-                  context.run.index.live().isLeaderless() ? tr("Crash a node") : tr("Crash leader"))),
-      m_partition(add(Icon::Partition, u"largeSplit"_s, tr("Partition"))) {
+      m_write(addLargeButton(Icon::Write, u"largeWrite"_s, tr("Write"))),
+      m_crash(addLargeButton(Icon::Fault, u"largeCrash"_s,
+                             context.run.index.liveState().isLeaderless() ? tr("Crash a node") : tr("Crash leader"))),
+      m_partition(addLargeButton(Icon::Partition, u"largeSplit"_s, tr("Partition"))) {
     m_write->setPrimary(true);
     m_write->setMenu(makeWriteMenu());
     m_partition->setMenu(makePartitionMenu());
-    connect(m_write, &LargeButton::clicked, &m_writer, &Writer::writeNext);
+    connect(m_write, &LargeButton::clicked, &m_writer, &Writer::writeNextValue);
     connect(m_crash, &LargeButton::clicked, this, [this] { m_context.sink.submit(CrashLeader); });
     connect(m_partition, &LargeButton::clicked, this, [this] { partition(NetworkShape::Partition); });
     finishSetup();
@@ -35,7 +35,8 @@ ZabButtonRow::ZabButtonRow(const Context& context, Writer& writer, QWidget* pare
 QMenu* ZabButtonRow::makeWriteMenu() {
     auto* menu = new QMenu(this);
     for (const auto& [id, node] : m_context.run.index.nodes())
-        menu->addAction(tr("Via node &%1").arg(id.value), this, [this, node = id] { m_writer.writeNextAt(node); });
+        menu->addAction(tr("Via node &%1").arg(id.value), this,
+                        [this, node = id] { m_writer.writeNextValueToNode(node); });
     menu->addSeparator();
     menu->addAction(tr("&Choose path and value..."), this, [this] { m_writer.showWriteDialog(); });
     return menu;
@@ -50,14 +51,14 @@ QMenu* ZabButtonRow::makePartitionMenu() {
 }
 
 void ZabButtonRow::partition(NetworkShape shape) {
-    const ShapePlan plan = planShape(shape, m_context.run.index, m_context.sink);
+    const NetworkShapePlan plan = planNetworkShape(shape, m_context.run.index, m_context.sink);
     if (plan.commands.empty()) return emit m_context.live.noticePosted(plan.disabledReason);
     m_context.sink.submitAll(plan.commands);
 }
 
 QString ZabButtonRow::writeTip() const {
     const QString path = QLatin1String(Writer::DefaultPath);
-    const NodeId node = m_writer.nextNode();
+    const NodeId node = m_writer.defaultWriteNode();
     return (node
                 ? tr("Write the next value to %1 via node %2. Click the arrow to select a different node.")
                       .arg(path, QString::number(node.value))
@@ -66,14 +67,14 @@ QString ZabButtonRow::writeTip() const {
 
 void ZabButtonRow::refreshButtons(const QString& historyReason) {
     const TraceIndex& index = m_context.run.index;
-    const bool isLeaderless = index.live().isLeaderless();
+    const bool isLeaderless = index.liveState().isLeaderless();
     const QString noLeaderReason = index.leader() || isLeaderless ? QString() : tr("There is no leader.");
     setButtonState(*m_write, m_writer.disabledReason(), writeTip());
     setButtonState(*m_crash, historyReason.isEmpty() ? noLeaderReason : historyReason, commandText(CrashLeader));
-    const ShapePlan plan = planShape(NetworkShape::Partition, index, m_context.sink);
+    const NetworkShapePlan plan = planNetworkShape(NetworkShape::Partition, index, m_context.sink);
     setButtonState(*m_partition, plan.disabledReason, formatCommands(plan.commands));
     for (std::size_t i = 0; i < NetworkShapes.size(); ++i) {
-        const ShapePlan each = planShape(NetworkShapes[i], index, m_context.sink);
+        const NetworkShapePlan each = planNetworkShape(NetworkShapes[i], index, m_context.sink);
         QAction* action = m_shapes.at(static_cast<qsizetype>(i));
         action->setEnabled(!each.commands.empty());
         action->setToolTip(each.commands.empty() ? each.disabledReason : formatCommands(each.commands));

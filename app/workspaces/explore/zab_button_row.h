@@ -12,7 +12,7 @@ namespace qs::app {
 class ZabButtonRow : public EnsembleButtonRow {
     Q_OBJECT
 public:
-    ZabButtonRow(const Context& context, Writer& writer, QWidget* parent = nullptr);
+    ZabButtonRow(const ViewContext& context, Writer& writer, QWidget* parent = nullptr);
 
 private:
     void refreshButtons(const QString& historyReason) override;

@@ -65,15 +65,18 @@ void ChoiceButton::paintEvent(QPaintEvent*) {
     const bool wrong = m_verdict == Verdict::Incorrect;
     const QColor mark = right ? theme.good : wrong ? theme.bad : theme.accent;
     const bool isHighlighted = right || wrong || isChecked();
-    QColor fill = right ? theme.goodSoft : wrong ? theme.badSoft : isChecked() ? theme.soft : theme.surface;
-    if (!isHighlighted && underMouse() && isEnabled()) fill = theme.raised;
-    paintRoundedBox(p, rect(), fill, isHighlighted ? mark : theme.edge, isHighlighted ? 2 : 1);
+    QColor fill = right         ? theme.goodSoft
+                  : wrong       ? theme.badSoft
+                  : isChecked() ? theme.selectionBackground
+                                : theme.surface;
+    if (!isHighlighted && underMouse() && isEnabled()) fill = theme.raisedSurface;
+    paintRoundedBox(p, rect(), fill, isHighlighted ? mark : theme.controlBorder, isHighlighted ? 2 : 1);
     if (hasFocus()) paintRoundedBox(p, rect().adjusted(3, 3, -3, -3), Qt::transparent, theme.accent, 1);
 
     const int side = scaled(IndicatorSize);
     const QRectF circle(scaled(IndicatorMargin), (height() - side) / 2.0, side, side);
     p.setBrush(Qt::NoBrush);
-    p.setPen(QPen(isChecked() ? mark : theme.muted, 1.6));
+    p.setPen(QPen(isChecked() ? mark : theme.mutedText, 1.6));
     p.drawEllipse(circle.adjusted(1, 1, -1, -1));
     if (isChecked()) {
         p.setPen(Qt::NoPen);

@@ -4,7 +4,7 @@
 
 namespace qs::app {
 
-Workspace learnWorkspace(const Context& context, LessonState* lesson, const LearnHooks& hooks) {
+Workspace learnWorkspace(const ViewContext& context, LessonState* lesson, const LearnHooks& hooks) {
     Workspace out{QStringLiteral("learn"), LessonList::tr("Learn"), 2, {}, {}, false, lesson != nullptr};
     if (lesson) {
         out.createView = [context, lesson, hooks] { return new LessonView(context, *lesson, hooks); };

@@ -4,7 +4,7 @@
 #include <functional>
 
 #include "app/common/lesson_state.h"
-#include "app/model/run/context.h"
+#include "app/model/run/view_context.h"
 #include "app/ui/frame/workspace.h"
 #include "app/workspaces/learn/lesson_list.h"
 
@@ -19,6 +19,6 @@ struct LearnHooks {
 };
 
 /// `lesson` is the lesson being played, or null if there is none. It must outlive the workspace.
-Workspace learnWorkspace(const Context& context, LessonState* lesson, const LearnHooks& hooks);
+Workspace learnWorkspace(const ViewContext& context, LessonState* lesson, const LearnHooks& hooks);
 
 }  // namespace qs::app

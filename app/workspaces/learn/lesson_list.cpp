@@ -17,21 +17,22 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int MaxListWidth = 760;
-constexpr int FileRole = EntryList::FirstFreeRole;
+constexpr int FileRole = EntryList::FirstCustomRole;
 constexpr int PageRole = FileRole + 1;
 
 QStandardItem* itemFor(const LessonList::Entry& lesson) {
-    const int done = pagesDone(lesson.file);
-    const bool isComplete = done >= lesson.pages;
+    const int done = completedPageCount(lesson.filePath);
+    const bool isComplete = done >= lesson.pageCount;
     auto* item = new QStandardItem(lesson.question);
-    item->setData(done > 0 ? progressText(done, lesson.pages) : LessonList::tr("%n step(s)", nullptr, lesson.pages),
-                  EntryList::NoteRole);
+    item->setData(
+        done > 0 ? progressText(done, lesson.pageCount) : LessonList::tr("%n step(s)", nullptr, lesson.pageCount),
+        EntryList::NoteRole);
     item->setData(static_cast<int>(isComplete ? Icon::Checkmark
                                    : done > 0 ? Icon::InProgress
                                               : Icon::Question),
                   EntryList::IconRole);
-    item->setData(lesson.file, FileRole);
-    item->setData(resumePage(lesson.file, lesson.pages), PageRole);
+    item->setData(lesson.filePath, FileRole);
+    item->setData(pageToResume(lesson.filePath, lesson.pageCount), PageRole);
     return item;
 }
 
@@ -42,10 +43,11 @@ LessonList::LessonList(const QList<Entry>& lessons, QWidget* parent)
     setObjectName(u"lessonList"_s);
     auto* title = new Label(tr("Learn"), this);
     title->setFont(uiFont(FontSize::Heading, true));
-    auto* subtitle = new Label(lessons.isEmpty() ? tr("The lesson files are not installed.")
-                                                 : tr("Select a question, predict the answer, then watch the "
-                                                      "simulation. Press F5 to present it to a class."),
-                               this);
+    auto* subtitle = new Label(
+        lessons.isEmpty()
+            ? tr("The lesson files are not installed.")
+            : tr("Select a question, predict the answer, then watch the simulation. Press F5 for presenter mode."),
+        this);
     subtitle->setFont(uiFont(FontSize::Body));
     subtitle->setForegroundRole(QPalette::PlaceholderText);
     m_return->setObjectName(u"lessonReturn"_s);
@@ -56,7 +58,7 @@ LessonList::LessonList(const QList<Entry>& lessons, QWidget* parent)
     for (const Entry& each : lessons)
         model->appendRow(itemFor(each));
     m_list->setModel(model);
-    connect(m_list, &EntryList::opened, this, [this](const QModelIndex& entry) {
+    connect(m_list, &EntryList::entryOpened, this, [this](const QModelIndex& entry) {
         emit lessonSelected(entry.data(FileRole).toString(), entry.data(PageRole).toInt());
     });
     connect(static_cast<PageButton*>(m_return), &QPushButton::clicked, this, &LessonList::returnRequested);
@@ -76,7 +78,7 @@ void LessonList::showReturnButton() {
     m_return->show();
 }
 
-void LessonList::openHighlighted() {
+void LessonList::openHighlightedLesson() {
     m_list->moveSelection(0);
     m_list->openCurrent();
 }

@@ -15,8 +15,8 @@ public:
     /// A list entry, in the UI language.
     struct Entry {
         QString question;
-        QString file;
-        int pages = 0;
+        QString filePath;
+        int pageCount = 0;
     };
 
     explicit LessonList(const QList<Entry>& lessons, QWidget* parent = nullptr);
@@ -24,7 +24,7 @@ public:
     /// Shows a button that returns to the current lesson.
     void showReturnButton();
     /// Opens the highlighted lesson, or the first lesson if none is highlighted.
-    void openHighlighted();
+    void openHighlightedLesson();
 
 signals:
     /// `page` is the first unfinished page, or 1 if the lesson is complete.

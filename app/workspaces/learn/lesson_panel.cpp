@@ -94,13 +94,13 @@ LessonPanel::LessonPanel(LessonState& lesson, QWidget* parent) : QWidget(parent)
 }
 
 void LessonPanel::createHeader(QVBoxLayout& column) {
-    m_name = toolButton(u"lessonName"_s, buttonText(translated(m_lesson.lesson().name)), tr("All lessons"), this);
+    m_name = makeToolButton(u"lessonName"_s, toButtonText(translated(m_lesson.lesson().name)), tr("All lessons"), this);
     m_name->setAutoRaise(true);
     m_name->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_name->setIcon(lineIcon(Icon::Back));
     m_name->setFont(uiFont(FontSize::Table));
     m_name->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
-    connect(m_name, &QToolButton::clicked, this, &LessonPanel::listRequested);
+    connect(m_name, &QToolButton::clicked, this, &LessonPanel::lessonListRequested);
     m_step = new Label(this);
     m_step->setFont(uiFont(FontSize::Table));
     m_step->setForegroundRole(QPalette::PlaceholderText);
@@ -168,21 +168,21 @@ void LessonPanel::createFooter(QVBoxLayout& column) {
 }
 
 void LessonPanel::advance() {
-    if (m_lesson.position().stage == Stage::Finished) return emit listRequested();
-    m_lesson.next();
+    if (m_lesson.position().stage == Stage::Finished) return emit lessonListRequested();
+    m_lesson.advance();
 }
 
 int LessonPanel::backPage() const {
-    const bool untouched = m_lesson.position().stage == Stage::Question && m_lesson.guess() < 0;
-    return static_cast<int>(m_lesson.position().page) - (untouched ? 1 : 0);
+    const bool untouched = m_lesson.position().stage == Stage::Question && m_lesson.selectedChoiceIndex() < 0;
+    return static_cast<int>(m_lesson.position().pageNumber) - (untouched ? 1 : 0);
 }
 
 void LessonPanel::refresh() {
     const LessonPosition& position = m_lesson.position();
     const bool hadFocus = isAncestorOf(QApplication::focusWidget());
-    // Otherwise Qt would move focus to the Back button when the choices are disabled.
+    // Take focus now, or Qt would move it to the Back button when the choices are disabled.
     if (hadFocus && position.stage == Stage::Playing) setFocus(Qt::OtherFocusReason);
-    if (position.page != m_loadedPage) loadPage();
+    if (position.pageNumber != m_loadedPage) loadPage();
     if (position.stage == Stage::Explanation) saveProgress();
     refreshChoices();
     refreshText();
@@ -192,9 +192,9 @@ void LessonPanel::refresh() {
 }
 
 void LessonPanel::saveProgress() {
-    const auto page = static_cast<int>(m_lesson.position().page);
-    const int guess = m_lesson.guess();
-    savePagesDone(m_lesson.lesson().file, page);
+    const auto page = static_cast<int>(m_lesson.position().pageNumber);
+    const int guess = m_lesson.selectedChoiceIndex();
+    saveCompletedPageCount(m_lesson.lesson().file, page);
     saveAnswerResult(m_lesson.lesson().file, page,
                      guess >= 0 && m_lesson.page()->choices.at(static_cast<std::size_t>(guess)).isCorrect());
 }
@@ -205,13 +205,13 @@ void LessonPanel::setPlaybackState(PlaybackState playbackState) {
     collapseToFit();
 }
 
-/// Moves focus to the control for the next step if the focused button was disabled or hidden. If there is none, the
-/// panel itself takes focus, because pressing Enter again on the Back button would undo the step.
+/// Moves focus to the control for the next step if the focused button was disabled or hidden. If there is no such
+/// control, the panel itself takes focus, so that pressing Enter again does not trigger the Back button.
 void LessonPanel::restoreFocus() {
     const QWidget* focused = QApplication::focusWidget();
     const bool isUsable = focused != this && isAncestorOf(focused) && focused->isEnabled();
     if (isUsable && m_next->isEnabled() == m_next->hasFocus()) return;
-    const bool mayChoose = !m_choices.isEmpty() && m_choices.first()->isEnabled() && m_lesson.guess() < 0;
+    const bool mayChoose = !m_choices.isEmpty() && m_choices.first()->isEnabled() && m_lesson.selectedChoiceIndex() < 0;
     const bool hasFailed = m_lesson.position().stage == Stage::Failed;
     QWidget* next = m_next->isEnabled()   ? static_cast<QWidget*>(m_next)
                     : mayChoose           ? m_choices.first()
@@ -223,7 +223,7 @@ void LessonPanel::restoreFocus() {
 
 /// Loads the question, choices and task of the current page.
 void LessonPanel::loadPage() {
-    m_loadedPage = m_lesson.position().page;
+    m_loadedPage = m_lesson.position().pageNumber;
     const LessonPage& page = *m_lesson.page();
     const QString question = withNonBreakingPaths(translated(page.question));
     const qsizetype last = lastSentenceStart(question);
@@ -233,12 +233,12 @@ void LessonPanel::loadPage() {
     qDeleteAll(m_choices);
     m_choices.clear();
     QWidget* before = m_name;  // previous widget in the tab order
-    for (const Choice& each : page.choices) {
+    for (const LessonChoice& each : page.choices) {
         auto* button = new ChoiceButton(translated(each.label));
         const auto index = static_cast<int>(m_choices.size());
         button->setObjectName(u"lessonChoice%1"_s.arg(index + 1));
         new QShortcut(Qt::Key_1 + index, button, [button] { button->click(); });
-        connect(button, &ChoiceButton::clicked, this, [this, index] { m_lesson.choose(index); });
+        connect(button, &ChoiceButton::clicked, this, [this, index] { m_lesson.selectChoice(index); });
         m_answers->addWidget(button);
         m_choices.append(button);
         setTabOrder(before, button);
@@ -258,7 +258,7 @@ void LessonPanel::refreshChoices() {
     for (int i = 0; i < m_choices.size(); ++i) {
         ChoiceButton& button = *m_choices.at(i);
         const bool right = m_lesson.page()->choices.at(static_cast<std::size_t>(i)).isCorrect();
-        const bool chosen = m_lesson.guess() == i;
+        const bool chosen = m_lesson.selectedChoiceIndex() == i;
         using Verdict = ChoiceButton::Verdict;
         button.setVerdict(!isGraded ? Verdict::Ungraded
                           : right   ? Verdict::Correct
@@ -275,8 +275,8 @@ void LessonPanel::refreshText() {
     const Stage stage = m_lesson.position().stage;
     const bool hasTask = page && !page->task.text.empty() && stage != Stage::Finished && stage != Stage::Failed;
     m_task->setVisible(hasTask);
-    m_task->setState(stage == Stage::Question ? TaskCard::State::Later
-                     : stage == Stage::Task   ? TaskCard::State::Now
+    m_task->setState(stage == Stage::Question ? TaskCard::State::Upcoming
+                     : stage == Stage::Task   ? TaskCard::State::Active
                                               : TaskCard::State::Done);
     QString verdict;
     QString text;
@@ -289,13 +289,13 @@ void LessonPanel::refreshText() {
     } else if (stage == Stage::Playing) {
         text = tr("Watch the simulation to see the answer.");
     } else if (stage == Stage::Explanation) {
-        const auto guess = static_cast<std::size_t>(std::max(0, m_lesson.guess()));
-        const Choice& chosen = page->choices.at(guess);
+        const auto guess = static_cast<std::size_t>(std::max(0, m_lesson.selectedChoiceIndex()));
+        const LessonChoice& chosen = page->choices.at(guess);
         verdict = chosen.isCorrect() ? tr("Correct.") : tr("Not quite.");
         if (!chosen.isCorrect()) text = translated(chosen.feedback) + u"\n\n"_s;
         text += translated(page->explanation);
     } else if (stage == Stage::Failed) {
-        verdict = tr("The simulation did not go as this step expected.");
+        verdict = tr("The simulation did not produce the result expected for this step.");
         text = tr("Click Back to replay the step.");
     } else if (stage == Stage::Finished) {
         m_question->setWrappedText(tr("Lesson complete."));
@@ -315,19 +315,19 @@ void LessonPanel::refreshText() {
 
 void LessonPanel::refreshButtons() {
     const Stage stage = m_lesson.position().stage;
-    const bool last = m_lesson.position().page == m_lesson.lesson().pages.size();
+    const bool last = m_lesson.position().pageNumber == m_lesson.lesson().pages.size();
     m_next->setText(stage == Stage::Finished              ? tr("All lessons")
                     : last && stage == Stage::Explanation ? tr("Finish")
                                                           : tr("Next"));
     m_next->setEnabled(stage == Stage::Finished || m_lesson.canContinue());
-    m_next->setToolTip(stage == Stage::Question && m_lesson.guess() < 0 ? tr("Select an answer first.")
-                       : stage == Stage::Task                           ? tr("Complete the task first.")
-                                                                        : QString());
+    m_next->setToolTip(stage == Stage::Question && m_lesson.selectedChoiceIndex() < 0 ? tr("Select an answer first.")
+                       : stage == Stage::Task                                         ? tr("Complete the task first.")
+                                                                                      : QString());
     m_back->setEnabled(backPage() > 0);
     m_back->setToolTip(backPage() > 0 ? tr("Replay the lesson up to step %1").arg(backPage()) : QString());
     m_doIt->setVisible(stage == Stage::Task);
     QStringList commands;
-    for (const std::string& each : m_lesson.position().task)
+    for (const std::string& each : m_lesson.position().taskCommands)
         commands << toQString(each);
     m_doIt->setToolTip(commands.join(u'\n'));
 }
@@ -336,7 +336,8 @@ void LessonPanel::refreshButtons() {
 void LessonPanel::collapseToFit() {
     if (m_lesson.position().stage != Stage::Explanation) return;
     const auto alwaysVisible = [&](int i) {
-        return i == m_lesson.guess() || m_lesson.page()->choices.at(static_cast<std::size_t>(i)).isCorrect();
+        return i == m_lesson.selectedChoiceIndex() ||
+               m_lesson.page()->choices.at(static_cast<std::size_t>(i)).isCorrect();
     };
     const auto showAll = [&](bool all) {
         for (int i = 0; i < m_choices.size(); ++i)

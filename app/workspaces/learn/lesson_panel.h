@@ -26,7 +26,7 @@ public:
     /// `lesson` must outlive the panel.
     explicit LessonPanel(LessonState& lesson, QWidget* parent = nullptr);
 
-    const QList<ChoiceButton*>& choices() const { return m_choices; }
+    const QList<ChoiceButton*>& choiceButtons() const { return m_choices; }
     /// The playback state. When paused or viewing history, the panel explains how to continue.
     enum class PlaybackState { Running, Paused, ViewingHistory };
     void setPlaybackState(PlaybackState playbackState);
@@ -34,7 +34,7 @@ public:
 signals:
     /// Requests that the lesson be replayed up to the start of the given page.
     void backRequested(int page);
-    void listRequested();
+    void lessonListRequested();
 
 protected:
     void paintEvent(QPaintEvent* event) override;

@@ -19,12 +19,12 @@ QString answersKey(const QString& file) {
 
 }  // namespace
 
-int pagesDone(const QString& file) {
+int completedPageCount(const QString& file) {
     return QSettings().value(progressKey(file)).toInt();
 }
 
-int resumePage(const QString& file, int pages) {
-    const int done = pagesDone(file);
+int pageToResume(const QString& file, int pages) {
+    const int done = completedPageCount(file);
     return done >= pages ? 1 : done + 1;
 }
 
@@ -34,8 +34,8 @@ QString progressText(int done, int pages) {
                          : QCoreApplication::translate("LessonList", "%1 of %2 steps").arg(done).arg(pages);
 }
 
-void savePagesDone(const QString& file, int pages) {
-    if (pages > pagesDone(file)) QSettings().setValue(progressKey(file), pages);
+void saveCompletedPageCount(const QString& file, int pages) {
+    if (pages > completedPageCount(file)) QSettings().setValue(progressKey(file), pages);
 }
 
 void saveAnswerResult(const QString& file, int page, bool wasCorrect) {

@@ -6,13 +6,13 @@
 namespace qs::app {
 
 /// Returns the number of completed pages, or 0 if the lesson has not been started.
-int pagesDone(const QString& file);
+int completedPageCount(const QString& file);
 /// Returns the first unfinished page, or 1 if all `pages` are complete.
-int resumePage(const QString& file, int pages);
+int pageToResume(const QString& file, int pages);
 /// Formats the progress as "done" or "2 of 4 steps". Returns an empty string if the lesson has not been started.
 QString progressText(int done, int pages);
 /// Saves the number of completed pages if it is greater than the stored number.
-void savePagesDone(const QString& file, int pages);
+void saveCompletedPageCount(const QString& file, int pages);
 /// Saves whether the latest answer on a page was correct. `page` is 1-based.
 void saveAnswerResult(const QString& file, int page, bool wasCorrect);
 /// Returns the number of pages whose latest answer was correct.

@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 
 using Stage = LessonPosition::Stage;
 
-LessonView::LessonView(const Context& context, LessonState& lesson, const LearnHooks& hooks)
+LessonView::LessonView(const ViewContext& context, LessonState& lesson, const LearnHooks& hooks)
     : m_context(context),
       m_lesson(lesson),
       m_hooks(hooks),
@@ -46,7 +46,7 @@ void LessonView::updatePanel() {
     m_player->layout()->addWidget(m_panel);
     connect(m_panel, &LessonPanel::backRequested, this,
             [this](int page) { m_hooks.openLesson(m_lesson.lesson().file, page); });
-    connect(m_panel, &LessonPanel::listRequested, this, &LessonView::showList);
+    connect(m_panel, &LessonPanel::lessonListRequested, this, &LessonView::showList);
     updatePlaybackState();
 }
 
@@ -68,18 +68,18 @@ void LessonView::onLessonChanged() {
     const LessonPosition& position = m_lesson.position();
     const Stage before = std::exchange(m_stage, position.stage);
     if (before == Stage::Explanation && position.stage == Stage::Failed)
-        return m_hooks.openLesson(m_lesson.lesson().file, static_cast<int>(position.page));
+        return m_hooks.openLesson(m_lesson.lesson().file, static_cast<int>(position.pageNumber));
     showHint();
 }
 
 void LessonView::showHint() {
     const TraceIndex& index = m_context.run.index;
-    m_hint->setHint(index.isLive() ? hintFor(m_lesson.position().task, index.tables()) : Hint{});
+    m_hint->setHint(index.isLive() ? hintFor(m_lesson.position().taskCommands, index.tables()) : Hint{});
 }
 
 void LessonView::showLock() {
     if (m_lock || !m_hooks.lockWorkspace.createView ||
-        !m_context.run.index.live().recipes().group(command::Recipe::Lock))
+        !m_context.run.index.liveState().recipes().recipeConfig(command::Recipe::Lock))
         return;
     m_lock = new QWidget;
     QWidget* clients = m_hooks.lockWorkspace.createView();

@@ -1,5 +1,5 @@
-// Displays a lesson, with the topology view on the left and the questions on the right, or the lesson list instead.
-// Once the run's clients share a lock, the lock view replaces the topology view.
+// Displays either the lesson list or a lesson, with the topology view on the left and the questions on the right. Once
+// the run's clients share a lock, the lock view replaces the topology view.
 #pragma once
 
 #include <QStackedWidget>
@@ -15,7 +15,7 @@ class TopologyCanvas;
 class LessonView : public QStackedWidget {
     Q_OBJECT
 public:
-    LessonView(const Context& context, LessonState& lesson, const LearnHooks& hooks);
+    LessonView(const ViewContext& context, LessonState& lesson, const LearnHooks& hooks);
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -28,7 +28,7 @@ private:
     void showLock();
     void showList();
 
-    const Context m_context;
+    const ViewContext m_context;
     LessonState& m_lesson;
     const LearnHooks m_hooks;
     TopologyCanvas* m_topologyView;

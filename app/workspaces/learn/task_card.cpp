@@ -35,9 +35,9 @@ void TaskCard::setTask(const QString& text) {
 
 void TaskCard::setState(State state) {
     m_done = state == State::Done;
-    m_note->setWrappedText(m_done                  ? tr("Done.")
-                           : state == State::Later ? tr("Select an answer above first.")
-                                                   : tr("Paused until you complete the task."));
+    m_note->setWrappedText(m_done                     ? tr("Done.")
+                           : state == State::Upcoming ? tr("Select an answer above first.")
+                                                      : tr("Paused until you complete the task."));
     update();
 }
 

@@ -12,8 +12,8 @@ class TaskCard : public QWidget {
 public:
     explicit TaskCard(QWidget* parent = nullptr);
 
-    /// The state is Later until the student has answered the question.
-    enum class State { Later, Now, Done };
+    /// The state is Upcoming until the student has answered the question.
+    enum class State { Upcoming, Active, Done };
 
     void setTask(const QString& text);
     void setState(State state);

@@ -16,7 +16,7 @@ namespace qs::app {
 
 namespace {
 
-constexpr int RingRadius = 56;  ///< Just inside a node's labels.
+constexpr int RingRadius = 56;  ///< Small enough that the ring does not overlap a node's labels.
 constexpr int HintHeight = 36;
 constexpr int LabelGap = 14;  ///< Between the ring and the label.
 constexpr int HintPadding = 14;
@@ -33,13 +33,15 @@ QString menuItemFor(const command::Command& command, const trace::Tables& tables
         return request->verb == command::ClientVerb::Get ? Writer::tr("Read here") : Writer::tr("Write here");
     if (const auto* propose = std::get_if<command::Propose>(&command))
         return ProposeController::tr("Propose %1 at %2")
-            .arg(toQString(propose->value), nameOf(propose->nodes.set[0].node, tables));
+            .arg(toQString(propose->value), nodeDisplayName(propose->nodes.set[0].node, tables));
     return {};
 }
 
 /// Returns the node whose context menu issues the command. For a request, this is the client's node.
 NodeId nodeFor(const command::Command& command) {
-    const auto first = [](const command::Selection& nodes) { return nodes.set.empty() ? NodeId() : nodes.set[0].node; };
+    const auto first = [](const command::NodeSelection& nodes) {
+        return nodes.set.empty() ? NodeId() : nodes.set[0].node;
+    };
     return std::visit(
         [&](const auto& each) {
             if constexpr (requires { each.nodes.set; }) return first(each.nodes);
@@ -83,7 +85,7 @@ bool TaskHint::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::Resize) resize(m_topologyView.size());
     // Nodes move when the network is partitioned or healed, and client cards appear and disappear.
     if (event->type() == QEvent::Paint && isVisible() &&
-        (m_topologyView.pointOf(m_hint.node) != m_paintedCenter || labelRect() != m_paintedLabelRect))
+        (m_topologyView.nodePosition(m_hint.node) != m_paintedCenter || labelRect() != m_paintedLabelRect))
         update();
     return QWidget::eventFilter(watched, event);
 }
@@ -92,10 +94,10 @@ qreal TaskHint::ringRadius() const {
     return std::min<qreal>(scaled(RingRadius), 0.1 * height()) * m_topologyView.camera().scale;
 }
 
-/// Places the label above the ring, or on another side if it would cover a client card. Above is preferred because many
-/// nodes show their status below.
+/// Places the label above the ring, or on another side if it would cover a client card. The position above the ring is
+/// preferred because many nodes show their status below.
 QRect TaskHint::labelRect() const {
-    const QPointF center = m_topologyView.pointOf(m_hint.node);
+    const QPointF center = m_topologyView.nodePosition(m_hint.node);
     const int wide =
         QFontMetrics(uiFont(FontSize::Body, true)).horizontalAdvance(m_hint.text) + 2 * scaled(HintPadding);
     const int high = scaled(HintHeight);
@@ -106,7 +108,7 @@ QRect TaskHint::labelRect() const {
                                   QPointF(center.x() - offset - wide, center.y() - high / 2.0),
                                   QPointF(center.x() + offset, center.y() - high / 2.0)}) {
         const QRect candidate(corner.toPoint(), QSize(wide, high));
-        if (rect().contains(candidate) && !m_topologyView.hasCardIn(candidate)) return candidate;
+        if (rect().contains(candidate) && !m_topologyView.overlapsClientCard(candidate)) return candidate;
     }
     return {below.toPoint(), QSize(wide, high)};
 }
@@ -115,14 +117,14 @@ void TaskHint::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
     const Theme theme = themeOf(palette());
-    m_paintedCenter = m_topologyView.pointOf(m_hint.node);
+    m_paintedCenter = m_topologyView.nodePosition(m_hint.node);
     m_paintedLabelRect = labelRect();
     m_topologyView.setOverlayRect(m_paintedLabelRect);
     p.setPen(QPen(theme.accent, 2.5));
     p.drawEllipse(m_paintedCenter, ringRadius(), ringRadius());
     paintRoundedBox(p, m_paintedLabelRect, theme.accent, theme.accent);
     p.setFont(uiFont(FontSize::Body, true));
-    p.setPen(theme.onAccent);
+    p.setPen(theme.textOnAccent);
     p.drawText(m_paintedLabelRect, Qt::AlignCenter, m_hint.text);
 }
 

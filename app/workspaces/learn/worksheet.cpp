@@ -32,7 +32,7 @@ QString questionHtml(const LessonPage& page, int number) {
     const bool isFirst = number > 1 && number % QuestionsPerPage == 1;
     QString out = u"<p style='margin-top:24px; page-break-before:%1'><b>%2. %3</b></p>"_s.arg(
         isFirst ? u"always"_s : u"auto"_s, QString::number(number), toHtml(page.question));
-    for (const Choice& each : page.choices)
+    for (const LessonChoice& each : page.choices)
         out += u"<p style='margin-left:16px; margin-top:4px'>\u25a1 %1</p>"_s.arg(toHtml(each.label));
     out += u"<p style='margin-top:12px'>%1</p>"_s.arg(LessonPanel::tr("Explain your reasoning.")) + ruledLines(1);
     if (!page.task.text.empty()) out += u"<p>%1</p>"_s.arg(TaskCard::tr("Try it: %1").arg(toHtml(page.task)));
@@ -42,7 +42,7 @@ QString questionHtml(const LessonPage& page, int number) {
 QString answerHtml(const LessonPage& page, int number) {
     QString wrong;
     QString right;
-    for (const Choice& each : page.choices) {
+    for (const LessonChoice& each : page.choices) {
         if (each.isCorrect()) right = toHtml(each.label);
         if (!each.isCorrect())
             wrong += u"<p style='margin-left:16px; margin-top:4px'><i>%1</i> %2</p>"_s.arg(

@@ -74,7 +74,7 @@ void CodePanel::loadCode() {
 }
 
 void CodePanel::applyStyle() {
-    m_code->setFont(numericFont(uiFont(FontSize::Small)));
+    m_code->setFont(monospaceFont(uiFont(FontSize::Small)));
     setFixedWidth(scaled(Width));
 }
 

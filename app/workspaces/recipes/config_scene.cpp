@@ -21,33 +21,34 @@ QString configValueText(const ConfigValue& value) {
 RecipeCard cardOf(const ConfigState& config, std::size_t i, const QRectF& box) {
     const ConfigValue& value = config.values[i];
     const bool isCurrent = i + 1 == config.values.size();
-    const auto readers = std::ranges::count(config.readers, std::optional(i), &ConfigReader::value);
+    const auto readers = std::ranges::count(config.readers, std::optional(i), &ConfigReader::valueIndex);
     RecipeCard out;
     out.box = box;
     out.title = configValueText(value);
-    out.znode = value.writer.isEmpty() ? QString() : ConfigScene::tr("set by %1").arg(value.writer);
-    out.state = readers > 0    ? ConfigScene::tr("cached by %n client(s)", nullptr, static_cast<int>(readers))
-                : value.isSeen ? ConfigScene::tr("no longer in use")
-                : isCurrent    ? ConfigScene::tr("not read yet")
-                               : ConfigScene::tr("never read");
-    out.style = isCurrent      ? RecipeCard::Style::Good
-                : value.isSeen ? RecipeCard::Style::Waiting
-                               : RecipeCard::Style::Stale;
+    out.znodeName = value.writer.isEmpty() ? QString() : ConfigScene::tr("set by %1").arg(value.writer);
+    out.stateText = readers > 0     ? ConfigScene::tr("cached by %n client(s)", nullptr, static_cast<int>(readers))
+                    : value.wasRead ? ConfigScene::tr("no longer in use")
+                    : isCurrent     ? ConfigScene::tr("not read yet")
+                                    : ConfigScene::tr("never read");
+    out.style = isCurrent       ? RecipeCard::Style::Good
+                : value.wasRead ? RecipeCard::Style::Waiting
+                                : RecipeCard::Style::Stale;
     out.badge = ConfigScene::tr("version %1").arg(value.version);
-    out.tip = ConfigScene::tr("zxid %1").arg(toText(value.zxid));
+    out.toolTip = ConfigScene::tr("zxid %1").arg(toText(value.zxid));
     return out;
 }
 
 RecipeCard cardOf(const ConfigState& config, const ConfigReader& reader, const QRectF& box) {
-    const bool isUpToDate = reader.value == config.values.size() - 1;
+    const bool isUpToDate = reader.valueIndex == config.values.size() - 1;
     RecipeCard out;
-    out.style = isUpToDate ? RecipeCard::Style::Waiting : RecipeCard::Style::Bad;
+    out.style = isUpToDate ? RecipeCard::Style::Waiting : RecipeCard::Style::Error;
     out.box = box;
     out.title = reader.clientLabel;
     if (reader.isFrozen) out.badge = ConfigScene::tr("frozen", "a client");
-    out.state = !reader.value ? ConfigScene::tr("has a stale value")
-                : isUpToDate  ? ConfigScene::tr("up to date")
-                              : ConfigScene::tr("still has %1").arg(configValueText(config.values[*reader.value]));
+    out.stateText = !reader.valueIndex ? ConfigScene::tr("has a stale value")
+                    : isUpToDate
+                        ? ConfigScene::tr("up to date")
+                        : ConfigScene::tr("still has %1").arg(configValueText(config.values[*reader.valueIndex]));
     return out;
 }
 
@@ -56,12 +57,14 @@ RecipeCard cardOf(const ConfigState& config, const ConfigReader& reader, const Q
 RecipeScene configSceneOf(const ConfigState& config, QSizeF size, qreal scale) {
     const std::vector<ConfigValue>& values = config.values;
     if (values.empty())
-        return FramedScene::empty(config.path, ConfigScene::tr("No client is reading a configuration value yet. Any "
-                                                               "program's configuration appears here automatically."));
+        return FramedScene::placeholderScene(
+            config.path,
+            ConfigScene::tr(
+                "No client has read a configuration value yet. Values read by any program appear here automatically."));
     FramedScene out(config.path, ConfigScene::tr("a watch event signals a change but does not carry the new value"),
                     size, scale);
     const auto boxes = out.addFrame(ConfigScene::tr("Values, newest on the right"), {{184, 116}, {184, 96}},
-                                    values.size(), FramedScene::FillMode::NewestRow);
+                                    values.size(), FramedScene::FillMode::NewestInRow);
     const std::size_t first = values.size() - boxes.size();
     for (std::size_t i = 0; i < boxes.size(); ++i)
         out.addCard(cardOf(config, first + i, boxes[i]));
@@ -69,9 +72,9 @@ RecipeScene configSceneOf(const ConfigState& config, QSizeF size, qreal scale) {
     for (std::size_t i = 0; i < clients.size(); ++i) {
         const ConfigReader& reader = config.readers[i];
         out.addCard(cardOf(config, reader, clients[i]));
-        if (!reader.value || *reader.value < first) continue;
-        const QRectF& value = boxes[*reader.value - first];
-        out.addWatch(clients[i], {value.center().x(), value.bottom()});
+        if (!reader.valueIndex || *reader.valueIndex < first) continue;
+        const QRectF& value = boxes[*reader.valueIndex - first];
+        out.addWatchArrow(clients[i], {value.center().x(), value.bottom()});
     }
     return out.scene();
 }

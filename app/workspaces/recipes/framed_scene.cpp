@@ -17,20 +17,20 @@ FramedScene::FramedScene(const std::string& path, const QString& subtitle, QSize
 
 std::vector<QRectF> FramedScene::gridIn(const QRectF& area, QSizeF card) {
     const auto fitting = [](qreal available, qreal each) {
-        return std::max(1, static_cast<int>((available + Gap) / (each + Gap)));
+        return std::max(1, static_cast<int>((available + CardGap) / (each + CardGap)));
     };
     const int columns = fitting(area.width(), card.width());
     const int rows = fitting(area.height(), card.height());
     std::vector<QRectF> out;
     for (int i = 0; i < rows * columns; ++i) {
         const int row = i / columns;
-        const QPointF steps(i % columns * (card.width() + Gap), row * (card.height() + Gap));
+        const QPointF steps(i % columns * (card.width() + CardGap), row * (card.height() + CardGap));
         out.emplace_back(area.topLeft() + steps, card);
     }
     return out;
 }
 
-RecipeScene FramedScene::empty(const std::string& path, const QString& text) {
+RecipeScene FramedScene::placeholderScene(const std::string& path, const QString& text) {
     RecipeScene out;
     out.path = toQString(path);
     out.placeholder = text;
@@ -40,12 +40,12 @@ RecipeScene FramedScene::empty(const std::string& path, const QString& text) {
 std::vector<QRectF> FramedScene::addFrame(const QString& title, const CardSize& card, std::size_t count,
                                           FillMode fill) {
     const QSizeF size = sizeOf(card);
-    const qreal height =
-        fill == FillMode::Newest ? m_size.height() - Top - Bottom : TitleHeight + size.height() + Inset;
-    const QRectF frame(m_margin, Top, m_size.width() - 2 * m_margin, height);
+    const qreal height = fill == FillMode::NewestInGrid ? m_size.height() - FrameTop - BottomMargin
+                                                        : TitleHeight + size.height() + FrameInset;
+    const QRectF frame(m_margin, FrameTop, m_size.width() - 2 * m_margin, height);
     m_out.frames.push_back({frame, title});
-    const QRectF inside = frame.adjusted(Inset, TitleHeight, -Inset, -Inset);
-    if (fill == FillMode::Row) return row(inside, size, count);
+    const QRectF inside = frame.adjusted(FrameInset, TitleHeight, -FrameInset, -FrameInset);
+    if (fill == FillMode::FirstInRow) return layoutRow(inside, size, count);
     std::vector<QRectF> out = gridIn(inside, size);
     out.resize(std::min(out.size(), count));
     return out;
@@ -55,23 +55,23 @@ std::vector<QRectF> FramedScene::addFrame(const QString& title, const CardSize& 
 std::vector<QRectF> FramedScene::layoutClients(const CardSize& card, std::size_t count) {
     const QSizeF size = sizeOf(card);
     const qreal top = std::min(frameBottom() + (m_isCompact ? 60 : 96), m_size.height() - size.height() - 8);
-    return row({m_margin, top, m_size.width() - 2 * m_margin, size.height()}, size, count);
+    return layoutRow({m_margin, top, m_size.width() - 2 * m_margin, size.height()}, size, count);
 }
 
 /// Lays out a row of cards from the left edge of `area`, followed by a count of those that do not fit.
-std::vector<QRectF> FramedScene::row(const QRectF& area, QSizeF card, std::size_t count) {
+std::vector<QRectF> FramedScene::layoutRow(const QRectF& area, QSizeF card, std::size_t count) {
     const QRectF line(area.topLeft(), QSizeF(area.width(), card.height()));
     std::vector<QRectF> out = gridIn(line, card);
     if (out.size() < count) {
         out = gridIn(line.adjusted(0, 0, -OverflowWidth, 0), card);
         const QRectF box(line.right() - OverflowWidth, line.top(), OverflowWidth, line.height());
-        m_out.overflows.push_back({box, count - out.size()});
+        m_out.overflowMarkers.push_back({box, count - out.size()});
     }
     out.resize(std::min(out.size(), count));
     return out;
 }
 
-void FramedScene::addWatch(const QRectF& client, QPointF end, const QString& label) {
+void FramedScene::addWatchArrow(const QRectF& client, QPointF end, const QString& label) {
     m_out.arrows.push_back({RecipeArrow::Style::Watch, {{client.center().x(), client.top()}, end}, {}, label});
 }
 
@@ -82,7 +82,7 @@ RecipeScene FramedScene::scene() const {
         enlarge(each.box);
     for (RecipeCard& each : out.cards)
         enlarge(each.box);
-    for (RecipeOverflow& each : out.overflows)
+    for (RecipeOverflowMarker& each : out.overflowMarkers)
         enlarge(each.box);
     for (RecipeArrow& each : out.arrows)
         each.line = {each.line.p1() * m_scale, each.line.p2() * m_scale};

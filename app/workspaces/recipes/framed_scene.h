@@ -12,14 +12,14 @@ namespace qs::app {
 class FramedScene {
 public:
     struct CardSize {
-        QSizeF normal;
-        QSizeF compact;  ///< Used when the view is short.
+        QSizeF normalSize;
+        QSizeF compactSize;  ///< Used when the view has little vertical space.
     };
     /// Which cards a frame shows if they do not all fit.
     enum class FillMode {
-        Row,        ///< The first cards in one row, followed by a count of the rest.
-        NewestRow,  ///< The newest cards that fit in one row.
-        Newest,     ///< The newest cards that fit in the remaining space.
+        FirstInRow,    ///< The first cards in one row, followed by a count of the rest.
+        NewestInRow,   ///< The newest cards that fit in one row.
+        NewestInGrid,  ///< The newest cards that fit in the remaining space.
     };
 
     /// `subtitle` explains what the znodes mean. `scale` is the font scale factor.
@@ -31,27 +31,27 @@ public:
     std::vector<QRectF> layoutClients(const CardSize& card, std::size_t count);
     void addCard(const RecipeCard& card) { m_out.cards.push_back(card); }
     /// Adds an arrow from `client` up to `end`, with an optional label.
-    void addWatch(const QRectF& client, QPointF end, const QString& label = {});
+    void addWatchArrow(const QRectF& client, QPointF end, const QString& label = {});
     qreal frameBottom() const { return m_out.frames.front().box.bottom(); }
 
     /// Returns the scene with the font scale applied.
     RecipeScene scene() const;
     /// Returns a scene that shows only a placeholder message.
-    static RecipeScene empty(const std::string& path, const QString& text);
+    static RecipeScene placeholderScene(const std::string& path, const QString& text);
 
 private:
     static constexpr qreal CompactHeight = 480;  ///< Shorter views use compact cards.
-    static constexpr qreal Top = 60;             ///< Top of the frame, below the path and subtitle.
+    static constexpr qreal FrameTop = 60;        ///< Top of the frame, below the path and subtitle.
     static constexpr qreal TitleHeight = 44;
-    static constexpr qreal Inset = 20;          ///< Between the frame and its cards.
-    static constexpr qreal Bottom = 24;         ///< Margin below a frame that fills the view.
-    static constexpr qreal Gap = 16;            ///< Between two cards.
+    static constexpr qreal FrameInset = 20;     ///< Between the frame and its cards.
+    static constexpr qreal BottomMargin = 24;   ///< Margin below a frame that fills the view.
+    static constexpr qreal CardGap = 16;        ///< Between two cards.
     static constexpr qreal OverflowWidth = 52;  ///< Width of the overflow count.
 
     /// Returns a grid of equally sized rectangles, at least one, starting at the top left of `area`.
     static std::vector<QRectF> gridIn(const QRectF& area, QSizeF card);
-    QSizeF sizeOf(const CardSize& card) const { return m_isCompact ? card.compact : card.normal; }
-    std::vector<QRectF> row(const QRectF& area, QSizeF card, std::size_t count);
+    QSizeF sizeOf(const CardSize& card) const { return m_isCompact ? card.compactSize : card.normalSize; }
+    std::vector<QRectF> layoutRow(const QRectF& area, QSizeF card, std::size_t count);
 
     const QSizeF m_size;
     const qreal m_scale;

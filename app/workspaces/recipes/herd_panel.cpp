@@ -34,7 +34,7 @@ public:
         setAccessibleDescription(note);
         update();
     }
-    void setNumber(std::size_t number) {
+    void setWakeCount(std::size_t number) {
         if (std::exchange(m_number, number) != number) update();
     }
     QSize sizeHint() const override { return {scaled(200), scaled(64)}; }
@@ -45,14 +45,14 @@ protected:
         p.setRenderHint(QPainter::Antialiasing);
         const Theme theme = themeOf(palette());
         const QColor foreground = isEnabled() ? theme.text : palette().color(QPalette::Disabled, QPalette::ButtonText);
-        const QColor mark = isEnabled() ? theme.accent : theme.edge;
+        const QColor mark = isEnabled() ? theme.accent : theme.controlBorder;
         const bool marked = isChecked() || hasFocus();
-        paintRoundedBox(p, rect(), isChecked() ? theme.soft : theme.surface, marked ? mark : theme.edge,
-                        marked ? 2 : 1);
+        paintRoundedBox(p, rect(), isChecked() ? theme.selectionBackground : theme.surface,
+                        marked ? mark : theme.controlBorder, marked ? 2 : 1);
         const QRectF inside = QRectF(rect()).adjusted(scaled(14), scaled(9), -scaled(14), -scaled(9));
         const qreal side = scaled(14);
         const QRectF ring(inside.left(), inside.top() + scaled(3), side, side);
-        p.setPen(QPen(isChecked() ? mark : theme.muted, 1.5));
+        p.setPen(QPen(isChecked() ? mark : theme.mutedText, 1.5));
         p.setBrush(Qt::NoBrush);
         p.drawEllipse(ring);
         p.setPen(Qt::NoPen);
@@ -65,7 +65,7 @@ protected:
         p.setFont(uiFont(FontSize::Body, true));
         p.drawText(textRect, Qt::AlignLeft | Qt::AlignTop, text());
         p.setFont(uiFont(FontSize::Table));
-        p.setPen(theme.muted);
+        p.setPen(theme.mutedText);
         const QString note = p.fontMetrics().elidedText(m_note, Qt::ElideRight, static_cast<int>(textRect.width()));
         p.drawText(textRect, Qt::AlignLeft | Qt::AlignBottom, note);
     }
@@ -81,11 +81,11 @@ public:
     /// `untried` is shown for a mode that has not been measured yet.
     NotificationChart(const QString& next, const QString& all, const QString& untried, QWidget* parent)
         : QWidget(parent), m_labels{next, all}, m_untried(untried) {
-        setMinimumHeight(2 * scaled(Row));
+        setMinimumHeight(2 * scaled(RowHeight));
     }
 
     /// Sets the count for row 0 or 1.
-    void setNumber(std::size_t row, int number) {
+    void setCount(std::size_t row, int number) {
         if (std::exchange(m_numbers[row], number) != number) update();
     }
 
@@ -100,10 +100,10 @@ protected:
             scaled(14);
         for (int row = 0; row < 2; ++row) {
             const int number = m_numbers[row];
-            const QRect line(0, row * scaled(Row), width(), scaled(Row));
-            p.setPen(theme.muted);
+            const QRect line(0, row * scaled(RowHeight), width(), scaled(RowHeight));
+            p.setPen(theme.mutedText);
             p.drawText(line, Qt::AlignLeft | Qt::AlignVCenter, m_labels[row]);
-            p.setPen(number == 0 ? theme.muted : theme.text);
+            p.setPen(number == 0 ? theme.mutedText : theme.text);
             p.drawText(line, Qt::AlignRight | Qt::AlignVCenter, number == 0 ? m_untried : QString::number(number));
             if (number == 0) continue;
             const int barSpace = width() - label - scaled(34);
@@ -114,13 +114,13 @@ protected:
     }
 
 private:
-    static constexpr int Row = 28;
+    static constexpr int RowHeight = 28;
     const QString m_labels[2];
     const QString m_untried;
     int m_numbers[2] = {0, 0};  ///< 0 if not measured yet.
 };
 
-HerdPanel::HerdPanel(const Context& context, QWidget* parent)
+HerdPanel::HerdPanel(const ViewContext& context, QWidget* parent)
     : QWidget(parent),
       m_context(context),
       m_question(named(new WrappedLabel(this), u"wakeQuestion"_s)),
@@ -170,22 +170,22 @@ command::RunRecipe HerdPanel::baseCommand() const {
 void HerdPanel::setWatchMode(bool wakesAll) {
     if (!group() || group()->wakesAll == wakesAll) return;
     command::RunRecipe wanted = baseCommand();
-    wanted.wakesAll = wakesAll;
+    wanted.wakesAllWaiters = wakesAll;
     m_context.sink.submit(wanted);
 }
 
 void HerdPanel::toggleClientCount() {
     if (!group()) return;
     command::RunRecipe wanted = baseCommand();
-    wanted.clients = group()->clients < ManyClients ? ManyClients : FewClients;
+    wanted.clientCount = group()->clients < LargeClientCount ? LargeClientCount : SmallClientCount;
     m_context.sink.submit(wanted);
 }
 
 void HerdPanel::showLock(const LockState& lock, command::Recipe recipe) {
     if (std::exchange(m_recipe, recipe) != recipe) {
-        m_bars->setNumber(0, 0);
-        m_bars->setNumber(1, 0);
-        m_staleCount = lock.notifiedCount;
+        m_bars->setCount(0, 0);
+        m_bars->setCount(1, 0);
+        m_staleCount = lock.notifiedClientCount;
         updateTexts();
     }
     const bool isBuiltIn = group() && m_context.run.index.tables().text(group()->path) == lock.path;
@@ -195,27 +195,27 @@ void HerdPanel::showLock(const LockState& lock, command::Recipe recipe) {
         isElection ? tr("This election belongs to another program.") : tr("This lock belongs to another program.");
     const QString other = lock.queue.empty() ? tr("The queue is empty.") : foreign;
     const QString why = !historyReason.isEmpty() ? historyReason : isBuiltIn ? QString() : other;
-    const std::size_t waiting = std::max<std::size_t>(lock.length, 1) - 1;
-    const bool herd = isBuiltIn ? group()->wakesAll : lock.isHerd;
-    m_next->setNumber(std::min<std::size_t>(waiting, 1));
-    m_all->setNumber(waiting);
+    const std::size_t waiting = std::max<std::size_t>(lock.queueLength, 1) - 1;
+    const bool herd = isBuiltIn ? group()->wakesAll : lock.hasHerdEffect;
+    m_next->setWakeCount(std::min<std::size_t>(waiting, 1));
+    m_all->setWakeCount(waiting);
     (herd ? m_all : m_next)->setChecked(true);
     recordNotifications(lock, herd);
     for (QAbstractButton* each : std::initializer_list<QAbstractButton*>{m_next, m_all, m_many}) {
         each->setEnabled(why.isEmpty());
         each->setToolTip(why);
     }
-    const bool isMany = isBuiltIn && group()->clients >= ManyClients;
+    const bool isMany = isBuiltIn && group()->clients >= LargeClientCount;
     const QString text = isElection ? (isMany ? tr("Back to %1 candidates") : tr("Run with %1 candidates"))
                                     : (isMany ? tr("Back to %1 clients") : tr("Run with %1 clients"));
-    m_many->setText(text.arg(isMany ? FewClients : ManyClients));
+    m_many->setText(text.arg(isMany ? SmallClientCount : LargeClientCount));
 }
 
 /// Records how many clients the last release woke, ignoring counts from before the mode changed.
 void HerdPanel::recordNotifications(const LockState& lock, bool herd) {
-    if (std::exchange(m_isHerd, herd) != herd) m_staleCount = lock.notifiedCount;
-    if (lock.notifiedCount != m_staleCount) m_staleCount = 0;
-    if (lock.notifiedCount > 0 && m_staleCount == 0) m_bars->setNumber(herd ? 1 : 0, lock.notifiedCount);
+    if (std::exchange(m_isHerd, herd) != herd) m_staleCount = lock.notifiedClientCount;
+    if (lock.notifiedClientCount != m_staleCount) m_staleCount = 0;
+    if (lock.notifiedClientCount > 0 && m_staleCount == 0) m_bars->setCount(herd ? 1 : 0, lock.notifiedClientCount);
 }
 
 void HerdPanel::applyStyle() {

@@ -5,7 +5,7 @@
 #include <QWidget>
 
 #include "app/model/recipes/lock_state.h"
-#include "app/model/run/context.h"
+#include "app/model/run/view_context.h"
 
 class QToolButton;
 
@@ -19,10 +19,10 @@ class HerdPanel : public QWidget {
     Q_OBJECT
 public:
     static constexpr int Width = 340;  ///< In unscaled pixels.
-    static constexpr std::uint32_t ManyClients = 50;
-    static constexpr std::uint32_t FewClients = 4;
+    static constexpr std::uint32_t LargeClientCount = 50;
+    static constexpr std::uint32_t SmallClientCount = 4;
 
-    explicit HerdPanel(const Context& context, QWidget* parent = nullptr);
+    explicit HerdPanel(const ViewContext& context, QWidget* parent = nullptr);
 
     /// `recipe` must be Lock or Election.
     void showLock(const LockState& lock, command::Recipe recipe);
@@ -35,16 +35,18 @@ private:
     void setWatchMode(bool wakesAll);
     void toggleClientCount();
     /// Returns the built-in clients' recipe settings, or null if they are not running the recipe.
-    const trace::RecipeChanged* group() const { return m_context.run.index.shown().recipes().group(m_recipe); }
+    const trace::RecipeChanged* group() const {
+        return m_context.run.index.shownState().recipes().recipeConfig(m_recipe);
+    }
     command::RunRecipe baseCommand() const;
     void recordNotifications(const LockState& lock, bool herd);
     void updateTexts();
     void applyStyle();
 
-    const Context m_context;
+    const ViewContext m_context;
     command::Recipe m_recipe = command::Recipe::Lock;
     bool m_isHerd = false;  ///< The watch mode when the lock was last shown.
-    /// The notification count left over from before the mode changed, or 0 once it has been superseded.
+    /// The notification count from before the mode changed, or 0 once a new count is available.
     int m_staleCount = 0;
     WrappedLabel* m_question;
     WatchModeButton* m_next;

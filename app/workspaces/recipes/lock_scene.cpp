@@ -21,27 +21,29 @@ struct Dimensions {
     explicit Dimensions(QSizeF available, qreal factor) : scale(factor), size(available / factor) {
         const bool low = size.height() < 480;
         const bool veryLow = size.height() < 360;
-        top = veryLow ? 60 : 72;
-        holder = low ? QSizeF(212, veryLow ? 124 : 142) : QSizeF(224, 170);
-        card = low ? QSizeF(168, veryLow ? 112 : 122) : QSizeF(176, 144);
+        holderTop = veryLow ? 60 : 72;
+        holderCardSize = low ? QSizeF(212, veryLow ? 124 : 142) : QSizeF(224, 170);
+        waiterCardSize = low ? QSizeF(168, veryLow ? 112 : 122) : QSizeF(176, 144);
         resourceHeight = low ? 96 : 116;
         margin = size.width() < 900 ? 24 : 32;
     }
-    QRectF box(qreal x, qreal y, QSizeF of) const { return {QPointF(x, y) * scale, of * scale}; }
-    QLineF line(qreal x1, qreal y1, qreal x2, qreal y2) const {
+    QRectF scaledRect(qreal x, qreal y, QSizeF of) const { return {QPointF(x, y) * scale, of * scale}; }
+    QLineF scaledLine(qreal x1, qreal y1, qreal x2, qreal y2) const {
         return {QPointF(x1, y1) * scale, QPointF(x2, y2) * scale};
     }
     qreal right() const { return size.width() - margin; }
     /// Returns the top of the shared resource, leaving space below the cards for a labeled arrow.
-    qreal resourceTop() const { return std::min(top + holder.height() + 128, size.height() - resourceHeight - 16); }
+    qreal resourceTop() const {
+        return std::min(holderTop + holderCardSize.height() + 128, size.height() - resourceHeight - 16);
+    }
 
     static constexpr qreal Gap = 64;            ///< Between two cards, wide enough for an arrow.
     static constexpr qreal OverflowWidth = 52;  ///< Width of the overflow count.
     qreal scale;
     QSizeF size;
-    qreal top = 0;  ///< Top of the holder's card.
-    QSizeF holder;
-    QSizeF card;
+    qreal holderTop = 0;  ///< Top of the holder's card.
+    QSizeF holderCardSize;
+    QSizeF waiterCardSize;
     qreal resourceHeight = 0;
     qreal margin = 0;
 };
@@ -53,24 +55,24 @@ public:
         : m_lock(lock),
           m_recipe(recipe),
           m_index(index),
-          m_tracker(index.shown().recipes()),
-          m_group(m_tracker.group(recipe)),
+          m_tracker(index.shownState().recipes()),
+          m_group(m_tracker.recipeConfig(recipe)),
           m_isBuiltIn(m_group && index.tables().text(m_group->path) == lock.path),
           m_dimensions(size, scale) {}
 
     RecipeScene build() {
         m_out.path = toQString(m_lock.path);
-        if (m_lock.queue.empty() && !m_lock.lost.empty()) {
+        if (m_lock.queue.empty() && !m_lock.recentLosses.empty()) {
             m_out.subtitle = isElection() ? tr("there is no leader") : tr("the lock is free");
-            addFormerHolders(m_dimensions.margin, m_dimensions.top);
+            addFormerHolders(m_dimensions.margin, m_dimensions.holderTop);
             return m_out;
         }
         if (m_lock.queue.empty()) {
             m_out.placeholder =
                 m_isBuiltIn ? (isElection() ? tr("The candidates are connecting.") : tr("The clients are connecting."))
                 : isElection()
-                    ? tr("There are no candidates yet. Any program's leader election appears here automatically.")
-                    : tr("No client has requested a lock yet. Any program's lock appears here automatically.");
+                    ? tr("There are no candidates yet. Leader elections run by any program appear here automatically.")
+                    : tr("No client has requested a lock yet. Locks used by any program appear here automatically.");
             return m_out;
         }
         m_out.subtitle = isElection() ? tr("the lowest sequence number is the leader")
@@ -79,16 +81,16 @@ public:
         addWatches();
         addResource();
         addStaleHolder();
-        if (m_lock.notifiedCount > 0)
-            m_out.subtitle = tr("%n client(s) notified that a znode was deleted", nullptr, m_lock.notifiedCount);
-        if (const auto lost = std::ranges::find(m_lock.lost, m_lock.queue.front().token, &LostLock::nextToken);
-            lost != m_lock.lost.end())
+        if (m_lock.notifiedClientCount > 0)
+            m_out.subtitle = tr("%n client(s) notified that a znode was deleted", nullptr, m_lock.notifiedClientCount);
+        if (const auto lost = std::ranges::find(m_lock.recentLosses, m_lock.queue.front().token, &LostLock::nextToken);
+            lost != m_lock.recentLosses.end())
             m_out.subtitle = (isElection() ? tr("%1 became leader because %2's session expired")
                                            : tr("%1 acquired the lock because %2's session expired"))
-                                 .arg(lost->next, lost->clientLabel);
-        m_out.isWarning = m_lock.isSplit;
+                                 .arg(lost->nextHolder, lost->clientLabel);
+        m_out.isWarning = m_lock.hasMixedLibraries;
         if (m_out.isWarning)
-            m_out.subtitle = tr("kazoo and Curator do not exclude each other: each ignores the other's znode names");
+            m_out.subtitle = tr("kazoo and Curator locks are not mutually exclusive: each ignores the other's znodes");
         return m_out;
     }
 
@@ -99,15 +101,15 @@ private:
 
     /// Returns the number of cards that fit in the row, including the holder's.
     std::size_t visibleCardCount() const {
-        const qreal available = m_dimensions.right() - m_dimensions.margin - m_dimensions.holder.width();
-        const qreal each = Dimensions::Gap + m_dimensions.card.width();
+        const qreal available = m_dimensions.right() - m_dimensions.margin - m_dimensions.holderCardSize.width();
+        const qreal each = Dimensions::Gap + m_dimensions.waiterCardSize.width();
         const auto all = static_cast<std::size_t>(std::max(0.0, available / each)) + 1;
-        if (all >= m_lock.length) return m_lock.length;
+        if (all >= m_lock.queueLength) return m_lock.queueLength;
         return static_cast<std::size_t>(std::max(0.0, (available - Dimensions::OverflowWidth - 16) / each)) + 1;
     }
 
     /// Returns the queue positions that get a card, normally the first ones. If those are all built-in clients, the
-    /// last card shows the first external client instead, because the user will be looking for it.
+    /// last card shows the first external client instead, so that users can find their own program.
     std::vector<std::size_t> visiblePositions() const {
         std::vector<std::size_t> out(std::min(visibleCardCount(), m_lock.queue.size()));
         std::iota(out.begin(), out.end(), 0);
@@ -123,16 +125,16 @@ private:
         const std::size_t shown = m_positions.size();
         qreal x = m_dimensions.margin;
         for (std::size_t i = 0; i < shown; ++i) {
-            const QSizeF size = i == 0 ? m_dimensions.holder : m_dimensions.card;
-            const qreal y = m_dimensions.top + (m_dimensions.holder.height() - size.height()) / 2;
-            m_out.cards.push_back(cardOf(m_positions[i], m_dimensions.box(x, y, size)));
+            const QSizeF size = i == 0 ? m_dimensions.holderCardSize : m_dimensions.waiterCardSize;
+            const qreal y = m_dimensions.holderTop + (m_dimensions.holderCardSize.height() - size.height()) / 2;
+            m_out.cards.push_back(cardOf(m_positions[i], m_dimensions.scaledRect(x, y, size)));
             x += size.width() + Dimensions::Gap;
         }
-        if (shown == m_lock.length) return;
+        if (shown == m_lock.queueLength) return;
         const qreal left = x - Dimensions::Gap + 16;
-        const QRectF rest =
-            m_dimensions.box(left, m_dimensions.top, {Dimensions::OverflowWidth, m_dimensions.holder.height()});
-        m_out.overflows.push_back({rest, m_lock.length - shown});
+        const QRectF rest = m_dimensions.scaledRect(left, m_dimensions.holderTop,
+                                                    {Dimensions::OverflowWidth, m_dimensions.holderCardSize.height()});
+        m_out.overflowMarkers.push_back({rest, m_lock.queueLength - shown});
     }
 
     RecipeCard cardOf(std::size_t i, const QRectF& box) const {
@@ -140,34 +142,36 @@ private:
         const RecipeClient* builtIn = m_tracker.clientOf(entry.session);
         RecipeCard out;
         const bool knowsItHolds =
-            !builtIn || builtIn->token == entry.token;  // what an external client knows cannot be observed
+            // An external client's state cannot be observed, so assume that it knows.
+            !builtIn || builtIn->token == entry.token;
         const bool wasNotified = knowsItHolds || builtIn->lastToken == entry.token;
         out.style = entry.isHolder && wasNotified ? RecipeCard::Style::Holder : RecipeCard::Style::Waiting;
         out.box = box;
         if (out.style == RecipeCard::Style::Holder) out.icon = isElection() ? Icon::Checkmark : Icon::Key;
         out.title = entry.clientLabel;
-        out.znode = toQString(entry.znode);
-        out.data = entry.data;
+        out.znodeName = toQString(entry.znodeName);
+        out.znodeData = entry.data;
         if (i == 1 && !entry.isHolder) out.badge = tr("next", "in the queue");
         if (i > 1 && !entry.isHolder) out.badge = tr("position %1", "in the queue").arg(i + 1);
-        out.state = !entry.isHolder  ? tr("waiting")
-                    : !wasNotified   ? tr("first, not notified")
-                    : !knowsItHolds  ? (isElection() ? tr("resigning") : tr("releasing the lock"))
-                    : entry.isReader ? tr("holds a read lock")
-                    : isElection()   ? tr("leader")
-                                     : tr("holds the lock");
+        out.stateText = !entry.isHolder  ? tr("waiting")
+                        : !wasNotified   ? tr("first, not notified")
+                        : !knowsItHolds  ? (isElection() ? tr("resigning") : tr("releasing the lock"))
+                        : entry.isReader ? tr("holds a read lock")
+                        : isElection()   ? tr("leader")
+                                         : tr("holds the lock");
         if (entry.lifetime.isPartitioned)
-            out.state = !entry.isHolder ? tr("waiting, isolated")
-                        : isElection()  ? tr("leader, isolated")
-                                        : tr("holder, isolated");
-        if (builtIn && builtIn->state == trace::ClientProcessState::Frozen) out.state = tr("frozen");
-        if (builtIn && builtIn->state == trace::ClientProcessState::Dead) out.state = tr("crashed");
-        if (builtIn && entry.isHolder && knowsItHolds) out.heldFor = secondsSince(builtIn->heldSince);
+            out.stateText = !entry.isHolder ? tr("waiting, isolated")
+                            : isElection()  ? tr("leader, isolated")
+                                            : tr("holder, isolated");
+        if (builtIn && builtIn->state == trace::ClientProcessState::Frozen) out.stateText = tr("frozen");
+        if (builtIn && builtIn->state == trace::ClientProcessState::Dead) out.stateText = tr("crashed");
+        if (builtIn && entry.isHolder && knowsItHolds) out.holdDurationText = secondsSince(builtIn->heldSince);
         const qreal timeout = std::max(1, entry.timeoutMs);
         out.setSessionState(entry.lifetime, entry.timeoutMs);
-        out.tip = tr("%1\nsession %2, timeout %3 s\ntoken (czxid) %4")
-                      .arg(out.znode, toText(entry.session), QString::number(timeout / 1000), toText(entry.token));
-        if (!out.data.isEmpty()) out.tip += u'\n' + out.data;
+        out.toolTip =
+            tr("%1\nsession %2, timeout %3 s\ntoken (czxid) %4")
+                .arg(out.znodeName, toText(entry.session), QString::number(timeout / 1000), toText(entry.token));
+        if (!out.znodeData.isEmpty()) out.toolTip += u'\n' + out.znodeData;
         return out;
     }
 
@@ -195,7 +199,7 @@ private:
             if (far.insert(at).second)
                 m_out.arrows.push_back({RecipeArrow::Style::Watch, {end, watchLineY(), end, to.top()}, {}, {}});
         }
-        if (m_lock.isHerd) m_out.subtitle = tr("%1, and several clients watch it").arg(m_out.subtitle);
+        if (m_lock.hasHerdEffect) m_out.subtitle = tr("%1, and several clients watch that znode").arg(m_out.subtitle);
     }
     /// Returns the y coordinate of the line above the cards.
     qreal watchLineY() const { return m_out.cards.front().box.top() - 12 * m_dimensions.scale; }
@@ -205,37 +209,38 @@ private:
     /// Returns true if the client has written recently. A disconnected holder stops writing on its own.
     bool isWriting(const RecipeClient& client) const {
         return client.state == trace::ClientProcessState::Running &&
-               m_index.now() - client.wroteAt < WriteActivityWindow;
+               m_index.now() - client.lastWriteAt < WriteActivityWindow;
     }
     QString token(Zxid zxid) const { return zxid == Zxid{} ? tr("none", "a token") : toText(zxid); }
 
     bool hasResource() const { return m_isBuiltIn && !isElection(); }
     qreal resourceWidth() const {
-        const qreal available = m_dimensions.right() - m_dimensions.margin - LateWidth;
-        return hasResource() ? std::min(472.0, available - WriteWidth) : std::min(TokenWidth, available - 24);
+        const qreal available = m_dimensions.right() - m_dimensions.margin - StaleHolderCardWidth;
+        return hasResource() ? std::min(472.0, available - WriteArrowWidth) : std::min(TokenNoteWidth, available - 24);
     }
 
     void addResource() {
         SharedResource resource;
-        resource.box = m_dimensions.box(m_dimensions.margin, m_dimensions.resourceTop(),
-                                        {resourceWidth(), m_dimensions.resourceHeight});
+        resource.box = m_dimensions.scaledRect(m_dimensions.margin, m_dimensions.resourceTop(),
+                                               {resourceWidth(), m_dimensions.resourceHeight});
         const LockEntry& holder = m_lock.queue.front();
         if (!hasResource()) {
-            resource.isResource = false;
+            resource.representsResource = false;
             resource.title = tr("Fencing token %1").arg(toText(holder.token));
-            resource.token = tr("czxid 0x%1").arg(holder.token.value, 0, 16);
-            resource.note = isElection()
-                                ? tr("The leader sends this with each write. Your database must reject lower tokens.")
-                                : tr("Send this token with each write. Your database must reject lower tokens.");
+            resource.tokenText = tr("czxid 0x%1").arg(holder.token.value, 0, 16);
+            resource.note =
+                isElection()
+                    ? tr("The leader sends this token with each write. Your database must reject lower tokens.")
+                    : tr("Send this token with each write. Your database must reject lower tokens.");
             m_out.resource = resource;
             return;
         }
         resource.title = tr("Shared resource");
-        resource.token = tr("Highest token seen: %1").arg(token(m_tracker.highestToken()));
+        resource.tokenText = tr("Highest token seen: %1").arg(token(m_tracker.highestToken()));
         resource.hasFencing = m_group->usesFencing;
-        resource.fencingBox = m_dimensions.box(m_dimensions.margin + 16,
-                                               m_dimensions.resourceTop() + m_dimensions.resourceHeight / 2 + 12,
-                                               {resourceWidth() - 24, 24});
+        resource.fencingCheckBoxRect = m_dimensions.scaledRect(
+            m_dimensions.margin + 16, m_dimensions.resourceTop() + m_dimensions.resourceHeight / 2 + 12,
+            {resourceWidth() - 24, 24});
         m_out.resource = resource;
         const RecipeClient* builtIn = m_tracker.clientOf(holder.session);
         if (!builtIn || builtIn->token != holder.token || !isWriting(*builtIn)) return;
@@ -243,7 +248,8 @@ private:
         const qreal x = card.center().x();
         const bool labelFits = resource.box.top() - card.bottom() > ArrowLabelHeight * m_dimensions.scale;
         const QString label = labelFits ? tr("write, token %1").arg(toText(builtIn->token)) : QString();
-        m_out.arrows.push_back({RecipeArrow::Style::Written, {x, card.bottom(), x, resource.box.top()}, label, {}});
+        m_out.arrows.push_back(
+            {RecipeArrow::Style::AcceptedWrite, {x, card.bottom(), x, resource.box.top()}, label, {}});
     }
 
     void addFormerHolderCard(const QRectF& box, const QString& who, Zxid token, const QString& state) {
@@ -253,41 +259,44 @@ private:
         card.title = who;
         card.isTextOnly = true;
         card.badge = (isElection() ? tr("ex-leader, token %1") : tr("ex-holder, token %1")).arg(toText(token));
-        card.tip = card.state = state;
+        card.toolTip = card.stateText = state;
         m_out.cards.push_back(card);
     }
 
     /// Adds a row of the external clients that lost the lock, newest first, from `left` to the right edge.
     void addFormerHolders(qreal left, qreal top) {
         constexpr qreal Gap = 16;
-        const std::size_t all = m_lock.lost.size();
+        const std::size_t all = m_lock.recentLosses.size();
         const auto fit = [](qreal available) {
-            return static_cast<std::size_t>(std::max(1.0, (available + Gap) / (LostWidth + Gap)));
+            return static_cast<std::size_t>(std::max(1.0, (available + Gap) / (FormerHolderCardWidth + Gap)));
         };
         qreal available = m_dimensions.right() - left;
         if (fit(available) < all) available -= Dimensions::OverflowWidth;
         const std::size_t shown = std::min(all, fit(available));
         for (std::size_t i = 0; i < shown; ++i) {
-            const qreal width = std::min(LostWidth * 1.25, (available + Gap) / static_cast<qreal>(shown) - Gap);
-            const LostLock& lost = m_lock.lost[i];
-            addFormerHolderCard(m_dimensions.box(left, top, {width, m_dimensions.resourceHeight}), lost.clientLabel,
-                                lost.token, describeLoss(lost));
+            const qreal width =
+                std::min(FormerHolderCardWidth * 1.25, (available + Gap) / static_cast<qreal>(shown) - Gap);
+            const LostLock& lost = m_lock.recentLosses[i];
+            addFormerHolderCard(m_dimensions.scaledRect(left, top, {width, m_dimensions.resourceHeight}),
+                                lost.clientLabel, lost.token, describeLoss(lost));
             left += width + Gap;
         }
         if (shown < all)
-            m_out.overflows.push_back(
-                {m_dimensions.box(left - Gap + 1, top, {Dimensions::OverflowWidth - 1, m_dimensions.resourceHeight}),
+            m_out.overflowMarkers.push_back(
+                {m_dimensions.scaledRect(left - Gap + 1, top,
+                                         {Dimensions::OverflowWidth - 1, m_dimensions.resourceHeight}),
                  all - shown});
     }
 
     /// Adds a card for a client that wrongly believes it holds the lock, or whose last write arrived after it lost the
     /// lock.
     void addStaleHolder() {
-        const QRectF box = m_dimensions.box(m_dimensions.right() - LateWidth, m_dimensions.resourceTop(),
-                                            {LateWidth, m_dimensions.resourceHeight});
+        const QRectF box =
+            m_dimensions.scaledRect(m_dimensions.right() - StaleHolderCardWidth, m_dimensions.resourceTop(),
+                                    {StaleHolderCardWidth, m_dimensions.resourceHeight});
         const Zxid first = m_lock.queue.front().token;
         const auto& late = m_tracker.lastStaleWrite();
-        const bool isNewest = late && (m_lock.lost.empty() || late->at > m_lock.lost.front().at);
+        const bool isNewest = late && (m_lock.recentLosses.empty() || late->at > m_lock.recentLosses.front().lostAt);
         const bool isLate = isNewest && late->token < first && m_index.now() - late->at < LateWriteDisplayTime;
         if (hasResource() && isLate) {
             addFormerHolderCard(box, toQString(late->client), late->token, lateWriteText(*late));
@@ -303,39 +312,40 @@ private:
     }
 
     static QString lateWriteText(const ResourceWrite& late) {
-        if (late.refused) return tr("It was never notified that it had lost the lock.");
-        if (late.token < late.highest) return tr("It overwrote the new holder's data.");
+        if (late.isRejected) return tr("This client was never notified that it had lost the lock.");
+        if (late.token < late.highestToken) return tr("This client overwrote the new holder's data.");
         return tr("The new holder had not written yet, so the stale token went undetected.");
     }
 
     QString staleHolderText(const RecipeClient& client) const {
         if (client.state == trace::ClientProcessState::Frozen)
-            return (isElection() ? tr("Frozen for %1. It still believes it is the leader.")
-                                 : tr("Frozen for %1. It still believes it holds the lock."))
-                .arg(secondsSince(client.since));
-        if (isElection()) return tr("It still believes it is the leader.");
+            return (isElection() ? tr("Frozen for %1. Still believes it is the leader.")
+                                 : tr("Frozen for %1. Still believes it holds the lock."))
+                .arg(secondsSince(client.stateSince));
+        if (isElection()) return tr("Still believes it is the leader.");
         // A client that was just thawed has not had time to write.
-        const bool justResumed = m_index.now() - client.since < WriteActivityWindow;
-        return isWriting(client) || justResumed ? tr("It still believes it holds the lock.")
-                                                : tr("It stopped writing when it lost its connection.");
+        const bool justResumed = m_index.now() - client.stateSince < WriteActivityWindow;
+        return isWriting(client) || justResumed ? tr("Still believes it holds the lock.")
+                                                : tr("Stopped writing when the connection was lost.");
     }
 
     void addLateWrite(const ResourceWrite& late, const QRectF& card) {
         const qreal y = card.center().y();
-        const QString text = late.refused ? tr("rejected: %1 < %2").arg(toText(late.token), toText(late.highest))
-                             : late.token < late.highest ? tr("accepted: no fencing")
-                                                         : tr("accepted: no newer token");
-        m_out.arrows.push_back({late.refused ? RecipeArrow::Style::Rejected : RecipeArrow::Style::StaleWrite,
+        const QString text = late.isRejected
+                                 ? tr("rejected: %1 < %2").arg(toText(late.token), toText(late.highestToken))
+                             : late.token < late.highestToken ? tr("accepted: no fencing")
+                                                              : tr("accepted: no newer token");
+        m_out.arrows.push_back({late.isRejected ? RecipeArrow::Style::RejectedWrite : RecipeArrow::Style::StaleWrite,
                                 {card.left(), y, m_out.resource->box.right(), y},
                                 tr("write, token %1").arg(toText(late.token)),
                                 text});
     }
 
     static constexpr qreal ArrowLabelHeight = 34;  ///< Space needed for the label on the arrow to the resource.
-    static constexpr qreal LateWidth = 272;
-    static constexpr qreal TokenWidth = 328;
-    static constexpr qreal LostWidth = 380;   ///< Normal width of a former holder's card.
-    static constexpr qreal WriteWidth = 204;  ///< Space between the resource and the client whose write is late.
+    static constexpr qreal StaleHolderCardWidth = 272;
+    static constexpr qreal TokenNoteWidth = 328;
+    static constexpr qreal FormerHolderCardWidth = 380;  ///< Normal width of a former holder's card.
+    static constexpr qreal WriteArrowWidth = 204;  ///< Space between the resource and the client whose write is late.
 
     const LockState& m_lock;
     std::vector<std::size_t> m_positions;  ///< The index in m_lock.queue of each queue card.

@@ -12,44 +12,43 @@ struct NamesScene {
     Q_DECLARE_TR_FUNCTIONS(NamesScene)
 };
 
-QString titleText(const NamesState& names) {
+QString titleText(const NamingState& names) {
     if (!names.parentExists)
         return NamesScene::tr("The parent was deleted. If it is recreated, numbering restarts at 0");
-    return NamesScene::tr("Names, newest first. The next sequence number is %1").arg(names.next);
+    return NamesScene::tr("Names, newest first. The next sequence number is %1").arg(names.nextNumber);
 }
 
 QString stateOf(const AssignedName& name) {
     if (name.isDuplicate) return name.isDeleted ? NamesScene::tr("duplicate, deleted") : NamesScene::tr("duplicate");
     if (name.isDeleted) return NamesScene::tr("deleted");
-    return name.number < 0 ? NamesScene::tr("counter overflowed") : name.znode;
+    return name.number < 0 ? NamesScene::tr("counter overflowed") : name.znodeName;
 }
 
 RecipeCard cardOf(const AssignedName& name, const QRectF& box) {
     RecipeCard out;
-    out.style = name.isDuplicate ? RecipeCard::Style::Bad
+    out.style = name.isDuplicate ? RecipeCard::Style::Error
                 : name.isDeleted ? RecipeCard::Style::Stale
                                  : RecipeCard::Style::Waiting;
     out.box = box;
     out.title = QString::number(name.number);
     out.badge = name.clientLabel;
-    out.state = stateOf(name);
-    out.tip = name.znode;
+    out.stateText = stateOf(name);
+    out.toolTip = name.znodeName;
     return out;
 }
 
 }  // namespace
 
-RecipeScene namesSceneOf(const NamesState& names, QSizeF size, qreal scale) {
+RecipeScene namingSceneOf(const NamingState& names, QSizeF size, qreal scale) {
     if (names.names.empty())
-        return FramedScene::empty(
-            names.path,
-            NamesScene::tr(
-                "No names have been assigned yet. Any program's sequential znodes appear here automatically."));
+        return FramedScene::placeholderScene(names.path,
+                                             NamesScene::tr("No names have been assigned yet. Sequential znodes "
+                                                            "created by any program appear here automatically."));
     const QString subtitle =
         NamesScene::tr("the ensemble assigns sequence numbers, which are unique as long as %1 exists");
     FramedScene out(names.path, subtitle.arg(toQString(names.path)), size, scale);
     const auto boxes =
-        out.addFrame(titleText(names), {{200, 84}, {184, 72}}, names.names.size(), FramedScene::FillMode::Newest);
+        out.addFrame(titleText(names), {{200, 84}, {184, 72}}, names.names.size(), FramedScene::FillMode::NewestInGrid);
     for (std::size_t i = 0; i < boxes.size(); ++i)
         out.addCard(cardOf(names.names[i], boxes[i]));
     return out.scene();

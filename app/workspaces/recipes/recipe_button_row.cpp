@@ -17,14 +17,15 @@ using command::Recipe;
 
 namespace {
 
-constexpr int SpareMargins = 28;  ///< How far a button's padding can shrink.
+constexpr int MaxPaddingReduction = 28;  ///< How far a button's padding can shrink.
 constexpr int RowRefreshMs = 100;
 /// The client that deletes the naming service's znodes.
-constexpr const char* Cleaner = "mop";
+constexpr const char* CleanupClientName = "mop";
 
 }  // namespace
 
-RecipeButtonRow::RecipeButtonRow(const Context& context, std::shared_ptr<const RecipeSelection> shown, QWidget* parent)
+RecipeButtonRow::RecipeButtonRow(const ViewContext& context, std::shared_ptr<const RecipeSelection> shown,
+                                 QWidget* parent)
     : ButtonRow(parent), m_context(context), m_shown(std::move(shown)) {
     addQueueButtons();
     addRegistryButtons();
@@ -43,7 +44,7 @@ RecipeButtonRow::RecipeButtonRow(const Context& context, std::shared_ptr<const R
 /// The first button of each recipe is the primary button.
 void RecipeButtonRow::addButton(Recipe recipe, Icon icon, const QString& name, const QString& text,
                                 std::function<ButtonState()> getState) {
-    LargeButton* button = add(icon, name, text);
+    LargeButton* button = addLargeButton(icon, name, text);
     button->setPrimary(m_actions.empty() || m_actions.back().recipe != recipe);
     button->reserveWidthFor(text);
     connect(button, &LargeButton::clicked, this, [this, getState] { m_context.sink.submitAll(getState().commands); });
@@ -52,7 +53,7 @@ void RecipeButtonRow::addButton(Recipe recipe, Icon icon, const QString& name, c
 
 void RecipeButtonRow::refresh() {
     const TraceIndex& index = m_context.run.index;
-    const trace::RecipeChanged* group = tracker().group(m_shown->recipe);
+    const trace::RecipeChanged* group = tracker().recipeConfig(m_shown->recipe);
     const bool isExternal = group && !m_shown->path.empty() && index.tables().text(group->path) != m_shown->path;
     const command::RunRecipe any = defaultRecipeCommand(m_shown->recipe);
     const QString reason =
@@ -60,11 +61,13 @@ void RecipeButtonRow::refresh() {
     int remainingWidth = contentsRect().marginsRemoved(layout()->contentsMargins()).width() + layout()->spacing();
     for (const RecipeAction& action : m_actions) {
         const bool isShown = action.recipe == m_shown->recipe;
-        if (isShown) remainingWidth -= action.button->sizeHint().width() - scaled(SpareMargins) + layout()->spacing();
-        // Next to a lesson panel in presenter mode, hide the last buttons so that the first ones keep their labels.
+        if (isShown)
+            remainingWidth -= action.button->sizeHint().width() - scaled(MaxPaddingReduction) + layout()->spacing();
+        // If space is limited, as next to a lesson panel in presenter mode, hide the last buttons so that the first
+        // ones keep their labels.
         action.button->setVisible(isShown && (remainingWidth >= 0 || !isVisible()));
         if (!isShown) continue;
-        const ButtonState buttonState = action.buttonState();
+        const ButtonState buttonState = action.getButtonState();
         const QString text = buttonState.text.isEmpty() ? action.text : buttonState.text;
         if (action.button->text() != text) action.button->setText(text);
         QStringList commands;
@@ -82,16 +85,17 @@ void RecipeButtonRow::resizeEvent(QResizeEvent* event) {
 
 // --- All recipes ---------------------------------------------------------------------------------------------------
 
-RecipeButtonRow::ButtonState RecipeButtonRow::addClient() const {
+RecipeButtonRow::ButtonState RecipeButtonRow::addClientState() const {
     command::RunRecipe request = defaultRecipeCommand(m_shown->recipe);
-    const trace::RecipeChanged* group = tracker().group(m_shown->recipe);
+    const trace::RecipeChanged* group = tracker().recipeConfig(m_shown->recipe);
     if (!group) {
-        // Add a single client to an external program's queue. Otherwise start the default set of clients.
+        // If an external program already has a queue at this path, add a single client to it. Otherwise, start the
+        // default set of clients.
         const bool isQueue = request.recipe == Recipe::Lock || request.recipe == Recipe::Election;
-        const NodeState* node = freshestReplica(m_context.run.index);
+        const NodeState* node = mostUpToDateReplica(m_context.run.index);
         if (isQueue && node && !node->tree.children(m_shown->path).empty()) {
             request.path = m_shown->path;
-            request.clients = 1;
+            request.clientCount = 1;
         }
         return {{request}};
     }
@@ -100,15 +104,15 @@ RecipeButtonRow::ButtonState RecipeButtonRow::addClient() const {
     return {{command::RunRecipe{request.recipe, m_context.run.index.tables().text(group->path), group->clients + 1}}};
 }
 
-RecipeButtonRow::ButtonState RecipeButtonRow::toggleFreeze(const std::string& client,
-                                                           const QString& disabledReason) const {
+RecipeButtonRow::ButtonState RecipeButtonRow::freezeButtonState(const std::string& client,
+                                                                const QString& disabledReason) const {
     std::string frozen;
     VirtualTime since;
     for (const auto& [name, each] : tracker().clients()) {
         const bool isInRecipe = each.session && each.recipe == m_shown->recipe;
-        if (!isInRecipe || each.state != trace::ClientProcessState::Frozen || each.since < since) continue;
+        if (!isInRecipe || each.state != trace::ClientProcessState::Frozen || each.stateSince < since) continue;
         frozen = name;
-        since = each.since;
+        since = each.stateSince;
     }
     if (!frozen.empty())
         return {{ClientAction{ClientAction::Kind::Thaw, frozen}},
@@ -120,12 +124,12 @@ RecipeButtonRow::ButtonState RecipeButtonRow::toggleFreeze(const std::string& cl
 
 // --- Lock and election ---------------------------------------------------------------------------------------------
 
-RecipeButtonRow::ButtonState RecipeButtonRow::actOnHolder(Recipe recipe, ClientAction::Kind what) const {
+RecipeButtonRow::ButtonState RecipeButtonRow::holderActionState(Recipe recipe, ClientAction::Kind what) const {
     if (what == ClientAction::Kind::Freeze) {
-        if (ButtonState thaw = toggleFreeze({}, {}); !thaw.commands.empty()) return thaw;
+        if (ButtonState thaw = freezeButtonState({}, {}); !thaw.commands.empty()) return thaw;
     }
     const bool isLock = recipe == Recipe::Lock;
-    const std::string holder = tracker().holder(recipe);
+    const std::string holder = tracker().holderName(recipe);
     if (holder.empty())
         return {{}, isLock ? tr("No built-in client holds the lock.") : tr("No built-in client is the leader.")};
     ButtonState out{{ClientAction{what, isLock ? std::string() : holder}}};
@@ -138,23 +142,23 @@ void RecipeButtonRow::addQueueButtons() {
     using enum ClientAction::Kind;
     const auto addOnHolder = [this](Recipe recipe, ClientAction::Kind what, Icon icon, const QString& name,
                                     const QString& text) {
-        addButton(recipe, icon, name, text, [this, recipe, what] { return actOnHolder(recipe, what); });
+        addButton(recipe, icon, name, text, [this, recipe, what] { return holderActionState(recipe, what); });
     };
     addOnHolder(Recipe::Lock, Release, Icon::Key, u"lockRelease"_s, tr("Release", "a lock"));
     addOnHolder(Recipe::Lock, Kill, Icon::Fault, u"lockCrash"_s, tr("Crash holder"));
     addOnHolder(Recipe::Lock, Freeze, Icon::Freeze, u"lockFreeze"_s, tr("Freeze holder"));
-    addButton(Recipe::Lock, Icon::Add, u"lockAdd"_s, tr("Add client"), [this] { return addClient(); });
+    addButton(Recipe::Lock, Icon::Add, u"lockAdd"_s, tr("Add client"), [this] { return addClientState(); });
 
     addOnHolder(Recipe::Election, Release, Icon::Forward, u"electionResign"_s, tr("Resign leadership"));
     addOnHolder(Recipe::Election, Kill, Icon::Fault, u"electionCrash"_s, tr("Crash this leader"));
     addOnHolder(Recipe::Election, Freeze, Icon::Freeze, u"electionFreeze"_s, tr("Freeze this leader"));
-    addButton(Recipe::Election, Icon::Add, u"electionAdd"_s, tr("Add candidate"), [this] { return addClient(); });
+    addButton(Recipe::Election, Icon::Add, u"electionAdd"_s, tr("Add candidate"), [this] { return addClientState(); });
 }
 
 // --- Registry ------------------------------------------------------------------------------------------------------
 
 std::string RecipeButtonRow::lastProvider() const {
-    const NodeState* node = freshestReplica(m_context.run.index);
+    const NodeState* node = mostUpToDateReplica(m_context.run.index);
     std::string out;
     for (const auto& [name, each] : tracker().clients()) {
         const bool isInRecipe =
@@ -169,7 +173,7 @@ std::string RecipeButtonRow::lastWatcher(tree::WatchKind kind) const {
     for (const WatchedRead& each : watchedReads(m_shown->path, kind, m_context.run.index, m_context.run.clients)) {
         const RecipeClient* own = tracker().clientOf(each.session);
         if (own && own->state == trace::ClientProcessState::Running)
-            out = m_context.run.clients.requests.clientOf(each.session);
+            out = m_context.run.clients.requests.builtInClientOf(each.session);
     }
     return out;
 }
@@ -181,18 +185,18 @@ void RecipeButtonRow::addRegistryButtons() {
         return ButtonState{{ClientAction{ClientAction::Kind::Kill, name}}};
     });
     addButton(Recipe::Registry, Icon::Freeze, u"registryFreeze"_s, tr("Freeze consumer"), [this] {
-        return toggleFreeze(lastWatcher(tree::WatchKind::ChildWatch),
-                            tr("No built-in client is watching the registry."));
+        return freezeButtonState(lastWatcher(tree::WatchKind::ChildWatch),
+                                 tr("No built-in client is watching the registry."));
     });
-    addButton(Recipe::Registry, Icon::Add, u"registryAdd"_s, tr("Add instance"), [this] { return addClient(); });
+    addButton(Recipe::Registry, Icon::Add, u"registryAdd"_s, tr("Add instance"), [this] { return addClientState(); });
 }
 
 // --- Configuration -------------------------------------------------------------------------------------------------
 
 /// Each value is named after the version that it will have.
-RecipeButtonRow::ButtonState RecipeButtonRow::publish(int values) const {
-    const trace::RecipeChanged* group = tracker().group(Recipe::Config);
-    const NodeState* node = freshestReplica(m_context.run.index);
+RecipeButtonRow::ButtonState RecipeButtonRow::publishButtonState(int values) const {
+    const trace::RecipeChanged* group = tracker().recipeConfig(Recipe::Config);
+    const NodeState* node = mostUpToDateReplica(m_context.run.index);
     if (!group || !node) return {{defaultRecipeCommand(Recipe::Config)}};
     command::RunRecipe request{Recipe::Config, m_context.run.index.tables().text(group->path)};
     const tree::Znode* znode = node->tree.find(request.path);
@@ -205,44 +209,48 @@ RecipeButtonRow::ButtonState RecipeButtonRow::publish(int values) const {
 }
 
 void RecipeButtonRow::addConfigButtons() {
-    addButton(Recipe::Config, Icon::Write, u"configPublish"_s, tr("Publish value"), [this] { return publish(1); });
-    addButton(Recipe::Config, Icon::Events, u"configBurst"_s, tr("Publish 3 at once"), [this] { return publish(3); });
+    addButton(Recipe::Config, Icon::Write, u"configPublish"_s, tr("Publish value"),
+              [this] { return publishButtonState(1); });
+    addButton(Recipe::Config, Icon::Events, u"configBurst"_s, tr("Publish 3 at once"),
+              [this] { return publishButtonState(3); });
     addButton(Recipe::Config, Icon::Freeze, u"configFreeze"_s, tr("Freeze reader"), [this] {
-        return toggleFreeze(lastWatcher(tree::WatchKind::DataWatch), tr("No built-in client is watching the value."));
+        return freezeButtonState(lastWatcher(tree::WatchKind::DataWatch),
+                                 tr("No built-in client is watching the value."));
     });
-    addButton(Recipe::Config, Icon::Add, u"configAdd"_s, tr("Add reader"), [this] { return addClient(); });
+    addButton(Recipe::Config, Icon::Add, u"configAdd"_s, tr("Add reader"), [this] { return addClientState(); });
 }
 
 // --- Names ---------------------------------------------------------------------------------------------------------
 
-/// Deletes the sequential znodes and then their parent.
-RecipeButtonRow::ButtonState RecipeButtonRow::deleteParent() const {
-    const trace::RecipeChanged* group = tracker().group(Recipe::Names);
-    const NodeState* node = freshestReplica(m_context.run.index);
+/// The request deletes the sequential znodes and then their parent.
+RecipeButtonRow::ButtonState RecipeButtonRow::deleteParentButtonState() const {
+    const trace::RecipeChanged* group = tracker().recipeConfig(Recipe::Names);
+    const NodeState* node = mostUpToDateReplica(m_context.run.index);
     const std::string path = group ? m_context.run.index.tables().text(group->path) : std::string();
     if (path.empty() || path == "/" || !node || !node->tree.find(path))
         return {{}, tr("There is no parent to delete.")};
     command::ClientRequest request;
-    request.client = Cleaner;
+    request.client = CleanupClientName;
     request.verb = command::ClientVerb::Multi;
     for (const std::string& name : node->tree.children(path))
         request.parts.push_back({command::ClientVerb::Delete, (path + "/").append(name), {}});
     request.parts.push_back({command::ClientVerb::Delete, path, {}});
-    return {{command::ClientStart{Cleaner, {command::NodeSelector::all()}}, request}};
+    return {{command::StartClient{CleanupClientName, {command::NodeSelector::all()}}, request}};
 }
 
 void RecipeButtonRow::addNamingButtons() {
     addButton(Recipe::Names, Icon::Add, u"namesTake"_s, tr("Assign names"), [this] {
-        const trace::RecipeChanged* group = tracker().group(Recipe::Names);
+        const trace::RecipeChanged* group = tracker().recipeConfig(Recipe::Names);
         if (!group) return ButtonState{{defaultRecipeCommand(Recipe::Names)}};
-        if (group->namesPerClient >= command::RunRecipe::MaxNames)
+        if (group->namesPerClient >= command::RunRecipe::MaxNamesPerClient)
             return ButtonState{{}, tr("Every client has the maximum number of names.")};
         command::RunRecipe request{Recipe::Names, m_context.run.index.tables().text(group->path)};
         request.namesPerClient = group->namesPerClient + 1;
         return ButtonState{{request}};
     });
-    addButton(Recipe::Names, Icon::Close, u"namesDelete"_s, tr("Delete parent"), [this] { return deleteParent(); });
-    addButton(Recipe::Names, Icon::Client, u"namesAdd"_s, tr("Add client"), [this] { return addClient(); });
+    addButton(Recipe::Names, Icon::Close, u"namesDelete"_s, tr("Delete parent"),
+              [this] { return deleteParentButtonState(); });
+    addButton(Recipe::Names, Icon::Client, u"namesAdd"_s, tr("Add client"), [this] { return addClientState(); });
 }
 
 }  // namespace qs::app

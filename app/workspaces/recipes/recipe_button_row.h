@@ -6,7 +6,7 @@
 #include <memory>
 #include <vector>
 
-#include "app/model/run/context.h"
+#include "app/model/run/view_context.h"
 #include "app/ui/frame/button_row.h"
 #include "app/workspaces/recipes/recipe_selection.h"
 
@@ -15,7 +15,8 @@ namespace qs::app {
 class RecipeButtonRow : public ButtonRow {
     Q_OBJECT
 public:
-    RecipeButtonRow(const Context& context, std::shared_ptr<const RecipeSelection> shown, QWidget* parent = nullptr);
+    RecipeButtonRow(const ViewContext& context, std::shared_ptr<const RecipeSelection> shown,
+                    QWidget* parent = nullptr);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -31,7 +32,7 @@ private:
         command::Recipe recipe;
         LargeButton* button;
         QString text;
-        std::function<ButtonState()> buttonState;
+        std::function<ButtonState()> getButtonState;
     };
 
     void addButton(command::Recipe recipe, Icon icon, const QString& name, const QString& text,
@@ -42,23 +43,25 @@ private:
     void addNamingButtons();
     void refresh();
 
-    const RecipeTracker& tracker() const { return m_context.run.index.shown().recipes(); }
-    /// Returns the command that adds a client to the selected recipe, or starts the recipe if it is not running.
-    ButtonState addClient() const;
-    /// Thaws this recipe's most recently frozen client, or freezes `client` if none is frozen. If `client` is empty,
-    /// `disabledReason` explains why.
-    ButtonState toggleFreeze(const std::string& client, const QString& disabledReason) const;
+    const RecipeTracker& tracker() const { return m_context.run.index.shownState().recipes(); }
+    /// Returns the button state for adding a client to the selected recipe, or for starting the recipe if it is not
+    /// running.
+    ButtonState addClientState() const;
+    /// Returns the button state for thawing this recipe's most recently frozen client, or for freezing `client` if none
+    /// is frozen. If `client` is empty, `disabledReason` explains why.
+    ButtonState freezeButtonState(const std::string& client, const QString& disabledReason) const;
     /// Returns the last running built-in client that provides a service, or an empty string if there is none.
     std::string lastProvider() const;
     /// Returns the last running built-in client that has this kind of watch on the selected path, or an empty string if
     /// there is none.
     std::string lastWatcher(tree::WatchKind kind) const;
-    /// Applies `what` to the lock holder or the elected leader. Freeze thaws a frozen client if there is one.
-    ButtonState actOnHolder(command::Recipe recipe, command::ClientAction::Kind what) const;
-    ButtonState publish(int values) const;
-    ButtonState deleteParent() const;
+    /// Returns the button state for applying `what` to the lock holder or the elected leader. Freeze thaws a frozen
+    /// client if there is one.
+    ButtonState holderActionState(command::Recipe recipe, command::ClientAction::Kind what) const;
+    ButtonState publishButtonState(int values) const;
+    ButtonState deleteParentButtonState() const;
 
-    const Context m_context;
+    const ViewContext m_context;
     const std::shared_ptr<const RecipeSelection> m_shown;
     std::vector<RecipeAction> m_actions;
     QTimer m_refreshTimer;

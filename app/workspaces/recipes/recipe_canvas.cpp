@@ -40,7 +40,7 @@ void RecipeCanvas::showScene(SceneFactory factory, const QString& fencingDisable
 
 qreal RecipeCanvas::zoom() const {
     constexpr qreal MinWidth = 800;  // fits the resource, a write arrow and the stale holder
-    // Relative to the normal font size; a narrower view shows fewer clients instead.
+    // Relative to the normal font size. A narrower view shows fewer clients instead of shrinking further.
     constexpr qreal MinFontScale = 0.9;
     const qreal byWidth = std::max(width() / MinWidth, MinFontScale);
     return std::clamp(std::min<qreal>(height() / qreal(RecipeScene::MinHeight), byWidth) / fontScale(), 0.5, 1.0);
@@ -49,10 +49,11 @@ qreal RecipeCanvas::zoom() const {
 void RecipeCanvas::refresh() {
     if (!m_factory) return;
     RecipeScene scene = m_factory(sceneSize(), fontScale());
-    const bool hasFencingOption = scene.resource && scene.resource->isResource;
+    const bool hasFencingOption = scene.resource && scene.resource->representsResource;
     m_fencing->setVisible(hasFencingOption);
     if (hasFencingOption) {
-        m_fencing->setGeometry(QTransform::fromScale(zoom(), zoom()).mapRect(scene.resource->fencingBox).toRect());
+        m_fencing->setGeometry(
+            QTransform::fromScale(zoom(), zoom()).mapRect(scene.resource->fencingCheckBoxRect).toRect());
         m_fencing->setFont(scaledFont(font(), zoom()));
         m_fencing->setChecked(scene.resource->hasFencing);
     }
@@ -67,7 +68,7 @@ void RecipeCanvas::refresh() {
 
 /// Places the button below the placeholder text of an empty scene, or otherwise at the top right.
 void RecipeCanvas::positionButton(QPushButton& button, bool isShown) {
-    // Otherwise focus jumps to an unrelated button.
+    // Take focus before hiding the button, or focus would jump to an unrelated button.
     if (!isShown && button.hasFocus()) setFocus(Qt::OtherFocusReason);
     button.setVisible(isShown);
     const QSize size = button.sizeHint() + QSize(scaled(20), 0);
@@ -81,7 +82,7 @@ QString RecipeCanvas::accessibleText() const {
     if (!m_scene.placeholder.isEmpty()) return m_scene.placeholder;
     QStringList out;
     for (const RecipeCard& card : m_scene.cards)
-        out << tr("%1: %2", "client name, state").arg(card.title, card.state);
+        out << tr("%1: %2", "client name, state").arg(card.title, card.stateText);
     return out.join(u'\n');
 }
 
@@ -91,8 +92,8 @@ bool RecipeCanvas::event(QEvent* event) {
     const auto* help = static_cast<QHelpEvent*>(event);
     const auto card = std::ranges::find_if(
         m_scene.cards, [&](const RecipeCard& each) { return each.box.contains(QPointF(help->pos()) / zoom()); });
-    const bool any = card != m_scene.cards.end() && !card->tip.isEmpty();
-    QToolTip::showText(help->globalPos(), any ? card->tip : QString(), this);
+    const bool any = card != m_scene.cards.end() && !card->toolTip.isEmpty();
+    QToolTip::showText(help->globalPos(), any ? card->toolTip : QString(), this);
     return true;
 }
 

@@ -27,8 +27,8 @@ using command::Recipe;
 namespace {
 
 constexpr int RecipeRefreshMs = 100;
-/// After a refresh, the page idles for this multiple of the time that the refresh took, because a lock used by external
-/// clients can have any number of them.
+/// After a refresh, the page waits this many times the refresh duration. Refreshes can be slow because a lock can have
+/// any number of external clients.
 constexpr int RecipeIdleFactor = 8;
 constexpr int RecipeHeaderHeight = 48;
 constexpr int MinHeightForPanel = 420;
@@ -55,7 +55,7 @@ command::RunRecipe defaultRecipeCommand(Recipe recipe) {
     return {Recipe::Names, "/names"};
 }
 
-RecipePage::RecipePage(const Context& context, std::shared_ptr<RecipeSelection> shown, RecipeHooks hooks,
+RecipePage::RecipePage(const ViewContext& context, std::shared_ptr<RecipeSelection> shown, RecipeHooks hooks,
                        QWidget* parent)
     : QWidget(parent),
       m_context(context),
@@ -164,7 +164,7 @@ void RecipePage::selectRecipe(Recipe recipe) {
     emit m_context.live.refreshRequested();
 }
 
-bool RecipePage::isQueue() const {
+bool RecipePage::isQueueRecipe() const {
     return m_shown->recipe == Recipe::Lock || m_shown->recipe == Recipe::Election;
 }
 
@@ -172,25 +172,25 @@ void RecipePage::updateSidePanel() {
     const bool showsCode = m_codeButton->isChecked();
     m_code->setVisible(showsCode);
     const bool fits = width() >= scaled(MinWidthForPanel) && height() >= scaled(MinHeightForPanel);
-    m_herdPanel->setVisible(!showsCode && isQueue() && fits);
+    m_herdPanel->setVisible(!showsCode && isQueueRecipe() && fits);
 }
 
 std::string RecipePage::builtInPath(Recipe recipe) const {
     const TraceIndex& index = m_context.run.index;
-    const trace::RecipeChanged* group = index.shown().recipes().group(recipe);
+    const trace::RecipeChanged* group = index.shownState().recipes().recipeConfig(recipe);
     return group ? index.tables().text(group->path) : std::string();
 }
 
-/// Returns true if clients run the selected recipe under `path`. Locks and elections look alike, so each excludes the
-/// path of the other's built-in clients.
+/// Returns true if clients run the selected recipe under `path`. Locks and elections have the same znode structure, so
+/// the built-in election is excluded from the locks, and vice versa.
 bool RecipePage::isRecipeAt(const std::string& path) const {
     const TraceIndex& index = m_context.run.index;
     const ClientInfo& clients = m_context.run.clients;
     switch (m_shown->recipe) {
         case Recipe::Lock:
-            return path != builtInPath(Recipe::Election) && lockStateOf(path, index, clients).isLock;
+            return path != builtInPath(Recipe::Election) && lockStateOf(path, index, clients).isLockQueue;
         case Recipe::Election:
-            return path != builtInPath(Recipe::Lock) && lockStateOf(path, index, clients).isLock;
+            return path != builtInPath(Recipe::Lock) && lockStateOf(path, index, clients).isLockQueue;
         case Recipe::Registry:
             return path != "/" && !registryStateOf(path, index, clients).services.empty();
         case Recipe::Config:
@@ -198,7 +198,7 @@ bool RecipePage::isRecipeAt(const std::string& path) const {
         case Recipe::Names:
             break;
     }
-    return !namesStateOf(path, index, clients).names.empty();
+    return !namingStateOf(path, index, clients).names.empty();
 }
 
 std::string RecipePage::pickPath(const std::vector<std::string>& paths) const {
@@ -248,15 +248,17 @@ void RecipePage::refresh() {
                          [this](const std::string& path) { return isRecipeAt(path); });
     m_shown->path = pickPath(paths);
     updatePathList(paths);
-    m_context.run.state.selectLock(m_shown->recipe == Recipe::Lock ? m_shown->path : std::string());
-    const QString prompt = canStart() && isRunInUse() ? tr("This recipe adds clients to your run that write under %1.")
-                                                            .arg(toQString(defaultRecipeCommand(m_shown->recipe).path))
-                                                      : QString();
-    const auto scene = [make = sceneAt(m_shown->path), pending = pending(), prompt](QSizeF size, qreal scale) {
+    m_context.run.viewState.selectLock(m_shown->recipe == Recipe::Lock ? m_shown->path : std::string());
+    const QString prompt = canStart() && isRunInUse()
+                               ? tr("This recipe adds clients to the current run. These clients write under %1.")
+                                     .arg(toQString(defaultRecipeCommand(m_shown->recipe).path))
+                               : QString();
+    const auto scene = [make = sceneFactoryFor(m_shown->path), pending = pendingClients(), prompt](QSizeF size,
+                                                                                                   qreal scale) {
         RecipeScene out = make(size, scale);
         out.showsStartButton = !prompt.isEmpty() && !out.placeholder.isEmpty();
         if (out.showsStartButton) out.placeholder = prompt;
-        const int count = out.placeholder.isEmpty() ? pending.missing : pending.all;
+        const int count = out.placeholder.isEmpty() ? pending.connectingCount : pending.totalCount;
         out.showsResumeButton = count > 0 && !out.isWarning;
         if (out.showsResumeButton)
             (out.placeholder.isEmpty() ? out.subtitle : out.placeholder) =
@@ -267,11 +269,11 @@ void RecipePage::refresh() {
     m_nextRefresh.setRemainingTime(work.elapsed() * RecipeIdleFactor);
 }
 
-RecipePage::PendingClients RecipePage::pending() const {
+RecipePage::PendingClients RecipePage::pendingClients() const {
     const TraceIndex& index = m_context.run.index;
-    const RecipeTracker& tracker = index.shown().recipes();
-    const trace::RecipeChanged* group = tracker.group(m_shown->recipe);
-    const NodeState* node = freshestReplica(index);
+    const RecipeTracker& tracker = index.shownState().recipes();
+    const trace::RecipeChanged* group = tracker.recipeConfig(m_shown->recipe);
+    const NodeState* node = mostUpToDateReplica(index);
     const bool isPaused = m_context.live.speedSetting().paused && index.isLive();
     if (!isPaused || !group || !node || index.tables().text(group->path) != m_shown->path) return {};
     std::set<SessionId> readers;
@@ -283,7 +285,7 @@ RecipePage::PendingClients RecipePage::pending() const {
         if (client.recipe != m_shown->recipe || client.state == trace::ClientProcessState::Dead) return false;
         if (client.state == trace::ClientProcessState::Frozen) return true;
         const bool hasSession = client.session && node->tree.sessions().find(client.session);
-        const bool needsMore = isQueue() || m_shown->recipe == Recipe::Registry;
+        const bool needsMore = isQueueRecipe() || m_shown->recipe == Recipe::Registry;
         return hasSession &&
                (!needsMore || readers.contains(client.session) || !node->tree.ephemeralsOf(client.session).empty());
     };
@@ -291,7 +293,7 @@ RecipePage::PendingClients RecipePage::pending() const {
     return {all, std::max(0, all - static_cast<int>(std::ranges::count_if(tracker.clients(), hasJoined)))};
 }
 
-RecipeCanvas::SceneFactory RecipePage::sceneAt(const std::string& path) {
+RecipeCanvas::SceneFactory RecipePage::sceneFactoryFor(const std::string& path) {
     const TraceIndex& index = m_context.run.index;
     const ClientInfo& clients = m_context.run.clients;
     const Recipe recipe = m_shown->recipe;
@@ -301,7 +303,7 @@ RecipeCanvas::SceneFactory RecipePage::sceneAt(const std::string& path) {
         case Recipe::Config:
             return std::bind_front(configSceneOf, configStateOf(path, index, clients));
         case Recipe::Names:
-            return std::bind_front(namesSceneOf, namesStateOf(path, index, clients));
+            return std::bind_front(namingSceneOf, namingStateOf(path, index, clients));
         case Recipe::Lock:
         case Recipe::Election:
             break;
@@ -330,15 +332,17 @@ void RecipePage::autoStart() {
 bool RecipePage::canStart() const {
     const TraceIndex& index = m_context.run.index;
     return m_context.live.capabilities().inMemory && index.isLive() &&
-           !index.shown().recipes().group(m_shown->recipe) &&
+           !index.shownState().recipes().recipeConfig(m_shown->recipe) &&
            m_context.sink.disabledReason(defaultRecipeCommand(m_shown->recipe)).isEmpty();
 }
 
 bool RecipePage::isRunInUse() const {
     const TraceIndex& index = m_context.run.index;
-    const auto isStarted = [&index](Recipe recipe) { return index.shown().recipes().group(recipe) != nullptr; };
+    const auto isStarted = [&index](Recipe recipe) {
+        return index.shownState().recipes().recipeConfig(recipe) != nullptr;
+    };
     constexpr std::array All{Recipe::Lock, Recipe::Election, Recipe::Registry, Recipe::Config, Recipe::Names};
-    return index.captions().isUserInControl(index.shown().seq()) && std::ranges::none_of(All, isStarted);
+    return index.captions().isLastCommandFromUser(index.shownState().seq()) && std::ranges::none_of(All, isStarted);
 }
 
 void RecipePage::resizeEvent(QResizeEvent* event) {

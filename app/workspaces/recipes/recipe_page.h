@@ -1,6 +1,6 @@
-// The page of the Recipes tab. It has a row of recipes at the top, the clients that run the selected recipe in the
-// middle, and the herd effect panel on the right for locks and elections. It shows the built-in clients, or external
-// clients as soon as there are any.
+// The page of the Recipes tab. The recipe buttons are at the top, and the clients that run the selected recipe are in
+// the middle. For locks and elections, the herd effect panel is on the right. The page shows both built-in and external
+// clients.
 #pragma once
 
 #include <QDeadlineTimer>
@@ -12,7 +12,7 @@
 #include <set>
 
 #include "app/model/recipes/recipe_paths.h"
-#include "app/model/run/context.h"
+#include "app/model/run/view_context.h"
 #include "app/workspaces/recipes/recipe_canvas.h"
 #include "app/workspaces/recipes/recipe_selection.h"
 
@@ -32,14 +32,14 @@ struct RecipeHooks {
     std::function<void(const command::RunRecipe&)> startRecipe;
     std::function<void()> openExplore;  ///< Switches to the Explore tab.
     std::function<void()> resume;       ///< Resumes the simulation.
-    /// Fast-forwards until the newly started clients have something to show.
+    /// Fast-forwards the simulation until the newly started clients appear in the scene.
     std::function<void(command::Recipe)> fastForward;
 };
 
 class RecipePage : public QWidget {
     Q_OBJECT
 public:
-    RecipePage(const Context& context, std::shared_ptr<RecipeSelection> shown, RecipeHooks hooks,
+    RecipePage(const ViewContext& context, std::shared_ptr<RecipeSelection> shown, RecipeHooks hooks,
                QWidget* parent = nullptr);
 
     /// Shows the lock at `path`.
@@ -66,21 +66,22 @@ private:
     /// Returns the path at which the built-in clients run the recipe, or an empty string if they do not.
     std::string builtInPath(command::Recipe recipe) const;
     bool isRecipeAt(const std::string& path) const;
-    /// Returns the selected path, otherwise the built-in clients' path, otherwise the newest path.
+    /// Returns the first available of: the path that the user selected, the built-in clients' path, and the newest
+    /// path.
     std::string pickPath(const std::vector<std::string>& paths) const;
-    RecipeCanvas::SceneFactory sceneAt(const std::string& path);
+    RecipeCanvas::SceneFactory sceneFactoryFor(const std::string& path);
     /// Counts of the recipe's built-in clients while the simulation is paused. Both are 0 while it is running.
     struct PendingClients {
-        int all = 0;
-        int missing = 0;  ///< Clients that have not joined the recipe yet.
+        int totalCount = 0;
+        int connectingCount = 0;  ///< Clients that have not joined the recipe yet.
     };
-    PendingClients pending() const;
+    PendingClients pendingClients() const;
     void updatePathList(const std::vector<std::string>& paths);
-    bool isQueue() const;
+    bool isQueueRecipe() const;
     /// Shows the appropriate side panel if there is enough space.
     void updateSidePanel();
 
-    const Context m_context;
+    const ViewContext m_context;
     const std::shared_ptr<RecipeSelection> m_shown;
     const RecipeHooks m_hooks;
     std::set<command::Recipe> m_autoStarted;

@@ -13,7 +13,7 @@ struct RecipeCardText {
 
 }  // namespace
 
-/// A connected external client gets no timeout bar, because the trace would not show if it had hung.
+/// A connected external client gets no timeout bar, because the trace does not show whether the client is hung.
 void RecipeCard::setSessionState(const SessionLifetime& session, std::int32_t timeoutMs) {
     isExpiring = session.state != SessionLifetime::State::Renewed;
     const bool isKnown = isExpiring || !session.isExternal;

@@ -9,7 +9,7 @@
 
 #include "app/model/recipes/config_state.h"
 #include "app/model/recipes/lock_state.h"
-#include "app/model/recipes/names_state.h"
+#include "app/model/recipes/naming_state.h"
 #include "app/model/recipes/registry_state.h"
 #include "app/ui/style/icons.h"
 
@@ -21,32 +21,33 @@ struct RecipeCard {
         Holder,  ///< Drawn in a large font.
         Good,
         Stale,  ///< Out of date or uncertain.
-        Bad,
+        Error,
     };
     Style style = Style::Waiting;
     QRectF box;
     std::optional<Icon> icon;  ///< Drawn before `title`.
     QString title;
-    QString badge;            ///< Secondary text next to `title`.
-    QString znode;            ///< May be empty.
-    QString data;             ///< The znode's data, shown below its name. May be empty.
-    QString state;            ///< If `isTextOnly` is set, this is a sentence that may wrap.
-    bool isTextOnly = false;  ///< The card shows no znode or session.
-    QString heldFor;          ///< How long the client has held the lock. May be empty.
+    QString badge;      ///< Secondary text next to `title`.
+    QString znodeName;  ///< The znode's name. May be empty.
+    QString znodeData;  ///< The znode's data, shown below its name. May be empty.
+    QString stateText;  ///< The client's or znode's state. If `isTextOnly` is set, this is a sentence that may wrap.
+    bool isTextOnly = false;   ///< The card shows no znode or session.
+    QString holdDurationText;  ///< How long the client has held the lock. May be empty.
     std::optional<qreal>
         timeoutFraction;      ///< Remaining fraction of the session timeout, from 0 to 1, or nullopt if unknown.
     QString sessionText;      ///< Label for the timeout bar. Empty if the card shows no session.
     bool isExpiring = false;  ///< The session is not being renewed.
-    QString tip;
+    QString toolTip;
     /// Sets `timeoutFraction`, `sessionText` and `isExpiring`.
     void setSessionState(const SessionLifetime& session, std::int32_t timeoutMs);
     bool operator==(const RecipeCard&) const = default;
 };
 
 struct RecipeArrow {
-    enum class Style { Watch, Herd, Written, Rejected, StaleWrite };
+    enum class Style { Watch, Herd, AcceptedWrite, RejectedWrite, StaleWrite };
     Style style = Style::Watch;
-    /// The arrowhead is at the end point. Herd segments have no arrowhead and lead to the line above the cards.
+    /// The arrowhead is at the end point. A Herd segment has no arrowhead and joins the shared watch line above the
+    /// cards.
     QLineF line;
     QString boxedLabel;  ///< Text in a box next to the arrow. May be empty.
     QString label;       ///< Text below a horizontal arrow or beside a vertical one. May be empty.
@@ -57,11 +58,12 @@ struct RecipeArrow {
 struct SharedResource {
     QRectF box;
     QString title;
-    QString token;           ///< The labeled token. For the note, it is formatted as client programs print it.
-    QString note;            ///< Used only for the note.
-    QRectF fencingBox = {};  ///< Geometry of the fencing check box.
+    /// The fencing token with its label. For an external lock, the token is formatted as client programs print it.
+    QString tokenText;
+    QString note;                     ///< Explains how to use the token. Shown only if `representsResource` is false.
+    QRectF fencingCheckBoxRect = {};  ///< Geometry of the fencing check box.
     bool hasFencing = false;
-    bool isResource = true;
+    bool representsResource = true;
     bool operator==(const SharedResource&) const = default;
 };
 
@@ -73,10 +75,10 @@ struct RecipeFrame {
 };
 
 /// The "+N" marker at the end of a row that does not fit.
-struct RecipeOverflow {
+struct RecipeOverflowMarker {
     QRectF box;
     std::size_t count = 0;  ///< Number of items without a card.
-    bool operator==(const RecipeOverflow&) const = default;
+    bool operator==(const RecipeOverflowMarker&) const = default;
 };
 
 struct RecipeScene {
@@ -90,7 +92,7 @@ struct RecipeScene {
     QString placeholder;             ///< Shown instead of the scene if not empty.
     std::vector<RecipeFrame> frames;
     std::vector<RecipeCard> cards;
-    std::vector<RecipeOverflow> overflows;
+    std::vector<RecipeOverflowMarker> overflowMarkers;
     std::vector<RecipeArrow> arrows;
     std::optional<SharedResource> resource;
     bool operator==(const RecipeScene&) const = default;
@@ -102,6 +104,6 @@ RecipeScene lockSceneOf(const LockState& lock, command::Recipe recipe, const Tra
                         qreal scale);
 RecipeScene registrySceneOf(const RegistryState& registry, QSizeF size, qreal scale);
 RecipeScene configSceneOf(const ConfigState& config, QSizeF size, qreal scale);
-RecipeScene namesSceneOf(const NamesState& names, QSizeF size, qreal scale);
+RecipeScene namingSceneOf(const NamingState& names, QSizeF size, qreal scale);
 
 }  // namespace qs::app

@@ -19,7 +19,7 @@ struct Recipes {
 }  // namespace
 
 Workspace recipesPlaceholderWorkspace(const std::function<void()>& startZab) {
-    const UnavailableReason reason{
+    const UnavailablePageContent reason{
         Recipes::tr("This ensemble cannot run recipes"),
         Recipes::tr("Locks, leader election and service discovery rely on sessions, ephemeral znodes and totally "
                     "ordered writes. A ZAB ensemble provides all three."),
@@ -28,7 +28,7 @@ Workspace recipesPlaceholderWorkspace(const std::function<void()>& startZab) {
     return {QStringLiteral("recipes"), Recipes::tr("Recipes"), RecipesTabNumber, createPage, {}, false, false};
 }
 
-Workspace recipesWorkspace(const Context& context, const RecipeHooks& hooks) {
+Workspace recipesWorkspace(const ViewContext& context, const RecipeHooks& hooks) {
     Workspace out{QStringLiteral("recipes"), Recipes::tr("Recipes"), RecipesTabNumber, {}, {}};
     const auto shown = std::make_shared<RecipeSelection>();
     out.createView = [context, shown, hooks] { return new RecipePage(context, shown, hooks); };

@@ -6,7 +6,7 @@
 
 namespace qs::app {
 
-Workspace recipesWorkspace(const Context& context, const RecipeHooks& hooks);
+Workspace recipesWorkspace(const ViewContext& context, const RecipeHooks& hooks);
 /// A placeholder for ensembles that cannot run recipes. It explains why and offers a button that calls `startZab` to
 /// start a ZAB ensemble.
 Workspace recipesPlaceholderWorkspace(const std::function<void()>& startZab);

@@ -15,10 +15,11 @@ struct RegistryScene {
 };
 
 QString cachedViewText(const RegistryConsumer& consumer) {
-    if (!consumer.stale.isEmpty()) return RegistryScene::tr("Still sees %1 as up.").arg(consumer.stale.join(u", "));
-    if (!consumer.missing.isEmpty())
-        return RegistryScene::tr("Has not discovered %1 yet.").arg(consumer.missing.join(u", "));
-    return RegistryScene::tr("Up to date with %n instance(s).", nullptr, static_cast<int>(consumer.known));
+    if (!consumer.staleInstances.isEmpty())
+        return RegistryScene::tr("Still sees %1 as up.").arg(consumer.staleInstances.join(u", "));
+    if (!consumer.missingInstances.isEmpty())
+        return RegistryScene::tr("Has not discovered %1 yet.").arg(consumer.missingInstances.join(u", "));
+    return RegistryScene::tr("Up to date with %n instance(s).", nullptr, static_cast<int>(consumer.cachedCount));
 }
 
 RecipeCard cardOf(const RegisteredService& service, const QRectF& box) {
@@ -30,26 +31,26 @@ RecipeCard cardOf(const RegisteredService& service, const QRectF& box) {
     out.style = out.isExpiring ? RecipeCard::Style::Stale : RecipeCard::Style::Good;
     const QString silent =
         RegistryScene::tr("%1 s", "time since the instance's last heartbeat").arg(service.unresponsiveFor.ms() / 1000);
-    out.state = service.state == Dead     ? RegistryScene::tr("crashed, registered")
-                : service.state == Frozen ? RegistryScene::tr("frozen, registered")
-                : out.isExpiring          ? RegistryScene::tr("no heartbeat, registered")
-                                          : RegistryScene::tr("registered");
+    out.stateText = service.processState == Dead     ? RegistryScene::tr("crashed, registered")
+                    : service.processState == Frozen ? RegistryScene::tr("frozen, registered")
+                    : out.isExpiring                 ? RegistryScene::tr("no heartbeat, registered")
+                                                     : RegistryScene::tr("registered");
     if (out.isExpiring) out.badge = silent;
     const qreal timeout = std::max(1, service.timeoutMs);
-    out.tip =
+    out.toolTip =
         RegistryScene::tr("session %1, timeout %2 s").arg(toText(service.session), QString::number(timeout / 1000));
     return out;
 }
 
 RecipeCard cardOf(const RegistryConsumer& consumer, const QRectF& box) {
-    const bool isUpToDate = consumer.stale.isEmpty() && consumer.missing.isEmpty();
+    const bool isUpToDate = consumer.staleInstances.isEmpty() && consumer.missingInstances.isEmpty();
     RecipeCard out;
-    out.style = isUpToDate ? RecipeCard::Style::Waiting : RecipeCard::Style::Bad;
+    out.style = isUpToDate ? RecipeCard::Style::Waiting : RecipeCard::Style::Error;
     out.box = box;
     out.isTextOnly = true;
     out.title = consumer.clientLabel;
     out.badge = consumer.isFrozen ? RegistryScene::tr("frozen", "a client") : RegistryScene::tr("consumer", "a client");
-    out.state = cachedViewText(consumer);
+    out.stateText = cachedViewText(consumer);
     return out;
 }
 
@@ -59,22 +60,23 @@ RecipeScene registrySceneOf(const RegistryState& registry, QSizeF size, qreal sc
     const std::vector<RegisteredService>& services = registry.services;
     const std::vector<RegistryConsumer>& consumers = registry.consumers;
     if (services.empty() && consumers.empty())
-        return FramedScene::empty(
+        return FramedScene::placeholderScene(
             registry.path,
             RegistryScene::tr(
-                "No services are registered yet. Any program's service registry appears here automatically."));
+                "No services are registered yet. Services registered by any program appear here automatically."));
     FramedScene out(registry.path,
                     RegistryScene::tr("each instance is an ephemeral znode, registered until its session ends"), size,
                     scale);
     const QString title = services.empty() ? RegistryScene::tr("No registered instances")
                                            : RegistryScene::tr("Registered instances: %1").arg(services.size());
-    const auto boxes = out.addFrame(title, {{200, 136}, {184, 104}}, services.size(), FramedScene::FillMode::Row);
+    const auto boxes =
+        out.addFrame(title, {{200, 136}, {184, 104}}, services.size(), FramedScene::FillMode::FirstInRow);
     for (std::size_t i = 0; i < boxes.size(); ++i)
         out.addCard(cardOf(services[i], boxes[i]));
     const auto clients = out.layoutClients({{300, 104}, {284, 88}}, consumers.size());
     for (std::size_t i = 0; i < clients.size(); ++i) {
         out.addCard(cardOf(consumers[i], clients[i]));
-        out.addWatch(clients[i], {clients[i].center().x(), out.frameBottom()}, RegistryScene::tr("watches"));
+        out.addWatchArrow(clients[i], {clients[i].center().x(), out.frameBottom()}, RegistryScene::tr("watches"));
     }
     return out.scene();
 }

@@ -20,100 +20,97 @@ public:
     void drawTitle(const RecipeScene& scene, const QRectF& bounds) {
         const QRectF& first = scene.frames.empty() ? scene.cards.front().box : scene.frames.front().box;
         QRectF line(first.left(), scaled(20), bounds.width(), scaled(24));
-        line.setLeft(drawLine(line, scene.path, numericFont(uiFont(FontSize::Caption, true)), m_theme.text) +
+        line.setLeft(drawTextLine(line, scene.path, monospaceFont(uiFont(FontSize::Caption, true)), m_theme.text) +
                      scaled(16));
         line.setRight(bounds.right() - scaled(16));
-        drawLine(line, scene.subtitle, uiFont(FontSize::Body, scene.isWarning),
-                 scene.isWarning ? m_theme.bad : m_theme.muted);
+        drawTextLine(line, scene.subtitle, uiFont(FontSize::Body, scene.isWarning),
+                     scene.isWarning ? m_theme.bad : m_theme.mutedText);
     }
 
-    void drawFrame(const RecipeFrame& drawFrame) {
+    void drawFrame(const RecipeFrame& frame) {
         constexpr qreal FrameRadius = 24;
         m_p.setPen(QPen(m_theme.border, 1));
         m_p.setBrush(m_theme.background);
-        m_p.drawRoundedRect(drawFrame.box, FrameRadius, FrameRadius);
-        const QRectF line = drawFrame.box.adjusted(scaled(20), scaled(8), -scaled(20), 0);
-        drawLine({line.topLeft(), QSizeF(line.width(), scaled(32))}, drawFrame.title, uiFont(FontSize::Body, true),
-                 m_theme.text);
+        m_p.drawRoundedRect(frame.box, FrameRadius, FrameRadius);
+        const QRectF line = frame.box.adjusted(scaled(20), scaled(8), -scaled(20), 0);
+        drawTextLine({line.topLeft(), QSizeF(line.width(), scaled(32))}, frame.title, uiFont(FontSize::Body, true),
+                     m_theme.text);
     }
 
-    void drawCard(const RecipeCard& drawCard) {
+    void drawCard(const RecipeCard& card) {
         using enum RecipeCard::Style;
-        const bool dashed = drawCard.style == Stale || drawCard.style == Bad;
-        const QColor line = colorOf(drawCard.style);
-        m_p.setPen(QPen(line, drawCard.style == Holder ? 3 : 1.5, dashed ? Qt::DashLine : Qt::SolidLine));
-        m_p.setBrush(drawCard.style == Holder ? m_theme.goodSoft : m_theme.surface);
-        m_p.drawRoundedRect(drawCard.box, Radius, Radius);
-        drawCard.isTextOnly ? drawTextCard(drawCard) : drawCardLines(drawCard, line);
+        const bool dashed = card.style == Stale || card.style == Error;
+        const QColor line = colorOf(card.style);
+        m_p.setPen(QPen(line, card.style == Holder ? 3 : 1.5, dashed ? Qt::DashLine : Qt::SolidLine));
+        m_p.setBrush(card.style == Holder ? m_theme.goodSoft : m_theme.surface);
+        m_p.drawRoundedRect(card.box, Radius, Radius);
+        card.isTextOnly ? drawTextCard(card) : drawCardLines(card, line);
     }
 
-    void drawArrow(const RecipeArrow& drawArrow) {
-        const QColor line = colorOf(drawArrow.style);
-        const bool dashed = drawArrow.style == RecipeArrow::Style::Rejected;
+    void drawArrow(const RecipeArrow& arrow) {
+        const QColor line = colorOf(arrow.style);
+        const bool dashed = arrow.style == RecipeArrow::Style::RejectedWrite;
         m_p.setPen(QPen(line, 2, dashed ? Qt::DashLine : Qt::SolidLine));
-        m_p.drawLine(drawArrow.line);
-        if (drawArrow.style != RecipeArrow::Style::Herd) drawArrowhead(drawArrow.line, line);
-        const QPointF middle = drawArrow.line.center();
-        const bool isVertical = qAbs(drawArrow.line.dy()) > qAbs(drawArrow.line.dx());
-        if (drawArrow.style == RecipeArrow::Style::Watch && !isVertical && !drawArrow.label.isEmpty()) {
+        m_p.drawLine(arrow.line);
+        if (arrow.style != RecipeArrow::Style::Herd) drawArrowhead(arrow.line, line);
+        const QPointF middle = arrow.line.center();
+        const bool isVertical = qAbs(arrow.line.dy()) > qAbs(arrow.line.dx());
+        if (arrow.style == RecipeArrow::Style::Watch && !isVertical && !arrow.label.isEmpty()) {
             const int side = scaled(20);
             paintIcon(m_p, Icon::Watch, QRectF(middle.x() - side / 2.0, middle.y() - side - 8, side, side), line);
         }
-        if (!drawArrow.boxedLabel.isEmpty()) drawBoxedLabel(drawArrow, middle, isVertical, line);
-        if (drawArrow.style == RecipeArrow::Style::Watch && isVertical && !drawArrow.label.isEmpty()) {
+        if (!arrow.boxedLabel.isEmpty()) drawBoxedLabel(arrow, middle, isVertical, line);
+        if (arrow.style == RecipeArrow::Style::Watch && isVertical && !arrow.label.isEmpty()) {
             const int side = scaled(20);
             const QRectF eye(middle.x() + scaled(10), middle.y() - side / 2.0, side, side);
             paintIcon(m_p, Icon::Watch, eye, line);
-            drawLine({eye.right() + scaled(6), eye.top(), qreal(scaled(120)), eye.height()}, drawArrow.label,
-                     uiFont(FontSize::Small), line);
+            drawTextLine({eye.right() + scaled(6), eye.top(), qreal(scaled(120)), eye.height()}, arrow.label,
+                         uiFont(FontSize::Small), line);
             return;
         }
-        const QRectF below(drawArrow.line.x2(), middle.y() + scaled(6), drawArrow.line.x1() - drawArrow.line.x2(),
-                           scaled(20));
-        const QFont font = uiFont(drawArrow.style == RecipeArrow::Style::Watch ? FontSize::Small : FontSize::Table,
-                                  drawArrow.style != RecipeArrow::Style::Watch);
-        if (!drawArrow.label.isEmpty()) drawLine(below, drawArrow.label, font, line, Qt::AlignCenter);
+        const QRectF below(arrow.line.x2(), middle.y() + scaled(6), arrow.line.x1() - arrow.line.x2(), scaled(20));
+        const QFont font = uiFont(arrow.style == RecipeArrow::Style::Watch ? FontSize::Small : FontSize::Table,
+                                  arrow.style != RecipeArrow::Style::Watch);
+        if (!arrow.label.isEmpty()) drawTextLine(below, arrow.label, font, line, Qt::AlignCenter);
     }
 
-    void drawResource(const SharedResource& drawResource) {
-        m_p.setPen(QPen(m_theme.following, drawResource.isResource ? 2 : 1));
-        m_p.setBrush(drawResource.isResource ? m_theme.followingSoft : m_theme.surface);
-        m_p.drawRoundedRect(drawResource.box, Radius, Radius);
+    void drawResource(const SharedResource& resource) {
+        m_p.setPen(QPen(m_theme.following, resource.representsResource ? 2 : 1));
+        m_p.setBrush(resource.representsResource ? m_theme.followingSoft : m_theme.surface);
+        m_p.drawRoundedRect(resource.box, Radius, Radius);
         const int step = scaled(24);
-        QRectF line =
-            drawResource.box.adjusted(scaled(Inset), (drawResource.box.height() - 3 * step) / 2, -scaled(8), 0);
+        QRectF line = resource.box.adjusted(scaled(Inset), (resource.box.height() - 3 * step) / 2, -scaled(8), 0);
         line.setHeight(step);
         const int side = scaled(22);
-        const Icon icon = drawResource.isResource ? Icon::Disk : Icon::Key;
+        const Icon icon = resource.representsResource ? Icon::Disk : Icon::Key;
         paintIcon(m_p, icon, QRectF(line.left(), line.top() + 1, side, side), m_theme.following);
         const QRectF besideIcon = line.adjusted(side + scaled(10), 0, 0, 0);
-        const qreal end = drawLine(besideIcon, drawResource.title, uiFont(FontSize::Caption, true), m_theme.text);
-        if (drawResource.isResource) {
-            drawLine(line.translated(0, step), drawResource.token, uiFont(FontSize::Body, true), m_theme.text);
+        const qreal end = drawTextLine(besideIcon, resource.title, uiFont(FontSize::Caption, true), m_theme.text);
+        if (resource.representsResource) {
+            drawTextLine(line.translated(0, step), resource.tokenText, uiFont(FontSize::Body, true), m_theme.text);
             return;
         }
-        drawLine(line.adjusted(end - line.left() + scaled(10), 0, 0, 0), drawResource.token, uiFont(FontSize::Small),
-                 m_theme.muted);
+        drawTextLine(line.adjusted(end - line.left() + scaled(10), 0, 0, 0), resource.tokenText,
+                     uiFont(FontSize::Small), m_theme.mutedText);
         m_p.setFont(uiFont(FontSize::Body));
-        m_p.drawText(line.adjusted(0, step + scaled(4), 0, 2 * step), Qt::TextWordWrap, drawResource.note);
+        m_p.drawText(line.adjusted(0, step + scaled(4), 0, 2 * step), Qt::TextWordWrap, resource.note);
     }
 
-    void drawOverflow(const RecipeOverflow& drawOverflow) {
-        drawLine(drawOverflow.box, u'+' + QString::number(drawOverflow.count), uiFont(FontSize::Caption, true),
-                 m_theme.muted, Qt::AlignCenter);
+    void drawOverflow(const RecipeOverflowMarker& overflow) {
+        drawTextLine(overflow.box, u'+' + QString::number(overflow.count), uiFont(FontSize::Caption, true),
+                     m_theme.mutedText, Qt::AlignCenter);
     }
 
-    void drawPlaceholder(const QString& drawPlaceholder, const QRectF& bounds) {
+    void drawPlaceholder(const QString& text, const QRectF& bounds) {
         m_p.setFont(uiFont(FontSize::Caption));
-        m_p.setPen(m_theme.muted);
-        m_p.drawText(bounds.adjusted(scaled(32), 0, -scaled(32), 0), Qt::AlignCenter | Qt::TextWordWrap,
-                     drawPlaceholder);
+        m_p.setPen(m_theme.mutedText);
+        m_p.drawText(bounds.adjusted(scaled(32), 0, -scaled(32), 0), Qt::AlignCenter | Qt::TextWordWrap, text);
     }
 
 private:
     /// Draws one line of text, elided in the middle if necessary. Returns the x coordinate where the text ends.
-    qreal drawLine(const QRectF& box, const QString& text, const QFont& font, const QColor& color,
-                   Qt::Alignment align = Qt::AlignLeft | Qt::AlignVCenter) {
+    qreal drawTextLine(const QRectF& box, const QString& text, const QFont& font, const QColor& color,
+                       Qt::Alignment align = Qt::AlignLeft | Qt::AlignVCenter) {
         const QFontMetricsF metrics(font);
         const QString shown = metrics.elidedText(text, Qt::ElideMiddle, box.width());
         m_p.setFont(font);
@@ -126,27 +123,28 @@ private:
     void drawCardLines(const RecipeCard& card, const QColor& color) {
         const bool holds = card.style == RecipeCard::Style::Holder;
         const QRectF inside = card.box.adjusted(scaled(Inset), scaled(10), -scaled(Inset), -scaled(10));
-        const QStringList optional{card.znode, card.data, card.sessionText};
+        const QStringList optional{card.znodeName, card.znodeData, card.sessionText};
         const qreal step = inside.height() / static_cast<qreal>(2 + optional.size() - optional.count(QString()));
         QRectF line(inside.left(), inside.top(), inside.width(), step);
         const QFont small = uiFont(FontSize::Small);
         const qreal corner = QFontMetricsF(small).horizontalAdvance(card.badge);
-        drawLine(line, card.badge, small, m_theme.muted, Qt::AlignRight | Qt::AlignVCenter);
+        drawTextLine(line, card.badge, small, m_theme.mutedText, Qt::AlignRight | Qt::AlignVCenter);
         QRectF name = line.adjusted(0, 0, card.badge.isEmpty() ? 0 : -corner - scaled(6), 0);
         if (card.icon) {
             const int side = scaled(20);
             paintIcon(m_p, *card.icon, QRectF(name.left(), name.center().y() - side / 2.0, side, side), color);
             name.adjust(side + scaled(8), 0, 0, 0);
         }
-        drawLine(name, card.title, uiFont(holds ? FontSize::Heading : FontSize::Caption, true), m_theme.text);
+        drawTextLine(name, card.title, uiFont(holds ? FontSize::Heading : FontSize::Caption, true), m_theme.text);
         line.translate(0, step);
-        for (const QString& ofZnode : {card.znode, card.data}) {
+        for (const QString& ofZnode : {card.znodeName, card.znodeData}) {
             if (ofZnode.isEmpty()) continue;
-            drawLine(line, ofZnode, numericFont(uiFont(FontSize::Small)), m_theme.muted);
+            drawTextLine(line, ofZnode, monospaceFont(uiFont(FontSize::Small)), m_theme.mutedText);
             line.translate(0, step);
         }
-        drawLine(line, card.heldFor, uiFont(FontSize::Table), m_theme.muted, Qt::AlignRight | Qt::AlignVCenter);
-        drawLine(line, card.state, uiFont(FontSize::Body, holds), holds ? color : m_theme.muted);
+        drawTextLine(line, card.holdDurationText, uiFont(FontSize::Table), m_theme.mutedText,
+                     Qt::AlignRight | Qt::AlignVCenter);
+        drawTextLine(line, card.stateText, uiFont(FontSize::Body, holds), holds ? color : m_theme.mutedText);
         line.translate(0, step);
         if (!card.sessionText.isEmpty()) drawSessionTimeout(card, line, color);
     }
@@ -154,7 +152,8 @@ private:
     /// Draws the remaining session timeout as a bar, with its label above or beside it.
     void drawSessionTimeout(const RecipeCard& card, const QRectF& line, const QColor& color) {
         const QFont small = uiFont(FontSize::Small);
-        const qreal end = drawLine(line, card.sessionText, small, card.isExpiring ? m_theme.looking : m_theme.muted);
+        const qreal end =
+            drawTextLine(line, card.sessionText, small, card.isExpiring ? m_theme.looking : m_theme.mutedText);
         if (!card.timeoutFraction) return;
         const qreal height = scaled(6);
         QRectF bar(line.left(), line.bottom() - height / 2, line.width(), height);
@@ -173,13 +172,14 @@ private:
     void drawTextCard(const RecipeCard& card) {
         QRectF inside = card.box.adjusted(scaled(Inset), scaled(10), -scaled(Inset), -scaled(8));
         QRectF line(inside.left(), inside.top(), inside.width(), scaled(24));
-        line.setLeft(drawLine(line, card.title, uiFont(FontSize::Caption, true), m_theme.text) + scaled(10));
-        drawLine(line, card.badge, uiFont(FontSize::Table), m_theme.muted);
+        line.setLeft(drawTextLine(line, card.title, uiFont(FontSize::Caption, true), m_theme.text) + scaled(10));
+        drawTextLine(line, card.badge, uiFont(FontSize::Table), m_theme.mutedText);
         inside.setTop(line.bottom() + scaled(4));
-        const QRectF needed = QFontMetricsF(uiFont(FontSize::Body)).boundingRect(inside, Qt::TextWordWrap, card.state);
+        const QRectF needed =
+            QFontMetricsF(uiFont(FontSize::Body)).boundingRect(inside, Qt::TextWordWrap, card.stateText);
         m_p.setFont(uiFont(needed.height() <= inside.height() ? FontSize::Body : FontSize::Small));
         m_p.setPen(m_theme.text);
-        m_p.drawText(inside, Qt::TextWordWrap, card.state);
+        m_p.drawText(inside, Qt::TextWordWrap, card.stateText);
     }
 
     QColor colorOf(RecipeCard::Style look) const {
@@ -189,7 +189,7 @@ private:
                 return m_theme.good;
             case RecipeCard::Style::Stale:
                 return m_theme.looking;
-            case RecipeCard::Style::Bad:
+            case RecipeCard::Style::Error:
                 return m_theme.bad;
             case RecipeCard::Style::Waiting:
                 break;
@@ -199,8 +199,8 @@ private:
 
     QColor colorOf(RecipeArrow::Style look) const {
         using enum RecipeArrow::Style;
-        if (look == Written) return m_theme.good;
-        return look == Rejected || look == StaleWrite ? m_theme.bad : m_theme.following;
+        if (look == AcceptedWrite) return m_theme.good;
+        return look == RejectedWrite || look == StaleWrite ? m_theme.bad : m_theme.following;
     }
 
     void drawArrowhead(const QLineF& shaft, const QColor& color) {
@@ -222,8 +222,8 @@ private:
         m_p.setPen(QPen(color, 1.5));
         m_p.setBrush(m_theme.surface);
         m_p.drawRoundedRect(box, Radius, Radius);
-        drawLine(box.adjusted(scaled(10), 0, 0, 0), arrow.boxedLabel, font, m_theme.text);
-        const bool refused = arrow.style == RecipeArrow::Style::Rejected;
+        drawTextLine(box.adjusted(scaled(10), 0, 0, 0), arrow.boxedLabel, font, m_theme.text);
+        const bool refused = arrow.style == RecipeArrow::Style::RejectedWrite;
         const QRectF mark(box.right() - side - scaled(9), box.center().y() - side / 2.0, side, side);
         paintIcon(m_p, refused ? Icon::Close : Icon::Checkmark, mark, color);
     }
@@ -246,7 +246,7 @@ void paintScene(QPainter& painter, const RecipeScene& scene, const Theme& theme,
         out.drawArrow(each);
     for (const RecipeCard& each : scene.cards)
         out.drawCard(each);
-    for (const RecipeOverflow& each : scene.overflows)
+    for (const RecipeOverflowMarker& each : scene.overflowMarkers)
         out.drawOverflow(each);
 }
 

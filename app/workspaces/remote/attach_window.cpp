@@ -53,17 +53,17 @@ QList<QPointer<QDialog>> openDialogsOf(const QWidget& window) {
 
 }  // namespace
 
-AttachWindow::AttachWindow(const Connection& connection, const std::optional<Tls>& tls)
+AttachWindow::AttachWindow(const SavedConnection& connection, const std::optional<TlsOptions>& tls)
     : m_connection(connection),
       m_ensemble(client::parseConnectString(connection.address.toStdString()).value()),
       m_client(m_ensemble, tls),
-      m_servers(new ServerTable(m_ensemble.servers, tls, this)),
+      m_servers(new ServerTableModel(m_ensemble.servers, tls, this)),
       m_state(named(new ElidedLabel(this), u"attachState"_s)),
       m_messageLabel(named(new ElidedLabel(this), u"attachSaid"_s)),
       m_accessLabel(named(new Label(this), u"attachLock"_s)),
       m_allow(named(new QAction(tr("&Allow changes"), this), u"attachAllow"_s)),
       m_signIn(named(new QAction(this), u"attachWho"_s)),
-      m_znodes(new RemoteZnodes(m_client, m_ensemble.chroot, this)),
+      m_znodes(new RemoteZnodePanel(m_client, m_ensemble.chroot, this)),
       m_sessions(new SessionPage(m_client, m_ensemble.servers, tls, this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(u"attachWindow"_s);
@@ -71,7 +71,7 @@ AttachWindow::AttachWindow(const Connection& connection, const std::optional<Tls
     setUpActions();
     auto* tools = new QHBoxLayout;
     tools->addWidget(m_state, 1);
-    if (!connection.shade().isValid()) tools->addWidget(m_accessLabel);
+    if (!connection.backgroundColor().isValid()) tools->addWidget(m_accessLabel);
     for (QAction* action : {m_allow, m_signIn}) {
         auto* button = new QToolButton(this);
         button->setDefaultAction(action);
@@ -81,10 +81,10 @@ AttachWindow::AttachWindow(const Connection& connection, const std::optional<Tls
     inner->setAutoFillBackground(true);
     vbox(inner, {tools, createServerTable(), {createTabs(), 1}, m_messageLabel});
     auto* whole = new QVBoxLayout(this);
-    const int frame = connection.shade().isValid() ? FrameWidth : 0;
+    const int frame = connection.backgroundColor().isValid() ? FrameWidth : 0;
     whole->setContentsMargins(frame, 0, frame, frame);
     whole->setSpacing(0);
-    if (connection.shade().isValid()) whole->addWidget(createBanner());
+    if (connection.backgroundColor().isValid()) whole->addWidget(createBanner());
     whole->addWidget(inner, 1);
     m_messageTimer.setSingleShot(true);
     connect(&m_messageTimer, &QTimer::timeout, m_messageLabel, &QLabel::clear);
@@ -97,7 +97,7 @@ AttachWindow::AttachWindow(const Connection& connection, const std::optional<Tls
 
 void AttachWindow::setUpActions() {
     m_allow->setCheckable(true);
-    m_allow->setToolTip(tr("This window is read-only until you turn this on."));
+    m_allow->setToolTip(tr("The connection is read-only until you turn on this option."));
     m_signIn->setToolTip(
         tr("Authenticate the session with a user name and password to access znodes protected by an ACL."));
     connect(m_allow, &QAction::toggled, this, &AttachWindow::setChangesAllowed);
@@ -146,10 +146,10 @@ QTabWidget* AttachWindow::createTabs() {
     pages->addTab(m_znodes, tr("&Znodes"));
     pages->addTab(charts, tr("Cha&rts"));
     pages->addTab(m_sessions, tr("S&essions"));
-    connect(m_servers, &ServerTable::reported, charts,
-            qOverload<int, const std::optional<ServerReport>&>(&ServerCharts::add));
-    connect(m_znodes, &RemoteZnodes::statusMessage, this, &AttachWindow::showMessage);
-    connect(m_znodes, &RemoteZnodes::sessionRequested, this, [this, pages](SessionId session) {
+    connect(m_servers, &ServerTableModel::reportReceived, charts,
+            qOverload<int, const std::optional<ServerReport>&>(&ServerCharts::addSample));
+    connect(m_znodes, &RemoteZnodePanel::statusMessage, this, &AttachWindow::showMessage);
+    connect(m_znodes, &RemoteZnodePanel::showSessionRequested, this, [this, pages](SessionId session) {
         pages->setCurrentWidget(m_sessions);
         m_sessions->selectSession(session);
     });
@@ -167,13 +167,14 @@ void AttachWindow::setChangesAllowed(bool allowed) {
 
 void AttachWindow::showState() {
     m_state->setText(m_client.statusText());
-    const QStringList users = usersOf(m_client.identities());
-    m_signIn->setText(users.isEmpty() ? tr("&Sign in...") : tr("&Signed in: %1").arg(buttonText(users.join(u", "_s))));
+    const QStringList users = userNamesOf(m_client.identities());
+    m_signIn->setText(users.isEmpty() ? tr("&Sign in...")
+                                      : tr("&Signed in: %1").arg(toButtonText(users.join(u", "_s))));
 }
 
 /// The password is sent to the server with the next request and is stored only in the session.
 void AttachWindow::showSignInDialog() {
-    auto* dialog = new SignInDialog(usersOf(m_client.identities()), this);
+    auto* dialog = new SignInDialog(userNamesOf(m_client.identities()), this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &SignInDialog::signOutRequested, this, [this] { m_client.signOut(); });
     connect(dialog, &QDialog::accepted, this, [this, dialog] {
@@ -192,15 +193,15 @@ void AttachWindow::showMessage(const QString& message) {
 
 void AttachWindow::paintEvent(QPaintEvent* event) {
     QWidget::paintEvent(event);
-    if (m_connection.shade().isValid()) QPainter(this).fillRect(rect(), m_connection.shade());
+    if (m_connection.backgroundColor().isValid()) QPainter(this).fillRect(rect(), m_connection.backgroundColor());
 }
 
-/// Asks about unsaved editor text synchronously, because ignoring the event would also cancel quitting the application.
-/// A dialog with unsaved input shows its own prompt, and the window stays open.
+/// Prompts about unsaved editor text synchronously, because ignoring the event to prompt later would also prevent the
+/// application from quitting. A dialog with unsaved input shows its own prompt, and the window stays open.
 void AttachWindow::closeEvent(QCloseEvent* event) {
     for (const QPointer<QDialog>& dialog : openDialogsOf(*this))
         if (dialog && !dialog->close()) return event->ignore();
-    const QString unsaved = m_znodes->unsavedSummary();
+    const QString unsaved = m_znodes->unsavedChangesSummary();
     if (unsaved.isEmpty()) return QWidget::closeEvent(event);
     QMessageBox box(
         QMessageBox::Question, tr("Unsaved changes"),
@@ -220,7 +221,7 @@ ConnectDialog* makeDialog(QWidget* parent) {
     auto* dialog = new ConnectDialog(parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     QObject::connect(dialog, &QDialog::accepted, dialog, [dialog, below = QPointer(parent)] {
-        auto* window = new AttachWindow(dialog->connection(), dialog->tls());
+        auto* window = new AttachWindow(dialog->connection(), dialog->tlsOptions());
         window->show();
         // The first click of a double-click closes the dialog, and the second raises the window behind it.
         QTimer::singleShot(QApplication::doubleClickInterval(), window, [window, below] {
@@ -246,7 +247,7 @@ bool closeAttachWindows() {
 }
 
 void openAttachWindow(const QString& address) {
-    const Connection connection = connectionTo(address);
+    const SavedConnection connection = connectionFor(address);
     if (!connection.tls.enabled) return (new AttachWindow(connection))->show();
     const LoadedTls loaded = loadTls(connection.tls, {});
     if (loaded.error.isEmpty()) return (new AttachWindow(connection, loaded.tls))->show();

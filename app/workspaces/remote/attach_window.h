@@ -6,7 +6,7 @@
 #include <QTimer>
 #include <QWidget>
 
-#include "app/backend/remote/connection.h"
+#include "app/backend/remote/saved_connection.h"
 #include "app/workspaces/remote/remote_client.h"
 
 class QAction;
@@ -16,8 +16,8 @@ class QTabWidget;
 namespace qs::app {
 
 class ElidedLabel;
-class RemoteZnodes;
-class ServerTable;
+class RemoteZnodePanel;
+class ServerTableModel;
 class SessionPage;
 
 class AttachWindow : public QWidget {
@@ -25,7 +25,7 @@ class AttachWindow : public QWidget {
 public:
     /// The window deletes itself when closed. `tls` is loaded from the connection's files, or is nullopt for plain TCP.
     /// The connection's address must be valid.
-    explicit AttachWindow(const Connection& connection, const std::optional<Tls>& tls = {});
+    explicit AttachWindow(const SavedConnection& connection, const std::optional<TlsOptions>& tls = {});
 
 protected:
     void closeEvent(QCloseEvent* event) override;
@@ -42,16 +42,16 @@ private:
     void showSignInDialog();
     void showMessage(const QString& message);
 
-    const Connection m_connection;
+    const SavedConnection m_connection;
     const client::ConnectString m_ensemble;
     RemoteClient m_client;
-    ServerTable* m_servers;
+    ServerTableModel* m_servers;
     ElidedLabel* m_state;
     ElidedLabel* m_messageLabel;
     QLabel* m_accessLabel;  ///< Shows whether changes are allowed, in the banner or next to the buttons.
     QAction* m_allow;
     QAction* m_signIn;
-    RemoteZnodes* m_znodes;
+    RemoteZnodePanel* m_znodes;
     SessionPage* m_sessions;
     QTimer m_messageTimer;  ///< Clears the message.
 };

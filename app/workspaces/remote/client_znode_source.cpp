@@ -29,23 +29,23 @@ ClientZnodeSource::ClientZnodeSource(RemoteClient& client, QObject* parent) : Zn
     });
 }
 
-const ClientZnodeSource::Folder& ClientZnodeSource::folderAt(const std::string& path) const {
-    static const Folder none;
+const ClientZnodeSource::ChildListing& ClientZnodeSource::listingAt(const std::string& path) const {
+    static const ChildListing none;
     const auto found = m_folders.find(path);
     return found == m_folders.end() ? none : found->second;
 }
 
 void ClientZnodeSource::refetch(const std::string& path) {
-    if (const Folder& folder = folderAt(path); folder.isRead || folder.names) fetch(path);
+    if (const ChildListing& folder = listingAt(path); folder.hasFetched || folder.childNames) fetch(path);
 }
 
 bool ClientZnodeSource::isPending(const std::string& path) const {
-    const Folder& folder = folderAt(path);
-    return folder.isStale || folder.names || (folder.isBusy && !folder.isRead);
+    const ChildListing& folder = listingAt(path);
+    return folder.isStale || folder.childNames || (folder.isBusy && !folder.hasFetched);
 }
 
 void ClientZnodeSource::fetch(const std::string& path) {
-    Folder& requested = m_folders[path];
+    ChildListing& requested = m_folders[path];
     requested.isStale = requested.isBusy;
     if (std::exchange(requested.isBusy, true)) return;
     client::Request request;
@@ -53,10 +53,10 @@ void ClientZnodeSource::fetch(const std::string& path) {
     request.path = path;
     request.watch = true;
     QElapsedTimer latency;
-    if (m_client.connected()) latency.start();  // Time spent waiting for a connection is not load on the server.
+    if (m_client.isConnected()) latency.start();  // Time spent waiting for a connection is not load on the server.
     m_client.sendRequest(request, this, [this, path, latency](client::Response& response) {
         if (!m_folders.contains(path)) return;  // The znode was deleted in the meantime.
-        Folder& folder = m_folders[path];
+        ChildListing& folder = m_folders[path];
         const bool isTimed = latency.isValid() && !response.withdrawn && !response.connectionLoss;
         folder.cooldownMs = std::max(MinCooldownMs, isTimed ? static_cast<int>(latency.elapsed()) * CooldownFactor : 0);
         folder.error = failureReason(response);
@@ -65,7 +65,7 @@ void ClientZnodeSource::fetch(const std::string& path) {
             return emit fetchFailed(path);
         }
         dropDeleted(path, response.children);
-        folder.names = std::move(response.children);
+        folder.childNames = std::move(response.children);
         emit childrenFetched(path);
     });
 }
@@ -78,8 +78,8 @@ void ClientZnodeSource::dropDeleted(const std::string& path, const std::vector<s
     }
 }
 
-void ClientZnodeSource::finishFetch(const std::string& path, Folder& folder) {
-    folder.isRead = true;
+void ClientZnodeSource::finishFetch(const std::string& path, ChildListing& folder) {
+    folder.hasFetched = true;
     QTimer::singleShot(folder.cooldownMs, this, [this, path] {
         const auto found = m_folders.find(path);
         if (found == m_folders.end()) return;
@@ -93,27 +93,27 @@ std::optional<ZnodeSource::Entry> ClientZnodeSource::entry(const std::string& pa
 }
 
 std::optional<ZnodeSource::Page> ClientZnodeSource::children(const std::string& path, const std::string& from) {
-    Folder& folder = m_folders[path];
-    if (!folder.names) {
+    ChildListing& folder = m_folders[path];
+    if (!folder.childNames) {
         fetch(path);
         return std::nullopt;
     }
     Page page;
-    for (auto name = std::ranges::lower_bound(*folder.names, from); name != folder.names->end(); ++name) {
+    for (auto name = std::ranges::lower_bound(*folder.childNames, from); name != folder.childNames->end(); ++name) {
         if (page.entries.size() == PageSize) return Page{std::move(page.entries), *name};
         page.entries.push_back({*name});
     }
-    folder.childCount = folder.names->size();
-    destroyAsync(std::exchange(folder.names, std::nullopt));
+    folder.childCount = folder.childNames->size();
+    destroyAsync(std::exchange(folder.childNames, std::nullopt));
     finishFetch(path, folder);
     return page;
 }
 
-ZnodeWalk* ClientZnodeSource::walk(const std::string& root, bool withData, QObject* parent) {
-    return new SubtreeWalk(m_client, root, {.withData = withData, .skipsProtected = true}, parent);
+ZnodeWalk* ClientZnodeSource::startWalk(const std::string& root, bool withData, QObject* parent) {
+    return new SubtreeWalk(m_client, root, {.fetchesData = withData, .skipsProtectedZnodes = true}, parent);
 }
 
-QStringList ClientZnodeSource::columns() const {
+QStringList ClientZnodeSource::columnTitles() const {
     return {tr("Znode"), tr("Children")};
 }
 
@@ -121,10 +121,10 @@ QVariant ClientZnodeSource::data(const std::string& path, int column, int role) 
     if (role == Qt::DisplayRole && column == Name) return QString::fromUtf8(znodeName(path));
     if (role == Qt::TextAlignmentRole && column == Children) return int(Qt::AlignRight | Qt::AlignVCenter);
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
-    const Folder& folder = folderAt(path);
+    const ChildListing& folder = listingAt(path);
     if (!folder.error.isEmpty()) return folder.error;
     if (role == Qt::ToolTipRole) return QString::fromStdString(path);
-    if (!folder.isRead) return folder.isBusy ? tr("loading...") : QString();
+    if (!folder.hasFetched) return folder.isBusy ? tr("loading...") : QString();
     return folder.childCount == 0 ? QString() : QLocale().toString(folder.childCount);
 }
 

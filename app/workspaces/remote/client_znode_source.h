@@ -22,35 +22,35 @@ public:
     /// Returns true if the children of `path` are being loaded or a refetch is scheduled.
     bool isPending(const std::string& path) const;
     /// Returns why the last fetch of the children of `path` failed, or an empty string.
-    QString errorAt(const std::string& path) const { return folderAt(path).error; }
+    QString errorAt(const std::string& path) const { return listingAt(path).error; }
 
     bool isRemote() const override { return true; }
     std::optional<Entry> entry(const std::string& path) const override;
     std::optional<Page> children(const std::string& path, const std::string& from) override;
-    ZnodeWalk* walk(const std::string& root, bool withData, QObject* parent) override;
-    QStringList columns() const override;
+    ZnodeWalk* startWalk(const std::string& root, bool withData, QObject* parent) override;
+    QStringList columnTitles() const override;
     QVariant data(const std::string& path, int column, int role) const override;
 
 private:
     /// A znode whose children have been requested.
-    struct Folder {
-        bool isBusy = false;   ///< True from a request until the end of the cooldown that follows it.
-        bool isStale = false;  ///< Another fetch follows the cooldown.
-        bool isRead = false;   ///< At least one fetch has finished.
+    struct ChildListing {
+        bool isBusy = false;      ///< True from a request until the end of the cooldown that follows it.
+        bool isStale = false;     ///< The children must be fetched again after the cooldown.
+        bool hasFetched = false;  ///< At least one fetch has finished.
         int cooldownMs = 0;
         std::size_t childCount = 0;
         QString error;
-        std::optional<std::vector<std::string>> names;  ///< Sorted. Released when the last page is read.
+        std::optional<std::vector<std::string>> childNames;  ///< Sorted. Released when the last page is read.
     };
 
-    const Folder& folderAt(const std::string& path) const;
+    const ChildListing& listingAt(const std::string& path) const;
     void fetch(const std::string& path);
-    /// Forgets the folders in the subtrees of the children of `path` that are not in `names`.
+    /// Discards the listings of all children of `path` that are not in `names`, and of their descendants.
     void dropDeleted(const std::string& path, const std::vector<std::string>& names);
-    void finishFetch(const std::string& path, Folder& folder);
+    void finishFetch(const std::string& path, ChildListing& folder);
 
     RemoteClient& m_client;
-    std::map<std::string, Folder> m_folders;  ///< Keyed by path.
+    std::map<std::string, ChildListing> m_folders;  ///< Keyed by path.
 };
 
 }  // namespace qs::app

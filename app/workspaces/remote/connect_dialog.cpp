@@ -50,16 +50,17 @@ ConnectDialog::ConnectDialog(QWidget* parent)
     m_address->setMinimumWidth(AddressWidthChars * fontMetrics().averageCharWidth());
     m_name->setPlaceholderText(tr("Optional, e.g. Production"));
     const QStringList colorNames{tr("none"), tr("red"), tr("orange"), tr("green"), tr("blue"), tr("violet")};
-    for (const Connection::Color color : Connection::Colors)
-        m_color->addItem(swatch(Connection{{}, {}, color}.shade()), colorNames.value(static_cast<int>(color)));
-    m_encrypted->setToolTip(tr("Use the servers' secureClientPort in the address."));
+    for (const SavedConnection::Color color : SavedConnection::Colors)
+        m_color->addItem(swatch(SavedConnection{{}, {}, color}.backgroundColor()),
+                         colorNames.value(static_cast<int>(color)));
+    m_encrypted->setToolTip(tr("The address must use each server's secureClientPort."));
     auto* form = new QFormLayout;
     form->addRow(tr("&Address"), m_address);
     form->addRow(tr("&Name"), m_name);
     form->addRow(tr("C&olor"), m_color);
     form->addRow({}, m_encrypted);
     QWidget* files = createTlsForm();  // created before the buttons to get the correct tab order
-    QDialogButtonBox* buttons = dialogButtons(this);
+    QDialogButtonBox* buttons = makeDialogButtons(this);
     m_connect = buttons->addButton(tr("&Connect"), QDialogButtonBox::AcceptRole);
     m_connect->setObjectName(u"attachConnect"_s);
     m_connect->setDefault(true);
@@ -71,7 +72,7 @@ ConnectDialog::ConnectDialog(QWidget* parent)
     connect(m_encrypted, &QCheckBox::toggled, files, &QWidget::setVisible);
     files->hide();
     populateRecentList();
-    if (const QList<Connection> saved = savedConnections(); !saved.isEmpty()) setConnection(saved.first());
+    if (const QList<SavedConnection> saved = savedConnections(); !saved.isEmpty()) setConnection(saved.first());
     m_address->setFocus();
     m_address->selectAll();
     validate();
@@ -87,7 +88,7 @@ QWidget* ConnectDialog::createRecentList() {
     vbox(container, {0, 0, 8, 0}, {{m_saved, 1}, m_removeButton});
     connect(m_removeButton, &QPushButton::clicked, this, &ConnectDialog::removeSelected);
     connect(m_saved, &QListWidget::currentItemChanged, this, [this](const QListWidgetItem* item) {
-        if (item) setConnection(connectionTo(item->data(Qt::UserRole).toString()));
+        if (item) setConnection(connectionFor(item->data(Qt::UserRole).toString()));
     });
     connect(m_saved, &QListWidget::itemActivated, this, &ConnectDialog::accept);
     return container;
@@ -132,9 +133,9 @@ QLineEdit* ConnectDialog::addFileField(QFormLayout& form, const QString& label, 
 void ConnectDialog::populateRecentList() {
     const QSignalBlocker quiet(m_saved);
     m_saved->clear();
-    const QList<Connection> saved = savedConnections();
-    for (const Connection& each : saved) {
-        auto* item = new QListWidgetItem(swatch(each.shade()), each.title(), m_saved);
+    const QList<SavedConnection> saved = savedConnections();
+    for (const SavedConnection& each : saved) {
+        auto* item = new QListWidgetItem(swatch(each.backgroundColor()), each.title(), m_saved);
         item->setToolTip(each.address);
         item->setData(Qt::UserRole, each.address);
     }
@@ -147,22 +148,22 @@ void ConnectDialog::removeSelected() {
     validate();
 }
 
-void ConnectDialog::setConnection(const Connection& connection) {
+void ConnectDialog::setConnection(const SavedConnection& connection) {
     m_address->setText(connection.address);
     m_name->setText(connection.name);
     m_color->setCurrentIndex(static_cast<int>(connection.color));
     m_encrypted->setChecked(connection.tls.enabled);
-    m_authorities->setText(connection.tls.caCertificates);
-    m_certificate->setText(connection.tls.certificate);
-    m_key->setText(connection.tls.key);
+    m_authorities->setText(connection.tls.caCertificatesPath);
+    m_certificate->setText(connection.tls.certificatePath);
+    m_key->setText(connection.tls.keyPath);
     m_verifyHostName->setChecked(connection.tls.verifyHostname);
     m_passphrase->clear();
 }
 
-Connection ConnectDialog::connection() const {
+SavedConnection ConnectDialog::connection() const {
     return {m_address->text().trimmed(),
             m_name->text().trimmed(),
-            static_cast<Connection::Color>(m_color->currentIndex()),
+            static_cast<SavedConnection::Color>(m_color->currentIndex()),
             {m_encrypted->isChecked(), m_authorities->text().trimmed(), m_certificate->text().trimmed(),
              m_key->text().trimmed(), m_verifyHostName->isChecked()}};
 }
@@ -182,7 +183,7 @@ void ConnectDialog::validate() {
 
 void ConnectDialog::accept() {
     if (!m_connect->isEnabled()) return;
-    const Connection chosen = connection();
+    const SavedConnection chosen = connection();
     m_tls.reset();
     if (chosen.tls.enabled) {
         const LoadedTls loaded = loadTls(chosen.tls, m_passphrase->text());

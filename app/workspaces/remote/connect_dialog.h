@@ -5,7 +5,7 @@
 #include <QDialog>
 #include <optional>
 
-#include "app/backend/remote/connection.h"
+#include "app/backend/remote/saved_connection.h"
 
 class QCheckBox;
 class QComboBox;
@@ -23,10 +23,10 @@ class ConnectDialog : public QDialog {
 public:
     explicit ConnectDialog(QWidget* parent = nullptr);
 
-    void setConnection(const Connection& connection);
-    Connection connection() const;
+    void setConnection(const SavedConnection& connection);
+    SavedConnection connection() const;
     /// Returns the loaded TLS files. Valid only after the dialog was accepted.
-    const std::optional<Tls>& tls() const { return m_tls; }
+    const std::optional<TlsOptions>& tlsOptions() const { return m_tls; }
 
 public slots:
     /// Loads the TLS files, and keeps the dialog open if any of them is invalid.
@@ -53,7 +53,7 @@ private:
     WrappedLabel* m_errorLabel;
     QPushButton* m_removeButton = nullptr;
     QPushButton* m_connect = nullptr;
-    std::optional<Tls> m_tls;
+    std::optional<TlsOptions> m_tls;
 };
 
 }  // namespace qs::app

@@ -3,8 +3,8 @@
 #include <memory>
 #include <utility>
 
-#include "app/backend/remote/connection.h"
 #include "app/backend/remote/remote_session.h"
+#include "app/backend/remote/saved_connection.h"
 #include "app/common/handoff.h"
 #include "app/views/znodes/actions/acl_dialog.h"
 #include "app/views/znodes/actions/write_batch.h"
@@ -27,10 +27,10 @@ QString failureReason(const client::Response& response) {
     return failureReason(response, reading);
 }
 
-RemoteClient::RemoteClient(const client::ConnectString& ensemble, const std::optional<Tls>& tls, QObject* parent)
+RemoteClient::RemoteClient(const client::ConnectString& ensemble, const std::optional<TlsOptions>& tls, QObject* parent)
     : QObject(parent), m_ensemble(ensemble), m_tls(tls), m_connection(new RemoteSession(ensemble, tls)) {
-    connect(m_connection, &RemoteSession::stepped, this,
-            [this](int generation, const std::shared_ptr<RemoteSession::Step>& step) {
+    connect(m_connection, &RemoteSession::stepCompleted, this,
+            [this](int generation, const std::shared_ptr<RemoteSession::StepResult>& step) {
                 handoff::acquireFence();
                 if (generation != m_generation) return;
                 m_session = step->session;
@@ -97,21 +97,21 @@ void RemoteClient::signOut() {
     unknown.error = client::ConnectionLoss;
     unknown.connectionLoss = true;
     for (const auto& [number, waiting] : std::exchange(m_pending, {}))
-        if (waiting.context) waiting.done(unknown);
+        if (waiting.context) waiting.callback(unknown);
     m_identities.clear();
     emit stateChanged();
 }
 
 void RemoteClient::handleEffect(client::Effect& effect) {
     std::visit(overload{
-                   // A Dial is the only indication that the client dropped its connection on its own.
+                   // A Dial effect is the only indication that the client itself closed the connection.
                    [this](const client::Dial&) {
                        if (std::exchange(m_server, {})) emit stateChanged();
                    },
                    [this](client::Response& response) {
                        m_hasFailedRequest = m_hasFailedRequest || response.withdrawn || response.connectionLoss;
-                       const auto waiting = m_pending.extract(response.request);
-                       if (waiting && waiting.mapped().context) waiting.mapped().done(response);
+                       const auto waiting = m_pending.extract(response.requestNumber);
+                       if (waiting && waiting.mapped().context) waiting.mapped().callback(response);
                    },
                    [this](const client::WatchEvent& event) { emit watchFired(event.path, event.type); },
                    [this](const client::SessionEstablished& session) {

@@ -25,8 +25,8 @@ public:
     /// The callback may move data out of the response. Child names are sorted.
     using Callback = std::function<void(client::Response&)>;
 
-    /// Starts connecting immediately. The ensemble must have at most NodeId::MaxTraced servers.
-    explicit RemoteClient(const client::ConnectString& ensemble, const std::optional<Tls>& tls = {},
+    /// Starts connecting immediately. The ensemble must have at most NodeId::MaxTraceableId servers.
+    explicit RemoteClient(const client::ConnectString& ensemble, const std::optional<TlsOptions>& tls = {},
                           QObject* parent = nullptr);
     /// Closes the session asynchronously.
     ~RemoteClient() override;
@@ -42,19 +42,19 @@ public:
     /// Removes all credentials by starting a new session, because the protocol has no other way to do so. The old
     /// session's ephemeral znodes are deleted. The outcome of in-flight requests is unknown.
     void signOut();
-    /// Returns the session's identities in the format of addIdentity() (acl_dialog.h).
+    /// Returns the session's identities in the format used by addIdentity() (acl_dialog.h).
     const QStringList& identities() const { return m_identities; }
 
-    SessionId session() const { return m_session; }
-    bool connected() const { return m_isConnected; }
+    SessionId sessionId() const { return m_session; }
+    bool isConnected() const { return m_isConnected; }
     /// Returns a sentence that names the connected server or explains why there is none.
     QString statusText() const;
 
 signals:
     /// Emitted when the connection state or the credentials change.
     void stateChanged();
-    /// Emitted after reconnecting if cached data may be stale or missing, either because the session and its watches
-    /// are new or because requests failed.
+    /// Emitted after reconnecting if cached data may be stale or missing. This happens if the old session and its
+    /// watches were lost, or if requests failed.
     void resyncNeeded();
     /// Emitted when a watch fires.
     void watchFired(const std::string& path, qs::tree::WatchEventType type);
@@ -62,7 +62,7 @@ signals:
 private:
     struct PendingRequest {
         QPointer<QObject> context;
-        Callback done;
+        Callback callback;
     };
 
     void open();
@@ -71,7 +71,7 @@ private:
     QString serverName(NodeId server) const;
 
     const client::ConnectString m_ensemble;
-    const std::optional<Tls> m_tls;
+    const std::optional<TlsOptions> m_tls;
     RemoteSession* const m_connection;
     int m_generation = 0;  ///< Incremented by each call to open().
     SessionId m_session;

@@ -50,7 +50,7 @@ std::optional<tree::Znode> znodeWithAcl(const client::Response& response) {
 
 }  // namespace
 
-RemoteZnodes::RemoteZnodes(RemoteClient& client, const std::string& chroot, QWidget* parent)
+RemoteZnodePanel::RemoteZnodePanel(RemoteClient& client, const std::string& chroot, QWidget* parent)
     : QWidget(parent),
       m_client(client),
       m_chroot(chroot),
@@ -79,15 +79,16 @@ RemoteZnodes::RemoteZnodes(RemoteClient& client, const std::string& chroot, QWid
     connect(m_unsaved, &UnsavedPathsLabel::pathClicked, this, [this](const std::string& path) {
         if (!m_dialogs.reopen(path)) goTo(path);
     });
-    connect(&m_dialogs, &PendingDialogs::submitted, this, &RemoteZnodes::submitDialog);
-    connect(&m_dialogs, &PendingDialogs::changed, this, &RemoteZnodes::updateUnsavedList);
-    connect(m_editor, &ZnodeEditor::stateChanged, this, &RemoteZnodes::updateUnsavedList);
-    connect(&m_client, &RemoteClient::stateChanged, m_editor, [this] { m_editor->setDelayReason(pendingReason()); });
-    connect(&m_client, &RemoteClient::resyncNeeded, this, &RemoteZnodes::loadSelected);
+    connect(&m_dialogs, &PendingDialogs::submitted, this, &RemoteZnodePanel::submitDialog);
+    connect(&m_dialogs, &PendingDialogs::pathsChanged, this, &RemoteZnodePanel::updateUnsavedList);
+    connect(m_editor, &ZnodeEditor::stateChanged, this, &RemoteZnodePanel::updateUnsavedList);
+    connect(&m_client, &RemoteClient::stateChanged, m_editor,
+            [this] { m_editor->setSaveDelayReason(pendingReason()); });
+    connect(&m_client, &RemoteClient::resyncNeeded, this, &RemoteZnodePanel::loadSelected);
     connect(&m_client, &RemoteClient::watchFired, this, [this](const std::string& path, tree::WatchEventType type) {
         if (path == m_path && type != tree::WatchEventType::NodeChildrenChanged) loadSelected();
     });
-    connect(&m_batch, &WriteBatch::changed, this, &RemoteZnodes::refresh);
+    connect(&m_batch, &WriteBatch::changed, this, &RemoteZnodePanel::refresh);
     connect(&m_batch, &WriteBatch::finished, this,
             [this](bool, const QString& message) { emit statusMessage(message); });
     m_view->expand(m_browser->model().index(0, 0));
@@ -97,20 +98,20 @@ RemoteZnodes::RemoteZnodes(RemoteClient& client, const std::string& chroot, QWid
     refresh();
 }
 
-void RemoteZnodes::setUpShortcuts() {
+void RemoteZnodePanel::setUpShortcuts() {
     const auto toPath = [this] {
         m_pathEdit->selectAll();
         m_pathEdit->setFocus(Qt::ShortcutFocusReason);
     };
     addAction(QString(), QKeySequence::Save, this, [this] {
-        if (!m_changesAllowed) return emit statusMessage(tr("Click Allow changes to edit."));
+        if (!m_changesAllowed) return emit statusMessage(tr("To edit, click Allow changes."));
         if (m_editor->path() == m_path) m_editor->save();
     });
     addAction(QString(), QKeySequence(Qt::CTRL | Qt::Key_L), this, toPath);
     addAction(m_search);
 }
 
-QWidget* RemoteZnodes::createToolBar() {
+QWidget* RemoteZnodePanel::createToolBar() {
     auto* bar = new QWidget(this);
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(0, 0, 0, 0);
@@ -125,13 +126,13 @@ QWidget* RemoteZnodes::createToolBar() {
         row->addWidget(button);
     }
     connect(m_search, &QAction::triggered, m_browser, &ZnodeBrowser::openSearch);
-    connect(m_create, &QAction::triggered, this, &RemoteZnodes::showCreateDialog);
-    connect(m_delete, &QAction::triggered, this, &RemoteZnodes::prepareDeletion);
+    connect(m_create, &QAction::triggered, this, &RemoteZnodePanel::showCreateDialog);
+    connect(m_delete, &QAction::triggered, this, &RemoteZnodePanel::prepareDeletion);
     connect(m_pathEdit, &QLineEdit::returnPressed, this, [this] { goTo(m_pathEdit->text().trimmed().toStdString()); });
     return bar;
 }
 
-QWidget* RemoteZnodes::createTree() {
+QWidget* RemoteZnodePanel::createTree() {
     m_view->header()->setStretchLastSection(false);
     m_view->header()->setSectionResizeMode(ClientZnodeSource::Name, QHeaderView::Stretch);
     m_view->header()->setSectionResizeMode(ClientZnodeSource::Children, QHeaderView::Fixed);
@@ -157,11 +158,11 @@ QWidget* RemoteZnodes::createTree() {
         m_view->setFocus();
         if (!m_path.empty() && !m_view->currentIndex().isValid()) goTo(m_path);
     });
-    connect(&m_browser->model(), &ZnodeTreeModel::fetchFinished, this, &RemoteZnodes::continueNavigation);
+    connect(&m_browser->model(), &ZnodeTreeModel::fetchFinished, this, &RemoteZnodePanel::continueNavigation);
     return m_browser;
 }
 
-QTabWidget* RemoteZnodes::createDetails() {
+QTabWidget* RemoteZnodePanel::createDetails() {
     auto* details = new QTabWidget(this);
     details->setDocumentMode(true);
     m_placeholder->setAlignment(Qt::AlignCenter);
@@ -170,20 +171,20 @@ QTabWidget* RemoteZnodes::createDetails() {
     details->addTab(m_data, tr("&Data"));
     details->addTab(m_stat, tr("St&at"));
     details->addTab(createAclPage(), tr("A&CL"));
-    connect(m_editor, &ZnodeEditor::saveRequested, this, &RemoteZnodes::save);
-    connect(m_editor, &ZnodeEditor::statusMessage, this, &RemoteZnodes::statusMessage);
+    connect(m_editor, &ZnodeEditor::saveRequested, this, &RemoteZnodePanel::save);
+    connect(m_editor, &ZnodeEditor::statusMessage, this, &RemoteZnodePanel::statusMessage);
     connect(m_editor, &ZnodeEditor::createRequested, this,
             [this](const std::string& path, const std::string& bytes, const std::string& acl) {
                 write(createRequest(path, bytes, CreateMode::Persistent, 0, acl));
             });
-    connect(m_stat, &StatView::sessionClicked, this, &RemoteZnodes::sessionRequested);
+    connect(m_stat, &StatView::sessionClicked, this, &RemoteZnodePanel::showSessionRequested);
     connect(m_stat, &StatView::zxidClicked, this, [this] {
         emit statusMessage(tr("Cannot jump to this zxid because the ensemble's history is not recorded."));
     });
     return details;
 }
 
-QWidget* RemoteZnodes::createAclPage() {
+QWidget* RemoteZnodePanel::createAclPage() {
     auto* whole = new QWidget(this);
     auto* scrolled = new StableScrollArea(whole);
     m_acl->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
@@ -192,14 +193,14 @@ QWidget* RemoteZnodes::createAclPage() {
     scrolled->setWidget(m_acl);
     auto* button = new QToolButton(whole);
     button->setDefaultAction(m_changeAcl);
-    connect(m_changeAcl, &QAction::triggered, this, &RemoteZnodes::showAclDialog);
+    connect(m_changeAcl, &QAction::triggered, this, &RemoteZnodePanel::showAclDialog);
     vbox(whole, {{scrolled, 1}, button});
     return whole;
 }
 
 // --- The selected znode ---
 
-void RemoteZnodes::selectZnode(const std::string& path) {
+void RemoteZnodePanel::selectZnode(const std::string& path) {
     m_path = path;
     m_znode.reset();
     m_withAcl.reset();
@@ -207,7 +208,7 @@ void RemoteZnodes::selectZnode(const std::string& path) {
     if (hasUnsavedText(path)) {
         m_editor->showUnsavedText(path);
         m_data->setCurrentWidget(m_editor);
-    } else if (!m_client.connected()) {
+    } else if (!m_client.isConnected()) {
         m_placeholder->setText(tr("Not connected. %1 will load when a server is reachable.").arg(serverPath(path)));
         m_data->setCurrentWidget(m_placeholder);
     }
@@ -216,21 +217,21 @@ void RemoteZnodes::selectZnode(const std::string& path) {
     loadSelected();
 }
 
-void RemoteZnodes::setSearchRoot(const std::string& path) {
+void RemoteZnodePanel::setSearchRoot(const std::string& path) {
     m_browser->setSearchRoot(path, serverPath(path));
 }
 
 /// Returns the server-side path, including the chroot.
-QString RemoteZnodes::serverPath(const std::string& path) const {
+QString RemoteZnodePanel::serverPath(const std::string& path) const {
     return QString::fromStdString(client::withChroot(m_chroot, path));
 }
 
-void RemoteZnodes::reload() {
+void RemoteZnodePanel::reload() {
     m_source->refetch(m_path);
     loadSelected();
 }
 
-void RemoteZnodes::loadSelected() {
+void RemoteZnodePanel::loadSelected() {
     if (m_path.empty()) return;
     client::Request request;
     request.verb = client::Verb::Get;
@@ -246,7 +247,7 @@ void RemoteZnodes::loadSelected() {
     });
 }
 
-void RemoteZnodes::onDataLoaded(const client::Response& response) {
+void RemoteZnodePanel::onDataLoaded(const client::Response& response) {
     const QString problem = failureReason(response);
     const bool isGone = response.error == tree::ErrorCode::NoNode;
     m_znode.reset();
@@ -255,11 +256,12 @@ void RemoteZnodes::onDataLoaded(const client::Response& response) {
         m_znode->data = tree::Data(response.data);
     }
     const tree::Znode* znode = m_znode ? &*m_znode : nullptr;
-    // Searching a single leaf is pointless, so search its parent. Selecting a search result keeps the search root.
+    // If the znode has no children, search from its parent instead. Selecting a search result does not change the
+    // search root.
     if (znode && znode->childCount == 0 && m_path != "/" && m_view->currentIndex().isValid())
         setSearchRoot(std::string(tree::parentPath(m_path)));
     const QString hint =
-        response.error == tree::ErrorCode::NoAuth ? tr("Sign in as a user that the ACL allows.") : QString();
+        response.error == tree::ErrorCode::NoAuth ? tr("Sign in as a user authorized by the ACL.") : QString();
     m_placeholder->setText(tr("Cannot read %1: %2. %3").arg(serverPath(m_path), problem, hint).trimmed());
     // Unsaved text is kept when its znode is deleted.
     const bool isEdited = isGone ? hasUnsavedText(m_path) : m_editor->path() == m_path;
@@ -268,7 +270,7 @@ void RemoteZnodes::onDataLoaded(const client::Response& response) {
     refresh();
 }
 
-void RemoteZnodes::onAclLoaded(const client::Response& response) {
+void RemoteZnodePanel::onAclLoaded(const client::Response& response) {
     const QString problem = failureReason(response);
     m_withAcl = znodeWithAcl(response);
     if (m_withAcl) m_editor->recordAcl(m_path, m_withAcl->acl);
@@ -280,24 +282,25 @@ void RemoteZnodes::onAclLoaded(const client::Response& response) {
     refresh();
 }
 
-void RemoteZnodes::goToServerPath(const QString& path) {
+void RemoteZnodePanel::goToServerPath(const QString& path) {
     goTo(client::withoutChroot(m_chroot, path.toStdString()));
 }
 
 /// Selects the znode after listing its ancestors one level at a time.
-void RemoteZnodes::goTo(const std::string& path) {
+void RemoteZnodePanel::goTo(const std::string& path) {
     if (const char* problem = tree::validatePathStructure(path))
         return emit statusMessage(
             tr("%1 is not a valid path: %2.").arg(QString::fromStdString(path), QString::fromUtf8(problem)));
-    constexpr int MaxDepth = 1000;  // The path can come from a server, and each level costs a pass over all of it.
+    // The path may come from a server, and each level requires a pass over the whole path.
+    constexpr int MaxDepth = 1000;
     if (std::ranges::count(path, '/') > MaxDepth)
         return emit statusMessage(tr("The path exceeds the limit of %1 levels.").arg(MaxDepth));
     m_targetPath = path;
-    m_input.begin();
+    m_input.startMonitoring();
     continueNavigation();
 }
 
-void RemoteZnodes::goToNew(const std::string& path) {
+void RemoteZnodePanel::goToCreatedZnode(const std::string& path) {
     m_targetPath = path;
     const std::string above(tree::parentPath(path));
     const QModelIndex at = m_browser->model().indexOf(above);
@@ -306,7 +309,7 @@ void RemoteZnodes::goToNew(const std::string& path) {
 }
 
 /// If the znode does not exist, the selection and the typed path are left unchanged.
-void RemoteZnodes::continueNavigation() {
+void RemoteZnodePanel::continueNavigation() {
     if (m_targetPath.empty()) return;
     if (!m_input.isIdle()) {
         if (!m_pathEdit->hasFocus()) m_pathEdit->setText(QString::fromStdString(m_path));
@@ -335,51 +338,51 @@ void RemoteZnodes::continueNavigation() {
 
 // --- Changes -------------------------------------------------------------------------------------------------------
 
-void RemoteZnodes::setChangesAllowed(bool allowed) {
+void RemoteZnodePanel::setChangesAllowed(bool allowed) {
     m_changesAllowed = allowed;
-    m_editor->setReadOnly(allowed ? QString() : tr("Click Allow changes to edit."));
+    m_editor->setReadOnly(allowed ? QString() : tr("To edit, click Allow changes."));
     if (!allowed) m_batch.cancel();
     refresh();
 }
 
-void RemoteZnodes::refresh() {
+void RemoteZnodePanel::refresh() {
     const bool canEdit = m_changesAllowed && !m_batch.isRunning();
     m_create->setEnabled(canEdit);
     m_delete->setEnabled(canEdit && !m_path.empty() && m_path != "/");
     m_changeAcl->setEnabled(canEdit && m_withAcl);
 }
 
-QString RemoteZnodes::unsavedSummary() const {
+QString RemoteZnodePanel::unsavedChangesSummary() const {
     return m_batch.appendRemainingWork(formatPathList(unionOfPaths(m_editor->exactUnsavedPaths(), m_dialogs.paths())));
 }
 
-bool RemoteZnodes::hasUnsavedText(const std::string& path) const {
+bool RemoteZnodePanel::hasUnsavedText(const std::string& path) const {
     const std::vector<std::string> unsaved = m_editor->unsavedPaths();
     return std::ranges::find(unsaved, path) != unsaved.end();
 }
 
 /// Selects a search result, or a deleted znode that still has unsaved text.
-void RemoteZnodes::selectWithoutRow(const std::string& path) {
+void RemoteZnodePanel::selectWithoutRow(const std::string& path) {
     m_view->setCurrentIndex({});
     selectZnode(path);
     m_pathEdit->setText(QString::fromStdString(path));
 }
 
-void RemoteZnodes::updateUnsavedList() {
+void RemoteZnodePanel::updateUnsavedList() {
     std::vector<std::string> elsewhere = m_editor->unsavedPaths();
     if (m_editor->path() == m_path) std::erase(elsewhere, m_path);
     m_unsaved->setPaths(unionOfPaths(std::move(elsewhere), m_dialogs.paths()));
 }
 
-QString RemoteZnodes::pendingReason() const {
-    return m_client.connected()
+QString RemoteZnodePanel::pendingReason() const {
+    return m_client.isConnected()
                ? QString()
-               : tr("Waiting for a server. If none responds within ten seconds, your changes remain unsaved.");
+               : tr("Waiting for a server. If none responds within ten seconds, your changes will not be saved.");
 }
 
-/// First checks that the znode has not been deleted and recreated. Servers compare only the version, which a new znode
-/// may share.
-void RemoteZnodes::save(const std::string& path, const std::string& bytes, std::int32_t version, Zxid created) {
+/// First checks that the znode has not been deleted and recreated. The server checks only the version, and a recreated
+/// znode can have the same version.
+void RemoteZnodePanel::save(const std::string& path, const std::string& bytes, std::int32_t version, Zxid created) {
     client::Request check;
     check.verb = client::Verb::Exists;
     check.path = path;
@@ -393,14 +396,15 @@ void RemoteZnodes::save(const std::string& path, const std::string& bytes, std::
 }
 
 /// Writes the editor's text and reports the result to the editor.
-void RemoteZnodes::write(const command::ClientRequest& request) {
+void RemoteZnodePanel::write(const command::ClientRequest& request) {
     if (!m_changesAllowed) return finishSave(request.path, request.data, tr("changes are no longer allowed"), true);
     m_client.sendRequest(client::requestOf(request), this, [this, request](const client::Response& response) {
         finishSave(request.path, request.data, failureReason(response, request), !response.connectionLoss);
     });
 }
 
-void RemoteZnodes::finishSave(const std::string& path, const std::string& bytes, const QString& problem, bool isKnown) {
+void RemoteZnodePanel::finishSave(const std::string& path, const std::string& bytes, const QString& problem,
+                                  bool isKnown) {
     m_editor->handleResponse(path, bytes, problem, isKnown);
     updateUnsavedList();
     if (path == m_path) return loadSelected();
@@ -409,14 +413,14 @@ void RemoteZnodes::finishSave(const std::string& path, const std::string& bytes,
         (isKnown ? tr("%1 was not saved: %2.") : tr("%1 may not have been saved: %2.")).arg(serverPath(path), problem));
 }
 
-void RemoteZnodes::showCreateDialog() {
+void RemoteZnodePanel::showCreateDialog() {
     auto* dialog = new CreateZnodeDialog(m_path.empty() ? "/" : m_path, this);
     m_dialogs.track(dialog);
     dialog->open();
 }
 
 /// Counts the znodes to delete before asking for confirmation.
-void RemoteZnodes::prepareDeletion() {
+void RemoteZnodePanel::prepareDeletion() {
     struct Subtree {
         tree::Tree::Builder znodes;  ///< Includes the ancestors. Contains no data or ACLs.
         std::size_t count = 0;
@@ -431,7 +435,7 @@ void RemoteZnodes::prepareDeletion() {
     QTimer::singleShot(500, progress, &QWidget::show);  // a dialog without a maximum does not show itself
     connect(walk, &QObject::destroyed, progress, &QObject::deleteLater);
     connect(progress, &QProgressDialog::canceled, walk, &QObject::deleteLater);
-    connect(walk, &ZnodeWalk::visited, progress,
+    connect(walk, &ZnodeWalk::znodeVisited, progress,
             [subtree, progress](const std::string& path, const tree::Znode& znode) {
                 subtree->znodes.add(path, znode);
                 progress->setLabelText(tr("Counting znodes: %1").arg(++subtree->count));
@@ -440,17 +444,17 @@ void RemoteZnodes::prepareDeletion() {
         walk->deleteLater();
         if (!problem.isEmpty()) return emit statusMessage(problem);
         m_deletion.submit(subtree->count > LargeSubtreeSize, [path, subtree] {
-            return std::pair(path, deletePlan(std::move(subtree->znodes).build(Zxid{}).value(), {path}));
+            return std::pair(path, planDeletion(std::move(subtree->znodes).build(Zxid{}).value(), {path}));
         });
     });
 }
 
-void RemoteZnodes::showDeleteDialog() {
+void RemoteZnodePanel::showDeleteDialog() {
     std::pair<std::string, WritePlan> made = m_deletion.take();
     const std::string& path = made.first;
     WritePlan& plan = made.second;
     if (!m_changesAllowed) return;
-    if (plan.deletes == 0) return emit statusMessage(tr("%1 cannot be deleted.").arg(serverPath(path)));
+    if (plan.deleteCount == 0) return emit statusMessage(tr("%1 cannot be deleted.").arg(serverPath(path)));
     auto* dialog = new DeleteDialog({serverPath(path)}, plan, this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &QDialog::accepted, this, [this, path, requests = std::move(plan.requests)]() mutable {
@@ -460,7 +464,7 @@ void RemoteZnodes::showDeleteDialog() {
 }
 
 /// Sends one request of m_batch.
-void RemoteZnodes::sendBatchRequest(const command::ClientRequest& request) {
+void RemoteZnodePanel::sendBatchRequest(const command::ClientRequest& request) {
     m_client.sendRequest(client::requestOf(request), this, [this, request](const client::Response& response) {
         RequestOutcome out;
         out.client = GuiClient::ClientName;
@@ -471,7 +475,7 @@ void RemoteZnodes::sendBatchRequest(const command::ClientRequest& request) {
     });
 }
 
-void RemoteZnodes::showAclDialog() {
+void RemoteZnodePanel::showAclDialog() {
     auto* dialog = new AclDialog(m_path, *m_withAcl, m_client.identities(), this);
     connect(dialog, &AclDialog::signInRequested, this, [this](const std::string& credentials) {
         const QString both = QString::fromStdString(credentials);
@@ -484,10 +488,10 @@ void RemoteZnodes::showAclDialog() {
     dialog->open();
 }
 
-void RemoteZnodes::submitDialog(const RequestDialog& dialog) {
+void RemoteZnodePanel::submitDialog(const RequestDialog& dialog) {
     const command::ClientRequest request = dialog.request();
     emit statusMessage({});
-    m_input.begin();
+    m_input.startMonitoring();
     const QPointer access = qobject_cast<const AclDialog*>(&dialog);
     if (!access) return send(request, std::nullopt);
     client::Request check;
@@ -496,12 +500,12 @@ void RemoteZnodes::submitDialog(const RequestDialog& dialog) {
     m_client.sendRequest(check, this, [this, request, access](const client::Response& response) {
         if (!access) return;  // the user closed the dialog in the meantime
         const std::optional<tree::Znode> current = znodeWithAcl(response);
-        const QString problem = current ? access->checkSameZnode(&*current) : failureReason(response);
+        const QString problem = current ? access->znodeMismatchError(&*current) : failureReason(response);
         problem.isEmpty() ? send(request, current) : reportFailure(request, problem, true, current);
     });
 }
 
-void RemoteZnodes::send(const command::ClientRequest& request, const std::optional<tree::Znode>& current) {
+void RemoteZnodePanel::send(const command::ClientRequest& request, const std::optional<tree::Znode>& current) {
     if (!m_changesAllowed) return reportFailure(request, tr("changes are no longer allowed"), true, current);
     m_client.sendRequest(client::requestOf(request), this, [this, request, current](const client::Response& response) {
         if (request.path == m_path) loadSelected();
@@ -511,12 +515,12 @@ void RemoteZnodes::send(const command::ClientRequest& request, const std::option
         if (request.verb != command::ClientVerb::Create)
             return emit statusMessage(tr("Saved the ACL of %1.").arg(serverPath(request.path)));
         emit statusMessage(tr("Created: %1").arg(serverPath(response.path)));
-        if (m_targetPath.empty()) goToNew(response.path);
+        if (m_targetPath.empty()) goToCreatedZnode(response.path);
     });
 }
 
-void RemoteZnodes::reportFailure(const command::ClientRequest& request, const QString& problem, bool isKnown,
-                                 const std::optional<tree::Znode>& current) {
+void RemoteZnodePanel::reportFailure(const command::ClientRequest& request, const QString& problem, bool isKnown,
+                                     const std::optional<tree::Znode>& current) {
     m_dialogs.handleResponse(request, problem, isKnown, current ? &*current : nullptr);
     const QString text = isKnown ? tr("%1: %2.") : tr("%1: %2, so the outcome is unknown.");
     emit statusMessage(text.arg(serverPath(request.path), problem));

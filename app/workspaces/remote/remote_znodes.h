@@ -29,25 +29,25 @@ class WrappedLabel;
 class ZnodeBrowser;
 class ZnodeEditor;
 
-class RemoteZnodes : public QWidget {
+class RemoteZnodePanel : public QWidget {
     Q_OBJECT
 public:
     /// `chroot` is the client's chroot. Paths shown to the user include it.
-    RemoteZnodes(RemoteClient& client, const std::string& chroot, QWidget* parent = nullptr);
+    RemoteZnodePanel(RemoteClient& client, const std::string& chroot, QWidget* parent = nullptr);
 
     void setChangesAllowed(bool allowed);
     /// Selects a znode by its server-side path, which includes the chroot.
     void goToServerPath(const QString& path);
-    /// Reloads the selected znode and its children, for example because signing in may reveal more.
+    /// Reloads the selected znode and its children, for example after signing in has changed the permissions.
     void reload();
     /// Lists the znodes with unsaved changes and any deletion in progress, such as "/a, /b". Returns an empty string if
     /// there are none.
-    QString unsavedSummary() const;
+    QString unsavedChangesSummary() const;
 
 signals:
     /// Reports the result of the last action. An empty message clears the status.
     void statusMessage(const QString& message);
-    void sessionRequested(qs::SessionId session);
+    void showSessionRequested(qs::SessionId session);
 
 private:
     void setUpShortcuts();
@@ -62,7 +62,7 @@ private:
     void onAclLoaded(const client::Response& response);
     void goTo(const std::string& path);
     void continueNavigation();
-    void goToNew(const std::string& path);
+    void goToCreatedZnode(const std::string& path);
     void setSearchRoot(const std::string& path);
     void refresh();
 
@@ -110,7 +110,7 @@ private:
     bool m_changesAllowed = false;
     std::string m_path;                  ///< The selected znode, or empty if there is none.
     std::optional<tree::Znode> m_znode;  ///< The most recently read state of the selected znode.
-    /// Its most recently read stat and ACL, or nullopt if access was denied.
+    /// The most recently read stat and ACL of the selected znode, or nullopt if access was denied.
     std::optional<tree::Znode> m_withAcl;
     std::string m_targetPath;  ///< The znode to select once its ancestors have been listed.
 };

@@ -27,14 +27,14 @@ ServerCharts::ServerCharts(const QStringList& names, QWidget* parent)
     auto* grid = new QGridLayout(this);
     grid->setSpacing(12);
     for (int i = 0; i < MetricCount; ++i) {
-        auto* chart = new TimeChart(topics()[static_cast<std::size_t>(i)], this);
+        auto* chart = new TimeChart(chartDescriptors()[static_cast<std::size_t>(i)], this);
         connectPlot(*chart);
         grid->addWidget(chart, i / 2, i % 2);
         m_charts[static_cast<std::size_t>(i)] = chart;
     }
 }
 
-std::array<ChartDescriptor, ServerCharts::MetricCount> ServerCharts::topics() {
+std::array<ChartDescriptor, ServerCharts::MetricCount> ServerCharts::chartDescriptors() {
     const QString empty = tr("Each server is polled every five seconds.");
     const QString latency =
         tr("Mean server-side request latency between two polls. The curve has a gap where the server handled too few "
@@ -47,26 +47,26 @@ std::array<ChartDescriptor, ServerCharts::MetricCount> ServerCharts::topics() {
              {u"serverZnodes"_s, tr("Znodes"), {}, tr("Number of znodes on each server."), empty, true}}};
 }
 
-void ServerCharts::add(int server, const std::optional<ServerReport>& report) {
-    add(server, report, static_cast<double>(m_elapsed.elapsed()) / 1000);
+void ServerCharts::addSample(int server, const std::optional<ServerReport>& report) {
+    addSample(server, report, static_cast<double>(m_elapsed.elapsed()) / 1000);
 }
 
-void ServerCharts::add(int server, const std::optional<ServerReport>& report, double second) {
+void ServerCharts::addSample(int server, const std::optional<ServerReport>& report, double second) {
     std::vector<Sample>& series = m_samples[static_cast<std::size_t>(server)];
     Sample now{second, report, {}};
     if (report && !series.empty() && series.back().report)
-        now.latencyMs = latencyBetween(*series.back().report, *report);
+        now.latencyMs = meanLatencyMsBetween(*series.back().report, *report);
     series.push_back(now);
-    std::erase_if(series, [second](const Sample& sample) { return sample.second < second - RetentionSeconds; });
+    std::erase_if(series, [second](const Sample& sample) { return sample.elapsedSeconds < second - RetentionSeconds; });
     m_now = second;
     if (isVisible()) draw();
 }
 
 std::optional<double> ServerCharts::valueOf(const Sample& sample, Metric metric) {
     if (metric == Latency || !sample.report) return sample.latencyMs;
-    if (metric == Connections) return sample.report->connections;
-    if (metric == Outstanding) return sample.report->outstanding;
-    return static_cast<double>(sample.report->znodes);
+    if (metric == Connections) return sample.report->connectionCount;
+    if (metric == Outstanding) return sample.report->outstandingRequests;
+    return static_cast<double>(sample.report->znodeCount);
 }
 
 ChartContent ServerCharts::contentOf(Metric metric) const {
@@ -79,15 +79,15 @@ ChartContent ServerCharts::contentOf(Metric metric) const {
         for (const Sample& sample : m_samples[server]) {
             const std::optional<double> value = valueOf(sample, metric);
             if (value && isGap && !curve.points.isEmpty()) {
-                curve.isContinued = true;
+                curve.continuesInNextCurve = true;
                 out.curves.append(curve);
-                curve.isContinued = false;
+                curve.continuesInNextCurve = false;
                 curve.points.clear();
             }
             isGap = !value;
             if (!value) continue;
-            curve.points.append({sample.second, *value});
-            if (*value > 0) out.empty = false;
+            curve.points.append({sample.elapsedSeconds, *value});
+            if (*value > 0) out.isEmpty = false;
         }
         out.curves.append(curve);
     }
@@ -98,20 +98,20 @@ ChartContent ServerCharts::contentOf(Metric metric) const {
 
 void ServerCharts::connectPlot(TimeChart& chart) {
     const PlotView& plot = chart.plot();
-    connect(&plot, &PlotView::selected, this, [this](double from, double to) {
-        m_window.select(fromSeconds(from), fromSeconds(to), fromSeconds(m_now));
+    connect(&plot, &PlotView::rangeSelected, this, [this](double from, double to) {
+        m_window.zoomToRange(fromSeconds(from), fromSeconds(to), fromSeconds(m_now));
         draw();
     });
-    connect(&plot, &PlotView::zoomed, this, [this](double factor, double about) {
+    connect(&plot, &PlotView::zoomRequested, this, [this](double factor, double about) {
         m_window.zoom(factor, fromSeconds(about), fromSeconds(m_now));
         draw();
     });
-    connect(&plot, &PlotView::panned, this, [this](double fraction) {
+    connect(&plot, &PlotView::panRequested, this, [this](double fraction) {
         m_window.pan(fraction, fromSeconds(m_now));
         draw();
     });
-    connect(&plot, &PlotView::resetRequested, this, [this] {
-        m_window.reset();
+    connect(&plot, &PlotView::zoomResetRequested, this, [this] {
+        m_window.resetZoom();
         draw();
     });
 }

@@ -27,9 +27,9 @@ public:
 
     /// Adds a sample at the current time. nullopt means that the server did not respond, and leaves a gap in its
     /// curves.
-    void add(int server, const std::optional<ServerReport>& report);
+    void addSample(int server, const std::optional<ServerReport>& report);
     /// Adds a sample at the given number of seconds since the window was opened. Times must be ascending.
-    void add(int server, const std::optional<ServerReport>& report, double second);
+    void addSample(int server, const std::optional<ServerReport>& report, double second);
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -38,12 +38,12 @@ protected:
 private:
     enum Metric { Latency, Connections, Outstanding, Znodes, MetricCount };
     struct Sample {
-        double second = 0;
+        double elapsedSeconds = 0;
         std::optional<ServerReport> report;
         std::optional<double> latencyMs;  ///< Mean latency since the previous sample, or nullopt if unknown.
     };
 
-    static std::array<ChartDescriptor, MetricCount> topics();
+    static std::array<ChartDescriptor, MetricCount> chartDescriptors();
     static std::optional<double> valueOf(const Sample& sample, Metric metric);
     ChartContent contentOf(Metric metric) const;
     void connectPlot(TimeChart& chart);

@@ -2,8 +2,8 @@
 
 #include <QLocale>
 
-#include "app/backend/remote/connection.h"
 #include "app/backend/remote/four_letter_word.h"
+#include "app/backend/remote/saved_connection.h"
 #include "app/model/store/znode_text.h"
 
 namespace qs::app {
@@ -14,25 +14,25 @@ constexpr int ServerPollMs = 5000;
 
 }  // namespace
 
-ServerTable::ServerTable(const std::vector<client::ServerAddress>& servers, const std::optional<Tls>& tls,
-                         QObject* parent)
+ServerTableModel::ServerTableModel(const std::vector<client::ServerAddress>& servers,
+                                   const std::optional<TlsOptions>& tls, QObject* parent)
     : TableModel({tr("Server"), tr("Role"), tr("Last zxid"), tr("Latency"), tr("Connections"), tr("Outstanding"),
                   tr("Znodes"), tr("Version")},
                  parent),
       m_tls(tls) {
     for (const client::ServerAddress& server : servers)
         m_rows.push_back({server});
-    connect(&m_timer, &QTimer::timeout, this, &ServerTable::pollAll);
+    connect(&m_timer, &QTimer::timeout, this, &ServerTableModel::pollAll);
     m_timer.start(ServerPollMs);
     pollAll();
 }
 
-void ServerTable::pollAll() {
+void ServerTableModel::pollAll() {
     for (std::size_t row = 0; row < m_rows.size(); ++row)
         if (!m_rows[row].isPolling) poll(row);
 }
 
-void ServerTable::poll(std::size_t row) {
+void ServerTableModel::poll(std::size_t row) {
     Row& entry = m_rows[row];
     entry.isPolling = true;
     sendFourLetterWord({QString::fromStdString(entry.address.host), entry.address.port}, m_tls, "srvr", MaxStatusBytes,
@@ -42,37 +42,37 @@ void ServerTable::poll(std::size_t row) {
                        });
 }
 
-void ServerTable::onResponse(std::size_t row, const QByteArray& response, const QString& why) {
+void ServerTableModel::onResponse(std::size_t row, const QByteArray& response, const QString& why) {
     Row& entry = m_rows[row];
-    entry.report = parseReport(response);
-    entry.problem.clear();
-    entry.details = response.isEmpty() ? why : QString::fromUtf8(response).trimmed();
+    entry.report = parseServerReport(response);
+    entry.errorSummary.clear();
+    entry.errorDetails = response.isEmpty() ? why : QString::fromUtf8(response).trimmed();
     if (entry.report) {
-        entry.details.clear();
+        entry.errorDetails.clear();
     } else if (response.isEmpty()) {
-        entry.problem = tr("unreachable");
-    } else if (isForbidden(response)) {
-        entry.problem = tr("srvr not allowed");
-        entry.details = tr("Add this line to the server's zoo.cfg: 4lw.commands.whitelist=srvr");
+        entry.errorSummary = tr("unreachable");
+    } else if (isNotWhitelisted(response)) {
+        entry.errorSummary = tr("srvr not allowed");
+        entry.errorDetails = tr("Add this line to the server's zoo.cfg: 4lw.commands.whitelist=srvr");
     } else {
-        entry.problem = tr("not serving");
+        entry.errorSummary = tr("not serving");
     }
     emit dataChanged(index(static_cast<int>(row), 0), index(static_cast<int>(row), columnCount() - 1));
-    emit reported(static_cast<int>(row), entry.report);
+    emit reportReceived(static_cast<int>(row), entry.report);
 }
 
-QVariant ServerTable::data(const QModelIndex& index, int role) const {
+QVariant ServerTableModel::data(const QModelIndex& index, int role) const {
     const Row& row = m_rows[static_cast<std::size_t>(index.row())];
     const bool isNumber = index.column() >= Zxid && index.column() <= Znodes;
     if (role == Qt::TextAlignmentRole) return int((isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
-    if (role == Qt::ToolTipRole && !row.details.isEmpty()) return row.details;
+    if (role == Qt::ToolTipRole && !row.errorDetails.isEmpty()) return row.errorDetails;
     if (role != Qt::DisplayRole) return {};
     if (index.column() == Address) return nameOf(row.address);
     if (row.report) return cellText(*row.report, index.column());
-    return index.column() == Role ? (row.problem.isEmpty() ? tr("querying...") : row.problem) : QString();
+    return index.column() == Role ? (row.errorSummary.isEmpty() ? tr("querying...") : row.errorSummary) : QString();
 }
 
-QString ServerTable::cellText(const ServerReport& report, int column) const {
+QString ServerTableModel::cellText(const ServerReport& report, int column) const {
     const QLocale locale;
     switch (column) {
         case Role:
@@ -81,13 +81,13 @@ QString ServerTable::cellText(const ServerReport& report, int column) const {
             return toText(report.zxid);
         case Latency:
             return tr("%1 ms, max %2")
-                .arg(locale.toString(report.latencyMs, 'f', 1), locale.toString(report.maxLatencyMs));
+                .arg(locale.toString(report.meanLatencyMs, 'f', 1), locale.toString(report.maxLatencyMs));
         case Connections:
-            return locale.toString(report.connections);
+            return locale.toString(report.connectionCount);
         case Outstanding:
-            return locale.toString(report.outstanding);
+            return locale.toString(report.outstandingRequests);
         case Znodes:
-            return locale.toString(report.znodes);
+            return locale.toString(report.znodeCount);
         default:
             return report.version;
     }

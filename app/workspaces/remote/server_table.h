@@ -11,13 +11,13 @@
 
 namespace qs::app {
 
-class ServerTable : public TableModel {
+class ServerTableModel : public TableModel {
     Q_OBJECT
 public:
     enum Column { Address, Role, Zxid, Latency, Connections, Outstanding, Znodes, Version };
 
-    ServerTable(const std::vector<client::ServerAddress>& servers, const std::optional<Tls>& tls,
-                QObject* parent = nullptr);
+    ServerTableModel(const std::vector<client::ServerAddress>& servers, const std::optional<TlsOptions>& tls,
+                     QObject* parent = nullptr);
 
     std::size_t size() const override { return m_rows.size(); }
     QVariant data(const QModelIndex& index, int role) const override;
@@ -25,15 +25,15 @@ public:
 signals:
     /// Emitted after each poll of the server in row `server`. `report` is nullopt if the server did not respond or is
     /// not serving.
-    void reported(int server, const std::optional<qs::app::ServerReport>& report);
+    void reportReceived(int server, const std::optional<qs::app::ServerReport>& report);
 
 private:
     struct Row {
         client::ServerAddress address;
         std::optional<ServerReport> report = {};
-        QString problem = {};    ///< A short reason why there is no report. Empty before the first response.
-        QString details = {};    ///< The full reason.
-        bool isPolling = false;  ///< A request is in flight.
+        QString errorSummary = {};  ///< A short reason why there is no report. Empty before the first response.
+        QString errorDetails = {};  ///< The full error message.
+        bool isPolling = false;     ///< A request is in flight.
     };
 
     void pollAll();
@@ -42,7 +42,7 @@ private:
     QString cellText(const ServerReport& report, int column) const;
 
     std::vector<Row> m_rows;
-    const std::optional<Tls> m_tls;
+    const std::optional<TlsOptions> m_tls;
     QTimer m_timer;
 };
 

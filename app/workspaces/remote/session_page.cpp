@@ -23,10 +23,10 @@ constexpr int SessionPollMs = 10'000;
 }  // namespace
 
 SessionPage::SessionPage(const RemoteClient& client, const std::vector<client::ServerAddress>& servers,
-                         const std::optional<Tls>& tls, QWidget* parent)
+                         const std::optional<TlsOptions>& tls, QWidget* parent)
     : QWidget(parent),
       m_client(client),
-      m_table(new SessionTable(servers, tls, this)),
+      m_table(new SessionTableModel(servers, tls, this)),
       m_proxy(new QSortFilterProxyModel(this)),
       m_view(named(new QTableView(this), u"attachSessions"_s)),
       m_filter(named(new QLineEdit(this), u"sessionFilter"_s)),
@@ -61,7 +61,7 @@ SessionPage::SessionPage(const RemoteClient& client, const std::vector<client::S
     vbox(this, {0, 8, 0, 0}, {m_filter, {parts, 1}, m_warning});
     connect(&m_timer, &QTimer::timeout, this, &SessionPage::poll);
     connect(m_filter, &QLineEdit::textChanged, m_proxy, &QSortFilterProxyModel::setFilterFixedString);
-    connect(m_table, &SessionTable::updated, this, &SessionPage::onTableUpdated);
+    connect(m_table, &SessionTableModel::updated, this, &SessionPage::onTableUpdated);
     connect(m_view->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& now) {
         if (!now.isValid()) return;
         m_selected = m_table->sessionAt(m_proxy->mapToSource(now).row());
@@ -78,17 +78,17 @@ void SessionPage::selectSession(SessionId session) {
 }
 
 void SessionPage::poll() {
-    m_table->setOwnSession(m_client.session());
+    m_table->setOwnSession(m_client.sessionId());
     m_table->poll();
 }
 
 /// Updates the page after a poll and restores the selection.
 void SessionPage::onTableUpdated() {
-    const QStringList restricted = m_table->restrictedServers();
-    m_warning->setVisible(!restricted.isEmpty() || !m_table->limitError().isEmpty());
+    const QStringList restricted = m_table->serversDenyingQueries();
+    m_warning->setVisible(!restricted.isEmpty() || !m_table->sizeLimitError().isEmpty());
     m_warning->setWrappedText(restricted.isEmpty()
-                                  ? m_table->limitError()
-                                  : tr("Cannot list the clients of %1 because the four-letter word cons is not "
+                                  ? m_table->sizeLimitError()
+                                  : tr("Cannot list the clients of %1 because the four-letter command \"cons\" is not "
                                        "allowed. Add this line to zoo.cfg: 4lw.commands.whitelist=srvr,cons,dump")
                                         .arg(restricted.join(u", "_s)));
     const int row = m_table->rowOf(m_selected);

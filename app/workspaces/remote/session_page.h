@@ -21,7 +21,7 @@ class SessionPage : public QWidget {
     Q_OBJECT
 public:
     SessionPage(const RemoteClient& client, const std::vector<client::ServerAddress>& servers,
-                const std::optional<Tls>& tls, QWidget* parent = nullptr);
+                const std::optional<TlsOptions>& tls, QWidget* parent = nullptr);
 
     /// Selects the session as soon as a server reports it.
     void selectSession(SessionId session);
@@ -40,7 +40,7 @@ private:
     void updateEphemerals();
 
     const RemoteClient& m_client;
-    SessionTable* m_table;
+    SessionTableModel* m_table;
     QSortFilterProxyModel* m_proxy;
     QTableView* m_view;
     QLineEdit* m_filter;

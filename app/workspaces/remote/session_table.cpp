@@ -19,8 +19,8 @@ constexpr int AdminTimeoutMs = 4000;
 
 }  // namespace
 
-SessionTable::SessionTable(const std::vector<client::ServerAddress>& servers, const std::optional<Tls>& tls,
-                           QObject* parent)
+SessionTableModel::SessionTableModel(const std::vector<client::ServerAddress>& servers,
+                                     const std::optional<TlsOptions>& tls, QObject* parent)
     : TableModel({tr("Client"), tr("Server"), tr("Session"), tr("Ephemerals"), tr("Requests"), tr("Last request"),
                   tr("Latency")},
                  parent),
@@ -31,12 +31,12 @@ SessionTable::SessionTable(const std::vector<client::ServerAddress>& servers, co
 
 // --- Queries ---
 
-ServerEndpoint SessionTable::endpointOf(std::size_t server) const {
+ServerEndpoint SessionTableModel::endpointOf(std::size_t server) const {
     const client::ServerAddress& address = m_servers[server].address;
     return {QString::fromStdString(address.host), address.port};
 }
 
-void SessionTable::poll() {
+void SessionTableModel::poll() {
     if (m_pendingServers > 0) return;
     m_hasOwners = false;
     m_limitError.clear();
@@ -45,28 +45,28 @@ void SessionTable::poll() {
         queryFourLetterWords(server);
 }
 
-/// The server table already shows all other errors.
-void SessionTable::recordError(std::size_t server, const QString& problem) {
-    if (problem != responseTooLarge(MaxListingBytes)) return;
+/// Records only size limit errors, because the server table already shows all other errors.
+void SessionTableModel::recordError(std::size_t server, const QString& problem) {
+    if (problem != responseTooLargeMessage(MaxListingBytes)) return;
     m_limitError = tr("%1: %2. This list is incomplete.").arg(nameOf(m_servers[server].address), problem);
 }
 
-void SessionTable::queryFourLetterWords(std::size_t server) {
+void SessionTableModel::queryFourLetterWords(std::size_t server) {
     sendFourLetterWord(endpointOf(server), m_tls, "cons", MaxListingBytes, this,
                        [this, server](const QByteArray& response, const QString& problem) {
                            recordError(server, problem);
                            m_servers[server].clients = parseConnections(response);
-                           m_servers[server].isRestricted = isForbidden(response);
+                           m_servers[server].isRestricted = isNotWhitelisted(response);
                            if (m_servers[server].isRestricted) return queryAdminServer(server);
                            if (response.isEmpty() || m_hasOwners) return finishServer();
                            m_hasOwners = true;
                            sendFourLetterWord(endpointOf(server), m_tls, "dump", MaxListingBytes, this,
                                               [this, server](const QByteArray& dump, const QString& dumpProblem) {
                                                   recordError(server, dumpProblem);
-                                                  if (dump.isEmpty() || isForbidden(dump)) {
+                                                  if (dump.isEmpty() || isNotWhitelisted(dump)) {
                                                       m_hasOwners = false;
                                                   } else {
-                                                      m_owners = parseOwners(dump);
+                                                      m_owners = parseEphemerals(dump);
                                                   }
                                                   finishServer();
                                               });
@@ -74,7 +74,7 @@ void SessionTable::queryFourLetterWords(std::size_t server) {
 }
 
 /// Skips servers that share a host, because the default port could belong to any of them.
-void SessionTable::queryAdminServer(std::size_t server) {
+void SessionTableModel::queryAdminServer(std::size_t server) {
     const std::string& host = m_servers[server].address.host;
     const auto sharesHost = [&host](const ServerEntry& other) { return other.address.host == host; };
     if (std::ranges::count_if(m_servers, sharesHost) > 1) return finishServer();
@@ -85,7 +85,7 @@ void SessionTable::queryAdminServer(std::size_t server) {
         m_servers[server].clients = *clients;
         if (std::exchange(m_hasOwners, true)) return finishServer();
         queryAdminServer(server, u"dump"_s, [this](const QByteArray& dump) {
-            const auto owners = parseAdminOwners(dump);
+            const auto owners = parseAdminEphemerals(dump);
             m_hasOwners = owners.has_value();
             if (owners) m_owners = *owners;
             finishServer();
@@ -93,8 +93,8 @@ void SessionTable::queryAdminServer(std::size_t server) {
     });
 }
 
-void SessionTable::queryAdminServer(std::size_t server, const QString& command,
-                                    const std::function<void(const QByteArray&)>& then) {
+void SessionTableModel::queryAdminServer(std::size_t server, const QString& command,
+                                         const std::function<void(const QByteArray&)>& then) {
     QUrl url;
     url.setScheme(u"http"_s);
     url.setHost(endpointOf(server).host);
@@ -108,7 +108,7 @@ void SessionTable::queryAdminServer(std::size_t server, const QString& command,
     reply->setReadBufferSize(MaxListingBytes + 1);
     connect(reply, &QNetworkReply::readyRead, this, [this, server, reply] {
         if (reply->bytesAvailable() <= MaxListingBytes) return;
-        recordError(server, responseTooLarge(MaxListingBytes));
+        recordError(server, responseTooLargeMessage(MaxListingBytes));
         reply->abort();
     });
     connect(reply, &QNetworkReply::finished, this, [reply, then] {
@@ -118,12 +118,12 @@ void SessionTable::queryAdminServer(std::size_t server, const QString& command,
 }
 
 /// Marks one server's queries as finished. Rebuilds the rows after the last server.
-void SessionTable::finishServer() {
+void SessionTableModel::finishServer() {
     if (--m_pendingServers > 0) return;
     if (!m_hasOwners) m_owners.clear();
     beginResetModel();
     m_rows.clear();
-    Owners others = m_owners;
+    EphemeralsBySession others = m_owners;
     for (const ServerEntry& server : m_servers) {
         for (const ConnectedClient& client : server.clients) {
             m_rows.push_back({client, nameOf(server.address)});
@@ -139,49 +139,49 @@ void SessionTable::finishServer() {
     emit updated();
 }
 
-QStringList SessionTable::restrictedServers() const {
+QStringList SessionTableModel::serversDenyingQueries() const {
     QStringList out;
     for (const ServerEntry& server : m_servers)
         if (server.isRestricted) out << nameOf(server.address);
     return out;
 }
 
-int SessionTable::rowOf(SessionId session) const {
+int SessionTableModel::rowOf(SessionId session) const {
     const auto row = std::ranges::find(m_rows, session, [](const Row& each) { return each.client.session; });
     return row == m_rows.end() ? -1 : static_cast<int>(row - m_rows.begin());
 }
 
-QStringList SessionTable::ephemeralsOf(SessionId session) const {
+QStringList SessionTableModel::ephemeralsOf(SessionId session) const {
     const auto found = m_owners.find(session);
     return found == m_owners.end() ? QStringList() : found->second;
 }
 
 // --- Item data ------------------------------------------------------------------------------------------------------
 
-QVariant SessionTable::data(const QModelIndex& index, int role) const {
+QVariant SessionTableModel::data(const QModelIndex& index, int role) const {
     const bool isNumber = index.column() >= Ephemerals && index.column() != LastRequest;
     if (role == Qt::TextAlignmentRole) return int((isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     if (role != Qt::DisplayRole) return {};
     return cellText(m_rows[static_cast<std::size_t>(index.row())], index.column());
 }
 
-QString SessionTable::cellText(const Row& row, int column) const {
+QString SessionTableModel::cellText(const Row& row, int column) const {
     const QLocale locale;
     const ConnectedClient& client = row.client;
     if (column == Session) return toText(client.session);
     if (column == Ephemerals) return locale.toString(ephemeralsOf(client.session).size());
-    if (row.server.isEmpty()) return column == Client ? tr("unknown") : QString();
+    if (row.serverName.isEmpty()) return column == Client ? tr("unknown") : QString();
     switch (column) {
         case Client:
             return client.session == m_ownSession ? tr("%1 (this window)").arg(client.address) : client.address;
         case Server:
-            return row.server;
+            return row.serverName;
         case Requests:
-            return locale.toString(client.requests);
+            return locale.toString(client.requestCount);
         case LastRequest:
             return client.lastOperation;
         default:
-            return tr("%1 ms").arg(locale.toString(client.latencyMs, 'f', 0));
+            return tr("%1 ms").arg(locale.toString(client.meanLatencyMs, 'f', 0));
     }
 }
 

@@ -1,6 +1,6 @@
-// Table model of the clients of an external ensemble and their ephemeral znodes. It sends the four-letter word cons to
-// every server and dump to one of them. If a server does not allow these commands, it falls back to the AdminServer on
-// the default port.
+// Table model of the clients of an external ensemble and their ephemeral znodes. It sends the four-letter command
+// `cons` to every server and `dump` to one server. If a server does not allow these commands, the model falls back to
+// the AdminServer on the default port.
 #pragma once
 
 #include <QNetworkAccessManager>
@@ -13,23 +13,23 @@
 
 namespace qs::app {
 
-class SessionTable : public TableModel {
+class SessionTableModel : public TableModel {
     Q_OBJECT
 public:
     enum Column { Client, Server, Session, Ephemerals, Requests, LastRequest, Latency };
     static constexpr int AdminPort = 8080;  ///< ZooKeeper's default.
 
-    SessionTable(const std::vector<client::ServerAddress>& servers, const std::optional<Tls>& tls,
-                 QObject* parent = nullptr);
+    SessionTableModel(const std::vector<client::ServerAddress>& servers, const std::optional<TlsOptions>& tls,
+                      QObject* parent = nullptr);
 
     /// Polls all servers, unless a poll is already in progress.
     void poll();
     /// Sets this window's own session, which is marked in the table.
     void setOwnSession(SessionId session) { m_ownSession = session; }
     /// Returns the servers that do not allow the queries, as "host:port".
-    QStringList restrictedServers() const;
+    QStringList serversDenyingQueries() const;
     /// Returns a message if a response was discarded because of its size, or an empty string otherwise.
-    const QString& limitError() const { return m_limitError; }
+    const QString& sizeLimitError() const { return m_limitError; }
 
     SessionId sessionAt(int row) const { return m_rows[static_cast<std::size_t>(row)].client.session; }
     /// Returns the session's row, or -1 if there is none.
@@ -52,7 +52,7 @@ private:
     };
     struct Row {
         ConnectedClient client;
-        QString server;  ///< Empty if no server reports a connection for the session.
+        QString serverName;  ///< Empty if no server reports a connection for the session.
     };
 
     ServerEndpoint endpointOf(std::size_t server) const;
@@ -65,11 +65,11 @@ private:
     QString cellText(const Row& row, int column) const;
 
     std::vector<ServerEntry> m_servers;
-    const std::optional<Tls> m_tls;
+    const std::optional<TlsOptions> m_tls;
     QNetworkAccessManager m_network;
     int m_pendingServers = 0;  ///< Number of servers with queries in flight.
     bool m_hasOwners = false;  ///< m_owners is from the current poll, or has been requested.
-    Owners m_owners;
+    EphemeralsBySession m_owners;
     QString m_limitError;
     SessionId m_ownSession;
     std::vector<Row> m_rows;  ///< Sorted by session.

@@ -27,11 +27,12 @@ SignInDialog::SignInDialog(const QStringList& users, QWidget* parent)
                               : tr("This session is signed in as %1.").arg(abbreviated(users.join(u", "_s))));
     auto* note = new WrappedLabel(this);
     note->setForegroundRole(QPalette::PlaceholderText);
-    note->setWrappedText(tr("ZooKeeper accepts any password. An incorrect one simply grants no access."));
+    note->setWrappedText(
+        tr("ZooKeeper does not verify the password at sign-in. An incorrect password grants no access."));
     auto* form = new QFormLayout;
     form->addRow(tr("&User"), m_user);
     form->addRow(tr("&Password"), m_password);
-    QDialogButtonBox* buttons = dialogButtons(this);
+    QDialogButtonBox* buttons = makeDialogButtons(this);
     QPushButton* signIn = buttons->addButton(tr("&Sign in"), QDialogButtonBox::AcceptRole);
     signIn->setDefault(true);
     signIn->setEnabled(false);

@@ -34,18 +34,18 @@ SubtreeWalk::SubtreeWalk(RemoteClient& client, const std::string& path, Options 
     readZnode(path);
 }
 
-/// Freeing a long list of names could block the UI.
+/// Frees the pending names on another thread, because freeing a long list could block the UI.
 SubtreeWalk::~SubtreeWalk() {
     destroyAsync(std::move(m_todo));
 }
 
 void SubtreeWalk::sendNextRequests() {
-    const int limit = m_options.withData ? MaxInFlight / 2 : MaxInFlight;
+    const int limit = m_options.fetchesData ? MaxInFlight / 2 : MaxInFlight;
     while (!m_isStopped && !m_todo.empty() && m_inFlight < limit) {
-        Folder& folder = m_todo.front();
-        const std::string name = std::move(folder.names[folder.next++]);  // frees a long list incrementally
+        PendingChildren& folder = m_todo.front();
+        const std::string name = std::move(folder.names[folder.nextIndex++]);  // frees a long list incrementally
         readZnode(folder.prefix + name);
-        if (folder.next == folder.names.size()) m_todo.pop_front();
+        if (folder.nextIndex == folder.names.size()) m_todo.pop_front();
     }
     if (m_inFlight == 0 && !std::exchange(m_isStopped, true)) emit finished({});
 }
@@ -60,7 +60,7 @@ void SubtreeWalk::issueRequest(client::Verb verb, const std::string& path, Remot
         --m_inFlight;
         if (m_isStopped) return;
         const QString problem = failureReason(response);
-        const bool isSkipped = m_options.skipsProtected && response.error == tree::ErrorCode::NoAuth;
+        const bool isSkipped = m_options.skipsProtectedZnodes && response.error == tree::ErrorCode::NoAuth;
         if (isSkipped) ++m_skipped;
         if (problem.isEmpty() || isSkipped) {
             done(response);
@@ -73,11 +73,11 @@ void SubtreeWalk::issueRequest(client::Verb verb, const std::string& path, Remot
 }
 
 void SubtreeWalk::readZnode(const std::string& path) {
-    issueRequest(m_options.withData ? client::Verb::Get : client::Verb::Exists, path,
+    issueRequest(m_options.fetchesData ? client::Verb::Get : client::Verb::Exists, path,
                  [this, path](client::Response& response) {
                      tree::Znode znode = znodeOf(response.stat);
                      znode.data = tree::Data(response.data);
-                     emit visited(path, znode);
+                     emit znodeVisited(path, znode);
                      if (!m_isStopped && response.stat.numChildren > 0) listChildren(path);
                  });
 }
@@ -90,7 +90,8 @@ void SubtreeWalk::listChildren(const std::string& path) {
         if (m_pathBytes > MaxPathBytes) {
             m_isStopped = true;
             return emit finished(
-                tr("The subtree is too large. Its paths exceed the limit of %1 MiB.").arg(MaxPathBytes >> 20U));
+                tr("The subtree is too large. The total size of its paths exceeds the limit of %1 MiB.")
+                    .arg(MaxPathBytes >> 20U));
         }
         if (!response.children.empty()) m_todo.push_back({childPath(path, {}), std::move(response.children)});
     });

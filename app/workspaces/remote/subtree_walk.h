@@ -24,8 +24,8 @@ public:
     static constexpr std::size_t MaxPathBytes = std::size_t{256} << 20U;
 
     struct Options {
-        bool withData = false;
-        bool skipsProtected = false;  ///< Skip znodes whose ACL denies access instead of failing.
+        bool fetchesData = false;
+        bool skipsProtectedZnodes = false;  ///< Skip znodes whose ACL denies access instead of failing.
     };
 
     /// Walks the subtree at `path`. Znodes that are deleted during the walk are omitted. A skipped znode is visited
@@ -34,10 +34,10 @@ public:
     ~SubtreeWalk() override;
 
 private:
-    struct Folder {
+    struct PendingChildren {
         std::string prefix;  ///< The common prefix of the children's paths.
         std::vector<std::string> names;
-        std::size_t next = 0;  ///< Index of the next name to request. Always less than names.size().
+        std::size_t nextIndex = 0;  ///< Index of the next name to request. Always less than names.size().
     };
 
     void sendNextRequests();
@@ -47,7 +47,7 @@ private:
 
     RemoteClient& m_client;
     const Options m_options;
-    std::deque<Folder> m_todo;
+    std::deque<PendingChildren> m_todo;
     int m_inFlight = 0;
     std::size_t m_pathBytes = 0;  ///< The estimated memory for all paths found so far.
 };

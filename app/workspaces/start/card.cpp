@@ -22,7 +22,7 @@ QLabel* mutedLabel(const QString& text, FontSize size, QWidget* parent) {
     label->setText(text);
     label->setFont(uiFont(size));
     label->setForegroundRole(QPalette::PlaceholderText);
-    label->setContentsMargins(Card::Inset, 0, Card::Inset, 0);
+    label->setContentsMargins(Card::BodyInset, 0, Card::BodyInset, 0);
     return label;
 }
 
@@ -38,7 +38,7 @@ Card::Card(Icon icon, const QString& title, const QString& description, QWidget*
     m_trailingLabel->setFont(uiFont(FontSize::Body));
     m_trailingLabel->setForegroundRole(QPalette::PlaceholderText);
     auto* heading = new QHBoxLayout;
-    heading->setContentsMargins(Inset, 0, Inset, 0);
+    heading->setContentsMargins(BodyInset, 0, BodyInset, 0);
     heading->addSpacing(scaled(CardIconSide + CardGap));
     heading->addWidget(m_title, 1);
     heading->addWidget(m_trailingLabel);
@@ -51,7 +51,7 @@ Card::Card(Icon icon, const QString& title, const QString& description, QWidget*
 }
 
 void Card::addHeaderWidget(QWidget* widget) {
-    m_header->setContentsMargins(0, 0, Inset, 0);
+    m_header->setContentsMargins(0, 0, BodyInset, 0);
     m_header->addWidget(widget, 0, Qt::AlignVCenter);
 }
 
@@ -60,7 +60,7 @@ void Card::setDescription(const QString& description) {
 }
 
 void Card::setPadding(int pixels, int bottom) {
-    m_column->setContentsMargins(pixels - Inset, pixels, pixels - Inset, bottom);
+    m_column->setContentsMargins(pixels - BodyInset, pixels, pixels - BodyInset, bottom);
 }
 
 void Card::paintEvent(QPaintEvent*) {
@@ -68,8 +68,8 @@ void Card::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     paintRoundedBox(painter, rect(), theme.surface, theme.border);
     const int side = scaled(CardIconSide);
-    const int left = m_column->contentsMargins().left() + Inset;
-    paintIcon(painter, m_icon, QRect(left, m_title->geometry().center().y() - side / 2, side, side), theme.muted);
+    const int left = m_column->contentsMargins().left() + BodyInset;
+    paintIcon(painter, m_icon, QRect(left, m_title->geometry().center().y() - side / 2, side, side), theme.mutedText);
 }
 
 }  // namespace qs::app

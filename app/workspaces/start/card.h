@@ -15,12 +15,12 @@ class Card : public QWidget {
     Q_OBJECT
 public:
     /// Horizontal margin for the body's contents. Lists omit it so that row highlights extend beyond the text.
-    static constexpr int Inset = 12;
+    static constexpr int BodyInset = 12;
 
     Card(Icon icon, const QString& title, const QString& description, QWidget* parent = nullptr);
 
     /// Returns the layout below the header.
-    QVBoxLayout& body() { return *m_column; }
+    QVBoxLayout& bodyLayout() { return *m_column; }
     /// Returns the label at the right end of the title row.
     QLabel& trailingLabel() { return *m_trailingLabel; }
     /// Adds a widget to the right of the title and description.

@@ -6,7 +6,7 @@
 
 namespace qs::app {
 
-VirtualTime roundStep(VirtualTime from, bool up) {
+VirtualTime nextDurationStep(VirtualTime from, bool up) {
     std::int64_t last = 0;
     for (std::int64_t decade = 1;; decade *= 10) {
         for (const std::int64_t digit : {1, 2, 5}) {
@@ -36,7 +36,7 @@ void DurationBox::stepBy(int steps) {
     auto at = value();
     if (!at) return;
     for (int i = 0; i < std::abs(steps); ++i)
-        at = std::clamp(roundStep(*at, steps > 0), m_range.min, m_range.max);
+        at = std::clamp(nextDurationStep(*at, steps > 0), m_range.min, m_range.max);
     setValue(*at);
     selectAll();
 }

@@ -35,6 +35,6 @@ private:
 };
 
 /// Returns the next value above (`up`) or below `from` in the series 0, 1, 2, 5, 10, 20, ... microseconds.
-VirtualTime roundStep(VirtualTime from, bool up);
+VirtualTime nextDurationStep(VirtualTime from, bool up);
 
 }  // namespace qs::app

@@ -19,7 +19,7 @@ void EnsembleButton::paintIllustration(QPainter& painter, const QRectF& bounds) 
     const qreal side = std::min({bounds.width() - 24, bounds.height() - 16, maxSide});
     if (side < MinSide) return;
     const Theme theme = themeOf(palette());
-    const QColor foreground = underMouse() || hasFocus() ? theme.accent : theme.muted;
+    const QColor foreground = underMouse() || hasFocus() ? theme.accent : theme.mutedText;
     if (m_voters == 0) {
         const qreal half = std::min(side, iconSide) / 2;
         return paintIcon(painter, Icon::Settings, QRectF(bounds.center(), QSizeF()).adjusted(-half, -half, half, half),
@@ -27,7 +27,7 @@ void EnsembleButton::paintIllustration(QPainter& painter, const QRectF& bounds) 
     }
     painter.setRenderHint(QPainter::Antialiasing);
     const qreal node = side / 9;
-    if (m_voters == PaxosRoles) return paintRoles(painter, bounds.center(), side, theme, foreground);
+    if (m_voters == PaxosDiagram) return paintRoles(painter, bounds.center(), side, theme, foreground);
     const qreal ring = side / 2 - node;
     painter.setBrush(Qt::NoBrush);
     painter.setPen(QPen(theme.border, 1.5));

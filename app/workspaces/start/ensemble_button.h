@@ -10,9 +10,9 @@ struct Theme;
 class EnsembleButton : public PageButton {
     Q_OBJECT
 public:
-    static constexpr int PaxosRoles = -1;
+    static constexpr int PaxosDiagram = -1;
 
-    /// `voters` is the number of nodes to draw. Pass 0 for a settings icon, or PaxosRoles for three columns of nodes.
+    /// `voters` is the number of nodes to draw. Pass 0 for a settings icon, or PaxosDiagram for three columns of nodes.
     EnsembleButton(const QString& label, int voters, QWidget* parent = nullptr);
 
 protected:

@@ -34,63 +34,66 @@ void readList(const QLineEdit& field, std::optional<T> (*parse)(std::string_view
 EnsembleForm::EnsembleForm(QWidget* parent)
     : QTabWidget(parent),
       m_basicPage(new FormPage(this)),
-      m_voters(m_basicPage->addNumber(
+      m_voters(m_basicPage->addNumberField(
           Left,
           {tr("&Voters"), u"newVoters"_s,
            tr("Nodes that vote in elections and acknowledge proposals. Scenario option: replicas=")},
           bounds::Voters)),
-      m_observers(
-          m_basicPage->addNumber(Left,
-                                 {tr("&Observers"), u"newObservers"_s,
-                                  tr("Nodes that replicate the data but do not vote. Scenario option: observers=")},
-                                 bounds::Observers)),
-      m_port(m_basicPage->addOptionalNumber(
+      m_observers(m_basicPage->addNumberField(
+          Left,
+          {tr("&Observers"), u"newObservers"_s,
+           tr("Nodes that replicate the data but do not vote. Scenario option: observers=")},
+          bounds::Observers)),
+      m_port(m_basicPage->addOptionalNumberField(
           Left,
           {tr("External &clients, first port"), u"newExternal"_s, tr("Each node listens on a separate loopback port")},
           {tr("First client port"), u"newPort"_s,
-           tr("The port of node 1. The other nodes use consecutive ports. This value is shared with Settings.")},
+           tr("The client port of node 1. The other nodes use consecutive ports. You can also change this port in "
+              "Settings.")},
           {1, MaxPort})),
       m_readOnly(m_basicPage->addCheckBox(Left, {tr("&Read-only mode without a leader"), u"newReadOnly"_s,
                                                  tr("A node without a leader serves reads to clients that allow "
                                                     "read-only mode. Scenario option: readonly=")})),
       m_simulator(*m_basicPage, u"new"_s),
-      m_tick(m_basicPage->addDuration(
+      m_tick(m_basicPage->addDurationField(
           Right,
           {tr("&tickTime"), u"newTick"_s,
            tr("The time unit for initLimit and syncLimit. The leader pings twice per tick. Scenario option: tick=")},
           bounds::Tick)),
-      m_initLimit(m_basicPage->addNumber(Right,
-                                         {tr("&initLimit"), u"newInitLimit"_s,
-                                          tr("Time allowed for a follower to connect and sync with the leader, and for "
-                                             "the leader to establish a quorum. Scenario option: initLimit=")},
-                                         bounds::Limit, tr(" ticks"))),
-      m_syncLimit(m_basicPage->addNumber(
+      m_initLimit(
+          m_basicPage->addNumberField(Right,
+                                      {tr("&initLimit"), u"newInitLimit"_s,
+                                       tr("Time allowed for a follower to connect and sync with the leader, and for "
+                                          "the leader to establish a quorum. Scenario option: initLimit=")},
+                                      bounds::InitAndSyncLimitTicks, tr(" ticks"))),
+      m_syncLimit(m_basicPage->addNumberField(
           Right,
           {tr("s&yncLimit"), u"newSyncLimit"_s,
            tr("Heartbeat timeout between the leader and a follower. Scenario option: syncLimit=")},
-          bounds::Limit, tr(" ticks"))),
+          bounds::InitAndSyncLimitTicks, tr(" ticks"))),
       m_advancedPage(new FormPage(this)),
-      m_snapCount(m_advancedPage->addNumber(
+      m_snapCount(m_advancedPage->addNumberField(
           Left,
           {tr("Snapshot every &n transactions"), u"newSnapCount"_s,
            tr("Number of transactions between snapshots on each node. Scenario option: snapCount=")},
-          bounds::Transactions)),
-      m_commitLogCount(
-          m_advancedPage->addNumber(Left,
-                                    {tr("Proposals &kept for DIFF"), u"newWindow"_s,
-                                     tr("Number of committed proposals that the leader keeps in memory. A follower "
-                                        "that is further behind receives a SNAP. Scenario option: commitLogCount=")},
-                                    bounds::Transactions)),
+          bounds::TxnCount)),
+      m_commitLogCount(m_advancedPage->addNumberField(
+          Left,
+          {tr("Proposals &kept for DIFF"), u"newWindow"_s,
+           tr("Number of committed proposals that the leader keeps in memory. A follower "
+              "that is further behind receives a SNAP. Scenario option: commitLogCount=")},
+          bounds::TxnCount)),
       m_startCounter(m_advancedPage->addLineEdit(
           Left, {tr("Initi&al zxid counter"), u"newStartCounter"_s,
                  tr("Each epoch's counter starts after this value. Use a value near 4294967295 to test rollover, which "
                     "forces a new epoch. Scenario option: startCounter=")})),
-      m_firstSequence(m_advancedPage->addNumber(Left,
-                                                {tr("First se&quence number under /"), u"newFirstSequence"_s,
-                                                 tr("Use a value near 2147483647 to make sequence numbers overflow and "
-                                                    "become negative. Scenario option: firstSequence=")},
-                                                bounds::FirstSequence)),
-      m_finalizeWait(m_advancedPage->addDuration(
+      m_firstSequence(
+          m_advancedPage->addNumberField(Left,
+                                         {tr("First se&quence number under /"), u"newFirstSequence"_s,
+                                          tr("Use a value near 2147483647 to make sequence numbers overflow and "
+                                             "become negative. Scenario option: firstSequence=")},
+                                         bounds::InitialSequenceNumberRange)),
+      m_finalizeWait(m_advancedPage->addDurationField(
           Right,
           {tr("Finalize &wait"), u"newFinalizeWait"_s,
            tr("How long an election waits for a better vote after reaching a quorum. Scenario option: finalizeWait=")},
@@ -123,20 +126,20 @@ EnsembleForm::EnsembleForm(QWidget* parent)
 }
 
 void EnsembleForm::setValue(const EnsembleOptions& value) {
-    if (value.simulator.protocol == Protocol::Paxos) {
+    if (value.simulatorConfig.protocol == Protocol::Paxos) {
         m_paxos->setValue(value);
         return setCurrentWidget(m_paxos);
     }
-    if (value.simulator.protocol == Protocol::Eventual) {
+    if (value.simulatorConfig.protocol == Protocol::Eventual) {
         m_store->setValue(value);
         return setCurrentWidget(m_store);
     }
     if (currentWidget() == m_paxos || currentWidget() == m_store) setCurrentIndex(0);
-    const sim::SimulatorConfig& simulator = value.simulator;
+    const sim::SimulatorConfig& simulator = value.simulatorConfig;
     m_voters->setValue(simulator.voters);
     m_observers->setValue(simulator.observers);
-    m_port.isOn->setChecked(value.clientPort != 0);
-    if (value.clientPort != 0) m_port.number->setValue(value.clientPort);
+    m_port.checkBox->setChecked(value.clientPort != 0);
+    if (value.clientPort != 0) m_port.spinBox->setValue(value.clientPort);
     m_readOnly->setChecked(simulator.readOnly);
     m_simulator.setValue(value);
     m_tick->setValue(simulator.tick);
@@ -144,43 +147,43 @@ void EnsembleForm::setValue(const EnsembleOptions& value) {
     m_syncLimit->setValue(simulator.syncLimit);
     m_finalizeWait->setValue(simulator.finalizeWait);
     m_snapCount->setValue(static_cast<int>(simulator.snapCount));
-    m_commitLogCount->setValue(static_cast<int>(simulator.committedWindow));
-    m_startCounter->setText(QString::number(simulator.startCounter));
-    m_firstSequence->setValue(simulator.firstSequence);
+    m_commitLogCount->setValue(static_cast<int>(simulator.commitLogCount));
+    m_startCounter->setText(QString::number(simulator.zxidCounterAtEpochStart));
+    m_firstSequence->setValue(simulator.initialSequenceNumber);
     m_weights->setText(QString::fromStdString(scenario::formatWeights(simulator.weights)));
     m_groups->setText(QString::fromStdString(scenario::formatGroups(simulator.groups)));
 }
 
 quint16 EnsembleForm::clientPort() const {
-    return m_port.isOn->isChecked() ? static_cast<quint16>(m_port.number->value()) : 0;
+    return m_port.checkBox->isChecked() ? static_cast<quint16>(m_port.spinBox->value()) : 0;
 }
 
 FormResult EnsembleForm::read() const {
     if (currentWidget() == m_paxos) return m_paxos->read();
     if (currentWidget() == m_store) {
         FormResult out = m_store->read();
-        out.value.clientPort = clientPort();
+        out.options.clientPort = clientPort();
         return out;
     }
     FormResult out;
-    sim::SimulatorConfig& simulator = out.value.simulator;
+    sim::SimulatorConfig& simulator = out.options.simulatorConfig;
     simulator.voters = m_voters->value();
     simulator.observers = m_observers->value();
     m_simulator.readInto(out);
     simulator.readOnly = m_readOnly->isChecked();
     const int replicas = simulator.voters + simulator.observers;
-    out.value.clientPort = clientPort();
-    if (m_port.isOn->isChecked() && m_port.number->value() + replicas - 1 > MaxPort)
+    out.options.clientPort = clientPort();
+    if (m_port.checkBox->isChecked() && m_port.spinBox->value() + replicas - 1 > MaxPort)
         out.setError(tr("%1: not enough ports below 65536 for %n node(s).", nullptr, replicas)
-                         .arg(m_port.number->accessibleName()));
+                         .arg(m_port.spinBox->accessibleName()));
     out.readDuration(*m_tick, simulator.tick);
     simulator.initLimit = m_initLimit->value();
     simulator.syncLimit = m_syncLimit->value();
     out.readDuration(*m_finalizeWait, simulator.finalizeWait);
     simulator.snapCount = static_cast<std::size_t>(m_snapCount->value());
-    simulator.committedWindow = static_cast<std::size_t>(m_commitLogCount->value());
-    out.readNumber(*m_startCounter, bounds::StartCounter, simulator.startCounter);
-    simulator.firstSequence = m_firstSequence->value();
+    simulator.commitLogCount = static_cast<std::size_t>(m_commitLogCount->value());
+    out.readNumber(*m_startCounter, bounds::InitialZxidCounterRange, simulator.zxidCounterAtEpochStart);
+    simulator.initialSequenceNumber = m_firstSequence->value();
     readList(*m_weights, scenario::parseWeights, simulator.weights, out);
     readList(*m_groups, scenario::parseGroups, simulator.groups, out);
     const Text membershipError = simulator.membership().validate();

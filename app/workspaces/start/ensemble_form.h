@@ -31,7 +31,7 @@ private:
     FormPage* m_basicPage;
     QSpinBox* m_voters;
     QSpinBox* m_observers;
-    FormPage::OptionalNumber m_port;
+    FormPage::OptionalNumberField m_port;
     QCheckBox* m_readOnly;
     SimulatorFields m_simulator;
     DurationBox* m_tick;

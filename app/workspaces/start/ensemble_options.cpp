@@ -8,16 +8,16 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-QString scenarioLine(const EnsembleOptions& options) {
-    return QString::fromStdString(scenario::formatEnsembleLine(options.simulator));
+QString scenarioEnsembleLine(const EnsembleOptions& options) {
+    return QString::fromStdString(scenario::formatEnsembleLine(options.simulatorConfig));
 }
 
 std::optional<QString> shellCommand(const EnsembleOptions& options) {
     sim::SimulatorConfig expressible;
-    expressible.voters = options.simulator.voters;
-    expressible.observers = options.simulator.observers;
-    expressible.seed = options.simulator.seed;
-    if (scenario::formatEnsembleLine(expressible) != scenario::formatEnsembleLine(options.simulator) ||
+    expressible.voters = options.simulatorConfig.voters;
+    expressible.observers = options.simulatorConfig.observers;
+    expressible.seed = options.simulatorConfig.seed;
+    if (scenario::formatEnsembleLine(expressible) != scenario::formatEnsembleLine(options.simulatorConfig) ||
         options.clientPort == 0)
         return {};
     const QString line =
@@ -25,24 +25,24 @@ std::optional<QString> shellCommand(const EnsembleOptions& options) {
             .arg(expressible.observers)
             .arg(expressible.seed)
             .arg(options.clientPort);
-    return options.paused ? line + u" --paused"_s : line;
+    return options.startsPaused ? line + u" --paused"_s : line;
 }
 
-EnsembleOptions lastEnsemble(const QSettings& settings) {
+EnsembleOptions loadEnsembleOptions(const QSettings& settings) {
     EnsembleOptions out;
     const auto last = scenario::parseEnsembleLine(settings.value(u"newEnsemble/line"_s).toString().toStdString());
-    if (last) out.simulator = *last;
+    if (last) out.simulatorConfig = *last;
     if (!settings.value(u"newEnsemble/externalClients"_s, true).toBool()) out.clientPort = 0;
-    out.paused = settings.value(u"newEnsemble/paused"_s).toBool();
+    out.startsPaused = settings.value(u"newEnsemble/paused"_s).toBool();
     return out;
 }
 
-void rememberEnsemble(QSettings& settings, const EnsembleOptions& options) {
-    settings.setValue(u"newEnsemble/line"_s, scenarioLine(options));
+void saveEnsembleOptions(QSettings& settings, const EnsembleOptions& options) {
+    settings.setValue(u"newEnsemble/line"_s, scenarioEnsembleLine(options));
     // Paxos has no external clients, so keep the preference for the other protocols.
-    if (options.simulator.protocol != Protocol::Paxos)
+    if (options.simulatorConfig.protocol != Protocol::Paxos)
         settings.setValue(u"newEnsemble/externalClients"_s, options.clientPort != 0);
-    settings.setValue(u"newEnsemble/paused"_s, options.paused);
+    settings.setValue(u"newEnsemble/paused"_s, options.startsPaused);
 }
 
 }  // namespace qs::app

@@ -12,20 +12,20 @@ class QSettings;
 namespace qs::app {
 
 struct EnsembleOptions {
-    sim::SimulatorConfig simulator;
+    sim::SimulatorConfig simulatorConfig;
     quint16 clientPort = 2181;  ///< The client port of node 1, or 0 to disable external clients.
-    bool paused = false;        ///< Start the run paused.
+    bool startsPaused = false;  ///< Start the run paused.
 };
 
 /// Returns the scenario `ensemble` line for these settings.
-QString scenarioLine(const EnsembleOptions& options);
+QString scenarioEnsembleLine(const EnsembleOptions& options);
 /// Returns the shell command that starts an ensemble with these settings, or nullopt if the command-line options cannot
 /// express them.
 std::optional<QString> shellCommand(const EnsembleOptions& options);
 
-/// Returns the settings stored by rememberEnsemble(), or the defaults. The port number is not stored, so clientPort is
-/// the default port, or 0 if external clients were disabled.
-EnsembleOptions lastEnsemble(const QSettings& settings);
-void rememberEnsemble(QSettings& settings, const EnsembleOptions& options);
+/// Returns the settings stored by saveEnsembleOptions(), or the defaults. The port number is not stored, so clientPort
+/// is the default port, or 0 if external clients were disabled.
+EnsembleOptions loadEnsembleOptions(const QSettings& settings);
+void saveEnsembleOptions(QSettings& settings, const EnsembleOptions& options);
 
 }  // namespace qs::app

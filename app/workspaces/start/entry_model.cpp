@@ -22,10 +22,10 @@ bool hasWord(const QString& text, const QString& word) {
 
 void EntryModel::setContent(const StartContent& content) {
     m_all.clear();
-    for (const StartQuestion& each : content.questions)
-        m_all.append({each.question, each.name, each.file, false, each.topics.split(u' ', Qt::SkipEmptyParts),
-                      each.steps, each.progress, each.isDone});
-    for (const StartFile& each : content.files)
+    for (const BuiltInScenarioEntry& each : content.builtInScenarios)
+        m_all.append({each.question, each.name, each.filePath, false, each.keywords.split(u' ', Qt::SkipEmptyParts),
+                      each.stepCount, each.progressLabel, each.isDone});
+    for (const RecentFileEntry& each : content.recentFiles)
         m_all.append({each.name, each.note, each.path, true});
     search({});
 }
@@ -45,7 +45,7 @@ void EntryModel::setShowsDemos(bool on) {
 }
 
 int EntryModel::lessonCount() const {
-    return static_cast<int>(std::ranges::count_if(m_all, [](const Entry& entry) { return entry.steps > 0; }));
+    return static_cast<int>(std::ranges::count_if(m_all, [](const Entry& entry) { return entry.stepCount > 0; }));
 }
 
 int EntryModel::completedLessonCount() const {
@@ -54,7 +54,7 @@ int EntryModel::completedLessonCount() const {
 
 int EntryModel::demoCount() const {
     return static_cast<int>(
-        std::ranges::count_if(m_all, [](const Entry& entry) { return !entry.isFile && entry.steps == 0; }));
+        std::ranges::count_if(m_all, [](const Entry& entry) { return !entry.isFile && entry.stepCount == 0; }));
 }
 
 void EntryModel::search(const QString& text) {
@@ -62,7 +62,7 @@ void EntryModel::search(const QString& text) {
     m_searchTerms = text.split(u' ', Qt::SkipEmptyParts);
     m_shown.clear();
     const auto belongs = [this](const Entry& entry) {
-        if (m_searchTerms.isEmpty()) return !entry.isFile && (entry.steps == 0) == m_showsDemos;
+        if (m_searchTerms.isEmpty()) return !entry.isFile && (entry.stepCount == 0) == m_showsDemos;
         return matches(entry, !entry.isFile);
     };
     std::ranges::copy_if(m_all, std::back_inserter(m_shown), belongs);
@@ -74,8 +74,8 @@ void EntryModel::search(const QString& text) {
 /// progress. Demos are labeled as such in search results.
 QString EntryModel::noteOf(const Entry& entry) const {
     if (entry.isFile || !matches(entry, false)) return entry.note;
-    if (entry.steps == 0) return m_searchTerms.isEmpty() ? QString() : tr("demo");
-    return entry.progress.isEmpty() ? tr("%n step(s)", nullptr, entry.steps) : entry.progress;
+    if (entry.stepCount == 0) return m_searchTerms.isEmpty() ? QString() : tr("demo");
+    return entry.progressLabel.isEmpty() ? tr("%n step(s)", nullptr, entry.stepCount) : entry.progressLabel;
 }
 
 int EntryModel::rowCount(const QModelIndex& parent) const {
@@ -96,11 +96,11 @@ QVariant EntryModel::data(const QModelIndex& index, int role) const {
         case PathRole:
             return entry.path;
         case EntryList::IconRole:
-            return static_cast<int>(entry.isFile               ? Icon::File
-                                    : entry.steps == 0         ? Icon::Resume
-                                    : entry.isDone             ? Icon::Checkmark
-                                    : entry.progress.isEmpty() ? Icon::Question
-                                                               : Icon::InProgress);
+            return static_cast<int>(entry.isFile                    ? Icon::File
+                                    : entry.stepCount == 0          ? Icon::Resume
+                                    : entry.isDone                  ? Icon::Checkmark
+                                    : entry.progressLabel.isEmpty() ? Icon::Question
+                                                                    : Icon::InProgress);
         case IsFileRole:
             return entry.isFile;
         default:

@@ -12,10 +12,10 @@ namespace qs::app {
 class EntryModel : public QAbstractListModel {
     Q_OBJECT
 public:
-    /// NoteRole is the secondary text at the right of a row: a file's type and duration, the scenario name if the
-    /// search matched that instead of the question, or a lesson's length or progress. PathRole is the scenario or run
-    /// to open.
-    enum Role { NoteRole = EntryList::NoteRole, PathRole = EntryList::FirstFreeRole, IsFileRole };
+    /// NoteRole is the secondary text at the right of a row. For a file, it is the type and duration. For a lesson, it
+    /// is the length or progress. If the search matched the scenario name instead of the question, it is that name.
+    /// PathRole is the scenario or run to open.
+    enum Role { NoteRole = EntryList::NoteRole, PathRole = EntryList::FirstCustomRole, IsFileRole };
 
     using QAbstractListModel::QAbstractListModel;
 
@@ -30,8 +30,8 @@ public:
     int completedLessonCount() const;
     int demoCount() const;
 
-    /// Shows the entries that match every word of `text` in their question, name or topic prefixes, ignoring case.
-    /// Matches in the visible title come first.
+    /// Shows the entries that match every word of `text`, ignoring case. A word matches if it is a prefix of a word in
+    /// the entry's question, name or topics. Matches in the visible title come first.
     void search(const QString& text);
 
     int rowCount(const QModelIndex& parent = {}) const override;
@@ -44,8 +44,8 @@ private:
         QString path;
         bool isFile = false;
         QStringList topics = {};
-        int steps = 0;
-        QString progress = {};
+        int stepCount = 0;
+        QString progressLabel = {};
         bool isDone = false;
     };
 

@@ -20,7 +20,7 @@ FolderInfo scanFolder(const QString& folder) {
         return out;
     }
     out.hasDaemon = isDaemonRunning(folder);
-    out.inUse = !out.hasDaemon && ServerFiles::checkNotInUse(folder).has_value();
+    out.isInUse = !out.hasDaemon && ServerFiles::checkNotInUse(folder).has_value();
     const auto managedCluster = ServerFiles::readClusterInfo(folder);
     if (!managedCluster) {
         out.error = QString::fromStdString(managedCluster.error().message());

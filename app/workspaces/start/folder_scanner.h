@@ -1,4 +1,4 @@
-// Inspects a folder on a worker thread, because the disk or a daemon running there may be slow to respond.
+// Inspects a folder on a worker thread, because the disk, or a daemon that uses the folder, may be slow to respond.
 #pragma once
 
 #include <QFuture>
@@ -18,7 +18,7 @@ struct FolderInfo {
     std::optional<ServerFiles::ClusterInfo> managedCluster;  ///< A cluster that Quorumscope configured.
     std::optional<ServerSet> externalServers;  ///< Servers whose zoo.cfg files were not written by Quorumscope.
     bool hasDaemon = false;                    ///< A daemon is already running the servers.
-    bool inUse = false;                        ///< This window or another one is running the servers.
+    bool isInUse = false;                      ///< This window or another one is running the servers.
 };
 
 class FolderScanner : public QObject {

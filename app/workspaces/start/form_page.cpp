@@ -14,8 +14,8 @@ namespace qs::app {
 namespace {
 
 void applySpec(QWidget& field, const FormPage::FieldSpec& spec) {
-    field.setObjectName(spec.name);
-    field.setToolTip(spec.tip);
+    field.setObjectName(spec.objectName);
+    field.setToolTip(spec.toolTip);
     field.setAccessibleName(QString(spec.label).remove(u'&'));
 }
 
@@ -42,15 +42,15 @@ QSpinBox* FormPage::makeNumber(const FieldSpec& spec, const sim::Bounds<int>& ra
     return box;
 }
 
-QSpinBox* FormPage::addNumber(Column column, const FieldSpec& spec, const sim::Bounds<int>& range,
-                              const QString& suffix) {
+QSpinBox* FormPage::addNumberField(Column column, const FieldSpec& spec, const sim::Bounds<int>& range,
+                                   const QString& suffix) {
     QSpinBox* box = makeNumber(spec, range);
     box->setSuffix(suffix);
     addRow(column, spec, box);
     return box;
 }
 
-DurationBox* FormPage::addDuration(Column column, const FieldSpec& spec, const sim::Bounds<VirtualTime>& range) {
+DurationBox* FormPage::addDurationField(Column column, const FieldSpec& spec, const sim::Bounds<VirtualTime>& range) {
     auto* box = new DurationBox(range, this);
     connect(box, &DurationBox::changed, this, &FormPage::changed);
     addRow(column, spec, box);
@@ -94,8 +94,8 @@ QComboBox* FormPage::addComboBox(Column column, const FieldSpec& spec,
     return box;
 }
 
-FormPage::OptionalNumber FormPage::addOptionalNumber(Column column, const FieldSpec& isOn, const FieldSpec& number,
-                                                     const sim::Bounds<int>& range) {
+FormPage::OptionalNumberField FormPage::addOptionalNumberField(Column column, const FieldSpec& isOn,
+                                                               const FieldSpec& number, const sim::Bounds<int>& range) {
     QCheckBox* box = makeCheck(isOn);
     QSpinBox* field = makeNumber(number, range);
     field->setEnabled(false);

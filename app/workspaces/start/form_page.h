@@ -23,21 +23,21 @@ public:
     enum Column { Left, Right };
     struct FieldSpec {
         QString label;
-        QString name;  ///< The object name.
-        QString tip = {};
+        QString objectName;  ///< The widget's QObject::objectName().
+        QString toolTip = {};
     };
     /// An optional number, with a check box in place of its label.
-    struct OptionalNumber {
-        QCheckBox* isOn;
-        QSpinBox* number;
+    struct OptionalNumberField {
+        QCheckBox* checkBox;
+        QSpinBox* spinBox;
     };
 
     explicit FormPage(QWidget* parent = nullptr);
 
     // Each of these functions appends a row to the given column.
-    QSpinBox* addNumber(Column column, const FieldSpec& spec, const sim::Bounds<int>& range,
-                        const QString& suffix = {});
-    DurationBox* addDuration(Column column, const FieldSpec& spec, const sim::Bounds<VirtualTime>& range);
+    QSpinBox* addNumberField(Column column, const FieldSpec& spec, const sim::Bounds<int>& range,
+                             const QString& suffix = {});
+    DurationBox* addDurationField(Column column, const FieldSpec& spec, const sim::Bounds<VirtualTime>& range);
     /// `hint` is the placeholder text. `button`, if not null, is placed next to the field.
     QLineEdit* addLineEdit(Column column, const FieldSpec& spec, const QString& hint = {}, QWidget* button = nullptr);
     QCheckBox* addCheckBox(Column column, const FieldSpec& spec);
@@ -45,8 +45,8 @@ public:
     QComboBox* addComboBox(Column column, const FieldSpec& spec,
                            std::initializer_list<std::pair<QString, int>> choices);
     /// `isOn` describes the check box.
-    OptionalNumber addOptionalNumber(Column column, const FieldSpec& isOn, const FieldSpec& number,
-                                     const sim::Bounds<int>& range);
+    OptionalNumberField addOptionalNumberField(Column column, const FieldSpec& isOn, const FieldSpec& number,
+                                               const sim::Bounds<int>& range);
 
 signals:
     void changed();

@@ -14,7 +14,7 @@ namespace qs::app {
 struct FormResult {
     Q_DECLARE_TR_FUNCTIONS(FormResult)
 public:
-    EnsembleOptions value;
+    EnsembleOptions options;
     QString error;  ///< Describes the first invalid field, or is empty if all fields are valid.
 
     void setError(const QString& message) {

@@ -44,7 +44,7 @@ QSpinBox* createSpinBox(QWidget& parent, const QString& name, const sim::Bounds<
 
 }  // namespace
 
-LocalClusterDialog::LocalClusterDialog(const ManagedServers& initial, bool keepRunning, ClosingRun closing,
+LocalClusterDialog::LocalClusterDialog(const ManagedServers& initial, bool keepRunning, CurrentRunResources closing,
                                        QWidget* parent)
     : QDialog(parent),
       m_closing(std::move(closing)),
@@ -61,8 +61,8 @@ LocalClusterDialog::LocalClusterDialog(const ManagedServers& initial, bool keepR
       m_status(named(wrappingLabel(this), u"localSays"_s)) {
     setWindowTitle(tr("Local cluster"));
     m_folder->setMinimumWidth(FolderColumns * fontMetrics().averageCharWidth());
-    m_folder->setToolTip(tr("Stores each server's zoo.cfg, data and log"));
-    m_port->setToolTip(tr("The port of server 1. The other servers use consecutive ports."));
+    m_folder->setToolTip(tr("The folder that stores each server's zoo.cfg, data and log"));
+    m_port->setToolTip(tr("The client port of server 1. The other servers use consecutive ports."));
     m_extraConfig->setPlaceholderText(u"maxSessionTimeout=60000"_s);
     m_extraConfig->setToolTip(tr("Lines to add to each server's zoo.cfg, such as tickTime, initLimit or syncLimit"));
     m_extraConfig->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
@@ -71,9 +71,9 @@ LocalClusterDialog::LocalClusterDialog(const ManagedServers& initial, bool keepR
                                   2 * m_extraConfig->frameWidth() +
                                   static_cast<int>(2 * m_extraConfig->document()->documentMargin()));
     m_production->setChecked(hasProductionTimeouts(initial.extraConfig));
-    m_production->setToolTip(
-        tr("Matches Apache ZooKeeper: session timeouts range from 4 to 40 s, and writes are unavailable for more than "
-           "half a second after the leader fails. Shorter timeouts can hide bugs in your program."));
+    m_production->setToolTip(tr(
+        "Uses the same timeouts as Apache ZooKeeper. Session timeouts range from 4 to 40 s, and writes are unavailable "
+        "for more than half a second after the leader fails. Shorter timeouts can hide bugs in your program."));
     m_background->setChecked(keepRunning);
     m_background->setToolTip(tr("A background daemon runs the servers. Open the folder again to reattach."));
     m_status->setMinimumHeight(2 * fontMetrics().lineSpacing());
@@ -97,7 +97,7 @@ LocalClusterDialog::LocalClusterDialog(const ManagedServers& initial, bool keepR
     for (QWidget* field : std::initializer_list<QWidget*>{m_voters, m_observers, m_port, m_extraConfig})
         field->setAccessibleName(qobject_cast<QLabel*>(form->labelForField(field))->text().remove(u'&'));
     m_folder->setAccessibleName(tr("Folder"));
-    QDialogButtonBox* buttons = dialogButtons(this);
+    QDialogButtonBox* buttons = makeDialogButtons(this);
     m_start = buttons->addButton(tr("&Start"), QDialogButtonBox::AcceptRole);
     m_start->setObjectName(u"localStart"_s);
     m_start->setDefault(true);
@@ -137,7 +137,7 @@ void LocalClusterDialog::onFolderChanged() {
     m_acceptPending = false;
 }
 
-/// Shows what the folder contains and disables the fields that existing servers determine. Closes the dialog if
+/// Shows what the folder contains and disables the fields whose values come from existing servers. Closes the dialog if
 /// accept() was waiting for the scan and a cluster can start.
 void LocalClusterDialog::onScanFinished(const FolderInfo& info) {
     m_slowTimer.stop();
@@ -161,7 +161,7 @@ void LocalClusterDialog::onScanFinished(const FolderInfo& info) {
     m_background->setEnabled(!hasDaemon);
     m_start->setText(hasDaemon ? tr("Rea&ttach") : tr("&Start"));
     const int portOfHeld = held && hasDaemon ? held->clientPort : m_userPort;
-    m_port->setValue(set ? set->servers.begin()->second.ports.client : portOfHeld);
+    m_port->setValue(set ? set->servers.begin()->second.ports.clientPort : portOfHeld);
     refresh();
     if (accepts && m_start->isEnabled() && (isVisible() || m_voters->value() == offered)) return finish();
     if (accepts && !isVisible()) open();
@@ -193,30 +193,30 @@ void LocalClusterDialog::finish() {
 QString LocalClusterDialog::checkPorts(const LocalBackendOptions& servers, const std::set<quint16>& closing) {
     if (const auto* set = std::get_if<ServerSet>(&servers.servers)) {
         for (const auto& [server, entry] : set->servers)
-            for (const quint16 port : {entry.ports.client, entry.ports.quorum, entry.ports.election})
-                if (port != 0 && findFreeBlock(port, 1, closing) != port)
+            for (const quint16 port : {entry.ports.clientPort, entry.ports.quorumPort, entry.ports.electionPort})
+                if (port != 0 && findFreePortBlock(port, 1, closing) != port)
                     return tr("Port %1 of server %2 is in use.").arg(port).arg(server.value);
         return {};
     }
     const auto& own = std::get<ManagedServers>(servers.servers);
     const int count = own.voters + own.observers;
-    // Besides its client port, each server has two ports for the other servers.
-    if (findFreeBlock(own.clientPort + count, 2 * count, closing) == 0)
+    // In addition to its client port, each server needs a quorum port and an election port.
+    if (findFreePortBlock(own.clientPort + count, 2 * count, closing) == 0)
         return tr("There are not enough free ports below %1 for all servers.").arg(MaxPort + 1);
-    const PortBlock clients = probeBlock(own.clientPort, count, closing);
+    const PortBlock clients = probePortBlock(own.clientPort, count, closing);
     if (clients.busyPort == 0) return {};
-    if (clients.nextFree == 0)
+    if (clients.nextFreePort == 0)
         return tr("Port %1 is in use, and there are not enough free ports above it.").arg(clients.busyPort);
     return tr("Port %1 is in use. Ports %2 to %3 are free.")
         .arg(clients.busyPort)
-        .arg(clients.nextFree)
-        .arg(clients.nextFree + count - 1);
+        .arg(clients.nextFreePort)
+        .arg(clients.nextFreePort + count - 1);
 }
 
 QString LocalClusterDialog::validationError() const {
     if (!m_info.error.isEmpty() || m_info.hasDaemon) return m_info.error;
     const bool ends = !m_closing.folder.isEmpty() && QDir(m_closing.folder) == QDir(typedPath(*m_folder));
-    if (m_info.inUse && !ends) return tr("Another window is running the servers in this folder.");
+    if (m_info.isInUse && !ends) return tr("Another window is running the servers in this folder.");
     QString ports = checkPorts(options(), m_closing.ports);
     if (!ports.isEmpty() || m_info.externalServers) return ports;
     const auto lines = parseExtraConfig(m_extraConfig->toPlainText());
@@ -229,7 +229,7 @@ QString LocalClusterDialog::summaryText() const {
     if (m_info.externalServers) {
         QStringList ports;
         for (const auto& [server, entry] : m_info.externalServers->servers)
-            ports << u"127.0.0.1:%1"_s.arg(entry.ports.client);
+            ports << u"127.0.0.1:%1"_s.arg(entry.ports.clientPort);
         return tr("This folder contains external zoo.cfg files, which will be used unchanged. Clients connect to %1.")
             .arg(ports.join(u", "_s));
     }

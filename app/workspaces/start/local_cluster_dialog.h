@@ -21,9 +21,9 @@ class QSpinBox;
 namespace qs::app {
 
 /// The ports and folder that the current run releases when it ends.
-struct ClosingRun {
+struct CurrentRunResources {
     std::set<quint16> ports;
-    /// The folder of its servers. Empty if it has none or they keep running in the background.
+    /// The folder of the run's servers. Empty if the run has no servers or they keep running in the background.
     QString folder = {};
 };
 
@@ -31,7 +31,7 @@ class LocalClusterDialog : public QDialog {
     Q_OBJECT
 public:
     /// `closing` describes the current run, which ends before the servers start.
-    LocalClusterDialog(const ManagedServers& initial, bool keepRunning, ClosingRun closing = {},
+    LocalClusterDialog(const ManagedServers& initial, bool keepRunning, CurrentRunResources closing = {},
                        QWidget* parent = nullptr);
 
     /// Returns a translated error message if the servers' ports are unavailable, or an empty string.
@@ -42,8 +42,8 @@ public:
 
 public slots:
     /// Accepts the dialog once the folder has been scanned and, if necessary, created. The dialog stays open if the
-    /// settings are invalid or the user edits them in the meantime. A hidden dialog is shown in those cases, and also
-    /// if the scan is slow or the folder contains a cluster of a different size.
+    /// settings are invalid or the user edits them in the meantime. If the dialog is hidden, it becomes visible in
+    /// those cases. It also becomes visible if the scan is slow or the folder contains a cluster of a different size.
     void accept() override;
     void done(int result) override;
 
@@ -57,7 +57,7 @@ private:
     QString validationError() const;
     QString summaryText() const;
 
-    const ClosingRun m_closing;
+    const CurrentRunResources m_closing;
     FolderScanner* m_scanner;
     FolderInfo m_info;
     QTimer m_slowTimer;            ///< Fires if the scan takes long enough to show a progress message.

@@ -30,7 +30,7 @@ NewEnsembleDialog::NewEnsembleDialog(const EnsembleOptions& initial, QWidget* pa
     setWindowTitle(tr("New ensemble"));
     m_footer->addWidget(m_problem);
     m_footer->addWidget(m_warning);
-    QDialogButtonBox* buttons = dialogButtons(this);
+    QDialogButtonBox* buttons = makeDialogButtons(this);
     const QPushButton* restore = buttons->addButton(QDialogButtonBox::RestoreDefaults);
     m_start = buttons->addButton(tr("&Start"), QDialogButtonBox::AcceptRole);
     m_start->setObjectName(u"newStart"_s);
@@ -45,7 +45,7 @@ NewEnsembleDialog::NewEnsembleDialog(const EnsembleOptions& initial, QWidget* pa
     connect(m_form, &EnsembleForm::changed, this, &NewEnsembleDialog::refresh);
     connect(restore, &QPushButton::clicked, this, [this] {
         EnsembleOptions defaults;
-        defaults.simulator.protocol = options().simulator.protocol;
+        defaults.simulatorConfig.protocol = options().simulatorConfig.protocol;
         m_form->setValue(defaults);
     });
     m_form->setValue(initial);
@@ -72,13 +72,13 @@ QWidget* NewEnsembleDialog::makeWarning() {
     return warning;
 }
 
-void NewEnsembleDialog::setUnsaved(bool unsaved) {
+void NewEnsembleDialog::setHasUnsavedChanges(bool unsaved) {
     m_unsaved = unsaved;
     refresh();
 }
 
 EnsembleOptions NewEnsembleDialog::options() const {
-    return m_form->read().value;
+    return m_form->read().options;
 }
 
 void NewEnsembleDialog::refresh() {
@@ -87,7 +87,7 @@ void NewEnsembleDialog::refresh() {
     m_start->setEnabled(good);
     m_problem->setText(problem);
     m_footer->setCurrentWidget(good && m_unsaved ? m_warning : m_problem);
-    m_scenario->setPlainText(good ? scenarioLine(value) : QString());
+    m_scenario->setPlainText(good ? scenarioEnsembleLine(value) : QString());
     m_command->setPlainText(good ? shellCommand(value).value_or(QString()) : QString());
 }
 

@@ -23,7 +23,7 @@ public:
 
     /// Sets whether the current run has unsaved changes. If so, the dialog warns that they will be lost and offers to
     /// save the run.
-    void setUnsaved(bool unsaved);
+    void setHasUnsavedChanges(bool unsaved);
     /// Valid only after the dialog was accepted.
     EnsembleOptions options() const;
 

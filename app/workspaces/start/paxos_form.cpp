@@ -13,14 +13,14 @@ namespace bounds = sim::bounds;
 
 PaxosForm::PaxosForm(QWidget* parent)
     : FormPage(parent),
-      m_proposers(addNumber(Left,
-                            {tr("Pr&oposers"), u"newProposers"_s,
-                             tr("Nodes that propose values on behalf of clients. Scenario option: proposers=")},
-                            bounds::Roles)),
-      m_acceptors(addNumber(
+      m_proposers(addNumberField(Left,
+                                 {tr("Pr&oposers"), u"newProposers"_s,
+                                  tr("Nodes that propose values on behalf of clients. Scenario option: proposers=")},
+                                 bounds::PaxosRoleCount)),
+      m_acceptors(addNumberField(
           Left, {tr("&Acceptors"), u"newAcceptors"_s, tr("Nodes that vote on proposals. Scenario option: acceptors=")},
-          bounds::Roles)),
-      m_learners(addNumber(
+          bounds::PaxosRoleCount)),
+      m_learners(addNumberField(
           Left,
           {tr("Lear&ners"), u"newLearners"_s, tr("Nodes that learn the chosen value. Scenario option: learners=")},
           bounds::Learners)),
@@ -32,7 +32,7 @@ PaxosForm::PaxosForm(QWidget* parent)
                            tr("A buggy variant can choose two different values. Scenario option: variant=")},
                           {{tr("correct Paxos"), static_cast<int>(ProtocolVariant::None)},
                            {tr("ignore accepted values"), static_cast<int>(ProtocolVariant::IgnoreAccepted)},
-                           {tr("lose promises in a crash"), static_cast<int>(ProtocolVariant::Forgetful)},
+                           {tr("lose promises in a crash"), static_cast<int>(ProtocolVariant::VolatilePromises)},
                            {tr("half is a quorum"), static_cast<int>(ProtocolVariant::HalfQuorum)}})),
       m_backoff(addComboBox(
           Right,
@@ -41,10 +41,10 @@ PaxosForm::PaxosForm(QWidget* parent)
           {{tr("random"), static_cast<int>(Backoff::Random)},
            {tr("fixed"), static_cast<int>(Backoff::Fixed)},
            {tr("none"), static_cast<int>(Backoff::None)}})),
-      m_retry(addDuration(Right,
-                          {tr("Retry &timeout"), u"newRetry"_s,
-                           tr("How long to wait for a reply before resending a message. Scenario option: retry=")},
-                          bounds::Period)),
+      m_retry(addDurationField(Right,
+                               {tr("Retry &timeout"), u"newRetry"_s,
+                                tr("How long to wait for a reply before resending a message. Scenario option: retry=")},
+                               bounds::Period)),
       m_simulator(*this, u"newPaxos"_s) {
     connect(m_combinedRoles, &QCheckBox::toggled, this, [this](bool on) {
         m_proposers->setDisabled(on);
@@ -54,31 +54,31 @@ PaxosForm::PaxosForm(QWidget* parent)
 }
 
 void PaxosForm::setValue(const EnsembleOptions& value) {
-    const sim::SimulatorConfig& simulator = value.simulator;
-    const PaxosRules& rules = simulator.paxos.rules;
+    const sim::SimulatorConfig& simulator = value.simulatorConfig;
+    const PaxosRules& rules = simulator.paxosSettings.rules;
     m_combinedRoles->setChecked(rules.proposers == rules.acceptors);
     m_proposers->setValue(rules.proposers.size());
     m_acceptors->setValue(rules.acceptors.size());
     m_learners->setValue(rules.learners.size());
     m_rules->setCurrentIndex(std::max(0, m_rules->findData(static_cast<int>(rules.variant))));
-    m_backoff->setCurrentIndex(m_backoff->findData(static_cast<int>(simulator.paxos.backoff)));
-    m_retry->setValue(simulator.paxos.retry);
+    m_backoff->setCurrentIndex(m_backoff->findData(static_cast<int>(simulator.paxosSettings.backoff)));
+    m_retry->setValue(simulator.paxosSettings.retryInterval);
     m_simulator.setValue(value);
 }
 
 FormResult PaxosForm::read() const {
     FormResult out;
-    sim::SimulatorConfig& simulator = out.value.simulator;
+    sim::SimulatorConfig& simulator = out.options.simulatorConfig;
     simulator.protocol = Protocol::Paxos;
     simulator.variant = static_cast<ProtocolVariant>(m_rules->currentData().toInt());
-    simulator.paxos.rules =
+    simulator.paxosSettings.rules =
         m_combinedRoles->isChecked()
             ? PaxosRules::withCombinedRoles(m_acceptors->value())
             : PaxosRules::withSeparateRoles(m_proposers->value(), m_acceptors->value(), m_learners->value());
-    simulator.paxos.rules.variant = simulator.variant;
-    simulator.paxos.backoff = static_cast<Backoff>(m_backoff->currentData().toInt());
-    out.value.clientPort = 0;
-    out.readDuration(*m_retry, simulator.paxos.retry);
+    simulator.paxosSettings.rules.variant = simulator.variant;
+    simulator.paxosSettings.backoff = static_cast<Backoff>(m_backoff->currentData().toInt());
+    out.options.clientPort = 0;
+    out.readDuration(*m_retry, simulator.paxosSettings.retryInterval);
     m_simulator.readInto(out);
     if (simulator.variant == ProtocolVariant::HalfQuorum && m_acceptors->value() % 2 != 0)
         out.setError(tr("The \"half is a quorum\" variant requires an even number of acceptors."));

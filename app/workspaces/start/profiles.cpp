@@ -15,14 +15,15 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The settings group of a profile. The name is percent-encoded, because a "/" in it would separate groups.
+/// Returns the settings group of a profile. The name is percent-encoded, because QSettings treats "/" as a group
+/// separator.
 QString groupOf(const QString& name) {
     return u"profiles/"_s + QString::fromLatin1(QUrl::toPercentEncoding(name));
 }
 
 void write(QSettings& to, const EnsembleOptions& options) {
     to.setValue(u"backend"_s, u"sim"_s);
-    rememberEnsemble(to, options);
+    saveEnsembleOptions(to, options);
     to.setValue(u"port"_s, options.clientPort);
 }
 
@@ -41,7 +42,7 @@ void write(QSettings& to, const LocalBackendOptions& local) {
 Result<LaunchOptions> readExternalConfig(const QSettings& from) {
     const auto set = openServerSet(from.value(u"folder"_s).toString());
     if (!set) return set.error();
-    return LaunchOptions(LocalBackendOptions{*set, replicaProgram(), from.value(u"keepRunning"_s).toBool()});
+    return LaunchOptions(LocalBackendOptions{*set, replicaProgramPath(), from.value(u"keepRunning"_s).toBool()});
 }
 
 Result<LaunchOptions> readLocalCluster(const QSettings& from) {
@@ -50,26 +51,30 @@ Result<LaunchOptions> readLocalCluster(const QSettings& from) {
                              from.value(u"ownLines"_s).toString()};
     if (!sim::bounds::Voters.contains(own.voters) || !sim::bounds::Observers.contains(own.observers))
         return Error{from.group().toStdString(), "the number of voters or observers is out of range"};
-    return LaunchOptions(LocalBackendOptions{own, replicaProgram(), from.value(u"keepRunning"_s).toBool()});
+    return LaunchOptions(LocalBackendOptions{own, replicaProgramPath(), from.value(u"keepRunning"_s).toBool()});
 }
 
 Result<LaunchOptions> readSimulator(const QSettings& from) {
-    EnsembleOptions options = lastEnsemble(from);
+    EnsembleOptions options = loadEnsembleOptions(from);
     options.clientPort = static_cast<quint16>(from.value(u"port"_s).toUInt());
     return LaunchOptions(options);
 }
 
 ServerPlan planOf(const EnsembleOptions& options) {
-    ServerPlan out{options.simulator.membership(), {}, {}, options.simulator.snapCount, options.simulator.readOnly};
-    out.limits.tick = std::max(options.simulator.tick, VirtualTime::ofMs(1));
-    out.limits.initLimit = options.simulator.initLimit;
-    out.limits.syncLimit = options.simulator.syncLimit;
+    ServerPlan out{options.simulatorConfig.membership(),
+                   {},
+                   {},
+                   options.simulatorConfig.snapCount,
+                   options.simulatorConfig.readOnly};
+    out.limits.tick = std::max(options.simulatorConfig.tick, VirtualTime::ofMs(1));
+    out.limits.initLimit = options.simulatorConfig.initLimit;
+    out.limits.syncLimit = options.simulatorConfig.syncLimit;
     return out;
 }
 
 ServerPlan planOf(const LocalBackendOptions& local) {
     return {
-        settingOf(local).membership, TimeLimits{}, {}, {}, false, std::get<ManagedServers>(local.servers).extraConfig};
+        settingsOf(local).membership, TimeLimits{}, {}, {}, false, std::get<ManagedServers>(local.servers).extraConfig};
 }
 
 int firstPort(const LaunchOptions& ensemble) {
@@ -79,7 +84,7 @@ int firstPort(const LaunchOptions& ensemble) {
 
 }  // namespace
 
-QStringList Profiles::names() const {
+QStringList ProfileStore::names() const {
     QSettings settings;
     settings.beginGroup(u"profiles"_s);
     QStringList out;
@@ -89,7 +94,7 @@ QStringList Profiles::names() const {
     return out;
 }
 
-QString Profiles::save(const QString& name, const LaunchOptions& ensemble) {
+QString ProfileStore::save(const QString& name, const LaunchOptions& ensemble) {
     QSettings settings;
     settings.remove(groupOf(name));
     settings.beginGroup(groupOf(name));
@@ -98,11 +103,11 @@ QString Profiles::save(const QString& name, const LaunchOptions& ensemble) {
     return settings.status() == QSettings::AccessError ? settings.fileName() + u": cannot be written"_s : QString();
 }
 
-void Profiles::remove(const QString& name) {
+void ProfileStore::remove(const QString& name) {
     QSettings().remove(groupOf(name));
 }
 
-Result<LaunchOptions> Profiles::read(const QString& name) const {
+Result<LaunchOptions> ProfileStore::load(const QString& name) const {
     QSettings settings;
     settings.beginGroup(groupOf(name));
     const QString backend = settings.value(u"backend"_s).toString();
@@ -112,11 +117,11 @@ Result<LaunchOptions> Profiles::read(const QString& name) const {
     return Error{name.toStdString(), "no such profile"};
 }
 
-Result<ServerEntries> exportServers(const QString& folder, const LaunchOptions& ensemble) {
+Result<ServerEntries> exportServerConfigs(const QString& folder, const LaunchOptions& ensemble) {
     if (!QDir(folder).isEmpty() && QDir(folder).exists()) return Error{folder.toStdString(), "the folder is not empty"};
     if (const auto error = ServerFiles::checkDirectory(folder)) return *error;
     ServerPlan plan = std::visit([](const auto& each) { return planOf(each); }, ensemble);
-    const int count = plan.membership.all().size();
+    const int count = plan.membership.allMembers().size();
     int first = firstPort(ensemble);
     if (first == 0) first = EnsembleOptions{}.clientPort;
     if (first + 3 * count - 1 > MaxPort)
@@ -126,7 +131,7 @@ Result<ServerEntries> exportServers(const QString& folder, const LaunchOptions& 
         plan.ports.push_back(
             {static_cast<quint16>(first + i), static_cast<quint16>(quorum), static_cast<quint16>(quorum + 1)});
     }
-    return writeServers(folder, plan);
+    return writeServerFiles(folder, plan);
 }
 
 }  // namespace qs::app

@@ -14,7 +14,7 @@ namespace qs::app {
 /// The options used to start either a simulated ensemble or a local cluster.
 using LaunchOptions = std::variant<EnsembleOptions, LocalBackendOptions>;
 
-class Profiles {
+class ProfileStore {
 public:
     /// Returns the names of all profiles in alphabetical order.
     QStringList names() const;
@@ -24,13 +24,13 @@ public:
     void remove(const QString& name);
     /// Loads a profile, rereading any external zoo.cfg files. Fails if the profile does not exist, a server count is
     /// out of range, or the zoo.cfg files are invalid.
-    Result<LaunchOptions> read(const QString& name) const;
+    Result<LaunchOptions> load(const QString& name) const;
 };
 
 /// Writes N/zoo.cfg and N/data/myid for each server N under `folder`, which is created if necessary. The files also
 /// work with Apache ZooKeeper. Simulator-only settings such as link delays are omitted. Fails if the folder is not
 /// empty or not writable, or if the ports do not fit below 65536. `ensemble` must not hold a ServerSet (external
 /// zoo.cfg files).
-Result<ServerEntries> exportServers(const QString& folder, const LaunchOptions& ensemble);
+Result<ServerEntries> exportServerConfigs(const QString& folder, const LaunchOptions& ensemble);
 
 }  // namespace qs::app

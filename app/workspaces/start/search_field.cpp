@@ -53,9 +53,9 @@ void SearchField::paintEvent(QPaintEvent*) {
     const Theme theme = themeOf(palette());
     const bool focused = m_lineEdit->hasFocus();
     QPainter painter(this);
-    paintRoundedBox(painter, rect(), theme.surface, focused ? theme.accent : theme.edge, focused ? 2 : 1);
+    paintRoundedBox(painter, rect(), theme.surface, focused ? theme.accent : theme.controlBorder, focused ? 2 : 1);
     const int side = scaled(FieldIconSide);
-    paintIcon(painter, Icon::Search, QRect(scaled(FieldPadding), (height() - side) / 2, side, side), theme.muted);
+    paintIcon(painter, Icon::Search, QRect(scaled(FieldPadding), (height() - side) / 2, side, side), theme.mutedText);
 }
 
 }  // namespace qs::app

@@ -33,12 +33,12 @@ SimulatorFields::SimulatorFields(FormPage& page, const QString& prefix) {
         seed->setText(QString::number(QRandomGenerator::global()->bounded(1U, MaxRandomSeed)));
     });
     m_paused = page.addCheckBox(Left, {tr("Start &paused"), prefix + u"Paused"_s});
-    m_latency = page.addDuration(
+    m_latency = page.addDurationField(
         Right,
         {tr("&Link delay"), prefix + u"Latency"_s,
          tr("One-way message delay. Each message takes 80% to 120% of this value. Scenario option: latency=")},
         sim::bounds::Duration);
-    m_fsync = page.addDuration(
+    m_fsync = page.addDurationField(
         Right,
         {tr("&fsync"), prefix + u"Fsync"_s,
          tr("Duration of a durable write. Each fsync takes 80% to 120% of this value. Scenario option: fsync=")},
@@ -46,17 +46,17 @@ SimulatorFields::SimulatorFields(FormPage& page, const QString& prefix) {
 }
 
 void SimulatorFields::setValue(const EnsembleOptions& value) {
-    m_seed->setText(QString::number(value.simulator.seed));
-    m_paused->setChecked(value.paused);
-    m_latency->setValue(value.simulator.latency);
-    m_fsync->setValue(value.simulator.fsync);
+    m_seed->setText(QString::number(value.simulatorConfig.seed));
+    m_paused->setChecked(value.startsPaused);
+    m_latency->setValue(value.simulatorConfig.latency);
+    m_fsync->setValue(value.simulatorConfig.fsyncTime);
 }
 
 void SimulatorFields::readInto(FormResult& out) const {
-    out.readNumber(*m_seed, {0, std::numeric_limits<std::uint64_t>::max()}, out.value.simulator.seed);
-    out.value.paused = m_paused->isChecked();
-    out.readDuration(*m_latency, out.value.simulator.latency);
-    out.readDuration(*m_fsync, out.value.simulator.fsync);
+    out.readNumber(*m_seed, {0, std::numeric_limits<std::uint64_t>::max()}, out.options.simulatorConfig.seed);
+    out.options.startsPaused = m_paused->isChecked();
+    out.readDuration(*m_latency, out.options.simulatorConfig.latency);
+    out.readDuration(*m_fsync, out.options.simulatorConfig.fsyncTime);
 }
 
 }  // namespace qs::app

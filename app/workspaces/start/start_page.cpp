@@ -23,17 +23,17 @@ namespace {
 
 constexpr int MaxWidth = 1176;
 constexpr int MaxCardsHeight = 720;
-// Chinese text has taller lines, but the ensemble diagrams need the same space.
+// Chinese text needs more line height, which leaves less space for the ensemble diagrams.
 constexpr int CompactStartHeight = 784;  ///< Shorter pages use smaller gaps.
 constexpr int MinHeightForNote = 652;    ///< Shorter pages hide the fault tolerance note.
 constexpr int MaxTileHeight = 240;       ///< Maximum height of an ensemble button.
 constexpr int ButtonSpacing = 12;
-constexpr int FilesShown = 3;
+constexpr int MaxRecentFilesShown = 3;
 /// Relative widths of the two columns of cards.
-constexpr int LeftShare = 616;
-constexpr int RightShare = 536;
+constexpr int LeftColumnStretch = 616;
+constexpr int RightColumnStretch = 536;
 
-QHBoxLayout* rowOf(const QList<PageButton*>& buttons, int margin = Card::Inset) {
+QHBoxLayout* rowOf(const QList<PageButton*>& buttons, int margin = Card::BodyInset) {
     auto* row = new QHBoxLayout;
     row->setSpacing(scaled(ButtonSpacing));
     row->setContentsMargins(margin, 0, margin, 0);
@@ -61,7 +61,7 @@ StartPage::StartPage(const StartContent& content, QWidget* parent)
 
     auto* cards = new QWidget;
     cards->setMaximumHeight(scaled(MaxCardsHeight));
-    auto* row = hbox(cards, NoMargins, {{createLearnCard(), LeftShare}, {m_right, RightShare}});
+    auto* row = hbox(cards, NoMargins, {{createLearnCard(), LeftColumnStretch}, {m_right, RightColumnStretch}});
     row->setSpacing(24);
     m_right->addWidget(createSimulateCard(), 1);
     m_right->addWidget(createCompareCard());
@@ -91,7 +91,7 @@ void StartPage::setContent(const StartContent& content) {
     m_entries->setContent(content);
     m_search->lineEdit().clear();
     search({});
-    QWidget* files = createRecentFilesRow(content.files);
+    QWidget* files = createRecentFilesRow(content.recentFiles);
     delete m_column->replaceWidget(m_files, files);
     m_files->hide();
     m_files->deleteLater();  // deferred because one of its buttons may be handling a click
@@ -109,12 +109,12 @@ Card* StartPage::createLearnCard() {
     m_list->setModel(m_entries);
     m_emptyLabel->setFont(uiFont(FontSize::Body));
     m_emptyLabel->setAlignment(Qt::AlignCenter);
-    card->body().addSpacing(scaled(12));
-    card->body().addWidget(m_list, 1);
-    card->body().addWidget(m_emptyLabel, 1);
-    connect(m_list, &EntryList::opened, this, [this](const QModelIndex& entry) {
+    card->bodyLayout().addSpacing(scaled(12));
+    card->bodyLayout().addWidget(m_list, 1);
+    card->bodyLayout().addWidget(m_emptyLabel, 1);
+    connect(m_list, &EntryList::entryOpened, this, [this](const QModelIndex& entry) {
         const QString path = entry.data(EntryModel::PathRole).toString();
-        emit entry.data(EntryModel::IsFileRole).toBool() ? fileSelected(path) : questionSelected(path);
+        emit entry.data(EntryModel::IsFileRole).toBool() ? fileSelected(path) : scenarioSelected(path);
     });
     return card;
 }
@@ -142,7 +142,7 @@ Card* StartPage::createSimulateCard() {
         buttons.last()->setObjectName(u"startEnsemble%1"_s.arg(voters));
         connect(buttons.last(), &QPushButton::clicked, this, [this, voters] { emit ensembleRequested(voters); });
     }
-    buttons << new EnsembleButton(tr("Paxos"), EnsembleButton::PaxosRoles);
+    buttons << new EnsembleButton(tr("Paxos"), EnsembleButton::PaxosDiagram);
     buttons.last()->setObjectName(u"startPaxos"_s);
     buttons.last()->setToolTip(tr("Proposers, acceptors and learners choose one value"));
     connect(buttons.last(), &QPushButton::clicked, this, &StartPage::paxosRequested);
@@ -154,13 +154,13 @@ Card* StartPage::createSimulateCard() {
         button->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding);
         button->setMaximumHeight(scaled(MaxTileHeight));
     }
-    card->body().addSpacing(scaled(16));
-    card->body().addLayout(rowOf(buttons), 1000);
+    card->bodyLayout().addSpacing(scaled(16));
+    card->bodyLayout().addLayout(rowOf(buttons), 1000);
     m_faultToleranceLabel =
-        mutedLabel(tr("3 nodes tolerate 1 crash, 5 tolerate 2, 7 tolerate 3."), FontSize::Table, card);
-    m_faultToleranceLabel->setContentsMargins(Card::Inset, scaled(12), Card::Inset, 0);
-    card->body().addWidget(m_faultToleranceLabel);
-    card->body().addStretch(1);
+        mutedLabel(tr("3, 5 or 7 nodes tolerate 1, 2 or 3 crashes, respectively."), FontSize::Table, card);
+    m_faultToleranceLabel->setContentsMargins(Card::BodyInset, scaled(12), Card::BodyInset, 0);
+    card->bodyLayout().addWidget(m_faultToleranceLabel);
+    card->bodyLayout().addStretch(1);
     return card;
 }
 
@@ -186,13 +186,13 @@ Card* StartPage::createServersCard() {
     connect(running, &QPushButton::clicked, this, &StartPage::connectRequested);
     QHBoxLayout* row = rowOf({three, other, running});
     row->addStretch();
-    card->body().addSpacing(scaled(16));
-    card->body().addLayout(row);
-    three->setToolTip(tr("Any ZooKeeper client can connect to them."));
+    card->bodyLayout().addSpacing(scaled(16));
+    card->bodyLayout().addLayout(row);
+    three->setToolTip(tr("Any ZooKeeper client can connect to these servers."));
     return card;
 }
 
-QWidget* StartPage::createRecentFilesRow(const QList<StartFile>& files) {
+QWidget* StartPage::createRecentFilesRow(const QList<RecentFileEntry>& files) {
     auto* open = named(new PageButton(tr("Open...")), u"startOpen"_s);
     open->setLineIcon(Icon::Folder);
     connect(open, &QPushButton::clicked, this, &StartPage::openRequested);
@@ -208,12 +208,12 @@ QWidget* StartPage::createRecentFilesRow(const QList<StartFile>& files) {
     recent->setForegroundRole(QPalette::PlaceholderText);
     row->addSpacing(scaled(ButtonSpacing));
     row->addWidget(recent);
-    for (int i = 0; i < FilesShown; ++i) {
+    for (int i = 0; i < MaxRecentFilesShown; ++i) {
         if (i >= files.size()) {
             row->addStretch(1);
             continue;
         }
-        const StartFile& file = files.at(i);
+        const RecentFileEntry& file = files.at(i);
         auto* button = new PageButton(file.name);
         button->setObjectName(u"startFile%1"_s.arg(i + 1));
         button->setNote(file.note);
@@ -226,7 +226,7 @@ QWidget* StartPage::createRecentFilesRow(const QList<StartFile>& files) {
     return whole;
 }
 
-void StartPage::find() {
+void StartPage::focusSearchField() {
     m_search->lineEdit().selectAll();
     m_search->setFocus(Qt::ShortcutFocusReason);
 }
@@ -247,8 +247,8 @@ void StartPage::updateLearnCard() {
     const bool searching = !m_search->lineEdit().text().trimmed().isEmpty();
     Card& card = *m_cards.first();
     card.trailingLabel().setText(searching ? tr("%1 found").arg(count) : QString());
-    card.setDescription(searching                 ? tr("A question mark is a lesson; a triangle is a demo.")
-                        : m_entries->showsDemos() ? tr("Watch a simulation of the answer.")
+    card.setDescription(searching                 ? tr("Question marks indicate lessons; triangles, demos.")
+                        : m_entries->showsDemos() ? tr("Watch the answer play out.")
                                                   : tr("Predict, try it, and learn why."));
     const int lessons = m_entries->lessonCount();
     const int done = m_entries->completedLessonCount();
@@ -302,7 +302,7 @@ void StartPage::updateSpacing() {
     const int padding = low ? 16 : 24;
     for (Card* card : m_cards)
         // The first card contains the list.
-        card->setPadding(padding, card == m_cards.first() ? padding - Card::Inset : padding);
+        card->setPadding(padding, card == m_cards.first() ? padding - Card::BodyInset : padding);
 }
 
 }  // namespace qs::app

@@ -1,5 +1,5 @@
 // The Start tab. It offers lessons and demos, a simulated ensemble, a local cluster and recent files. The page only
-// emits signals, and their receivers perform the actions.
+// emits signals and performs no actions itself.
 #pragma once
 
 #include <QScrollArea>
@@ -26,12 +26,12 @@ public:
     /// Replaces the content and clears the search.
     void setContent(const StartContent& content);
     /// Moves focus to the search field.
-    void find() override;
+    void focusSearchField() override;
     /// Opens the selected search result. Does nothing if there is no search.
     void openSearchResult();
 
 signals:
-    void questionSelected(const QString& file);
+    void scenarioSelected(const QString& file);
     void fileSelected(const QString& path);
     /// Requests a simulated ensemble with this many voters and default settings.
     void ensembleRequested(int voters);
@@ -58,7 +58,7 @@ private:
     Card* createSimulateCard();
     Card* createCompareCard();
     Card* createServersCard();
-    QWidget* createRecentFilesRow(const QList<StartFile>& files);
+    QWidget* createRecentFilesRow(const QList<RecentFileEntry>& files);
     void search(const QString& text);
     void updateLearnCard();
     void updateSpacing();

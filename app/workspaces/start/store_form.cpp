@@ -13,15 +13,17 @@ namespace bounds = sim::bounds;
 
 StoreForm::StoreForm(QWidget* parent)
     : FormPage(parent),
-      m_servers(addNumber(Left,
-                          {tr("&Nodes"), u"newServers"_s,
-                           tr("Every node stores all data, and there is no leader. Scenario option: replicas=")},
-                          bounds::Voters)),
-      m_reads(addNumber(Left,
-                        {tr("&Read quorum"), u"newReads"_s,
-                         tr("A read returns the newest value among this many nodes. Scenario option: r=")},
-                        bounds::Voters)),
-      m_writes(addNumber(Left,
+      m_servers(addNumberField(Left,
+                               {tr("&Nodes"), u"newServers"_s,
+                                tr("Every node stores all data, and there is no leader. Scenario option: replicas=")},
+                               bounds::Voters)),
+      m_reads(addNumberField(
+          Left,
+          {tr("&Read quorum"), u"newReads"_s,
+           tr("The number of nodes that a read queries. The read returns the newest value found. Scenario option: r=")},
+          bounds::Voters)),
+      m_writes(
+          addNumberField(Left,
                          {tr("Wr&ite quorum"), u"newWrites"_s,
                           tr("A write is acknowledged once this many nodes have it on disk. If both quorums are 1, "
                              "each node responds independently. Scenario option: w=")},
@@ -33,42 +35,42 @@ StoreForm::StoreForm(QWidget* parent)
                               {tr("C&oncurrent writes"), u"newConflicts"_s,
                                tr("How conflicts between concurrent writes are resolved. Scenario option: conflicts=")},
                               {{tr("last writer wins"), 0}, {tr("keep siblings"), 1}})),
-      m_antiEntropy(
-          addDuration(Right,
-                      {tr("&Anti-entropy interval"), u"newEntropy"_s,
-                       tr("How often nodes compare their data to repair missed writes. Scenario option: antiEntropy=")},
-                      bounds::Period)),
-      m_grace(
-          addDuration(Right,
-                      {tr("Tombstone &grace period"), u"newGrace"_s,
-                       tr("How long tombstones are kept. A node that is unreachable for longer can resurrect deleted "
-                          "data. With 0ms, a tombstone is kept until every node has it. Scenario option: grace=")},
-                      bounds::Grace)),
+      m_antiEntropy(addDurationField(
+          Right,
+          {tr("&Anti-entropy interval"), u"newEntropy"_s,
+           tr("How often nodes compare their data to repair missed writes. Scenario option: antiEntropy=")},
+          bounds::Period)),
+      m_grace(addDurationField(
+          Right,
+          {tr("Tombstone &grace period"), u"newGrace"_s,
+           tr("How long tombstones are kept. A node that is unreachable for longer than this can resurrect deleted "
+              "data. If set to 0ms, a tombstone is kept until every node has it. Scenario option: grace=")},
+          bounds::TombstoneGracePeriod)),
       m_simulator(*this, u"newStore"_s) {
     setValue({});
 }
 
 void StoreForm::setValue(const EnsembleOptions& value) {
-    const sim::SimulatorConfig& simulator = value.simulator;
+    const sim::SimulatorConfig& simulator = value.simulatorConfig;
     m_servers->setValue(simulator.voters);
-    m_reads->setValue(simulator.eventual.rules.readQuorum);
-    m_writes->setValue(simulator.eventual.rules.writeQuorum);
-    m_handoff->setChecked(simulator.eventual.handoff);
-    m_conflicts->setCurrentIndex(simulator.eventual.rules.keepsSiblings ? 1 : 0);
-    m_antiEntropy->setValue(simulator.eventual.antiEntropy);
-    m_grace->setValue(simulator.eventual.grace);
+    m_reads->setValue(simulator.eventualSettings.rules.readQuorum);
+    m_writes->setValue(simulator.eventualSettings.rules.writeQuorum);
+    m_handoff->setChecked(simulator.eventualSettings.hintedHandoff);
+    m_conflicts->setCurrentIndex(simulator.eventualSettings.rules.keepsSiblings ? 1 : 0);
+    m_antiEntropy->setValue(simulator.eventualSettings.antiEntropyInterval);
+    m_grace->setValue(simulator.eventualSettings.tombstoneGracePeriod);
     m_simulator.setValue(value);
 }
 
 FormResult StoreForm::read() const {
     FormResult out;
-    sim::SimulatorConfig& simulator = out.value.simulator;
+    sim::SimulatorConfig& simulator = out.options.simulatorConfig;
     simulator.protocol = Protocol::Eventual;
     simulator.voters = m_servers->value();
-    simulator.eventual.rules = {m_reads->value(), m_writes->value(), m_conflicts->currentIndex() == 1};
-    simulator.eventual.handoff = m_handoff->isChecked();
-    out.readDuration(*m_antiEntropy, simulator.eventual.antiEntropy);
-    out.readDuration(*m_grace, simulator.eventual.grace);
+    simulator.eventualSettings.rules = {m_reads->value(), m_writes->value(), m_conflicts->currentIndex() == 1};
+    simulator.eventualSettings.hintedHandoff = m_handoff->isChecked();
+    out.readDuration(*m_antiEntropy, simulator.eventualSettings.antiEntropyInterval);
+    out.readDuration(*m_grace, simulator.eventualSettings.tombstoneGracePeriod);
     m_simulator.readInto(out);
     if (std::max(m_reads->value(), m_writes->value()) > simulator.voters)
         out.setError(tr("The read and write quorums cannot exceed the number of nodes."));

@@ -60,14 +60,14 @@ Result<DirectoryEntry> DirectoryEntry::resolve(const fs::path& path) {
     return failure(ENOENT);
 }
 
-Result<DirectoryEntry> DirectoryEntry::inParentOf(const fs::path& path) {
+Result<DirectoryEntry> DirectoryEntry::openInParentDirectory(const fs::path& path) {
     DirectoryEntry out(::open((path.parent_path() / ".").c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC));
     if (const int code = errno; out.m_directory < 0) return Error{path.string(), std::strerror(code)};
     out.m_name = path.filename();
     return out;
 }
 
-bool DirectoryEntry::isIn(const fs::path& path) const {
+bool DirectoryEntry::isInDirectory(const fs::path& path) const {
     struct stat own {};
     struct stat other {};
     return ::fstatat(m_directory, ".", &own, 0) == 0 && ::stat(path.c_str(), &other) == 0 &&

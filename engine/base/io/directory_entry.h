@@ -11,24 +11,24 @@ namespace qs::io {
 
 class DirectoryEntry {
 public:
-    /// Walks `path` one component at a time. Follows symbolic links, including the last component, but fails at a link
-    /// that another user owns. The last component need not exist. Errors name `path`.
+    /// Resolves `path` one component at a time, following symbolic links even in the last component. Fails if another
+    /// user owns one of the links. The last component need not exist. Error messages include `path`.
     static Result<DirectoryEntry> resolve(const std::filesystem::path& path);
     /// Opens the parent of `path` without any checks. Does not follow the last component.
-    static Result<DirectoryEntry> inParentOf(const std::filesystem::path& path);
+    static Result<DirectoryEntry> openInParentDirectory(const std::filesystem::path& path);
 
     DirectoryEntry(DirectoryEntry&& other) noexcept;
     DirectoryEntry& operator=(DirectoryEntry&& other) noexcept;
     ~DirectoryEntry();
 
     /// The directory, for openat() and related calls. It is opened with O_PATH.
-    int directory() const { return m_directory; }
+    int directoryFd() const { return m_directory; }
     const std::string& name() const { return m_name; }
-    /// True if the name is the kernel's link to an open file, as in /dev/fd/3. Only the kernel can follow such a link.
-    /// Callers must not follow any other entry.
-    bool isDescriptor() const { return m_isDescriptor; }
-    /// Returns true if `path` names the directory of this entry.
-    bool isIn(const std::filesystem::path& path) const;
+    /// Whether this entry is a procfs link to an open file, such as /dev/fd/3. Only the kernel can follow such a link.
+    /// Callers must not follow any other kind of link.
+    bool isFdLink() const { return m_isDescriptor; }
+    /// Whether `path` is the directory that contains this entry.
+    bool isInDirectory(const std::filesystem::path& path) const;
 
 private:
     explicit DirectoryEntry(int directory) : m_directory(directory) {}

@@ -43,10 +43,11 @@ std::optional<int> inheritedDescriptor(const DirectoryEntry& link, const struct 
     return isInherited && (::fcntl(fd, F_GETFL) & O_ACCMODE) != O_RDONLY ? std::optional(fd) : std::nullopt;
 }
 
-/// Returns true if another user could have created `file` in advance, in a shared directory.
+/// Returns true if `file` is in a world-writable directory and belongs to another user, who could have planted it
+/// there.
 bool mayBePlanted(const DirectoryEntry& entry, const struct stat& file) {
     struct stat directory {};
-    return !isTrustedOwner(file.st_uid) && ::fstatat(entry.directory(), ".", &directory, 0) == 0 &&
+    return !isTrustedOwner(file.st_uid) && ::fstatat(entry.directoryFd(), ".", &directory, 0) == 0 &&
            (directory.st_mode & S_IWOTH) != 0;
 }
 
@@ -65,10 +66,10 @@ void copyAccess(int fd, const struct stat& old) {
 
 }  // namespace
 
-Result<OutputFile> OutputFile::create(const fs::path& path, Access access) {
+Result<OutputFile> OutputFile::create(const fs::path& path, FileAccess access) {
     struct stat old {};
     const auto duplicate = [&](int original) -> Result<OutputFile> {
-        if (access == Access::OwnerOnly && S_ISREG(old.st_mode))
+        if (access == FileAccess::OwnerOnly && S_ISREG(old.st_mode))
             return Error{path.string(), "refusing to write secrets to a redirected file; name the file instead"};
         const int fd = ::fcntl(original, F_DUPFD_CLOEXEC, 0);
         if (fd < 0) return systemError(path);
@@ -80,45 +81,45 @@ Result<OutputFile> OutputFile::create(const fs::path& path, Access access) {
     if (!resolved) return resolved.error();
     DirectoryEntry target = std::move(resolved).value();
     const char* name = target.name().c_str();
-    if (target.isDescriptor()) {
-        if (::fstatat(target.directory(), name, &old, 0) != 0) return systemError(path);
+    if (target.isFdLink()) {
+        if (::fstatat(target.directoryFd(), name, &old, 0) != 0) return systemError(path);
         if (const std::optional<int> fd = inheritedDescriptor(target, old)) return duplicate(*fd);
         return Error{path.string(), "this descriptor was not passed to the program for writing"};
     }
-    const bool exists = ::fstatat(target.directory(), name, &old, AT_SYMLINK_NOFOLLOW) == 0;
+    const bool exists = ::fstatat(target.directoryFd(), name, &old, AT_SYMLINK_NOFOLLOW) == 0;
     if (exists && mayBePlanted(target, old))
         return Error{path.string(), "refusing to write to a file that another user created in a shared directory"};
-    if (exists && access == Access::OwnerOnly && !isTrustedOwner(old.st_uid))
+    if (exists && access == FileAccess::OwnerOnly && !isTrustedOwner(old.st_uid))
         return Error{path.string(), "refusing to write secrets to a file that another user owns"};
     if (exists && !S_ISREG(old.st_mode)) {
-        const int fd = ::openat(target.directory(), name, O_WRONLY | O_CLOEXEC | O_NOFOLLOW);
+        const int fd = ::openat(target.directoryFd(), name, O_WRONLY | O_CLOEXEC | O_NOFOLLOW);
         if (fd < 0) return systemError(path);
         OutputFile direct(fd, path);
         if (!refersTo(fd, old)) return Error{path.string(), "the file was replaced while it was being opened"};
         return direct;
     }
-    if (exists && ::faccessat(target.directory(), name, W_OK, 0) != 0) return systemError(path);
+    if (exists && ::faccessat(target.directoryFd(), name, W_OK, 0) != 0) return systemError(path);
     std::random_device random;
     const std::string temporary = ".quorumscope-" + std::to_string(random()) + std::to_string(random());
-    const bool startsPrivate = exists || access == Access::OwnerOnly;
+    const bool startsPrivate = exists || access == FileAccess::OwnerOnly;
     Result<OutputFile> out = replace(path, std::move(target), temporary,
                                      startsPrivate ? std::optional<mode_t>(S_IRUSR | S_IWUSR) : std::nullopt);
-    if (out && exists && access == Access::Default) copyAccess(out->m_fd, old);
+    if (out && exists && access == FileAccess::Default) copyAccess(out->m_fd, old);
     return out;
 }
 
 Result<OutputFile> OutputFile::replace(const fs::path& path, const fs::path& temporary, std::optional<mode_t> mode) {
-    Result<DirectoryEntry> target = DirectoryEntry::inParentOf(path);
+    Result<DirectoryEntry> target = DirectoryEntry::openInParentDirectory(path);
     if (!target) return target.error();
     return replace(path, std::move(target).value(), temporary.filename().string(), mode);
 }
 
 Result<OutputFile> OutputFile::replace(const fs::path& path, DirectoryEntry target, const std::string& temporary,
                                        std::optional<mode_t> mode) {
-    const int fd = ::openat(target.directory(), temporary.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC,
+    const int fd = ::openat(target.directoryFd(), temporary.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC,
                             mode.value_or(DEFFILEMODE));
     if (fd < 0) return systemError(path);
-    // The umask can only have removed permissions, so a file system that does not support fchmod() is harmless.
+    // A failure of fchmod() is harmless, because the umask can only have made the permissions stricter.
     if (mode) ::fchmod(fd, *mode);
     return OutputFile(fd, path, std::move(target), temporary);
 }
@@ -134,7 +135,7 @@ OutputFile::OutputFile(OutputFile&& other) noexcept
 
 OutputFile::~OutputFile() {
     if (m_fd >= 0) ::close(m_fd);
-    if (!m_temporary.empty()) ::unlinkat(m_target->directory(), m_temporary.c_str(), 0);
+    if (!m_temporary.empty()) ::unlinkat(m_target->directoryFd(), m_temporary.c_str(), 0);
 }
 
 std::optional<Error> OutputFile::write(std::string_view bytes) {
@@ -148,16 +149,17 @@ std::optional<Error> OutputFile::write(std::string_view bytes) {
 
 std::optional<Error> OutputFile::commit() {
     if (m_temporary.empty()) return std::nullopt;
-    const int directory = m_target->directory();
+    const int directory = m_target->directoryFd();
     if (::fsync(m_fd) != 0 || ::renameat(directory, m_temporary.c_str(), directory, m_target->name().c_str()) != 0)
         return systemError(m_path);
     m_temporary.clear();
-    // Some file systems cannot sync a directory (EINVAL), and a drop box cannot be opened for reading (EACCES).
+    // Some file systems cannot sync a directory (EINVAL), and a write-only directory cannot be opened for reading
+    // (EACCES).
     if (syncAt(directory, ".") || errno == EINVAL || errno == EACCES) return std::nullopt;
     return systemError(m_path);
 }
 
-std::optional<Error> saveFile(const fs::path& path, std::string_view bytes, Access access) {
+std::optional<Error> saveFile(const fs::path& path, std::string_view bytes, FileAccess access) {
     Result<OutputFile> created = OutputFile::create(path, access);
     if (!created) return created.error();
     OutputFile file = std::move(created).value();

@@ -17,7 +17,7 @@
 namespace qs::io {
 
 /// Who may read a file.
-enum class Access {
+enum class FileAccess {
     Default,    ///< An existing file keeps its owner and permissions. The umask applies to a new file.
     OwnerOnly,  ///< Mode 0600, for files that can contain secrets.
 };
@@ -28,7 +28,7 @@ public:
     /// Starts writing a file that the user named. Fails if the file is read-only, if another user owns a symbolic link
     /// in the path, or if another user created the file in a shared directory. Devices, pipes, the process's
     /// standard output and inherited descriptors such as /dev/fd/3 are written directly.
-    static Result<OutputFile> create(const std::filesystem::path& path, Access access = Access::Default);
+    static Result<OutputFile> create(const std::filesystem::path& path, FileAccess access = FileAccess::Default);
     /// Starts replacing `path` through `temporary`, a new file in the same directory. Never follows a symbolic link. If
     /// `mode` is nullopt, the umask determines the permissions.
     static Result<OutputFile> replace(const std::filesystem::path& path, const std::filesystem::path& temporary,
@@ -58,7 +58,7 @@ private:
 
 /// Saves `bytes` as the file `path`, following the rules of OutputFile::create(). Returns nullopt on success.
 [[nodiscard]] std::optional<Error> saveFile(const std::filesystem::path& path, std::string_view bytes,
-                                            Access access = Access::Default);
+                                            FileAccess access = FileAccess::Default);
 
 /// Makes a file or directory durable. Returns false and sets errno on failure.
 bool syncPath(const std::filesystem::path& path);

@@ -16,11 +16,11 @@ Error readError(const std::string& path) {
     return {path, "cannot be read: " + std::generic_category().message(errno)};
 }
 
-Result<std::string> readOpenFile(int fd, const std::string& path, std::size_t maxBytes, Pipes pipes) {
+Result<std::string> readOpenFile(int fd, const std::string& path, std::size_t maxBytes, PipePolicy pipes) {
     struct stat status {};
     if (::fstat(fd, &status) != 0) return readError(path);
     if (S_ISDIR(status.st_mode)) return Error{path, "is a directory"};
-    if (!S_ISREG(status.st_mode) && !(S_ISFIFO(status.st_mode) && pipes == Pipes::Allow))
+    if (!S_ISREG(status.st_mode) && !(S_ISFIFO(status.st_mode) && pipes == PipePolicy::Allow))
         return Error{path, "not a regular file"};
     const Error tooLarge{path, "larger than the limit of " + std::to_string(maxBytes >> 20U) + " MiB"};
     if (static_cast<std::size_t>(status.st_size) > maxBytes) return tooLarge;
@@ -40,9 +40,10 @@ Result<std::string> readOpenFile(int fd, const std::string& path, std::size_t ma
 
 }  // namespace
 
-Result<std::string> readFile(const std::string& path, std::size_t maxBytes, Pipes pipes) {
+Result<std::string> readFile(const std::string& path, std::size_t maxBytes, PipePolicy pipes) {
     // Without O_NONBLOCK, opening a FIFO waits for a writer.
-    const int fd = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NOCTTY | (pipes == Pipes::Allow ? 0 : O_NONBLOCK));
+    const int fd =
+        ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NOCTTY | (pipes == PipePolicy::Allow ? 0 : O_NONBLOCK));
     if (fd < 0) return readError(path);
     Result<std::string> out = readOpenFile(fd, path, maxBytes, pipes);
     ::close(fd);

@@ -11,11 +11,12 @@ namespace qs::io {
 /// The size limit for configuration files, such as zoo.cfg and myid.
 inline constexpr std::size_t MaxConfigBytes = std::size_t{1} << 20U;
 
-/// Allow pipes only for a path from the command line. Reading a pipe blocks until its writer closes it.
-enum class Pipes { Refuse, Allow };
+/// Whether readFile() accepts a pipe. Allow pipes only for paths given on the command line, because reading a pipe
+/// blocks until the writer closes it.
+enum class PipePolicy { Refuse, Allow };
 
 /// Returns the content of a regular file. Fails if the file cannot be read, is of another type, or is larger than
 /// `maxBytes`. Errors name the path. Requires: `maxBytes` is a multiple of 1 MiB.
-Result<std::string> readFile(const std::string& path, std::size_t maxBytes, Pipes pipes = Pipes::Refuse);
+Result<std::string> readFile(const std::string& path, std::size_t maxBytes, PipePolicy pipes = PipePolicy::Refuse);
 
 }  // namespace qs::io

@@ -39,7 +39,8 @@ bool isPrivateGroup(gid_t gid) {
 bool isWritableByOthers(const fs::path& path, const struct stat& entry) {
     if ((entry.st_mode & S_IWOTH) != 0) return true;
     if ((entry.st_mode & S_IWGRP) == 0) return false;
-    // If there is an ACL, the group bits are the upper limit for all users that the ACL names.
+    // If the file has a POSIX ACL, the group bits are the ACL mask, so write access may extend to any user named in the
+    // ACL.
     return ::lgetxattr(path.c_str(), "system.posix_acl_access", nullptr, 0) > 0 || !isPrivateGroup(entry.st_gid);
 }
 
@@ -103,7 +104,7 @@ std::optional<Error> checkLinkOwners(const fs::path& path) {
     return checkComponents(path, Rule::Any);
 }
 
-std::optional<Error> checkOwnedTree(const fs::path& path) {
+std::optional<Error> checkDirectoryTreeOwnership(const fs::path& path) {
     struct stat entry {};
     if (::lstat(path.c_str(), &entry) != 0) return std::nullopt;
     if (S_ISLNK(entry.st_mode)) return Error{path.string(), "refusing to follow this symbolic link"};
@@ -111,7 +112,7 @@ std::optional<Error> checkOwnedTree(const fs::path& path) {
     if (!S_ISDIR(entry.st_mode)) return std::nullopt;
     std::error_code error;
     for (fs::directory_iterator child(path, error), end; !error && child != end; child.increment(error)) {
-        if (auto unsafe = checkOwnedTree(child->path())) return unsafe;
+        if (auto unsafe = checkDirectoryTreeOwnership(child->path())) return unsafe;
     }
     if (error) return Error{path.string(), error.message()};
     return std::nullopt;

@@ -10,7 +10,7 @@
 
 namespace qs::io {
 
-/// The number of symbolic links that Linux follows in one path.
+/// The maximum number of symbolic links that Linux follows when resolving a path.
 constexpr int MaxSymbolicLinks = 40;
 
 /// Returns true if `uid` is this user or root.
@@ -27,6 +27,6 @@ std::optional<Error> checkLinkOwners(const std::filesystem::path& path);
 
 /// Checks that `path` and everything below it belongs to this user, and that none of it is a symbolic link. A path that
 /// does not exist passes. Returns an error that names the first unsafe entry, or nullopt.
-std::optional<Error> checkOwnedTree(const std::filesystem::path& path);
+std::optional<Error> checkDirectoryTreeOwnership(const std::filesystem::path& path);
 
 }  // namespace qs::io

@@ -10,13 +10,13 @@ namespace {
 struct Marker {
     std::string_view text;  ///< precedes the sequence number
     Contender::Kind kind;
-    Contender::Family family;
+    Contender::Library library;
 };
-constexpr std::array<Marker, 5> Markers{{{"__rlock__", Contender::Kind::Reader, Contender::Family::Kazoo},
-                                         {"__READ__", Contender::Kind::Reader, Contender::Family::Curator},
-                                         {"__lock__", Contender::Kind::Writer, Contender::Family::Kazoo},
-                                         {"__WRIT__", Contender::Kind::Writer, Contender::Family::Curator},
-                                         {"-lock-", Contender::Kind::Writer, Contender::Family::Curator}}};
+constexpr std::array<Marker, 5> Markers{{{"__rlock__", Contender::Kind::Reader, Contender::Library::Kazoo},
+                                         {"__READ__", Contender::Kind::Reader, Contender::Library::Curator},
+                                         {"__lock__", Contender::Kind::Writer, Contender::Library::Kazoo},
+                                         {"__WRIT__", Contender::Kind::Writer, Contender::Library::Curator},
+                                         {"-lock-", Contender::Kind::Writer, Contender::Library::Curator}}};
 /// Minimum length of a sequence number, including any minus sign.
 constexpr std::size_t MinSequenceLength = 10;
 
@@ -34,7 +34,7 @@ std::optional<Contender> parseContender(std::string_view name) {
         const auto at = name.rfind(marker.text);
         if (at == std::string_view::npos) continue;
         if (const auto number = parseSequence(name.substr(at + marker.text.size())))
-            return Contender{*number, marker.kind, marker.family};
+            return Contender{*number, marker.kind, marker.library};
     }
     const auto last = name.find_last_not_of("0123456789");
     const std::size_t digits = last == std::string_view::npos ? 0 : last + 1;

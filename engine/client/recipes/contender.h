@@ -16,10 +16,10 @@ struct Contender {
     };
     /// The library whose naming scheme is used. kazoo ignores Curator's znodes, and Curator sorts kazoo's after its
     /// own, so their locks do not exclude each other.
-    enum class Family : std::uint8_t { Other, Kazoo, Curator };
-    std::int64_t number = 0;  ///< the sequence number that orders the queue; negative after an overflow
+    enum class Library : std::uint8_t { Other, Kazoo, Curator };
+    std::int64_t sequenceNumber = 0;  ///< the sequence number that orders the queue; negative after an overflow
     Kind kind = Kind::Unknown;
-    Family family = Family::Other;
+    Library library = Library::Other;
 };
 
 /// Parses a znode name. Returns nullopt if it does not end in a sequence number.

@@ -10,13 +10,13 @@
 namespace qs::recipe {
 
 struct FencedFile {
-    bool hasFence = true;  ///< reject writes with a token below `highest`
-    Zxid highest;          ///< highest token seen so far
+    bool fencingEnabled = true;  ///< reject writes with a token below `highestToken`
+    Zxid highestToken;           ///< highest token seen so far
 
     /// Returns false if the write is rejected because its token is stale.
     bool write(Zxid token) {
-        if (hasFence && token < highest) return false;
-        highest = std::max(highest, token);
+        if (fencingEnabled && token < highestToken) return false;
+        highestToken = std::max(highestToken, token);
         return true;
     }
 };

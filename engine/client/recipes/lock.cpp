@@ -20,8 +20,8 @@ constexpr std::string_view CommonMarker = "lock__";
 
 }  // namespace
 
-Lock::Lock(std::string client, std::string path, Work work, bool wakesAll)
-    : Member(std::move(client), std::move(path)), m_work(work), m_wakesAll(wakesAll) {}
+Lock::Lock(std::string client, std::string path, HolderTask work, bool herdEffect)
+    : Member(std::move(client), std::move(path)), m_work(work), m_herdEffect(herdEffect) {}
 
 // --- The queue -----------------------------------------------------------------------------------------------------
 
@@ -29,15 +29,15 @@ void Lock::begin(Actions& out) {
     m_ownZnode.clear();
     m_stage = Stage::Creating;
     sendRequest({.verb = Verb::Create,
-                 .path = pathOf(client() + std::string(Marker)),
-                 .data = client(),
+                 .path = childPath(clientName() + std::string(Marker)),
+                 .data = clientName(),
                  .ephemeral = true,
                  .sequential = true},
                 out);
 }
 
-/// After a connection loss, the znode may or may not exist. Its name contains the client name, so listing the children
-/// reveals it.
+/// After a connection loss, the client's znode may or may not exist. The znode name contains the client name, so the
+/// client can find it by listing the children.
 void Lock::resume(Actions& out) {
     m_stage == Stage::Deleting ? leaveQueue(out) : list(out);
 }
@@ -48,7 +48,7 @@ void Lock::onSessionEnded(Actions& out) {
     m_stage = Stage::NoSession;
 }
 
-void Lock::onEvent(const client::WatchEvent& event, Actions& out) {
+void Lock::onWatchEvent(const client::WatchEvent& event, Actions& out) {
     if (m_stage == Stage::Waiting && event.path == m_watched) list(out);
 }
 
@@ -59,7 +59,7 @@ void Lock::enterStage(Stage stage, Verb verb, std::string path, Actions& out, bo
 
 void Lock::leaveQueue(Actions& out) {
     clearToken(out);
-    enterStage(Stage::Deleting, Verb::Delete, pathOf(m_ownZnode), out);
+    enterStage(Stage::Deleting, Verb::Delete, childPath(m_ownZnode), out);
 }
 
 void Lock::clearToken(Actions& out) {
@@ -82,7 +82,7 @@ void Lock::onResponse(const client::Response& response, Actions& out) {
         case Stage::Watching:
             if (gone) return list(out);
             m_stage = Stage::Waiting;
-            return setWakesAll(m_wakesAll, out);
+            return setHerdEffect(m_herdEffect, out);
         case Stage::Unwatching:
             return list(out);
         case Stage::NoSession:
@@ -97,24 +97,25 @@ void Lock::onChildren(const std::vector<std::string>& names, Actions& out) {
     std::vector<std::pair<std::int64_t, std::string_view>> queue;
     for (const std::string& name : names) {
         const auto contender = parseContender(name);
-        if (contender && name.find(CommonMarker) != std::string::npos) queue.emplace_back(contender->number, name);
+        if (contender && name.find(CommonMarker) != std::string::npos)
+            queue.emplace_back(contender->sequenceNumber, name);
     }
     std::ranges::sort(queue);
-    const std::string own = client() + std::string(Marker);
+    const std::string own = clientName() + std::string(Marker);
     const auto position = std::ranges::find_if(queue, [&](const auto& each) {
         return m_ownZnode.empty() ? each.second.starts_with(own) : each.second == m_ownZnode;
     });
     if (position == queue.end()) return begin(out);
     m_ownZnode = position->second;
-    if (position == queue.begin()) return enterStage(Stage::Confirming, Verb::Exists, pathOf(m_ownZnode), out);
-    m_watchesHolder = m_wakesAll;
-    m_watched = pathOf(std::string((m_wakesAll ? queue.begin() : std::prev(position))->second));
+    if (position == queue.begin()) return enterStage(Stage::Confirming, Verb::Exists, childPath(m_ownZnode), out);
+    m_watchesHolder = m_herdEffect;
+    m_watched = childPath(std::string((m_herdEffect ? queue.begin() : std::prev(position))->second));
     enterStage(Stage::Watching, Verb::Get, m_watched, out, true);
 }
 
-void Lock::setWakesAll(bool wakesAll, Actions& out) {
-    m_wakesAll = wakesAll;
-    if (m_stage == Stage::Waiting && m_watchesHolder != wakesAll)
+void Lock::setHerdEffect(bool herdEffect, Actions& out) {
+    m_herdEffect = herdEffect;
+    if (m_stage == Stage::Waiting && m_watchesHolder != herdEffect)
         enterStage(Stage::Unwatching, Verb::RemoveWatches, m_watched, out);
 }
 
@@ -124,17 +125,17 @@ void Lock::hold(Zxid token, Actions& out) {
     m_stage = Stage::Holding;
     m_token = token;
     out.emplace_back(TokenChanged{m_token});
-    if (m_work == Work::Writes) work(true, out);
+    if (m_work == HolderTask::WriteToResource) doWork(true, out);
 }
 
-void Lock::work(bool connected, Actions& out) {
+void Lock::doWork(bool connected, Actions& out) {
     if (m_stage == Stage::Rejected) return leaveQueue(out);
     if (m_token == Zxid{}) return;
     out.emplace_back(ScheduleWork{m_token});
-    if (connected) out.emplace_back(WriteFile{m_token});
+    if (connected) out.emplace_back(WriteSharedResource{m_token});
 }
 
-void Lock::onWritten(bool rejected, Actions& out) {
+void Lock::onWriteCompleted(bool rejected, Actions& out) {
     if (!rejected) return;
     clearToken(out);
     m_stage = Stage::Rejected;

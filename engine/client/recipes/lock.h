@@ -19,22 +19,24 @@ public:
     /// Interval between the holder's writes.
     static constexpr VirtualTime WriteInterval = VirtualTime::ofMs(1000);
 
-    /// What the holder does: write to the shared resource, or just act as leader.
-    enum class Work : std::uint8_t { Writes, Leads };
+    /// The holder's task: writing to the shared resource, or only acting as leader.
+    enum class HolderTask : std::uint8_t { WriteToResource, ActAsLeader };
 
-    /// See setWakesAll() for `wakesAll`.
-    Lock(std::string client, std::string path, Work work, bool wakesAll);
+    /// See setHerdEffect() for `herdEffect`.
+    Lock(std::string client, std::string path, HolderTask work, bool herdEffect);
 
-    /// Makes the holder write to the shared resource again if it is `connected`. While disconnected, it cannot know
-    /// whether it still holds the lock. A client whose write was rejected leaves the queue instead.
-    void work(bool connected, Actions& out);
-    /// Handles the result of the last WriteFile. After a rejection, the client waits, leaves the queue and rejoins it.
-    void onWritten(bool rejected, Actions& out);
+    /// Makes the holder write to the shared resource again. Skips the write unless `connected`, because a disconnected
+    /// client cannot know whether it still holds the lock. If the previous write was rejected, the client leaves the
+    /// queue instead.
+    void doWork(bool connected, Actions& out);
+    /// Handles the result of the last WriteSharedResource. After a rejection, the client waits, leaves the queue and
+    /// rejoins it.
+    void onWriteCompleted(bool rejected, Actions& out);
     /// Releases the lock and rejoins the queue. token() must not be 0.
     void release(Actions& out);
-    /// If `wakesAll` is true, the client watches the holder's znode, so every release wakes it (the herd effect).
-    /// Otherwise it watches its predecessor.
-    void setWakesAll(bool wakesAll, Actions& out);
+    /// If `herdEffect` is true, the client watches the holder's znode and is woken by every release. Otherwise the
+    /// client watches only its predecessor.
+    void setHerdEffect(bool herdEffect, Actions& out);
 
     /// Returns the fencing token, which is the czxid of the client's znode, or 0 if the client does not believe it
     /// holds the lock.
@@ -57,7 +59,7 @@ private:
     void begin(Actions& out) override;
     void resume(Actions& out) override;
     void onResponse(const client::Response& response, Actions& out) override;
-    void onEvent(const client::WatchEvent& event, Actions& out) override;
+    void onWatchEvent(const client::WatchEvent& event, Actions& out) override;
     void onSessionEnded(Actions& out) override;
     void onChildren(const std::vector<std::string>& names, Actions& out);
     void hold(Zxid token, Actions& out);
@@ -66,12 +68,12 @@ private:
     void leaveQueue(Actions& out);
     void clearToken(Actions& out);
 
-    Work m_work;
-    bool m_wakesAll;
+    HolderTask m_work;
+    bool m_herdEffect;
     Stage m_stage = Stage::NoSession;
     std::string m_ownZnode;        ///< name of the client's znode, or empty if none exists or it is not known yet
     std::string m_watched;         ///< path of the watched znode
-    bool m_watchesHolder = false;  ///< value of m_wakesAll when m_watched was chosen
+    bool m_watchesHolder = false;  ///< value of m_herdEffect when m_watched was chosen
     Zxid m_token;
 };
 

@@ -30,9 +30,9 @@ void Member::step(const client::Effect& effect, Actions& out) {
         m_awaited = 0;
         onSessionEnded(out);
     } else if (const auto* response = std::get_if<client::Response>(&effect)) {
-        response->request == m_awaited ? onReply(*response, out) : onAsyncResponse(*response, out);
+        response->requestNumber == m_awaited ? onReply(*response, out) : onAsyncResponse(*response, out);
     } else if (const auto* event = std::get_if<client::WatchEvent>(&effect)) {
-        if (isIdle()) onEvent(*event, out);
+        if (isIdle()) onWatchEvent(*event, out);
     }
 }
 

@@ -21,15 +21,16 @@ struct SendRequest {
     client::Request request;
 };
 /// Writes to the shared resource. The result is passed to Lock::onWritten().
-struct WriteFile {
+struct WriteSharedResource {
     Zxid token;
 };
-/// Schedules a call to Lock::work() after Lock::Pause. The call is skipped if Lock::token() has changed by then.
+/// Schedules a call to Lock::doWork() after Lock::WriteInterval. The call is skipped if Lock::token() has changed by
+/// then.
 struct ScheduleWork {
     Zxid token;
 };
-/// The client believes that it holds the lock with this token. A token of 0 means that it knows it is no longer the
-/// holder.
+/// The client believes that it holds the lock with this token. A token of 0 means that the client knows it no longer
+/// holds the lock.
 struct TokenChanged {
     Zxid token;
 };
@@ -37,12 +38,13 @@ struct TokenChanged {
 struct ValueObserved {
     std::string value;
 };
-using Action = std::variant<SendRequest, WriteFile, ScheduleWork, TokenChanged, ValueObserved>;
+using Action = std::variant<SendRequest, WriteSharedResource, ScheduleWork, TokenChanged, ValueObserved>;
 using Actions = std::vector<Action>;
 
 class Member {
 public:
-    /// `client` must be unique among all past and present clients of this recipe. `path` is the recipe's znode.
+    /// `client` is the client's name, which must be unique among all past and present clients of this recipe. `path` is
+    /// the recipe's znode.
     Member(std::string client, std::string path) : m_client(std::move(client)), m_path(std::move(path)) {}
     virtual ~Member() = default;
 
@@ -67,7 +69,7 @@ protected:
     /// Handles the response to sendAsync(), including any error.
     virtual void onAsyncResponse(const client::Response& /*answer*/, Actions& /*out*/) {}
     /// Handles a watch event that arrives while no response is awaited.
-    virtual void onEvent(const client::WatchEvent& /*event*/, Actions& /*out*/) {}
+    virtual void onWatchEvent(const client::WatchEvent& /*event*/, Actions& /*out*/) {}
     /// Called when the session expires or the member leaves.
     virtual void onSessionEnded(Actions& /*out*/) {}
 
@@ -81,10 +83,10 @@ protected:
     /// Syncs the server with the leader, and then calls resume().
     void sync(Actions& out);
 
-    const std::string& client() const { return m_client; }
+    const std::string& clientName() const { return m_client; }
     const std::string& path() const { return m_path; }
     /// Returns the path of the child of path() with this name.
-    std::string pathOf(const std::string& name) const { return (m_path == "/" ? "" : m_path) + "/" + name; }
+    std::string childPath(const std::string& name) const { return (m_path == "/" ? "" : m_path) + "/" + name; }
     SessionId session() const { return m_session; }
     /// Returns true if there is a session and no response is awaited.
     bool isIdle() const { return m_session && m_pendingOp == PendingOp::None; }

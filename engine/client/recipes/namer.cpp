@@ -20,12 +20,13 @@ void Namer::begin(Actions& out) {
 void Namer::requestName(Actions& out) {
     m_requestPending = m_names.size() < m_targetCount;
     if (!m_requestPending) return;
-    sendRequest({.verb = client::Verb::Create, .path = pathOf(client() + "-"), .data = client(), .sequential = true},
-                out);
+    sendRequest(
+        {.verb = client::Verb::Create, .path = childPath(clientName() + "-"), .data = clientName(), .sequential = true},
+        out);
 }
 
 void Namer::addName(std::string name, Actions& out) {
-    out.emplace_back(ValueObserved{pathOf(name)});
+    out.emplace_back(ValueObserved{childPath(name)});
     m_names.push_back(std::move(name));
 }
 
@@ -45,7 +46,7 @@ void Namer::onResponse(const client::Response& response, Actions& out) {
 
 /// Returns true if the name is this client's name followed only by a sequence number, which may be negative.
 bool Namer::isOwn(const std::string& name) const {
-    const std::string begin = client() + "-";
+    const std::string begin = clientName() + "-";
     return name.starts_with(begin) && parseContender(name) &&
            name.find_first_not_of("0123456789", begin.size() + 1) == std::string::npos;
 }

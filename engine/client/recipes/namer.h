@@ -2,8 +2,8 @@
 // the lifetime of the parent; a recreated parent starts at 0 again. After 2^31 - 1 the numbers wrap to negative values
 // (Apache ZooKeeper 3.8 returns NodeExists instead).
 // Source: ZooKeeper 3.8 documentation, "ZooKeeper Programmer's Guide", Sequence Nodes -- Unique Naming.
-// Differences: like Curator's protected mode, the name starts with the client name, so that the client can find its
-// znode after a connection loss.
+// Differences: as in Curator's protected mode, each znode name starts with the client name, so that the client can find
+// its znode after a connection loss.
 #pragma once
 
 #include "engine/client/recipes/member.h"

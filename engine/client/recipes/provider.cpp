@@ -5,7 +5,7 @@ namespace qs::recipe {
 void Provider::begin(Actions& out) {
     m_stage = Stage::Registering;
     // The entry holds an example address, which ends in the number of the instance.
-    const std::string address = "10.0.0." + client().substr(client().rfind('-') + 1) + ":8080";
+    const std::string address = "10.0.0." + clientName().substr(clientName().rfind('-') + 1) + ":8080";
     sendRequest({.verb = client::Verb::Create, .path = entry(), .data = address, .ephemeral = true}, out);
 }
 
@@ -29,7 +29,7 @@ void Provider::onResponse(const client::Response& response, Actions& out) {
     }
 }
 
-void Provider::onEvent(const client::WatchEvent& event, Actions& out) {
+void Provider::onWatchEvent(const client::WatchEvent& event, Actions& out) {
     if (event.path == entry()) verifyEntry(out);
 }
 

@@ -22,9 +22,9 @@ private:
     void begin(Actions& out) override;
     void resume(Actions& out) override { verifyEntry(out); }
     void onResponse(const client::Response& response, Actions& out) override;
-    void onEvent(const client::WatchEvent& event, Actions& out) override;
+    void onWatchEvent(const client::WatchEvent& event, Actions& out) override;
     void verifyEntry(Actions& out);
-    std::string entry() const { return pathOf(client()); }
+    std::string entry() const { return childPath(clientName()); }
 
     Stage m_stage = Stage::Registering;
 };

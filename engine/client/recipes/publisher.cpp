@@ -25,7 +25,7 @@ void Publisher::writeValue(Actions& out) {
 
 /// Only the latest value matters, because it supersedes any older value that was not written.
 void Publisher::onAsyncResponse(const client::Response& response, Actions& out) {
-    if (response.request != m_pendingWrite) return;
+    if (response.requestNumber != m_pendingWrite) return;
     m_pendingWrite = 0;
     m_isPublished = response.error == tree::ErrorCode::Ok && !response.connectionLoss;
     if (m_isPublished) return;
@@ -34,9 +34,9 @@ void Publisher::onAsyncResponse(const client::Response& response, Actions& out) 
     if (isIdle()) begin(out);
 }
 
-/// If the response was lost and the znode has reached the expected version, then either our write succeeded or another
-/// client wrote first. Both outcomes are final. The exception is an earlier value of our own, which means that the
-/// expected version was read from a stale server.
+/// Resolves a write whose response was lost. If the znode has reached the expected version, either our write succeeded
+/// or another client wrote first, and the write is not retried. If the znode holds one of our earlier values, however,
+/// the expected version came from a stale server and the write is retried.
 void Publisher::onResponse(const client::Response& response, Actions& out) {
     if (response.error == tree::ErrorCode::NoNode) return createPath(out);
     const bool isSettled = std::exchange(m_outcomeUnknown, false) && response.stat.version >= m_version &&

@@ -26,9 +26,10 @@ private:
     void writeValue(Actions& out);
     void readCurrent(Actions& out) { sendRequest(client::Verb::Get, path(), out); }
 
-    std::string m_value;              ///< the latest value to publish, if any
-    std::set<std::string> m_earlier;  ///< earlier values, starting with the last one known to be written
-    bool m_isPublished = true;        ///< m_value was written, even if it has since been overwritten
+    std::string m_value;  ///< the latest value to publish, if any
+    /// Values published before m_value, starting with the last one known to be written.
+    std::set<std::string> m_earlier;
+    bool m_isPublished = true;  ///< m_value was written, even if it has since been overwritten
     /// The znode's version once all of this client's writes have been applied.
     std::int32_t m_version = 0;
     bool m_knowsVersion = false;       ///< as far as the client knows, no other client has changed the znode

@@ -28,7 +28,7 @@ void Reader::onResponse(const client::Response& response, Actions& out) {
     out.emplace_back(ValueObserved{*m_known});
 }
 
-void Reader::onEvent(const client::WatchEvent& event, Actions& out) {
+void Reader::onWatchEvent(const client::WatchEvent& event, Actions& out) {
     if (event.path == path()) read(out);
 }
 

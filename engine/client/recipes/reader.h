@@ -22,7 +22,7 @@ private:
     void begin(Actions& out) override { read(out); }
     void resume(Actions& out) override { read(out); }
     void onResponse(const client::Response& response, Actions& out) override;
-    void onEvent(const client::WatchEvent& event, Actions& out) override;
+    void onWatchEvent(const client::WatchEvent& event, Actions& out) override;
     void read(Actions& out);
 
     Target m_target;

@@ -52,11 +52,11 @@ Text RecipeClients::rejectionReason(const command::RunRecipe& request) const {
     if (known == m_groups.end() || known->second.clients.empty()) return {};
     const Group& group = known->second;
     if (group.path != request.path) return makeText<Phrase::RecipePathConflict>(group.path);
-    const bool unchanged = request.clients.value_or(group.clients.size()) == group.clients.size() &&
-                           request.wakesAll.value_or(group.wakesAll) == group.wakesAll &&
-                           request.usesFencing.value_or(group.file.hasFence) == group.file.hasFence &&
+    const bool unchanged = request.clientCount.value_or(group.clients.size()) == group.clients.size() &&
+                           request.wakesAllWaiters.value_or(group.herdEffect) == group.herdEffect &&
+                           request.usesFencing.value_or(group.file.fencingEnabled) == group.file.fencingEnabled &&
                            request.value.value_or(group.value) == group.value &&
-                           request.namesPerClient.value_or(group.each) == group.each;
+                           request.namesPerClient.value_or(group.namesPerClient) == group.namesPerClient;
     return unchanged ? makeText<Phrase::AlreadyInEffect>() : Text();
 }
 
@@ -68,14 +68,14 @@ Text RecipeClients::run(const command::RunRecipe& request, const std::function<b
     if (known == m_groups.end() || known->second.path != request.path)
         m_groups.insert_or_assign(request.recipe, Group{request.path});
     Group& group = m_groups.at(request.recipe);
-    group.wakesAll = request.wakesAll.value_or(group.wakesAll);
-    group.file.hasFence = request.usesFencing.value_or(group.file.hasFence);
+    group.herdEffect = request.wakesAllWaiters.value_or(group.herdEffect);
+    group.file.fencingEnabled = request.usesFencing.value_or(group.file.fencingEnabled);
     group.value = request.value.value_or(group.value);
-    group.each = request.namesPerClient.value_or(group.each);
+    group.namesPerClient = request.namesPerClient.value_or(group.namesPerClient);
     for (const std::string& client : group.clients)
         applySettings(client, out);
-    const std::size_t count = request.clients.value_or(static_cast<std::uint32_t>(before));
-    const auto isUsed = [&](const std::string& name) { return has(name) || isTaken(name); };
+    const std::size_t count = request.clientCount.value_or(static_cast<std::uint32_t>(before));
+    const auto isUsed = [&](const std::string& name) { return contains(name) || isTaken(name); };
     while (group.clients.size() < count) {
         std::string service;
         if (request.recipe == Recipe::Registry) service = countOf<Reader>(group) < Consumers ? "web" : "orders";
@@ -93,16 +93,16 @@ std::ptrdiff_t RecipeClients::countOf(const Group& group) const {
         group.clients, [&](const std::string& each) { return std::holds_alternative<P>(m_clients.at(each).role); });
 }
 
-/// Returns the role for a new client. A registry first needs two consumers, and a configuration group first needs a
-/// publisher.
+/// Returns the role for a new client. The first two clients of a registry are consumers, and the first client of a
+/// configuration group is the publisher.
 RecipeClients::Role RecipeClients::nextRole(Recipe recipe, const std::string& client) const {
     const Group& group = m_groups.at(recipe);
     const std::string unique = client + m_suffix;
     switch (recipe) {
         case Recipe::Lock:
-            return Lock(unique, group.path, Lock::Work::Writes, group.wakesAll);
+            return Lock(unique, group.path, Lock::HolderTask::WriteToResource, group.herdEffect);
         case Recipe::Election:
-            return Lock(unique, group.path, Lock::Work::Leads, group.wakesAll);
+            return Lock(unique, group.path, Lock::HolderTask::ActAsLeader, group.herdEffect);
         case Recipe::Registry:
             if (countOf<Reader>(group) >= Consumers) return Provider(client, group.path);
             return Reader(client, group.path, Reader::Target::Children);
@@ -118,7 +118,7 @@ RecipeClients::Role RecipeClients::nextRole(Recipe recipe, const std::string& cl
 void RecipeClients::start(Recipe recipe, const std::string& client, Effects& out) {
     m_clients.emplace(client, Client{nextRole(recipe, client), recipe});
     m_groups.at(recipe).clients.push_back(client);
-    out.emplace_back(Start{client});
+    out.emplace_back(StartRecipeClient{client});
     applySettings(client, out);
 }
 
@@ -129,7 +129,7 @@ void RecipeClients::stopNewest(Recipe recipe, Effects& out) {
     clients.pop_back();
     Client& client = m_clients.at(name);
     if (client.isFrozen) {
-        out.emplace_back(Kill{name});
+        out.emplace_back(KillRecipeClient{name});
         return;
     }
     Actions actions;
@@ -147,13 +147,14 @@ void RecipeClients::remove(const std::string& client, Effects& out) {
 
 void RecipeClients::applySettings(const std::string& client, Effects& out) {
     const auto entry = m_clients.find(client);
-    if (entry == m_clients.end() || entry->second.isFrozen) return;  // A frozen client gets them when it is thawed.
+    // A frozen client receives the settings when it is thawed.
+    if (entry == m_clients.end() || entry->second.isFrozen) return;
     const Group& group = m_groups.at(entry->second.recipe);
     Actions actions;
     std::visit(overload{
-                   [&](Lock& lock) { lock.setWakesAll(group.wakesAll, actions); },
+                   [&](Lock& lock) { lock.setHerdEffect(group.herdEffect, actions); },
                    [&](Publisher& publisher) { publisher.publish(group.value, actions); },
-                   [&](Namer& namer) { namer.setTargetCount(group.each, actions); },
+                   [&](Namer& namer) { namer.setTargetCount(group.namesPerClient, actions); },
                    [](const Provider&) {},
                    [](const Reader&) {},
                },
@@ -164,15 +165,16 @@ void RecipeClients::applySettings(const std::string& client, Effects& out) {
 void RecipeClients::recordGroup(Recipe recipe, Effects& out) const {
     const Group& group = m_groups.at(recipe);
     const auto count = static_cast<std::uint32_t>(group.clients.size());
-    out.emplace_back(RecordEvent{
-        trace::Event{trace::RecipeChanged{recipe, {}, count, group.wakesAll, group.file.hasFence, group.each}},
-        group.path});
+    out.emplace_back(
+        RecordEvent{trace::Event{trace::RecipeChanged{
+                        recipe, {}, count, group.herdEffect, group.file.fencingEnabled, group.namesPerClient}},
+                    group.path});
 }
 
 // --- Clients ---------------------------------------------------------------------------------------------------------
 
 Text RecipeClients::rejectionReason(const command::ClientAction& act, const std::string& client,
-                                    const std::optional<Process>& process) const {
+                                    const std::optional<ProcessInfo>& process) const {
     using enum command::ClientAction::Kind;
     if (client.empty()) return makeText<Phrase::NoLockHolder>();
     if (!process) return makeText<Phrase::NoSuchClient>(client);
@@ -221,7 +223,7 @@ void RecipeClients::thaw(const std::string& client, bool isConnected, Effects& o
     const auto entry = m_clients.find(client);
     if (entry == m_clients.end()) return;
     entry->second.isFrozen = false;
-    if (std::exchange(entry->second.workPending, false)) work(client, lockOf(client)->token(), isConnected, out);
+    if (std::exchange(entry->second.workPending, false)) doWork(client, lockOf(client)->token(), isConnected, out);
 }
 
 void RecipeClients::applyActions(const std::string& client, const Actions& actions, Effects& out) {
@@ -230,9 +232,9 @@ void RecipeClients::applyActions(const std::string& client, const Actions& actio
         std::visit(
             overload{
                 [&](const SendRequest& e) {
-                    out.emplace_back(Submit{client, e.request});
+                    out.emplace_back(SubmitClientRequest{client, e.request});
                 },
-                [&](const WriteFile& e) { writeFile(client, e.token, out); },
+                [&](const WriteSharedResource& e) { writeFile(client, e.token, out); },
                 [&](const recipe::ScheduleWork& e) {
                     out.emplace_back(ScheduleWork{client, e.token});
                 },
@@ -272,25 +274,25 @@ void RecipeClients::release(const std::string& client, Effects& out) {
     applyActions(client, actions, out);
 }
 
-/// Does nothing if the client's token has changed in the meantime.
-void RecipeClients::work(const std::string& client, Zxid token, bool isConnected, Effects& out) {
+/// Does nothing if the client's token has changed since the work was scheduled.
+void RecipeClients::doWork(const std::string& client, Zxid token, bool isConnected, Effects& out) {
     Lock* lock = lockOf(client);
     if (!lock || lock->token() != token) return;
     Client& entry = m_clients.at(client);
     entry.workPending = entry.isFrozen;
     if (entry.workPending) return;
     Actions actions;
-    lock->work(isConnected, actions);
+    lock->doWork(isConnected, actions);
     applyActions(client, actions, out);
 }
 
 void RecipeClients::writeFile(const std::string& client, Zxid token, Effects& out) {
     FencedFile& file = m_groups.at(Recipe::Lock).file;
-    const Zxid highest = file.highest;
+    const Zxid highest = file.highestToken;
     const bool refused = !file.write(token);
     out.emplace_back(RecordEvent{trace::Event{trace::ResourceWritten{{}, token, highest, refused}}, client});
     Actions actions;
-    lockOf(client)->onWritten(refused, actions);
+    lockOf(client)->onWriteCompleted(refused, actions);
     applyActions(client, actions, out);
 }
 

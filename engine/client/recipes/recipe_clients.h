@@ -30,21 +30,21 @@ public:
     // --- Effects, which the driver must apply in order
 
     /// Starts a client that may connect to any server.
-    struct Start {
+    struct StartRecipeClient {
         std::string client;
     };
     /// Submits a request to the client. The client's resulting effects must be passed to step().
-    struct Submit {
+    struct SubmitClientRequest {
         std::string client;
         client::Request request;
     };
-    /// Schedules a call to work() with this token after Lock::Pause.
+    /// Schedules a call to doWork() with this token after Lock::WriteInterval.
     struct ScheduleWork {
         std::string client;
         Zxid token;
     };
     /// Kills a client that cannot close its own session because it is frozen.
-    struct Kill {
+    struct KillRecipeClient {
         std::string client;
     };
     /// Records an event that belongs to no node. The driver must store `text` in the event's first TextRef field and
@@ -54,7 +54,7 @@ public:
         std::string text;
         std::string detail = {};
     };
-    using Effect = std::variant<Start, Submit, ScheduleWork, Kill, RecordEvent>;
+    using Effect = std::variant<StartRecipeClient, SubmitClientRequest, ScheduleWork, KillRecipeClient, RecordEvent>;
     using Effects = std::vector<Effect>;
 
     /// `suffix` is added to znode names to distinguish these clients from those of an earlier run on the same data. It
@@ -69,19 +69,20 @@ public:
     /// true if another client already has the name. rejectionReason() must be empty.
     Text run(const command::RunRecipe& request, const std::function<bool(const std::string&)>& isTaken, Effects& out);
 
-    /// Returns the client that the command targets. Defaults to the lock holder, and is empty if there is none.
-    std::string clientOf(const command::ClientAction& act) const {
+    /// Returns the name of the client that the command targets, which defaults to the lock holder. Returns an empty
+    /// string if there is no such client.
+    std::string targetClientName(const command::ClientAction& act) const {
         return act.client.empty() ? lockHolder() : act.client;
     }
     /// The driver's view of a client. Any client can be killed, frozen and thawed.
-    struct Process {
+    struct ProcessInfo {
         trace::ClientProcessState state{};
         bool hasClosed = false;  ///< the client has closed its session
     };
-    /// Returns why the command is invalid, or an empty text if it can run. `client` is the result of clientOf().
-    /// `process` is nullopt if there is no such client.
+    /// Returns why the command is invalid, or an empty text if it can run. `client` is the result of
+    /// targetClientName(). `process` is nullopt if there is no such client.
     Text rejectionReason(const command::ClientAction& act, const std::string& client,
-                         const std::optional<Process>& process) const;
+                         const std::optional<ProcessInfo>& process) const;
     /// Returns the command's response. Call this before executing the command.
     Text responseTo(const command::ClientAction& act, const std::string& client) const;
 
@@ -90,12 +91,12 @@ public:
     /// Handles an effect of the client's state machine.
     void step(const std::string& client, const client::Effect& effect, Effects& out);
     /// Called when a ScheduleWork delay has elapsed. `isConnected` is the result of client::Client::established().
-    void work(const std::string& client, Zxid token, bool isConnected, Effects& out);
+    void doWork(const std::string& client, Zxid token, bool isConnected, Effects& out);
     /// The client must believe that it holds the lock or is the leader.
     void release(const std::string& client, Effects& out);
     void freeze(const std::string& client);
-    /// Resumes the process where it was frozen. A pending write to the shared resource, for which the client has
-    /// already checked the lock, therefore happens before the client sees any notification.
+    /// Resumes a frozen client. A pending write to the shared resource happens before the client sees any notification,
+    /// because the client had already checked the lock.
     void thaw(const std::string& client, bool isConnected, Effects& out);
     /// Applies the recipe's current settings to the client. Call this once a thawed client has processed its backlog.
     void applySettings(const std::string& client, Effects& out);
@@ -103,7 +104,7 @@ public:
     void remove(const std::string& client, Effects& out);
 
     /// Returns true if the client is running a recipe.
-    bool has(const std::string& client) const { return m_clients.contains(client); }
+    bool contains(const std::string& client) const { return m_clients.contains(client); }
     /// Returns the client that believes it holds the lock, even if it is frozen. If there are several, returns the one
     /// with the highest token. Returns an empty string if there is none.
     std::string lockHolder() const;
@@ -124,10 +125,10 @@ private:
     struct Group {
         std::string path;
         std::vector<std::string> clients = {};  ///< running and frozen clients, in start order
-        bool wakesAll = false;
+        bool herdEffect = false;
         FencedFile file = {};    ///< for Lock, the resource that the holder writes to
         std::string value = {};  ///< for Config, the latest value to publish, if any
-        std::uint32_t each = 1;
+        std::uint32_t namesPerClient = 1;
     };
 
     template <class P>

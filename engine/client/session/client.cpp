@@ -12,7 +12,8 @@ namespace qs::client {
 
 namespace {
 
-/// The client drops a connection that announces a larger frame, as the Java client does with jute.maxbuffer.
+/// Maximum reply size. The client drops the connection if a frame is larger, as the Java client does with
+/// jute.maxbuffer.
 constexpr std::size_t MaxReplyBytes = std::size_t{64} << 20U;
 
 constexpr std::int32_t AnyWatches = static_cast<std::int32_t>(tree::WatcherType::AnyWatches);
@@ -24,10 +25,10 @@ tree::CreateRequest createOf(const Request& r, std::string path) {
                                         : (r.sequential ? PersistentSequential : Persistent);
     if (r.container) {
         mode = Container;
-        out.form = tree::CreateForm::CreateContainer;
+        out.createOpcode = tree::CreateOpcode::CreateContainer;
     } else if (r.ttlMs > 0) {
         mode = r.sequential ? PersistentSequentialTtl : PersistentTtl;
-        out.form = tree::CreateForm::CreateTtl;
+        out.createOpcode = tree::CreateOpcode::CreateTtl;
         out.ttlMs = r.ttlMs;
     }
     out.flags = static_cast<std::int32_t>(mode);
@@ -47,15 +48,15 @@ tree::MultiRequest::Part partOf(const Request& r, std::string path) {
     }
 }
 
-/// Returns the request's path on the server. For a sequential create, "/" must keep its trailing slash. Otherwise the
-/// znode would become a sibling of the chroot.
+/// Returns the request's path on the server. A sequential create of "/" keeps the trailing slash after the chroot,
+/// because the znode would otherwise become a sibling of the chroot.
 std::string pathOf(const Request& r, const std::string& chroot) {
     const bool isBelowRoot = r.verb == Verb::Create && r.sequential && r.path == "/";
     return isBelowRoot ? chroot + "/" : withChroot(chroot, r.path);
 }
 
 codec::AuthRequest authOf(const Request& r) {
-    return {0, std::string(r.hashed ? tree::HashedScheme : "digest"), tree::Data(r.data)};
+    return {0, std::string(r.isPasswordHashed ? tree::HashedAuthScheme : "digest"), tree::Data(r.data)};
 }
 
 codec::Request toWireRequest(const Request& r, const std::string& chroot) {
@@ -80,7 +81,7 @@ codec::Request toWireRequest(const Request& r, const std::string& chroot) {
         case Verb::Multi:
         case Verb::Check: {
             tree::MultiRequest out;
-            for (const Request& part : r.parts)
+            for (const Request& part : r.operations)
                 out.parts.push_back(partOf(part, pathOf(part, chroot)));
             return out;
         }
@@ -117,7 +118,7 @@ VirtualTime fractionOf(std::int32_t timeoutMs, std::int64_t parts, std::int64_t 
 /// Returns the response for a request that received no reply.
 Response withoutReply(std::uint64_t number, tree::ErrorCode error, NodeId server) {
     Response out;
-    out.request = number;
+    out.requestNumber = number;
     out.error = error;
     out.connectionLoss = error == ConnectionLoss;
     out.withdrawn = error == OperationTimeout;
@@ -208,7 +209,7 @@ void Client::send(std::string frame, Effects& out) {
 VirtualTime Client::connectionDue() const {
     switch (m_stage) {
         case Stage::Waiting:
-            return m_attempted + m_config.backoff;
+            return m_attempted + m_config.reconnectBackoff;
         case Stage::Dialing:
         case Stage::Handshake:
             return m_attempted + fractionOf(m_timeoutMs, 1, static_cast<std::int64_t>(m_config.servers.size()));
@@ -284,8 +285,8 @@ void Client::onHandshake(const std::string& payload, Effects& out) {
     flush(out);
 }
 
-/// Discards an expired session and its watches, and fails the queued requests. A client with a send timeout keeps its
-/// requests and reconnects immediately, because they could time out during the backoff.
+/// Discards an expired session and its watches, and fails the queued requests. If a send timeout is set, the client
+/// keeps the requests instead and reconnects immediately, so that they do not time out during the backoff.
 void Client::expire(Effects& out) {
     const bool hadSession = static_cast<bool>(m_session);
     out.push_back(SessionExpired{});
@@ -299,12 +300,12 @@ void Client::expire(Effects& out) {
     m_timeoutMs = m_config.timeoutMs;
     m_watches.clear();
     drop(out);
-    if (hadSession && !m_config.sendTimeout.isNever()) m_attempted = m_now - m_config.backoff;
-    if (!m_config.renewExpired) m_stage = Stage::Closed;
+    if (hadSession && !m_config.sendTimeout.isNever()) m_attempted = m_now - m_config.reconnectBackoff;
+    if (!m_config.renewExpiredSession) m_stage = Stage::Closed;
 }
 
-/// Resends the client's credentials. They are sent first on a new connection, because any other request may depend on
-/// them.
+/// Resends the client's credentials. This happens first on a new connection, because other requests may require
+/// authentication.
 void Client::resendAuth(Effects& out) {
     m_pendingAuthResends = m_identities.size();
     for (const codec::AuthRequest& credentials : m_identities)
@@ -320,7 +321,7 @@ bool Client::consumeResentAuthReply(const codec::ReplyHeader& header) {
 }
 
 void Client::restoreWatches(Effects& out) {
-    for (const auto& request : m_watches.restore(m_lastZxid)) {
+    for (const auto& request : m_watches.makeRestoreRequests(m_lastZxid)) {
         send(codec::encodeRequest(codec::XidSetWatches, request), out);
     }
 }
@@ -379,7 +380,7 @@ void Client::onBytes(const std::string& bytes, Effects& out) {
             onFrame(*payload, out);
         }
     }
-    if (connected() && m_frames.broken()) drop(out);
+    if (connected() && m_frames.isBroken()) drop(out);
 }
 
 void Client::onFrame(const std::string& payload, Effects& out) {
@@ -404,7 +405,7 @@ void Client::onWatchEvent(const std::string& payload, Effects& out) {
         drop(out);
         return;
     }
-    m_watches.fired(event->type, event->path);
+    m_watches.onWatchFired(event->type, event->path);
     out.push_back(WatchEvent{event->type, stripChroot(event->path)});
 }
 
@@ -450,9 +451,9 @@ std::string Client::stripChroot(const std::string& path) const {
     return withoutChroot(m_config.chroot, path);
 }
 
-/// Remembers the request's watch if the server registered one, which happens on success and for an exists() on a
-/// missing znode. Forgets the watches that RemoveWatches removed. The stored path includes the chroot, because it is
-/// sent to the server again after a reconnect.
+/// Remembers the request's watch if the server registered one. That is the case on success, and for an exists() on a
+/// missing znode. Also forgets the watches that RemoveWatches removed. Stored paths include the chroot, because they
+/// are resent to the server after a reconnect.
 void Client::rememberWatch(const Request& request, tree::ErrorCode error) {
     using enum tree::WatchKind;
     const bool found = error == tree::ErrorCode::Ok;

@@ -25,32 +25,33 @@ using Verb = command::ClientVerb;
 struct Request {
     Verb verb = Verb::Get;
     std::string path = {};
-    std::string data = {};  ///< znode data, or for Auth the digest credentials "user:password"
-    bool hashed = false;    ///< for Auth, `data` is "user:hash" (tree::HashedScheme)
+    std::string data = {};          ///< znode data, or for Auth the digest credentials "user:password"
+    bool isPasswordHashed = false;  ///< for Auth, `data` is "user:hash" (tree::HashedAuthScheme)
     std::int32_t version = -1;
     bool ephemeral = false;
     bool sequential = false;
     bool watch = false;
     bool container = false;
-    std::int64_t ttlMs = 0;           ///< for Create, the TTL, or 0 for a regular znode
-    std::vector<tree::Acl> acl = {};  ///< for SetAcl and Create; for Create, empty means the open ACL
-    bool recursive = false;           ///< for AddWatch, also watch all descendants
-    std::vector<Request> parts = {};  ///< for Multi, the creates, sets, deletes and checks
+    std::int64_t ttlMs = 0;                ///< for Create, the TTL, or 0 for a regular znode
+    std::vector<tree::Acl> acl = {};       ///< for SetAcl and Create; for Create, empty means the open ACL
+    bool recursive = false;                ///< for AddWatch, also watch all descendants
+    std::vector<Request> operations = {};  ///< for Multi, the creates, sets, deletes and checks
 };
 
 struct ClientConfig {
-    std::vector<NodeId> servers;                   ///< tried round-robin in this order; must not be empty
-    std::string chroot = {};                       ///< optional prefix that is added to every path
-    std::int32_t timeoutMs = 6000;                 ///< requested session timeout
-    VirtualTime backoff = VirtualTime::ofMs(100);  ///< delay between a lost or failed connection and the next attempt
-    bool readOnly = false;     ///< accepts a read-only server and stays connected to it until the connection closes
-    bool renewExpired = true;  ///< opens a new session after one has expired
+    std::vector<NodeId> servers;    ///< tried round-robin in this order; must not be empty
+    std::string chroot = {};        ///< optional prefix that is added to every path
+    std::int32_t timeoutMs = 6000;  ///< requested session timeout
+    VirtualTime reconnectBackoff =
+        VirtualTime::ofMs(100);  ///< delay between a lost or failed connection and the next attempt
+    bool readOnly = false;       ///< accepts a read-only server and stays connected to it until the connection closes
+    bool renewExpiredSession = true;  ///< opens a new session after one has expired
     /// Maximum time that a request may wait to be sent before it is withdrawn. A request that is queued when the
     /// session expires is sent on the next session. With never(), requests are not withdrawn, and session expiry fails
     /// the queued ones.
     VirtualTime sendTimeout = VirtualTime::never();
-    /// Mimics badly behaved third-party clients: restarts xids at 1 on every connection, and retries the lost server
-    /// once before moving on to the next.
+    /// Mimics a badly behaved third-party client. It restarts xids at 1 on every connection, and retries a disconnected
+    /// server once before trying the next one.
     bool misbehaving = false;
 };
 
@@ -90,7 +91,7 @@ struct SetTimer {
 inline constexpr tree::ErrorCode ConnectionLoss{-4};
 inline constexpr tree::ErrorCode OperationTimeout{-7};
 struct Response {
-    std::uint64_t request = 0;                    ///< request number, counted from 1 in submission order
+    std::uint64_t requestNumber = 0;              ///< request number, counted from 1 in submission order
     tree::ErrorCode error = tree::ErrorCode::Ok;  ///< for a multi, the error of the failed operation
     bool connectionLoss = false;                  ///< the connection was lost, so the outcome is unknown
     std::string path;                             ///< path created or synced
@@ -133,7 +134,7 @@ public:
     /// connection or session has ended.
     bool established() const { return m_stage == Stage::Established; }
     /// Returns the number of queued and outstanding requests.
-    int pending() const { return static_cast<int>(m_queued.size() + m_sent.size()); }
+    int pendingCount() const { return static_cast<int>(m_queued.size() + m_sent.size()); }
     /// Returns true after a Verb::Close request, or after the session expired and was not renewed.
     bool closed() const { return m_stage == Stage::Closed; }
 

@@ -12,7 +12,7 @@ namespace qs::client {
 namespace {
 
 /// Formats a reply, for example "ok /a zxid 1:5".
-std::string resultOf(const NamedResponse& response) {
+std::string resultOf(const ResponseWithClientName& response) {
     std::string out = tree::toString(response.error);
     if (!response.path.empty()) out += " " + response.path;
     if (!response.data.empty()) out += fmt::format(" \"{}\"", response.data);
@@ -31,7 +31,7 @@ Request requestOf(const command::ClientRequest& source) {
     out.verb = source.verb;
     out.path = source.path;
     out.data = source.data;
-    out.hashed = source.hashed;
+    out.isPasswordHashed = source.isPasswordHashed;
     out.version = source.version;
     out.ephemeral = source.ephemeral;
     out.sequential = source.sequential;
@@ -41,40 +41,40 @@ Request requestOf(const command::ClientRequest& source) {
     out.recursive = source.recursive;
     if (!source.acl.empty()) out.acl = tree::parseAcl(source.acl).value_or(std::vector<tree::Acl>());
     for (const command::MultiOperation& p : source.parts) {
-        out.parts.push_back({.verb = p.verb,
-                             .path = p.path,
-                             .data = p.data,
-                             .version = p.version,
-                             .ephemeral = p.ephemeral,
-                             .sequential = p.sequential});
+        out.operations.push_back({.verb = p.verb,
+                                  .path = p.path,
+                                  .data = p.data,
+                                  .version = p.version,
+                                  .ephemeral = p.ephemeral,
+                                  .sequential = p.sequential});
     }
     return out;
 }
 
-ClientConfig configOf(const command::ClientStart& start, std::vector<NodeId> servers, std::int32_t timeoutMs) {
+ClientConfig configOf(const command::StartClient& start, std::vector<NodeId> servers, std::int32_t timeoutMs) {
     ClientConfig out;
     out.servers = std::move(servers);
     out.chroot = start.chroot;
-    out.readOnly = start.readOnly;
+    out.readOnly = start.allowReadOnly;
     out.misbehaving = start.misbehaving;
     out.timeoutMs = timeoutMs;
     if (start.sendTimeout.us == 0) return out;
     out.sendTimeout = start.sendTimeout;
     // Makes at least two connection attempts while a request is queued.
-    out.backoff = std::min(VirtualTime{start.sendTimeout.us / 2}, VirtualTime::ofMs(500));
+    out.reconnectBackoff = std::min(VirtualTime{start.sendTimeout.us / 2}, VirtualTime::ofMs(500));
     return out;
 }
 
-NamedResponse withClientName(const std::string& client, const Response& response) {
-    return {client,         response.request,  response.error, response.connectionLoss, response.path,
-            response.data,  response.children, response.zxid,  response.stat.version,   response.withdrawn,
+ResponseWithClientName withClientName(const std::string& client, const Response& response) {
+    return {client,         response.requestNumber, response.error, response.connectionLoss, response.path,
+            response.data,  response.children,      response.zxid,  response.stat.version,   response.withdrawn,
             response.server};
 }
 
-trace::AbandonReason outcomeOf(const NamedResponse& response, const Membership& membership, NodeSet running,
-                               const std::set<std::pair<NodeId, NodeId>>& cuts) {
-    if (!response.withdrawn) return trace::AbandonReason::Unknown;
-    if (!running.contains(response.server)) return trace::AbandonReason::NoServer;
+trace::AbandonReason abandonReasonOf(const ResponseWithClientName& response, const Membership& membership,
+                                     NodeSet running, const std::set<std::pair<NodeId, NodeId>>& cuts) {
+    if (!response.withdrawn) return trace::AbandonReason::OutcomeUnknown;
+    if (!running.contains(response.server)) return trace::AbandonReason::ServerUnresponsive;
     NodeSet reached;
     for (const NodeId n : running.nodes()) {
         if (!cuts.contains({response.server, n}) && !cuts.contains({n, response.server})) reached.insert(n);
@@ -82,18 +82,18 @@ trace::AbandonReason outcomeOf(const NamedResponse& response, const Membership& 
     return membership.isQuorum(reached) ? trace::AbandonReason::NoLeader : trace::AbandonReason::NoQuorum;
 }
 
-std::size_t payloadBytes(const NamedResponse& response) {
+std::size_t payloadBytes(const ResponseWithClientName& response) {
     std::size_t bytes = response.data.size();
     for (const std::string& child : response.children)
         bytes += sizeof(std::string) + child.size();
     return bytes;
 }
 
-Text formatResponse(const NamedResponse& response) {
+Text formatResponse(const ResponseWithClientName& response) {
     const Text result = response.withdrawn        ? makeText<Phrase::NeverSent>()
                         : response.connectionLoss ? makeText<Phrase::OutcomeUnknown>()
                                                   : Text(resultOf(response));
-    return makeText<Phrase::ClientResponse>(response.client, response.request, result);
+    return makeText<Phrase::ClientResponse>(response.client, response.requestNumber, result);
 }
 
 }  // namespace qs::client

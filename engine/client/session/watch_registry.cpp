@@ -22,7 +22,7 @@ void WatchRegistry::add(tree::WatchKind kind, const std::string& path) {
     }
 }
 
-void WatchRegistry::fired(tree::WatchEventType type, const std::string& path) {
+void WatchRegistry::onWatchFired(tree::WatchEventType type, const std::string& path) {
     switch (type) {
         case tree::WatchEventType::NodeDeleted:
             m_child.erase(path);
@@ -47,7 +47,7 @@ void WatchRegistry::clear() {
     *this = {};
 }
 
-std::vector<codec::SetWatchesRequest> WatchRegistry::restore(Zxid lastZxid) const {
+std::vector<codec::SetWatchesRequest> WatchRegistry::makeRestoreRequests(Zxid lastZxid) const {
     std::vector<codec::SetWatchesRequest> out;
     std::size_t bytes = 0;
     const auto append = [&](const std::set<std::string>& paths,
@@ -62,11 +62,11 @@ std::vector<codec::SetWatchesRequest> WatchRegistry::restore(Zxid lastZxid) cons
             bytes += path.size();
         }
     };
-    append(m_data, &codec::SetWatchesRequest::data);
-    append(m_exist, &codec::SetWatchesRequest::exist);
-    append(m_child, &codec::SetWatchesRequest::child);
-    append(m_persistent, &codec::SetWatchesRequest::persistent);
-    append(m_recursive, &codec::SetWatchesRequest::persistentRecursive);
+    append(m_data, &codec::SetWatchesRequest::dataWatches);
+    append(m_exist, &codec::SetWatchesRequest::existWatches);
+    append(m_child, &codec::SetWatchesRequest::childWatches);
+    append(m_persistent, &codec::SetWatchesRequest::persistentWatches);
+    append(m_recursive, &codec::SetWatchesRequest::persistentRecursiveWatches);
     return out;
 }
 

@@ -18,12 +18,12 @@ public:
     /// Adds a watch that a server has registered. An ExistsWatch is a watch on a missing znode.
     void add(tree::WatchKind kind, const std::string& path);
     /// Removes the one-shot watches that an event has consumed.
-    void fired(tree::WatchEventType type, const std::string& path);
+    void onWatchFired(tree::WatchEventType type, const std::string& path);
     /// Removes all watches on `path` after the server has removed them.
     void remove(const std::string& path);
     void clear();
     /// Returns the setWatches requests to send after a reconnect, with sorted paths. Empty if there are no watches.
-    std::vector<codec::SetWatchesRequest> restore(Zxid lastZxid) const;
+    std::vector<codec::SetWatchesRequest> makeRestoreRequests(Zxid lastZxid) const;
 
 private:
     std::set<std::string> m_data;

@@ -14,7 +14,7 @@ template <class Message>
 class Outbox {
 public:
     /// Returns the ID of the last durable persist, or 0 if there is none.
-    std::uint64_t persisted() const { return m_persisted; }
+    std::uint64_t lastDurableId() const { return m_persisted; }
 
     /// Passes `send` to `transmit` if it can be sent now, and queues it otherwise.
     template <class Transmit>
@@ -22,7 +22,7 @@ public:
         const auto queue = m_waiting.find({send.to, send.connection});
         if (queue != m_waiting.end()) {
             queue->second.push_back(std::move(send));
-        } else if (send.afterPersist <= m_persisted) {
+        } else if (send.afterPersistId <= m_persisted) {
             transmit(send);
         } else {
             m_waiting[{send.to, send.connection}].push_back(std::move(send));
@@ -36,7 +36,7 @@ public:
         m_persisted = id;
         for (auto it = m_waiting.begin(); it != m_waiting.end();) {
             auto& queue = it->second;
-            while (!queue.empty() && queue.front().afterPersist <= m_persisted) {
+            while (!queue.empty() && queue.front().afterPersistId <= m_persisted) {
                 transmit(queue.front());
                 queue.pop_front();
             }

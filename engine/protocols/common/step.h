@@ -54,13 +54,13 @@ struct ClientClosed {
 
 // --- Effects -------------------------------------------------------------------------------------------------------
 
-/// Sends a message. Each connection is FIFO. A message with `afterPersist` is held until that persist is durable and
-/// blocks the messages behind it (see outbox.h).
+/// Sends a message. Each connection is FIFO. If `afterPersistId` is set, the message is held until the persist with
+/// that ID is durable, and it blocks later messages on the connection (see outbox.h).
 template <class Message>
 struct Send {
     NodeId to;
     std::uint32_t connection = 0;  ///< connection number, or 0 for a connectionless message
-    std::uint64_t afterPersist = 0;
+    std::uint64_t afterPersistId = 0;
     Message message;
 };
 /// A disk operation. IDs start at 1 in each process, and operations become durable in ID order.
@@ -77,7 +77,8 @@ struct SetTimer {
 struct CancelTimer {
     TimerKind timer;
 };
-/// Opens a connection to `peer`. The driver responds with ConnectionUp, or with ConnectionDown for connection 0.
+/// Opens a connection to `peer`. The driver responds with ConnectionUp on success, or with a ConnectionDown whose
+/// connection number is 0 on failure.
 struct Dial {
     NodeId peer;
 };
@@ -94,7 +95,8 @@ struct Emit {
 struct ClientSend {
     ConnectionId connection;
     std::string bytes;
-    bool isEvent = false;  ///< true for a watch event, which is sent even while the client's requests are held back
+    bool isWatchEvent =
+        false;  ///< true for a watch event, which is sent even while the client's requests are held back
 };
 /// Closes a client connection after flushing everything queued on it.
 struct ClientClose {

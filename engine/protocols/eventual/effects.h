@@ -33,7 +33,7 @@ struct SaveVersions {
     VersionSet versionSet;
 };
 struct PurgeTombstones {
-    Timestamp upTo;
+    Timestamp cutoff;
     bool fullyReplicated = true;  ///< true if every server has these tombstones and all earlier versions
 };
 using DurableOp = std::variant<SaveVersions, PurgeTombstones>;
@@ -47,12 +47,13 @@ using Effects = std::vector<Effect>;
 /// The server state that survives a crash.
 struct Durable {
     Versions versions;
-    /// Every server has all versions up to this timestamp. If a version this old arrives for a znode that has no local
-    /// version, the znode was deleted and the version is obsolete.
+    /// Every server has all versions up to this timestamp. An incoming version in that range is obsolete if the znode
+    /// has no local version, because the znode must have been deleted.
     Timestamp stableUpTo;
-    Timestamp newest;  ///< latest timestamp ever written to this disk
-    std::uint32_t counter =
-        0;  ///< highest timestamp counter ever written to this disk; not necessarily that of `newest`
+    Timestamp newestTimestamp;  ///< latest timestamp ever written to this disk
+    std::uint32_t maxCounter =
+        /// Highest timestamp counter ever written to this disk, which may exceed the counter of the newest timestamp.
+        0;
 };
 /// Applies an operation to `state` and returns the tombstones that it purged.
 std::vector<tree::TxnPtr> apply(const DurableOp& op, Durable& state);

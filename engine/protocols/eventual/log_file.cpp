@@ -66,7 +66,7 @@ std::optional<VersionSet> readSiblings(ByteReader& in) {
     VersionSet out;
     for (auto left = in.number<std::uint16_t>(); left > 0 && in.ok; --left) {
         const NodeId server{in.number<std::uint16_t>()};
-        out.seen[server] = in.number<std::uint32_t>();
+        out.versionVector[server] = in.number<std::uint32_t>();
     }
     while (in.ok && !in.remaining.empty()) {
         auto txn = codec::decodeTxn(in.take(in.number<std::uint32_t>()));
@@ -75,7 +75,7 @@ std::optional<VersionSet> readSiblings(ByteReader& in) {
         if (isOther) return std::nullopt;
         out.versions.push_back(std::make_shared<const tree::Txn>(std::move(txn).value()));
     }
-    return in.ok && !out.seen.empty() && !out.versions.empty() ? std::optional(out) : std::nullopt;
+    return in.ok && !out.versionVector.empty() && !out.versions.empty() ? std::optional(out) : std::nullopt;
 }
 
 /// Applies one record. Returns false if it is malformed.
@@ -105,8 +105,8 @@ bool applyRecord(std::string_view content, Durable& state) {
             const auto counter = in.number<std::uint32_t>();
             if (!in.ok) return false;
             state.stableUpTo = settled;
-            state.newest = std::max(state.newest, newest);
-            state.counter = std::max(state.counter, counter);
+            state.newestTimestamp = std::max(state.newestTimestamp, newest);
+            state.maxCounter = std::max(state.maxCounter, counter);
             return true;
         }
         default:
@@ -128,10 +128,10 @@ bool applyRecords(std::string_view records, Durable& state) {
 std::string encodeRecord(const DurableOp& op) {
     if (const auto* saved = std::get_if<SaveVersions>(&op)) {
         const VersionSet& known = saved->versionSet;
-        if (known.seen.empty()) return record('V' + codec::encodeTxn(*known.newest()));
+        if (known.versionVector.empty()) return record('V' + codec::encodeTxn(*known.newest()));
         std::string content = "B";
-        appendLittleEndian(content, static_cast<std::uint16_t>(known.seen.size()));
-        for (const auto& [server, counter] : known.seen) {
+        appendLittleEndian(content, static_cast<std::uint16_t>(known.versionVector.size()));
+        for (const auto& [server, counter] : known.versionVector) {
             appendLittleEndian(content, server.value);
             appendLittleEndian(content, counter);
         }
@@ -141,12 +141,12 @@ std::string encodeRecord(const DurableOp& op) {
     }
     const auto& forget = std::get<PurgeTombstones>(op);
     std::string content = "F";
-    appendStamp(content, forget.upTo);
+    appendStamp(content, forget.cutoff);
     appendLittleEndian(content, static_cast<std::uint8_t>(forget.fullyReplicated ? 1 : 0));
     return record(content);
 }
 
-std::string encodeWrite(const std::string& records) {
+std::string encodeRecordBatch(const std::string& records) {
     std::string out;
     appendLittleEndian(out, static_cast<std::uint32_t>(records.size()));
     appendLittleEndian(out, trace::sectionChecksum(records));
@@ -156,27 +156,29 @@ std::string encodeWrite(const std::string& records) {
 std::string encodeState(const Durable& state) {
     std::string stamps = "S";
     appendStamp(stamps, state.stableUpTo);
-    appendStamp(stamps, state.newest);
-    appendLittleEndian(stamps, state.counter);
+    appendStamp(stamps, state.newestTimestamp);
+    appendLittleEndian(stamps, state.maxCounter);
     std::string records = record(stamps);
     state.versions.forEach([&](const VersionSet& known) { records += encodeRecord(SaveVersions{known}); });
-    return std::string(LogMagic) + encodeWrite(records);
+    return std::string(LogMagic) + encodeRecordBatch(records);
 }
 
 Result<DecodedLog> decodeLog(std::string_view bytes) {
-    if (!bytes.starts_with(LogMagic)) return Error{StoreFile, "not an AP store log file"};
+    if (!bytes.starts_with(LogMagic)) return Error{StoreFileName, "not an AP store log file"};
     DecodedLog out;
-    out.size = LogMagic.size();
+    out.validBytes = LogMagic.size();
     bool isCorrupt = false;
-    for (std::string_view records = writeAt(bytes, out.size); !records.empty(); records = writeAt(bytes, out.size)) {
+    for (std::string_view records = writeAt(bytes, out.validBytes); !records.empty();
+         records = writeAt(bytes, out.validBytes)) {
         isCorrupt = !applyRecords(records, out.state);
         if (isCorrupt) break;
-        out.size += WriteHeaderBytes + records.size();
+        out.validBytes += WriteHeaderBytes + records.size();
     }
-    isCorrupt = isCorrupt || out.size == LogMagic.size();
-    for (std::size_t at = out.size + 1; at < bytes.size() && !isCorrupt; ++at)
+    isCorrupt = isCorrupt || out.validBytes == LogMagic.size();
+    for (std::size_t at = out.validBytes + 1; at < bytes.size() && !isCorrupt; ++at)
         isCorrupt = !writeAt(bytes, at).empty();
-    if (isCorrupt) return Error{fmt::format("{}, byte {}", StoreFile, out.size), "corrupt record (not a torn write)"};
+    if (isCorrupt)
+        return Error{fmt::format("{}, byte {}", StoreFileName, out.validBytes), "corrupt record (not a torn write)"};
     return out;
 }
 

@@ -23,17 +23,17 @@
 
 namespace qs::eventual {
 
-inline constexpr const char* StoreFile = "store.log";
+inline constexpr const char* StoreFileName = "store.log";
 
 std::string encodeRecord(const DurableOp& op);
 /// Encodes `records` as a single append. There must be at least one record.
-std::string encodeWrite(const std::string& records);
+std::string encodeRecordBatch(const std::string& records);
 /// Encodes a complete log file that contains `state`.
 std::string encodeState(const Durable& state);
 
 struct DecodedLog {
     Durable state;
-    std::size_t size = 0;  ///< length of the readable part in bytes
+    std::size_t validBytes = 0;  ///< length of the readable part in bytes
 };
 /// Returns an error if the file has the wrong magic number or is corrupt.
 Result<DecodedLog> decodeLog(std::string_view bytes);

@@ -17,16 +17,17 @@ trace::EmittedEvent sent(MessageKind kind, Zxid zxid, const std::string& path = 
 }  // namespace
 
 trace::EmittedEvent describe(const Message& message) {
-    return std::visit(overload{
-                          [](const Write& m) {
-                              return sent(MessageKind::Write, m.versionSet.newest()->zxid, {}, m.versionSet.newest());
-                          },
-                          [](const WriteAck& m) { return sent(MessageKind::Kept, zxidOf(m.revision.newest), m.path); },
-                          [](const Read& m) { return sent(MessageKind::Read, zxidOf(m.revision.newest), m.path); },
-                          [](const Digest&) { return sent(MessageKind::Digest, {}); },
-                          [](const List& m) { return sent(MessageKind::List, zxidOf(m.revision.newest), m.path); },
-                      },
-                      message);
+    return std::visit(
+        overload{
+            [](const Write& m) {
+                return sent(MessageKind::Write, m.versionSet.newest()->zxid, {}, m.versionSet.newest());
+            },
+            [](const WriteAck& m) { return sent(MessageKind::Kept, zxidOf(m.revision.newestTimestamp), m.path); },
+            [](const Read& m) { return sent(MessageKind::Read, zxidOf(m.revision.newestTimestamp), m.path); },
+            [](const Digest&) { return sent(MessageKind::Digest, {}); },
+            [](const List& m) { return sent(MessageKind::List, zxidOf(m.revision.newestTimestamp), m.path); },
+        },
+        message);
 }
 
 }  // namespace qs::eventual

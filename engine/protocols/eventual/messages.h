@@ -15,7 +15,7 @@ namespace qs::eventual {
 /// receiver has additional versions, it also replies with Write.
 struct Write {
     VersionSet versionSet;
-    std::uint64_t inReplyTo = 0;  ///< the Read::queryId that this message replies to, or 0
+    std::uint64_t inReplyTo = 0;  ///< the Read::queryId of the request being answered, or 0 if this is not a reply
 };
 /// Acknowledges that the sender has this revision or a later one on disk.
 struct WriteAck {
@@ -23,26 +23,27 @@ struct WriteAck {
     Revision revision;
     std::uint64_t inReplyTo = 0;
 };
-/// Reports the sender's revision of a znode. The receiver replies with Write if it is ahead, or with Read if it is
-/// behind.
+/// Reports the sender's revision of a znode. A receiver with a newer revision replies with Write. A receiver with an
+/// older one replies with Read.
 struct Read {
     std::string path;
     Revision revision;
-    /// Identifies a quorum read, or is 0. If it is set, a receiver with the same revision also replies, with WriteAck.
+    /// The ID of a quorum read, or 0 for any other read. For a quorum read, a receiver with the same revision replies
+    /// with WriteAck.
     std::uint64_t queryId = 0;
     std::uint64_t inReplyTo = 0;
 };
 /// Digest of all versions on the sender's disk, broadcast periodically.
 struct Digest {
-    std::uint64_t sum = 0;
-    Timestamp stableUpTo;  ///< the sender has purged all tombstones up to this timestamp, which were fully replicated
+    std::uint64_t rootDigest = 0;
+    Timestamp stableUpTo;  ///< the sender has purged its fully replicated tombstones up to this timestamp
 };
 /// The child digests of a path, sent to a server whose digest differs. The receiver handles the path itself like a
 /// Read, and replies with a List for each child that differs.
 struct List {
     std::string path;
     Revision revision;
-    std::vector<Versions::ChildDigest> parts;
+    std::vector<Versions::ChildDigest> childDigests;
 };
 using Message = std::variant<Write, WriteAck, Read, Digest, List>;
 

@@ -13,53 +13,55 @@ using tree::ErrorCode;
 
 namespace {
 
-/// Maximum number of messages sent in response to one digest, list or reconnection. The rest is sent later.
+/// Maximum number of messages sent in response to one digest, list or reconnection. The remaining messages are sent
+/// later.
 constexpr std::size_t MaxBatchSize = 64;
 
 /// Returns why the request is unsupported without a total order of writes, or Phrase::None if it is supported.
 Phrase unsupportedReason(const codec::Request& request) {
     const auto watched = [](const auto& r) { return r.watch ? Phrase::StoreHasNoWatches : Phrase::None; };
     const auto versioned = [](const auto& r) { return r.version == -1 ? Phrase::None : Phrase::StoreHasNoVersions; };
-    return std::visit(
-        overload{
-            [](const tree::CreateRequest& r) {
-                if (r.form == tree::CreateForm::CreateTtl || r.flags >= static_cast<int>(tree::CreateMode::Container))
-                    return Phrase::StoreHasNoExpiry;
-                if (r.flags >= static_cast<int>(tree::CreateMode::PersistentSequential))
-                    return Phrase::StoreHasNoSequence;
-                if (r.flags != 0) return Phrase::StoreHasNoEphemerals;
-                return r.acl == *tree::openAcl() ? Phrase::None : Phrase::StoreHasNoAcls;
-            },
-            [&](const tree::DeleteRequest& r) { return versioned(r); },
-            [&](const tree::SetDataRequest& r) { return versioned(r); },
-            [](const tree::SetAclRequest&) { return Phrase::StoreHasNoAcls; },
-            [](const codec::GetAclRequest&) { return Phrase::StoreHasNoAcls; },
-            [](const codec::AuthRequest&) { return Phrase::StoreHasNoAcls; },
-            [](const tree::MultiRequest&) { return Phrase::StoreHasNoMulti; },
-            [](const codec::SyncRequest&) { return Phrase::StoreHasNoSync; },
-            [&](const codec::ExistsRequest& r) { return watched(r); },
-            [&](const codec::GetDataRequest& r) { return watched(r); },
-            [&](const codec::GetChildrenRequest& r) { return watched(r); },
-            [](const codec::SetWatchesRequest&) { return Phrase::StoreHasNoWatches; },
-            [](const codec::AddWatchRequest&) { return Phrase::StoreHasNoWatches; },
-            [](const codec::CheckWatchesRequest&) { return Phrase::StoreHasNoWatches; },
-            [](const codec::RemoveWatchesRequest&) { return Phrase::StoreHasNoWatches; },
-            [](const codec::GetEphemeralsRequest&) { return Phrase::StoreHasNoEphemerals; },
-            [](const tree::DeleteContainerRequest&) { return Phrase::StoreHasNoExpiry; },
-            [](const tree::ReconfigRequest&) { return Phrase::StoreUnsupportedOperation; },
-            [](const codec::MultiReadRequest&) { return Phrase::StoreHasNoMulti; },
-            [](const codec::GetAllChildrenNumberRequest&) { return Phrase::StoreUnsupportedOperation; },
-            [](const codec::WhoAmIRequest&) { return Phrase::StoreHasNoAcls; },
-            [](const codec::SaslRequest&) { return Phrase::StoreHasNoAcls; },
-            [](const codec::UnsupportedRequest&) { return Phrase::StoreUnsupportedOperation; },
-            [](const tree::CloseSessionRequest&) { return Phrase::None; },
-            [](const codec::PingRequest&) { return Phrase::None; },
-            [](const codec::MalformedRequest&) { return Phrase::None; },
-        },
-        request);
+    return std::visit(overload{
+                          [](const tree::CreateRequest& r) {
+                              if (r.createOpcode == tree::CreateOpcode::CreateTtl ||
+                                  r.flags >= static_cast<int>(tree::CreateMode::Container))
+                                  return Phrase::StoreHasNoExpiry;
+                              if (r.flags >= static_cast<int>(tree::CreateMode::PersistentSequential))
+                                  return Phrase::StoreHasNoSequence;
+                              if (r.flags != 0) return Phrase::StoreHasNoEphemerals;
+                              return r.acl == *tree::openAcl() ? Phrase::None : Phrase::StoreHasNoAcls;
+                          },
+                          [&](const tree::DeleteRequest& r) { return versioned(r); },
+                          [&](const tree::SetDataRequest& r) { return versioned(r); },
+                          [](const tree::SetAclRequest&) { return Phrase::StoreHasNoAcls; },
+                          [](const codec::GetAclRequest&) { return Phrase::StoreHasNoAcls; },
+                          [](const codec::AuthRequest&) { return Phrase::StoreHasNoAcls; },
+                          [](const tree::MultiRequest&) { return Phrase::StoreHasNoMulti; },
+                          [](const codec::SyncRequest&) { return Phrase::StoreHasNoSync; },
+                          [&](const codec::ExistsRequest& r) { return watched(r); },
+                          [&](const codec::GetDataRequest& r) { return watched(r); },
+                          [&](const codec::GetChildrenRequest& r) { return watched(r); },
+                          [](const codec::SetWatchesRequest&) { return Phrase::StoreHasNoWatches; },
+                          [](const codec::AddWatchRequest&) { return Phrase::StoreHasNoWatches; },
+                          [](const codec::CheckWatchesRequest&) { return Phrase::StoreHasNoWatches; },
+                          [](const codec::RemoveWatchesRequest&) { return Phrase::StoreHasNoWatches; },
+                          [](const codec::GetEphemeralsRequest&) { return Phrase::StoreHasNoEphemerals; },
+                          [](const tree::DeleteContainerRequest&) { return Phrase::StoreHasNoExpiry; },
+                          [](const tree::ReconfigRequest&) { return Phrase::StoreUnsupportedOperation; },
+                          [](const codec::MultiReadRequest&) { return Phrase::StoreHasNoMulti; },
+                          [](const codec::GetAllChildrenNumberRequest&) { return Phrase::StoreUnsupportedOperation; },
+                          [](const codec::WhoAmIRequest&) { return Phrase::StoreHasNoAcls; },
+                          [](const codec::SaslRequest&) { return Phrase::StoreHasNoAcls; },
+                          [](const codec::UnsupportedRequest&) { return Phrase::StoreUnsupportedOperation; },
+                          [](const tree::CloseSessionRequest&) { return Phrase::None; },
+                          [](const codec::PingRequest&) { return Phrase::None; },
+                          [](const codec::MalformedRequest&) { return Phrase::None; },
+                      },
+                      request);
 }
 
-/// Maximum number of siblings per znode. Beyond this, writes from clients that have read none of them are rejected.
+/// Maximum number of siblings per znode. At this limit, a write is rejected unless the client has read at least one of
+/// the siblings.
 constexpr std::size_t MaxSiblings = 100;
 /// Maximum number of read contexts per connection. Evicting one can create extra siblings but never loses a write.
 constexpr std::size_t MaxReadContexts = 1000;
@@ -80,9 +82,9 @@ Store::Store(const Config& config, const Durable& disk, VirtualTime now)
       m_disk(disk),
       m_accepted(disk.versions),
       m_lastQueryId(static_cast<std::uint64_t>(now.us)) {
-    m_clock.observe(disk.newest);
+    m_clock.observe(disk.newestTimestamp);
     m_clock.observe(disk.stableUpTo);
-    m_clock.observe({0, disk.counter, {}});
+    m_clock.observe({0, disk.maxCounter, {}});
     for (const NodeId server : config.servers.nodes())
         if (server != config.self) m_peers[server];
     // First session id (zookeeper-protocol.md 7.1): one byte of server id, 40 bits of start time, 16 bits of counter.
@@ -126,7 +128,7 @@ void Store::onPersisted(std::uint64_t id, Effects& out) {
     for (; !m_saving.empty() && m_saving.front().id <= id; m_saving.pop_front()) {
         eventual::apply(m_saving.front().op, m_disk);
         if (const auto* purge = std::get_if<PurgeTombstones>(&m_saving.front().op)) {
-            m_accepted.purgeTombstones(purge->upTo);
+            m_accepted.purgeTombstones(purge->cutoff);
             m_purging = false;
         }
     }
@@ -141,7 +143,7 @@ std::uint64_t Store::acceptWrite(SessionId session, std::int32_t xid, tree::TxnB
         std::make_shared<const tree::Txn>(tree::Txn{session, xid, zxidOf(stamp), stamp.timeMs, std::move(body)});
     const std::string path(tree::pathOf(version->body));
     const VersionSet known =
-        m_config.rules.keepsSiblings ? afterWrite(m_accepted.find(path), version, read) : VersionSet(version);
+        m_config.rules.keepsSiblings ? applyClientWrite(m_accepted.find(path), version, read) : VersionSet(version);
     const bool isNewest = m_accepted.merge(known);
     QS_CHECK(isNewest || QS_MUTANT(ClockIgnoresOthers));
     if (!isNewest) return 0;
@@ -184,7 +186,7 @@ void Store::receive(NodeId from, const Message& message, Effects& out) {
                        const auto unacked = peer.unacked.find(m.path);
                        if (unacked != peer.unacked.end() && revisionOf(unacked->second) == m.revision)
                            peer.unacked.erase(unacked);
-                       onWriteAck(from, m.path, m.revision.newest, out);
+                       onWriteAck(from, m.path, m.revision.newestTimestamp, out);
                        onReadResponse(from, m.inReplyTo, out);
                    },
                    [&](const Read& m) {
@@ -197,7 +199,8 @@ void Store::receive(NodeId from, const Message& message, Effects& out) {
                message);
 }
 
-/// Returns `known` without the fully replicated versions that have since been overwritten or deleted locally.
+/// Returns `known` without its obsolete versions: those that were fully replicated and have since been overwritten or
+/// deleted locally.
 VersionSet Store::withoutObsolete(const VersionSet& known) const {
     VersionSet out = known;
     const VersionSet* own = m_accepted.find(tree::pathOf(known.newest()->body));
@@ -207,7 +210,8 @@ VersionSet Store::withoutObsolete(const VersionSet& known) const {
     return out;
 }
 
-/// The ack waits for all pending disk writes, so it also covers a newer local version.
+/// Merges and acknowledges a replicated write. The ack waits for all pending disk writes, so it also covers any newer
+/// local version.
 void Store::onWrite(NodeId from, const Write& m, Effects& out) {
     const std::string path(tree::pathOf(m.versionSet.newest()->body));
     const Revision theirs = revisionOf(m.versionSet);
@@ -225,7 +229,7 @@ void Store::onWrite(NodeId from, const Write& m, Effects& out) {
 void Store::reconcile(NodeId with, const std::string& path, const Revision& theirs, std::uint64_t queryId,
                       Effects& out) {
     const Revision own = m_disk.versions.revisionAt(path);
-    if (own == theirs || isObsolete(path, theirs.newest)) {
+    if (own == theirs || isObsolete(path, theirs.newestTimestamp)) {
         if (queryId != 0) send(with, WriteAck{path, theirs, queryId}, out);
     } else if (own > theirs || (m_config.rules.keepsSiblings && own != Revision{})) {
         send(with, Write{*m_disk.versions.find(path), queryId}, out);
@@ -238,14 +242,14 @@ void Store::reconcile(NodeId with, const std::string& path, const Revision& thei
 /// mismatches. The server with the lower ID starts the comparison.
 void Store::onDigest(NodeId from, const Digest& m, Effects& out) {
     Peer& peer = m_peers.at(from);
-    peer.digest = m.sum;
+    peer.digest = m.rootDigest;
     peer.stableUpTo = m.stableUpTo;
     const bool canPurge = m.stableUpTo > m_disk.stableUpTo && !m_purging;
-    if (canPurge && m_disk.versions.digestWithoutTombstones(m.stableUpTo) == m.sum) {
+    if (canPurge && m_disk.versions.digestWithoutTombstones(m.stableUpTo) == m.rootDigest) {
         m_purging = true;
         save(PurgeTombstones{m.stableUpTo}, out);
     }
-    const bool differs = m.sum != m_disk.versions.digest();
+    const bool differs = m.rootDigest != m_disk.versions.digest();
     const bool isDue =
         peer.comparedAt.us == 0 || m_now - peer.comparedAt >= VirtualTime{m_config.antiEntropyInterval.us / 2};
     if (differs && peer.digestDiffered && m_config.self < from && isDue) {
@@ -259,12 +263,13 @@ void Store::sendList(NodeId to, const std::string& path, Effects& out) {
     send(to, List{path, m_disk.versions.revisionAt(path), m_disk.versions.childDigests(path)}, out);
 }
 
-/// If there are more differences than fit in one batch, the next round resumes after the last name. This keeps
-/// long-lived differences, such as tombstones that only one side has purged, from starving the others.
+/// Compares the child digests and descends into the children that differ. If they do not fit in one batch, the next
+/// round resumes after the last name, so that long-lived differences (such as tombstones purged on only one side)
+/// cannot starve the others.
 void Store::onList(NodeId from, const List& m, Effects& out) {
     reconcile(from, m.path, m.revision, 0, out);
     std::map<std::string, std::uint64_t> theirs;
-    for (const Versions::ChildDigest& part : m.parts)
+    for (const Versions::ChildDigest& part : m.childDigests)
         theirs.emplace(part.name, part.digest);
     std::set<std::string> differing;
     for (const Versions::ChildDigest& own : m_disk.versions.childDigests(m.path)) {
@@ -343,7 +348,7 @@ void Store::sendUnacked(NodeId to, Peer& peer, Effects& out) {
 /// Purges tombstones once every server has them. If all digests are equal, all servers have the same versions on disk,
 /// and every future write has a later timestamp.
 void Store::purgeTombstones(Effects& out) {
-    const Timestamp oldest = m_disk.versions.oldestTombstone();
+    const Timestamp oldest = m_disk.versions.oldestTombstoneTimestamp();
     if (!oldest.node || m_purging) return;
     if (m_config.tombstoneGrace.us > 0) {
         const Timestamp cutoff{wallMs() - m_config.tombstoneGrace.ms(), 0, {}};
@@ -357,7 +362,7 @@ void Store::purgeTombstones(Effects& out) {
     });
     if (!same && !QS_MUTANT(DeletionForgottenEarly)) return;
     m_purging = true;
-    save(PurgeTombstones{m_disk.newest, !QS_MUTANT(DeletionForgottenEarly)}, out);
+    save(PurgeTombstones{m_disk.newestTimestamp, !QS_MUTANT(DeletionForgottenEarly)}, out);
 }
 
 // --- Connections ---------------------------------------------------------------------------------------------------
@@ -369,7 +374,7 @@ void Store::onBytes(ConnectionId id, const std::string& bytes, Effects& out) {
     while (m_connections.contains(id)) {
         codec::FrameReader& frames = m_connections.at(id).frames;
         const std::optional<std::string> payload = frames.next();
-        if (frames.broken()) return close(id, makeText<Phrase::InvalidFrameLength>(), out);
+        if (frames.isBroken()) return close(id, makeText<Phrase::InvalidFrameLength>(), out);
         if (!payload) return;
         if (!m_connections.at(id).open) {
             openSession(id, *payload, out);
@@ -459,7 +464,7 @@ void Store::write(PendingRequest& request, const Connection& from, Effects& out)
         const VersionSet* known = m_accepted.find(path);
         const auto read = from.readContexts.find(path);
         if (isSet) return read == from.readContexts.end() ? VersionVector() : read->second;
-        return known ? known->seen : VersionVector();
+        return known ? known->versionVector : VersionVector();
     };
     const auto done = [&](const std::string& path, ErrorCode error, tree::TxnBody body) {
         const VersionVector read = readOf(path, std::holds_alternative<tree::SetDataTxn>(body));
@@ -524,9 +529,9 @@ void Store::read(PendingRequest& request, Effects& out) {
 void Store::saveReadContext(Connection& by, const PendingRequest& request) {
     const auto* get = std::get_if<codec::GetDataRequest>(&request.frame.request);
     const VersionSet* known = get && request.error == ErrorCode::Ok ? versions().find(get->path) : nullptr;
-    if (!known || known->seen.empty()) return;
+    if (!known || known->versionVector.empty()) return;
     if (by.readContexts.size() >= MaxReadContexts) by.readContexts.clear();
-    by.readContexts[get->path] = known->seen;
+    by.readContexts[get->path] = known->versionVector;
 }
 
 /// Sends the responses that are ready, in request order.
@@ -591,7 +596,8 @@ void Store::sendQuorumRead(std::uint64_t number, Effects& out) {
             send(server, Read{quorumRead.path, m_disk.versions.revisionAt(quorumRead.path), number}, out);
 }
 
-/// The response may carry a version that is still being written. The client sees it only after it is durable.
+/// Handles a response to a quorum read. If the response carries a new version, the client sees that version only once
+/// it is durable.
 void Store::onReadResponse(NodeId from, std::uint64_t queryId, Effects& out) {
     const auto asked = m_quorumReads.find(queryId);
     if (asked == m_quorumReads.end()) return;
@@ -602,7 +608,7 @@ void Store::onReadResponse(NodeId from, std::uint64_t queryId, Effects& out) {
 
 /// Handles a peer's ack for a version, which also covers all earlier versions of the znode.
 void Store::onWriteAck(NodeId from, const std::string& path, const Timestamp& version, Effects& out) {
-    const Timestamp last = QS_MUTANT(AnyConfirmationCounts) ? Timestamp::last() : version;
+    const Timestamp last = QS_MUTANT(AnyConfirmationCounts) ? Timestamp::farFuture() : version;
     std::set<ConnectionId> connections;
     for (auto it = m_quorumWrites.lower_bound({path, Timestamp()}); it != m_quorumWrites.end(); ++it) {
         if (it->first.first != path || it->first.second > last) break;
@@ -613,8 +619,8 @@ void Store::onWriteAck(NodeId from, const std::string& path, const Timestamp& ve
         processQueue(connection, out);
 }
 
-/// Returns true if any request is still waiting for a quorum. If a request times out, its connection is closed and the
-/// outcome of a write is unknown.
+/// Resends the quorum reads and closes the connections of timed-out requests, whose outcome is then unknown. Returns
+/// true if any request is still waiting for a quorum.
 bool Store::retryQuorumReads(Effects& out) {
     constexpr std::int64_t TimeoutTicks = 4;  // same as a ZooKeeper follower's timeout for its leader
     std::vector<ConnectionId> late;

@@ -30,7 +30,8 @@ struct Config {
     std::int64_t clockOriginMs = 0;                             ///< wall clock at virtual time 0, in ms since 1970
     VirtualTime antiEntropyInterval = VirtualTime::ofMs(1000);  ///< time between digest broadcasts
     VirtualTime retryInterval = VirtualTime::ofMs(200);         ///< time before an unacknowledged WRITE is resent
-    /// Age, by the local clock, at which a tombstone is purged. If 0, a tombstone is purged once every server has it.
+    /// Age, by the local clock, at which a tombstone is purged. If 0, each tombstone is purged once every server has
+    /// received it.
     VirtualTime tombstoneGrace;
     bool hintedHandoff = true;                  ///< keep writes for unreachable servers
     VirtualTime tick = VirtualTime::ofMs(500);  ///< unit of session timeouts
@@ -68,11 +69,12 @@ private:
     struct PendingRequest {
         codec::ClientFrame frame;
         std::uint64_t persist = 0;  ///< persist that must be durable before the response is sent, or 0
-        /// result, or nullopt for a read that has not been executed yet.
+        /// The result code, or nullopt for a read that has not been executed yet.
         std::optional<tree::ErrorCode> error = {};
         codec::ReplyBody body = {};
-        std::optional<Timestamp> quorumWrite = {};  ///< set for a write that needs a quorum; see m_quorumWrites
-        std::uint64_t quorumRead = 0;               ///< ID of the quorum read, or 0 if none was started
+        /// Timestamp of a write that needs a quorum; see m_quorumWrites.
+        std::optional<Timestamp> quorumWrite = {};
+        std::uint64_t quorumRead = 0;  ///< ID of the quorum read, or 0 if none was started
 
         std::pair<std::string, Timestamp> quorumWriteKey() const {
             return {std::string(codec::pathOf(frame.request)), *quorumWrite};
@@ -104,7 +106,7 @@ private:
     // Storage and replication
     std::uint64_t save(DurableOp op, Effects& out);
     void onPersisted(std::uint64_t id, Effects& out);
-    /// Accepts a client write whose causal context is `read`. Returns the persist that makes it durable.
+    /// Accepts a client write whose causal context is `read`. Returns the ID of the persist that stores the write.
     std::uint64_t acceptWrite(SessionId session, std::int32_t xid, tree::TxnBody body, const VersionVector& read,
                               Effects& out);
     VersionSet withoutObsolete(const VersionSet& known) const;
@@ -163,7 +165,7 @@ private:
     /// Local writes waiting for a quorum, by path and timestamp. Empty unless StoreRules::writes is greater than 1.
     std::map<std::pair<std::string, Timestamp>, QuorumWrite> m_quorumWrites;
     std::map<std::uint64_t, QuorumRead> m_quorumReads;
-    /// Invariant: no previous run of this server used a higher ID.
+    /// The last quorum read ID. Invariant: no previous run of this server used a higher ID.
     std::uint64_t m_lastQueryId;
 };
 

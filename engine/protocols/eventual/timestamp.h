@@ -16,11 +16,11 @@ namespace qs::eventual {
 
 struct Timestamp {
     std::int64_t timeMs = 0;    ///< milliseconds since 1970
-    std::uint32_t counter = 0;  ///< greater than every counter that the server had seen
+    std::uint32_t counter = 0;  ///< logical counter, greater than every counter that the server had seen before
     NodeId node;                ///< server that accepted the write; unset if the timestamp belongs to no write
     auto operator<=>(const Timestamp&) const = default;
     /// Returns a timestamp later than all others.
-    static Timestamp last() { return {std::numeric_limits<std::int64_t>::max(), 0, {}}; }
+    static Timestamp farFuture() { return {std::numeric_limits<std::int64_t>::max(), 0, {}}; }
 };
 
 /// Returns the timestamp of a version. The version's zxid holds the server ID in place of the epoch.

@@ -29,19 +29,19 @@ struct VersionSet {
 
     /// Sorted by timestamp, newest last. Never empty, and all versions belong to the same znode.
     std::vector<tree::TxnPtr> versions;
-    VersionVector seen;  ///< empty if siblings are disabled (last-writer-wins)
+    VersionVector versionVector;  ///< empty if siblings are disabled (last-writer-wins)
 
     const tree::TxnPtr& newest() const { return versions.back(); }
     /// Returns the newest version that is not a tombstone, or null if the znode is deleted.
-    tree::TxnPtr newestLive() const;
+    tree::TxnPtr newestLiveVersion() const;
 };
 using VersionSetPtr = std::shared_ptr<const VersionSet>;
 
-/// Orders the version sets of a znode. The result of merging two sets has a higher revision than both, unless it equals
-/// one of them.
+/// Orders the version sets of a znode. Merging two sets yields either one of the inputs or a set with a higher revision
+/// than both.
 struct Revision {
-    Timestamp newest;          ///< timestamp of the newest version, or Timestamp{} if there is none
-    std::uint64_t extent = 0;  ///< increases with the observed writes; 0 if siblings are disabled
+    Timestamp newestTimestamp;     ///< timestamp of the newest version, or Timestamp{} if there is none
+    std::uint64_t vectorRank = 0;  ///< increases as the version vector covers more writes; 0 if siblings are disabled
     auto operator<=>(const Revision&) const = default;
 };
 Revision revisionOf(const VersionSet& versionSet);
@@ -50,10 +50,10 @@ Revision revisionOf(const VersionSet& versionSet);
 bool hasSeen(const VersionVector& seen, const tree::Txn& version);
 bool contains(const std::vector<tree::TxnPtr>& versions, const tree::Txn& version);
 /// Returns the union of two version sets, without superseded versions.
-VersionSet merged(const VersionSet& one, const VersionSet& other);
+VersionSet mergeVersionSets(const VersionSet& one, const VersionSet& other);
 /// Returns the version set after a client write, which supersedes the versions that the client has read. `before` is
 /// null if the znode had no versions. The write must have a later timestamp than all existing versions.
-VersionSet afterWrite(const VersionSet* before, const tree::TxnPtr& write, const VersionVector& read);
+VersionSet applyClientWrite(const VersionSet* before, const tree::TxnPtr& write, const VersionVector& read);
 std::vector<tree::TxnPtr> tombstonesIn(const VersionSet& versionSet, const Timestamp& upTo);
 /// Returns the sum of the version hashes.
 std::uint64_t digestOf(const std::vector<tree::TxnPtr>& versions);

@@ -25,7 +25,7 @@ bool Versions::merge(const VersionSet& versions) {
     const std::string path(tree::pathOf(versions.newest()->body));
     const VersionSet* before = find(path);
     const auto after = std::make_shared<const VersionSet>(
-        before && !QS_MUTANT(LastArrivalWins) ? merged(*before, versions) : versions);
+        before && !QS_MUTANT(LastArrivalWins) ? mergeVersionSets(*before, versions) : versions);
     if (before && revisionOf(*before) == revisionOf(*after)) return false;
     updateSums(path, digestOf(after->versions) - (before ? digestOf(before->versions) : 0), before ? 0 : 1);
     m_znodes.insertOrAssign(path, after);
@@ -36,7 +36,7 @@ bool Versions::merge(const VersionSet& versions) {
 
 void Versions::indexTombstones(const std::string& path, const VersionSet& known) {
     m_deleted.erase(path);
-    if (!tombstonesIn(known, Timestamp::last()).empty()) m_deleted.insertOrAssign(path, true);
+    if (!tombstonesIn(known, Timestamp::farFuture()).empty()) m_deleted.insertOrAssign(path, true);
 }
 
 std::vector<tree::TxnPtr> Versions::purgeTombstones(const Timestamp& upTo) {
@@ -103,10 +103,10 @@ std::vector<Versions::ChildDigest> Versions::childDigests(std::string_view path)
     return out;
 }
 
-Timestamp Versions::oldestTombstone() const {
+Timestamp Versions::oldestTombstoneTimestamp() const {
     Timestamp out;
     m_deleted.forEach([&](std::string_view path, bool) {
-        const Timestamp oldest = timestampOf(*tombstonesIn(*find(path), Timestamp::last()).front());
+        const Timestamp oldest = timestampOf(*tombstonesIn(*find(path), Timestamp::farFuture()).front());
         if (!out.node || oldest < out) out = oldest;
     });
     return out;
@@ -119,7 +119,7 @@ tree::Stat Versions::statOf(std::string_view path) const {
     tree::Stat out;
     out.numChildren = znode.childCount;
     const VersionSet* known = find(path);
-    const tree::TxnPtr version = known ? known->newestLive() : nullptr;
+    const tree::TxnPtr version = known ? known->newestLiveVersion() : nullptr;
     if (!version) return out;
     out.czxid = out.mzxid = out.pzxid = version->zxid;
     out.ctimeMs = out.mtimeMs = version->timeMs;
@@ -129,7 +129,7 @@ tree::Stat Versions::statOf(std::string_view path) const {
 
 void Versions::updateTree(const VersionSet& known, const std::string& path) {
     const tree::Txn& version = *known.newest();
-    if (!known.newestLive()) {
+    if (!known.newestLiveVersion()) {
         if (!m_tree.find(path)) return;
         m_tree.apply(derivedTxn(version, tree::SetDataTxn{path, {}, 0}));
         return removeUnused(version, path);
@@ -156,7 +156,7 @@ void Versions::updateTree(const VersionSet& known, const std::string& path) {
 void Versions::removeUnused(const tree::Txn& version, std::string path) {
     while (path != "/" && m_tree.find(path)->childCount == 0) {
         const VersionSet* own = find(path);
-        if (own && own->newestLive()) return;
+        if (own && own->newestLiveVersion()) return;
         m_tree.apply(derivedTxn(version, tree::DeleteTxn{path}));
         path = tree::parentPath(path);
     }

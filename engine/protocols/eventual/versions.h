@@ -26,8 +26,9 @@ public:
     /// Returns the revision of a znode, or Revision{} if it has no versions.
     Revision revisionAt(std::string_view path) const;
     /// Returns the timestamp of a znode's newest version, or Timestamp{} if it has none.
-    Timestamp timestampAt(std::string_view path) const { return revisionAt(path).newest; }
-    /// Returns the live znodes. A znode without a version exists, with no data, as long as it has a descendant.
+    Timestamp timestampAt(std::string_view path) const { return revisionAt(path).newestTimestamp; }
+    /// Returns the tree of live znodes. A znode without a version exists as an empty placeholder as long as it has a
+    /// descendant.
     const tree::Tree& tree() const { return m_tree; }
     /// Returns the Stat of an existing znode, or all zeros if it has no version. Servers with the same versions return
     /// the same Stat.
@@ -46,7 +47,7 @@ public:
     };
     std::vector<ChildDigest> childDigests(std::string_view path) const;
     /// Returns the timestamp of the oldest tombstone, or Timestamp{} if there is none.
-    Timestamp oldestTombstone() const;
+    Timestamp oldestTombstoneTimestamp() const;
     /// Calls `f` with the version set of each znode, in path order.
     template <class F>
     void forEach(F&& f) const {

@@ -4,8 +4,11 @@
 
 namespace qs::paxos {
 
-Acceptor::Acceptor(const Durable& disk)
-    : m_promised(disk.promised), m_accepted(disk.accepted), m_isFaulty(disk.isFaulty), m_chosen(disk.chosen) {
+Acceptor::Acceptor(const PaxosDurableState& disk)
+    : m_promised(disk.promisedBallot),
+      m_accepted(disk.acceptedProposal),
+      m_isFaulty(disk.isAcceptedCorrupt),
+      m_chosen(disk.chosenProposal) {
     if (QS_MUTANT(PromiseForgotten)) m_promised = m_accepted ? m_accepted->ballot : Ballot{};
     if (QS_MUTANT(AcceptorForgotten)) m_promised = {};
     if (QS_MUTANT(VoteForgotten) || QS_MUTANT(AcceptorForgotten)) m_accepted.reset();
@@ -19,7 +22,7 @@ void Acceptor::onPrepare(Core& core, NodeId proposer, const Prepare& m, Effects&
     const ProtocolVariant variant = core.rules().variant;
     if (m.ballot > m_promised || QS_MUTANT(PromisesEveryBallot)) {
         m_promised = m.ballot;
-        if (variant == ProtocolVariant::Forgetful)
+        if (variant == ProtocolVariant::VolatilePromises)
             core.emitEvent(trace::BallotPromised{m.ballot}, out);
         else
             m_saved = core.save(SavePromise{m.ballot}, out);
@@ -30,7 +33,7 @@ void Acceptor::onPrepare(Core& core, NodeId proposer, const Prepare& m, Effects&
     core.send(proposer, saved, Promise{m.ballot, hides ? std::nullopt : m_accepted, isFaulty}, out);
 }
 
-/// Phase 2 (b).
+/// Phase 2(b).
 void Acceptor::onAccept(Core& core, NodeId proposer, const Accept& m, Effects& out) {
     const Ballot ballot = m.proposal.ballot;
     if (ballot < m_promised && !QS_MUTANT(AcceptsBelowPromise))
@@ -63,7 +66,8 @@ void Acceptor::onChosen(Core& core, const Chosen& m, Effects& out) {
 }
 
 void Acceptor::start(Core& core, Effects& out) const {
-    const bool learns = core.rules().learners.contains(core.config().self);  // if so, the learner emits the event
+    // A local learner emits the event itself.
+    const bool learns = core.rules().learners.contains(core.config().self);
     if (m_chosen && !learns) core.emitEvent(trace::ValueLearned{m_chosen->ballot, {}}, out, m_chosen->value);
 }
 

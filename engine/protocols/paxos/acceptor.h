@@ -11,7 +11,7 @@ namespace qs::paxos {
 
 class Acceptor {
 public:
-    explicit Acceptor(const Durable& disk);
+    explicit Acceptor(const PaxosDurableState& disk);
 
     /// Emits a trace event if this node already knows the chosen value.
     void start(Core& core, Effects& out) const;
@@ -20,8 +20,8 @@ public:
     void onAsk(Core& core, NodeId learner, Effects& out);
     void onChosen(Core& core, const Chosen& m, Effects& out);
 
-    Ballot promised() const { return m_promised; }
-    const std::optional<Proposal>& accepted() const { return m_accepted; }
+    Ballot promisedBallot() const { return m_promised; }
+    const std::optional<Proposal>& acceptedProposal() const { return m_accepted; }
 
     /// Appends the state to `out` for state comparison. All persists must be durable.
     void appendState(StateEncoding& out) const;
@@ -32,8 +32,9 @@ private:
     Ballot m_promised;                   ///< lower ballots are rejected; never decreases
     std::optional<Proposal> m_accepted;  ///< accepted proposal with the highest ballot
     bool m_isFaulty;                     ///< the disk lost the accepted proposal; its ballot was at most m_promised
-    std::optional<Proposal> m_chosen;    ///< as announced by a learner; does not affect promises or votes
-    std::uint64_t m_saved = 0;           ///< persist that responses must wait for
+    /// The chosen proposal, as announced by a learner; does not affect promises or votes.
+    std::optional<Proposal> m_chosen;
+    std::uint64_t m_saved = 0;  ///< ID of the persist that responses must wait for
 };
 
 }  // namespace qs::paxos

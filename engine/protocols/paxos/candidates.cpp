@@ -10,7 +10,7 @@ namespace {
 /// A proposal that an acceptor has reported or could report in a promise. The ballot is Ballot{} if it reports none.
 struct Report {
     Ballot ballot;
-    Candidates values;
+    CandidateValueSet values;
 };
 
 class CandidateSearch {
@@ -19,7 +19,7 @@ public:
                     const std::map<Ballot, Value>& proposed)
         : m_rules(rules), m_acceptors(acceptors), m_proposed(proposed) {}
 
-    Candidates run() {
+    CandidateValueSet run() {
         std::set<Ballot> begun;
         for (const auto& [ballot, value] : m_proposed)
             begun.insert(ballot);
@@ -27,39 +27,39 @@ public:
             begun.insert(history.promises.begin(), history.promises.end());
         for (const Ballot ballot : begun)
             m_values.emplace(ballot, valuesOf(ballot));
-        Candidates out = valuesOf(std::nullopt);
+        CandidateValueSet out = valuesOf(std::nullopt);
         // In a correct protocol, a future ballot can choose any value that an existing ballot can.
         for (const auto& [ballot, values] : m_values) {
-            if (out.any) break;
-            if (!canWin(ballot)) continue;
-            out.any = values.any;
+            if (out.allowsAnyValue) break;
+            if (!canBeChosen(ballot)) continue;
+            out.allowsAnyValue = values.allowsAnyValue;
             out.values.insert(values.values.begin(), values.values.end());
         }
-        if (out.any) out.values.clear();
+        if (out.allowsAnyValue) out.values.clear();
         return out;
     }
 
 private:
-    /// Returns true if a quorum has accepted the ballot or still can.
-    bool canWin(Ballot ballot) const {
+    /// Returns true if a quorum has accepted the ballot's proposal or can still accept it.
+    bool canBeChosen(Ballot ballot) const {
         NodeSet voters;
         for (const auto& [node, history] : m_acceptors)
-            if (history.promised <= ballot || history.accepted.contains(ballot)) voters.insert(node);
+            if (history.promisedBallot <= ballot || history.acceptedValues.contains(ballot)) voters.insert(node);
         return m_rules.isQuorum(voters);
     }
     /// Returns the values that can be proposed in `ballot`. nullopt represents a ballot higher than all others.
-    Candidates valuesOf(std::optional<Ballot> ballot) const {
+    CandidateValueSet valuesOf(std::optional<Ballot> ballot) const {
         if (ballot && m_proposed.contains(*ballot)) return {false, {m_proposed.at(*ballot)}};
         std::map<NodeId, std::vector<Report>> reports;  // each list starts with the lowest ballot
         for (const auto& [node, history] : m_acceptors) {
             auto all = reportsOf(history, ballot);
             if (!all.empty()) reports.emplace(node, std::move(all));
         }
-        Candidates out;
+        CandidateValueSet out;
         for (const auto& [node, all] : reports) {
             for (const Report& report : all) {
                 if (!isHighestOfAQuorum(report.ballot, reports)) continue;
-                if (!report.ballot || report.values.any) return {true, {}};
+                if (!report.ballot || report.values.allowsAnyValue) return {true, {}};
                 out.values.insert(report.values.values.begin(), report.values.values.end());
             }
         }
@@ -70,19 +70,19 @@ private:
     /// ballot.
     std::vector<Report> reportsOf(const AcceptorHistory& history, std::optional<Ballot> ballot) const {
         const bool hasPromised = ballot && history.promises.contains(*ballot);
-        if (ballot && !hasPromised && *ballot <= history.promised) return {};
+        if (ballot && !hasPromised && *ballot <= history.promisedBallot) return {};
         if (m_rules.variant == ProtocolVariant::IgnoreAccepted) return {{}};
-        const auto end = ballot ? history.accepted.lower_bound(*ballot) : history.accepted.end();
+        const auto end = ballot ? history.acceptedValues.lower_bound(*ballot) : history.acceptedValues.end();
         std::vector<Report> out(1);
-        if (end != history.accepted.begin()) out[0] = {std::prev(end)->first, {false, {std::prev(end)->second}}};
+        if (end != history.acceptedValues.begin()) out[0] = {std::prev(end)->first, {false, {std::prev(end)->second}}};
         if (hasPromised) return out;
         // Before promising, the acceptor can still accept any ballot that it has not ruled out.
-        for (auto it = m_values.lower_bound(history.promised); it != m_values.end(); ++it)
+        for (auto it = m_values.lower_bound(history.promisedBallot); it != m_values.end(); ++it)
             if (it->first > out[0].ballot && (!ballot || it->first < *ballot)) out.push_back({it->first, it->second});
         return out;
     }
 
-    /// Returns true if some quorum can report only proposals at or below `ballot`.
+    /// Returns true if there is a quorum whose members can all report a proposal at or below `ballot`.
     bool isHighestOfAQuorum(Ballot ballot, const std::map<NodeId, std::vector<Report>>& reports) const {
         NodeSet below;
         for (const auto& [node, all] : reports)
@@ -93,13 +93,13 @@ private:
     const PaxosRules& m_rules;
     const std::map<NodeId, AcceptorHistory>& m_acceptors;
     const std::map<Ballot, Value>& m_proposed;
-    std::map<Ballot, Candidates> m_values;  ///< values that can be proposed in each started ballot
+    std::map<Ballot, CandidateValueSet> m_values;  ///< values that can be proposed in each started ballot
 };
 
 }  // namespace
 
-Candidates candidateValues(const PaxosRules& rules, const std::map<NodeId, AcceptorHistory>& acceptors,
-                           const std::map<Ballot, Value>& proposed) {
+CandidateValueSet candidateValues(const PaxosRules& rules, const std::map<NodeId, AcceptorHistory>& acceptors,
+                                  const std::map<Ballot, Value>& proposed) {
     return CandidateSearch(rules, acceptors, proposed).run();
 }
 

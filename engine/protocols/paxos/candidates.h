@@ -12,21 +12,21 @@ namespace qs::paxos {
 
 /// The promises and votes of one acceptor.
 struct AcceptorHistory {
-    Ballot promised;                   ///< lower ballots are rejected
-    std::set<Ballot> promises;         ///< ballots for which the acceptor sent a PROMISE
-    std::map<Ballot, Value> accepted;  ///< accepted values, by ballot
+    Ballot promisedBallot;                   ///< lower ballots are rejected
+    std::set<Ballot> promises;               ///< ballots for which the acceptor sent a PROMISE
+    std::map<Ballot, Value> acceptedValues;  ///< accepted values, by ballot
 };
 
-struct Candidates {
-    bool any = false;        ///< any value can still be chosen, including one that has not been proposed yet
-    std::set<Value> values;  ///< empty if `any`
-    bool operator==(const Candidates&) const = default;
+struct CandidateValueSet {
+    bool allowsAnyValue = false;  ///< any value can still be chosen, including one that has not been proposed yet
+    std::set<Value> values;       ///< the values that can still be chosen; empty if any value can
+    bool operator==(const CandidateValueSet&) const = default;
 };
 
 /// Returns the values that can still be chosen. `acceptors` must have an entry for each acceptor, and `proposed` holds
 /// the value of each ballot for which an ACCEPT was sent. Assumes that any started ballot may continue and that more
 /// ballots may follow.
-Candidates candidateValues(const PaxosRules& rules, const std::map<NodeId, AcceptorHistory>& acceptors,
-                           const std::map<Ballot, Value>& proposed);
+CandidateValueSet candidateValues(const PaxosRules& rules, const std::map<NodeId, AcceptorHistory>& acceptors,
+                                  const std::map<Ballot, Value>& proposed);
 
 }  // namespace qs::paxos

@@ -11,7 +11,7 @@ void ChosenAnnouncer::startAnnouncing(const Core& core, Proposal chosen, const N
     updateTimer(core, out);
 }
 
-void ChosenAnnouncer::onInformed(NodeId node, Effects& out) {
+void ChosenAnnouncer::onNodeInformed(NodeId node, Effects& out) {
     if (!m_lagging.contains(node)) return;
     m_lagging.erase(node);
     if (m_lagging.empty()) out.push_back(CancelTimer{m_timer});

@@ -7,14 +7,14 @@ namespace qs::paxos {
 
 class ChosenAnnouncer {
 public:
-    /// `timer` runs as long as any node is lagging.
+    /// `timer` runs as long as any node has not acknowledged the chosen value.
     explicit ChosenAnnouncer(TimerKind timer) : m_timer(timer) {}
 
     /// Starts announcing. Most nodes learn the value on their own, so the first CHOSEN is delayed by
     /// Config::retryInterval.
     void startAnnouncing(const Core& core, Proposal chosen, const NodeSet& lagging, Effects& out);
     /// Records that `node` knows the chosen value.
-    void onInformed(NodeId node, Effects& out);
+    void onNodeInformed(NodeId node, Effects& out);
     /// Call this when the timer fires.
     void onTimer(Core& core, Effects& out);
     /// Starts the timer, or cancels it if no node is lagging.

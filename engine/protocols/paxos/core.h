@@ -1,5 +1,5 @@
 // State shared by the roles of one Paxos node. Core numbers the persists and queues messages between roles on the same
-// node. These loopback messages produce no effect, but wait for their persist like any other message.
+// node. These loopback messages produce no Send effect, but they wait for their persist like any other message.
 #pragma once
 
 #include <deque>
@@ -46,7 +46,7 @@ public:
     }
 
     /// Returns the ID of the last persist, or 0 if there is none.
-    std::uint64_t lastPersist() const { return m_lastPersist; }
+    std::uint64_t lastPersistId() const { return m_lastPersist; }
 
     void onPersisted(std::uint64_t id);
     /// Removes and returns the next deliverable loopback message, or nullopt if there is none.

@@ -6,16 +6,16 @@
 
 namespace qs::paxos {
 
-void apply(const DurableOp& op, Durable& state) {
+void apply(const DurableOp& op, PaxosDurableState& state) {
     std::visit(overload{
                    [&](const SaveRound& o) { state.round = o.round; },
-                   [&](const SavePromise& o) { state.promised = o.ballot; },
+                   [&](const SavePromise& o) { state.promisedBallot = o.ballot; },
                    [&](const SaveAccepted& o) {
-                       state.promised = std::max(state.promised, o.proposal.ballot);
-                       state.accepted = o.proposal;
-                       state.isFaulty = false;
+                       state.promisedBallot = std::max(state.promisedBallot, o.proposal.ballot);
+                       state.acceptedProposal = o.proposal;
+                       state.isAcceptedCorrupt = false;
                    },
-                   [&](const SaveChosen& o) { state.chosen = o.proposal; },
+                   [&](const SaveChosen& o) { state.chosenProposal = o.proposal; },
                },
                op);
 }

@@ -37,7 +37,7 @@ struct SaveRound {
 struct SavePromise {
     Ballot ballot;
 };
-/// Accepting also implies a promise, so SaveAccepted raises Durable::promised to the proposal's ballot.
+/// Accepting also implies a promise, so SaveAccepted raises PaxosDurableState::promised to the proposal's ballot.
 struct SaveAccepted {
     Proposal proposal;
 };
@@ -53,14 +53,14 @@ using Effects = std::vector<Effect>;
 // --- Disk ----------------------------------------------------------------------------------------------------------
 
 /// The node state that survives a crash.
-struct Durable {
-    std::uint32_t round = 0;           ///< last round that the proposer started
-    Ballot promised;                   ///< the acceptor rejects lower ballots
-    std::optional<Proposal> accepted;  ///< accepted proposal with the highest ballot
-    bool isFaulty = false;             ///< the accepted proposal on disk is corrupt
-    std::optional<Proposal> chosen;    ///< the chosen proposal, if the acceptor has been notified
+struct PaxosDurableState {
+    std::uint32_t round = 0;                   ///< last round that the proposer started
+    Ballot promisedBallot;                     ///< the acceptor rejects lower ballots
+    std::optional<Proposal> acceptedProposal;  ///< accepted proposal with the highest ballot
+    bool isAcceptedCorrupt = false;            ///< the accepted proposal on disk is corrupt
+    std::optional<Proposal> chosenProposal;    ///< the chosen proposal, if the acceptor has been notified
 };
 /// Applies an operation to `state`.
-void apply(const DurableOp& op, Durable& state);
+void apply(const DurableOp& op, PaxosDurableState& state);
 
 }  // namespace qs::paxos

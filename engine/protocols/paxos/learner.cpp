@@ -11,12 +11,13 @@ void Learner::start(Core& core, bool isRestart, Effects& out) {
 void Learner::onAccepted(Core& core, NodeId acceptor, const Accepted& m, Effects& out) {
     if (m_learned) {
         const bool holds = m.proposal && m.proposal->ballot >= m_learned->ballot;
-        if (holds && !core.rules().learners.contains(acceptor)) m_announcer.onInformed(acceptor, out);
+        if (holds && !core.rules().learners.contains(acceptor)) m_announcer.onNodeInformed(acceptor, out);
         return;
     }
     if (!m.proposal) {
         m_withoutVote.insert(acceptor);
-        // Nothing was chosen when the first of these acceptors replied. A later decision will be announced.
+        // No value had been chosen when the first of these acceptors replied. If one is chosen later, it will be
+        // announced.
         if (m_tallies.empty() && core.rules().isQuorum(m_withoutVote)) out.push_back(CancelTimer{TimerKind::Ask});
         return;
     }
@@ -29,7 +30,7 @@ void Learner::onAccepted(Core& core, NodeId acceptor, const Accepted& m, Effects
 }
 
 void Learner::onChosen(Core& core, NodeId from, const Chosen& m, Effects& out) {
-    if (m_learned) return m_announcer.onInformed(from, out);
+    if (m_learned) return m_announcer.onNodeInformed(from, out);
     learn(core, m.proposal, NodeSet::of(from), out);
 }
 
@@ -44,8 +45,8 @@ void Learner::learn(Core& core, const Proposal& proposal, const NodeSet& informe
 
 void Learner::onAskTimer(Core& core, Effects& out) {
     if (m_learned) return m_announcer.onTimer(core, out);
-    // The acceptors of a chosen proposal may be down or have moved on to later ballots. In that case, a new ballot
-    // reveals the value.
+    // The acceptors of a chosen proposal may be down or have moved on to later ballots, so ask a proposer for a new
+    // ballot, which reveals the chosen value.
     const std::vector<NodeId> proposers = core.rules().proposers.nodes();
     if (m_askCount > 0 && !proposers.empty()) core.send(proposers[m_askCount % proposers.size()], 0, Ask{true}, out);
     ++m_askCount;

@@ -15,12 +15,12 @@ public:
     void start(Core& core, bool isRestart, Effects& out);
     void onAccepted(Core& core, NodeId acceptor, const Accepted& m, Effects& out);
     void onChosen(Core& core, NodeId from, const Chosen& m, Effects& out);
-    /// Queries the acceptors if the value is unknown, and otherwise announces it to lagging nodes. A learner that has
-    /// received nothing since its node first started does not query, but waits for an announcement.
+    /// Queries the acceptors if the chosen value is unknown. Otherwise, announces the value to lagging nodes. A new
+    /// learner that has never received a message waits for an announcement instead of querying.
     void onAskTimer(Core& core, Effects& out);
 
     /// Returns the chosen proposal, or nullopt if it is not known yet.
-    const std::optional<Proposal>& learned() const { return m_learned; }
+    const std::optional<Proposal>& learnedProposal() const { return m_learned; }
 
 private:
     struct Tally {
@@ -35,8 +35,8 @@ private:
     NodeSet m_withoutVote;              ///< acceptors that replied to ASK with no accepted proposal
     std::uint32_t m_askCount = 0;       ///< number of times the acceptors were queried
     std::optional<Proposal> m_learned;
-    /// Announces the value to all learners, and to the acceptors that have accepted neither m_learned nor a later
-    /// proposal (which would have the same value).
+    /// Announces the chosen value to all learners and to the acceptors that may not have it. An acceptor has the value
+    /// if it accepted m_learned or a later proposal.
     ChosenAnnouncer m_announcer{TimerKind::Ask};
 };
 

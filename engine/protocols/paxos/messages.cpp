@@ -26,11 +26,12 @@ trace::EmittedEvent describe(const Message& message) {
             [](const Prepare& m) { return sent(MessageKind::Prepare, m.ballot); },
             [&](const Promise& m) {
                 trace::EmittedEvent out =
-                    m.accepted ? sent(MessageKind::Promise, m.ballot, m.accepted->value, m.accepted->ballot)
-                               : sent(MessageKind::Promise, m.ballot);
-                return with(std::move(out), &trace::SentBallot::isFaulty, m.isFaulty);
+                    m.acceptedProposal
+                        ? sent(MessageKind::Promise, m.ballot, m.acceptedProposal->value, m.acceptedProposal->ballot)
+                        : sent(MessageKind::Promise, m.ballot);
+                return with(std::move(out), &trace::SentBallot::isFaulty, m.isAcceptedCorrupt);
             },
-            [](const Reject& m) { return sent(MessageKind::Reject, m.ballot, {}, m.promised); },
+            [](const Reject& m) { return sent(MessageKind::Reject, m.ballot, {}, m.promisedBallot); },
             [](const Accept& m) { return sent(MessageKind::Accept, m.proposal.ballot, m.proposal.value); },
             [](const Accepted& m) {
                 return m.proposal ? sent(MessageKind::Accepted, m.proposal->ballot, m.proposal->value)
@@ -38,7 +39,7 @@ trace::EmittedEvent describe(const Message& message) {
             },
             [](const Chosen& m) { return sent(MessageKind::Chosen, m.proposal.ballot, m.proposal.value); },
             [&](const Ask& m) {
-                return with(sent(MessageKind::Ask, {}), &trace::SentBallot::requestsBallot, m.newBallot);
+                return with(sent(MessageKind::Ask, {}), &trace::SentBallot::requestsBallot, m.requestsNewBallot);
             },
         },
         message);
@@ -84,17 +85,17 @@ void appendState(const Message& message, StateEncoding& out) {
                    [&](const Prepare& m) { out.add(m.ballot); },
                    [&](const Promise& m) {
                        out.add(m.ballot);
-                       appendState(m.accepted, out);
-                       out.add(m.isFaulty);
+                       appendState(m.acceptedProposal, out);
+                       out.add(m.isAcceptedCorrupt);
                    },
-                   [&](const Reject& m) { out.add(m.ballot, m.promised); },
+                   [&](const Reject& m) { out.add(m.ballot, m.promisedBallot); },
                    [&](const Accept& m) { appendState(m.proposal, out); },
                    [&](const Accepted& m) { appendState(m.proposal, out); },
                    [&](const Chosen& m) {
                        appendState(m.proposal, out);
                        out.add(m.isResponse);
                    },
-                   [&](const Ask& m) { out.add(m.newBallot); },
+                   [&](const Ask& m) { out.add(m.requestsNewBallot); },
                },
                message);
 }

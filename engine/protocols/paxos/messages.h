@@ -30,14 +30,14 @@ struct Prepare {
 /// Acceptor to proposer: the response to PREPARE.
 struct Promise {
     Ballot ballot;
-    std::optional<Proposal> accepted;  ///< accepted proposal with the highest ballot, if any
+    std::optional<Proposal> acceptedProposal;  ///< accepted proposal with the highest ballot, if any
     /// The acceptor's stored proposal is corrupt. Such a promise does not count toward a quorum.
-    bool isFaulty = false;
+    bool isAcceptedCorrupt = false;
 };
 /// Acceptor to proposer: `ballot` is rejected because the acceptor has promised a higher one.
 struct Reject {
     Ballot ballot;
-    Ballot promised;
+    Ballot promisedBallot;
 };
 /// Proposer to acceptors: asks them to accept the proposal.
 struct Accept {
@@ -54,7 +54,7 @@ struct Chosen {
 };
 /// Learner to acceptors: asks what they have accepted.
 struct Ask {
-    bool newBallot = false;  ///< sent to a proposer to request a new ballot, which reveals the chosen value
+    bool requestsNewBallot = false;  ///< asks a proposer to start a new ballot, which reveals the chosen value
 };
 
 using Message = std::variant<Prepare, Promise, Reject, Accept, Accepted, Chosen, Ask>;

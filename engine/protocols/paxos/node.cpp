@@ -4,7 +4,7 @@
 
 namespace qs::paxos {
 
-Node::Node(const Config& config, const Durable& disk) : m_core(config) {
+Node::Node(const Config& config, const PaxosDurableState& disk) : m_core(config) {
     if (config.rules.proposers.contains(config.self)) m_proposer.emplace(disk);
     if (config.rules.acceptors.contains(config.self)) m_acceptor.emplace(disk);
     if (config.rules.learners.contains(config.self)) m_learner.emplace();
@@ -37,7 +37,7 @@ void Node::drainLoopback(Effects& out) {
 
 /// Dispatches a message to the roles that handle it. Messages for roles that this node lacks are ignored.
 void Node::dispatch(NodeId from, const Message& message, Effects& out) {
-    const bool hadLearned = m_learner && m_learner->learned();
+    const bool hadLearned = m_learner && m_learner->learnedProposal();
     std::visit(overload{
                    [&](const Prepare& m) {
                        if (m_acceptor) m_acceptor->onPrepare(m_core, from, m, out);
@@ -58,16 +58,16 @@ void Node::dispatch(NodeId from, const Message& message, Effects& out) {
                    [&](const Chosen& m) {
                        if (m_acceptor) m_acceptor->onChosen(m_core, m, out);
                        if (m_learner) m_learner->onChosen(m_core, from, m, out);
-                       if (m_proposer) m_proposer->onInformed(from, out);
-                       if (!m.isResponse) m_core.send(from, m_core.lastPersist(), Chosen{m.proposal, true}, out);
+                       if (m_proposer) m_proposer->onNodeLearnedValue(from, out);
+                       if (!m.isResponse) m_core.send(from, m_core.lastPersistId(), Chosen{m.proposal, true}, out);
                    },
                    [&](const Ask& m) {
-                       if (m.newBallot && m_proposer) m_proposer->onAsk(m_core, out);
-                       if (!m.newBallot && m_acceptor) m_acceptor->onAsk(m_core, from, out);
+                       if (m.requestsNewBallot && m_proposer) m_proposer->onAsk(m_core, out);
+                       if (!m.requestsNewBallot && m_acceptor) m_acceptor->onAsk(m_core, from, out);
                    },
                },
                message);
-    if (m_proposer && m_learner && m_learner->learned() && !hadLearned) m_proposer->stop(m_core, out);
+    if (m_proposer && m_learner && m_learner->learnedProposal() && !hadLearned) m_proposer->stop(m_core, out);
 }
 
 void Node::onTimer(TimerKind timer, Effects& out) {

@@ -10,7 +10,7 @@ namespace qs::paxos {
 
 class Node {
 public:
-    Node(const Config& config, const Durable& disk);
+    Node(const Config& config, const PaxosDurableState& disk);
 
     /// `isRestart` is true if the node has run before.
     void start(bool isRestart, Effects& out);

@@ -15,13 +15,13 @@ void Proposer::propose(Core& core, Value value, Effects& out) {
 }
 
 void Proposer::onAsk(Core& core, Effects& out) {
-    // If a quorum of promises reported no value and the proposer has none, the ballot is stuck. A new ballot's promises
+    // The ballot is stuck if neither the quorum's promises nor the proposer has a value. The promises for a new ballot
     // may report one.
     const bool hasNoValue = m_phase == Phase::Prepare && core.rules().isQuorum(m_responders);
     if (m_phase == Phase::Idle || hasNoValue) startBallot(core, out);
 }
 
-/// Phase 1 (a).
+/// Phase 1(a).
 void Proposer::startBallot(Core& core, Effects& out) {
     m_phase = Phase::Prepare;
     m_ballot = Ballot::of(++m_round, core.config().self);
@@ -34,11 +34,12 @@ void Proposer::startBallot(Core& core, Effects& out) {
 }
 
 void Proposer::onPromise(Core& core, NodeId acceptor, const Promise& m, Effects& out) {
-    if (m_phase != Phase::Prepare || m.isFaulty) return;
+    if (m_phase != Phase::Prepare || m.isAcceptedCorrupt) return;
     if (m.ballot != m_ballot && !QS_MUTANT(OldPromisesCount)) return;
     m_responders.insert(acceptor);
-    if (m.accepted && (!m_highest || m.accepted->ballot > m_highest->ballot || QS_MUTANT(AnyReportWins))) {
-        m_highest = m.accepted;
+    if (m.acceptedProposal &&
+        (!m_highest || m.acceptedProposal->ballot > m_highest->ballot || QS_MUTANT(AnyReportWins))) {
+        m_highest = m.acceptedProposal;
         m_reporter = acceptor;
     }
     sendAcceptIfReady(core, out);
@@ -63,12 +64,12 @@ void Proposer::sendAcceptIfReady(Core& core, Effects& out) {
 }
 
 /// Abandons the ballot, because the acceptor has promised a higher one, and retries with a ballot above both. There is
-/// no retry if the chosen value is known, or if the ballot was started only for a learner, since the competing ballot
-/// will reveal the value.
+/// no retry if the chosen value is known. A ballot started only for a learner is not retried either, because the
+/// competing ballot will reveal the value.
 void Proposer::onReject(Core& core, NodeId acceptor, const Reject& m, Effects& out) {
     if ((m_phase != Phase::Prepare && m_phase != Phase::Accept) || m.ballot != m_ballot) return;
-    core.emitEvent(trace::BallotAbandoned{m_ballot, m.promised, acceptor}, out);
-    m_round = std::max(m_round, m.promised.round());
+    core.emitEvent(trace::BallotAbandoned{m_ballot, m.promisedBallot, acceptor}, out);
+    m_round = std::max(m_round, m.promisedBallot.round());
     if (!m_ownValue || m_hasLearned) return becomeIdle(core, out);
     const Config& config = core.config();
     if (config.backoff == Backoff::None && !QS_MUTANT(RejectEndsAll)) return startBallot(core, out);
@@ -87,7 +88,7 @@ void Proposer::onAccepted(Core& core, NodeId acceptor, const Accepted& m, Effect
     m_responders.insert(acceptor);
     if (!core.rules().isQuorum(m_responders)) return;
     m_hasLearned = true;
-    // Otherwise the learner emits the event and announces the value.
+    // If this node has a learner, the learner emits the event and announces the value instead.
     if (!core.rules().learners.contains(core.config().self)) {
         core.emitEvent(trace::ValueLearned{m_ballot, {}}, out, m_value);
         m_announcer.startAnnouncing(core, {m_ballot, m_value}, core.rules().learners, out);
@@ -95,10 +96,10 @@ void Proposer::onAccepted(Core& core, NodeId acceptor, const Accepted& m, Effect
     becomeIdle(core, out);
 }
 
-/// The timer belongs to the ballot while one is active, so a node that acknowledges during a ballot is notified again
-/// afterward.
-void Proposer::onInformed(NodeId node, Effects& out) {
-    if (m_phase == Phase::Idle) m_announcer.onInformed(node, out);
+/// An active ballot uses the same timer as the announcer, so acknowledgments are ignored during a ballot. Those nodes
+/// are notified again afterward.
+void Proposer::onNodeLearnedValue(NodeId node, Effects& out) {
+    if (m_phase == Phase::Idle) m_announcer.onNodeInformed(node, out);
 }
 
 void Proposer::stop(Core& core, Effects& out) {
@@ -107,7 +108,7 @@ void Proposer::stop(Core& core, Effects& out) {
     if (m_phase != Phase::Idle) becomeIdle(core, out);
 }
 
-/// Hands the timer over to any pending announcements.
+/// Ends the ballot and hands the retry timer back to the announcer.
 void Proposer::becomeIdle(const Core& core, Effects& out) {
     m_phase = Phase::Idle;
     m_ownValue.reset();

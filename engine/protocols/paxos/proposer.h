@@ -1,6 +1,6 @@
 // The Paxos proposer, which runs ballots until a value is chosen. Each ballot collects promises from a quorum of
-// acceptors, then asks all acceptors to accept a value. That is the highest-numbered value reported in the promises, or
-// the proposer's own if there is none.
+// acceptors, then asks all acceptors to accept a value. The value comes from the highest-numbered proposal in the
+// promises. If there is no such proposal, the proposer uses its own value.
 // Source: Lamport, "Paxos Made Simple" (2001), section 2.2, phases 1(a) and 2(a); section 2.5 for the persisted round.
 #pragma once
 
@@ -13,7 +13,7 @@ class Proposer {
 public:
     enum class Phase : std::uint8_t { Idle, Prepare, Accept, Backoff };
 
-    explicit Proposer(const Durable& disk) : m_round(QS_MUTANT(BallotUsedTwice) ? 0 : disk.round) {}
+    explicit Proposer(const PaxosDurableState& disk) : m_round(QS_MUTANT(BallotUsedTwice) ? 0 : disk.round) {}
 
     /// Sets the proposer's own value. It is proposed in the first ballot whose promises report no accepted value.
     void propose(Core& core, Value value, Effects& out);
@@ -23,7 +23,7 @@ public:
     void onReject(Core& core, NodeId acceptor, const Reject& m, Effects& out);
     void onAccepted(Core& core, NodeId acceptor, const Accepted& m, Effects& out);
     /// Records that `node` knows the chosen value.
-    void onInformed(NodeId node, Effects& out);
+    void onNodeLearnedValue(NodeId node, Effects& out);
     /// Ends the ballot and discards the proposer's own value. Call this when the local learner learns the chosen value.
     void stop(Core& core, Effects& out);
     /// Resends the ballot's messages to the acceptors that have not responded. If no ballot is active, announces the
@@ -50,10 +50,10 @@ private:
 
     Phase m_phase = Phase::Idle;
     std::uint32_t m_round;      ///< last round used; persisted before its PREPARE is sent
-    std::uint64_t m_saved = 0;  ///< persist of m_round
+    std::uint64_t m_saved = 0;  ///< ID of the persist that stores m_round
     Ballot m_ballot;            ///< the last ballot
-    /// The value submitted by a client, discarded once the chosen value is known. A value submitted after that gets a
-    /// single ballot.
+    /// The value submitted by a client. It is discarded once the chosen value is known. A value submitted later is
+    /// tried in only one ballot.
     std::optional<Value> m_ownValue;
     bool m_hasLearned = false;  ///< the chosen value is known
     /// The highest-numbered proposal reported in this ballot's promises.

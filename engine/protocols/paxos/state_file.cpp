@@ -58,25 +58,25 @@ bool decode(std::optional<std::string_view> in, std::optional<Proposal>& out) {
 
 }  // namespace
 
-std::string encodeState(const Durable& state) {
+std::string encodeState(const PaxosDurableState& state) {
     std::string promise = "P";
     appendLittleEndian(promise, state.round);
-    appendLittleEndian(promise, state.promised.value);
+    appendLittleEndian(promise, state.promisedBallot.value);
     std::string out;
     putSector(out, promise);
-    putSector(out, encode('A', state.accepted, state.isFaulty));
-    putSector(out, encode('C', state.chosen, false));
+    putSector(out, encode('A', state.acceptedProposal, state.isAcceptedCorrupt));
+    putSector(out, encode('C', state.chosenProposal, false));
     return out;
 }
 
-Result<Durable> decodeState(std::string_view bytes) {
+Result<PaxosDurableState> decodeState(std::string_view bytes) {
     auto promise = sector(bytes, 0, 'P');
-    if (!promise) return Error{StateFile, "cannot read the promised ballot: the file is corrupt"};
-    Durable out;
+    if (!promise) return Error{StateFileName, "cannot read the promised ballot: the file is corrupt"};
+    PaxosDurableState out;
     out.round = get<std::uint32_t>(*promise);
-    out.promised.value = get<std::uint64_t>(*promise);
-    out.isFaulty = !decode(sector(bytes, 1, 'A'), out.accepted);
-    decode(sector(bytes, 2, 'C'), out.chosen);  // if this is lost, the node can learn the value again
+    out.promisedBallot.value = get<std::uint64_t>(*promise);
+    out.isAcceptedCorrupt = !decode(sector(bytes, 1, 'A'), out.acceptedProposal);
+    decode(sector(bytes, 2, 'C'), out.chosenProposal);  // if this is lost, the node can learn the value again
     return out;
 }
 

@@ -28,10 +28,10 @@ Core::Core(const Config& c, const DurableState& durable)
       m_history(durable.history),
       m_active(c.ensemble),
       m_tree(baseTree()),
-      m_applied(durable.history.base().last),
-      m_reloadableFrom(durable.reloadableFrom.value_or(m_history.base().zxid())),
-      m_preStandaloneEnd(durable.preStandaloneEnd),
-      m_id(durable.id) {
+      m_applied(durable.history.baseSnapshot().lastTxn),
+      m_reloadableFrom(durable.diskSnapshotZxid.value_or(m_history.baseSnapshot().zxid())),
+      m_preStandaloneEnd(durable.preStandaloneHistoryEnd),
+      m_id(durable.ensembleId) {
     const EnsemblePtr latest = canReconfigure() ? laterOf(m_active, loggedEnsemble()) : nullptr;
     if (latest != m_active) m_proposed = latest;
 }
@@ -48,7 +48,7 @@ std::uint64_t Core::append(const tree::TxnPtr& txn, Effects& out) {
     if (QS_MUTANT(SyncNotLogged) && txn->zxid.epoch() < m_acceptedEpoch) return m_lastPersist;
     if (QS_MUTANT(HoleInLog) && isObserver() && txn->zxid.counter() % 16 == 7) return m_lastPersist;
     DurableOp op = AppendTxn{txn};
-    return mutant.intercept(op) ? m_lastPersist : persist(std::move(op), out);
+    return mutantState.intercept(op) ? m_lastPersist : persist(std::move(op), out);
 }
 
 std::uint64_t Core::truncate(Zxid zxid, Effects& out) {
@@ -65,7 +65,7 @@ std::uint64_t Core::installSnapshot(const SnapshotPtr& snapshot, Effects& out) {
     proposeEnsemble(nullptr, out);
     DurableOp op = SaveSnapshot{snapshot, historyMatch.hasDiverged()};
     historyMatch.onSnapshotInstalled();
-    const auto id = mutant.intercept(op) ? m_lastPersist : persist(std::move(op), out);
+    const auto id = mutantState.intercept(op) ? m_lastPersist : persist(std::move(op), out);
     reloadTree(out);
     return id;
 }
@@ -74,7 +74,7 @@ void Core::adoptStandaloneWrites(Zxid zxid, Effects& out) {
     const auto before = std::exchange(m_preStandaloneEnd, std::nullopt);
     if (!before || before->lastZxid == m_history.lastZxid()) return;
     Snapshot snapshot{treeWithLogApplied(), tree::placeholderTxn(zxid)};
-    snapshot.tree.apply(*snapshot.last);
+    snapshot.tree.apply(*snapshot.lastTxn);
     installSnapshot(std::make_shared<const Snapshot>(std::move(snapshot)), out);
 }
 
@@ -89,20 +89,20 @@ std::uint64_t Core::saveCurrentEpoch(Epoch epoch, Effects& out) {
     return persist(SaveCurrentEpoch{epoch}, out);
 }
 
-std::uint64_t Core::saveId(const EnsembleId& id, Effects& out) {
+std::uint64_t Core::saveEnsembleId(const EnsembleId& id, Effects& out) {
     if (config.newEnsembleId == 0 || m_id.agreed || id.value == 0 || id == m_id) return 0;
     m_id = id;
     return persist(SaveEnsembleId{id}, out);
 }
 
-void Core::join(const EnsembleId& id, Effects& out) {
+void Core::joinEnsemble(const EnsembleId& id, Effects& out) {
     if (!hasNoData() || !m_id.agreed || id.value == 0 || id.value == m_id.value) return;
     m_id = {};
-    saveId(id, out);
+    saveEnsembleId(id, out);
 }
 
 tree::Tree Core::baseTree() const {
-    tree::Tree out = m_history.base().tree;
+    tree::Tree out = m_history.baseSnapshot().tree;
     writeConfigZnode(out);
     return out;
 }
@@ -116,24 +116,24 @@ void Core::writeConfigZnode(tree::Tree& tree) const {
     const tree::Znode* znode = tree.find(tree::ConfigPath);
     const EnsemblePtr stored = canReconfigure() && znode && znode->data ? parseEnsemble(*znode->data) : nullptr;
     if (!stored || stored->version() < m_active->version())
-        tree.setConfigZnode(m_active->text, Zxid{m_active->version()}, config.ensembleTextMs);
+        tree.setConfigZnode(m_active->text, Zxid{m_active->version()}, config.configMtimeMs);
 }
 
 NodeSet Core::voters() const {
     return m_proposed ? membership().voters.unite(m_proposed->membership.voters) : membership().voters;
 }
 
-bool Core::isActiveQuorum(const NodeSet& nodes) const {
+bool Core::isQuorumOfActiveConfig(const NodeSet& nodes) const {
     return isQuorumOf(membership(), nodes);
 }
 
 bool Core::isQuorum(const NodeSet& nodes) const {
-    return isActiveQuorum(nodes) && (!m_proposed || isQuorumOf(m_proposed->membership, nodes));
+    return isQuorumOfActiveConfig(nodes) && (!m_proposed || isQuorumOf(m_proposed->membership, nodes));
 }
 
 bool Core::isQuorumFor(Zxid zxid, const NodeSet& nodes) const {
     const bool before = !m_proposed || zxid.value < m_proposed->version();
-    return before ? isActiveQuorum(nodes) : isQuorum(nodes);
+    return before ? isQuorumOfActiveConfig(nodes) : isQuorum(nodes);
 }
 
 EnsemblePtr Core::latestEnsemble() const {
@@ -159,7 +159,7 @@ void Core::activateEnsemble(const EnsemblePtr& ensemble, Effects& out) {
     out.push_back(EnsembleChanged{m_active, m_proposed});
 }
 
-void Core::activateKnownCommitted(Effects& out) {
+void Core::activateCommittedEnsemble(Effects& out) {
     const EnsemblePtr last = canReconfigure() && !QS_MUTANT(ConfigurationForgotten) ? loggedEnsemble() : nullptr;
     if (last) activateEnsemble(loggedEnsemble(last->version()), out);
 }
@@ -174,7 +174,7 @@ EnsemblePtr Core::loggedEnsemble(std::uint64_t below) const {
         EnsemblePtr logged = parseEnsemble(*m_history.log()[i - 1]);
         if (logged && logged->version() < below) return logged;
     }
-    const tree::Znode* znode = m_history.base().tree.find(tree::ConfigPath);
+    const tree::Znode* znode = m_history.baseSnapshot().tree.find(tree::ConfigPath);
     const EnsemblePtr stored = znode && znode->data ? parseEnsemble(*znode->data) : nullptr;
     return stored && stored->version() < below ? stored : nullptr;
 }
@@ -183,8 +183,8 @@ EnsemblePtr Core::loggedEnsemble(std::uint64_t below) const {
 
 namespace {
 
-/// Returns the number of commit log slots that the transaction uses. Large transactions use several, which also bounds
-/// the size of the in-memory history in bytes.
+/// Returns the number of commit log slots that the transaction uses. Large transactions use several slots, which bounds
+/// the memory used by the history.
 std::size_t slotCount(const tree::Txn& txn) {
     constexpr std::size_t SlotBytes = std::size_t{64} << 10U;
     return 1 + tree::heapSize(txn.body) / SlotBytes;
@@ -195,7 +195,7 @@ std::size_t slotCount(const tree::Txn& txn) {
 void Core::reloadTree(Effects& out) {
     m_tree = baseTree();
     m_ahead.reset();
-    m_applied = m_history.base().last;
+    m_applied = m_history.baseSnapshot().lastTxn;
     m_checkpoint = nullptr;
     m_slotsSinceCheckpoint = 0;
     emitEvent(out, trace::TreeReset{{}, appliedZxid()}, m_applied);
@@ -204,7 +204,7 @@ void Core::reloadTree(Effects& out) {
 void Core::checkpoint(const tree::TxnPtr& applied) {
     if (m_checkpoint) {
         m_history.rebase(std::move(m_checkpoint));
-        m_reloadableFrom = m_history.base().zxid();
+        m_reloadableFrom = m_history.baseSnapshot().zxid();
     }
     m_checkpoint = std::make_shared<const Snapshot>(Snapshot{m_tree, applied});
     m_slotsSinceCheckpoint = 0;
@@ -234,7 +234,7 @@ void Core::fastForward(Zxid zxid, bool committed, Effects& out) {
         const tree::TxnPtr& txn = due[i];
         const bool closes = std::holds_alternative<tree::CloseSessionTxn>(txn->body);
         if (!QS_MUTANT(CloseSkippedInReplay) || !closes) m_tree.apply(*txn);
-        historyMatch.compare(txn->treeDigest, m_tree.digest());
+        historyMatch.compareDigests(txn->treeDigest, m_tree.digest());
         emitEvent(out, trace::Applied{{}, txn->zxid, m_tree.digest()}, txn);
         m_slotsSinceCheckpoint += slotCount(*txn);
         // Only the last two checkpoints of this loop would be kept, so skip the earlier ones.
@@ -251,12 +251,12 @@ void Core::applyAhead(std::size_t changes) {
 void Core::deliver(const tree::TxnPtr& txn, Effects& out) {
     QS_CHECK(txn == nextToApply());
     const bool hasBegun = m_ahead && m_ahead->txn() == txn;
-    tree::Outcome outcome = hasBegun ? std::move(*m_ahead).finish(m_tree) : m_tree.apply(*txn);
+    tree::ApplyOutcome outcome = hasBegun ? std::move(*m_ahead).finish(m_tree) : m_tree.apply(*txn);
     m_ahead.reset();
     m_applied = txn;
     m_slotsSinceCheckpoint += slotCount(*txn);
     if (m_slotsSinceCheckpoint >= config.commitLogCount) checkpoint(txn);
-    historyMatch.compare(txn->treeDigest, m_tree.digest());
+    historyMatch.compareDigests(txn->treeDigest, m_tree.digest());
     emitEvent(out, trace::Applied{{}, txn->zxid, m_tree.digest()}, txn);
     out.push_back(Delivered{txn, std::move(outcome), m_tree});
 }
@@ -275,25 +275,25 @@ tree::Tree Core::treeWithLogApplied() const {
     return out;
 }
 
-SnapshotPtr Core::snapshotNow() const {
+SnapshotPtr Core::takeSnapshot() const {
     return std::make_shared<const Snapshot>(Snapshot{m_tree, m_applied});
 }
 
 void Core::appendState(StateEncoding& out) const {
     out.add(m_acceptedEpoch, m_currentEpoch);
-    zab::appendState(m_history.base().last, out);
-    zab::appendState(m_history.base().tree, out);
+    zab::appendState(m_history.baseSnapshot().lastTxn, out);
+    zab::appendState(m_history.baseSnapshot().tree, out);
     out.add(m_history.log().size());
     for (std::size_t i = 0; i < m_history.log().size(); ++i)
         zab::appendState(m_history.log()[i], out);
     zab::appendState(m_tree, out);
     zab::appendState(m_applied, out);
-    out.add(persistLag(m_lastPersist));
+    out.add(persistsUntilDurable(m_lastPersist));
     historyMatch.appendState(out);
     if (canReconfigure()) {
         out.add(m_active->version(), m_proposed ? m_proposed->version() : 0);
     }
-    mutant.appendState(out);
+    mutantState.appendState(out);
 }
 
 }  // namespace qs::zab

@@ -24,26 +24,27 @@ struct Config {
     VirtualTime minNotificationInterval = VirtualTime::ofMs(200);
     VirtualTime maxNotificationInterval = VirtualTime::ofMs(60000);
     std::size_t commitLogCount = 500;  ///< number of committed proposals that a leader keeps in memory for a DIFF
-    std::uint32_t startCounter = 0;    ///< the first transaction of each epoch has the counter startCounter + 1
-    EnsemblePtr ensemble;              ///< initial configuration; if null, /zookeeper/config is left unchanged
-    std::int64_t ensembleTextMs = 0;   ///< mtime of /zookeeper/config, in ms since 1970
-    bool reconfigEnabled = false;      ///< allow dynamic reconfiguration; ignored if `ensemble` is null
-    bool acksEarly = QS_MUTANT(AckBeforeFsync);  ///< see ProtocolVariant::EarlyAck; only the simulator sets it
+    std::uint32_t zxidCounterAtEpochStart =
+        0;                           ///< the first transaction of each epoch has the counter startCounter + 1
+    EnsemblePtr ensemble;            ///< initial configuration; if null, /zookeeper/config is left unchanged
+    std::int64_t configMtimeMs = 0;  ///< mtime of /zookeeper/config, in ms since 1970
+    bool reconfigEnabled = false;    ///< allow dynamic reconfiguration; ignored if `ensemble` is null
+    bool acksBeforeFsync = QS_MUTANT(AckBeforeFsync);  ///< see ProtocolVariant::EarlyAck; only the simulator sets it
 
     /// Back off before the next election after several consecutive failed rounds. Real servers enable this to avoid
     /// wasting CPU time. Simulated replicas do not.
     bool electionBackoff = false;
 
-    /// The ensemble ID that this peer proposes if it leads an ensemble that has none. If 0, the peer keeps its current
-    /// ID and does not take part in ID agreement. Ensemble servers pick it at random. Simulated replicas and standalone
-    /// servers use 0.
+    /// The ensemble ID that this peer proposes when it leads an ensemble without one. Real servers in an ensemble pick
+    /// it at random. Simulated replicas and standalone servers use 0, which disables ID agreement and keeps the current
+    /// ID.
     std::uint64_t newEnsembleId = 0;
 
     VirtualTime initTimeout() const { return VirtualTime{tick.us * initLimit}; }
     VirtualTime syncTimeout() const { return VirtualTime{tick.us * syncLimit}; }
 };
 
-/// The last position of a history. The history with the greater end wins an election.
+/// The last position of a history. In an election, the server with the highest position wins.
 struct HistoryEnd {
     Epoch currentEpoch;
     Zxid lastZxid;
@@ -55,13 +56,14 @@ struct DurableState {
     Epoch acceptedEpoch;
     Epoch currentEpoch;
     History history;
-    /// Zxid of the snapshot loaded during recovery. All later transactions are on disk. It is below the base of
-    /// `history` if recovery kept only the newest transactions in memory. nullopt means the base of `history`.
-    std::optional<Zxid> reloadableFrom;
-    /// If this ensemble member has since run in standalone mode, the end of its history before it did. All later
-    /// transactions were acknowledged by this server only. nullopt if there are none.
-    std::optional<HistoryEnd> preStandaloneEnd = {};
-    EnsembleId id = {};
+    /// Zxid of the snapshot loaded during recovery. All later transactions are on disk. If recovery kept only the
+    /// newest transactions in memory, this zxid is below the base of `history`. nullopt stands for the base of
+    /// `history`.
+    std::optional<Zxid> diskSnapshotZxid;
+    /// The end of this server's history before it left the ensemble to run in standalone mode. Later transactions were
+    /// acknowledged only by this server. nullopt if there are no such transactions.
+    std::optional<HistoryEnd> preStandaloneHistoryEnd = {};
+    EnsembleId ensembleId = {};
 };
 
 class Core {
@@ -69,7 +71,7 @@ public:
     Core(const Config& config, const DurableState& durable);
 
     const Config config;
-    [[no_unique_address]] MutantState mutant;
+    [[no_unique_address]] MutantState mutantState;
     HistoryMatch historyMatch;
 
     Epoch acceptedEpoch() const { return m_acceptedEpoch; }
@@ -78,19 +80,19 @@ public:
     /// Returns the tree as of the last applied transaction.
     const tree::Tree& tree() const { return m_tree; }
     /// Returns the last applied transaction, or null if there is none.
-    const tree::TxnPtr& applied() const { return m_applied; }
+    const tree::TxnPtr& lastAppliedTxn() const { return m_applied; }
     Zxid appliedZxid() const { return m_applied ? m_applied->zxid : Zxid{}; }
 
     /// Returns the membership of the active configuration, which is the last one known to be committed.
     const Membership& membership() const { return m_active ? m_active->membership : config.membership; }
     const EnsemblePtr& ensemble() const { return m_active; }
-    /// Returns a newer configuration that has been logged or announced but is not known to be committed, or null if
-    /// there is none. While one exists, isQuorum() requires a quorum in both configurations.
+    /// Returns the proposed configuration, or null if there is none. It has been logged or announced but is not known
+    /// to be committed. While it exists, isQuorum() requires a quorum in both configurations.
     const EnsemblePtr& proposedEnsemble() const { return m_proposed; }
     /// Returns the voters of both the active and the proposed configuration.
     NodeSet voters() const;
     bool isQuorum(const NodeSet& nodes) const;
-    bool isActiveQuorum(const NodeSet& nodes) const;
+    bool isQuorumOfActiveConfig(const NodeSet& nodes) const;
     /// Returns true if `nodes` are enough to commit `zxid`. A transaction that precedes the proposed configuration
     /// needs a quorum only in the active configuration.
     bool isQuorumFor(Zxid zxid, const NodeSet& nodes) const;
@@ -100,15 +102,16 @@ public:
     /// Returns the proposed configuration if there is one, otherwise the active one. Returns null if reconfiguration is
     /// disabled.
     EnsemblePtr latestEnsemble() const;
-    /// Sets the proposed configuration to the newest of `ensemble` (which may be null) and the logged configurations,
-    /// or clears it if the active configuration is at least as new. Emits EnsembleChanged on a change.
+    /// Sets the proposed configuration to the newest one among `ensemble` (which may be null) and the logged
+    /// configurations. Clears it instead if the active configuration is at least as new. Emits EnsembleChanged on a
+    /// change.
     void proposeEnsemble(const EnsemblePtr& ensemble, Effects& out);
     /// Activates the committed configuration `ensemble`, updates /zookeeper/config and emits EnsembleChanged. Does
     /// nothing if `ensemble` is null or not newer than the active configuration, or if reconfiguration is disabled.
     void activateEnsemble(const EnsemblePtr& ensemble, Effects& out);
-    /// Activates the second-to-last logged configuration. It must be committed, because a leader proposes a
+    /// Activates the second-to-last logged configuration, which is known to be committed because a leader proposes a
     /// configuration only after committing the previous one.
-    void activateKnownCommitted(Effects& out);
+    void activateCommittedEnsemble(Effects& out);
     /// Returns the configuration introduced by transaction `zxid`, or null if that transaction is not in the in-memory
     /// log or is not a reconfiguration.
     EnsemblePtr ensembleAt(Zxid zxid) const;
@@ -120,9 +123,9 @@ public:
     std::uint64_t saveAcceptedEpoch(Epoch epoch, Effects& out);
     std::uint64_t saveCurrentEpoch(Epoch epoch, Effects& out);
     /// Does nothing and returns 0 if the peer already has an agreed ID or does not take part in ID agreement.
-    std::uint64_t saveId(const EnsembleId& id, Effects& out);
+    std::uint64_t saveEnsembleId(const EnsembleId& id, Effects& out);
 
-    std::uint64_t lastPersist() const { return m_lastPersist; }
+    std::uint64_t lastPersistId() const { return m_lastPersist; }
     /// Whether every persist emitted so far is durable.
     bool allDurable() const { return m_durable == m_lastPersist; }
     bool isDurable(std::uint64_t persist) const { return persist <= m_durable; }
@@ -131,28 +134,28 @@ public:
     /// Returns true if the log and the snapshot contain no transactions. Empty servers can form an ensemble before the
     /// servers with data are up, so the ID on an empty disk does not bind it to any ensemble.
     bool hasNoData() const { return m_history.lastZxid() == Zxid{}; }
-    const EnsembleId& id() const { return m_id; }
+    const EnsembleId& ensembleId() const { return m_id; }
     /// Returns the ID to send in FOLLOWERINFO, or nullopt if this peer does not take part in ID agreement.
-    std::optional<EnsembleId> advertisedId() const {
+    std::optional<EnsembleId> advertisedEnsembleId() const {
         if (config.newEnsembleId == 0) return std::nullopt;
-        return EnsembleId{m_id.value, m_id.proposedIn, m_id.agreed && !hasNoData()};
+        return EnsembleId{m_id.value, m_id.proposalEpoch, m_id.agreed && !hasNoData()};
     }
     /// Returns the agreed ID of the ensemble that this peer's data belongs to, or 0 if the peer can join any ensemble.
-    std::uint64_t agreedId() const { return hasNoData() ? 0 : m_id.agreedValue(); }
-    /// Returns true if `other`, the agreedId() of another peer, identifies a different ensemble.
-    bool isForeignId(std::uint64_t other) const { return areDifferentEnsembles(agreedId(), other); }
-    /// Adopts the ensemble ID if the disk is empty. Call this before receiving any data from that ensemble.
-    void join(const EnsembleId& id, Effects& out);
+    std::uint64_t ensembleIdIfAgreed() const { return hasNoData() ? 0 : m_id.agreedValue(); }
+    /// Returns true if `other`, the ensembleIdIfAgreed() of another peer, identifies a different ensemble.
+    bool isForeignEnsembleId(std::uint64_t other) const { return areDifferentEnsembles(ensembleIdIfAgreed(), other); }
+    /// Adopts the ensemble ID `id` if the disk is empty. Call this before receiving any data from that ensemble.
+    void joinEnsemble(const EnsembleId& id, Effects& out);
 
-    /// See DurableState::preStandaloneEnd.
-    const std::optional<HistoryEnd>& preStandaloneEnd() const { return m_preStandaloneEnd; }
+    /// See DurableState::preStandaloneHistoryEnd.
+    const std::optional<HistoryEnd>& preStandaloneHistoryEnd() const { return m_preStandaloneEnd; }
     /// Returns the end of the history, excluding transactions written in standalone mode.
-    HistoryEnd endInEnsemble() const {
+    HistoryEnd ensembleHistoryEnd() const {
         return m_preStandaloneEnd.value_or(HistoryEnd{m_currentEpoch, m_history.lastZxid()});
     }
     /// Makes the writes from standalone mode part of the ensemble's history. Call this only if a quorum has nothing
-    /// newer than endInEnsemble(). Other standalone servers may have used the same zxids, so the history is replaced by
-    /// a snapshot at `zxid`, the first zxid of this leader's epoch.
+    /// newer than ensembleHistoryEnd(). Other standalone servers may have used the same zxids, so the history is
+    /// replaced by a snapshot at `zxid`, the first zxid of this leader's epoch.
     void adoptStandaloneWrites(Zxid zxid, Effects& out);
 
     /// Applies the history up to and including `zxid` without emitting Delivered effects. A leader calls this before
@@ -166,7 +169,7 @@ public:
     void applyAhead(std::size_t changes);
     /// Returns true if applyAhead() has finished all the work for `txn`.
     bool isAppliedAhead(const tree::TxnPtr& txn) const { return m_ahead && m_ahead->txn() == txn && m_ahead->isDone(); }
-    /// Returns the transaction that follows applied(), or null at the end of the history.
+    /// Returns the next transaction to apply, or null if the whole history has been applied.
     tree::TxnPtr nextToApply() const;
     /// Raises currentEpoch to the epoch of the last logged transaction. A crash between writing the history and writing
     /// currentEpoch leaves currentEpoch behind (ZOOKEEPER-2354). Does nothing if the history ends with standalone
@@ -174,8 +177,10 @@ public:
     void repairCurrentEpoch(Effects& out);
     /// Returns true if the history after `zxid` is on disk but only partly in memory. The replica can then truncate to
     /// `zxid` after a restart that loads the whole log.
-    bool canReload(Zxid zxid) const { return m_reloadableFrom <= zxid && zxid < m_history.base().zxid(); }
-    SnapshotPtr snapshotNow() const;
+    bool canTruncateAfterReload(Zxid zxid) const {
+        return m_reloadableFrom <= zxid && zxid < m_history.baseSnapshot().zxid();
+    }
+    SnapshotPtr takeSnapshot() const;
     /// Returns the number of transactions that are logged but not yet applied.
     std::size_t unappliedCount() const { return m_history.log().size() - m_history.indexAfter(appliedZxid()); }
     /// A copy of the tree with every logged transaction applied, committed or not.
@@ -186,7 +191,9 @@ public:
     /// checkpoint state, digest mismatches, m_reloadableFrom and m_preStandaloneEnd.
     void appendState(StateEncoding& out) const;
     /// Returns how many persists must still complete before `persist` is durable, or 0 if it already is.
-    std::uint64_t persistLag(std::uint64_t persist) const { return persist > m_durable ? persist - m_durable : 0; }
+    std::uint64_t persistsUntilDurable(std::uint64_t persist) const {
+        return persist > m_durable ? persist - m_durable : 0;
+    }
 
 private:
     friend class MutantState;
@@ -199,8 +206,8 @@ private:
     /// Returns the tree of the base snapshot with /zookeeper/config updated.
     tree::Tree baseTree() const;
     void reloadTree(Effects& out);
-    /// Takes an in-memory checkpoint and makes the previous one the base of the history. Called every commitLogCount
-    /// transactions, so memory holds between one and about two times that many for a DIFF. The log on disk is not
+    /// Takes an in-memory checkpoint and makes the previous checkpoint the base of the history. This happens every
+    /// commitLogCount transactions, so up to about twice that many stay in memory for a DIFF. The log on disk is not
     /// affected.
     void checkpoint(const tree::TxnPtr& applied);
 
@@ -210,12 +217,12 @@ private:
     EnsemblePtr m_active;
     EnsemblePtr m_proposed;  ///< null, or newer than m_active
     tree::Tree m_tree;
-    std::optional<tree::Tree::IncrementalApply> m_ahead;  ///< see applyAhead(); always based on the current m_tree
+    std::optional<tree::Tree::IncrementalApplier> m_ahead;  ///< see applyAhead(); always based on the current m_tree
     tree::TxnPtr m_applied;
     SnapshotPtr m_checkpoint;                ///< the next base of the history, or null if there is none yet
     std::size_t m_slotsSinceCheckpoint = 0;  ///< commit log slots used since the last checkpoint
     /// Lowest zxid to which a leader may truncate the history. It is below the base of m_history if recovery kept only
-    /// part of the log in memory. Truncating below the base requires a restart; see canReload().
+    /// part of the log in memory. Truncating below the base requires a restart; see canTruncateAfterReload().
     Zxid m_reloadableFrom;
     std::optional<HistoryEnd> m_preStandaloneEnd;
     EnsembleId m_id;

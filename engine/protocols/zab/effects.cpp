@@ -4,7 +4,7 @@
 
 namespace qs::zab {
 
-void reject(NodeId from, const PeerMessage& message, trace::RejectReason reason, Effects& out) {
+void recordRejection(NodeId from, const PeerMessage& message, trace::RejectReason reason, Effects& out) {
     if (QS_MUTANT(SilentRefusal)) return;
     emitEvent(out, trace::PacketRejected{from, kindOf(message), reason});
 }

@@ -1,6 +1,6 @@
-// Inputs and effects of a ZAB peer. Peer::step appends the effects of an input to a list, in order. The driver (sim/ or
-// host/) executes the effects defined in engine/protocols/common. The replica (node/) handles the upcalls, but forwards
-// RestartReplica and EnsembleChanged to the driver.
+// Inputs and effects of a ZAB peer. Peer::step appends the effects of an input to a list, in order. The driver (the
+// simulator or a server process) executes the effects defined in engine/protocols/common. The replica handles the
+// upcalls, but forwards RestartReplica and EnsembleChanged to the driver.
 #pragma once
 
 #include <cstdint>
@@ -20,23 +20,23 @@ using machine::Persisted;
 using machine::TimerFired;
 /// Election notifications are connectionless.
 using Received = machine::Received<PeerMessage>;
-/// The peer's election port refuses connections or does not respond, so an election need not wait for its vote. Only
-/// host/ reports this. In the simulator, an election waits for finalizeWait unless all voters agree.
-struct Unreachable {
+/// The peer's election port refuses connections or does not respond, so an election need not wait for that peer's vote.
+/// Only real servers report this. In the simulator, an election waits for finalizeWait unless all voters agree.
+struct PeerUnreachable {
     NodeId peer;
 };
 /// Asks the leader to broadcast `txn`. Peer::canPropose() must be true, and the zxid must be Leader::nextZxid().
 struct Propose {
     tree::TxnPtr txn;
 };
-/// Sends a REQUEST, PING, REVALIDATE or SYNC to the leader or, on the leader, to one learner. The packet is dropped if
-/// there is no connection or the learner is not synchronized.
+/// Sends a REQUEST, PING, REVALIDATE or SYNC from a learner to the leader, or from the leader to one learner. The
+/// packet is dropped if there is no connection or the learner is not synchronized.
 struct SendPacket {
     NodeId to;
     QuorumPacket packet;
 };
 using Input =
-    std::variant<ConnectionUp, ConnectionDown, Unreachable, Received, TimerFired, Persisted, Propose, SendPacket>;
+    std::variant<ConnectionUp, ConnectionDown, PeerUnreachable, Received, TimerFired, Persisted, Propose, SendPacket>;
 
 // --- Effects for the driver ----------------------------------------------------------------------------------------
 
@@ -56,7 +56,7 @@ struct TruncateLog {
 /// Replaces the snapshot and the log on disk.
 struct SaveSnapshot {
     SnapshotPtr snapshot;
-    /// The local data diverged from the leader's (history_match.h), so a server backs up its files.
+    /// The local data diverged from the leader's (history_match.h), so a real server backs up its files first.
     bool hasDiverged = false;
 };
 struct SaveAcceptedEpoch {
@@ -75,15 +75,15 @@ using Persist = machine::Persist<DurableOp>;
 // --- Upcalls to the replica ----------------------------------------------------------------------------------------
 
 /// `txn` was applied to the tree while serving. `state` is the tree immediately afterward. One step can deliver several
-/// transactions, and the replica must respond to clients from the state of the one it is handling.
+/// transactions, so the replica must respond to clients from `state`, not from the peer's latest tree.
 struct Delivered {
     tree::TxnPtr txn;
-    tree::Outcome outcome;
+    tree::ApplyOutcome outcome;
     tree::Tree state;
 };
 /// Clients may be served from now on.
 struct ServiceUp {
-    bool leading = false;
+    bool isLeader = false;
 };
 /// Client connections must be closed.
 struct ServiceDown {};
@@ -94,7 +94,7 @@ struct RestartReplica {
         /// emitted if the driver always loads the whole history.
         WholeHistory,
         /// The ensemble has moved on without this server's standalone writes, so the server must restart with its
-        /// earlier history. Emitted only if DurableState::preStandaloneEnd is set.
+        /// earlier history. Emitted only if DurableState::preStandaloneHistoryEnd is set.
         PreStandaloneHistory,
     };
     Source source{};
@@ -102,8 +102,8 @@ struct RestartReplica {
 /// The active or the proposed configuration has changed. The driver updates its connections and saves both
 /// configurations (engine/server/files/ensemble_files.h). Emitted only with Config::reconfigEnabled.
 struct EnsembleChanged {
-    EnsemblePtr active;
-    EnsemblePtr proposed;  ///< null if no configuration is proposed
+    EnsemblePtr activeEnsemble;
+    EnsemblePtr proposedEnsemble;  ///< null if no configuration is proposed
 };
 /// A packet for the replica: REQUEST and REVALIDATE at the leader, PING everywhere, SYNC and REVALIDATE at a learner.
 struct PacketForReplica {
@@ -121,6 +121,6 @@ inline void emitEvent(Effects& out, trace::Event event, tree::TxnPtr txn = nullp
 
 /// Records in the trace that the peer rejected `message`, and why. Invariant Z-21
 /// (engine/invariants/message_legality.cpp) expects every rejection to be recorded.
-void reject(NodeId from, const PeerMessage& message, trace::RejectReason reason, Effects& out);
+void recordRejection(NodeId from, const PeerMessage& message, trace::RejectReason reason, Effects& out);
 
 }  // namespace qs::zab

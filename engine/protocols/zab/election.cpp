@@ -11,8 +11,8 @@ using trace::TimerKind;
 
 namespace {
 
-/// Maximum notification interval for a non-voter. Voters only ever reply to it, so ZooKeeper's 60 s limit could keep it
-/// out of the ensemble for that long.
+/// Maximum notification interval for a non-voter. Voters contact a non-voter only in reply, so ZooKeeper's limit of 60
+/// s could keep it out of the ensemble for a full minute.
 constexpr VirtualTime NonVoterPollInterval = VirtualTime::ofMs(2000);
 
 }  // namespace
@@ -35,7 +35,7 @@ bool Election::prefers(const Core& core, const Vote& a, const Vote& b) {
 Vote Election::ownVote(const Core& core) const {
     if (m_successor) return *m_successor;
     if (!core.isVoter()) return {};
-    const bool fromMemory = QS_MUTANT(VotesFromMemory) && core.applied();
+    const bool fromMemory = QS_MUTANT(VotesFromMemory) && core.lastAppliedTxn();
     return {core.config.self, fromMemory ? core.appliedZxid() : core.history().lastZxid(),
             QS_MUTANT(VotesPromisedEpoch) ? core.acceptedEpoch() : core.currentEpoch()};
 }
@@ -64,10 +64,11 @@ void Election::broadcast(const Core& core, Effects& out) {
 }
 
 Notification Election::notification(const Core& core) const {
-    return {Role::Looking, m_vote, m_round, core.canReconfigure() ? core.ensemble() : nullptr, core.agreedId()};
+    return {Role::Looking, m_vote, m_round, core.canReconfigure() ? core.ensemble() : nullptr,
+            core.ensembleIdIfAgreed()};
 }
 
-bool Election::isVote(const Core& core, NodeId from, const Notification& n) {
+bool Election::countsAsVote(const Core& core, NodeId from, const Notification& n) {
     const NodeSet voters = core.voters();
     if (!voters.contains(from)) return false;
     // A server that is a voter only in the proposed configuration may still be OBSERVING, or LOOKING without a
@@ -109,20 +110,21 @@ void Election::onLookingVote(const Core& core, NodeId from, const Notification& 
     checkQuorum(core, out);
 }
 
-/// Handles the vote of a peer that is not LOOKING. The vote wins if a quorum agrees and leaderConfirmed() holds for its
-/// candidate. A quorum of the active configuration is enough, because the leader may not know a proposed configuration
-/// that reached only this server.
+/// Handles the vote of a peer that is not LOOKING. The vote wins if a quorum agrees and its candidate is confirmed as
+/// leader. A quorum of the active configuration is enough, because the proposed configuration may have reached only
+/// this server and not the leader.
 void Election::onSettledVote(const Core& core, NodeId from, const Notification& n, Effects& out) {
     m_settled[from] = {n.vote, n.round, n.state};
     if (n.round == m_round) {
         m_received[from] = {n.vote, n.round, n.state};
-        if (core.isActiveQuorum(agreeing(m_received, n.vote, n.round)) &&
+        if (core.isQuorumOfActiveConfig(agreeing(m_received, n.vote, n.round)) &&
             leaderConfirmed(core, n.vote.leader, n.round)) {
             finish(n.vote, out);
             return;
         }
     }
-    if (core.isActiveQuorum(agreeing(m_settled, n.vote, n.round)) && leaderConfirmed(core, n.vote.leader, n.round)) {
+    if (core.isQuorumOfActiveConfig(agreeing(m_settled, n.vote, n.round)) &&
+        leaderConfirmed(core, n.vote.leader, n.round)) {
         m_round = n.round;
         finish(n.vote, out);
     }

@@ -14,20 +14,20 @@ bool isBetterVote(const Vote& a, const Vote& b);
 
 class Election {
 public:
-    /// `round` is the round of this process's last election, or 0 if there was none. start() increments it. It is
-    /// replaced by a later round received from a LOOKING voter, or by the round in which an established leader was
+    /// `round` is the round of this process's last election, or 0 if there was none. start() increments the round. The
+    /// election later adopts any higher round from a LOOKING voter, or the round in which an established leader was
     /// elected.
     explicit Election(std::uint32_t round) : m_round(round) {}
 
-    /// Returns true if `n` counts in an election, meaning that both the sender and the candidate are voters. Voters of
-    /// a proposed configuration also count, even without a candidate.
-    static bool isVote(const Core& core, NodeId from, const Notification& n);
+    /// Returns true if `n` counts in an election, meaning that both the sender and the candidate are voters. A
+    /// notification from a voter in the proposed configuration counts even if it names no candidate.
+    static bool countsAsVote(const Core& core, NodeId from, const Notification& n);
 
     /// If `successor` is set, this server votes for it instead of itself. See Leader::successor().
     void start(const Core& core, const std::optional<Vote>& successor, Effects& out);
     /// Returns a notification that carries the current vote.
     Notification notification(const Core& core) const;
-    /// Handles a notification from another server. isVote() must be true for it.
+    /// Handles a notification from another server. countsAsVote() must be true for it.
     void onNotification(const Core& core, NodeId from, const Notification& n, Effects& out);
     /// Stops waiting for the vote of `peer` until a notification from it arrives.
     void onUnreachable(const Core& core, NodeId peer, Effects& out);

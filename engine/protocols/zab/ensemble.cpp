@@ -5,10 +5,10 @@
 namespace qs::zab {
 
 Ensemble::Ensemble(config::ServerList servers)
-    : list(std::move(servers)), membership(list.membership()), text(list.text()) {}
+    : serverList(std::move(servers)), membership(serverList.membership()), text(serverList.text()) {}
 
 Ensemble Ensemble::withVersion(std::uint64_t version) const {
-    config::ServerList other = list;
+    config::ServerList other = serverList;
     other.version = version;
     return Ensemble(std::move(other));
 }
@@ -20,7 +20,7 @@ EnsemblePtr parseEnsemble(std::string_view text) {
 
 EnsemblePtr parseEnsemble(const tree::Txn& txn) {
     const auto* reconfig = std::get_if<tree::ReconfigTxn>(&txn.body);
-    return reconfig && reconfig->text ? parseEnsemble(*reconfig->text) : nullptr;
+    return reconfig && reconfig->configText ? parseEnsemble(*reconfig->configText) : nullptr;
 }
 
 }  // namespace qs::zab

@@ -18,8 +18,8 @@ struct Ensemble {
     /// Returns a copy with a different version.
     Ensemble withVersion(std::uint64_t version) const;
 
-    std::uint64_t version() const { return list.version; }
-    const config::ServerList list;
+    std::uint64_t version() const { return serverList.version; }
+    const config::ServerList serverList;
     const Membership membership;
     const std::string text;
 };

@@ -6,7 +6,7 @@ namespace qs::zab {
 
 const EnsembleId& preferredId(const EnsembleId& a, const EnsembleId& b) {
     if (a.agreed != b.agreed) return a.agreed ? a : b;
-    return b.proposedIn > a.proposedIn ? b : a;
+    return b.proposalEpoch > a.proposalEpoch ? b : a;
 }
 
 bool areDifferentEnsembles(std::uint64_t a, std::uint64_t b) {

@@ -15,7 +15,7 @@ namespace qs::zab {
 /// One replica's view of the ensemble ID.
 struct EnsembleId {
     std::uint64_t value = 0;  ///< 0 if there is no ID
-    Epoch proposedIn;         ///< epoch of the last leader that proposed `value` to this replica
+    Epoch proposalEpoch;      ///< epoch of the last leader that proposed `value` to this replica
     bool agreed = false;      ///< a quorum has persisted `value`; an agreed ID never changes
 
     bool operator==(const EnsembleId&) const = default;
@@ -23,7 +23,7 @@ struct EnsembleId {
     std::uint64_t agreedValue() const { return agreed ? value : 0; }
 };
 
-/// Returns the ID that takes precedence when a leader knows both.
+/// Returns whichever of the two IDs a leader must prefer: the agreed one, otherwise the more recently proposed one.
 const EnsembleId& preferredId(const EnsembleId& a, const EnsembleId& b);
 /// Returns true if two agreedValue() results identify different ensembles.
 bool areDifferentEnsembles(std::uint64_t a, std::uint64_t b);

@@ -13,21 +13,21 @@ public:
     History();
     History(SnapshotPtr base, PersistentVector<tree::TxnPtr> log) : m_base(std::move(base)), m_log(std::move(log)) {}
 
-    const Snapshot& base() const { return *m_base; }
+    const Snapshot& baseSnapshot() const { return *m_base; }
     const PersistentVector<tree::TxnPtr>& log() const { return m_log; }
-    /// Last transaction, null when there is none.
-    const tree::TxnPtr& last() const { return m_log.empty() ? m_base->last : m_log.back(); }
-    Zxid lastZxid() const { return last() ? last()->zxid : Zxid{}; }
+    /// Returns the last transaction, or null if there is none.
+    const tree::TxnPtr& lastTxn() const { return m_log.empty() ? m_base->lastTxn : m_log.back(); }
+    Zxid lastZxid() const { return lastTxn() ? lastTxn()->zxid : Zxid{}; }
 
-    /// Index of the first log entry with a zxid above `zxid`; log().size() when there is none.
+    /// Returns the index of the first log entry above `zxid`, or log().size() if there is none.
     std::size_t indexAfter(Zxid zxid) const;
-    /// The transaction with that zxid, null when the log has none.
+    /// Returns the transaction with the given zxid, or null if it is not in the log.
     tree::TxnPtr find(Zxid zxid) const;
 
     void append(tree::TxnPtr txn) { m_log.push_back(std::move(txn)); }
-    /// Removes all log entries above `zxid`. The base stays as it is.
+    /// Removes all log entries above `zxid`. The base snapshot is unchanged.
     void truncate(Zxid zxid) { m_log.truncate(indexAfter(zxid)); }
-    /// Makes a later snapshot of the same history the base and drops the log entries that it contains.
+    /// Replaces the base with a later snapshot of the same history, and drops the log entries that the snapshot covers.
     void rebase(SnapshotPtr snapshot);
     void reset(SnapshotPtr snapshot);
 

@@ -1,7 +1,7 @@
-// Tracks whether a replica's history matches its leader's. Zxids alone are not enough: another program may have written
-// to the disk using the same zxids, or a leader that never served may have sent a snapshot with transactions that no
-// other server has. In these cases, the learner replaces its data with the leader's snapshot. ZooKeeper 3.8 learners
-// only log the digest mismatch and keep such a snapshot forever.
+// Tracks whether a replica's history matches its leader's. Comparing zxids is not enough. Another program may have
+// written to the disk using the same zxids, or a leader that never served may have sent a snapshot with transactions
+// that no other server has. In both cases, the learner replaces its data with the leader's snapshot. ZooKeeper 3.8
+// learners only log the digest mismatch and keep the diverged data.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +14,7 @@ class HistoryMatch {
 public:
     /// Compares the tree digests after a transaction. `leaderDigest` is the digest in the transaction, or 0 if it has
     /// none.
-    void compare(std::uint64_t leaderDigest, std::uint64_t localDigest) {
+    void compareDigests(std::uint64_t leaderDigest, std::uint64_t localDigest) {
         if (leaderDigest == 0) return;
         m_mismatches = leaderDigest == localDigest ? 0 : m_mismatches + 1;
         if (leaderDigest == localDigest) m_hasRequested = false;
@@ -38,7 +38,7 @@ public:
     }
     void onServing() { m_isCommitted = true; }
     /// Whether a quorum has all transactions up to the base of the history.
-    bool isCommitted() const { return m_isCommitted; }
+    bool isBaseCommitted() const { return m_isCommitted; }
 
     void appendState(StateEncoding& out) const { out.add(m_snapshotRequested, m_isCommitted); }
 

@@ -16,14 +16,15 @@ namespace {
 
 /// The packets that only a leader sends.
 using SentByLeader =
-    trace::Family<LeaderInfo, Diff, Trunc, Snap, SnapData, NewLeader, UpToDate, Proposal, Commit, Inform, Sync>;
+    trace::EventFamily<LeaderInfo, Diff, Trunc, Snap, SnapData, NewLeader, UpToDate, Proposal, Commit, Inform, Sync>;
 
 /// Snapshots are sent in pieces so that a simulated connection can fail in mid-transfer.
 constexpr std::size_t ZnodesPerPiece = 100;
 constexpr std::size_t MinPieces = 2;
 constexpr std::size_t MaxPieces = 16;
-/// Number of half ticks before a leader removed by a reconfiguration steps down, which gives a delay of half a tick to
-/// one tick. The other servers usually elect a leader sooner, and ZooKeeper's leader also steps down within a tick.
+/// Number of half ticks before a leader removed by a reconfiguration steps down. The resulting delay is between half a
+/// tick and one tick. The other servers usually elect a leader sooner, and ZooKeeper's leader also steps down within a
+/// tick.
 constexpr int StepDownHalfTicks = 2;
 
 /// Returns true if the learner belongs to the ensemble. With reconfiguration enabled, non-members may follow too, but
@@ -41,8 +42,8 @@ bool countsTowardQuorum(const Core& core, NodeId learner, bool observer) {
 bool canRemainLeader(const Core& core, const Ensemble& ensemble) {
     const NodeId self = core.config.self;
     if (!ensemble.membership.voters.contains(self)) return false;
-    const auto& now = core.ensemble()->list.servers;
-    return !now.contains(self) || now.at(self).quorum == ensemble.list.servers.at(self).quorum;
+    const auto& now = core.ensemble()->serverList.servers;
+    return !now.contains(self) || now.at(self).quorumAddress == ensemble.serverList.servers.at(self).quorumAddress;
 }
 
 /// Returns the leader for the new configuration. If this node must step down, picks another voter that has logged the
@@ -61,9 +62,9 @@ void announce(const Core& core, Phase phase, Epoch epoch, Effects& out) {
 }  // namespace
 
 void Leader::start(Core& core, Effects& out) {
-    m_electedEnd = core.endInEnsemble();
+    m_electedEnd = core.ensembleHistoryEnd();
     m_maxAcceptedEpoch = core.acceptedEpoch();
-    m_id = core.id();
+    m_id = core.ensembleId();
     m_infos.insert(core.config.self);
     m_epoch = core.acceptedEpoch();
     announce(core, Phase::Discovery, m_epoch, out);
@@ -104,11 +105,11 @@ void Leader::onPacket(Core& core, NodeId from, std::uint32_t connection, const Q
                       Effects& out) {
     const auto it = m_learners.find(from);
     if (it == m_learners.end() || it->second.connection != connection) {  // the connection is closed or was replaced
-        reject(from, packet, trace::RejectReason::Stale, out);
+        recordRejection(from, packet, trace::RejectReason::Stale, out);
         return;
     }
     if (!isExpected(it->second, packet)) {
-        reject(from, packet, trace::RejectReason::OutOfOrder, out);
+        recordRejection(from, packet, trace::RejectReason::OutOfOrder, out);
         out.push_back(CloseConnection{from, connection});
         m_learners.erase(it);
         return;
@@ -152,32 +153,34 @@ bool Leader::isExpected(const LearnerState& learner, const QuorumPacket& packet)
 
 void Leader::onLearnerInfo(Core& core, NodeId from, const LearnerInfo& m, Effects& out) {
     const bool isAhead = core.canReconfigure() && m.configVersion > core.ensemble()->version();
-    // No real ensemble holds this many elections while one server is down. The limit prevents epoch exhaustion.
+    // No real ensemble holds this many elections while one server is down. The limit keeps a bogus learner from using
+    // up the epoch numbers.
     constexpr std::uint64_t MaxMissedEpochs = 1'000'000;
     const bool isImplausible = m.acceptedEpoch.value > core.acceptedEpoch().value + MaxMissedEpochs;
-    if (isAhead || isImplausible || (m.id && areDifferentEnsembles(m_id.agreedValue(), m.id->agreedValue()))) {
+    if (isAhead || isImplausible ||
+        (m.ensembleId && areDifferentEnsembles(m_id.agreedValue(), m.ensembleId->agreedValue()))) {
         // Reject a learner that has a newer committed configuration, belongs to another ensemble, or reports an
         // implausible epoch. This leader continues, because only a quorum decides whether it leads.
-        reject(from, m, trace::RejectReason::Inconsistent, out);
+        recordRejection(from, m, trace::RejectReason::Inconsistent, out);
         out.push_back(CloseConnection{from, m_learners[from].connection});
         m_learners.erase(from);
         return;
     }
     LearnerState& learner = m_learners[from];
-    learner.observer = m.observer;
-    learner.id = m.id;
+    learner.observer = m.isObserver;
+    learner.id = m.ensembleId;
     learner.stage = LearnerStage::InfoSent;
-    if (m_stage < Stage::CollectNewLeaderAcks && m.id && countsTowardQuorum(core, from, m.observer))
-        m_id = preferredId(m_id, *m.id);
+    if (m_stage < Stage::CollectNewLeaderAcks && m.ensembleId && countsTowardQuorum(core, from, m.isObserver))
+        m_id = preferredId(m_id, *m.ensembleId);
     if (m_stage != Stage::CollectInfos) {
-        // A learner that promised a later epoch, which was never established, can never follow in this one. This leader
+        // A learner that promised a later, never established epoch cannot follow this leader. The leader therefore
         // steps down to start an even later epoch, whereas ZooKeeper 3.8 excludes such a learner permanently. An
         // observer's promise does not count, so an observer may follow.
-        // A learner whose currentEpoch is later must hold data from another ensemble, because a later leader would have
-        // needed the quorum that this leader has. Such a learner stays excluded.
+        // A learner with a later currentEpoch stays excluded. Its data must come from another ensemble, because a later
+        // leader would have needed this leader's quorum.
         const bool isForeignPeer =
             serving() && (!m.currentEpoch || *m.currentEpoch > m_epoch) && !QS_MUTANT(LeaderYieldsToForeignPeer);
-        if (isMember(core, from) && countsTowardQuorum(core, from, m.observer) && m.acceptedEpoch > m_epoch &&
+        if (isMember(core, from) && countsTowardQuorum(core, from, m.isObserver) && m.acceptedEpoch > m_epoch &&
             !isForeignPeer && !QS_MUTANT(AcceptsLowerEpoch)) {
             core.saveAcceptedEpoch(m.acceptedEpoch, out);
             m_failure = makeText<Phrase::LearnerAcceptedLaterEpoch>();
@@ -187,7 +190,7 @@ void Leader::onLearnerInfo(Core& core, NodeId from, const LearnerInfo& m, Effect
         return;
     }
     if (isMember(core, from)) m_maxAcceptedEpoch = std::max(m_maxAcceptedEpoch, m.acceptedEpoch);
-    if (countsTowardQuorum(core, from, m.observer)) m_infos.insert(from);
+    if (countsTowardQuorum(core, from, m.isObserver)) m_infos.insert(from);
     decideEpoch(core, out);
 }
 
@@ -199,8 +202,9 @@ void Leader::decideEpoch(Core& core, Effects& out) {
     m_acceptedPersist = core.saveAcceptedEpoch(m_epoch, out);
     m_epochAcks.insert(core.config.self);
     emitEvent(out, trace::EpochProposed{m_epoch});
-    // A configuration of version 0 was read from a file and never agreed on. The first leader gives its own
-    // configuration the zxid of its epoch as version, so that it replaces those of the other servers (ZOOKEEPER-1783).
+    // A configuration with version 0 was read from a file and never agreed on. The first leader sets the version of its
+    // own configuration to the zxid of its epoch, so that it replaces the other servers' configurations
+    // (ZOOKEEPER-1783).
     if (core.canReconfigure() && core.latestEnsemble()->version() == 0)
         core.proposeEnsemble(std::make_shared<const Ensemble>(core.ensemble()->withVersion(Zxid::of(m_epoch, 0).value)),
                              out);
@@ -232,14 +236,15 @@ void Leader::onAckEpoch(Core& core, NodeId from, const AckEpoch& m, Effects& out
     }
     if (m.currentEpoch) {
         // Regardless of its epoch, an empty disk has nothing newer than this server's pre-standalone history.
-        const bool isBlank = core.preStandaloneEnd() && m.lastZxid == Zxid{};
+        const bool isBlank = core.preStandaloneHistoryEnd() && m.lastZxid == Zxid{};
         const HistoryEnd end = isBlank ? HistoryEnd{} : HistoryEnd{*m.currentEpoch, m.lastZxid};
         // A learner that is not a voter in the active configuration may be ahead; see mustYieldToProposedVoter().
-        const bool votes = (core.preStandaloneEnd() ? core.voters() : core.membership().voters).contains(from);
+        const bool votes = (core.preStandaloneHistoryEnd() ? core.voters() : core.membership().voters).contains(from);
         const bool blind = QS_MUTANT(StaleCandidateWins) || QS_MUTANT(ZxidByCounter) || QS_MUTANT(VotesIgnoreEpoch);
         if (votes && end > m_electedEnd && !blind) {
             m_failure = makeText<Phrase::FollowerIsAhead>();
-            if (core.preStandaloneEnd()) out.push_back(RestartReplica{RestartReplica::Source::PreStandaloneHistory});
+            if (core.preStandaloneHistoryEnd())
+                out.push_back(RestartReplica{RestartReplica::Source::PreStandaloneHistory});
             return;
         }
         if (countsTowardQuorum(core, from, learner.observer)) {
@@ -252,8 +257,8 @@ void Leader::onAckEpoch(Core& core, NodeId from, const AckEpoch& m, Effects& out
 }
 
 /// Returns true if servers that vote only in the proposed configuration may have committed more than this leader has.
-/// This can happen if that configuration took effect before all servers crashed. One of those servers must lead, so
-/// this leader steps down as soon as enough servers are connected to elect it.
+/// This can happen if that configuration took effect before all servers crashed. One of those voters must lead, so this
+/// leader steps down as soon as enough servers are connected to elect that voter.
 bool Leader::mustYieldToProposedVoter(const Core& core) {
     const EnsemblePtr& next = core.proposedEnsemble();
     if (!next) return false;
@@ -270,7 +275,7 @@ bool Leader::mustYieldToProposedVoter(const Core& core) {
     }
     connected.insert(core.config.self);
     informed = informed.unite(connected);
-    if (!best || !core.isActiveQuorum(informed) || !next->membership.isQuorum(ahead)) return false;
+    if (!best || !core.isQuorumOfActiveConfig(informed) || !next->membership.isQuorum(ahead)) return false;
     if (core.isQuorum(connected)) {
         m_failure = makeText<Phrase::NextVoterIsAhead>();
         m_successor = Vote{best->first, best->second.lastZxid, best->second.currentEpoch};
@@ -280,16 +285,16 @@ bool Leader::mustYieldToProposedVoter(const Core& core) {
 
 // --- Ensemble id ---------------------------------------------------------------------------------------------------
 
-/// Chooses the ensemble id for this epoch. Chooses none if too few voters have reported theirs, because a quorum may
-/// have agreed on an id that this leader has not seen.
+/// Selects the ensemble ID for this epoch. Leaves it unset if too few voters have reported their IDs, because a quorum
+/// may have agreed on an ID that this leader has not seen.
 void Leader::proposeId(Core& core, Effects& out) {
     m_idReporters.insert(core.config.self);
     if (!m_id.agreed) {
-        const bool isFree = core.advertisedId() && core.isQuorum(m_idReporters);
+        const bool isFree = core.advertisedEnsembleId() && core.isQuorum(m_idReporters);
         const std::uint64_t value = m_id.value != 0 ? m_id.value : core.config.newEnsembleId;
         m_id = isFree ? EnsembleId{value, m_epoch, false} : EnsembleId{};
     }
-    core.saveId(m_id, out);
+    core.saveEnsembleId(m_id, out);
 }
 
 /// Marks the ID as agreed once a quorum has persisted it. Unless the ensemble includes Apache ZooKeeper servers, this
@@ -300,7 +305,7 @@ void Leader::checkIdAgreement(Core& core, Effects& out) {
     if (core.isDurable(m_currentPersist)) m_idHolders.insert(core.config.self);
     if (!core.isQuorum(m_idHolders)) return;
     m_id.agreed = true;
-    core.saveId(m_id, out);
+    core.saveEnsembleId(m_id, out);
 }
 
 // --- Synchronization ---
@@ -308,7 +313,7 @@ void Leader::checkIdAgreement(Core& core, Effects& out) {
 void Leader::decideAckEpochs(Core& core, Effects& out) {
     if (m_stage != Stage::CollectAckEpochs || !core.isQuorum(m_epochAcks) || mustYieldToProposedVoter(core)) return;
     m_stage = Stage::CollectNewLeaderAcks;
-    core.adoptStandaloneWrites(Zxid::of(m_epoch, core.config.startCounter + 1), out);
+    core.adoptStandaloneWrites(Zxid::of(m_epoch, core.config.zxidCounterAtEpochStart + 1), out);
     m_initialEnd = core.history().lastZxid();
     m_committed = m_initialEnd;  // the whole initial history is committed when the epoch is established
     core.fastForward(m_initialEnd, QS_MUTANT(UncommittedHistoryStays), out);
@@ -323,9 +328,9 @@ void Leader::decideAckEpochs(Core& core, Effects& out) {
 void Leader::synchronize(Core& core, NodeId to, LearnerState& learner, Effects& out) {
     const SyncPlan plan = planSync(core.history(), m_committed, learner.lastZxid, core.config.commitLogCount);
     learner.stage = LearnerStage::Syncing;
-    emitEvent(out,
-              trace::SyncChosen{to, plan.mode, plan.zxid, static_cast<std::uint32_t>(plan.replayTo - plan.replayFrom)});
-    // An earlier ACK no longer counts if the learner has lost the proposal or is about to.
+    emitEvent(out, trace::SyncChosen{to, plan.mode, plan.zxid,
+                                     static_cast<std::uint32_t>(plan.replayEnd - plan.replayBegin)});
+    // An earlier ACK no longer counts if the learner has lost the proposal or is about to discard it.
     const Zxid kept = plan.mode == trace::SyncMode::Diff ? learner.lastZxid : plan.zxid;
     for (auto& p : m_outstanding) {
         if (p.txn->zxid > kept && !QS_MUTANT(StaleAckAfterTrunc)) p.acks.erase(to);
@@ -339,7 +344,7 @@ void Leader::synchronize(Core& core, NodeId to, LearnerState& learner, Effects& 
             sendTo(to, learner, Trunc{plan.zxid, id}, out);
             break;
         case trace::SyncMode::Snap: {
-            const SnapshotPtr snapshot = core.snapshotNow();
+            const SnapshotPtr snapshot = core.takeSnapshot();
             const std::size_t full = snapshot->tree.size() / ZnodesPerPiece;
             const auto pieces = static_cast<std::uint32_t>(std::clamp(full + 1, MinPieces, MaxPieces));
             sendTo(to, learner, Snap{snapshot, pieces, id}, out);
@@ -356,9 +361,9 @@ void Leader::synchronize(Core& core, NodeId to, LearnerState& learner, Effects& 
 
 void Leader::replay(const Core& core, NodeId to, const LearnerState& learner, const SyncPlan& plan,
                     Effects& out) const {
-    for (std::size_t i = plan.replayFrom; i < plan.replayTo; ++i) {
+    for (std::size_t i = plan.replayBegin; i < plan.replayEnd; ++i) {
         const tree::TxnPtr& txn = core.history().log()[i];
-        if (!core.mutant.isInCommitLog(txn->zxid)) continue;
+        if (!core.mutantState.isInCommitLog(txn->zxid)) continue;
         sendTo(to, learner, Proposal{txn}, out);
         sendTo(to, learner, Commit{txn->zxid}, out);
     }
@@ -388,13 +393,13 @@ void Leader::establish(Core& core, VirtualTime now, Effects& out) {
     const bool first = QS_MUTANT(ServesOnFirstAck) && m_newLeaderAcks.contains(core.config.self);
     if (!core.isQuorum(m_newLeaderAcks) && !(first && m_newLeaderAcks.size() > 1)) return;
     m_stage = Stage::Broadcast;
-    m_counter = m_initialEnd.epoch() == m_epoch ? m_initialEnd.counter() : core.config.startCounter;
+    m_counter = m_initialEnd.epoch() == m_epoch ? m_initialEnd.counter() : core.config.zxidCounterAtEpochStart;
     checkIdAgreement(core, out);
     out.push_back(CancelTimer{TimerKind::Init});
     core.historyMatch.onServing();
-    emitEvent(out, trace::EpochEstablished{m_epoch, {}, m_newLeaderAcks.bits()}, core.history().last());
+    emitEvent(out, trace::EpochEstablished{m_epoch, {}, m_newLeaderAcks.bits()}, core.history().lastTxn());
     announce(core, Phase::Broadcast, m_epoch, out);
-    emitEvent(out, trace::ServingStarted{m_epoch, {}, core.appliedZxid(), core.tree().digest()}, core.applied());
+    emitEvent(out, trace::ServingStarted{m_epoch, {}, core.appliedZxid(), core.tree().digest()}, core.lastAppliedTxn());
     for (auto& [node, learner] : m_learners) {
         learner.lastContact = now;
         if (learner.stage == LearnerStage::Synced) sendTo(node, learner, UpToDate{learner.id && m_id.agreed}, out);
@@ -412,7 +417,8 @@ void Leader::applyConfiguration(Core& core, const EnsemblePtr& ensemble, NodeId 
     const bool stays = canRemainLeader(core, *ensemble);
     core.activateEnsemble(ensemble, out);
     if (stays) return;
-    const bool needed = ensemble->membership.voters.contains(core.config.self);  // to elect the next leader
+    // This node's vote is needed to elect the next leader.
+    const bool needed = ensemble->membership.voters.contains(core.config.self);
     if (next && next != core.config.self && !needed) {
         m_halfTicksLeft = StepDownHalfTicks;
     } else {
@@ -428,7 +434,7 @@ NodeSet Leader::syncedFollowers() const {
     return out;
 }
 
-NodeSet Leader::synced() const {
+NodeSet Leader::syncedLearners() const {
     NodeSet out;
     for (const auto& [node, learner] : m_learners) {
         if (learner.stage == LearnerStage::Synced) out.insert(node);
@@ -440,7 +446,7 @@ NodeSet Leader::synced() const {
 
 void Leader::propose(Core& core, const tree::TxnPtr& txn, VirtualTime now, Effects& out) {
     QS_CHECK(canPropose() && txn->zxid == nextZxid());
-    // The counter after this one would overflow into the epoch (ZOOKEEPER-1277).
+    // The next counter value would overflow into the epoch (ZOOKEEPER-1277).
     if (txn->zxid.counter() == UINT32_MAX) {
         m_failure = makeText<Phrase::CounterExhausted>();
         return;
@@ -522,7 +528,7 @@ void Leader::tick(Core& core, VirtualTime now, Effects& out) {
     out.push_back(SetTimer{TimerKind::LeaderTick, VirtualTime{core.config.tick.us / 2}});
     dropUnresponsiveLearners(core, now, out);
     for (const auto& [node, learner] : m_learners) {
-        if (learner.stage == LearnerStage::Synced) sendTo(node, learner, Ping{lastProposed(), {}}, out);
+        if (learner.stage == LearnerStage::Synced) sendTo(node, learner, Ping{lastProposedZxid(), {}}, out);
     }
     if (m_halfTicksLeft) {
         if (--*m_halfTicksLeft == 0) m_failure = makeText<Phrase::LeaderRemovedByReconfig>();
@@ -571,10 +577,11 @@ void Leader::appendState(const Core& core, StateEncoding& out) const {
     out.add(m_infos.bits(), m_epochAcks.bits(), m_newLeaderAcks.bits());
     out.add(m_maxAcceptedEpoch, m_epoch, m_electedEnd.currentEpoch);
     out.add(m_electedEnd.lastZxid, m_initialEnd, m_committed);
-    out.add(core.persistLag(m_acceptedPersist), core.persistLag(m_currentPersist), m_counter, m_outstanding.size());
+    out.add(core.persistsUntilDurable(m_acceptedPersist), core.persistsUntilDurable(m_currentPersist), m_counter,
+            m_outstanding.size());
     for (const Outstanding& p : m_outstanding) {
         zab::appendState(p.txn, out);
-        out.add(p.acks.bits(), core.persistLag(p.persist));
+        out.add(p.acks.bits(), core.persistsUntilDurable(p.persist));
     }
     out.add(m_ticks % 2, m_halfTicksLeft.value_or(0), m_failure.has_value());
 }

@@ -31,10 +31,9 @@ public:
     /// Returns the number of the learner's quorum connection, or 0 if there is none.
     std::uint32_t connectionOf(NodeId learner) const;
 
-    const std::optional<Text>& failure() const { return m_failure; }
-    /// If this leader stepped down because its history is behind, returns the learner that must lead instead, or
-    /// nullopt if any server may. A successor is always a voter in the proposed configuration only, which would not
-    /// nominate itself.
+    const std::optional<Text>& failureReason() const { return m_failure; }
+    /// Returns the learner that must lead next because this leader's history is behind, or nullopt if any server may
+    /// lead. Such a learner is a voter only in the proposed configuration, so it would not vote for itself.
     const std::optional<Vote>& successor() const { return m_successor; }
     bool serving() const { return m_stage == Stage::Broadcast; }
     /// Returns true if this leader is serving and may propose. A leader removed by a reconfiguration keeps serving
@@ -43,10 +42,10 @@ public:
     Epoch epoch() const { return m_epoch; }
     /// Returns the zxid for the next proposal. canPropose() must be true.
     Zxid nextZxid() const { return Zxid::of(m_epoch, m_counter + 1); }
-    std::size_t outstanding() const { return m_outstanding.size(); }
-    Zxid lastProposed() const { return Zxid::of(m_epoch, m_counter); }
+    std::size_t outstandingCount() const { return m_outstanding.size(); }
+    Zxid lastProposedZxid() const { return Zxid::of(m_epoch, m_counter); }
     /// Returns the synchronized followers and observers.
-    NodeSet synced() const;
+    NodeSet syncedLearners() const;
     NodeSet syncedFollowers() const;
 
     /// Appends the state to `out` for state comparison. Omits times, ensemble IDs, connection numbers (each learner has
@@ -68,7 +67,7 @@ private:
     struct Outstanding {
         tree::TxnPtr txn;
         NodeSet acks;
-        std::uint64_t persist = 0;  ///< persist ID in the leader's own log
+        std::uint64_t persist = 0;  ///< ID of the persist that writes the proposal to the leader's own log
         VirtualTime proposedAt;
     };
 
@@ -102,7 +101,7 @@ private:
     Epoch m_maxAcceptedEpoch;
     Epoch m_epoch;
     HistoryEnd m_electedEnd;  ///< end of the history that won the election
-    EnsembleId m_id;          ///< the ensemble ID; until the epoch has a quorum, the preferred ID received so far
+    EnsembleId m_id;          ///< the ensemble ID, or the preferred ID received so far while the epoch has no quorum
     NodeSet m_idReporters;    ///< voters in m_epochAcks that reported their ID
     NodeSet m_idHolders;      ///< voters that have m_id on disk
     std::uint64_t m_acceptedPersist = 0;
@@ -112,9 +111,9 @@ private:
     std::uint32_t m_counter = 0;
     std::deque<Outstanding> m_outstanding;
     int m_ticks = 0;
-    /// Half ticks until this leader must step down; nullopt if it remains leader.
+    /// Half ticks until this leader must step down, or nullopt if it remains leader.
     std::optional<int> m_halfTicksLeft;
-    std::optional<Text> m_failure;  ///< see failure()
+    std::optional<Text> m_failure;  ///< see failureReason()
     std::optional<Vote> m_successor;
 };
 

@@ -42,15 +42,18 @@ void Learner::onConnection(Core& core, const ConnectionUp& up, Effects& out) {
     }
     m_connection = up.connection;
     m_stage = Stage::Discovery;
-    // Ignore the configuration of an ensemble that was formed without data when joining one that has data.
-    const bool founded = core.hasNoData() && core.id().agreed;
+    // A server whose ensemble was formed without data reports no configuration version, so that it can join an ensemble
+    // that has data.
+    const bool founded = core.hasNoData() && core.ensembleId().agreed;
     const std::uint64_t version = core.canReconfigure() && !founded ? core.ensemble()->version() : 0;
-    send(LearnerInfo{core.acceptedEpoch(), core.isObserver(), version, core.currentEpoch(), core.advertisedId()}, out);
+    send(
+        LearnerInfo{core.acceptedEpoch(), core.isObserver(), version, core.currentEpoch(), core.advertisedEnsembleId()},
+        out);
 }
 
 void Learner::onConnectionDown(Core&, const ConnectionDown& down, Effects& out) {
     if (m_stage == Stage::Dialing && down.peer == m_leader && down.connection == 0) {
-        if (m_dials >= MaxDials) {
+        if (m_dials >= MaxDialAttempts) {
             m_failure = makeText<Phrase::LeaderUnreachable>();
         } else {
             out.push_back(SetTimer{TimerKind::Redial, RedialDelay});
@@ -90,7 +93,7 @@ void Learner::restartLeaderTimeout(const Core& core, Effects& out) const {
 
 void Learner::onPacket(Core& core, std::uint32_t connection, const QuorumPacket& packet, Effects& out) {
     if (connection != m_connection || m_connection == 0) {  // left over from an earlier connection
-        reject(m_leader, packet, trace::RejectReason::Stale, out);
+        recordRejection(m_leader, packet, trace::RejectReason::Stale, out);
         return;
     }
     restartLeaderTimeout(core, out);
@@ -119,7 +122,7 @@ void Learner::onPacket(Core& core, std::uint32_t connection, const QuorumPacket&
                    [&](const Request&) { rejectPacket(makeText<Phrase::PacketFromLeader>("REQUEST")); },
                },
                packet);
-    if (m_refusal) reject(m_leader, packet, *m_refusal, out);
+    if (m_refusal) recordRejection(m_leader, packet, *m_refusal, out);
 }
 
 void Learner::passToReplica(const QuorumPacket& packet, Effects& out) {
@@ -148,7 +151,7 @@ void Learner::onLeaderInfo(Core& core, const LeaderInfo& m, Effects& out) {
     }
     if (core.historyMatch.isSnapshotRequested()) {
         // Reporting an empty history makes the leader send a snapshot. This is safe only if the ACK does not count
-        // toward the epoch's quorum, which must reveal every acknowledged write to the leader.
+        // toward the epoch's quorum, because the leader learns of every acknowledged write from that quorum.
         m_hidesHistory = !ack.currentEpoch;
         if (m_hidesHistory) ack.lastZxid = {};
         core.historyMatch.clearSnapshotRequest();
@@ -159,11 +162,11 @@ void Learner::onLeaderInfo(Core& core, const LeaderInfo& m, Effects& out) {
 /// Stops following and returns false if the leader belongs to another ensemble. Call this before changing the history.
 bool Learner::checkEnsembleId(Core& core, const EnsembleId& id, Effects& out) {
     m_id = id;
-    if (core.isForeignId(id.agreedValue())) {
+    if (core.isForeignEnsembleId(id.agreedValue())) {
         rejectPacket(makeText<Phrase::LeaderOfAnotherEnsemble>(), trace::RejectReason::Inconsistent);
         return false;
     }
-    core.join(id, out);
+    core.joinEnsemble(id, out);
     return true;
 }
 
@@ -175,7 +178,7 @@ void Learner::checkDivergence(Core& core) {
 }
 
 void Learner::beginSync(Core& core, Zxid committed, Effects& out) {
-    if (QS_MUTANT(SyncLoggedAfterUpToDate) || QS_MUTANT(SyncInMemoryOnly)) core.mutant.holdBack();
+    if (QS_MUTANT(SyncLoggedAfterUpToDate) || QS_MUTANT(SyncInMemoryOnly)) core.mutantState.startBufferingWrites();
     m_stage = Stage::Synchronization;
     m_committed = committed;
     announce(core, Phase::Synchronization, m_leader, m_epoch, out);
@@ -184,20 +187,20 @@ void Learner::beginSync(Core& core, Zxid committed, Effects& out) {
 void Learner::onDiff(Core& core, const Diff& m, Effects& out) {
     if (m_stage != Stage::Promised) return rejectPacket(makeText<Phrase::PacketOutOfOrder>("DIFF"));
     if (m_hidesHistory) return rejectPacket(makeText<Phrase::DiffInsteadOfSnap>(), trace::RejectReason::Inconsistent);
-    if (!checkEnsembleId(core, m.id, out)) return;
+    if (!checkEnsembleId(core, m.ensembleId, out)) return;
     beginSync(core, m.zxid, out);
 }
 
 void Learner::onTrunc(Core& core, const Trunc& m, Effects& out) {
     if (m_stage != Stage::Promised) return rejectPacket(makeText<Phrase::PacketOutOfOrder>("TRUNC"));
-    if (!checkEnsembleId(core, m.id, out)) return;
+    if (!checkEnsembleId(core, m.ensembleId, out)) return;
     if (!QS_MUTANT(SyncKeepsTail)) {
-        // Everything up to the base of the history is considered committed. A leader that truncates below it has lost
-        // data and must not be followed. The base may be replaced only if it came from a leader that was not yet
-        // serving. If recovery loaded only part of the log, the replica first reloads all of it.
-        if (core.canReload(m.zxid)) out.push_back(RestartReplica{RestartReplica::Source::WholeHistory});
-        if (m.zxid < core.history().base().zxid()) {
-            if (!core.historyMatch.isCommitted()) core.historyMatch.requestSnapshot();
+        // Everything up to the base of the history is considered committed. A leader that truncates below the base has
+        // lost data and must not be followed. The base may be replaced only if it came from a leader that was not yet
+        // serving. If recovery loaded only part of the log, the replica first reloads the whole log.
+        if (core.canTruncateAfterReload(m.zxid)) out.push_back(RestartReplica{RestartReplica::Source::WholeHistory});
+        if (m.zxid < core.history().baseSnapshot().zxid()) {
+            if (!core.historyMatch.isBaseCommitted()) core.historyMatch.requestSnapshot();
             return rejectPacket(makeText<Phrase::TruncBelowSnapshot>(), trace::RejectReason::Inconsistent);
         }
         core.truncate(m.zxid, out);
@@ -209,9 +212,9 @@ void Learner::onTrunc(Core& core, const Trunc& m, Effects& out) {
 
 void Learner::onSnap(Core& core, const Snap& m, Effects& out) {
     if (m_stage != Stage::Promised) return rejectPacket(makeText<Phrase::PacketOutOfOrder>("SNAP"));
-    if (!checkEnsembleId(core, m.id, out)) return;
+    if (!checkEnsembleId(core, m.ensembleId, out)) return;
     m_incoming = m.snapshot;
-    m_piecesLeft = m.pieces;
+    m_piecesLeft = m.pieceCount;
     beginSync(core, m.snapshot->zxid(), out);
 }
 
@@ -220,7 +223,7 @@ void Learner::onSnap(Core& core, const Snap& m, Effects& out) {
 void Learner::onSnapData(Core& core, const SnapData& m, Effects& out) {
     if (!m_incoming || m.zxid != m_incoming->zxid()) return rejectPacket(makeText<Phrase::SnapshotChunkOutOfOrder>());
     if (--m_piecesLeft > 0) return;
-    if (QS_MUTANT(SnapInMemoryOnly)) core.mutant.holdBack();
+    if (QS_MUTANT(SnapInMemoryOnly)) core.mutantState.startBufferingWrites();
     core.installSnapshot(std::exchange(m_incoming, nullptr), out);
 }
 
@@ -228,11 +231,11 @@ void Learner::onNewLeader(Core& core, const NewLeader& m, Effects& out) {
     if (m_incoming) return rejectPacket(makeText<Phrase::NewLeaderInSnapshot>());
     if (m_stage != Stage::Synchronization || m.epoch != m_epoch)
         return rejectPacket(makeText<Phrase::PacketOutOfOrder>("NEWLEADER"));
-    if (!QS_MUTANT(SyncLoggedAfterUpToDate)) core.mutant.release(core, out);
+    if (!QS_MUTANT(SyncLoggedAfterUpToDate)) core.mutantState.flushBufferedWrites(core, out);
     core.proposeEnsemble(m.ensemble, out);
     m_announced = m.ensemble;
     // Persists complete in order, so the ID and all earlier appends and truncations are durable before currentEpoch.
-    core.saveId(m_id, out);
+    core.saveEnsembleId(m_id, out);
     const auto persist = core.saveCurrentEpoch(m.epoch, out);
     m_stage = Stage::AwaitUpToDate;
     out.push_back(CancelTimer{TimerKind::Init});
@@ -243,10 +246,10 @@ void Learner::onNewLeader(Core& core, const NewLeader& m, Effects& out) {
 
 void Learner::onUpToDate(Core& core, const UpToDate& m, Effects& out) {
     if (m_stage != Stage::AwaitUpToDate) return rejectPacket(makeText<Phrase::PacketOutOfOrder>("UPTODATE"));
-    m_id.agreed = m_id.agreed || m.isAgreed;
-    const std::uint64_t idSaved = core.saveId(m_id, out);
+    m_id.agreed = m_id.agreed || m.isEnsembleIdAgreed;
+    const std::uint64_t idSaved = core.saveEnsembleId(m_id, out);
     m_stage = Stage::Broadcast;
-    core.mutant.release(core, out);
+    core.mutantState.flushBufferedWrites(core, out);
     if (!QS_MUTANT(ServesStaleTree)) core.fastForward(m_committed, true, out);
     core.historyMatch.onServing();
     checkDivergence(core);
@@ -257,7 +260,7 @@ void Learner::onUpToDate(Core& core, const UpToDate& m, Effects& out) {
     }
     m_unacked.clear();
     announce(core, Phase::Broadcast, m_leader, m_epoch, out);
-    emitEvent(out, trace::ServingStarted{m_epoch, {}, core.appliedZxid(), core.tree().digest()}, core.applied());
+    emitEvent(out, trace::ServingStarted{m_epoch, {}, core.appliedZxid(), core.tree().digest()}, core.lastAppliedTxn());
     out.push_back(ServiceUp{false});
     restartLeaderTimeout(core, out);
     applyConfiguration(core, m_announced, m_leader, out);
@@ -280,11 +283,12 @@ void Learner::onTxn(Core& core, const tree::TxnPtr& txn, Effects& out) {
     if (QS_MUTANT(HistoryNotAdopted) && m_stage == Stage::Synchronization) return;
     const auto persist = core.append(txn, out);
     m_uncommitted.push_back(txn->zxid);
-    if (QS_MUTANT(CommittedWindowHole) && m_stage == Stage::AwaitUpToDate) core.mutant.omitFromCommitLog(txn->zxid);
+    if (QS_MUTANT(CommittedWindowHole) && m_stage == Stage::AwaitUpToDate)
+        core.mutantState.omitFromCommitLog(txn->zxid);
     if (m_stage != Stage::Broadcast && !(QS_MUTANT(AckOvertakesNewLeaderAck) && m_stage == Stage::Synchronization)) {
         m_unacked.push_back({txn->zxid, persist});
     } else if (!core.isObserver()) {
-        sendAfter(core.config.acksEarly ? 0 : persist, Ack{txn->zxid}, out);
+        sendAfter(core.config.acksBeforeFsync ? 0 : persist, Ack{txn->zxid}, out);
     }
 }
 
@@ -321,7 +325,7 @@ void Learner::deliverCommitted(Core& core, Effects& out) {
 void Learner::appendState(const Core& core, StateEncoding& out) const {
     out.add(m_leader, m_dials, m_stage, m_epoch, m_committed, m_unacked.size());
     for (const auto& [zxid, persist] : m_unacked) {
-        out.add(zxid, core.persistLag(persist));
+        out.add(zxid, core.persistsUntilDurable(persist));
     }
     out.add(m_incoming != nullptr, m_piecesLeft, m_uncommitted.size());
     for (const Zxid zxid : m_uncommitted)

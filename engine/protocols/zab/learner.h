@@ -1,6 +1,6 @@
 // A follower or observer: the learner's side of discovery, synchronization and broadcast.
 // Source: ZooKeeper 3.8.6 Learner, Follower, Observer; zookeeper-protocol.md 3.2 to 3.8. The history is made durable
-// before currentEpoch, and currentEpoch before the ACK for NEWLEADER is sent (Send::afterPersist).
+// before currentEpoch, and currentEpoch before the ACK for NEWLEADER is sent (Send::afterPersistId).
 #pragma once
 
 #include <deque>
@@ -13,7 +13,7 @@ namespace qs::zab {
 
 class Learner {
 public:
-    static constexpr int MaxDials = 5;
+    static constexpr int MaxDialAttempts = 5;
     static constexpr VirtualTime RedialDelay = VirtualTime::ofMs(100);
 
     explicit Learner(NodeId leader) : m_leader(leader) {}
@@ -27,10 +27,12 @@ public:
 
     NodeId leader() const { return m_leader; }
     std::uint32_t connection() const { return m_connection; }
-    /// Returns why this role ended and the peer must start a new election, or nullopt if the role is still active.
-    const std::optional<Text>& failure() const { return m_failure; }
-    /// Returns true if the role ended because the leader's epoch is below currentEpoch.
-    bool isForeign() const { return m_isForeign; }
+    /// Returns the reason why this role ended, or nullopt if it is still active. Once it has ended, the peer must start
+    /// a new election.
+    const std::optional<Text>& failureReason() const { return m_failure; }
+    /// Returns true if the role ended because the leader's epoch is below currentEpoch, which suggests that the leader
+    /// belongs to another ensemble.
+    bool isLeaderForeign() const { return m_isForeign; }
     bool serving() const { return m_stage == Stage::Broadcast; }
     Epoch epoch() const { return m_epoch; }
 
@@ -77,11 +79,12 @@ private:
     EnsemblePtr m_announced;      ///< configuration announced by NEWLEADER
     SnapshotPtr m_incoming;       ///< snapshot being received, or null
     std::uint32_t m_piecesLeft = 0;
-    Zxid m_committed;                ///< highest zxid in a DIFF, TRUNC, SNAP, COMMIT or INFORM; applied once serving
+    /// Highest zxid in a DIFF, TRUNC, SNAP, COMMIT or INFORM; applied once the learner is serving.
+    Zxid m_committed;
     std::deque<Zxid> m_uncommitted;  ///< zxids proposed on this connection and not committed yet, in zxid order
     std::vector<Unacked> m_unacked;  ///< proposals logged before UPTODATE, to be acknowledged after it
     std::optional<trace::RejectReason> m_refusal;
-    std::optional<Text> m_failure;  ///< see failure()
+    std::optional<Text> m_failure;  ///< see failureReason()
     bool m_isForeign = false;
 };
 

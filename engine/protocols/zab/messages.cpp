@@ -25,7 +25,7 @@ trace::EmittedEvent sentTxn(MessageKind kind, const tree::TxnPtr& txn) {
 trace::EmittedEvent describePing(const Ping& ping) {
     trace::EmittedEvent out = sent(MessageKind::Ping, ping.zxid);
     auto& event = std::get<trace::MessageSent>(out.event);
-    event.content = trace::SentPacket{ping.zxid, {}, static_cast<std::uint32_t>(ping.touches.size()), {}};
+    event.content = trace::SentPacket{ping.zxid, {}, static_cast<std::uint32_t>(ping.touchedSessions.size()), {}};
     return out;
 }
 
@@ -33,7 +33,7 @@ trace::EmittedEvent describePacket(const QuorumPacket& packet) {
     return std::visit(
         overload{
             [](const LearnerInfo& m) {
-                return sent(m.observer ? MessageKind::ObserverInfo : MessageKind::FollowerInfo,
+                return sent(m.isObserver ? MessageKind::ObserverInfo : MessageKind::FollowerInfo,
                             Zxid::of(m.acceptedEpoch, 0), m.acceptedEpoch);
             },
             [](const LeaderInfo& m) { return sent(MessageKind::LeaderInfo, Zxid::of(m.newEpoch, 0), m.newEpoch); },
@@ -116,7 +116,7 @@ void appendPacket(const QuorumPacket& packet, StateEncoding& out) {
     out.add(packet.index());
     std::visit(
         overload{
-            [&](const LearnerInfo& m) { out.add(m.acceptedEpoch, m.observer, m.currentEpoch.value_or(Epoch{})); },
+            [&](const LearnerInfo& m) { out.add(m.acceptedEpoch, m.isObserver, m.currentEpoch.value_or(Epoch{})); },
             [&](const LeaderInfo& m) { out.add(m.newEpoch); },
             [&](const AckEpoch& m) {
                 out.add(m.lastZxid, m.currentEpoch.has_value(), m.currentEpoch.value_or(Epoch{}));
@@ -124,11 +124,11 @@ void appendPacket(const QuorumPacket& packet, StateEncoding& out) {
             [&](const Diff& m) { out.add(m.zxid); },
             [&](const Trunc& m) { out.add(m.zxid); },
             [&](const Snap& m) {
-                appendState(m.snapshot->last, out);
+                appendState(m.snapshot->lastTxn, out);
                 appendState(m.snapshot->tree, out);
-                out.add(m.pieces);
+                out.add(m.pieceCount);
             },
-            [&](const SnapData& m) { out.add(m.zxid, m.piece); },
+            [&](const SnapData& m) { out.add(m.zxid, m.pieceNumber); },
             [&](const NewLeader& m) { out.add(m.epoch); },
             [&](const Ack& m) { out.add(m.zxid); },
             [](const UpToDate&) {},
@@ -136,7 +136,7 @@ void appendPacket(const QuorumPacket& packet, StateEncoding& out) {
             [&](const Commit& m) { out.add(m.zxid); },
             [&](const Inform& m) { appendState(m.txn, out); },
             [&](const Request& m) { out.add(m.session, m.cxid); },
-            [&](const Ping& m) { out.add(m.zxid, m.touches.size()); },
+            [&](const Ping& m) { out.add(m.zxid, m.touchedSessions.size()); },
             [&](const Revalidate& m) { out.add(m.session); },
             [](const Sync&) {},
         },

@@ -30,28 +30,29 @@ struct Vote {
 struct Notification {
     trace::Role state = trace::Role::Looking;
     Vote vote;
-    std::uint32_t round = 0;     ///< electionEpoch: counts elections, not ZAB epochs
-    EnsemblePtr ensemble{};      ///< the sender's active configuration; may be null if reconfiguration is disabled
-    std::uint64_t agreedId = 0;  ///< EnsembleId::agreedValue() of the sender
+    std::uint32_t round = 0;  ///< electionEpoch: counts elections, not ZAB epochs
+    EnsemblePtr ensemble{};   ///< the sender's active configuration; may be null if reconfiguration is disabled
+    std::uint64_t agreedEnsembleId = 0;  ///< EnsembleId::agreedValue() of the sender
 };
 
 /// A state machine image: everything up to and including `last`.
 struct Snapshot {
     tree::Tree tree;
-    /// The last transaction applied to `tree`, or a placeholder (tree/stand_in.h); null if none.
-    tree::TxnPtr last;
-    Zxid zxid() const { return last ? last->zxid : Zxid{}; }
+    /// The last transaction applied to `tree`, a placeholder for it (see tree::placeholderTxn()), or null if there is
+    /// none.
+    tree::TxnPtr lastTxn;
+    Zxid zxid() const { return lastTxn ? lastTxn->zxid : Zxid{}; }
 };
 using SnapshotPtr = std::shared_ptr<const Snapshot>;
 
-/// FOLLOWERINFO, or OBSERVERINFO when `observer`.
+/// FOLLOWERINFO, or OBSERVERINFO if the learner is an observer.
 struct LearnerInfo {
     Epoch acceptedEpoch;
-    bool observer = false;
+    bool isObserver = false;
     std::uint64_t configVersion = 0;      ///< version of the learner's active configuration; 0 without reconfiguration
     std::optional<Epoch> currentEpoch{};  ///< nullopt for Apache ZooKeeper learners, which do not send it
     /// A learner cannot change its ID before promising the leader's epoch, so this ID also applies to that promise.
-    std::optional<EnsembleId> id{};  ///< nullopt if the learner does not take part in ID agreement
+    std::optional<EnsembleId> ensembleId{};  ///< nullopt if the learner does not take part in ID agreement
 };
 struct LeaderInfo {
     Epoch newEpoch;
@@ -64,21 +65,21 @@ struct AckEpoch {
 };
 struct Diff {
     Zxid zxid;  ///< last committed zxid that the replay will reach
-    EnsembleId id{};
+    EnsembleId ensembleId{};
 };
 struct Trunc {
     Zxid zxid;
-    EnsembleId id{};
+    EnsembleId ensembleId{};
 };
-/// Announces a snapshot. The learner installs it when all `pieces` SnapData packets have arrived.
+/// Announces a snapshot. The learner installs it once all of its SnapData packets have arrived.
 struct Snap {
     SnapshotPtr snapshot;
-    std::uint32_t pieces = 1;  ///< number of SnapData packets; at least 1
-    EnsembleId id{};
+    std::uint32_t pieceCount = 1;  ///< number of SnapData packets; at least 1
+    EnsembleId ensembleId{};
 };
 struct SnapData {
     Zxid zxid;
-    std::uint32_t piece = 0;  ///< number of the piece, from 1 to Snap::pieces
+    std::uint32_t pieceNumber = 0;  ///< 1-based number of this piece
 };
 struct NewLeader {
     Epoch epoch;
@@ -89,7 +90,7 @@ struct Ack {
     Zxid zxid;  ///< zxid of the acknowledged proposal; (epoch, 0) for NEWLEADER and UPTODATE
 };
 struct UpToDate {
-    bool isAgreed = false;  ///< the ensemble ID sent with DIFF, TRUNC or SNAP is agreed
+    bool isEnsembleIdAgreed = false;  ///< a quorum has persisted the ensemble ID that was sent with DIFF, TRUNC or SNAP
 };
 struct Proposal {
     tree::TxnPtr txn;
@@ -119,7 +120,7 @@ struct SessionTouch {
 };
 struct Ping {
     Zxid zxid;
-    std::vector<SessionTouch> touches;  ///< sessions active since the last PING; from learners only
+    std::vector<SessionTouch> touchedSessions;  ///< sessions active since the last PING; from learners only
 };
 struct Revalidate {
     SessionId session;
@@ -147,8 +148,8 @@ void appendState(const PeerMessage& message, StateEncoding& out);
 void appendState(const tree::TxnPtr& txn, StateEncoding& out);
 void appendState(const Vote& vote, StateEncoding& out);
 void appendState(const Notification& n, StateEncoding& out);
-/// Appends digest, last zxid and number of sessions. The rest of the tree follows from the transactions that were
-/// applied to it.
+/// Appends the tree's digest, last zxid and session count. The rest of the tree is determined by the applied
+/// transactions.
 void appendState(const tree::Tree& tree, StateEncoding& out);
 
 }  // namespace qs::zab

@@ -14,18 +14,18 @@ bool MutantState::intercept(const DurableOp& op) {
     return m_holdingBack;
 }
 
-void MutantState::release(Core& core, Effects& out) {
+void MutantState::flushBufferedWrites(Core& core, Effects& out) {
     m_holdingBack = false;
     for (DurableOp& op : std::exchange(m_heldBack, {}))
         core.persist(std::move(op), out);
 }
 
-void MutantState::discard() {
+void MutantState::discardBufferedWrites() {
     m_holdingBack = false;
     m_heldBack.clear();
 }
 
-void MutantState::dropLast(Core& core) {
+void MutantState::dropLastTxnFromHistory(Core& core) {
     const Zxid last = core.m_history.lastZxid();
     if (core.allDurable() || core.m_history.log().empty() || last <= core.appliedZxid()) return;
     core.m_history.truncate(Zxid{last.value - 1});

@@ -16,15 +16,15 @@ class Core;
 
 class MutantState {
 public:
-    /// Buffers subsequent transactions and snapshots in memory instead of writing them to disk. release() writes them,
-    /// and discard() drops them.
-    void holdBack() { m_holdingBack = true; }
+    /// Buffers subsequent transactions and snapshots in memory instead of writing them to disk. flushBufferedWrites()
+    /// writes them, and discardBufferedWrites() drops them.
+    void startBufferingWrites() { m_holdingBack = true; }
     /// Buffers `op` and returns true if operations are being held back. The caller must then not persist `op`.
     bool intercept(const DurableOp& op);
-    void release(Core& core, Effects& out);
-    void discard();
+    void flushBufferedWrites(Core& core, Effects& out);
+    void discardBufferedWrites();
     /// Removes the last transaction from the in-memory history while it is still being written to disk.
-    static void dropLast(Core& core);
+    static void dropLastTxnFromHistory(Core& core);
 
     void omitFromCommitLog(Zxid zxid) { m_outOfWindow.push_back(zxid); }
     bool isInCommitLog(Zxid zxid) const;
@@ -45,11 +45,11 @@ private:
 
 class MutantState {
 public:
-    void holdBack() {}
+    void startBufferingWrites() {}
     bool intercept(const DurableOp&) { return false; }
-    void release(Core&, Effects&) {}
-    void discard() {}
-    static void dropLast(Core&) {}
+    void flushBufferedWrites(Core&, Effects&) {}
+    void discardBufferedWrites() {}
+    static void dropLastTxnFromHistory(Core&) {}
     void omitFromCommitLog(Zxid) {}
     bool isInCommitLog(Zxid) const { return true; }
     void ignoreNotifications() {}

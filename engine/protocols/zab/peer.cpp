@@ -26,7 +26,7 @@ void Peer::start(Effects& out) {
     if (QS_MUTANT(RecoveryDropsLast) && !m_core.history().log().empty())
         m_core.truncate(Zxid{m_core.history().lastZxid().value - 1}, out);
     m_core.repairCurrentEpoch(out);
-    emitEvent(out, trace::TreeReset{{}, m_core.appliedZxid()}, m_core.applied());
+    emitEvent(out, trace::TreeReset{{}, m_core.appliedZxid()}, m_core.lastAppliedTxn());
     emitEvent(out, trace::RoleChanged{
                        Role::Looking, Phase::Election, {}, m_core.currentEpoch(), m_core.history().lastZxid()});
     startElectionWhenDurable(out);
@@ -37,7 +37,7 @@ void Peer::step(const Input& input, VirtualTime now, Effects& out) {
     std::visit(overload{
                    [&](const ConnectionUp& m) { onConnectionUp(m, now, out); },
                    [&](const ConnectionDown& m) { onConnectionDown(m, out); },
-                   [&](const Unreachable& m) {
+                   [&](const PeerUnreachable& m) {
                        if (auto* election = std::get_if<Election>(&m_role))
                            election->onUnreachable(m_core, m.peer, out);
                    },
@@ -82,7 +82,7 @@ void Peer::onPacket(const Received& m, const QuorumPacket& packet, VirtualTime n
         m_wasStable = m_wasStable || (m_wasServing && std::holds_alternative<Ping>(packet));
         learner->onPacket(m_core, m.connection, packet, out);
     } else {
-        reject(m.from, packet, trace::RejectReason::Stale, out);
+        recordRejection(m.from, packet, trace::RejectReason::Stale, out);
     }
 }
 
@@ -106,27 +106,29 @@ void Peer::onPersisted(std::uint64_t id, VirtualTime now, Effects& out) {
 
 /// Returns the notification that a peer with a leader sends in reply to a LOOKING peer (zookeeper-protocol.md 4.5).
 Notification Peer::settledVote() const {
-    return {role(), m_finalVote, m_round, m_core.canReconfigure() ? m_core.ensemble() : nullptr, m_core.agreedId()};
+    return {role(), m_finalVote, m_round, m_core.canReconfigure() ? m_core.ensemble() : nullptr,
+            m_core.ensembleIdIfAgreed()};
 }
 
 void Peer::onNotification(NodeId from, const Notification& n, Effects& out) {
-    if (QS_MUTANT(VoteKillsReceiver) && !n.vote.leader) m_core.mutant.ignoreNotifications();
-    if (m_core.mutant.ignoresNotifications()) return;
+    if (QS_MUTANT(VoteKillsReceiver) && !n.vote.leader) m_core.mutantState.ignoreNotifications();
+    if (m_core.mutantState.ignoresNotifications()) return;
     const bool fromOtherEnsemble = isOfAnotherEnsemble(from, n, out);
     if (shouldYieldTo(from, n)) restartElection(makeText<Phrase::ServerWithDataMustLead>(from), out);
-    // An empty server knows only the configuration from its files, even if it has formed an ensemble with it.
-    const bool knowsLess = m_core.agreedId() != 0 && n.agreedId == 0 && n.vote.zxid == Zxid{};
+    // A server without data knows only the configuration from its files, even if it has formed an ensemble with that
+    // configuration.
+    const bool knowsLess = m_core.ensembleIdIfAgreed() != 0 && n.agreedEnsembleId == 0 && n.vote.zxid == Zxid{};
     if (role() == Role::Looking && !fromOtherEnsemble && !knowsLess) adoptNewerEnsemble(n.ensemble, out);
     if (role() != Role::Looking) {
         if (n.state != Role::Looking) {
-            reject(from, n, trace::RejectReason::NotLooking, out);
+            recordRejection(from, n, trace::RejectReason::NotLooking, out);
         } else if (!QS_MUTANT(LookerUnanswered)) {
             out.push_back(Send{from, 0, 0, settledVote()});  // this also lets a foreign peer detect the ID mismatch
         }
     } else if (fromOtherEnsemble) {
-        reject(from, n, trace::RejectReason::Inconsistent, out);
-    } else if (!Election::isVote(m_core, from, n)) {
-        reject(from, n, trace::RejectReason::NonVoter, out);
+        recordRejection(from, n, trace::RejectReason::Inconsistent, out);
+    } else if (!Election::countsAsVote(m_core, from, n)) {
+        recordRejection(from, n, trace::RejectReason::NonVoter, out);
         replyToOutdatedPeer(from, n, out);
     } else if (auto* election = std::get_if<Election>(&m_role)) {
         election->onNotification(m_core, from, n, out);
@@ -136,19 +138,20 @@ void Peer::onNotification(NodeId from, const Notification& n, Effects& out) {
 }
 
 /// Returns true if this peer is leading with no data and `from` is a LOOKING peer whose data would win an election.
-/// This happens when empty servers start before the server with the data. A member of the same ensemble can have such
-/// data only if any later leader must have it too. Simulated replicas keep their leader in this case, as ZooKeeper
-/// does.
+/// This happens when empty servers start before the server with the data. Yielding is safe, because any later leader of
+/// the same ensemble would need that data too. Simulated replicas keep their leader in this case, as ZooKeeper does.
 bool Peer::shouldYieldTo(NodeId from, const Notification& n) const {
-    if (!leading() || !m_core.hasNoData() || !m_core.advertisedId()) return false;
-    const bool votesForItself = n.state == Role::Looking && n.vote.leader == from && Election::isVote(m_core, from, n);
+    if (!leading() || !m_core.hasNoData() || !m_core.advertisedEnsembleId()) return false;
+    const bool votesForItself =
+        n.state == Role::Looking && n.vote.leader == from && Election::countsAsVote(m_core, from, n);
     return votesForItself && n.vote.zxid != Zxid{} &&
            isBetterVote(n.vote, {m_core.config.self, {}, m_core.currentEpoch()});
 }
 
-/// Returns true if the sender of `n` belongs to a different ensemble, and updates isForeign().
+/// Returns true if the sender of `n` belongs to a different ensemble. If a quorum does, marks this peer's own data as
+/// foreign.
 bool Peer::isOfAnotherEnsemble(NodeId from, const Notification& n, Effects& out) {
-    if (!m_core.isForeignId(n.agreedId)) {
+    if (!m_core.isForeignEnsembleId(n.agreedEnsembleId)) {
         m_foreignPeers.erase(from);
         return false;
     }
@@ -156,12 +159,12 @@ bool Peer::isOfAnotherEnsemble(NodeId from, const Notification& n, Effects& out)
         m_foreignPeers.insert(from);
         emitEvent(out, trace::Notice{}, nullptr, makeText<Phrase::ServerOfAnotherEnsemble>(from));
     }
-    m_isForeign = m_isForeign || m_core.isActiveQuorum(m_foreignPeers);
+    m_isForeign = m_isForeign || m_core.isQuorumOfActiveConfig(m_foreignPeers);
     return true;
 }
 
-/// Adopts a committed configuration that a notification carries and this peer missed. If that changes the members or
-/// the proposed configuration, the election starts again.
+/// Adopts a newer committed configuration from a notification. The election restarts if this changes the members or the
+/// proposed configuration.
 void Peer::adoptNewerEnsemble(const EnsemblePtr& received, Effects& out) {
     if (!m_core.canReconfigure() || !received || received->version() <= m_core.ensemble()->version()) return;
     const Membership before = m_core.membership();
@@ -184,12 +187,12 @@ void Peer::replyToOutdatedPeer(NodeId from, const Notification& n, Effects& out)
 
 void Peer::startElectionWhenDurable(Effects& out) {
     if (m_backingOff || (!m_core.allDurable() && !QS_MUTANT(LogFlushedAfterVote))) return;
-    m_core.activateKnownCommitted(out);
+    m_core.activateCommittedEnsemble(out);
     auto& election = m_role.emplace<Election>(m_round);
     election.start(m_core, std::exchange(m_successor, std::nullopt), out);
     const auto bufferedVotes = std::exchange(m_bufferedVotes, {});
     for (const auto& [from, n] : bufferedVotes)
-        if (Election::isVote(m_core, from, n)) election.onNotification(m_core, from, n, out);
+        if (Election::countsAsVote(m_core, from, n)) election.onNotification(m_core, from, n, out);
 }
 
 /// Performs the role change requested by the last step, if any.
@@ -198,8 +201,8 @@ void Peer::afterStep(Effects& out) {
         if (election->winner()) takeRole(*election->winner(), out);
     }
     std::optional<Text> failure;
-    if (const auto* learner = std::get_if<Learner>(&m_role)) failure = learner->failure();
-    if (const auto* leader = std::get_if<Leader>(&m_role)) failure = leader->failure();
+    if (const auto* learner = std::get_if<Learner>(&m_role)) failure = learner->failureReason();
+    if (const auto* leader = std::get_if<Leader>(&m_role)) failure = leader->failureReason();
     if (failure) {
         restartElection(*std::move(failure), out);
         return;
@@ -217,7 +220,7 @@ void Peer::takeRole(const Vote& winner, Effects& out) {
     if (winner.leader == m_core.config.self) {
         auto& leader = m_role.emplace<Leader>();
         leader.start(m_core, out);
-    } else if (m_core.preStandaloneEnd()) {
+    } else if (m_core.preStandaloneHistoryEnd()) {
         out.push_back(RestartReplica{RestartReplica::Source::PreStandaloneHistory});
         m_role.emplace<Draining>();
     } else {
@@ -233,7 +236,7 @@ void Peer::restartElection(Text reason, Effects& out) {
     }
     const auto* learner = std::get_if<Learner>(&m_role);
     if (learner) out.push_back(CloseConnection{learner->leader(), learner->connection()});
-    if (!learner || !learner->isForeign()) m_foreignBackoffTotal = {};
+    if (!learner || !learner->isLeaderForeign()) m_foreignBackoffTotal = {};
     for (const auto timer : {TimerKind::Init, TimerKind::LeaderTick, TimerKind::LeaderTimeout, TimerKind::Redial}) {
         out.push_back(CancelTimer{timer});
     }
@@ -244,9 +247,9 @@ void Peer::restartElection(Text reason, Effects& out) {
     }
     m_failedRounds = std::exchange(m_wasStable, false) ? 0 : m_failedRounds + 1;
     m_wasServing = false;
-    if (QS_MUTANT(LogFlushedAfterVote)) MutantState::dropLast(m_core);
-    if (QS_MUTANT(SyncLoggedAfterUpToDate)) m_core.mutant.release(m_core, out);
-    m_core.mutant.discard();
+    if (QS_MUTANT(LogFlushedAfterVote)) MutantState::dropLastTxnFromHistory(m_core);
+    if (QS_MUTANT(SyncLoggedAfterUpToDate)) m_core.mutantState.flushBufferedWrites(m_core, out);
+    m_core.mutantState.discardBufferedWrites();
     m_role.emplace<Draining>();
     emitEvent(out, trace::RoleChanged{
                        Role::Looking, Phase::Election, {}, m_core.currentEpoch(), m_core.history().lastZxid()});
@@ -256,8 +259,8 @@ void Peer::restartElection(Text reason, Effects& out) {
     afterStep(out);
 }
 
-/// Starts a backoff. It never expires if leaders have appeared foreign for so long that they cannot merely be stale
-/// leaders that have lost their followers.
+/// Starts a backoff. If leaders have appeared to belong to another ensemble for too long to be merely stale, the
+/// backoff never expires.
 void Peer::startBackoff(Effects& out) {
     const VirtualTime length = backoffAfter(m_failedRounds);
     if (m_foreignBackoffTotal.us > 2 * m_core.config.syncTimeout().us) {

@@ -43,8 +43,8 @@ public:
     /// Returns the current epoch. For a learner, this is the leader's epoch (0 until LEADERINFO arrives). For a leader,
     /// it is its own epoch (acceptedEpoch until a new one is chosen). While LOOKING, it is currentEpoch.
     Epoch epoch() const;
-    /// Returns true if this peer's disk has turned out to belong to a different ensemble than the other servers.
-    bool isForeign() const { return m_isForeign; }
+    /// Returns true if this peer's data was found to belong to a different ensemble.
+    bool hasForeignData() const { return m_isForeign; }
     const Core& core() const { return m_core; }
     /// Returns the leader role, or null if this peer is not leading.
     const Leader* asLeader() const { return std::get_if<Leader>(&m_role); }
@@ -82,10 +82,10 @@ private:
     bool m_wasServing = false;
     bool m_wasStable = false;  ///< this peer served for at least one ping interval
     int m_failedRounds = 0;    ///< consecutive rounds that ended without stable service
-    /// Total backoff time since leaders started to appear foreign (Learner::isForeign()).
+    /// Total time spent backing off since this peer first saw a leader that seemed to belong to another ensemble.
     VirtualTime m_foreignBackoffTotal;
     NodeSet m_foreignPeers;     ///< servers whose last notification carried a different ensemble ID
-    bool m_isForeign = false;   ///< see isForeign()
+    bool m_isForeign = false;   ///< this peer's data belongs to a different ensemble
     bool m_backingOff = false;  ///< while Draining, the backoff has not expired yet
     std::map<NodeId, Notification> m_bufferedVotes;  ///< newest notification from each peer while Draining
 };

@@ -7,23 +7,23 @@
 
 namespace qs::zab {
 
-using trace::DurableKind;
+using trace::PersistedKind;
 using trace::TxnRef;
 
 void PersistTrace::recordRecovery(NodeId node, const DurableState& found, bool damaged, trace::Journal& journal) {
-    const tree::TxnPtr& last = found.history.base().last;
+    const tree::TxnPtr& last = found.history.baseSnapshot().lastTxn;
     const PersistentVector<tree::TxnPtr>& log = found.history.log();
     trace::RecoveredState seen{{}, {}, found.acceptedEpoch, found.currentEpoch};
     if (last) {
         const bool known = static_cast<bool>(journal.tables().find(last->zxid));
-        seen.snapshotTxn =
-            journal.txn(last, {}, known ? nullptr : std::make_shared<const tree::Tree>(found.history.base().tree));
+        seen.snapshotTxn = journal.internTxn(
+            last, {}, known ? nullptr : std::make_shared<const tree::Tree>(found.history.baseSnapshot().tree));
     }
     TxnRef previous = seen.snapshotTxn;
     for (std::size_t i = 0; i < log.size(); ++i)
-        seen.logTxns.push_back(previous = journal.txn(log[i], previous));
+        seen.logTxns.push_back(previous = journal.internTxn(log[i], previous));
     m_known.reconcile(node, seen, damaged, journal);
-    m_lastSubmitted = m_known.txn();
+    m_lastSubmitted = m_known.lastDurableTxn();
 }
 
 void PersistTrace::recordSubmitted(NodeId node, const Persist& persist, trace::Journal& journal) {
@@ -31,25 +31,25 @@ void PersistTrace::recordSubmitted(NodeId node, const Persist& persist, trace::J
     trace::Persisted record{};
     std::visit(overload{
                    [&](const AppendTxn& op) {
-                       record.what = DurableKind::Txn;
-                       m_lastSubmitted = journal.txn(op.txn, m_lastSubmitted);
+                       record.what = PersistedKind::Txn;
+                       m_lastSubmitted = journal.internTxn(op.txn, m_lastSubmitted);
                        journal.write(node, trace::Event{trace::TxnLogged{m_lastSubmitted, op.txn->zxid}});
                    },
                    [&](const TruncateLog& op) {
-                       record.what = DurableKind::Truncation;
+                       record.what = PersistedKind::Truncation;
                        while (m_lastSubmitted && journal.tables().zxid(m_lastSubmitted) > op.zxid)
                            m_lastSubmitted = journal.tables().previous(m_lastSubmitted);
                    },
                    [&](const SaveSnapshot& op) {
-                       record.what = DurableKind::Snapshot;
-                       m_lastSubmitted = op.snapshot->last ? journal.txn(op.snapshot->last, {}) : TxnRef{};
+                       record.what = PersistedKind::Snapshot;
+                       m_lastSubmitted = op.snapshot->lastTxn ? journal.internTxn(op.snapshot->lastTxn, {}) : TxnRef{};
                    },
                    [&](const SaveAcceptedEpoch& op) {
-                       record.what = DurableKind::AcceptedEpoch;
+                       record.what = PersistedKind::AcceptedEpoch;
                        record.epoch = op.epoch;
                    },
                    [&](const SaveCurrentEpoch& op) {
-                       record.what = DurableKind::CurrentEpoch;
+                       record.what = PersistedKind::CurrentEpoch;
                        record.epoch = op.epoch;
                    },
                    [](const SaveEnsembleId&) {},
@@ -60,8 +60,8 @@ void PersistTrace::recordSubmitted(NodeId node, const Persist& persist, trace::J
     m_waiting.push_back({persist.id, record, journal.cause()});
 }
 
-void PersistTrace::moveTo(trace::Journal& to, const trace::Tables& from, Zxid committed) {
-    QS_CHECK(idle());
+void PersistTrace::switchJournal(trace::Journal& to, const trace::Tables& from, Zxid committed) {
+    QS_CHECK(isIdle());
     constexpr std::size_t MaxCopiedTxns = 4096;  // a leader without a quorum proposes far fewer
     constexpr std::size_t MaxCopiedBytes = std::size_t{1} << 20U;
     std::vector<tree::TxnPtr> end;
@@ -73,7 +73,7 @@ void PersistTrace::moveTo(trace::Journal& to, const trace::Tables& from, Zxid co
     }
     m_lastSubmitted = {};
     for (auto it = end.rbegin(); it != end.rend(); ++it)
-        m_lastSubmitted = to.txn(*it, m_lastSubmitted);
+        m_lastSubmitted = to.internTxn(*it, m_lastSubmitted);
     m_known = {};
 }
 

@@ -14,17 +14,17 @@ public:
     /// Records what a process found on disk at startup, where that differs from the durable state in the trace. For
     /// `damaged`, see trace::DurableStateTracker.
     void recordRecovery(NodeId node, const DurableState& found, bool damaged, trace::Journal& journal);
-    /// Returns the transaction that ends the log once all submitted operations complete.
-    trace::TxnRef lastSubmitted() const { return m_lastSubmitted; }
+    /// Returns the transaction that will be last in the log once all submitted operations complete.
+    trace::TxnRef lastSubmittedTxn() const { return m_lastSubmitted; }
     void recordSubmitted(NodeId node, const Persist& persist, trace::Journal& journal);
     /// Records that the operations up to and including `id` are durable. Events written next have the same cause as the
     /// last of these operations.
     void recordDurable(NodeId node, std::uint64_t id, trace::Journal& journal);
     /// Returns true if no operation is pending.
-    bool idle() const { return m_waiting.empty(); }
-    /// Switches to the journal `to` and copies from `from` the newest transactions, which a leader may still truncate.
-    /// If they are large, copying stops at `committed`. idle() must be true.
-    void moveTo(trace::Journal& to, const trace::Tables& from, Zxid committed);
+    bool isIdle() const { return m_waiting.empty(); }
+    /// Switches to the journal `to`. Copies the newest transactions from the tables `from`, because a leader may still
+    /// truncate them. If they are large, copying stops at `committed`. No operation may be pending.
+    void switchJournal(trace::Journal& to, const trace::Tables& from, Zxid committed);
     /// Drops the pending operations after a crash.
     void discardPending() { m_waiting.clear(); }
 

@@ -9,8 +9,8 @@ SyncPlan planSync(const History& leader, Zxid committed, Zxid learnerLast, std::
     const std::size_t end = leader.indexAfter(committed);
     const std::size_t start = end - std::min(end, window);
     const auto& log = leader.log();
-    // The last zxid before the window. A learner that ends there can still get a DIFF.
-    const Zxid before = start > 0 ? log[start - 1]->zxid : leader.base().zxid();
+    // The last zxid before the commit log window. A learner whose log ends there can still get a DIFF.
+    const Zxid before = start > 0 ? log[start - 1]->zxid : leader.baseSnapshot().zxid();
     const SyncPlan snap{SyncMode::Snap, committed, end, end};
 
     if (learnerLast == committed) return {SyncMode::Diff, committed, end, end};
@@ -29,7 +29,7 @@ SyncPlan planSync(const History& leader, Zxid committed, Zxid learnerLast, std::
     if (learnerLast.counter() == 0) return {SyncMode::Diff, committed, next, end};
     // The learner's last entry is not in our history. A TRUNC to `previous` removes that entry, but is possible only
     // within one epoch.
-    const Zxid previous = next > 0 ? log[next - 1]->zxid : leader.base().zxid();
+    const Zxid previous = next > 0 ? log[next - 1]->zxid : leader.baseSnapshot().zxid();
     if (next < end && log[next]->zxid.epoch() == learnerLast.epoch() && next > start) {
         return {SyncMode::Trunc, previous, next, end};
     }

@@ -12,9 +12,9 @@ namespace qs::zab {
 
 struct SyncPlan {
     trace::SyncMode mode = trace::SyncMode::Diff;
-    Zxid zxid;               ///< zxid of the DIFF, TRUNC or SNAP packet
-    std::size_t replayFrom;  ///< the leader replays the entries [replayFrom, replayTo) of its log
-    std::size_t replayTo;
+    Zxid zxid;                ///< zxid of the DIFF, TRUNC or SNAP packet
+    std::size_t replayBegin;  ///< the leader replays the entries [replayBegin, replayEnd) of its log
+    std::size_t replayEnd;
 };
 
 /// Plans the synchronization of a learner whose last logged zxid is `learnerLast`. `window` is the number of committed

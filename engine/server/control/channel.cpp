@@ -21,11 +21,11 @@ Result<std::uint64_t> parseNumber(std::string_view text, std::uint64_t max, cons
 
 }  // namespace
 
-std::string doneLine(std::uint64_t commandCount) {
+std::string formatDoneLine(std::uint64_t commandCount) {
     return fmt::format("{}{}", DonePrefix, commandCount);
 }
 
-std::string traceFrame(std::string_view sections) {
+std::string formatTraceFrame(std::string_view sections) {
     std::string out = fmt::format("{}{}\n", TracePrefix, sections.size());
     out += sections;
     return out;
@@ -45,7 +45,7 @@ Result<std::optional<ChannelReader::Message>> ChannelReader::next() {
             parseNumber(line.substr(DonePrefix.size()), std::numeric_limits<std::uint64_t>::max(), "a command count");
         if (!commandCount) return commandCount.error();
         m_offset += end + 1;
-        return std::optional<Message>(Done{*commandCount});
+        return std::optional<Message>(CommandsDone{*commandCount});
     }
     if (!line.starts_with(TracePrefix)) {
         const auto status = parseStatus(line);
@@ -60,7 +60,7 @@ Result<std::optional<ChannelReader::Message>> ChannelReader::next() {
         return std::optional<Message>();
     }
     m_offset += end + 1 + *length;
-    return std::optional<Message>(Sections{std::string(in.substr(end + 1, *length))});
+    return std::optional<Message>(TraceSections{std::string(in.substr(end + 1, *length))});
 }
 
 }  // namespace qs::control

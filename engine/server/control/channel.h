@@ -5,7 +5,7 @@
 // stream header starts a new stream. The records differ from those in an ensemble trace:
 // - Times come from the machine's monotonic clock.
 // - NodeStarted has no incarnation. It is the cause of everything the process does before its first input.
-// - Connections between servers are identified by LinkName, and MessageReceived identifies a message by MessageName.
+// - Connections between servers are identified by LinkName, and MessageReceived identifies a message by WireMessageId.
 // - ConnectionOpened also indicates which election connection is used from then on.
 // - A MessageSent whose expectedAt is never() is a vote waiting for a connection. It is released or dropped later.
 #pragma once
@@ -22,25 +22,25 @@ namespace qs::control {
 
 /// Environment variable that holds the file descriptor of the control channel. The replica exits when the channel
 /// closes.
-inline constexpr const char* DescriptorVariable = "QUORUMSCOPE_CONTROL_FD";
+inline constexpr const char* DescriptorEnvVar = "QUORUMSCOPE_CONTROL_FD";
 /// Environment variable that sets a replica's trace level to "protocol" or "full" (trace::Level). If it is unset, the
 /// replica sends no trace.
-inline constexpr const char* TraceVariable = "QUORUMSCOPE_TRACE";
+inline constexpr const char* TraceLevelEnvVar = "QUORUMSCOPE_TRACE";
 
 /// Returns the DONE line without a trailing newline.
-std::string doneLine(std::uint64_t commandCount);
+std::string formatDoneLine(std::uint64_t commandCount);
 /// Returns the TRACE line followed by `sections`, which must not be empty.
-std::string traceFrame(std::string_view sections);
+std::string formatTraceFrame(std::string_view sections);
 
 class ChannelReader {
 public:
-    struct Sections {
+    struct TraceSections {
         std::string bytes;
     };
-    struct Done {
+    struct CommandsDone {
         std::uint64_t commandCount = 0;
     };
-    using Message = std::variant<Status, Done, Sections>;
+    using Message = std::variant<Status, CommandsDone, TraceSections>;
 
     void feed(std::string_view bytes) { m_in += bytes; }
     /// Reads the next status, DONE line or trace frame. Returns nullopt if more bytes are needed, or an error if the

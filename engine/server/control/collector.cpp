@@ -16,18 +16,19 @@ using trace::Record;
 
 namespace {
 
-/// Maximum number of take() calls that a received message waits for its sender's record.
+/// Maximum number of times that a received message waits for its sender's record when records are taken.
 constexpr int MaxSenderWaits = 100;
-/// Maximum number of take() calls to wait for a process to start, or for disk contents before the trace begins.
+/// Maximum number of times that taking records waits for a process to start or, before the trace begins, to report its
+/// disk contents.
 constexpr int MaxStartupWaits = 600;
 /// Transit time assumed for a message whose arrival has not been reported yet.
 constexpr VirtualTime DefaultTransitTime = VirtualTime::ofMs(1);
 constexpr std::size_t BatchSize = 4096;
 
-/// Returns true if another server's log may have more information than this entry, such as the transaction's content or
-/// its predecessors. Such an entry is added to the shared table only when a record needs it.
+/// Returns true if another server's log may know more about this transaction, such as its content or its predecessors.
+/// Such an entry is added to the shared table only when a record needs it.
 bool isIncomplete(const trace::TxnEntry& entry) {
-    return entry.state || tree::isPlaceholder(*entry.txn);
+    return entry.treeAfterTxn || tree::isPlaceholder(*entry.txn);
 }
 
 }  // namespace
@@ -66,7 +67,7 @@ std::optional<Error> Collector::readInto(Run& run) {
             return read.error();
         }
         for (const Text& text : read->texts)
-            run.texts.push_back(m_journal.text(text));
+            run.texts.push_back(m_journal.internText(text));
         run.entries.insert(run.entries.end(), read->txns.begin(), read->txns.end());
         while (!run.entries.empty() && !isIncomplete(run.entries.front()))
             internNext(run);
@@ -76,7 +77,7 @@ std::optional<Error> Collector::readInto(Run& run) {
             if (trace::as<trace::DiskRead>(record)) m_expected.erase(run.node);
             const auto* e = trace::as<trace::MessageReceived>(record);
             if (!e) continue;
-            const auto name = MessageName::from(e->sent);
+            const auto name = WireMessageId::unpack(e->sent);
             m_arrivals[{Lane{e->channel, name.link, e->from, run.node}, name.number}] = record.at;
         }
     }
@@ -96,7 +97,7 @@ std::uint64_t Collector::addEvent(VirtualTime at, const trace::Event& event, con
 
 trace::TextRef Collector::internExternalText(const Text& text) {
     std::vector<trace::TextRef>& texts = m_runs.at(ExternalRun).texts;
-    texts.push_back(m_journal.text(text));
+    texts.push_back(m_journal.internText(text));
     return {static_cast<std::uint32_t>(texts.size() - 1)};
 }
 
@@ -145,7 +146,7 @@ VirtualTime Collector::watermark() {
     return out;
 }
 
-trace::Batch Collector::take(VirtualTime upTo) {
+trace::Batch Collector::takeRecords(VirtualTime upTo) {
     if (!upTo.isNever()) {
         if (!hasBegun()) return m_journal.takeBatch();
         upTo = std::min(upTo, watermark());
@@ -188,7 +189,7 @@ Collector::Run* Collector::next(VirtualTime& upTo) {
 Collector::Blocker Collector::blockerOf(const Run& run, const Record& record) const {
     const auto* e = trace::as<trace::MessageReceived>(record);
     if (!e) return {};
-    const auto name = MessageName::from(e->sent);
+    const auto name = WireMessageId::unpack(e->sent);
     const auto lane = m_messages.find({e->channel, name.link, e->from, run.node});
     if (lane != m_messages.end() && lane->second.sent >= name.number) return {};
     for (const auto& [id, from] : m_runs)
@@ -245,8 +246,8 @@ Collector::InternalClient* Collector::findInternalClient(NodeId server, Connecti
     return own == m_internalClients.end() ? nullptr : &own->second;
 }
 
-/// Returns the cause of a client's next step: the last thing it received, or a later command. Returns 0 if neither is
-/// known.
+/// Returns the cause of a client's next step: its last response or watch event, or a later command. Returns 0 if
+/// neither is known.
 std::uint64_t Collector::causeOfStep(InternalClient& client) const {
     return std::max(client.lastReceivedSeq, newestOf(client.stepCauses));
 }
@@ -264,7 +265,8 @@ std::uint64_t Collector::causeOfEvent(std::uint64_t eventId) {
     return client ? causeOfStep(m_internalClients.at(client.mapped())) : 0;
 }
 
-/// A client without request commands is running a recipe, so its requests are caused by what it last received.
+/// If no command has triggered a request, the client is running a recipe, and the cause is its last response or watch
+/// event.
 std::uint64_t Collector::causeOfRequest(NodeId server, ConnectionId connection) {
     InternalClient* own = findInternalClient(server, connection);
     if (!own) return 0;
@@ -283,7 +285,7 @@ trace::TxnRef Collector::mergedTxn(Run& run, trace::TxnRef txn) {
 
 void Collector::internNext(Run& run) {
     const trace::TxnEntry& entry = run.entries.front();
-    run.txns.push_back(m_journal.txn(entry.txn, run.txns.at(entry.previous.index), entry.state));
+    run.txns.push_back(m_journal.internTxn(entry.txn, run.txns.at(entry.previous.index), entry.treeAfterTxn));
     run.entries.pop_front();
 }
 
@@ -292,10 +294,10 @@ std::uint64_t Collector::write(Run& run, Record record) {
     if (run.found) {
         if (const auto* e = trace::as<trace::Persisted>(record)) {
             trace::RecoveredState& found = *run.found;
-            if (e->what == trace::DurableKind::AcceptedEpoch) found.acceptedEpoch = e->epoch;
-            if (e->what == trace::DurableKind::CurrentEpoch) found.currentEpoch = e->epoch;
-            if (e->what == trace::DurableKind::Snapshot) found.snapshotTxn = e->txn;
-            if (e->what == trace::DurableKind::Txn) found.logTxns.push_back(e->txn);
+            if (e->what == trace::PersistedKind::AcceptedEpoch) found.acceptedEpoch = e->epoch;
+            if (e->what == trace::PersistedKind::CurrentEpoch) found.currentEpoch = e->epoch;
+            if (e->what == trace::PersistedKind::Snapshot) found.snapshotTxn = e->txn;
+            if (e->what == trace::PersistedKind::Txn) found.logTxns.push_back(e->txn);
             return 0;
         }
         finishDiskReport(run);
@@ -361,7 +363,7 @@ std::uint64_t Collector::onKilled(NodeId node) {
     for (const auto& [key, link] : m_links) {
         if (!link.open.contains(node)) continue;
         const NodeId other = *key.second.begin() == node ? *key.second.rbegin() : *key.second.begin();
-        ends.push_back({other, Channel::Quorum, key.first.value});
+        ends.push_back({other, Channel::Quorum, key.first.packed});
     }
     for (const trace::ConnectionClosed& end : ends)
         onClosed(node, end);
@@ -492,7 +494,7 @@ std::uint64_t Collector::onReleased(NodeId node, trace::MessageReleased e) {
 }
 
 std::uint64_t Collector::onReceived(NodeId node, trace::MessageReceived e) {
-    const MessageName name = MessageName::from(e.sent);
+    const WireMessageId name = WireMessageId::unpack(e.sent);
     const Lane lane{e.channel, name.link, e.from, node};
     m_arrivals.erase({lane, name.number});
     const auto messages = m_messages.find(lane);

@@ -29,15 +29,14 @@ public:
     /// Records a command or fault, which no server process reports. `at` is a monotonic clock time and must not
     /// decrease between calls. Returns an ID that other calls can pass as `cause`.
     std::uint64_t addEvent(VirtualTime at, NodeId server, const trace::EmittedEvent& what, std::uint64_t cause = 0);
-    /// Records an event that belongs to no node and has up to two texts, in the order of its TextRef fields. If the
-    /// first text names an internal client and `cause` is 0, the cause is the last response or watch event that the
-    /// client received.
+    /// Records an event that belongs to no node. `texts` holds up to two texts, in the order of the event's TextRef
+    /// fields. If `cause` is 0 and the first text names an internal client, the cause is that client's last response or
+    /// watch event.
     std::uint64_t addEvent(VirtualTime at, const trace::Event& event, const std::pair<Text, Text>& texts,
                            std::uint64_t cause = 0);
     /// Call this just before starting a process, at monotonic time `at`. Later records are held until the process
-    /// reports that it is running. The first records of the trace are also held until every process started before them
-    /// has reported its disk contents, because a snapshot provides only its last zxid, while another process's log may
-    /// contain the transactions.
+    /// reports that it is running. The trace does not begin until all initial processes have reported their disk
+    /// contents, because one process's log may contain transactions that another has only as a snapshot.
     void onProcessStarting(VirtualTime at, NodeId server, std::uint64_t cause);
     /// Registers an internal client (one in the collecting program) that is about to connect to `server` from `port`.
     /// Replaces any earlier registration for `name`. Unregistered connections are recorded as external clients.
@@ -45,7 +44,7 @@ public:
         m_internalClients[name].from = {server, port};
     }
     /// Records that a command triggers a step of the recipe client `name`. `cause` is the command's ID from addEvent().
-    void expectClientStep(const std::string& name, std::uint64_t cause) {
+    void expectRecipeClientStep(const std::string& name, std::uint64_t cause) {
         m_internalClients[name].stepCauses.push_back(cause);
     }
     /// Returns the server and source port of `client`, a connection in the merged trace, or nullopt if it does not
@@ -65,10 +64,10 @@ public:
     /// Removes and returns the records up to monotonic time `upTo`. Stops at a received message whose sender has not
     /// reported it yet. An unresponsive process can delay records for at most a few hundred calls. Passing never() ends
     /// the input and returns all records, provided that onProcessExited() was called for every process.
-    trace::Batch take(VirtualTime upTo);
+    trace::Batch takeRecords(VirtualTime upTo);
     const trace::Tables& tables() const { return m_journal.tables(); }
-    /// Returns the number of records from `server` that have been fed but not taken. If it is 0, other servers' records
-    /// may be waiting for this server.
+    /// Returns the number of records from `server` that have been fed but not taken. If there are none, the records of
+    /// other servers may be waiting for output from this one.
     std::size_t pendingCount(NodeId server) const;
 
 private:
@@ -84,7 +83,7 @@ private:
         /// Maps the process's sequence numbers to the merged trace; 0 if omitted.
         std::vector<std::uint64_t> seqs{0};
         std::optional<trace::RecoveredState> found;  ///< the process's disk contents, while they are being reported
-        int awaited = 0;  ///< take() calls that have waited for this process since its last output
+        int awaited = 0;  ///< number of calls that have waited for this process since its last output
         bool ended = false;
     };
     using RunId = std::uint32_t;
@@ -164,7 +163,7 @@ private:
     std::map<NodeId, RunId> m_current;
     bool m_begun = false;
     std::set<NodeId> m_expected;  ///< servers whose disk contents must be known before the trace begins
-    int m_waited = 0;             ///< calls of take() that waited for m_expected
+    int m_waited = 0;             ///< number of calls that have waited for m_expected
     struct Starting {
         VirtualTime since;
         int awaited = 0;
@@ -194,8 +193,9 @@ private:
         std::pair<NodeId, std::uint16_t> from;  ///< server and port; see registerClient()
         /// See expectClientRequest(); entries before the last request are removed.
         std::deque<std::uint64_t> requestCauses;
-        std::deque<std::uint64_t> stepCauses;  ///< see expectClientStep(); entries before the last step are removed
-        std::uint64_t lastReceivedSeq = 0;     ///< last response or watch event, or 0 if there is none
+        std::deque<std::uint64_t>
+            stepCauses;                     ///< see expectRecipeClientStep(); entries before the last step are removed
+        std::uint64_t lastReceivedSeq = 0;  ///< last response or watch event, or 0 if there is none
     };
     std::map<std::string, InternalClient> m_internalClients;
     std::map<std::uint64_t, std::string> m_eventClients;  ///< the client of each pending event that has no cause

@@ -33,7 +33,7 @@ struct CommandReader {
         fail(what, text);
         return min;
     }
-    NodeId peer() { return NodeId{static_cast<std::uint8_t>(number("a server ID", 1, NodeId::MaxTraced))}; }
+    NodeId peer() { return NodeId{static_cast<std::uint8_t>(number("a server ID", 1, NodeId::MaxTraceableId))}; }
     VirtualTime delay() { return VirtualTime{number("a delay in microseconds", 0, MaxDelayUs)}; }
 
     /// Reads one of two words and returns it.
@@ -44,7 +44,7 @@ struct CommandReader {
     }
     SessionId session() {
         const std::string text = word();
-        const auto out = parseSession(text);
+        const auto out = parseSessionId(text);
         if (!out) fail("a session ID", text);
         return out.value_or(SessionId{});
     }
@@ -86,14 +86,15 @@ ControlCommand read(CommandReader& reader) {
 std::string toLine(const ControlCommand& command) {
     return std::visit(overload{
                           [](const CutLink& o) {
-                              return fmt::format("{} {} {}", o.cut ? "cut" : "heal", o.peer, o.incoming ? "in" : "out");
+                              return fmt::format("{} {} {}", o.isCut ? "cut" : "heal", o.peer,
+                                                 o.isIncoming ? "in" : "out");
                           },
                           [](const DelayLink& o) { return fmt::format("delay {} {}", o.peer, o.delay.us); },
                           [](const ResetLink& o) { return "reset " + toString(o.peer); },
                           [](const ExpireSession& o) { return "expire " + toString(o.session); },
                           [](const DropClient& o) { return "drop " + toString(o.session); },
                           [](const SetClientFault& o) {
-                              return fmt::format("client {} {} {}", o.session, o.cut ? "cut" : "open", o.delay.us);
+                              return fmt::format("client {} {} {}", o.session, o.isCut ? "cut" : "open", o.delay.us);
                           },
                           [](const SetDiskFault& o) {
                               if (o.change.state == DiskState::Slow)

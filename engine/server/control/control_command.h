@@ -17,8 +17,8 @@ namespace qs::control {
 
 struct CutLink {
     NodeId peer;
-    bool incoming = false;
-    bool cut = false;  ///< true to cut the link, false to heal it
+    bool isIncoming = false;
+    bool isCut = false;  ///< true to cut the link, false to heal it
     bool operator==(const CutLink&) const = default;
 };
 /// Delays everything that arrives from `peer`.
@@ -42,11 +42,12 @@ struct DropClient {
     SessionId session;
     bool operator==(const DropClient&) const = default;
 };
-/// Sets the fault between a session's client and the replica. It also applies to the session's later connections.
+/// Sets a fault on the link between a session's client and the replica. The fault also applies to the session's later
+/// connections.
 struct SetClientFault {
     SessionId session;
-    bool cut = false;   ///< silently hold all data in both directions
-    VirtualTime delay;  ///< applied to each direction
+    bool isCut = false;  ///< silently hold all data in both directions
+    VirtualTime delay;   ///< applied to each direction
     bool operator==(const SetClientFault&) const = default;
 };
 /// Adds a disk fault, or clears all disk faults.
@@ -60,11 +61,11 @@ using ControlCommand =
     std::variant<CutLink, DelayLink, ResetLink, ExpireSession, DropClient, SetClientFault, SetDiskFault>;
 
 /// Environment variable with the commands that a replica applies at startup, separated by ';'.
-inline constexpr const char* CommandsVariable = "QUORUMSCOPE_ORDERS";
+inline constexpr const char* CommandsEnvVar = "QUORUMSCOPE_ORDERS";
 
 /// Formats a command as a line without a trailing newline.
 std::string toLine(const ControlCommand& command);
-/// Parses a command line. Returns an error if it is malformed.
+/// Parses one line as a command. Returns an error if it is malformed.
 Result<ControlCommand> parseControlCommand(std::string_view line);
 
 }  // namespace qs::control

@@ -1,6 +1,6 @@
 // Identifiers for connections and messages in server traces. Both ends of a connection derive the same names
-// independently, from the dialing server, its port and a per-direction message count. A name can recur when a port is
-// reused.
+// independently from the dialing server's ID, its port and a per-direction message count. A name can recur when a port
+// is reused.
 #pragma once
 
 #include <cstdint>
@@ -11,7 +11,7 @@ namespace qs::control {
 
 /// Name of a quorum or election connection between two servers.
 struct LinkName {
-    std::uint32_t value = 0;
+    std::uint32_t packed = 0;
     auto operator<=>(const LinkName&) const = default;
     static LinkName of(NodeId dialer, std::uint16_t port) {
         return {std::uint32_t{dialer.value} << 16U | std::uint32_t{port}};
@@ -19,11 +19,11 @@ struct LinkName {
 };
 
 /// Name of a message in one direction of a connection. `number` counts from 1.
-struct MessageName {
+struct WireMessageId {
     LinkName link;
     std::uint32_t number = 0;
-    std::uint64_t value() const { return std::uint64_t{link.value} << 32U | number; }
-    static MessageName from(std::uint64_t value) {
+    std::uint64_t packed() const { return std::uint64_t{link.packed} << 32U | number; }
+    static WireMessageId unpack(std::uint64_t value) {
         return {{static_cast<std::uint32_t>(value >> 32U)}, static_cast<std::uint32_t>(value)};
     }
 };

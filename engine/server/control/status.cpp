@@ -20,7 +20,7 @@ std::optional<E> parseEnum(std::string_view word, E last) {
 std::optional<NodeId> node(std::string_view word) {
     if (word == toString(NodeId{})) return NodeId{};
     const auto n = parseInteger<std::uint8_t>(word);
-    return n && *n >= 1 && *n <= NodeId::MaxTraced ? std::optional(NodeId{*n}) : std::nullopt;
+    return n && *n >= 1 && *n <= NodeId::MaxTraceableId ? std::optional(NodeId{*n}) : std::nullopt;
 }
 
 }  // namespace

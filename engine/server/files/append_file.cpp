@@ -15,7 +15,7 @@ namespace qs::host {
 
 namespace {
 
-constexpr std::size_t Page = 4096;              ///< largest sector size of a disk, in bytes
+constexpr std::size_t PageBytes = 4096;         ///< largest sector size of a disk, in bytes
 constexpr std::size_t BufferBytes = 256 << 10;  ///< size of the buffer for writes that bypass the page cache
 
 std::uint64_t roundedUp(std::uint64_t bytes, std::size_t to) {
@@ -37,7 +37,7 @@ bool writeAll(int fd, std::string_view bytes, std::uint64_t at) {
 /// Returns the required alignment of offsets and lengths for direct I/O, in bytes. Returns 0 if the file system does
 /// not support direct I/O for this file or the alignment does not divide Page.
 std::size_t sectorOf(const struct statx& info) {
-    const auto divides = [](std::uint32_t align) { return align > 0 && Page % align == 0; };
+    const auto divides = [](std::uint32_t align) { return align > 0 && PageBytes % align == 0; };
     const bool can = (info.stx_mask & STATX_DIOALIGN) != 0 && divides(info.stx_dio_offset_align);
     return can && divides(info.stx_dio_mem_align) ? info.stx_dio_offset_align : 0;
 }
@@ -53,7 +53,8 @@ bool AppendFile::open(const std::string& name, const std::filesystem::path& path
     if ((flags & O_TRUNC) != 0) flags |= O_NOFOLLOW;  // Never truncate the target of a symbolic link.
     m_file = Descriptor(::open(path.c_str(), flags | O_RDWR | O_CLOEXEC, 0644));
     struct statx info {};
-    if (!m_file.ok() || ::statx(m_file.get(), "", AT_EMPTY_PATH, STATX_SIZE | STATX_DIOALIGN, &info) != 0) return false;
+    if (!m_file.isValid() || ::statx(m_file.get(), "", AT_EMPTY_PATH, STATX_SIZE | STATX_DIOALIGN, &info) != 0)
+        return false;
     m_size = m_allocatedEnd = info.stx_size;
     m_sector = mode == IoMode::Direct ? sectorOf(info) : 0;
     if (m_sector != 0 && !readLastSector()) return false;
@@ -64,7 +65,7 @@ bool AppendFile::open(const std::string& name, const std::filesystem::path& path
 /// Switches to direct I/O and reads the partial last sector, which the next write must rewrite.
 bool AppendFile::readLastSector() {
     if (::fcntl(m_file.get(), F_SETFL, O_DIRECT) != 0) return false;
-    m_buffer.reset(static_cast<char*>(std::aligned_alloc(Page, BufferBytes)));
+    m_buffer.reset(static_cast<char*>(std::aligned_alloc(PageBytes, BufferBytes)));
     if (!m_buffer) throw std::bad_alloc();
     const std::size_t held = m_size % m_sector;
     const ssize_t count =
@@ -76,7 +77,7 @@ bool AppendFile::readLastSector() {
 bool AppendFile::append(std::string_view bytes, std::uint64_t preallocBytes) {
     if (preallocBytes > 0 && m_size + bytes.size() > m_allocatedEnd) preallocate(bytes.size(), preallocBytes);
     while (m_sector != 0 && !bytes.empty()) {
-        const std::string_view piece = bytes.substr(0, BufferBytes - Page);
+        const std::string_view piece = bytes.substr(0, BufferBytes - PageBytes);
         if (!appendSectors(piece)) return false;
         bytes.remove_prefix(piece.size());
     }
@@ -127,7 +128,7 @@ void AppendFile::preallocate(std::uint64_t bytes, std::uint64_t preallocBytes) {
     m_allocatedEnd = std::numeric_limits<std::uint64_t>::max();  // no second attempt for this file
 }
 
-/// Frees the reserved disk space. If that fails, the next start of the server does it.
+/// Frees the preallocated disk space. If this fails, the space is freed at the next server start.
 void AppendFile::releasePreallocation() {
     if (::ftruncate(m_file.get(), static_cast<off_t>(m_size)) == 0) m_allocatedEnd = m_size;
 }

@@ -24,7 +24,7 @@ public:
     }
     ~Descriptor();
     int get() const { return m_fd; }
-    bool ok() const { return m_fd >= 0; }
+    bool isValid() const { return m_fd >= 0; }
 
 private:
     int m_fd = -1;
@@ -35,9 +35,9 @@ private:
 class AppendFile {
 public:
     /// Selects buffered or direct I/O (O_DIRECT). Direct I/O is cheaper if every write is synced. It writes whole
-    /// sectors, so the content may be followed by zeros until the file is closed. Sector writes are atomic, so a power
-    /// failure also leaves only zeros. Direct falls back to PageCache if the file system does not report support
-    /// (statx, Linux 6.1).
+    /// sectors, so the content may be followed by zeros until the file is closed. Sector writes are atomic, so the
+    /// padding is still zeros after a power failure. Direct falls back to PageCache if the file system does not report
+    /// support (statx, Linux 6.1).
     enum class IoMode { PageCache, Direct };
 
     AppendFile() = default;

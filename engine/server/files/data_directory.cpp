@@ -125,10 +125,11 @@ std::optional<Error> checkLogsPresent(const fs::path& data, const fs::path& logs
     const fs::path recorded = location.directory;
     const bool elsewhere = !recorded.empty() && recorded != fs::absolute(logs) && !holdsLogs(logs);
     if (elsewhere && (!fs::exists(recorded, error) || holdsLogs(recorded)))
-        return Error{logs.string(),
-                     fmt::format("the transaction logs are missing. They were last in {}. Set dataLogDir to its parent "
-                                 "directory in zoo.cfg, or move the logs here. To start without them, remove {}",
-                                 recorded.string(), (data / LogsName).string())};
+        return Error{
+            logs.string(),
+            fmt::format("the transaction logs are missing. They were last in {}. Set dataLogDir in zoo.cfg to the "
+                        "parent of that directory, or move the logs here. To start without them, remove {}",
+                        recorded.string(), (data / LogsName).string())};
     // The two directories are created together. If only the log directory is missing, its disk may not be mounted.
     if (!fs::exists(logs, error) && hasDataButNoLogs(data))
         return Error{logs.string(), "directory not found, but " + data.string() +
@@ -209,15 +210,17 @@ struct DataDirectory::Impl {
         AppendFile* file = use(op.name);
         return file && file->sync();
     }
-    /// Records which files exist before a marker that removes some of them is created. Returns an error message, or an
-    /// empty string on success.
-    std::string takeInventory() const { return replaceFile(data / InventoryName, inventoryOf({data, logs})); }
-    /// Returns true if the markers of an interrupted truncation or history replacement are stale, because a server that
-    /// ignores them, such as Apache ZooKeeper, has since used the disk (inventory.h).
+    /// Records which files exist. Call this before creating a marker for an operation that removes files. Returns an
+    /// error message, or an empty string on success.
+    std::string takeInventory() const { return replaceFile(data / InventoryName, formatFileInventory({data, logs})); }
+    /// Returns true if the markers of an interrupted truncation or history replacement are stale. This happens when a
+    /// server that ignores markers, such as Apache ZooKeeper, has since used the disk (inventory.h).
     bool markersAreStale() const {
-        return inventoryHasGrown(inventoryOf({data, logs}), readFileOrEmpty(data / InventoryName));
+        return inventoryHasGrown(formatFileInventory({data, logs}), readFileOrEmpty(data / InventoryName));
     }
-    bool syncDirectories() const { return ::fsync(dataFd.get()) == 0 && (!logsFd.ok() || ::fsync(logsFd.get()) == 0); }
+    bool syncDirectories() const {
+        return ::fsync(dataFd.get()) == 0 && (!logsFd.isValid() || ::fsync(logsFd.get()) == 0);
+    }
 };
 
 DataDirectory::DataDirectory(std::unique_ptr<Impl> open) : m_open(std::move(open)) {}
@@ -243,7 +246,7 @@ Result<DataDirectory> DataDirectory::open(const std::string& dataDir, const std:
     const auto until = std::chrono::steady_clock::now() + timeout;
     const auto take = [until](const fs::path& path, Descriptor& fd) -> std::optional<Error> {
         fd = Descriptor(::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-        if (!fd.ok()) return systemError(path.string(), "cannot open directory");
+        if (!fd.isValid()) return systemError(path.string(), "cannot open directory");
         while (::flock(fd.get(), LOCK_EX | LOCK_NB) != 0) {
             if (errno != EWOULDBLOCK) return systemError(path.string(), "cannot lock directory");
             if (std::chrono::steady_clock::now() >= until)
@@ -257,10 +260,10 @@ Result<DataDirectory> DataDirectory::open(const std::string& dataDir, const std:
         if (auto problem = take(out->logs, out->logsFd)) return *problem;
     }
     DataDirectory opened(std::move(out));
-    const auto names = opened.names();  // recover() calls names() again and reports its error
+    const auto names = opened.fileNames();  // recover() calls names() again and reports its error
     for (const std::string& name : names ? *names : std::vector<std::string>()) {
         const fs::path path = opened.m_open->pathOf(name);
-        while (hasWriter(path)) {
+        while (hasOtherWriter(path)) {
             if (std::chrono::steady_clock::now() >= until)
                 return Error{path.string(), "file is open for writing in another process" + writerPidSuffix(path)};
             std::this_thread::sleep_for(LockRetryInterval);
@@ -287,13 +290,13 @@ std::string DataDirectory::prepare() {
     } else if (::unlink(location.c_str()) != 0 && errno != ENOENT) {
         return location.string() + ": " + std::strerror(errno);
     }
-    const auto found = names();
+    const auto found = fileNames();
     for (const std::string& name : found ? *found : std::vector<std::string>())
         if (isLog(name)) trimPreallocatedSpace(o.pathOf(name));
     return {};
 }
 
-Result<std::vector<std::string>> DataDirectory::names() const {
+Result<std::vector<std::string>> DataDirectory::fileNames() const {
     std::vector<std::string> out;
     for (const bool logs : {false, true}) {
         const fs::path& directory = logs ? m_open->logs : m_open->data;
@@ -317,7 +320,7 @@ Result<std::vector<std::string>> DataDirectory::names() const {
 Result<std::size_t> DataDirectory::read(const std::string& name, std::uint64_t offset, std::span<char> into) const {
     const std::string path = m_open->pathOf(name).string();
     const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
-    if (!file.ok()) return systemError(path, "cannot be read");
+    if (!file.isValid()) return systemError(path, "cannot be read");
     std::size_t count = 0;
     while (count < into.size()) {
         const ssize_t n =
@@ -335,7 +338,7 @@ bool DataDirectory::syncsLogs() const {
 
 std::uint64_t DataDirectory::largestSnapshotBytes() const {
     std::uint64_t largest = 0;
-    const auto found = names();
+    const auto found = fileNames();
     for (const std::string& name : found ? *found : std::vector<std::string>()) {
         struct stat info {};
         if (name.starts_with(storage::SnapshotPrefix) && ::stat(m_open->pathOf(name).c_str(), &info) == 0)
@@ -344,7 +347,7 @@ std::uint64_t DataDirectory::largestSnapshotBytes() const {
     return largest;
 }
 
-std::string DataDirectory::writeNewFile(const std::string& name, const Fill& fill) const {
+std::string DataDirectory::writeNewFile(const std::string& name, const ContentWriter& fill) const {
     const std::string path = m_open->pathOf(name).string();
     AppendFile file;
     bool good = file.open(name, path, O_CREAT | O_TRUNC, AppendFile::IoMode::PageCache);

@@ -20,7 +20,7 @@ std::filesystem::path versionDirectory(const std::string& directory);
 
 class DataDirectory : public storage::DirectoryReader {
 public:
-    using Fill = std::function<void(const std::function<bool(std::string_view)>& sink)>;
+    using ContentWriter = std::function<void(const std::function<bool(std::string_view)>& sink)>;
 
     /// Creates the two directories if necessary and locks them, without modifying any file.
     /// - `forceSync`: sync logs, and bypass the page cache if the file system allows it.
@@ -41,17 +41,17 @@ public:
     std::string prepare();
 
     /// Returns the names of the store's files, excluding stale markers (inventory.h). Returns an error if a directory
-    /// is unreadable or contains a file that belongs in the other one.
-    Result<std::vector<std::string>> names() const override;
+    /// is unreadable, or if a file is in dataDir instead of dataLogDir or vice versa.
+    Result<std::vector<std::string>> fileNames() const override;
     Result<std::size_t> read(const std::string& name, std::uint64_t offset, std::span<char> into) const override;
-    /// Returns true if logs are synced to disk. Otherwise, the operating system decides when to write them.
+    /// Returns true if logs are synced to disk. If they are not, the operating system decides when to write them.
     bool syncsLogs() const;
     /// Returns the size of the largest snapshot in bytes, or 0 if there is none.
     std::uint64_t largestSnapshotBytes() const;
     /// Writes and syncs a complete new file. Safe to call while another thread is in execute(). `fill` passes the
     /// content to its sink, which returns false after a write error. Returns an error message, or an empty string on
     /// success.
-    std::string writeNewFile(const std::string& name, const Fill& fill) const;
+    std::string writeNewFile(const std::string& name, const ContentWriter& fill) const;
     /// Executes one operation. Returns an error message, or an empty string on success. After an error, the disk
     /// contents are unknown until the next start.
     std::string execute(const storage::FileOp& op);

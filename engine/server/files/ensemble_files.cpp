@@ -23,7 +23,7 @@ std::string linesOf(const config::ServerList& list) {
 }
 
 /// Returns the text of zoo.cfg with the server list replaced by a dynamicConfigFile entry. If `portInList` is true,
-/// `dynamicFile` contains the client port, so clientPort and clientPortAddress are removed.
+/// `dynamicConfigFile` contains the client port, so clientPort and clientPortAddress are removed.
 std::string withDynamicConfigFile(const std::string& zooCfg, const fs::path& dynamicFile, bool portInList) {
     constexpr std::string_view Whitespace = " \t\f";
     std::istringstream lines(zooCfg);
@@ -37,9 +37,9 @@ std::string withDynamicConfigFile(const std::string& zooCfg, const fs::path& dyn
             const std::string_view key = rest.substr(0, rest.find_first_of("= :\t\f"));
             const bool ofPort = key == "clientPort" || key == "clientPortAddress";
             dropped = config::ServerList::isServerListKey(key) || key == "dynamicConfigFile" || (portInList && ofPort);
-            isContinuation = !rest.starts_with('#') && !rest.starts_with('!') && config::isContinued(line);
+            isContinuation = !rest.starts_with('#') && !rest.starts_with('!') && config::continuesOnNextLine(line);
         } else {
-            isContinuation = config::isContinued(line);
+            isContinuation = config::continuesOnNextLine(line);
         }
         if (!dropped) out += line + "\n";
     }
@@ -49,7 +49,7 @@ std::string withDynamicConfigFile(const std::string& zooCfg, const fs::path& dyn
 /// Writes the active configuration and points zoo.cfg at its file.
 std::string saveActive(const fs::path& file, NodeId self, const zab::Ensemble& ensemble) {
     const fs::path active = fmt::format("{}.dynamic.{:x}", file.string(), ensemble.version());
-    if (std::string problem = replaceFile(active, linesOf(ensemble.list)); !problem.empty()) return problem;
+    if (std::string problem = replaceFile(active, linesOf(ensemble.serverList)); !problem.empty()) return problem;
     const std::string before = readFileOrEmpty(file);
     if (before.empty()) return file.string() + ": cannot read file";
     const fs::path backup = file.string() + ".bak";
@@ -57,13 +57,13 @@ std::string saveActive(const fs::path& file, NodeId self, const zab::Ensemble& e
     if (!fs::exists(backup, error)) {
         if (std::string problem = replaceFile(backup, before, file); !problem.empty()) return problem;
     }
-    const auto& servers = ensemble.list.servers;
-    const bool portInList = servers.contains(self) && servers.at(self).client;
+    const auto& servers = ensemble.serverList.servers;
+    const bool portInList = servers.contains(self) && servers.at(self).clientAddress;
     return replaceFile(file, withDynamicConfigFile(before, active, portInList));
 }
 
 fs::path fallbackFile(const config::ZooConfig& config) {
-    return versionDirectory(config.dataDir) / (fs::path(config.file).filename().string() + ".kept");
+    return versionDirectory(config.dataDir) / (fs::path(config.filePath).filename().string() + ".kept");
 }
 
 /// Returns the header of the fallback file: the server list from zoo.cfg that the saved configuration overrides.
@@ -75,23 +75,23 @@ std::string fallbackHeader(const config::ZooConfig& config) {
 
 std::string saveEnsemble(const config::ZooConfig& config, NodeId self, const zab::EnsembleChanged& ensemble) {
     std::error_code error;
-    const fs::path file = fs::weakly_canonical(config.file, error);
-    if (error) return config.file + ": " + error.message();
+    const fs::path file = fs::weakly_canonical(config.filePath, error);
+    if (error) return config.filePath + ": " + error.message();
     const fs::path next = file.string() + ".dynamic.next";
     std::string problem;
-    if (ensemble.active->version() != 0) problem = saveActive(file, self, *ensemble.active);
-    if (!ensemble.proposed) {
+    if (ensemble.activeEnsemble->version() != 0) problem = saveActive(file, self, *ensemble.activeEnsemble);
+    if (!ensemble.proposedEnsemble) {
         if (problem.empty()) fs::remove(next, error);
         return problem;
     }
-    const std::string ofNext = replaceFile(next, ensemble.proposed->text);
+    const std::string ofNext = replaceFile(next, ensemble.proposedEnsemble->text);
     return problem.empty() ? ofNext : problem;
 }
 
 std::string saveEnsembleFallback(const config::ZooConfig& config, const zab::Ensemble& active) {
     if (QS_MUTANT(ConfigurationForgotten)) return {};
     const auto read = [](const std::string& path) -> Result<std::string> { return readFileOrEmpty(path); };
-    const auto now = config::parseZooConfig(readFileOrEmpty(config.file), config.file, read);
+    const auto now = config::parseZooConfig(readFileOrEmpty(config.filePath), config.filePath, read);
     return now ? replaceFile(fallbackFile(config), fallbackHeader(*now) + active.text) : now.error().message();
 }
 

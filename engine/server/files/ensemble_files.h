@@ -1,5 +1,5 @@
-// Saves the ensemble configurations next to zoo.cfg. The active configuration is read at the next start. The file with
-// the proposed configuration exists only for Apache ZooKeeper, since this server finds it in its log.
+// Saves the ensemble configurations next to zoo.cfg. The active configuration is read at the next start. The proposed
+// configuration is saved only for Apache ZooKeeper, since this server recovers it from the transaction log.
 // Source: ZooKeeper 3.8 QuorumPeer.setQuorumVerifier, QuorumPeerConfig.editStaticConfig; zookeeper-protocol.md 7.3.
 #pragma once
 

@@ -13,7 +13,7 @@ FileSystem& posixFileSystem() {
     static struct : FileSystem {
         std::error_code syncDirectory(const std::filesystem::path& directory) override {
             const Descriptor file(::open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-            if (file.ok() && ::fsync(file.get()) == 0) return {};
+            if (file.isValid() && ::fsync(file.get()) == 0) return {};
             return {errno, std::generic_category()};
         }
     } posix;

@@ -1,6 +1,6 @@
-// The file system operations that the operator fuzzer replaces, after LevelDB's Env. The fuzzer runs servers on real
-// files and must know which directory entries survive a simulated power failure. All other operations have a single
-// implementation, so they call the operating system directly.
+// The file system operations that the operator fuzzer replaces, modeled on LevelDB's Env. The fuzzer runs servers on
+// real files and must know which directory entries survive a simulated power failure. All other operations have a
+// single implementation, so they call the operating system directly.
 #pragma once
 
 #include <filesystem>

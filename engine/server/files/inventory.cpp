@@ -34,7 +34,7 @@ Sizes read(const std::string& inventory) {
 
 }  // namespace
 
-std::string inventoryOf(const std::vector<fs::path>& directories) {
+std::string formatFileInventory(const std::vector<fs::path>& directories) {
     Sizes found;
     for (const fs::path& directory : directories) {
         std::error_code error;

@@ -11,7 +11,7 @@ namespace qs::host {
 
 /// Returns one line per log and snapshot with its size in bytes, and one line with currentEpoch. A log awaiting
 /// installation is listed under its final name.
-std::string inventoryOf(const std::vector<std::filesystem::path>& directories);
+std::string formatFileInventory(const std::vector<std::filesystem::path>& directories);
 /// Returns true if `now` has a new file, a longer file or a later epoch than `before`. Returns false if `before` is
 /// empty.
 bool inventoryHasGrown(const std::string& now, const std::string& before);

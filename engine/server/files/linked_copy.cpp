@@ -17,7 +17,7 @@ std::vector<fs::path> versionDirectories(const std::string& dataDir, const std::
     return out;
 }
 
-std::string linkAll(const fs::path& directory, const fs::path& into, const std::string& excluded) {
+std::string hardLinkDirectory(const fs::path& directory, const fs::path& into, const std::string& excluded) {
     std::error_code error;
     fs::remove_all(into, error);
     if (!error) fs::create_directory(into, error);

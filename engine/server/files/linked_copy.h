@@ -1,5 +1,5 @@
-// Cheap copies of a server's data directories, made with hard links. They survive when the server replaces or removes
-// its files, but truncating a log also truncates the copy.
+// Cheap copies of a server's data directories, made with hard links. A copy is unaffected when the server replaces or
+// removes its files, but truncating a log also truncates the copy.
 #pragma once
 
 #include <filesystem>
@@ -11,10 +11,10 @@ namespace qs::host {
 /// Returns a server's version-2 directories: the one in dataLogDir, if it is separate, followed by the one in dataDir.
 std::vector<std::filesystem::path> versionDirectories(const std::string& dataDir, const std::string& dataLogDir);
 
-/// Recreates `into` and hard-links every file in `directory` into it, except `excluded`. Falls back to copying if links
-/// are unsupported. Returns an error message, or an empty string on success.
-std::string linkAll(const std::filesystem::path& directory, const std::filesystem::path& into,
-                    const std::string& excluded);
+/// Recreates the directory `into` with hard links to all files in `directory` except `excluded`. Falls back to copying
+/// if links are unsupported. Returns an error message, or an empty string on success.
+std::string hardLinkDirectory(const std::filesystem::path& directory, const std::filesystem::path& into,
+                              const std::string& excluded);
 
 /// Returns `directory` with `suffix` appended, plus ".2", ".3" and so on if that path exists.
 std::filesystem::path unusedSiblingPath(const std::filesystem::path& directory, const std::string& suffix);

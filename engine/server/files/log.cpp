@@ -22,7 +22,7 @@ void logLine(Level level, std::string_view text) {
     std::array<char, 40> at{};
     std::strftime(at.data(), at.size(), "%Y-%m-%d %H:%M:%S", &local);
     const std::string line =
-        fmt::format("{},{:03} {} {}\n", at.data(), ms, Names[static_cast<std::size_t>(level)], printable(text));
+        fmt::format("{},{:03} {} {}\n", at.data(), ms, Names[static_cast<std::size_t>(level)], toPrintable(text));
     // A single write keeps lines from interleaving. Errors are ignored.
     [[maybe_unused]] const auto written = ::write(STDERR_FILENO, line.data(), line.size());
 }

@@ -13,9 +13,9 @@ namespace qs::host {
 
 namespace fs = std::filesystem;
 
-bool hasWriter(const fs::path& file) {
+bool hasOtherWriter(const fs::path& file) {
     const Descriptor fd(::open(file.c_str(), O_RDONLY | O_CLOEXEC));
-    if (!fd.ok()) return false;
+    if (!fd.isValid()) return false;
     // If another process opens the file for writing during the lease, the kernel sends a signal. The default, SIGIO,
     // would terminate this process, whereas SIGURG is ignored.
     ::fcntl(fd.get(), F_SETSIG, SIGURG);

@@ -29,8 +29,8 @@ constexpr std::string_view RestoreMarkerName =
 PreStandaloneBackup::PreStandaloneBackup(const std::string& dataDir, const std::string& dataLogDir)
     : m_directories(versionDirectories(dataDir, dataLogDir)) {}
 
-/// Rolls back an interrupted restore(). Needed if a server that is unaware of it, such as Apache ZooKeeper, has since
-/// used the disk.
+/// Rolls back an interrupted restore(). This is needed if another server, such as Apache ZooKeeper, has since used the
+/// disk without completing the restore.
 std::string PreStandaloneBackup::rollBackRestore() const {
     std::error_code error;
     const bool isRestoring = fs::exists(m_directories.back() / RestoreMarkerName, error);
@@ -50,8 +50,8 @@ std::string PreStandaloneBackup::finishRestore() const {
     const bool isRestoring = fs::exists(data / RestoreMarkerName, error);
     // The last directory to be swapped holds the marker and does not exist between the two renames.
     const bool made = !isRestoring && fs::exists(data, error) && fs::exists(data.string() + ".next", error);
-    if (made ||
-        (isRestoring && inventoryHasGrown(inventoryOf(m_directories), readFileOrEmpty(data / RestoreMarkerName))))
+    if (made || (isRestoring &&
+                 inventoryHasGrown(formatFileInventory(m_directories), readFileOrEmpty(data / RestoreMarkerName))))
         return rollBackRestore();
     for (const fs::path& directory : m_directories) {
         const fs::path next = directory.string() + ".next";
@@ -67,7 +67,7 @@ std::string PreStandaloneBackup::finishRestore() const {
     return {};
 }
 
-bool PreStandaloneBackup::wasMember() const {
+bool PreStandaloneBackup::wasEnsembleMember() const {
     std::error_code ignored;
     return fs::exists(m_directories.back() / storage::AcceptedEpochName, ignored) ||
            fs::exists(m_directories.back() / storage::CurrentEpochName, ignored);
@@ -116,26 +116,26 @@ Epoch PreStandaloneBackup::currentEpoch() const {
 std::string PreStandaloneBackup::create(const zab::DurableState& found) const {
     const auto known = read();
     if (!known) return known.error().message();
-    if (*known || !wasMember()) return {};
+    if (*known || !wasEnsembleMember()) return {};
     for (const fs::path& directory : m_directories)
-        if (std::string failed = linkAll(directory, directory / BackupDirName, MarkerName); !failed.empty())
+        if (std::string failed = hardLinkDirectory(directory, directory / BackupDirName, MarkerName); !failed.empty())
             return failed;
     return write({{currentEpoch(), found.history.lastZxid()}, Epoch{found.acceptedEpoch.value + 1}});
 }
 
-Result<std::optional<zab::HistoryEnd>> PreStandaloneBackup::historyEnd(const zab::DurableState& found) const {
+Result<std::optional<zab::HistoryEnd>> PreStandaloneBackup::readHistoryEnd(const zab::DurableState& found) const {
     std::optional<zab::HistoryEnd> out;
     if (QS_MUTANT(AloneHistoryMixes)) return out;
     const auto known = read();
     if (!known) return known.error();
     if (*known) out = (*known)->before;
-    if (!*known && !wasMember()) out.emplace();
+    if (!*known && !wasEnsembleMember()) out.emplace();
     return out && out->lastZxid == found.history.lastZxid() ? std::nullopt : out;
 }
 
 std::string PreStandaloneBackup::joinEnsemble(const zab::DurableState& found) const {
     std::error_code error;
-    if (!found.preStandaloneEnd) {  // failing to remove the backup only wastes disk space
+    if (!found.preStandaloneHistoryEnd) {  // failing to remove the backup only wastes disk space
         fs::remove(m_directories.back() / MarkerName, error);
         for (const fs::path& directory : m_directories)
             fs::remove_all(directory / BackupDirName, error);
@@ -152,7 +152,8 @@ std::string PreStandaloneBackup::joinEnsemble(const zab::DurableState& found) co
 }
 
 std::string PreStandaloneBackup::restore() const {
-    const std::string failed = replaceFile(m_directories.back() / RestoreMarkerName, inventoryOf(m_directories));
+    const std::string failed =
+        replaceFile(m_directories.back() / RestoreMarkerName, formatFileInventory(m_directories));
     return failed.empty() ? finishRestore() : failed;
 }
 

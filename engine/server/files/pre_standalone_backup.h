@@ -30,17 +30,17 @@ public:
     /// message, or an empty string on success.
     std::string finishRestore() const;
     /// Whether the server has ever been a member of an ensemble.
-    bool wasMember() const;
+    bool wasEnsembleMember() const;
     /// Backs up a member's files, unless an earlier start already did. A standalone server calls this before writing.
     /// `found` is the recovered state. Returns an error message, or an empty string on success.
     std::string create(const zab::DurableState& found) const;
-    /// Returns the end of the history from before standalone mode. It is zero if the server has always been standalone.
-    /// Returns nullopt if there are no standalone writes, or if the ensemble has adopted them because this server has
-    /// since been its leader. Errors include the file name.
-    Result<std::optional<zab::HistoryEnd>> historyEnd(const zab::DurableState& found) const;
+    /// Returns where the history ended before the server ran in standalone mode, which is zero if it has always been
+    /// standalone. Returns nullopt if there are no standalone writes, or if this server has since led the ensemble,
+    /// which adopted them. Errors include the file name.
+    Result<std::optional<zab::HistoryEnd>> readHistoryEnd(const zab::DurableState& found) const;
     /// Records that the server is now a member, and removes the backup if it is no longer needed. Call this before
-    /// writing, with DurableState::preStandaloneEnd set from historyEnd(). Returns an error message, or an empty string
-    /// on success.
+    /// writing, with DurableState::preStandaloneHistoryEnd set from readHistoryEnd(). Returns an error message, or an
+    /// empty string on success.
     std::string joinEnsemble(const zab::DurableState& found) const;
     /// Restores the backup to version-2 and moves the current files to version-2.alone. No server may be using the
     /// directories. Returns an error message, or an empty string on success.

@@ -10,10 +10,10 @@
 
 namespace qs::host {
 
-node::ReplicaConfig replicaConfig(const config::ZooConfig& config, NodeId self, std::int64_t nowMs) {
+node::ReplicaConfig makeReplicaConfig(const config::ZooConfig& config, NodeId self, std::int64_t nowMs) {
     node::ReplicaConfig out;
     out.zab.self = self;
-    out.zab.tick = config.tick;
+    out.zab.tick = config.tickTime;
     out.zab.initLimit = std::max(config.initLimit, 1);
     out.zab.syncLimit = std::max(config.syncLimit, 1);
     out.zab.electionBackoff = true;
@@ -32,13 +32,13 @@ node::ReplicaConfig replicaConfig(const config::ZooConfig& config, NodeId self, 
         const zab::EnsemblePtr fallback = loadEnsembleFallback(config);
         out.zab.ensemble = fallback ? fallback : std::make_shared<const zab::Ensemble>(config.ensemble);
         out.zab.membership = out.zab.ensemble->membership;
-        out.zab.ensembleTextMs = out.clockOriginMs;
+        out.zab.configMtimeMs = out.clockOriginMs;
     }
     out.zab.reconfigEnabled = config.reconfigEnabled;
     out.minVoters = config.standaloneEnabled ? 2 : 1;
-    out.rules.extendedTypes = config.extendedTypes;
-    out.rules.enforceQuota = config.enforceQuota;
-    out.rules.skipAcl = config.skipAcl;
+    out.validationOptions.extendedTypes = config.extendedTypesEnabled;
+    out.validationOptions.enforceQuota = config.enforceQuota;
+    out.validationOptions.skipAcl = config.skipAcl;
     out.superDigest = config.superDigest;
     out.sessionSecret = config.sessionSecret;
     out.passwordHash = config.passwordHash;
@@ -47,13 +47,13 @@ node::ReplicaConfig replicaConfig(const config::ZooConfig& config, NodeId self, 
     out.containerCheckInterval = config.containerCheckInterval;
     out.minSessionTimeoutMs = config.minSessionTimeoutMs;
     out.maxSessionTimeoutMs = config.maxSessionTimeoutMs;
-    out.maxFrame = config.maxBuffer;
-    out.fourLetterWords = config.fourLetterWords;
+    out.maxFrameBytes = config.maxBufferBytes;
+    out.fourLetterWordWhitelist = config.enabledFourLetterWords;
     return out;
 }
 
-Result<DataDirectory> openDirectory(const config::ZooConfig& config, std::chrono::milliseconds timeout,
-                                    FileSystem& fileSystem) {
+Result<DataDirectory> openDataDirectory(const config::ZooConfig& config, std::chrono::milliseconds timeout,
+                                        FileSystem& fileSystem) {
     for (const std::string& directory : {config.dataDir, config.dataLogDir}) {
         if (directory.empty()) continue;
         if (const auto unsafe = io::checkLinkOwners(versionDirectory(directory))) return *unsafe;
@@ -67,30 +67,32 @@ Result<DataDirectory> openDirectory(const config::ZooConfig& config, std::chrono
                                fileSystem);
 }
 
-Result<storage::Recovered> readDisk(const config::ZooConfig& config, DataDirectory& files, storage::HistoryLimit keep) {
+Result<storage::RecoveryResult> recoverStateFromDisk(const config::ZooConfig& config, DataDirectory& files,
+                                                     storage::HistoryLimit keep) {
     auto recovered = storage::recover(
         files, keep, tree::Tree(),
         config.trustEmptySnapshot ? storage::LogsWithoutSnapshot::Accept : storage::LogsWithoutSnapshot::Reject,
-        config.extendedTypes);
+        config.extendedTypesEnabled);
     if (!recovered) return Error{config.dataDir, recovered.error().message()};
-    storage::Recovered found = std::move(recovered).value();
+    storage::RecoveryResult found = std::move(recovered).value();
     if (found.snapshotError)
         logLine(Level::Warn,
                 "recovered from an older snapshot and the transaction logs: " + found.snapshotError->message());
     found.store.setSnapshotRetainCount(config.snapshotsToKeep);
     const PreStandaloneBackup before(config.dataDir, config.dataLogDir);
-    const auto end = before.historyEnd(found.state);
+    const auto end = before.readHistoryEnd(found.state);
     if (!end) return end.error();
     if (config.isEnsemble()) {
-        found.state.preStandaloneEnd = *end;
+        found.state.preStandaloneHistoryEnd = *end;
     } else {
         found.state.acceptedEpoch = std::max(found.state.acceptedEpoch, found.standaloneEpoch);
-        found.store.setStandalone(before.wasMember() && !*end);
+        found.store.setStandalone(before.wasEnsembleMember() && !*end);
     }
     return found;
 }
 
-std::string prepareDisk(const config::ZooConfig& config, DataDirectory& files, storage::Recovered& found) {
+std::string prepareDiskForWriting(const config::ZooConfig& config, DataDirectory& files,
+                                  storage::RecoveryResult& found) {
     if (std::string problem = files.prepare(); !problem.empty()) return problem;
     for (const storage::Step& step : std::exchange(found.repairs, {}))
         if (std::string problem = files.execute(step.op); !problem.empty()) return problem;

@@ -12,20 +12,22 @@ namespace qs::host {
 
 /// Returns the replica's settings, using the configuration from saveEnsembleFallback() if there is one. `nowMs` is the
 /// wall clock time in milliseconds since 1970.
-node::ReplicaConfig replicaConfig(const config::ZooConfig& config, NodeId self, std::int64_t nowMs);
+node::ReplicaConfig makeReplicaConfig(const config::ZooConfig& config, NodeId self, std::int64_t nowMs);
 
 /// Opens the data directories and completes any PreStandaloneBackup::restore() that a crash interrupted. See
 /// DataDirectory::open() for `timeout` and `fileSystem`. Errors include the path.
-Result<DataDirectory> openDirectory(const config::ZooConfig& config, std::chrono::milliseconds timeout,
-                                    FileSystem& fileSystem = posixFileSystem());
+Result<DataDirectory> openDataDirectory(const config::ZooConfig& config, std::chrono::milliseconds timeout,
+                                        FileSystem& fileSystem = posixFileSystem());
 
-/// Reads the disk without modifying it. Sets DurableState::preStandaloneEnd for an ensemble member. Errors include the
-/// file name.
-Result<storage::Recovered> readDisk(const config::ZooConfig& config, DataDirectory& files, storage::HistoryLimit keep);
+/// Reads the disk without modifying it. Sets DurableState::preStandaloneHistoryEnd for an ensemble member. Errors
+/// include the file name.
+Result<storage::RecoveryResult> recoverStateFromDisk(const config::ZooConfig& config, DataDirectory& files,
+                                                     storage::HistoryLimit keep);
 
-/// Applies and clears the repairs in `found`. A standalone server then backs up its files from when it was a member.
-/// Call this before the server writes, but after opening its ports, since a port conflict may reveal another server
-/// using the disk. Returns an error message, or an empty string on success.
-std::string prepareDisk(const config::ZooConfig& config, DataDirectory& files, storage::Recovered& found);
+/// Applies and clears the repairs in `found`. In standalone mode, also backs up any files from the server's time as an
+/// ensemble member. Call this before the server writes, but after opening its ports, since a port conflict may reveal
+/// another server using the disk. Returns an error message, or an empty string on success.
+std::string prepareDiskForWriting(const config::ZooConfig& config, DataDirectory& files,
+                                  storage::RecoveryResult& found);
 
 }  // namespace qs::host

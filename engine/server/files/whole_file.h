@@ -8,8 +8,8 @@ namespace qs::host {
 
 /// Returns the contents of a file, or an empty string if it cannot be read.
 std::string readFileOrEmpty(const std::filesystem::path& path);
-/// Replaces a file atomically. The new file gets the permissions of `like`, or by default those of the old file, if
-/// that file exists. Returns the path and the system's error message, or an empty string on success.
+/// Replaces a file atomically. The new file gets the permissions of `like`, or of the old file if `like` is empty.
+/// Returns the path and the system's error message on failure, or an empty string on success.
 std::string replaceFile(const std::filesystem::path& path, const std::string& text,
                         const std::filesystem::path& like = {});
 

@@ -17,7 +17,7 @@ namespace {
 
 constexpr std::chrono::seconds IdleCheckInterval{1};
 constexpr rlim_t ReservedDescriptors = 64;  ///< file descriptors reserved for the server itself
-/// Maximum unsent response bytes per client. Above this, the client is throttled until it has read them all.
+/// Maximum unsent response bytes per client. Above this, the client is throttled until it has read all its responses.
 constexpr std::size_t MaxUnsentBytes = std::size_t{4} << 20U;
 /// The per-client limit while the total backlog exceeds SoftBacklogLimit.
 constexpr std::size_t MaxUnsentBytesUnderLoad = std::size_t{64} << 10U;
@@ -33,15 +33,15 @@ constexpr std::size_t MaxClosingConnections = 256;
 /// Maximum total size of outstanding requests. Above this, the server is overloaded regardless of
 /// globalOutstandingLimit.
 constexpr std::size_t MaxOutstandingBytes = std::size_t{16} << 20U;
-/// Maximum request bytes buffered per client, or received before its session is established. Above this, the server
-/// stops reading from the client.
+/// Maximum request bytes to buffer for one client or to receive before its session is established. Above this, the
+/// server stops reading from the client.
 constexpr std::size_t MaxBufferedInput = std::size_t{64} << 10U;
 /// Bounds on the cost charged for one time slice, since the process may be descheduled during it.
 constexpr std::chrono::nanoseconds MinSliceCost = std::chrono::microseconds(8);
 constexpr std::chrono::nanoseconds MaxSliceCost = std::chrono::microseconds(512);
 
-FairQueue::Work workOf(std::chrono::nanoseconds cost) {
-    return static_cast<FairQueue::Work>(std::clamp(cost, MinSliceCost, MaxSliceCost).count());
+FairQueue::WorkUnits workOf(std::chrono::nanoseconds cost) {
+    return static_cast<FairQueue::WorkUnits>(std::clamp(cost, MinSliceCost, MaxSliceCost).count());
 }
 
 }  // namespace
@@ -59,7 +59,7 @@ ClientConnectionManager::ClientConnectionManager(asio::io_context& loop, const c
 }
 
 std::string ClientConnectionManager::listen(const config::HostPort& at) {
-    const auto where = resolve(m_loop, at, false);
+    const auto where = resolveListenAddress(m_loop, at, false);
     if (!where) return where.error().message();
     return Listener::open(
         m_loop, *where, [this](const StreamPtr& stream) { onAccepted(stream); }, m_listener);
@@ -83,18 +83,18 @@ void ClientConnectionManager::refuse(Stream& stream, const std::string& reason) 
 void ClientConnectionManager::onAccepted(const StreamPtr& stream) {
     if (usesReservedDescriptor(*stream))
         return refuse(*stream, "too many connections for the open file limit; raise it with ulimit -n");
-    int& countByAddress = m_countByAddress[stream->address()];
+    int& countByAddress = m_countByAddress[stream->peerAddress()];
     if (m_config.maxClientConnections > 0 && countByAddress >= m_config.maxClientConnections) {
-        return refuse(*stream, fmt::format("too many connections from {} (maxClientCnxns is {})", stream->address(),
+        return refuse(*stream, fmt::format("too many connections from {} (maxClientCnxns is {})", stream->peerAddress(),
                                            m_config.maxClientConnections));
     }
     ++countByAddress;
     ConnectionId id;
     do
-        id = control::makeClientId(stream->port(), ++m_last);
+        id = control::makeClientId(stream->peerPort(), ++m_last);
     while (m_links.contains(id));
     m_links.emplace(id, Link{stream, std::chrono::steady_clock::now()});
-    m_onInput(node::ClientOpened{id, true, stream->address(), stream->port()});
+    m_onInput(node::ClientOpened{id, true, stream->peerAddress(), stream->peerPort()});
     stream->setDrainedCallback([this, id] { onDrained(id); });
     stream->start([this, id](std::string_view bytes) { onClientData(id, bytes); },
                   [this, id](const std::string&) { onEnd(id); });
@@ -124,10 +124,10 @@ void ClientConnectionManager::setBacklog(Link& link, std::size_t bytes) {
 /// Returns true if the outstanding requests exceed globalOutstandingLimit (unless it is 0) or MaxOutstandingBytes.
 bool ClientConnectionManager::isOverloaded() const {
     if (m_replica.outstandingBytes() > MaxOutstandingBytes) return true;
-    return m_config.globalOutstandingLimit > 0 && m_replica.outstanding() > m_config.globalOutstandingLimit;
+    return m_config.globalOutstandingLimit > 0 && m_replica.outstandingCount() > m_config.globalOutstandingLimit;
 }
 
-void ClientConnectionManager::drop(SessionId session) {
+void ClientConnectionManager::dropConnection(SessionId session) {
     const ConnectionId connection = m_replica.connectionOf(session);
     const auto it = m_links.find(connection);
     if (it == m_links.end()) return;
@@ -147,16 +147,16 @@ void ClientConnectionManager::setFault(const control::SetClientFault& command) {
     for (auto& [id, link] : m_links) {
         const auto isIts = [&stream = link.stream](const auto& each) { return each.lock() == stream; };
         if (std::ranges::none_of(fault.streams, isIts)) continue;
-        link.isCut = command.cut;
+        link.isCut = command.isCut;
         resumeLater(id);
     }
-    if (!command.cut && command.delay.us == 0) m_faults.erase(command.session);
+    if (!command.isCut && command.delay.us == 0) m_faults.erase(command.session);
 }
 
 void ClientConnectionManager::apply(const control::SetClientFault& command, Stream& stream) {
-    stream.delay(std::chrono::microseconds(command.delay.us));
-    stream.delayWriting(std::chrono::microseconds(command.delay.us));
-    stream.cut(command.cut);
+    stream.setReadDelay(std::chrono::microseconds(command.delay.us));
+    stream.setWriteDelay(std::chrono::microseconds(command.delay.us));
+    stream.setCut(command.isCut);
 }
 
 void ClientConnectionManager::attachFault(Link& link, Fault& fault) {
@@ -164,18 +164,18 @@ void ClientConnectionManager::attachFault(Link& link, Fault& fault) {
     if (std::ranges::any_of(fault.streams, isIts)) return;
     fault.streams.push_back(link.stream);
     apply(fault.command, *link.stream);
-    link.isCut = fault.command.cut;
+    link.isCut = fault.command.isCut;
 }
 
-/// Inspects the connect request, before the replica sees it, to detect a reconnecting client that has a fault. Returns
-/// true if these bytes identify a delayed client.
+/// Inspects the connect request before the replica sees it, to detect a reconnecting client whose session has an
+/// injected fault. Returns true if these bytes identify a client whose link is delayed.
 bool ClientConnectionManager::identifyFaultedSession(Link& link, std::string_view bytes) {
     constexpr std::size_t Begin = 20;  // after the length, version, zxid and timeout
     constexpr std::size_t End = Begin + sizeof(std::uint64_t);
     if (link.handshake.size() >= End) return false;
     link.handshake += bytes.substr(0, End - link.handshake.size());
     if (link.handshake.size() < End) return false;
-    const SessionId session{codec::Reader(std::string_view(link.handshake).substr(Begin)).i64()};
+    const SessionId session{codec::JuteReader(std::string_view(link.handshake).substr(Begin)).readInt64()};
     const auto fault = m_faults.find(session);
     if (fault == m_faults.end()) return false;
     attachFault(link, fault->second);
@@ -186,15 +186,15 @@ void ClientConnectionManager::onClientData(ConnectionId connection, std::string_
     Link& link = m_links.at(connection);
     // An undelayed connect request would keep a delayed client's session alive.
     if (!m_faults.empty() && !link.handshakeDone && identifyFaultedSession(link, bytes))
-        return link.stream->putBack(bytes);
+        return link.stream->redeliverAfterReadDelay(bytes);
     if (link.handshakeDone) {
         link.lastActivity = std::chrono::steady_clock::now();
     } else if ((link.preHandshakeBytes += bytes.size()) > MaxBufferedInput) {
-        link.stream->hold(true);
+        link.stream->setReadPaused(true);
     }
     if (link.held() || !link.waiting.empty() || m_worked > TimeBudget) {
         link.waiting += bytes;
-        if (link.waiting.size() > MaxBufferedInput) link.stream->hold(true);
+        if (link.waiting.size() > MaxBufferedInput) link.stream->setReadPaused(true);
         resumeLater(connection);
         return m_onInput(node::ClientReceived{connection, {}});
     }
@@ -224,7 +224,7 @@ std::chrono::nanoseconds ClientConnectionManager::expectedCost(ConnectionId conn
     return std::max(link.averageCost, decoding);
 }
 
-void ClientConnectionManager::scheduleSlices(const std::vector<ConnectionId>& clients) {
+void ClientConnectionManager::scheduleClientSlices(const std::vector<ConnectionId>& clients) {
     for (const ConnectionId connection : clients) {
         const auto it = m_links.find(connection);
         if (it == m_links.end()) continue;
@@ -249,11 +249,11 @@ void ClientConnectionManager::resumeSoon() {
     m_resuming.async_wait([this](const asio::error_code& error) {
         if (error) return;
         m_resumesSoon = false;
-        resume();
+        serveReadyConnections();
     });
 }
 
-void ClientConnectionManager::resume() {
+void ClientConnectionManager::serveReadyConnections() {
     for (std::size_t left = m_resumed.size(); left > 0 && m_worked <= TimeBudget; --left) {
         const ConnectionId connection = m_resumed.pop();
         const auto it = m_links.find(connection);
@@ -272,7 +272,7 @@ void ClientConnectionManager::serveConnection(ConnectionId connection, Link& lin
     if (std::exchange(link.needsSlice, false)) {
         passToReplica(connection, node::ClientSlice{connection});
     } else if (!link.waiting.empty()) {
-        link.stream->hold(false);
+        link.stream->setReadPaused(false);
         onClientData(connection, std::exchange(link.waiting, {}));
     } else {
         removeConnection(connection);
@@ -283,7 +283,7 @@ void ClientConnectionManager::serveConnection(ConnectionId connection, Link& lin
 void ClientConnectionManager::removeConnection(ConnectionId connection) {
     const auto it = m_links.find(connection);
     if (it == m_links.end()) return;
-    const auto count = m_countByAddress.find(it->second.stream->address());
+    const auto count = m_countByAddress.find(it->second.stream->peerAddress());
     if (count != m_countByAddress.end() && --count->second == 0) m_countByAddress.erase(count);
     setBacklog(it->second, 0);
     m_links.erase(it);
@@ -296,12 +296,12 @@ void ClientConnectionManager::send(node::ClientSend&& what) {
     Link& link = it->second;
     if (!std::exchange(link.handshakeDone, true)) {
         link.lastActivity = std::chrono::steady_clock::now();
-        link.stream->hold(false);
+        link.stream->setReadPaused(false);
     }
     if (!link.stream->hasBufferedData()) m_unflushed.push_back(link.stream);
-    if (link.slow && what.isEvent) link.events += what.bytes.size();
+    if (link.slow && what.isWatchEvent) link.events += what.bytes.size();
     link.stream->writeOwned(std::move(what.bytes));
-    setBacklog(link, link.stream->unsent());
+    setBacklog(link, link.stream->unsentBytes());
     if (link.events > MaxEventBytes) return dropSlowClient(what.connection, "watch events");
     const bool isBehind = link.backlog > (m_backlog > SoftBacklogLimit ? MaxUnsentBytesUnderLoad : MaxUnsentBytes);
     if (isBehind && !std::exchange(link.slow, true)) link.slowSince = std::chrono::steady_clock::now();
@@ -312,7 +312,7 @@ void ClientConnectionManager::send(node::ClientSend&& what) {
 void ClientConnectionManager::dropSlowClient(ConnectionId connection, const std::string& unread) {
     Link& link = m_links.at(connection);
     logLine(Level::Warn, fmt::format("closing the connection to client {}: it is not reading its {}",
-                                     link.stream->address(), unread));
+                                     link.stream->peerAddress(), unread));
     link.stream->close();
     markEnded(link);
     resumeLater(connection);
@@ -324,7 +324,7 @@ void ClientConnectionManager::enforceBacklogLimit() {
     std::vector<std::pair<Time, ConnectionId>> slowClients;
     for (auto& [id, link] : m_links) {
         if (link.ended) continue;
-        setBacklog(link, link.stream->unsent());
+        setBacklog(link, link.stream->unsentBytes());
         if (link.slow && link.backlog > ToleratedBacklog) slowClients.emplace_back(link.slowSince, id);
     }
     std::ranges::sort(slowClients);
@@ -343,7 +343,7 @@ void ClientConnectionManager::onDrained(ConnectionId connection) {
 void ClientConnectionManager::close(ConnectionId connection) {
     const auto it = m_links.find(connection);
     if (it == m_links.end()) return;
-    it->second.stream->finish();
+    it->second.stream->closeGracefully();
     m_closing.push_back(it->second.stream);
     m_closingBacklog += it->second.backlog;
     removeConnection(connection);
@@ -355,7 +355,7 @@ void ClientConnectionManager::enforceClosingBytesLimit() {
     std::erase_if(m_closing, [](const auto& each) { return each.expired(); });
     m_closingBacklog = 0;
     for (const auto& each : m_closing)
-        if (const StreamPtr stream = each.lock()) m_closingBacklog += stream->unsent();
+        if (const StreamPtr stream = each.lock()) m_closingBacklog += stream->unsentBytes();
     if (m_closingBacklog <= SoftBacklogLimit) return;
     for (const auto& each : m_closing)
         if (const StreamPtr stream = each.lock()) stream->close();
@@ -363,8 +363,8 @@ void ClientConnectionManager::enforceClosingBytesLimit() {
     m_closingBacklog = 0;
 }
 
-/// Closes the oldest closing connections beyond MaxClosingConnections, since maxClientCnxns no longer counts them. They
-/// must have been flushed, so that the kernel still sends what it has accepted.
+/// Force-closes the oldest lingering connections beyond MaxClosingConnections, since maxClientCnxns no longer counts
+/// them. Flush them first, so that the kernel still sends the data it has accepted.
 void ClientConnectionManager::enforceClosingCountLimit() {
     std::erase_if(m_closing, [](const auto& each) { return each.expired() || each.lock()->descriptor() < 0; });
     for (; m_closing.size() > MaxClosingConnections; m_closing.pop_front())
@@ -386,11 +386,11 @@ void ClientConnectionManager::flush() {
     });
 }
 
-/// Returns true if the server has stopped reading from a live client, which is receiving responses, throttled or
-/// waiting for a time slice.
+/// Returns true if the server has stopped reading from a client that is still alive. Such a client is receiving
+/// responses, is throttled, or is waiting for a time slice.
 bool ClientConnectionManager::isReadPaused(const Link& link) {
     return link.waiting.size() > MaxBufferedInput &&
-           (link.throttled || link.awaitsDeferredWork || link.isDue() || link.stream->unsent() != link.unsent);
+           (link.throttled || link.awaitsDeferredWork || link.isDue() || link.stream->unsentBytes() != link.unsent);
 }
 
 /// Closes connections that have been idle longer than their session timeout or have not requested a session in time.
@@ -403,10 +403,10 @@ void ClientConnectionManager::closeIdleConnections() {
     for (auto& [id, link] : m_links) {
         if (isReadPaused(link)) readPaused.push_back(id);
         if (paused || isReadPaused(link)) link.lastActivity = now;
-        link.unsent = link.stream->unsent();
+        link.unsent = link.stream->unsentBytes();
         setBacklog(link, link.ended ? 0 : link.unsent);
         const VirtualTime idleTimeout =
-            link.handshakeDone ? m_replica.idleTimeout(id) + m_config.tick : node::SessionlessTimeout;
+            link.handshakeDone ? m_replica.idleTimeout(id) + m_config.tickTime : node::SessionlessTimeout;
         if (now - link.lastActivity > std::chrono::microseconds(idleTimeout.us)) silent.push_back(id);
     }
     for (const ConnectionId id : readPaused)
@@ -414,9 +414,9 @@ void ClientConnectionManager::closeIdleConnections() {
     for (const ConnectionId id : silent) {
         const auto it = m_links.find(id);
         if (it == m_links.end()) continue;
-        if (!it->second.handshakeDone) ++m_counts.sessionless;
+        if (!it->second.handshakeDone) ++m_counts.sessionlessTimeouts;
         if (it->second.isCut) {
-            it->second.stream->finish();  // an isolated client does not see the close until the link is healed
+            it->second.stream->closeGracefully();  // an isolated client does not see the close until the link is healed
         } else {
             it->second.stream->close();
         }

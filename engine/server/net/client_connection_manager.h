@@ -32,25 +32,25 @@ public:
     /// Closes the connection once the client has received all pending data, or after a timeout.
     void close(ConnectionId connection);
     void flush();
-    /// Schedules a ClientSlice for each client, as soon as it has read its pending responses.
-    void scheduleSlices(const std::vector<ConnectionId>& clients);
+    /// Schedules a ClientSlice for each client. A slice runs as soon as the client has read its pending responses.
+    void scheduleClientSlices(const std::vector<ConnectionId>& clients);
     /// Serves the connections that are ready. Those that do not fit in the time slice wait for the next event loop
     /// iteration.
-    void resume();
+    void serveReadyConnections();
     /// Drops the session's connection, if there is one.
-    void drop(SessionId session);
+    void dropConnection(SessionId session);
     /// Simulates a fault between the session's client and this server.
     void setFault(const control::SetClientFault& command);
     /// Connection counts since startup or the last resetCounts().
-    struct Counts {
-        std::uint64_t refused = 0;      ///< over maxClientCnxns or the process's open file limit
-        std::uint64_t dropped = 0;      ///< closed by the client or broken
-        std::uint64_t sessionless = 0;  ///< timed out before requesting a session
+    struct ConnectionCounts {
+        std::uint64_t refused = 0;              ///< refused because of maxClientCnxns or the process's open file limit
+        std::uint64_t dropped = 0;              ///< closed by the client or broken
+        std::uint64_t sessionlessTimeouts = 0;  ///< timed out before requesting a session
     };
-    const Counts& counts() const { return m_counts; }
+    const ConnectionCounts& counts() const { return m_counts; }
     void resetCounts() { m_counts = {}; }
 
-    /// The work budget per time slice for a real server, which takes about one millisecond.
+    /// The work budget per time slice for a real server. This much work takes about one millisecond.
     static constexpr std::size_t SliceBudget = std::size_t{128} * 1024;
 
 private:
@@ -63,7 +63,7 @@ private:
         /// The server is overloaded and this client's earlier requests are waiting for the leader.
         bool throttled = false;
         bool needsSlice = false;  ///< the replica has requests waiting for a ClientSlice
-        /// Those requests wait for deferred work first; see node::Replica::awaitsDeferredWork()
+        /// The requests must wait for deferred work first; see node::Replica::awaitsDeferredWork().
         bool awaitsDeferredWork = false;
         /// The client has closed the connection, but its remaining requests are still processed.
         bool ended = false;
@@ -76,17 +76,18 @@ private:
         std::string handshake = {};         ///< first bytes of a connection whose session is not known yet
         bool isCut = false;                 ///< the link to the client is cut, so its requests are held
         Time slowSince = {};                ///< when `slow` last became true
-        /// Moving average of the replica's processing time per input. A new client starts behind known light clients.
+        /// Moving average of the replica's processing time per input. The initial value queues a new client behind
+        /// clients that are known to be cheap.
         std::chrono::nanoseconds averageCost = std::chrono::microseconds(64);
         int sampleCount = 1;  ///< weight of `averageCost` relative to the next sample
         bool held() const { return slow || throttled || needsSlice || isCut; }
-        /// Returns true if resume() has work to do for this client.
+        /// Returns true if this client has work that can be done now.
         bool isDue() const {
             return !slow && !throttled && !isCut && !awaitsDeferredWork && (needsSlice || ended || !waiting.empty());
         }
     };
-    /// A client fault and the connections it affects. Abandoned connections stay listed, so that their close does not
-    /// cross a cut link.
+    /// A client fault and the connections it affects. Abandoned connections stay listed, so that the client does not
+    /// see them close while the link is cut.
     struct Fault {
         control::SetClientFault command;
         std::vector<std::weak_ptr<Stream>> streams;
@@ -137,7 +138,7 @@ private:
     std::vector<StreamPtr> m_unflushed;           ///< streams that flush() must write, even after close()
     std::set<ConnectionId> m_throttled;
     std::uint32_t m_last = 0;
-    Counts m_counts;
+    ConnectionCounts m_counts;
     bool m_loggedRefusal = false;  ///< a refused connection has been logged in this interval
 };
 

@@ -36,8 +36,8 @@ ElectionConnectionManager::ElectionConnectionManager(Transport& transport, const
 
 /// Peers that have left the ensemble stay in m_peers, because they may still ask for votes.
 void ElectionConnectionManager::updateAddresses() {
-    for (const auto& [id, line] : m_members.all())
-        if (id != m_self) m_peers[id].at = line.election;
+    for (const auto& [id, line] : m_members.servers())
+        if (id != m_self) m_peers[id].at = line.electionAddress;
 }
 
 void ElectionConnectionManager::updateEnsemble(const zab::EnsemblePtr& active) {
@@ -49,7 +49,7 @@ void ElectionConnectionManager::updateEnsemble(const zab::EnsemblePtr& active) {
 }
 
 std::string ElectionConnectionManager::listen() {
-    auto address = m_transport.listen(m_members.own().election, m_config.listenOnAllAddresses,
+    auto address = m_transport.listen(m_members.ownEntry().electionAddress, m_config.listenOnAllAddresses,
                                       [this](const ConnectionPtr& stream) { onAccepted(stream); });
     if (!address) return address.error().message();
     m_ownAddress = std::move(address).value();
@@ -64,8 +64,8 @@ void ElectionConnectionManager::send(NodeId to, const zab::Notification& vote) {
         queueVote(to, vote);
         return dial(to);
     }
-    if (peer.stream->unsent() > 0) return queueVote(to, vote);
-    m_callbacks.sent(to, vote, false);
+    if (peer.stream->unsentBytes() > 0) return queueVote(to, vote);
+    m_callbacks.onVoteSent(to, vote, false);
     write(to, vote);
 }
 
@@ -73,20 +73,20 @@ void ElectionConnectionManager::send(NodeId to, const zab::Notification& vote) {
 void ElectionConnectionManager::queueVote(NodeId to, const zab::Notification& vote) {
     std::optional<QueuedVote>& waiting = m_peers.at(to).waiting;
     if (waiting) reportDropped(*waiting, trace::DropReason::Superseded);
-    waiting = QueuedVote{vote, m_callbacks.sent(to, vote, true)};
+    waiting = QueuedVote{vote, m_callbacks.onVoteSent(to, vote, true)};
 }
 
 void ElectionConnectionManager::reportDropped(QueuedVote& waiting, trace::DropReason reason) const {
-    if (waiting.traceId != 0) m_callbacks.dropped(std::exchange(waiting.traceId, 0), reason);
+    if (waiting.traceId != 0) m_callbacks.onVoteDropped(std::exchange(waiting.traceId, 0), reason);
 }
 
 void ElectionConnectionManager::writeWaiting(NodeId to) {
     const auto waiting = std::exchange(m_peers.at(to).waiting, std::nullopt);
     if (!waiting) return;
     if (waiting->traceId != 0) {
-        m_callbacks.released(waiting->traceId);
+        m_callbacks.onVoteReleased(waiting->traceId);
     } else {
-        m_callbacks.sent(to, waiting->vote, false);
+        m_callbacks.onVoteSent(to, waiting->vote, false);
     }
     write(to, waiting->vote);
 }
@@ -100,7 +100,7 @@ void ElectionConnectionManager::write(NodeId to, const zab::Notification& vote) 
 
 /// Returns the name of a connection, made from the sid and port of the dialing server (the higher sid).
 control::LinkName ElectionConnectionManager::nameOf(NodeId peer, const Connection& stream) const {
-    return peer > m_self ? control::LinkName::of(peer, stream.port())
+    return peer > m_self ? control::LinkName::of(peer, stream.peerPort())
                          : control::LinkName::of(m_self, stream.localPort());
 }
 
@@ -116,8 +116,8 @@ void ElectionConnectionManager::applyFaults(NodeId peer) {
     if (it == m_peers.end()) return;
     Peer& p = it->second;
     if (p.stream) {
-        p.stream->hold(m_faults.isInboundCut(peer));
-        p.stream->delay(m_faults.delayFrom(peer));
+        p.stream->setReadPaused(m_faults.isInboundCut(peer));
+        p.stream->setReadDelay(m_faults.delayFrom(peer));
     }
     if (m_faults.blocksDialing(peer)) {
         p.dialer.reset();
@@ -131,12 +131,12 @@ void ElectionConnectionManager::onDialed(NodeId to, const ConnectionPtr& stream)
     peer.dialer.reset();
     if (!stream && !peer.stream) {
         if (peer.waiting) reportDropped(*peer.waiting, trace::DropReason::ReceiverDown);
-        m_callbacks.unreachable(to);
+        m_callbacks.onPeerUnreachable(to);
     }
     if (!stream) return;
     if (m_self < to && peer.stream) return stream->close();  // the peer has already connected
     stream->write(codec::encodeElectionHandshake({m_self.value, m_ownAddress}));
-    if (m_self < to) stream->finish();  // the peer dials back, because the larger sid must dial
+    if (m_self < to) stream->closeGracefully();  // the peer dials back, because the larger sid must dial
     if (m_self < to || !QS_MUTANT(GreetingWaits)) stream->flush();
     if (m_self < to) {
         probeLater(to);
@@ -159,7 +159,7 @@ void ElectionConnectionManager::onAccepted(const ConnectionPtr& stream) {
             const auto handshake = codec::readElectionHandshake(*in, used);
             if (!handshake) {
                 logLine(Level::Warn,
-                        fmt::format("election port, {}: {}", stream->address(), handshake.error().message()));
+                        fmt::format("election port, {}: {}", stream->peerAddress(), handshake.error().message()));
                 m_unidentified.remove(stream);
                 stream->close();
             } else if (*handshake) {
@@ -189,7 +189,7 @@ void ElectionConnectionManager::onHandshake(const ConnectionPtr& stream, const c
     const NodeId peer = inRange ? NodeId{static_cast<std::uint8_t>(handshake.sid)} : NodeId{};
     if (!acceptsPeer(peer, handshake)) {
         logLine(Level::Warn,
-                fmt::format("election port, {}: server {} {}", stream->address(), handshake.sid,
+                fmt::format("election port, {}: server {} {}", stream->peerAddress(), handshake.sid,
                             peer == m_self ? "has the same ID as this server" : "is not in the configuration"));
         return stream->close();
     }
@@ -228,7 +228,7 @@ void ElectionConnectionManager::probeLater(NodeId peer) {
     Peer& p = m_peers.at(peer);
     if (p.probes == 0) return;
     --p.probes;
-    p.pause = m_transport.after(ProbeInterval, [this, peer] {
+    p.pause = m_transport.startTimer(ProbeInterval, [this, peer] {
         if (!m_peers.at(peer).stream) dial(peer);
     });
 }
@@ -241,10 +241,10 @@ void ElectionConnectionManager::adoptConnection(NodeId peer, const ConnectionPtr
     const std::string rest(already);  // copied because start() replaces the callback that may own the bytes
     stream->start([this, peer, stream](std::string_view bytes) { onBytes(peer, stream, bytes); },
                   [this, peer, stream](const std::string&) { onEnd(peer, stream); });
-    stream->hold(m_faults.isInboundCut(peer));
-    stream->delay(m_faults.delayFrom(peer));
+    stream->setReadPaused(m_faults.isInboundCut(peer));
+    stream->setReadDelay(m_faults.delayFrom(peer));
     stream->setDrainedCallback([this, peer] { writeWaiting(peer); });
-    m_callbacks.connected(peer, nameOf(peer, *stream));
+    m_callbacks.onConnected(peer, nameOf(peer, *stream));
     if (!p.waiting && p.last) p.waiting = QueuedVote{*p.last};
     writeWaiting(peer);
     if (!rest.empty()) onBytes(peer, stream, rest);
@@ -257,7 +257,7 @@ void ElectionConnectionManager::onBytes(NodeId from, const ConnectionPtr& stream
     std::size_t at = 0;
     while (p.in.size() - at >= 4) {
         const std::string_view left = std::string_view(p.in).substr(at);
-        const std::int32_t length = codec::Reader(left).i32();
+        const std::int32_t length = codec::JuteReader(left).readInt32();
         if (length < 1 || static_cast<std::size_t>(length) > codec::MaxNotificationBytes) {
             logLine(Level::Warn, fmt::format("election port, server {}: invalid frame length", from));
             return drop(from);
@@ -267,7 +267,7 @@ void ElectionConnectionManager::onBytes(NodeId from, const ConnectionPtr& stream
         at += 4 + static_cast<std::size_t>(length);
         if (n) {
             p.hasReceived = true;
-            m_callbacks.received(from, *n);
+            m_callbacks.onVoteReceived(from, *n);
             if (p.stream != stream) return;
         } else {
             logLine(Level::Warn, fmt::format("election port, server {}: {}", from, n.error().message()));

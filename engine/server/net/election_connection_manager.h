@@ -20,17 +20,17 @@ namespace qs::host {
 class ElectionConnectionManager {
 public:
     struct Callbacks {
-        std::function<void(NodeId from, const codec::ElectionNotification&)> received;
-        std::function<void(NodeId peer)> unreachable;
-        /// Votes between this server and `peer` use the connection `link` from now on.
-        std::function<void(NodeId peer, control::LinkName link)> connected;
-        /// A vote is sent, or queued if `queued` is true. Returns an ID for released() and dropped(), or 0 if votes are
-        /// not recorded.
-        std::function<std::uint64_t(NodeId to, const zab::Notification&, bool queued)> sent;
-        std::function<void(std::uint64_t vote)> released;  ///< a queued vote is sent
-        /// A queued vote is dropped because it was superseded or the peer is down. If the peer comes up later, the vote
-        /// it receives is reported as a new one.
-        std::function<void(std::uint64_t vote, trace::DropReason reason)> dropped;
+        std::function<void(NodeId from, const codec::ElectionNotification&)> onVoteReceived;
+        std::function<void(NodeId peer)> onPeerUnreachable;
+        /// Called when votes between this server and `peer` switch to the connection `link`.
+        std::function<void(NodeId peer, control::LinkName link)> onConnected;
+        /// Called when a vote is sent, or queued if `queued` is true. Returns an ID that identifies the vote in later
+        /// callbacks, or 0 if votes are not recorded.
+        std::function<std::uint64_t(NodeId to, const zab::Notification&, bool queued)> onVoteSent;
+        std::function<void(std::uint64_t vote)> onVoteReleased;  ///< called when a queued vote is sent
+        /// Called when a queued vote is dropped because it was superseded or the peer is down. If the vote is sent
+        /// after the peer comes back, it is reported as a new vote.
+        std::function<void(std::uint64_t vote, trace::DropReason reason)> onVoteDropped;
     };
 
     ElectionConnectionManager(Transport& transport, const config::ZooConfig& config, const wire::SenderInfo& sender,
@@ -48,19 +48,19 @@ public:
 private:
     struct QueuedVote {
         zab::Notification vote;
-        std::uint64_t traceId = 0;  ///< ID from Callbacks::sent; if 0, that callback runs when the vote is sent
+        std::uint64_t traceId = 0;  ///< ID of the vote in the trace; if 0, the vote is reported when it is sent
     };
     struct Peer {
         config::HostPort at;
         ConnectionPtr stream;
         std::chrono::microseconds since{};  ///< when `stream` came into use, by Transport::now()
-        Transport::Pending dialer;
+        Transport::OperationHandle dialer;
         std::string in;
         std::optional<QueuedVote> waiting;      ///< the newest unsent vote
         std::optional<zab::Notification> last;  ///< the last vote sent; resent on a new connection
         bool hasReceived = false;               ///< a notification has arrived on `stream`
         int probes = 0;                         ///< remaining attempts for probeLater()
-        Transport::Pending pause;
+        Transport::OperationHandle pause;
     };
 
     void updateAddresses();

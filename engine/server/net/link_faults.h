@@ -12,8 +12,8 @@ namespace qs::host {
 class LinkFaults {
 public:
     void apply(const control::CutLink& command) {
-        std::set<NodeId>& cut = command.incoming ? m_in : m_out;
-        if (command.cut) {
+        std::set<NodeId>& cut = command.isIncoming ? m_in : m_out;
+        if (command.isCut) {
             cut.insert(command.peer);
         } else {
             cut.erase(command.peer);

@@ -19,14 +19,14 @@ public:
         m_servers = std::move(all);
     }
 
-    const std::map<NodeId, config::ServerLine>& all() const { return m_servers; }
+    const std::map<NodeId, config::ServerLine>& servers() const { return m_servers; }
     /// Returns the entry for `server`, or null if it is in neither configuration.
     const config::ServerLine* find(NodeId server) const {
         const auto it = m_servers.find(server);
         return it == m_servers.end() ? nullptr : &it->second;
     }
     /// Returns this server's entry. The server must belong to an ensemble.
-    const config::ServerLine& own() const { return m_servers.at(m_self); }
+    const config::ServerLine& ownEntry() const { return m_servers.at(m_self); }
 
 private:
     NodeId m_self;

@@ -16,7 +16,7 @@ constexpr std::size_t MaxLinks = 256;
 constexpr std::size_t MaxLagBytes = std::size_t{256} << 20U;
 
 void warnAbout(const Stream& stream, std::string_view text) {
-    logLine(Level::Warn, fmt::format("quorum connection with {}: {}", stream.address(), text));
+    logLine(Level::Warn, fmt::format("quorum connection with {}: {}", stream.peerAddress(), text));
 }
 
 }  // namespace
@@ -34,7 +34,7 @@ QuorumConnectionManager::QuorumConnectionManager(asio::io_context& loop, const c
       m_admitTimer(loop) {}
 
 std::string QuorumConnectionManager::resolveOwnAddress() {
-    const auto at = resolve(m_loop, m_members.own().quorum, m_config.listenOnAllAddresses);
+    const auto at = resolveListenAddress(m_loop, m_members.ownEntry().quorumAddress, m_config.listenOnAllAddresses);
     if (!at) return at.error().message();
     m_own = *at;
     m_listener.reset();  // a leader reopens it at the new address
@@ -58,7 +58,7 @@ void QuorumConnectionManager::dial(NodeId peer) {
         m_parked.insert(peer);
         return;
     }
-    const config::HostPort& at = line->quorum;
+    const config::HostPort& at = line->quorumAddress;
     m_dialers[peer] = std::make_unique<Dialer>(
         m_loop, at.host, at.port, DialTimeout, [this, peer](const StreamPtr& stream) { onDialed(peer, stream); },
         LeaderListenGrace);
@@ -81,11 +81,11 @@ void QuorumConnectionManager::applyFaults(NodeId peer) {
 }
 
 void QuorumConnectionManager::applyFaults(const Link& link) const {
-    link.stream->hold(link.isPaused || m_faults.isInboundCut(link.peer));
-    link.stream->delay(m_faults.delayFrom(link.peer));
+    link.stream->setReadPaused(link.isPaused || m_faults.isInboundCut(link.peer));
+    link.stream->setReadDelay(m_faults.delayFrom(link.peer));
 }
 
-void QuorumConnectionManager::reset(NodeId peer) {
+void QuorumConnectionManager::resetConnections(NodeId peer) {
     std::vector<std::uint32_t> connections;
     for (const auto& [connection, link] : m_links)
         if (link.peer == peer) connections.push_back(connection);
@@ -98,7 +98,7 @@ void QuorumConnectionManager::onDialed(NodeId peer, const StreamPtr& stream) {
     if (!stream) return m_onInput(zab::ConnectionDown{peer, 0});
     const std::uint32_t connection = ++m_last;
     m_links.emplace(connection, Link{peer, stream, true,
-                                     wire::QuorumPacketDecoder(true, maxPacketBytes(), m_config.extendedTypes)});
+                                     wire::QuorumPacketDecoder(true, maxPacketBytes(), m_config.extendedTypesEnabled)});
     begin(connection);
     applyFaults(m_links.at(connection));
     m_onInput(zab::ConnectionUp{peer, connection});
@@ -115,7 +115,7 @@ void QuorumConnectionManager::onAccepted(const StreamPtr& stream) {
 /// Closes accepted connections that have not sent a server ID within initLimit. At the connection limit, also closes
 /// the oldest unidentified one.
 void QuorumConnectionManager::dropUnidentified() {
-    const auto maxWait = std::chrono::microseconds(m_config.tick.us * m_config.initLimit);
+    const auto maxWait = std::chrono::microseconds(m_config.tickTime.us * m_config.initLimit);
     const auto now = std::chrono::steady_clock::now();
     std::vector<std::uint32_t> silent;
     for (const auto& [connection, link] : m_links) {
@@ -159,7 +159,7 @@ void QuorumConnectionManager::processPackets(std::uint32_t connection) {
             m_onInput(zab::Received{link.peer, connection, std::move(*packet)});
             continue;
         }
-        const NodeId learner = link.packets.learner();
+        const NodeId learner = link.packets.learnerId();
         // With reconfiguration enabled, a server outside the ensemble may follow without a vote.
         if (!learner || !(m_config.reconfigEnabled || m_members.find(learner))) {
             warnAbout(*link.stream, "the peer is not a member of this ensemble");
@@ -168,14 +168,14 @@ void QuorumConnectionManager::processPackets(std::uint32_t connection) {
         if (hasLiveConnection(learner)) {
             warnAbout(*link.stream, fmt::format("on hold because server {} is already connected", learner));
             link.firstPacket = std::move(*packet);
-            link.stream->hold(true);
+            link.stream->setReadPaused(true);
             return admitWaitingLearners();
         }
         admit(connection, std::move(*packet));
     }
 }
 
-bool QuorumConnectionManager::resume() {
+bool QuorumConnectionManager::resumePausedConnections() {
     for (std::size_t left = m_paused.size(); left > 0 && m_timeSlicer.acceptsInput(); --left) {
         const std::uint32_t connection = m_paused.front();
         m_paused.pop_front();
@@ -196,7 +196,7 @@ bool QuorumConnectionManager::resume() {
 /// Returns true if the learner has a connection that received data within the last tick. A learner that reconnects has
 /// either closed its old connection or died. Without this check, anyone could disconnect a follower by claiming its ID.
 bool QuorumConnectionManager::hasLiveConnection(NodeId learner) const {
-    const auto since = std::chrono::steady_clock::now() - std::chrono::microseconds(m_config.tick.us);
+    const auto since = std::chrono::steady_clock::now() - std::chrono::microseconds(m_config.tickTime.us);
     return std::ranges::any_of(m_links, [&](const auto& each) {
         const Link& link = each.second;
         return link.peer == learner && !link.fromLeader && link.lastReceived > since;
@@ -212,7 +212,7 @@ void QuorumConnectionManager::admitWaitingLearners() {
     for (const std::uint32_t connection : waiting) {
         const auto it = m_links.find(connection);
         if (it == m_links.end()) continue;
-        if (hasLiveConnection(it->second.packets.learner())) {
+        if (hasLiveConnection(it->second.packets.learnerId())) {
             wait = true;
             continue;
         }
@@ -220,7 +220,7 @@ void QuorumConnectionManager::admitWaitingLearners() {
         processPackets(connection);
     }
     if (!wait) return;
-    m_admitTimer.expires_after(std::chrono::microseconds(m_config.tick.us / 4));
+    m_admitTimer.expires_after(std::chrono::microseconds(m_config.tickTime.us / 4));
     m_admitTimer.async_wait([this](const asio::error_code& error) {
         if (!error) admitWaitingLearners();
     });
@@ -228,7 +228,7 @@ void QuorumConnectionManager::admitWaitingLearners() {
 
 void QuorumConnectionManager::admit(std::uint32_t connection, zab::QuorumPacket firstPacket) {
     Link& link = m_links.at(connection);
-    link.peer = link.packets.learner();
+    link.peer = link.packets.learnerId();
     applyFaults(link);
     m_onInput(zab::ConnectionUp{link.peer, connection});
     if (const auto it = m_links.find(connection); it != m_links.end())
@@ -248,7 +248,7 @@ void QuorumConnectionManager::onEnd(std::uint32_t connection) {
 void QuorumConnectionManager::close(std::uint32_t connection) {
     const auto it = m_links.find(connection);
     if (it == m_links.end()) return;
-    it->second.stream->finish();
+    it->second.stream->closeGracefully();
     m_links.erase(it);
 }
 
@@ -256,7 +256,7 @@ void QuorumConnectionManager::send(std::uint32_t connection, const zab::QuorumPa
     const auto it = m_links.find(connection);
     if (it == m_links.end()) return;
     Link& link = it->second;
-    if (std::holds_alternative<zab::UpToDate>(packet)) link.maxUnsent = link.stream->unsent() + MaxLagBytes;
+    if (std::holds_alternative<zab::UpToDate>(packet)) link.maxUnsent = link.stream->unsentBytes() + MaxLagBytes;
     if (link.snapshot) {
         if (link.afterSnapshot.empty() || link.afterSnapshot.back().size() > Stream::ChunkBytes)
             link.afterSnapshot.emplace_back();
@@ -285,7 +285,7 @@ void QuorumConnectionManager::sendNextSnapshotChunk(std::uint32_t connection) {
     const auto it = m_links.find(connection);
     if (it == m_links.end() || !it->second.snapshot) return;
     Link& link = it->second;
-    if (const auto piece = link.snapshot->next()) {
+    if (const auto piece = link.snapshot->nextChunk()) {
         link.stream->write(*piece);
         return link.stream->flush();
     }
@@ -297,18 +297,18 @@ void QuorumConnectionManager::sendNextSnapshotChunk(std::uint32_t connection) {
     }
 }
 
-std::optional<control::LinkName> QuorumConnectionManager::nameOf(std::uint32_t connection) const {
+std::optional<control::LinkName> QuorumConnectionManager::linkNameOf(std::uint32_t connection) const {
     const auto it = m_links.find(connection);
     if (it == m_links.end() || !it->second.peer) return std::nullopt;
     const Link& link = it->second;
     return link.fromLeader ? control::LinkName::of(m_sender.self, link.stream->localPort())
-                           : control::LinkName::of(link.peer, link.stream->port());
+                           : control::LinkName::of(link.peer, link.stream->peerPort());
 }
 
 void QuorumConnectionManager::flush() {
     flushAll(m_unflushed);
     m_proposed.reset();
-    const auto lags = [](const auto& each) { return each.second.stream->unsent() > each.second.maxUnsent; };
+    const auto lags = [](const auto& each) { return each.second.stream->unsentBytes() > each.second.maxUnsent; };
     const auto slow = std::ranges::find_if(m_links, lags);
     if (slow == m_links.end()) return;
     logLine(Level::Warn,

@@ -45,14 +45,14 @@ public:
     /// Sends the buffered packets and disconnects learners that have fallen too far behind.
     void flush();
     /// Processes packets left over from the last time slice. Returns true if some need another slice.
-    bool resume();
+    bool resumePausedConnections();
     /// Applies the simulated faults for the link to `peer`. Call this when they change.
     void applyFaults(NodeId peer);
     /// Resets all connections to `peer`.
-    void reset(NodeId peer);
+    void resetConnections(NodeId peer);
     /// Returns a connection's name in the trace, or nullopt if it does not exist or its learner has not sent its ID
     /// yet.
-    std::optional<control::LinkName> nameOf(std::uint32_t connection) const;
+    std::optional<control::LinkName> linkNameOf(std::uint32_t connection) const;
 
 private:
     struct Link {
@@ -66,7 +66,7 @@ private:
         std::optional<zab::QuorumPacket> firstPacket = {};
         std::unique_ptr<codec::SnapshotStream> snapshot = {};  ///< the rest of the snapshot being sent, or null
         std::vector<std::string> afterSnapshot = {};           ///< packets to send after the snapshot, in chunks
-        /// In bytes; a learner that is still syncing is bounded by initLimit instead.
+        /// Maximum unsent bytes. A learner that is still synchronizing is bounded by initLimit instead.
         std::size_t maxUnsent = SIZE_MAX;
         bool isPaused = false;  ///< reading is paused, and `packets` may be waiting for a time slice
     };
@@ -84,7 +84,9 @@ private:
     void onEnd(std::uint32_t connection);
     void sendNextSnapshotChunk(std::uint32_t connection);
     /// Returns the maximum packet payload in bytes. It is at least ZooKeeper's limit of twice jute.maxbuffer.
-    std::size_t maxPacketBytes() const { return m_config.maxBuffer + std::max(m_config.maxBuffer, MinExtraBytes); }
+    std::size_t maxPacketBytes() const {
+        return m_config.maxBufferBytes + std::max(m_config.maxBufferBytes, MinExtraBytes);
+    }
 
     static constexpr std::size_t MinExtraBytes = 1U << 20U;
 

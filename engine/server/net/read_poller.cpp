@@ -57,7 +57,7 @@ void ReadPoller::remove(int descriptor) {
     m_readers[at].reset();
 }
 
-bool ReadPoller::afterRound(const std::function<void()>& f) {
+bool ReadPoller::runAfterPollRound(const std::function<void()>& f) {
     if (m_serving) m_after.push_back(f);
     return m_serving;
 }

@@ -31,7 +31,7 @@ public:
     void remove(int descriptor);
     /// Calls `f` once all readers of the current round have been called. If no round is in progress, returns false and
     /// never calls `f`.
-    bool afterRound(const std::function<void()>& f);
+    bool runAfterPollRound(const std::function<void()>& f);
 
 private:
     void shutdown() override;

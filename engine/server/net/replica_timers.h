@@ -14,11 +14,11 @@ namespace qs::host {
 
 class ReplicaTimers {
 public:
-    static constexpr std::size_t Count = static_cast<std::size_t>(TimerKind::ReadOnlyWait) + 1;
-    /// Schedules a call of expire() at the given time. An earlier request for the timer need not be canceled.
-    using WakeAt = std::function<void(TimerKind, VirtualTime)>;
+    static constexpr std::size_t TimerCount = static_cast<std::size_t>(TimerKind::ReadOnlyWait) + 1;
+    /// Schedules a call to expire() at the given time. An earlier request for the same timer need not be canceled.
+    using WakeUpScheduler = std::function<void(TimerKind, VirtualTime)>;
 
-    explicit ReplicaTimers(WakeAt wakeAt) : m_wakeAt(std::move(wakeAt)) {}
+    explicit ReplicaTimers(WakeUpScheduler wakeAt) : m_wakeAt(std::move(wakeAt)) {}
 
     void set(TimerKind kind, VirtualTime deadline) {
         Timer& timer = at(kind);
@@ -44,8 +44,8 @@ private:
     };
     Timer& at(TimerKind kind) { return m_timers.at(static_cast<std::size_t>(kind)); }
 
-    WakeAt m_wakeAt;
-    std::array<Timer, Count> m_timers;
+    WakeUpScheduler m_wakeAt;
+    std::array<Timer, TimerCount> m_timers;
 };
 
 }  // namespace qs::host

@@ -9,19 +9,19 @@ namespace qs::host {
 using asio::ip::tcp;
 
 Result<std::string> SocketTransport::listen(const config::HostPort& at, bool anyAddress, OnConnection onAccept) {
-    const auto resolved = resolve(m_loop, at, false);
+    const auto resolved = resolveListenAddress(m_loop, at, false);
     if (!resolved) return resolved.error();
     const tcp::endpoint where = anyAddress ? tcp::endpoint(tcp::v4(), at.port) : *resolved;
     const std::string problem = Listener::open(m_loop, where, std::move(onAccept), m_listener);
     if (!problem.empty()) return Error{{}, problem};
-    return fmt::format("{}:{}", config::withBrackets(resolved->address().to_string()), at.port);
+    return fmt::format("{}:{}", config::withIpv6Brackets(resolved->address().to_string()), at.port);
 }
 
-Transport::Pending SocketTransport::dial(const config::HostPort& to, OnConnection onDone) {
+Transport::OperationHandle SocketTransport::dial(const config::HostPort& to, OnConnection onDone) {
     return std::make_shared<Dialer>(m_loop, to.host, to.port, DialTimeout, std::move(onDone));
 }
 
-Transport::Pending SocketTransport::after(std::chrono::milliseconds pause, std::function<void()> then) {
+Transport::OperationHandle SocketTransport::startTimer(std::chrono::milliseconds pause, std::function<void()> then) {
     auto timer = std::make_shared<asio::steady_timer>(m_loop, pause);
     // An expired timer may be destroyed before its handler runs, in which case the handler gets no error.
     timer->async_wait([then = std::move(then), waits = std::weak_ptr(timer)](const asio::error_code& error) {

@@ -8,10 +8,10 @@ namespace qs::host {
 class SocketTransport : public Transport {
 public:
     explicit SocketTransport(asio::io_context& loop) : m_loop(loop) {}
-    /// Blocks on the resolver.
+    /// Blocks during host name resolution.
     Result<std::string> listen(const config::HostPort& at, bool anyAddress, OnConnection onAccept) override;
-    Pending dial(const config::HostPort& to, OnConnection onDone) override;
-    Pending after(std::chrono::milliseconds pause, std::function<void()> then) override;
+    OperationHandle dial(const config::HostPort& to, OnConnection onDone) override;
+    OperationHandle startTimer(std::chrono::milliseconds pause, std::function<void()> then) override;
     std::chrono::microseconds now() const override;
 
 private:

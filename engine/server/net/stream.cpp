@@ -22,7 +22,8 @@ using asio::ip::tcp;
 namespace {
 
 constexpr std::size_t MaxRetainedBytes = std::size_t{64} << 10U;
-constexpr std::chrono::seconds LingerTimeout{5};  ///< time allowed after finish() for the peer to accept more data
+constexpr std::chrono::seconds LingerTimeout{
+    5};  ///< time allowed after closeGracefully() for the peer to accept more data
 constexpr std::chrono::milliseconds AcceptRetryDelay{50};  ///< for example after running out of file descriptors
 constexpr std::size_t ReadBytes = std::size_t{64} * 1024;
 
@@ -51,7 +52,7 @@ void clearBuffer(std::string& buffer) {
 Stream::Stream(tcp::socket socket)
     : m_socket(std::move(socket)),
       m_poller(ReadPoller::of(m_socket.get_executor())),
-      m_closeTimer(m_socket.get_executor()) {
+      m_timeout(m_socket.get_executor()) {
     asio::error_code ignored;
     m_socket.set_option(tcp::no_delay(true), ignored);
     const auto remote = m_socket.remote_endpoint(ignored);
@@ -105,7 +106,7 @@ bool Stream::setDelay(std::unique_ptr<Delay>& delay, std::chrono::microseconds b
     return true;
 }
 
-void Stream::delay(std::chrono::microseconds by) {
+void Stream::setReadDelay(std::chrono::microseconds by) {
     if (!setDelay(m_delay, by)) return;
     // Deferred, because the caller may be iterating over connections that this data could close.
     asio::post(m_socket.get_executor(), [self = shared_from_this()] { self->deliverDelayed(); });
@@ -134,7 +135,7 @@ void Stream::deliverDelayed() {
     }
 }
 
-void Stream::delayWriting(std::chrono::microseconds by) {
+void Stream::setWriteDelay(std::chrono::microseconds by) {
     if (!setDelay(m_writeDelay, by)) return;
     asio::post(m_socket.get_executor(), [self = shared_from_this()] { self->releaseDelayed(); });
 }
@@ -157,7 +158,7 @@ void Stream::releaseDelayed() {
     send();
 }
 
-void Stream::cut(bool on) {
+void Stream::setCut(bool on) {
     if (m_closed || std::exchange(m_cut, on) == on) return;
     if (on) return stopReading();
     // Deferred, because the caller may be iterating over connections that this data could close.
@@ -234,7 +235,7 @@ void Stream::onWritten(const asio::error_code& error, std::size_t count) {
     send();
 }
 
-void Stream::hold(bool on) {
+void Stream::setReadPaused(bool on) {
     if (std::exchange(m_held, on) == on) return;
     if (on) return stopReading();
     // Deferred, because the caller may be iterating over connections that buffered data could close.
@@ -253,7 +254,7 @@ void Stream::close() {
     const StreamPtr self = shared_from_this();  // the callbacks released below may own this stream
     stopReading();
     asio::error_code ignored;
-    m_closeTimer.cancel();
+    m_timeout.cancel();
     if (m_delay) m_delay->timer.cancel();
     if (m_writeDelay) m_writeDelay->timer.cancel();
     m_socket.close(ignored);
@@ -267,7 +268,7 @@ void Stream::close() {
         clearBuffer(*buffer);  // the owner may keep this stream for a while
 }
 
-void Stream::finish() {
+void Stream::closeGracefully() {
     if (m_closed || std::exchange(m_finishing, true)) return;
     stopReading();
     m_onEnd = nullptr;
@@ -292,13 +293,13 @@ void Stream::endWriting() {
 std::size_t Stream::unackedBytes() {
     int inSystem = 0;
     if (::ioctl(m_socket.native_handle(), TIOCOUTQ, &inSystem) != 0) inSystem = 0;
-    return unsent() + static_cast<std::size_t>(inSystem);
+    return unsentBytes() + static_cast<std::size_t>(inSystem);
 }
 
 /// Closes the connection unless the peer accepts more data within LingerTimeout.
 void Stream::awaitEnd() {
-    m_closeTimer.expires_after(LingerTimeout);
-    m_closeTimer.async_wait([self = shared_from_this(), before = unackedBytes()](const asio::error_code& error) {
+    m_timeout.expires_after(LingerTimeout);
+    m_timeout.async_wait([self = shared_from_this(), before = unackedBytes()](const asio::error_code& error) {
         if (error) return;
         if (self->unackedBytes() >= before && !self->m_cut) return self->close();
         self->awaitEnd();
@@ -322,7 +323,7 @@ tcp::endpoint preferredEndpoint(const tcp::resolver::results_type& found) {
     return (v4 == found.end() ? found.begin() : v4)->endpoint();
 }
 
-Result<tcp::endpoint> resolve(asio::io_context& loop, const config::HostPort& at, bool anyAddress) {
+Result<tcp::endpoint> resolveListenAddress(asio::io_context& loop, const config::HostPort& at, bool anyAddress) {
     asio::error_code error;
     if (anyAddress) return tcp::endpoint(tcp::v4(), at.port);
     tcp::resolver resolver(loop);
@@ -464,10 +465,10 @@ struct Dialer::State : std::enable_shared_from_this<Dialer::State> {
     OnDone onDone;
 };
 
-Dialer::Dialer(asio::io_context& loop, const std::string& host, std::uint16_t port,
-               std::chrono::milliseconds closeTimer, OnDone onDone, std::chrono::milliseconds retryFor)
+Dialer::Dialer(asio::io_context& loop, const std::string& host, std::uint16_t port, std::chrono::milliseconds timeout,
+               OnDone onDone, std::chrono::milliseconds retryFor)
     : m_state(std::make_shared<State>(loop, std::move(onDone))) {
-    m_state->start(host, port, closeTimer, retryFor);
+    m_state->start(host, port, timeout, retryFor);
 }
 
 // NOLINTNEXTLINE(bugprone-exception-escape): Canceling a timer cannot fail.

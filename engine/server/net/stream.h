@@ -41,25 +41,27 @@ public:
     }
     void flush() override;
     bool hasBufferedData() const { return !m_buffered.empty(); }
-    std::size_t unsent() const override {
+    std::size_t unsentBytes() const override {
         return m_buffered.size() + m_released.size() + m_chunkedBytes + m_inFlight.size() - m_written +
                (m_writeDelay ? m_writeDelay->size : 0);
     }
-    void hold(bool on) override;
-    void delay(std::chrono::microseconds by) override;
-    /// Redelivers the bytes of the current callback after the delay. A delay must be set, with nothing queued for it.
-    void putBack(std::string_view bytes) { queueDelayed(std::string(bytes), {}); }
-    /// Like delay(), but for outgoing data. Flushed bytes are sent after `by`.
-    void delayWriting(std::chrono::microseconds by);
-    /// While `on` is true, nothing is read or sent, not even the close after finish(). Does not invoke any callback.
-    void cut(bool on);
+    void setReadPaused(bool on) override;
+    void setReadDelay(std::chrono::microseconds by) override;
+    /// Delivers the bytes of the current read callback again after the read delay. A read delay must be set, and no
+    /// delayed data may be queued.
+    void redeliverAfterReadDelay(std::string_view bytes) { queueDelayed(std::string(bytes), {}); }
+    /// Delays outgoing data. Flushed bytes are sent after `by`.
+    void setWriteDelay(std::chrono::microseconds by);
+    /// While `on` is true, nothing is read or sent, and even a graceful close is held back. Does not invoke any
+    /// callback.
+    void setCut(bool on);
     void close() override;
-    void finish() override;
+    void closeGracefully() override;
 
-    const std::string& address() const override { return m_address; }
+    const std::string& peerAddress() const override { return m_address; }
     /// Returns the socket's file descriptor.
     int descriptor() { return m_socket.native_handle(); }
-    std::uint16_t port() const override { return m_port; }
+    std::uint16_t peerPort() const override { return m_port; }
     std::uint16_t localPort() const override { return m_localPort; }
 
 private:
@@ -82,7 +84,7 @@ private:
 
     asio::ip::tcp::socket m_socket;
     ReadPoller& m_poller;
-    asio::steady_timer m_closeTimer;
+    asio::steady_timer m_timeout;
     std::string m_address;
     std::uint16_t m_port = 0;
     std::uint16_t m_localPort = 0;
@@ -117,7 +119,7 @@ private:
     bool m_held = false;
     bool m_cut = false;
     bool m_finishing = false;
-    bool m_shut = false;  ///< all data has been written after finish(), and the write side is shut down
+    bool m_shut = false;  ///< all data has been written after closeGracefully(), and the write side is shut down
     bool m_closed = false;
 };
 using StreamPtr = std::shared_ptr<Stream>;
@@ -128,8 +130,9 @@ void flushAll(std::vector<StreamPtr>& streams);
 /// Returns the resolved endpoint that Java would use: the first IPv4 address, if there is one.
 asio::ip::tcp::endpoint preferredEndpoint(const asio::ip::tcp::resolver::results_type& found);
 /// Resolves the listen address `at`. If `anyAddress` is true, returns the wildcard address with the same port. Blocks
-/// on the resolver.
-Result<asio::ip::tcp::endpoint> resolve(asio::io_context& loop, const config::HostPort& at, bool anyAddress);
+/// during host name resolution.
+Result<asio::ip::tcp::endpoint> resolveListenAddress(asio::io_context& loop, const config::HostPort& at,
+                                                     bool anyAddress);
 
 /// Accepts connections on one address until it is destroyed. As in ZooKeeper, a wildcard address (0.0.0.0 or ::) covers
 /// both IPv4 and IPv6.
@@ -154,12 +157,12 @@ private:
 inline constexpr std::chrono::milliseconds DialTimeout{5000};
 
 /// Resolves a host name and connects within `timeout`. On failure, `onDone` receives null. A refused connection is
-/// retried for `retryFor`, because the other server may be about to listen. Destroying the Dialer cancels the attempt
-/// without calling `onDone`. `onDone` may destroy the Dialer.
+/// retried for the duration `retryFor`, because the other server may be about to listen. Destroying the Dialer cancels
+/// the attempt without calling `onDone`. The callback may destroy the Dialer.
 class Dialer {
 public:
     using OnDone = std::function<void(StreamPtr)>;
-    Dialer(asio::io_context& loop, const std::string& host, std::uint16_t port, std::chrono::milliseconds closeTimer,
+    Dialer(asio::io_context& loop, const std::string& host, std::uint16_t port, std::chrono::milliseconds timeout,
            OnDone onDone, std::chrono::milliseconds retryFor = {});
     ~Dialer();  // NOLINT(bugprone-exception-escape)
 

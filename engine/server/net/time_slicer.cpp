@@ -8,7 +8,7 @@ namespace qs::host {
 TimeSlicer::TimeSlicer(asio::io_context& loop, Clock::duration maxHold, Callbacks callbacks)
     : m_timer(loop), m_maxHold(maxHold), m_callbacks(std::move(callbacks)) {}
 
-void TimeSlicer::hold(bool on) {
+void TimeSlicer::holdInput(bool on) {
     if (!on) {
         m_holdBegin.reset();
     } else if (!m_holdBegin) {
@@ -21,13 +21,13 @@ void TimeSlicer::setUrgent(bool on) {
     if (on != m_roundBegin.has_value()) m_roundBegin = on ? std::optional(m_callbacks.now()) : std::nullopt;
 }
 
-void TimeSlicer::spend(Clock::duration time) {
+void TimeSlicer::chargeTime(Clock::duration time) {
     m_spent += time;
-    if (!hasTime()) schedule();
+    if (!hasTimeLeft()) schedule();
 }
 
-void TimeSlicer::endRound() {
-    if (hasTime()) m_spent = {};
+void TimeSlicer::endIteration() {
+    if (hasTimeLeft()) m_spent = {};
 }
 
 /// Uses a timer because, unlike a posted function, it fires only after the event loop has polled for input.
@@ -56,7 +56,7 @@ void TimeSlicer::runSlice() {
 
 void TimeSlicer::runTasks() {
     m_spent = {};
-    for (const Work& each : m_callbacks.tasks)
+    for (const Task& each : m_callbacks.tasks)
         if (each()) schedule();
     std::rotate(m_callbacks.tasks.begin(), m_callbacks.tasks.begin() + 1, m_callbacks.tasks.end());
 }

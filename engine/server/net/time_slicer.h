@@ -16,33 +16,33 @@ inline constexpr std::chrono::milliseconds TimeBudget{2};
 class TimeSlicer {
 public:
     /// Does as much pending work as the time slice allows. Returns true if work remains.
-    using Work = std::function<bool()>;
+    using Task = std::function<bool()>;
 
     using Clock = std::chrono::steady_clock;
     /// Callbacks into the server.
     struct Callbacks {
         std::function<void()> serveClients;  ///< runs before each time slice
         std::function<void()> flush;         ///< sends the buffered output
-        std::vector<Work> tasks;             ///< run in rotating order
+        std::vector<Task> tasks;             ///< run in rotating order
         std::function<Clock::time_point()> now = Clock::now;
     };
 
-    /// See hold() for `maxHold`.
+    /// `maxHold` limits how long input can be held back for deferred work.
     TimeSlicer(asio::io_context& loop, Clock::duration maxHold, Callbacks callbacks);
 
-    bool hasTime() const { return m_spent <= TimeBudget; }
+    bool hasTimeLeft() const { return m_spent <= TimeBudget; }
     /// Returns true if peer packets and disk completions may be processed now.
-    bool acceptsInput() const { return hasTime() && !m_isHeld; }
+    bool acceptsInput() const { return hasTimeLeft() && !m_isHeld; }
     /// While `on` is true, peer packets and disk completions wait for deferred work
     /// (node::Replica::isPreparingCommit()), but for no longer than `maxHold`.
-    void hold(bool on);
-    /// While `on` is true, a time slice lasts as long as the preceding event loop iteration, so busy clients at most
-    /// double the time that the work takes.
+    void holdInput(bool on);
+    /// While `on` is true, each time slice lasts as long as the preceding event loop iteration. Busy clients can then
+    /// slow the background work by at most a factor of two.
     void setUrgent(bool on);
     /// Charges `time` to the current time slice.
-    void spend(Clock::duration time);
+    void chargeTime(Clock::duration time);
     /// Call this at the end of an event loop iteration. Resets the time slice unless it is used up.
-    void endRound();
+    void endIteration();
     /// Schedules a time slice.
     void schedule();
 
@@ -58,7 +58,7 @@ private:
     /// The end of the last time slice or the start of urgent mode, whichever is later. nullopt if not urgent.
     std::optional<Clock::time_point> m_roundBegin;
     bool m_isHeld = false;       ///< a hold is requested and has not exceeded m_maxHold
-    bool m_isScheduled = false;  ///< m_timer is running; always true if !hasTime()
+    bool m_isScheduled = false;  ///< m_timer is running; always true if !hasTimeLeft()
 };
 
 }  // namespace qs::host

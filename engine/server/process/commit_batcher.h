@@ -1,6 +1,6 @@
-// Splits disk completions into batches, so that each replica step commits only a little. A long transaction starts a
-// new batch, because it is applied in advance. A transaction with several changes ends its batch, because its watch
-// events can be time-sliced only until the next commit.
+// Splits disk completions into batches, so that each replica step commits only a small amount of work. A long
+// transaction starts a new batch, because it is applied in advance. A transaction with several changes ends its batch,
+// because its watch events can be time-sliced only until the next commit.
 #pragma once
 
 #include <deque>

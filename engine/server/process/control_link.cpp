@@ -23,13 +23,13 @@ constexpr std::size_t MaxLineBytes = 1024;
 }  // namespace
 
 Result<std::unique_ptr<ControlLink>> ControlLink::open(asio::io_context& loop, std::function<void()> onEnd) {
-    const char* named = std::getenv(control::DescriptorVariable);
+    const char* named = std::getenv(control::DescriptorEnvVar);
     if (!named) return std::unique_ptr<ControlLink>();
     const int fd = parseInteger<int>(named).value_or(-1);
     // Child processes must not inherit the channel, so set close-on-exec. This object closes only a duplicate, because
     // an in-process restart of the server needs the original.
     const int own = fd >= 0 && ::fcntl(fd, F_SETFD, FD_CLOEXEC) == 0 ? ::fcntl(fd, F_DUPFD_CLOEXEC, 0) : -1;
-    if (own < 0) return Error{control::DescriptorVariable, fmt::format("\"{}\" is not an open file descriptor", named)};
+    if (own < 0) return Error{control::DescriptorEnvVar, fmt::format("\"{}\" is not an open file descriptor", named)};
     return std::unique_ptr<ControlLink>(new ControlLink(loop, own, std::move(onEnd)));
 }
 
@@ -64,23 +64,23 @@ void ControlLink::onBytes(std::string_view bytes) {
 
 Result<std::vector<control::ControlCommand>> ControlLink::initialCommands() {
     std::vector<control::ControlCommand> out;
-    const char* named = std::getenv(control::CommandsVariable);
+    const char* named = std::getenv(control::CommandsEnvVar);
     std::istringstream lines{std::string(named ? named : "")};
     for (std::string line; std::getline(lines, line, ';');) {
         const auto command = control::parseControlCommand(line);
-        if (!command) return Error{control::CommandsVariable, command.error().message()};
+        if (!command) return Error{control::CommandsEnvVar, command.error().message()};
         out.push_back(*command);
     }
     return out;
 }
 
-Result<trace::Level> ControlLink::requestedTraceLevel() {
-    const char* named = std::getenv(control::TraceVariable);
+Result<trace::TraceLevel> ControlLink::requestedTraceLevel() {
+    const char* named = std::getenv(control::TraceLevelEnvVar);
     const std::string_view text = named ? named : "";
-    if (text.empty()) return trace::Level::Off;
-    if (text == "protocol") return trace::Level::Protocol;
-    if (text == "full") return trace::Level::Full;
-    return Error{control::TraceVariable, fmt::format("expected protocol or full, found \"{}\"", text)};
+    if (text.empty()) return trace::TraceLevel::Off;
+    if (text == "protocol") return trace::TraceLevel::Protocol;
+    if (text == "full") return trace::TraceLevel::Full;
+    return Error{control::TraceLevelEnvVar, fmt::format("expected protocol or full, found \"{}\"", text)};
 }
 
 void ControlLink::sendStatus(const control::Status& status) {
@@ -89,7 +89,7 @@ void ControlLink::sendStatus(const control::Status& status) {
 }
 
 void ControlLink::sendTrace(const std::string& sections) {
-    m_out += control::traceFrame(sections);
+    m_out += control::formatTraceFrame(sections);
     for (write(); m_written < m_out.size() && !m_closed; write()) {
         pollfd channel{m_descriptor.native_handle(), POLLOUT, 0};
         if (::poll(&channel, 1, -1) < 0 && errno != EINTR) return;
@@ -97,7 +97,7 @@ void ControlLink::sendTrace(const std::string& sections) {
 }
 
 void ControlLink::appendUpdates() {
-    if (std::exchange(m_donePending, false)) m_out += control::doneLine(m_commandCount) + '\n';
+    if (std::exchange(m_donePending, false)) m_out += control::formatDoneLine(m_commandCount) + '\n';
     if (m_pendingStatus) m_out += control::toLine(*std::exchange(m_pendingStatus, std::nullopt)) + '\n';
 }
 

@@ -22,7 +22,7 @@ namespace qs::host {
 
 class ControlLink {
 public:
-    /// Opens the channel on the descriptor given by the environment variable control::DescriptorVariable. Returns null
+    /// Opens the channel on the descriptor given by the environment variable control::DescriptorEnvVar. Returns null
     /// if the variable is unset, or an error if it is not an open descriptor. `onEnd` is called when the supervisor
     /// closes the channel.
     static Result<std::unique_ptr<ControlLink>> open(asio::io_context& loop, std::function<void()> onEnd);
@@ -31,10 +31,10 @@ public:
         m_onCommand = std::move(onCommand);
     }
 
-    /// Returns the trace level from the environment variable control::TraceVariable, or Off if it is unset. Returns an
-    /// error if the value is invalid.
-    static Result<trace::Level> requestedTraceLevel();
-    /// Returns the startup commands from the environment variable control::CommandsVariable, if it is set. Returns an
+    /// Returns the trace level from the environment variable control::TraceLevelEnvVar, or Off if it is unset. Returns
+    /// an error if the value is invalid.
+    static Result<trace::TraceLevel> requestedTraceLevel();
+    /// Returns the startup commands from the environment variable control::CommandsEnvVar, if it is set. Returns an
     /// error if one is malformed.
     static Result<std::vector<control::ControlCommand>> initialCommands();
 
@@ -61,7 +61,7 @@ private:
     bool m_donePending = false;        ///< the new m_commandCount has not been reported yet
     std::string m_out;
     std::size_t m_written = 0;  ///< bytes of m_out already written
-    bool m_waiting = false;     ///< the channel is full; waiting for it to become writable
+    bool m_waiting = false;     ///< the channel is full, so writing is paused until it becomes writable
     bool m_closed = false;
     std::optional<control::Status> m_pendingStatus;
 };

@@ -69,9 +69,10 @@ void DiskThread::submit(std::vector<zab::Persist>& persists) {
 /// Returns true if submit() should write these operations inline. The disk thread must be idle, and m_mutex must be
 /// locked.
 bool DiskThread::canWriteInline(const std::vector<zab::Persist>& persists) const {
-    return !m_directory.syncsLogs() && !m_faults.load().any() && m_store.isOpen() && persists.size() <= MaxInlineTxns &&
-           std::ranges::all_of(
-               persists, [](const zab::Persist& each) { return std::holds_alternative<zab::AppendTxn>(each.op); });
+    return !m_directory.syncsLogs() && !m_faults.load().hasAnyFault() && m_store.hasOpenLog() &&
+           persists.size() <= MaxInlineTxns && std::ranges::all_of(persists, [](const zab::Persist& each) {
+               return std::holds_alternative<zab::AppendTxn>(each.op);
+           });
 }
 
 void DiskThread::saveSnapshot(zab::SnapshotPtr snapshot) {
@@ -89,13 +90,13 @@ void DiskThread::writeSnapshot(const zab::SnapshotPtr& snapshot) {
     };
     const Time begin = std::chrono::steady_clock::now();
     const Zxid zxid = snapshot->zxid();
-    const std::string name = storage::temporarySnapshot(zxid);
+    const std::string name = storage::temporarySnapshotName(zxid);
     std::string problem = injectedError(storage::Create{name});
     if (problem.empty()) problem = injectedError(storage::Fsync{name});
     if (problem.empty()) problem = m_directory.writeNewFile(name, fill);
     if (problem.empty()) {
         const std::lock_guard lock(m_timesMutex);
-        m_times.snapshots.add(msSince(begin));
+        m_times.snapshotTimes.add(msSince(begin));
     }
     {
         const std::lock_guard lock(m_mutex);
@@ -108,13 +109,13 @@ void DiskThread::writeSnapshot(const zab::SnapshotPtr& snapshot) {
 bool DiskThread::finishSnapshot(const SnapshotWritten& written) {
     storage::Steps steps;
     if (!written.problem.empty()) {
-        m_callbacks.failed(written.problem);
+        m_callbacks.onFailed(written.problem);
         return false;
     }
     if (std::exchange(m_snapshotIsStale, false)) {
-        steps.push_back({storage::Remove{storage::temporarySnapshot(written.zxid)}});
+        steps.push_back({storage::Remove{storage::temporarySnapshotName(written.zxid)}});
     } else {
-        steps = m_store.rollTo(written.zxid);
+        steps = m_store.adoptSnapshotAndRollLog(written.zxid);
     }
     const bool done = execute(steps);
     const std::lock_guard lock(m_mutex);
@@ -197,23 +198,23 @@ std::string DiskThread::execute(const storage::FileOp& op) {
     if (!problem.empty()) return problem;
     const auto begin = std::chrono::steady_clock::now();
     problem = m_directory.execute(op);
-    if (const auto factor = m_faults.load().factor(); factor > 1 && storage::isSync(op)) {
+    if (const auto factor = m_faults.load().slowdownFactor(); factor > 1 && storage::isSync(op)) {
         const auto took = std::max(std::chrono::steady_clock::now() - begin, MinSyncTime);
         std::this_thread::sleep_for(took * (factor - 1));
     }
     if (syncsLog(op) && m_directory.syncsLogs()) {
         const std::lock_guard lock(m_timesMutex);
-        m_times.logSyncs.add(msSince(begin));
+        m_times.logSyncTimes.add(msSince(begin));
     }
     return problem;
 }
 
-DiskThread::Times DiskThread::times() const {
+DiskThread::Timings DiskThread::timings() const {
     const std::lock_guard lock(m_timesMutex);
     return m_times;
 }
 
-void DiskThread::resetTimes() {
+void DiskThread::resetTimings() {
     const std::lock_guard lock(m_timesMutex);
     m_times = {};
 }
@@ -222,10 +223,10 @@ bool DiskThread::execute(const storage::Steps& steps) {
     for (const storage::Step& step : steps) {
         const std::string problem = execute(step.op);
         if (!problem.empty()) {
-            m_callbacks.failed(problem);
+            m_callbacks.onFailed(problem);
             return false;
         }
-        if (step.durable != 0) m_callbacks.durable(step.durable);
+        if (step.durablePersistId != 0) m_callbacks.onDurable(step.durablePersistId);
     }
     return true;
 }

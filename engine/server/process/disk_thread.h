@@ -24,8 +24,8 @@ class DiskThread {
 public:
     /// Callbacks that run on the disk thread or inside submit(). They must not call submit().
     struct Callbacks {
-        std::function<void(std::uint64_t id)> durable;          ///< persists up to and including `id` are durable
-        std::function<void(const std::string& reason)> failed;  ///< the disk has failed; nothing more is written
+        std::function<void(std::uint64_t id)> onDurable;          ///< persists up to and including `id` are durable
+        std::function<void(const std::string& reason)> onFailed;  ///< the disk has failed; nothing more is written
     };
     DiskThread(DataDirectory directory, storage::Store store, Callbacks callbacks);
     /// Waits until everything submitted has been written and reported, or the disk has failed, and then stops the
@@ -40,13 +40,13 @@ public:
     /// Adds a simulated disk fault or clears all faults. With Full, operations that need space fail. With NoFiles, no
     /// file can be created. With Failing, syncs fail. With Slow, each sync takes `factor` times as long.
     void setFault(trace::DiskChanged what);
-    /// Durations in milliseconds since startup or the last resetTimes().
-    struct Times {
-        node::Summary logSyncs;
-        node::Summary snapshots;
+    /// Durations in milliseconds since startup or the last resetTimings().
+    struct Timings {
+        node::MetricSummary logSyncTimes;
+        node::MetricSummary snapshotTimes;
     };
-    Times times() const;
-    void resetTimes();
+    Timings timings() const;
+    void resetTimings();
 
 private:
     struct SnapshotWritten {
@@ -83,7 +83,7 @@ private:
     std::chrono::steady_clock::time_point m_lastWriteEnd;  ///< disk thread only
     std::atomic<bool> m_abandonSnapshot = false;
     mutable std::mutex m_timesMutex;
-    Times m_times;                              ///< guarded by m_timesMutex
+    Timings m_times;                            ///< guarded by m_timesMutex
     std::atomic<trace::DiskFaults> m_faults{};  ///< written by only one thread
     std::thread m_snapshotThread;
     std::thread m_thread;

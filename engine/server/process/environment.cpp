@@ -78,14 +78,14 @@ node::ProcessEnvironment collectEnvironment(const config::ZooConfig& config, con
     out.dataBytes = bytesIn(data);
     out.logBytes = bytesIn(logs);
     out.maxClientConnections = config.maxClientConnections;
-    if (config.client) out.clientPort = config.client->port;
+    if (config.clientAddress) out.clientPort = config.clientAddress->port;
     if (own) {
-        if (own->client) out.clientPort = own->client->port;
-        out.quorumPort = own->quorum.port;
-        out.electionPort = own->election.port;
+        if (own->clientAddress) out.clientPort = own->clientAddress->port;
+        out.quorumPort = own->quorumAddress.port;
+        out.electionPort = own->electionAddress.port;
     }
-    out.environment = enviEntries();
-    out.openDescriptors = openDescriptors();
+    out.properties = enviEntries();
+    out.openDescriptorCount = openDescriptors();
     out.maxDescriptors = maxDescriptors();
     return out;
 }

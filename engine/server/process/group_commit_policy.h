@@ -17,17 +17,17 @@ public:
     static constexpr std::size_t MaxBatchSize = 64;
     static constexpr Duration MaxDelay = std::chrono::milliseconds(2);
 
-    /// Records a completed sync of `batch` transactions, during which `queued` more were submitted. The largest recent
-    /// sum of the two estimates the number of writers. The estimate decays slowly, because writers are invisible
-    /// between writes.
+    /// Records a completed sync of `batch` transactions, during which `queued` more were submitted. The number of
+    /// writers is estimated as the largest recent value of `batch + queued`. The estimate decays slowly, because a
+    /// writer cannot be observed between its writes.
     void onSynced(std::size_t batch, Duration duration, std::size_t queued) {
         constexpr std::size_t DecayDivisor = 8;
         const std::size_t seen = batch + queued;
         m_inFlight = seen >= m_inFlight ? seen : m_inFlight - (m_inFlight - seen + DecayDivisor - 1) / DecayDivisor;
         m_duration = duration;
     }
-    /// Returns the number of queued transactions that triggers the next sync. It is below the number of writers, so
-    /// that a late writer does not delay the others.
+    /// Returns the number of queued transactions that triggers the next sync. The target is below the number of
+    /// writers, so that a late writer does not delay the others.
     std::size_t targetBatchSize() const {
         return m_inFlight < MinWriters ? 1 : std::min(m_inFlight * 3 / 4, MaxBatchSize);
     }

@@ -34,7 +34,7 @@ constexpr int Failed = 1;
 constexpr int BadInput = 2;
 
 int failStartup(const Error& error) {
-    std::cerr << "quorumscope-replica: " << printable(error.message()) << "\n";
+    std::cerr << "quorumscope-replica: " << toPrintable(error.message()) << "\n";
     return BadInput;
 }
 
@@ -63,8 +63,7 @@ void useBatchScheduling() {
     ::sched_setscheduler(0, SCHED_BATCH, &none);  // a failure costs only context switches
 }
 
-/// Raises the open file limit, and with it the number of clients, to the hard limit, as Java does. The usual soft limit
-/// is 1024.
+/// Raises the open file limit to the hard limit, as Java does, to allow more clients. The usual soft limit is 1024.
 void raiseOpenFileLimit() {
     rlimit limit{};
     if (::getrlimit(RLIMIT_NOFILE, &limit) != 0) return;
@@ -92,11 +91,11 @@ ServeResult serve(const config::ZooConfig& config, NodeId self, const std::strin
     std::optional<Error> logError;
     if (!inputs.empty()) {
         // The log contains the session secret and the clients' credentials.
-        auto created = io::OutputFile::create(inputs, io::Access::OwnerOnly);
+        auto created = io::OutputFile::create(inputs, io::FileAccess::OwnerOnly);
         if (!created) return failStartup(created.error());
         log.emplace(std::move(created).value());
         // The first frame replaces an existing log, so a server that fails to start leaves that log intact.
-        supervisor.inputs = [&log, &logError](const std::string& frame) {
+        supervisor.onInputFrame = [&log, &logError](const std::string& frame) {
             if (logError) return;
             logError = log->write(frame);
             if (!logError) logError = log->commit();
@@ -108,10 +107,10 @@ ServeResult serve(const config::ZooConfig& config, NodeId self, const std::strin
         if (!level) return failStartup(level.error());
         auto commands = host::ControlLink::initialCommands();
         if (!commands) return failStartup(commands.error());
-        supervisor.commands = std::move(commands).value();
-        supervisor.level = *level;
-        supervisor.status = [link](const control::Status& status) { link->sendStatus(status); };
-        supervisor.trace = [link](const std::string& sections) { link->sendTrace(sections); };
+        supervisor.startupCommands = std::move(commands).value();
+        supervisor.traceLevel = *level;
+        supervisor.onStatus = [link](const control::Status& status) { link->sendStatus(status); };
+        supervisor.onTrace = [link](const std::string& sections) { link->sendTrace(sections); };
     }
     auto server = host::Server::start(loop, config, self, history, std::move(supervisor));
     if (!server) return failStartup(server.error());
@@ -125,7 +124,7 @@ ServeResult serve(const config::ZooConfig& config, NodeId self, const std::strin
         return Failed;
     }
     if (const auto with = (*server)->restartRequest()) return *with;
-    const std::string& failure = (*server)->failure();
+    const std::string& failure = (*server)->failureReason();
     if (failure.empty()) return logError ? Failed : 0;
     host::logLine(host::Level::Error, failure);
     return Failed;
@@ -154,8 +153,8 @@ bool holdsOtherData(const std::string& path) {
 /// Returns true if `path` is inside a directory that holds the server's snapshots or logs.
 bool isAmongDataFiles(const std::string& path, const config::ZooConfig& config) {
     const auto entry = io::DirectoryEntry::resolve(path);
-    return entry && (entry->isIn(host::versionDirectory(config.dataDir)) ||
-                     entry->isIn(host::versionDirectory(config.dataLogDir)));
+    return entry && (entry->isInDirectory(host::versionDirectory(config.dataDir)) ||
+                     entry->isInDirectory(host::versionDirectory(config.dataLogDir)));
 }
 
 /// Reads the configuration file and runs the server, restarting it with a different history on request. Returns the
@@ -172,7 +171,7 @@ int serve(const std::string& file, const std::string& inputs) {
         if (!inputs.empty() && isAmongDataFiles(inputs, *config))
             return failStartup(
                 {inputs, "the --record-inputs file must not be in the snapshot or transaction log directory"});
-        for (const config::Warning& warning : config->warnings)
+        for (const config::ConfigWarning& warning : config->warnings)
             host::logLine(host::Level::Warn, warning.message());
         const auto self = readMyId(*config);
         if (!self) return failStartup(self.error());
@@ -182,8 +181,8 @@ int serve(const std::string& file, const std::string& inputs) {
             if (const auto code = restorePreStandaloneHistory(*config)) return *code;
         } else {
             host::logLine(host::Level::Warn,
-                          "the leader requested a truncation below the in-memory history; restarting with the full "
-                          "transaction log");
+                          "the leader requested a truncation to a zxid older than the in-memory history; restarting "
+                          "with the full transaction log");
             history = host::Server::HistoryScope::Whole;
         }
     }

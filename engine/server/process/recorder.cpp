@@ -20,25 +20,25 @@ void Recorder::updateClock() {
     m_journal.setCause(0);
 }
 
-void Recorder::recovered(const storage::Recovered& found) {
+void Recorder::onRecovered(const storage::RecoveryResult& found) {
     updateClock();
     m_journal.setCause(m_started);
     const zab::History& history = found.state.history;
-    m_journal.write(m_self, Event{trace::DiskRead{history.base().zxid(), history.lastZxid(), found.logs, found.torn,
-                                                  found.unfinished}});
+    m_journal.write(m_self, Event{trace::DiskRead{history.baseSnapshot().zxid(), history.lastZxid(), found.logFileCount,
+                                                  found.hadTornTail, found.hadUnfinishedOperation}});
     m_persists.recordRecovery(m_self, found.state, false, m_journal);
 }
 
-void Recorder::received(NodeId from, std::uint32_t connection, const zab::PeerMessage& message) {
+void Recorder::onReceived(NodeId from, std::uint32_t connection, const zab::PeerMessage& message) {
     const bool vote = connection == 0;
     Link& link = vote ? m_voteLinks[from] : m_links[connection];
-    const control::MessageName name{link.name, ++link.received};
-    const trace::MessageReceived record{name.value(), from, zab::kindOf(message),
+    const control::WireMessageId name{link.name, ++link.received};
+    const trace::MessageReceived record{name.packed(), from, zab::kindOf(message),
                                         vote ? Channel::Election : Channel::Quorum};
     m_journal.setCause(m_journal.write(m_self, Event{record}));
 }
 
-void Recorder::timerFired(TimerKind timer) {
+void Recorder::onTimerFired(TimerKind timer) {
     const auto set = m_timers.find(timer);
     if (set != m_timers.end()) {
         m_journal.setCause(set->second);
@@ -47,44 +47,44 @@ void Recorder::timerFired(TimerKind timer) {
     m_journal.setCause(m_journal.write(m_self, Event{trace::TimerFired{timer}}));
 }
 
-void Recorder::opened(NodeId peer, std::uint32_t connection, control::LinkName link) {
+void Recorder::onConnectionOpened(NodeId peer, std::uint32_t connection, control::LinkName link) {
     m_links[connection] = {link};
-    m_journal.setCause(m_journal.write(m_self, Event{trace::ConnectionOpened{peer, Channel::Quorum, link.value}}));
+    m_journal.setCause(m_journal.write(m_self, Event{trace::ConnectionOpened{peer, Channel::Quorum, link.packed}}));
 }
 
-void Recorder::closed(NodeId peer, std::uint32_t connection) {
+void Recorder::onConnectionClosed(NodeId peer, std::uint32_t connection) {
     const auto it = m_links.find(connection);
     if (it == m_links.end()) return;
-    const trace::ConnectionClosed record{peer, Channel::Quorum, it->second.name.value};
+    const trace::ConnectionClosed record{peer, Channel::Quorum, it->second.name.packed};
     m_links.erase(it);
     const std::uint64_t seq = m_journal.write(m_self, Event{record});
     if (m_journal.cause() == 0) m_journal.setCause(seq);
 }
 
-void Recorder::durable(std::uint64_t id) {
+void Recorder::onPersistsDurable(std::uint64_t id) {
     m_persists.recordDurable(m_self, id, m_journal);
 }
 
 /// Records only the first SnapData of a snapshot, because a real connection sends all pieces as one.
-void Recorder::sent(NodeId to, std::uint32_t connection, const zab::QuorumPacket& packet) {
+void Recorder::onPacketSent(NodeId to, std::uint32_t connection, const zab::QuorumPacket& packet) {
     const auto link = m_links.find(connection);
     const auto* piece = std::get_if<zab::SnapData>(&packet);
-    if (link == m_links.end() || (piece && piece->piece > 1)) return;
+    if (link == m_links.end() || (piece && piece->pieceNumber > 1)) return;
     trace::EmittedEvent described = zab::describe(packet);
     auto& event = std::get<trace::MessageSent>(described.event);
     event.to = to;
-    event.connection = link->second.name.value;
+    event.connection = link->second.name.packed;
     event.opensSession = zab::opensSession(packet, m_journal.tables());
     event.expectedAt = m_journal.now();
     m_journal.write(m_self, described);
 }
 
-void Recorder::electionConnected(NodeId peer, control::LinkName link) {
+void Recorder::onElectionConnected(NodeId peer, control::LinkName link) {
     m_voteLinks[peer] = {link};
-    m_journal.write(m_self, Event{trace::ConnectionOpened{peer, Channel::Election, link.value}});
+    m_journal.write(m_self, Event{trace::ConnectionOpened{peer, Channel::Election, link.packed}});
 }
 
-std::uint64_t Recorder::voteSent(NodeId to, const zab::Notification& vote, bool queued) {
+std::uint64_t Recorder::onVoteSent(NodeId to, const zab::Notification& vote, bool queued) {
     trace::EmittedEvent described = zab::describe(vote);
     auto& event = std::get<trace::MessageSent>(described.event);
     event.to = to;
@@ -93,58 +93,58 @@ std::uint64_t Recorder::voteSent(NodeId to, const zab::Notification& vote, bool 
     return m_journal.write(m_self, described);
 }
 
-void Recorder::voteReleased(std::uint64_t vote) {
+void Recorder::onVoteReleased(std::uint64_t vote) {
     --m_votesWaiting;
     m_journal.write(m_self, Event{trace::MessageReleased{vote, m_journal.now()}});
 }
 
-void Recorder::voteDropped(std::uint64_t vote, trace::DropReason reason) {
+void Recorder::onVoteDropped(std::uint64_t vote, trace::DropReason reason) {
     --m_votesWaiting;
     m_journal.write(m_self, Event{trace::MessageDropped{vote, reason, Channel::Election}});
 }
 
-void Recorder::submitted(const zab::Persist& persist) {
+void Recorder::onPersistSubmitted(const zab::Persist& persist) {
     m_persists.recordSubmitted(m_self, persist, m_journal);
 }
 
-void Recorder::timerSet(const zab::SetTimer& set) {
+void Recorder::onTimerSet(const zab::SetTimer& set) {
     const auto [it, isNew] = m_timers.try_emplace(set.timer);
     if (isNew) it->second = m_journal.write(m_self, Event{trace::TimerSet{set.timer, m_journal.now() + set.delay}});
 }
 
-void Recorder::timerCancelled(TimerKind timer) {
+void Recorder::onTimerCanceled(TimerKind timer) {
     m_timers.erase(timer);
 }
 
-void Recorder::emitted(const trace::EmittedEvent& what) {
+void Recorder::onEventEmitted(const trace::EmittedEvent& what) {
     const bool called = std::holds_alternative<trace::ClientCall>(what.event);
     // Requests that arrive together do not cause each other.
     if (called && m_journal.cause() == m_lastCall) m_journal.setCause(0);
-    const std::uint64_t seq = m_journal.write(m_self, what, m_persists.lastSubmitted());
+    const std::uint64_t seq = m_journal.write(m_self, what, m_persists.lastSubmittedTxn());
     if (called && m_journal.cause() == 0) m_journal.setCause(m_lastCall = seq);
 }
 
-void Recorder::snapshotStarted(Zxid zxid) {
+void Recorder::onSnapshotStarted(Zxid zxid) {
     m_journal.write(m_self, Event{trace::SnapshotStarted{zxid}});
 }
 
-void Recorder::failed(const std::string& reason) {
-    m_journal.write(m_self, Event{trace::DiskFailed{m_journal.text(reason), false}});
+void Recorder::onFailed(const std::string& reason) {
+    m_journal.write(m_self, Event{trace::DiskFailed{m_journal.internText(reason), false}});
 }
 
-std::string Recorder::take() {
+std::string Recorder::takeSections() {
     m_writer->write(m_journal.takeBatch());
     m_streamBytes += m_out.size();
     std::string out = std::exchange(m_out, {});
     // A new stream cannot refer to records in this one, so wait until no persist or vote is pending.
-    if (m_streamBytes > m_repeated + m_maxStreamBytes && m_persists.idle() && m_votesWaiting == 0) startNewStream();
+    if (m_streamBytes > m_repeated + m_maxStreamBytes && m_persists.isIdle() && m_votesWaiting == 0) startNewStream();
     return out;
 }
 
 void Recorder::startNewStream() {
     trace::Journal next;
     next.setTime(m_journal.now());
-    m_persists.moveTo(next, m_journal.tables(), m_committed);
+    m_persists.switchJournal(next, m_journal.tables(), m_committed);
     m_journal = std::move(next);
     for (auto& [timer, setBy] : m_timers)
         setBy = 0;

@@ -20,43 +20,44 @@ public:
     /// new stream begins, so that the old one's transactions can be freed.
     Recorder(NodeId self, const trace::EnsembleSettings& setting, std::size_t maxStreamBytes = std::size_t{32} << 20U);
 
-    /// Records what the process found on disk, using one timestamp for all records. The process start is the cause of
-    /// all records until the next updateClock().
-    void recovered(const storage::Recovered& found);
+    /// Records what the process found on disk, using one timestamp for all records. Until the next updateClock(), all
+    /// records have the process start as their cause.
+    void onRecovered(const storage::RecoveryResult& found);
     /// Sets the time of subsequent records to now and clears their cause.
     void updateClock();
 
-    // Replica inputs. Each is the cause of the records that follow it, except that records after durable() inherit the
-    // cause of the operation that became durable.
+    // Replica inputs. Each one is the cause of the records that follow it. The exception is onPersistsDurable(), after
+    // which records inherit the cause of the operation that became durable.
     /// `connection` is 0 for votes.
-    void received(NodeId from, std::uint32_t connection, const zab::PeerMessage& message);
-    void timerFired(TimerKind timer);
+    void onReceived(NodeId from, std::uint32_t connection, const zab::PeerMessage& message);
+    void onTimerFired(TimerKind timer);
     /// Records that a quorum connection to `peer` was opened by either side.
-    void opened(NodeId peer, std::uint32_t connection, control::LinkName link);
+    void onConnectionOpened(NodeId peer, std::uint32_t connection, control::LinkName link);
     /// Records that a quorum connection was closed by either side. Keeps the current cause if one is set.
-    void closed(NodeId peer, std::uint32_t connection);
-    void durable(std::uint64_t id);
+    void onConnectionClosed(NodeId peer, std::uint32_t connection);
+    void onPersistsDurable(std::uint64_t id);
 
     // Replica effects, snapshots and fatal errors.
-    void sent(NodeId to, std::uint32_t connection, const zab::QuorumPacket& packet);
-    void submitted(const zab::Persist& persist);
-    void timerSet(const zab::SetTimer& set);
-    void timerCancelled(TimerKind timer);
+    void onPacketSent(NodeId to, std::uint32_t connection, const zab::QuorumPacket& packet);
+    void onPersistSubmitted(const zab::Persist& persist);
+    void onTimerSet(const zab::SetTimer& set);
+    void onTimerCanceled(TimerKind timer);
     /// A client request is an input, so it becomes the cause of subsequent records unless a cause is already set.
-    void emitted(const trace::EmittedEvent& what);
-    void snapshotStarted(Zxid zxid);
-    void failed(const std::string& reason);
+    void onEventEmitted(const trace::EmittedEvent& what);
+    void onSnapshotStarted(Zxid zxid);
+    void onFailed(const std::string& reason);
 
-    // Election traffic. voteSent() returns an ID to pass to voteReleased() or voteDropped().
-    void electionConnected(NodeId peer, control::LinkName link);
-    std::uint64_t voteSent(NodeId to, const zab::Notification& vote, bool queued);
-    void voteReleased(std::uint64_t vote);
-    void voteDropped(std::uint64_t vote, trace::DropReason reason);
+    // Election traffic. onVoteSent() returns an ID to pass to onVoteReleased() or onVoteDropped().
+    void onElectionConnected(NodeId peer, control::LinkName link);
+    std::uint64_t onVoteSent(NodeId to, const zab::Notification& vote, bool queued);
+    void onVoteReleased(std::uint64_t vote);
+    void onVoteDropped(std::uint64_t vote, trace::DropReason reason);
 
-    /// Records that no leader will truncate the history below `zxid`, so a new stream can repeat less of it.
-    void committed(Zxid zxid) { m_committed = zxid; }
-    /// Returns the sections written since the last call; may be empty.
-    std::string take();
+    /// Records that no leader will truncate the history below `zxid`, so a new stream need not repeat the earlier
+    /// transactions.
+    void setCommittedZxid(Zxid zxid) { m_committed = zxid; }
+    /// Returns the sections written since the last call, which may be empty.
+    std::string takeSections();
 
 private:
     struct Link {
@@ -73,7 +74,7 @@ private:
     /// Bytes at the start of the current stream that repeat the previous one. They do not count toward
     /// m_maxStreamBytes.
     std::size_t m_repeated = 0;
-    /// See committed().
+    /// Zxid below which no leader will truncate the history.
     Zxid m_committed;
     std::size_t m_votesWaiting = 0;
     std::uint64_t m_lastCall = 0;  ///< sequence number of the last ClientCall used as a cause, or 0

@@ -33,20 +33,20 @@ std::uint64_t randomId() {
     return std::uniform_int_distribution<std::uint64_t>{1}(noise);
 }
 
-/// Returns how long deferred work may hold back peer packets. PINGs arrive every half tick and keep the quorum and the
-/// peers' client sessions alive.
+/// Returns how long deferred work may hold back peer packets. The limit is short, because the PINGs that arrive every
+/// half tick keep the quorum and the peers' client sessions alive.
 TimeSlicer::Clock::duration maxHold(const config::ZooConfig& config) {
-    return config.isEnsemble() ? std::chrono::microseconds(config.tick.us / 4) : TimeSlicer::Clock::duration::max();
+    return config.isEnsemble() ? std::chrono::microseconds(config.tickTime.us / 4) : TimeSlicer::Clock::duration::max();
 }
 
 trace::EnsembleSettings settingOf(const zab::Config& config) {
     trace::EnsembleSettings out;
     out.membership = config.membership;
-    out.limits.tick = config.tick;
-    out.limits.initLimit = config.initLimit;
-    out.limits.syncLimit = config.syncLimit;
-    out.limits.finalizeWait = config.finalizeWait;
-    out.limits.maxNotificationInterval = config.maxNotificationInterval;
+    out.timeLimits.tick = config.tick;
+    out.timeLimits.initLimit = config.initLimit;
+    out.timeLimits.syncLimit = config.syncLimit;
+    out.timeLimits.finalizeWait = config.finalizeWait;
+    out.timeLimits.maxNotificationInterval = config.maxNotificationInterval;
     return out;
 }
 
@@ -54,48 +54,48 @@ trace::EnsembleSettings settingOf(const zab::Config& config) {
 
 Result<std::unique_ptr<Server>> Server::start(asio::io_context& loop, config::ZooConfig config, NodeId self,
                                               HistoryScope scope, Supervisor supervisor) {
-    if (supervisor.level != trace::Level::Off) {
+    if (supervisor.traceLevel != trace::TraceLevel::Off) {
         if (config.reconfigEnabled) logLine(Level::Warn, "reconfigEnabled is ignored while tracing is on");
         config.reconfigEnabled = false;
         for (const auto& [id, line] : config.ensemble.servers)
             if (!id.canBeTraced())
-                return Error{config.file,
-                             fmt::format("server IDs must be between 1 and {} when tracing is on", NodeId::MaxTraced)};
+                return Error{config.filePath, fmt::format("server IDs must be between 1 and {} when tracing is on",
+                                                          NodeId::MaxTraceableId)};
     }
-    // Session IDs from server 255 would collide with the owner encoding of TTL znodes.
-    if (config.isEnsemble() && config.extendedTypes && self.value == NodeId::Max)
-        return Error{config.file, "the server ID must be at most 254 when extendedTypesEnabled is set"};
-    auto directory = openDirectory(config, LockTimeout);
+    // Session IDs from server 255 would collide with the ephemeralOwner values that encode TTL znodes.
+    if (config.isEnsemble() && config.extendedTypesEnabled && self.value == NodeId::Max)
+        return Error{config.filePath, "the server ID must be at most 254 when extendedTypesEnabled is set"};
+    auto directory = openDataDirectory(config, LockTimeout);
     if (!directory) return directory.error();
     DataDirectory files = std::move(directory).value();
-    node::ReplicaConfig replica = replicaConfig(config, self, wallMs());
-    replica.traceLevel = supervisor.level;
+    node::ReplicaConfig replica = makeReplicaConfig(config, self, wallMs());
+    replica.traceLevel = supervisor.traceLevel;
     replica.sliceBudget = ClientConnectionManager::SliceBudget;
     if (config.isEnsemble()) replica.zab.newEnsembleId = randomId();
     std::unique_ptr<Recorder> recorder;
-    if (supervisor.level != trace::Level::Off) {
+    if (supervisor.traceLevel != trace::TraceLevel::Off) {
         recorder = std::make_unique<Recorder>(self, settingOf(replica.zab));
-        supervisor.trace(recorder->take());  // before reading the disk, which can be slow
+        supervisor.onTrace(recorder->takeSections());  // before reading the disk, which can be slow
     }
     const storage::HistoryLimit recent{zab::Config{}.commitLogCount};
     // A trace contains every transaction above the snapshot.
-    const bool whole = scope == HistoryScope::Whole || supervisor.level != trace::Level::Off;
+    const bool whole = scope == HistoryScope::Whole || supervisor.traceLevel != trace::TraceLevel::Off;
     const storage::HistoryLimit keep = whole ? storage::HistoryLimit{} : recent;
     reserveTreeMemory(files.largestSnapshotBytes());
-    auto recovered = readDisk(config, files, keep);
+    auto recovered = recoverStateFromDisk(config, files, keep);
     if (!recovered) return recovered.error();
-    storage::Recovered found = std::move(recovered).value();
-    if (recorder) recorder->recovered(found);
+    storage::RecoveryResult found = std::move(recovered).value();
+    if (recorder) recorder->onRecovered(found);
     std::unique_ptr<Server> out(new Server(loop, config, replica, found, std::move(supervisor), std::move(recorder)));
     std::string problem = out->listen();
-    if (problem.empty()) problem = prepareDisk(config, files, found);
+    if (problem.empty()) problem = prepareDiskForWriting(config, files, found);
     if (!problem.empty()) return Error{{}, problem};
     out->begin(std::move(files), std::move(found.store));
     return out;
 }
 
 Server::Server(asio::io_context& loop, const config::ZooConfig& config, const node::ReplicaConfig& replica,
-               const storage::Recovered& found, Supervisor supervisor, std::unique_ptr<Recorder> recorder)
+               const storage::RecoveryResult& found, Supervisor supervisor, std::unique_ptr<Recorder> recorder)
     : m_loop(loop),
       m_poller(ReadPoller::of(loop.get_executor())),
       m_config(config),
@@ -107,44 +107,46 @@ Server::Server(asio::io_context& loop, const config::ZooConfig& config, const no
       m_clients(
           loop, m_config, [this](const node::Input& input) { feed(input); }, m_replica),
       m_timeSlicer(loop, maxHold(config),
-                   {[this] { m_clients.resume(); },
+                   {[this] { m_clients.serveReadyConnections(); },
                     [this] { flush(); },
                     {[this] { return reportDurable(); }, [this] { return runDeferredWork(); },
-                     [this] { return m_quorum && m_quorum->resume(); }}}),
+                     [this] { return m_quorum && m_quorum->resumePausedConnections(); }}}),
       m_electionPort(loop),
-      m_sinceSnapshot(found.sinceSnapshot),
+      m_sinceSnapshot(found.txnsSinceSnapshot),
       m_supervisor(std::move(supervisor)),
       m_recorder(std::move(recorder)) {
-    if (m_supervisor.inputs)
-        m_inputLogHeader = std::make_unique<replay::Header>(replay::Header{replica, found.state, 0});
+    if (m_supervisor.onInputFrame)
+        m_inputLogHeader = std::make_unique<replay::InputLogHeader>(replay::InputLogHeader{replica, found.state, 0});
     const zab::Core& core = m_replica.peer().core();
     if (const zab::EnsemblePtr& active = core.ensemble()) {
         const zab::EnsemblePtr& proposed = core.proposedEnsemble();
-        m_members.update(active->list, proposed ? &proposed->list : nullptr);
+        m_members.update(active->serverList, proposed ? &proposed->serverList : nullptr);
     }
     for (auto& wakeUp : m_wakeUps)
         wakeUp.emplace(loop);
     if (!config.isEnsemble()) return;
     ElectionConnectionManager::Callbacks votes;
-    votes.received = [this](NodeId from, const codec::ElectionNotification& n) {
+    votes.onVoteReceived = [this](NodeId from, const codec::ElectionNotification& n) {
         if (const auto vote = wire::decodeVote(n)) feed(zab::Input{zab::Received{from, 0, *vote}});
     };
-    votes.connected = [this](NodeId peer, control::LinkName link) {
-        if (m_recorder) m_recorder->electionConnected(peer, link);
+    votes.onConnected = [this](NodeId peer, control::LinkName link) {
+        if (m_recorder) m_recorder->onElectionConnected(peer, link);
     };
-    votes.sent = [this](NodeId to, const zab::Notification& vote, bool waits) {
-        const std::uint64_t name = m_recorder ? m_recorder->voteSent(to, vote, waits) : 0;
+    votes.onVoteSent = [this](NodeId to, const zab::Notification& vote, bool waits) {
+        const std::uint64_t name = m_recorder ? m_recorder->onVoteSent(to, vote, waits) : 0;
         flushTrace();
         return name;
     };
-    votes.released = [this](std::uint64_t vote) {
-        m_recorder->voteReleased(vote);
+    votes.onVoteReleased = [this](std::uint64_t vote) {
+        m_recorder->onVoteReleased(vote);
         flushTrace();
     };
-    votes.dropped = [this](std::uint64_t vote, trace::DropReason reason) { m_recorder->voteDropped(vote, reason); };
-    votes.unreachable = [this](NodeId peer) {
+    votes.onVoteDropped = [this](std::uint64_t vote, trace::DropReason reason) {
+        m_recorder->onVoteDropped(vote, reason);
+    };
+    votes.onPeerUnreachable = [this](NodeId peer) {
         const bool isAwaited = m_config.finalizeWait || m_startupWait.isActive(now());
-        if (!isAwaited) feed(zab::Input{zab::Unreachable{peer}});
+        if (!isAwaited) feed(zab::Input{zab::PeerUnreachable{peer}});
     };
     m_election = std::make_unique<ElectionConnectionManager>(m_electionPort, m_config, m_sender, m_members, m_faults,
                                                              std::move(votes));
@@ -155,11 +157,11 @@ Server::Server(asio::io_context& loop, const config::ZooConfig& config, const no
 
 Server::~Server() = default;
 
-/// Returns the client address from this server's configuration entry, or else from clientPort. The port is 0 if there
-/// is none.
+/// Returns the client address from this server's configuration entry, or else from clientPort. The port is 0 if neither
+/// is set.
 config::HostPort Server::clientAddress() const {
-    const bool inList = m_election && m_members.own().client;
-    return inList ? *m_members.own().client : m_config.client.value_or(config::HostPort{});
+    const bool inList = m_election && m_members.ownEntry().clientAddress;
+    return inList ? *m_members.ownEntry().clientAddress : m_config.clientAddress.value_or(config::HostPort{});
 }
 
 std::string Server::listen() {
@@ -167,9 +169,10 @@ std::string Server::listen() {
         return problem.empty() ? problem : fmt::format("{}:{}: {}", where.host, where.port, problem);
     };
     if (m_election) {
-        const config::ServerLine& own = m_members.own();
-        if (std::string problem = at(own.election, m_election->listen()); !problem.empty()) return problem;
-        if (std::string problem = at(own.quorum, m_quorum->resolveOwnAddress()); !problem.empty()) return problem;
+        const config::ServerLine& own = m_members.ownEntry();
+        if (std::string problem = at(own.electionAddress, m_election->listen()); !problem.empty()) return problem;
+        if (std::string problem = at(own.quorumAddress, m_quorum->resolveOwnAddress()); !problem.empty())
+            return problem;
     }
     const config::HostPort client = clientAddress();
     if (client.port == 0) return "clientPort is not set";
@@ -179,26 +182,29 @@ std::string Server::listen() {
 /// Applies a configuration change to the members, ports and files. Existing clients stay connected even if the client
 /// port changes. The server fails if it cannot save the configuration for its next start.
 void Server::onEnsembleChanged(const zab::EnsembleChanged& ensemble) {
-    const config::ServerLine before = m_members.own();
+    const config::ServerLine before = m_members.ownEntry();
     const config::HostPort clientBefore = clientAddress();
-    m_members.update(ensemble.active->list, ensemble.proposed ? &ensemble.proposed->list : nullptr);
-    m_election->updateEnsemble(ensemble.active);
-    const config::ServerLine& own = m_members.own();
+    m_members.update(ensemble.activeEnsemble->serverList,
+                     ensemble.proposedEnsemble ? &ensemble.proposedEnsemble->serverList : nullptr);
+    m_election->updateEnsemble(ensemble.activeEnsemble);
+    const config::ServerLine& own = m_members.ownEntry();
     const auto logFailure = [](const char* what, const std::string& problem) {
         if (!problem.empty()) logLine(Level::Error, fmt::format("{}: {}", what, problem));
     };
-    if (own.election != before.election) logFailure("cannot listen on the new election port", m_election->listen());
-    if (own.quorum != before.quorum) logFailure("cannot resolve the new quorum address", m_quorum->resolveOwnAddress());
+    if (own.electionAddress != before.electionAddress)
+        logFailure("cannot listen on the new election port", m_election->listen());
+    if (own.quorumAddress != before.quorumAddress)
+        logFailure("cannot resolve the new quorum address", m_quorum->resolveOwnAddress());
     const config::HostPort client = clientAddress();
     if (client.port != 0 && client != clientBefore)
         logFailure("cannot listen on the new client port", m_clients.listen(client));
     if (const std::string problem = saveEnsemble(m_config, m_sender.self, ensemble); !problem.empty()) {
-        const std::string fallbackError = saveEnsembleFallback(m_config, *ensemble.active);
+        const std::string fallbackError = saveEnsembleFallback(m_config, *ensemble.activeEnsemble);
         if (!fallbackError.empty()) return fail("cannot save the configuration: " + fallbackError);
         logLine(Level::Warn, "saved the configuration in dataDir because zoo.cfg could not be updated: " + problem);
     }
-    std::string line = fmt::format("configuration {:#x} is active", ensemble.active->version());
-    if (ensemble.proposed) line += fmt::format(", {:#x} is proposed", ensemble.proposed->version());
+    std::string line = fmt::format("configuration {:#x} is active", ensemble.activeEnsemble->version());
+    if (ensemble.proposedEnsemble) line += fmt::format(", {:#x} is proposed", ensemble.proposedEnsemble->version());
     logLine(Level::Info, line);
 }
 
@@ -210,10 +216,10 @@ void Server::executeCommand(const control::ControlCommand& command) {
                        if (m_quorum) m_quorum->applyFaults(o.peer);
                    },
                    [&](const control::ResetLink& o) {
-                       if (m_quorum) m_quorum->reset(o.peer);
+                       if (m_quorum) m_quorum->resetConnections(o.peer);
                    },
                    [&](const control::ExpireSession& o) { feed(node::ExpireSession{o.session}); },
-                   [&](const control::DropClient& o) { m_clients.drop(o.session); },
+                   [&](const control::DropClient& o) { m_clients.dropConnection(o.session); },
                    [&](const control::SetClientFault& o) { m_clients.setFault(o); },
                    [&](const control::SetDiskFault& o) { m_disk->setFault(o.change); },
                },
@@ -222,16 +228,16 @@ void Server::executeCommand(const control::ControlCommand& command) {
 
 void Server::begin(DataDirectory files, storage::Store store) {
     DiskThread::Callbacks callbacks;
-    callbacks.durable = [this](std::uint64_t id) { asio::post(m_loop, [this, id] { onDurable(id); }); };
-    callbacks.failed = [this](const std::string& reason) { asio::post(m_loop, [this, reason] { fail(reason); }); };
+    callbacks.onDurable = [this](std::uint64_t id) { asio::post(m_loop, [this, id] { onDurable(id); }); };
+    callbacks.onFailed = [this](const std::string& reason) { asio::post(m_loop, [this, reason] { fail(reason); }); };
     m_disk = std::make_unique<DiskThread>(std::move(files), std::move(store), std::move(callbacks));
-    for (const control::ControlCommand& command : m_supervisor.commands)
+    for (const control::ControlCommand& command : m_supervisor.startupCommands)
         executeCommand(command);
     node::Effects effects;
     m_replica.start(effects);
     if (const auto inputLogHeader = std::exchange(m_inputLogHeader, nullptr)) {
-        inputLogHeader->fingerprint = replay::fingerprintOf(effects, inputLogHeader->config.zab);
-        m_supervisor.inputs(replay::encode(*inputLogHeader));
+        inputLogHeader->effectsFingerprint = replay::fingerprintOf(effects, inputLogHeader->config.zab);
+        m_supervisor.onInputFrame(replay::encode(*inputLogHeader));
     }
     for (node::Effect& effect : effects)
         execute(effect);
@@ -258,20 +264,21 @@ void Server::feed(const node::Input& input) {
     node::Effects effects =
         std::exchange(m_effects, {});  // moved out, because executing the effects may call feed() again
     m_replica.step(input, at, effects);
-    m_clients.scheduleSlices(m_replica.yieldedConnections());
-    if (m_supervisor.inputs) {
+    m_clients.scheduleClientSlices(m_replica.yieldedConnections());
+    if (m_supervisor.onInputFrame) {
         const std::uint64_t done = replay::fingerprintOf(effects, m_replica.peer().core().config);
-        m_supervisor.inputs(replay::encode(replay::Step{at, m_originMs, input, done}));
+        m_supervisor.onInputFrame(replay::encode(replay::InputLogStep{at, m_originMs, input, done}));
     }
     for (node::Effect& effect : effects)
         execute(effect);
     effects.clear();
     m_effects = std::move(effects);
-    // ClientConnectionManager accounts for client time, but a long client step also delays other work.
+    // ClientConnectionManager budgets the time spent on clients, but a long client step also delays other work, so it
+    // is charged here too.
     const std::chrono::microseconds taken((now() - at).us);
-    if (std::holds_alternative<zab::Input>(input) || taken > TimeBudget) m_timeSlicer.spend(taken);
-    m_timeSlicer.hold(m_replica.isPreparingCommit());
-    m_timeSlicer.setUrgent(m_replica.delaysWrites());
+    if (std::holds_alternative<zab::Input>(input) || taken > TimeBudget) m_timeSlicer.chargeTime(taken);
+    m_timeSlicer.holdInput(m_replica.isPreparingCommit());
+    m_timeSlicer.setUrgent(m_replica.areWritesDelayed());
     if (m_replica.hasDeferredWork()) m_timeSlicer.schedule();
     updateStatus();
     flushSoon();
@@ -282,11 +289,11 @@ void Server::record(const zab::Input& input) {
     m_recorder->updateClock();
     std::visit(overload{
                    [&](const zab::ConnectionUp& e) {
-                       m_recorder->opened(e.peer, e.connection, *m_quorum->nameOf(e.connection));
+                       m_recorder->onConnectionOpened(e.peer, e.connection, *m_quorum->linkNameOf(e.connection));
                    },
-                   [&](const zab::ConnectionDown& e) { m_recorder->closed(e.peer, e.connection); },
-                   [&](const zab::Received& e) { m_recorder->received(e.from, e.connection, e.message); },
-                   [&](const zab::TimerFired& e) { m_recorder->timerFired(e.timer); },
+                   [&](const zab::ConnectionDown& e) { m_recorder->onConnectionClosed(e.peer, e.connection); },
+                   [&](const zab::Received& e) { m_recorder->onReceived(e.from, e.connection, e.message); },
+                   [&](const zab::TimerFired& e) { m_recorder->onTimerFired(e.timer); },
                    [](const auto&) {},
                },
                input);
@@ -298,24 +305,24 @@ void Server::execute(node::Effect& effect) {
             [&](zab::Send& e) { m_outbox.send(std::move(e), [this](const zab::Send& send) { transmit(send); }); },
             [&](zab::Persist& e) { submit(std::move(e)); },
             [&](zab::SetTimer& e) {
-                if (m_recorder) m_recorder->timerSet(e);
+                if (m_recorder) m_recorder->onTimerSet(e);
                 m_timers.set(e.timer, now() + e.delay);
             },
             [&](zab::CancelTimer& e) {
-                if (m_recorder) m_recorder->timerCancelled(e.timer);
+                if (m_recorder) m_recorder->onTimerCanceled(e.timer);
                 m_timers.cancel(e.timer);
             },
             [&](zab::Dial& e) { m_quorum->dial(e.peer); },
             [&](zab::CloseConnection& e) {
                 if (e.connection == 0) return m_quorum->cancelDial(e.peer);
                 m_outbox.onClosed(e.peer, e.connection);
-                if (m_recorder) m_recorder->closed(e.peer, e.connection);
+                if (m_recorder) m_recorder->onConnectionClosed(e.peer, e.connection);
                 m_quorum->close(e.connection);
             },
             [&](zab::Emit& e) {
                 // Log why this server is starting a new election.
                 if (std::holds_alternative<trace::Notice>(e.event.event)) logLine(Level::Info, e.event.text->english);
-                if (m_recorder) m_recorder->emitted(e.event);
+                if (m_recorder) m_recorder->onEventEmitted(e.event);
             },
             [&](const zab::EnsembleChanged& e) { onEnsembleChanged(e); },
             [&](const zab::RestartReplica& e) {
@@ -330,17 +337,17 @@ void Server::execute(node::Effect& effect) {
 }
 
 void Server::replyWithEnvironment(const node::EnvironmentRequest& request) {
-    node::ProcessEnvironment info = collectEnvironment(m_config, m_election ? &m_members.own() : nullptr);
-    const DiskThread::Times times = m_disk->times();
-    info.logSyncs = times.logSyncs;
-    info.snapshots = times.snapshots;
+    node::ProcessEnvironment info = collectEnvironment(m_config, m_election ? &m_members.ownEntry() : nullptr);
+    const DiskThread::Timings times = m_disk->timings();
+    info.logSyncTimes = times.logSyncTimes;
+    info.snapshotTimes = times.snapshotTimes;
     info.connectionsRefused = m_clients.counts().refused;
     info.connectionsDropped = m_clients.counts().dropped;
-    info.sessionlessExpired = m_clients.counts().sessionless;
-    std::string response = m_replica.describe(request.word, info);
+    info.sessionlessTimeouts = m_clients.counts().sessionlessTimeouts;
+    std::string response = m_replica.formatAdminResponse(request.word, info);
     if (!response.empty()) m_clients.send({request.connection, std::move(response)});
     if (request.word != "srst") return;
-    m_disk->resetTimes();
+    m_disk->resetTimings();
     m_clients.resetCounts();
 }
 
@@ -349,7 +356,7 @@ void Server::transmit(const zab::Send& send) {
         if (m_election) m_election->send(send.to, *vote);
     } else if (m_quorum) {
         const auto& packet = std::get<zab::QuorumPacket>(send.message);
-        if (m_recorder) m_recorder->sent(send.to, send.connection, packet);
+        if (m_recorder) m_recorder->onPacketSent(send.to, send.connection, packet);
         m_quorum->send(send.connection, packet);
     }
 }
@@ -357,7 +364,7 @@ void Server::transmit(const zab::Send& send) {
 void Server::submit(zab::Persist&& persist) {
     if (std::holds_alternative<zab::AppendTxn>(persist.op)) ++m_sinceSnapshot;
     m_commitBatcher.onSubmitted(persist, m_replica);
-    if (m_recorder) m_recorder->submitted(persist);
+    if (m_recorder) m_recorder->onPersistSubmitted(persist);
     if (const auto* save = std::get_if<zab::SaveSnapshot>(&persist.op); save && save->hasDiverged) backUpDivergedData();
     m_pendingPersists.push_back(std::move(persist));
 }
@@ -369,22 +376,22 @@ void Server::onDurable(std::uint64_t id) {
 
 /// Reports durable persists to the replica as far as the time slice allows. Returns true if more remain.
 bool Server::reportDurable() {
-    while (m_outbox.persisted() < m_durable && m_timeSlicer.acceptsInput()) {
+    while (m_outbox.lastDurableId() < m_durable && m_timeSlicer.acceptsInput()) {
         const std::uint64_t id = m_commitBatcher.nextBatchEnd(m_durable);
         if (m_recorder) {
             m_recorder->updateClock();
-            m_recorder->durable(id);
+            m_recorder->onPersistsDurable(id);
         }
         m_outbox.onPersisted(id, [this](const zab::Send& send) { transmit(send); });
         feed(zab::Input{zab::Persisted{id}});
         saveSnapshotWhenDue();
     }
-    return m_outbox.persisted() < m_durable;
+    return m_outbox.lastDurableId() < m_durable;
 }
 
 /// Runs one slice of the replica's deferred work. Returns true if more remains.
 bool Server::runDeferredWork() {
-    if (m_replica.hasDeferredWork() && m_timeSlicer.hasTime()) feed(node::ClientSlice{});
+    if (m_replica.hasDeferredWork() && m_timeSlicer.hasTimeLeft()) feed(node::ClientSlice{});
     return m_replica.hasDeferredWork();
 }
 
@@ -392,8 +399,8 @@ void Server::saveSnapshotWhenDue() {
     if (!m_replica.serving() || m_sinceSnapshot < m_config.snapCount) return;
     m_sinceSnapshot = 0;
     m_disk->submit(m_pendingPersists);
-    const zab::SnapshotPtr snapshot = m_replica.peer().core().snapshotNow();
-    if (m_recorder) m_recorder->snapshotStarted(snapshot->zxid());
+    const zab::SnapshotPtr snapshot = m_replica.peer().core().takeSnapshot();
+    if (m_recorder) m_recorder->onSnapshotStarted(snapshot->zxid());
     m_disk->saveSnapshot(snapshot);
 }
 
@@ -409,7 +416,7 @@ void Server::wakeAt(TimerKind kind, VirtualTime time) {
 void Server::backUpDivergedData() {
     for (const std::filesystem::path& each : versionDirectories(m_config.dataDir, m_config.dataLogDir)) {
         const std::filesystem::path copy = unusedSiblingPath(each, ".other");
-        if (const std::string problem = linkAll(each, copy, {}); !problem.empty()) return fail(problem);
+        if (const std::string problem = hardLinkDirectory(each, copy, {}); !problem.empty()) return fail(problem);
         logLine(Level::Warn,
                 "replacing diverged local data with the leader's snapshot; the old data is saved in " + copy.string());
     }
@@ -422,7 +429,7 @@ void Server::updateStatus() {
         const std::string problem = m_quorum->setListening(m_replica.acceptsLearners());
         if (!problem.empty()) fail("cannot listen on the quorum port: " + problem);
     }
-    if (peer.isForeign() && !std::exchange(m_loggedForeignData, true))
+    if (peer.hasForeignData() && !std::exchange(m_loggedForeignData, true))
         logLine(Level::Error,
                 "the data in " + versionDirectory(m_config.dataDir).string() +
                     " belongs to a different ensemble than the other servers. Restart this server with the correct "
@@ -442,7 +449,7 @@ void Server::updateStatus() {
     if (sameRole && now.serving == m_status.serving) return;
     m_status = now;
     flushTrace();
-    if (m_supervisor.status) m_supervisor.status(now);
+    if (m_supervisor.onStatus) m_supervisor.onStatus(now);
     if (sameRole) return;
     std::string line = fmt::format("{}, {}", now.role, now.phase);
     if (now.leader) line += fmt::format(", leader {}, epoch {}", now.leader, now.epoch);
@@ -456,13 +463,13 @@ void Server::flushSoon() {
         m_flushing = false;
         flush();
     };
-    if (!m_poller.afterRound(flushNow)) asio::post(m_loop, flushNow);
+    if (!m_poller.runAfterPollRound(flushNow)) asio::post(m_loop, flushNow);
 }
 
 void Server::flushTrace() {
     if (!m_recorder) return;
-    if (m_replica.serving()) m_recorder->committed(m_replica.peer().core().appliedZxid());
-    if (const std::string sections = m_recorder->take(); !sections.empty()) m_supervisor.trace(sections);
+    if (m_replica.serving()) m_recorder->setCommittedZxid(m_replica.peer().core().appliedZxid());
+    if (const std::string sections = m_recorder->takeSections(); !sections.empty()) m_supervisor.onTrace(sections);
 }
 
 void Server::flush() {
@@ -470,7 +477,7 @@ void Server::flush() {
     if (!m_pendingPersists.empty()) m_disk->submit(m_pendingPersists);
     if (m_quorum) m_quorum->flush();
     m_clients.flush();
-    m_timeSlicer.endRound();
+    m_timeSlicer.endIteration();
 }
 
 void Server::fail(const std::string& reason) {
@@ -478,7 +485,7 @@ void Server::fail(const std::string& reason) {
     m_failure = reason;
     if (m_recorder) {
         m_recorder->updateClock();
-        m_recorder->failed(reason);
+        m_recorder->onFailed(reason);
         flushTrace();
     }
     m_loop.stop();

@@ -28,17 +28,17 @@ namespace qs::host {
 class Server {
 public:
     /// Callbacks and initial commands from the process that started this server. Without a supervisor, all members
-    /// except `inputs` keep their defaults.
+    /// except `onInputFrame` keep their defaults.
     struct Supervisor {
         /// Receives the status whenever the role, phase or serving state changes. May be empty.
-        std::function<void(const control::Status&)> status = {};
+        std::function<void(const control::Status&)> onStatus = {};
         /// Receives trace sections (engine/server/control/channel.h) before the messages and responses they describe
-        /// are sent. May be empty if `level` is Off.
-        std::function<void(const std::string&)> trace = {};
-        trace::Level level = trace::Level::Off;
-        std::vector<control::ControlCommand> commands = {};  ///< applied at startup
+        /// are sent. May be empty if tracing is off.
+        std::function<void(const std::string&)> onTrace = {};
+        trace::TraceLevel traceLevel = trace::TraceLevel::Off;
+        std::vector<control::ControlCommand> startupCommands = {};  ///< applied at startup
         /// Receives each input of the replica, as a frame of engine/server/replay/input_log.h. May be empty.
-        std::function<void(const std::string&)> inputs = {};
+        std::function<void(const std::string&)> onInputFrame = {};
     };
 
     /// How much of the log start() keeps in memory: only the newest transactions, which followers may need, or
@@ -46,7 +46,7 @@ public:
     enum class HistoryScope : std::uint8_t { Recent, Whole };
 
     /// Reads the data directory, opens the ports and starts the replica. `self` is this server's ID, or 1 in standalone
-    /// mode. With tracing, IDs must be between 1 and NodeId::MaxTraced, and reconfiguration is disabled, because a
+    /// mode. With tracing, IDs must be between 1 and NodeId::MaxTraceableId, and reconfiguration is disabled, because a
     /// trace describes a fixed ensemble. Errors identify the offending file, address or setting.
     static Result<std::unique_ptr<Server>> start(asio::io_context& loop, config::ZooConfig config, NodeId self,
                                                  HistoryScope scope, Supervisor supervisor);
@@ -58,16 +58,16 @@ public:
     void executeCommand(const control::ControlCommand& command);
 
     /// Returns the error that stopped the event loop, or an empty string if the server has not failed.
-    const std::string& failure() const { return m_failure; }
-    /// Returns the history to restart with if the server stopped the event loop to request a restart, otherwise
-    /// nullopt.
+    const std::string& failureReason() const { return m_failure; }
+    /// Returns the history to restart with, or nullopt if the server has not stopped the event loop to request a
+    /// restart.
     std::optional<zab::RestartReplica::Source> restartRequest() const { return m_restartRequest; }
 
 private:
     using Clock = std::chrono::steady_clock;
 
     Server(asio::io_context& loop, const config::ZooConfig& config, const node::ReplicaConfig& replica,
-           const storage::Recovered& found, Supervisor supervisor, std::unique_ptr<Recorder> recorder);
+           const storage::RecoveryResult& found, Supervisor supervisor, std::unique_ptr<Recorder> recorder);
     std::string listen();
     config::HostPort clientAddress() const;
     void onEnsembleChanged(const zab::EnsembleChanged& ensemble);
@@ -102,7 +102,7 @@ private:
     Members m_members;
     node::Replica m_replica;
     ReplicaTimers m_timers;
-    std::array<std::optional<asio::steady_timer>, ReplicaTimers::Count> m_wakeUps;
+    std::array<std::optional<asio::steady_timer>, ReplicaTimers::TimerCount> m_wakeUps;
     ClientConnectionManager m_clients;
     TimeSlicer m_timeSlicer;
     LinkFaults m_faults;
@@ -121,8 +121,8 @@ private:
     bool m_loggedDivergence = false;   ///< the current divergence from the leader has been logged
     bool m_loggedForeignData = false;  ///< the ensemble ID mismatch has been logged
     Supervisor m_supervisor;
-    std::unique_ptr<Recorder> m_recorder;              ///< null if tracing is off
-    std::unique_ptr<replay::Header> m_inputLogHeader;  ///< first frame for Supervisor::inputs; null after begin()
+    std::unique_ptr<Recorder> m_recorder;                      ///< null if tracing is off
+    std::unique_ptr<replay::InputLogHeader> m_inputLogHeader;  ///< first frame of the input log; null after begin()
     std::string m_failure;
     std::optional<zab::RestartReplica::Source> m_restartRequest;
     node::Effects m_effects;  ///< empty buffer, reused to avoid allocations

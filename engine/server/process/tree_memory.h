@@ -1,5 +1,5 @@
-// Prefaults memory for a large tree while its snapshot is being read. Page faults would take the reader longer than
-// filling the pages, so a separate thread touches them ahead of it.
+// Prefaults memory for a large tree while its snapshot is being read. Page faults cost more than filling the pages, so
+// a separate thread touches the pages ahead of the reader.
 #pragma once
 
 #include <cstdint>

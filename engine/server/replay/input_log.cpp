@@ -14,8 +14,8 @@
 
 namespace qs::replay {
 
-using codec::Reader;
-using codec::Writer;
+using codec::JuteReader;
+using codec::JuteWriter;
 
 namespace {
 
@@ -46,12 +46,12 @@ enum class Kind : std::int32_t {
 template <class Config, class Visit>
 void forEachSetting(Config& config, Visit visit) {
     // Only the simulator sets these two. The trace level is omitted as well, because a replay writes no trace.
-    const std::set<const void*> omitted{&config.zab.acksEarly, &config.acceptsHashedAuth};
+    const std::set<const void*> omitted{&config.zab.acksBeforeFsync, &config.acceptsHashedAuth};
     const auto visitSetting = [&]<class T>(T& setting) {
         if constexpr (std::is_same_v<const T, const Membership> ||
                       std::is_same_v<const T, const tree::ValidationOptions>) {
             forEachMember(setting, visit);
-        } else if constexpr (!std::is_same_v<const T, const trace::Level>) {
+        } else if constexpr (!std::is_same_v<const T, const trace::TraceLevel>) {
             if (!omitted.contains(&setting)) visit(setting);
         }
     };
@@ -60,26 +60,26 @@ void forEachSetting(Config& config, Visit visit) {
 }
 
 struct Put {
-    Writer& w;
-    void operator()(NodeId v) { w.i32(v.value); }
+    JuteWriter& w;
+    void operator()(NodeId v) { w.writeInt32(v.value); }
     void operator()(const NodeSet& v) { (*this)(v.nodes()); }
-    void operator()(const zab::EnsemblePtr& v) { w.string(v ? v->text : std::string()); }
-    void operator()(VirtualTime v) { w.i64(v.us); }
-    void operator()(bool v) { w.boolean(v); }
-    void operator()(int v) { w.i32(v); }
-    void operator()(PasswordHash v) { w.i32(static_cast<std::int32_t>(v)); }
-    void operator()(std::uint32_t v) { w.i32(static_cast<std::int32_t>(v)); }
-    void operator()(std::int64_t v) { w.i64(v); }
-    void operator()(std::size_t v) { w.i64(static_cast<std::int64_t>(v)); }
-    void operator()(const std::string& v) { w.string(v); }
+    void operator()(const zab::EnsemblePtr& v) { w.writeString(v ? v->text : std::string()); }
+    void operator()(VirtualTime v) { w.writeInt64(v.us); }
+    void operator()(bool v) { w.writeBool(v); }
+    void operator()(int v) { w.writeInt32(v); }
+    void operator()(PasswordHashAlgorithm v) { w.writeInt32(static_cast<std::int32_t>(v)); }
+    void operator()(std::uint32_t v) { w.writeInt32(static_cast<std::int32_t>(v)); }
+    void operator()(std::int64_t v) { w.writeInt64(v); }
+    void operator()(std::size_t v) { w.writeInt64(static_cast<std::int64_t>(v)); }
+    void operator()(const std::string& v) { w.writeString(v); }
     template <class T>
     void operator()(const std::optional<T>& v) {
-        w.boolean(v.has_value());
+        w.writeBool(v.has_value());
         if (v) (*this)(*v);
     }
     template <class K, class T>
     void operator()(const std::map<K, T>& v) {
-        w.i32(static_cast<std::int32_t>(v.size()));
+        w.writeInt32(static_cast<std::int32_t>(v.size()));
         for (const auto& [key, value] : v) {
             (*this)(key);
             (*this)(value);
@@ -87,54 +87,55 @@ struct Put {
     }
     template <class T>
     void operator()(const std::vector<T>& v) {
-        w.i32(static_cast<std::int32_t>(v.size()));
+        w.writeInt32(static_cast<std::int32_t>(v.size()));
         for (const T& each : v)
             (*this)(each);
     }
-    void operator()(const std::set<std::string, std::less<>>& v) { w.strings({v.begin(), v.end()}); }
+    void operator()(const std::set<std::string, std::less<>>& v) { w.writeStrings({v.begin(), v.end()}); }
 };
 
 struct Get {
-    Reader& r;
+    JuteReader& r;
     void operator()(NodeId& v) {
-        const std::int32_t id = r.i32();
+        const std::int32_t id = r.readInt32();
         if (id < 0 || id > NodeId::Max) return r.setError("invalid server ID");
         v = NodeId{static_cast<std::uint8_t>(id)};
     }
     void operator()(NodeSet& v) {
         v.clear();
-        for (std::int32_t left = r.i32(); left > 0 && r.ok(); --left) {
+        for (std::int32_t left = r.readInt32(); left > 0 && r.ok(); --left) {
             NodeId each{1};
             (*this)(each);
             v.insert(each);
         }
     }
     void operator()(zab::EnsemblePtr& v) {
-        const std::string text = r.string();
+        const std::string text = r.readString();
         v = text.empty() ? nullptr : zab::parseEnsemble(text);
         if (!text.empty() && !v) r.setError("invalid ensemble configuration");
     }
-    void operator()(VirtualTime& v) { v.us = r.i64(); }
-    void operator()(bool& v) { v = r.boolean(); }
-    void operator()(int& v) { v = r.i32(); }
-    void operator()(PasswordHash& v) {
-        const std::int32_t n = r.i32();
-        if (n < 0 || n > static_cast<std::int32_t>(PasswordHash::Sha512)) r.setError("unknown password hash algorithm");
-        v = static_cast<PasswordHash>(n);
+    void operator()(VirtualTime& v) { v.us = r.readInt64(); }
+    void operator()(bool& v) { v = r.readBool(); }
+    void operator()(int& v) { v = r.readInt32(); }
+    void operator()(PasswordHashAlgorithm& v) {
+        const std::int32_t n = r.readInt32();
+        if (n < 0 || n > static_cast<std::int32_t>(PasswordHashAlgorithm::Sha512))
+            r.setError("unknown password hash algorithm");
+        v = static_cast<PasswordHashAlgorithm>(n);
     }
-    void operator()(std::uint32_t& v) { v = static_cast<std::uint32_t>(r.i32()); }
-    void operator()(std::int64_t& v) { v = r.i64(); }
-    void operator()(std::size_t& v) { v = static_cast<std::size_t>(r.i64()); }
-    void operator()(std::string& v) { v = r.string(); }
+    void operator()(std::uint32_t& v) { v = static_cast<std::uint32_t>(r.readInt32()); }
+    void operator()(std::int64_t& v) { v = r.readInt64(); }
+    void operator()(std::size_t& v) { v = static_cast<std::size_t>(r.readInt64()); }
+    void operator()(std::string& v) { v = r.readString(); }
     template <class T>
     void operator()(std::optional<T>& v) {
         v.reset();
-        if (r.boolean()) (*this)(v.emplace());
+        if (r.readBool()) (*this)(v.emplace());
     }
     template <class K, class T>
     void operator()(std::map<K, T>& v) {
         v.clear();
-        for (std::int32_t left = r.i32(); left > 0 && r.ok(); --left) {
+        for (std::int32_t left = r.readInt32(); left > 0 && r.ok(); --left) {
             K key{};
             (*this)(key);
             (*this)(v[key]);
@@ -143,56 +144,56 @@ struct Get {
     template <class T>
     void operator()(std::vector<T>& v) {
         v.clear();
-        for (std::int32_t left = r.i32(); left > 0 && r.ok(); --left)
+        for (std::int32_t left = r.readInt32(); left > 0 && r.ok(); --left)
             (*this)(v.emplace_back());
     }
     void operator()(std::set<std::string, std::less<>>& v) {
-        const auto all = r.strings();
+        const auto all = r.readStrings();
         v = {all.begin(), all.end()};
     }
 };
 
 // --- Durable state -------------------------------------------------------------------------------------------------
 
-void put(Writer& w, const zab::DurableState& state) {
+void put(JuteWriter& w, const zab::DurableState& state) {
     const zab::History& history = state.history;
-    w.i32(static_cast<std::int32_t>(state.acceptedEpoch.value));
-    w.i32(static_cast<std::int32_t>(state.currentEpoch.value));
-    w.boolean(state.reloadableFrom.has_value());
-    if (state.reloadableFrom) w.zxid(*state.reloadableFrom);
-    w.boolean(state.preStandaloneEnd.has_value());
-    if (state.preStandaloneEnd) {
-        w.i32(static_cast<std::int32_t>(state.preStandaloneEnd->currentEpoch.value));
-        w.zxid(state.preStandaloneEnd->lastZxid);
+    w.writeInt32(static_cast<std::int32_t>(state.acceptedEpoch.value));
+    w.writeInt32(static_cast<std::int32_t>(state.currentEpoch.value));
+    w.writeBool(state.diskSnapshotZxid.has_value());
+    if (state.diskSnapshotZxid) w.writeZxid(*state.diskSnapshotZxid);
+    w.writeBool(state.preStandaloneHistoryEnd.has_value());
+    if (state.preStandaloneHistoryEnd) {
+        w.writeInt32(static_cast<std::int32_t>(state.preStandaloneHistoryEnd->currentEpoch.value));
+        w.writeZxid(state.preStandaloneHistoryEnd->lastZxid);
     }
-    wire::writeEnsembleId(w, state.id);
-    w.zxid(history.base().zxid());
-    w.string(codec::encodeSnapshot(history.base().tree));
-    w.i32(static_cast<std::int32_t>(history.log().size()));
+    wire::writeEnsembleId(w, state.ensembleId);
+    w.writeZxid(history.baseSnapshot().zxid());
+    w.writeString(codec::encodeSnapshot(history.baseSnapshot().tree));
+    w.writeInt32(static_cast<std::int32_t>(history.log().size()));
     for (std::size_t i = 0; i < history.log().size(); ++i)
-        w.string(codec::encodeTxn(*history.log()[i]));
+        w.writeString(codec::encodeTxn(*history.log()[i]));
 }
 
-Result<zab::DurableState> readDurable(Reader& r, bool extendedTypes) {
+Result<zab::DurableState> readDurable(JuteReader& r, bool extendedTypes) {
     zab::DurableState out;
-    out.acceptedEpoch = Epoch{static_cast<std::uint32_t>(r.i32())};
-    out.currentEpoch = Epoch{static_cast<std::uint32_t>(r.i32())};
-    if (r.boolean()) out.reloadableFrom = r.zxid();
-    if (r.boolean()) {
-        const Epoch epoch{static_cast<std::uint32_t>(r.i32())};
-        out.preStandaloneEnd = zab::HistoryEnd{epoch, r.zxid()};
+    out.acceptedEpoch = Epoch{static_cast<std::uint32_t>(r.readInt32())};
+    out.currentEpoch = Epoch{static_cast<std::uint32_t>(r.readInt32())};
+    if (r.readBool()) out.diskSnapshotZxid = r.readZxid();
+    if (r.readBool()) {
+        const Epoch epoch{static_cast<std::uint32_t>(r.readInt32())};
+        out.preStandaloneHistoryEnd = zab::HistoryEnd{epoch, r.readZxid()};
     }
-    out.id = wire::readEnsembleId(r);
+    out.ensembleId = wire::readEnsembleId(r);
     auto base = std::make_shared<zab::Snapshot>();
-    const Zxid zxid = r.zxid();
-    auto tree = codec::decodeSnapshot(r.string(), zxid, extendedTypes);
+    const Zxid zxid = r.readZxid();
+    auto tree = codec::decodeSnapshot(r.readString(), zxid, extendedTypes);
     if (!r.ok()) return r.error("durable state");
     if (!tree) return tree.error();
     base->tree = std::move(tree).value();
-    if (zxid != Zxid{}) base->last = tree::placeholderTxn(zxid);
+    if (zxid != Zxid{}) base->lastTxn = tree::placeholderTxn(zxid);
     out.history.reset(std::move(base));
-    for (std::int32_t left = r.i32(); left > 0; --left) {
-        auto txn = codec::decodeTxn(r.string());
+    for (std::int32_t left = r.readInt32(); left > 0; --left) {
+        auto txn = codec::decodeTxn(r.readString());
         if (!r.ok()) break;
         if (!txn) return txn.error();
         out.history.append(std::make_shared<const tree::Txn>(std::move(txn).value()));
@@ -211,45 +212,45 @@ bool isFromLeader(const zab::QuorumPacket& packet) {
                           [](const zab::AckEpoch&) { return false; },
                           [](const zab::Ack&) { return false; },
                           [](const zab::Request&) { return false; },
-                          [](const zab::Ping& m) { return m.touches.empty(); },
+                          [](const zab::Ping& m) { return m.touchedSessions.empty(); },
                           [](const zab::Revalidate& m) { return m.valid.has_value(); },
                           [](const auto&) { return true; },
                       },
                       packet);
 }
 
-void putLinkHeader(Writer& w, Kind kind, NodeId peer, std::uint32_t connection) {
-    w.i32(static_cast<std::int32_t>(kind));
-    w.i32(peer.value);
-    w.i32(static_cast<std::int32_t>(connection));
+void putLinkHeader(JuteWriter& w, Kind kind, NodeId peer, std::uint32_t connection) {
+    w.writeInt32(static_cast<std::int32_t>(kind));
+    w.writeInt32(peer.value);
+    w.writeInt32(static_cast<std::int32_t>(connection));
 }
 
-void put(Writer& w, const zab::Received& input) {
+void put(JuteWriter& w, const zab::Received& input) {
     const auto head = [&](Kind kind) { putLinkHeader(w, kind, input.from, input.connection); };
     const wire::SenderInfo sender{input.from, {}};
     if (const auto* vote = std::get_if<zab::Notification>(&input.message)) {
         head(Kind::Vote);
-        w.string(std::string_view(wire::encodeVote(*vote, sender)).substr(codec::LengthSize));
+        w.writeString(std::string_view(wire::encodeVote(*vote, sender)).substr(codec::LengthPrefixBytes));
         return;
     }
     const auto& packet = std::get<zab::QuorumPacket>(input.message);
     if (const auto* piece = std::get_if<zab::SnapData>(&packet)) {
         head(Kind::SnapData);
-        w.zxid(piece->zxid);
-        w.i32(static_cast<std::int32_t>(piece->piece));
+        w.writeZxid(piece->zxid);
+        w.writeInt32(static_cast<std::int32_t>(piece->pieceNumber));
         return;
     }
     const bool fromLeader = isFromLeader(packet);
     head(fromLeader ? Kind::FromLeader : Kind::FromLearner);
-    w.string(wire::encodeQuorumPacket(packet, fromLeader, sender));
+    w.writeString(wire::encodeQuorumPacket(packet, fromLeader, sender));
 }
 
-Result<zab::PeerMessage> readMessage(Reader& r, Kind kind) {
+Result<zab::PeerMessage> readMessage(JuteReader& r, Kind kind) {
     if (kind == Kind::SnapData) {
-        const Zxid zxid = r.zxid();
-        return zab::PeerMessage{zab::QuorumPacket{zab::SnapData{zxid, static_cast<std::uint32_t>(r.i32())}}};
+        const Zxid zxid = r.readZxid();
+        return zab::PeerMessage{zab::QuorumPacket{zab::SnapData{zxid, static_cast<std::uint32_t>(r.readInt32())}}};
     }
-    const std::string bytes = r.string();
+    const std::string bytes = r.readString();
     if (!r.ok()) return r.error("message");
     if (kind == Kind::Vote) {
         const auto read = codec::decodeNotification(bytes);
@@ -259,7 +260,7 @@ Result<zab::PeerMessage> readMessage(Reader& r, Kind kind) {
         return zab::PeerMessage{*vote};
     }
     wire::QuorumPacketDecoder packets(kind == Kind::FromLeader, MaxPacketBytes);
-    packets.admit();  // this need not be the connection's first packet
+    packets.liftFirstPacketLimit();  // this need not be the connection's first packet
     packets.feed(bytes);
     auto packet = packets.next();
     if (!packet) return Error{{}, packets.errorMessage().empty() ? "truncated packet" : packets.errorMessage()};
@@ -268,24 +269,24 @@ Result<zab::PeerMessage> readMessage(Reader& r, Kind kind) {
 
 // --- Inputs --------------------------------------------------------------------------------------------------------
 
-void put(Writer& w, const node::Input& input) {
-    const auto kind = [&w](Kind k) { w.i32(static_cast<std::int32_t>(k)); };
+void put(JuteWriter& w, const node::Input& input) {
+    const auto kind = [&w](Kind k) { w.writeInt32(static_cast<std::int32_t>(k)); };
     const auto client = [&](Kind k, ConnectionId id) {
         kind(k);
-        w.i32(static_cast<std::int32_t>(id.value));
+        w.writeInt32(static_cast<std::int32_t>(id.value));
     };
     const auto putPeerInput = overload{
         [&](const zab::ConnectionUp& e) { putLinkHeader(w, Kind::ConnectionUp, e.peer, e.connection); },
         [&](const zab::ConnectionDown& e) { putLinkHeader(w, Kind::ConnectionDown, e.peer, e.connection); },
-        [&](const zab::Unreachable& e) { putLinkHeader(w, Kind::Unreachable, e.peer, 0); },
+        [&](const zab::PeerUnreachable& e) { putLinkHeader(w, Kind::Unreachable, e.peer, 0); },
         [&](const zab::Received& e) { put(w, e); },
         [&](const zab::TimerFired& e) {
             kind(Kind::Timer);
-            w.i32(static_cast<std::int32_t>(e.timer));
+            w.writeInt32(static_cast<std::int32_t>(e.timer));
         },
         [&](const zab::Persisted& e) {
             kind(Kind::Persisted);
-            w.i64(static_cast<std::int64_t>(e.id));
+            w.writeInt64(static_cast<std::int64_t>(e.id));
         },
         [](const auto&) { QS_CHECK(false); },  // Propose and SendPacket come from the replica itself
     };
@@ -293,29 +294,29 @@ void put(Writer& w, const node::Input& input) {
                    [&](const zab::Input& e) { std::visit(putPeerInput, e); },
                    [&](const node::ClientOpened& e) {
                        client(Kind::ClientOpened, e.connection);
-                       w.boolean(e.external);
-                       w.string(e.address);
-                       w.i32(e.port);
+                       w.writeBool(e.external);
+                       w.writeString(e.address);
+                       w.writeInt32(e.port);
                    },
                    [&](const node::ClientReceived& e) {
                        client(Kind::ClientReceived, e.connection);
-                       w.string(e.bytes);
+                       w.writeString(e.bytes);
                    },
                    [&](const node::ClientClosed& e) { client(Kind::ClientClosed, e.connection); },
                    [&](const node::ClientSlice& e) { client(Kind::ClientSlice, e.connection); },
                    [&](const node::ExpireSession& e) {
                        client(Kind::ExpireSession, {});
-                       w.i64(e.session.value);
+                       w.writeInt64(e.session.value);
                    },
                },
                input);
 }
 
-Result<node::Input> readInput(Reader& r) {
-    const auto kind = static_cast<Kind>(r.i32());
-    const auto number = static_cast<std::uint32_t>(r.i32());
+Result<node::Input> readInput(JuteReader& r) {
+    const auto kind = static_cast<Kind>(r.readInt32());
+    const auto number = static_cast<std::uint32_t>(r.readInt32());
     const NodeId peer{static_cast<std::uint8_t>(number)};
-    const auto connection = [&r] { return static_cast<std::uint32_t>(r.i32()); };
+    const auto connection = [&r] { return static_cast<std::uint32_t>(r.readInt32()); };
     if (kind <= Kind::SnapData && number > NodeId::Max) return Error{{}, "invalid server ID"};
     switch (kind) {
         case Kind::ConnectionUp:
@@ -324,7 +325,7 @@ Result<node::Input> readInput(Reader& r) {
             return node::Input{zab::Input{zab::ConnectionDown{peer, connection()}}};
         case Kind::Unreachable:
             connection();
-            return node::Input{zab::Input{zab::Unreachable{peer}}};
+            return node::Input{zab::Input{zab::PeerUnreachable{peer}}};
         case Kind::Vote:
         case Kind::FromLeader:
         case Kind::FromLearner:
@@ -341,97 +342,97 @@ Result<node::Input> readInput(Reader& r) {
             return node::Input{zab::Input{zab::Persisted{std::uint64_t{number} << 32U | connection()}}};
         case Kind::ClientOpened: {
             node::ClientOpened out{ConnectionId{number}};
-            out.external = r.boolean();
-            out.address = r.string();
-            out.port = static_cast<std::uint16_t>(r.i32());
+            out.external = r.readBool();
+            out.address = r.readString();
+            out.port = static_cast<std::uint16_t>(r.readInt32());
             return node::Input{std::move(out)};
         }
         case Kind::ClientReceived:
-            return node::Input{node::ClientReceived{ConnectionId{number}, r.string()}};
+            return node::Input{node::ClientReceived{ConnectionId{number}, r.readString()}};
         case Kind::ClientClosed:
             return node::Input{node::ClientClosed{ConnectionId{number}}};
         case Kind::ClientSlice:
             return node::Input{node::ClientSlice{ConnectionId{number}}};
         case Kind::ExpireSession:
-            return node::Input{node::ExpireSession{SessionId{r.i64()}}};
+            return node::Input{node::ExpireSession{SessionId{r.readInt64()}}};
     }
     return Error{{}, "unknown input type"};
 }
 
 // --- Effects -------------------------------------------------------------------------------------------------------
 
-void put(Writer& w, const zab::SnapshotPtr& snapshot) {
-    w.zxid(snapshot->zxid());
-    w.i64(static_cast<std::int64_t>(snapshot->tree.digest()));
+void put(JuteWriter& w, const zab::SnapshotPtr& snapshot) {
+    w.writeZxid(snapshot->zxid());
+    w.writeInt64(static_cast<std::int64_t>(snapshot->tree.digest()));
 }
 
-void put(Writer& w, const zab::PeerMessage& message, const wire::SenderInfo& sender) {
-    if (const auto* vote = std::get_if<zab::Notification>(&message)) return w.raw(wire::encodeVote(*vote, sender));
+void put(JuteWriter& w, const zab::PeerMessage& message, const wire::SenderInfo& sender) {
+    if (const auto* vote = std::get_if<zab::Notification>(&message)) return w.writeRaw(wire::encodeVote(*vote, sender));
     const auto& packet = std::get<zab::QuorumPacket>(message);
-    w.i32(static_cast<std::int32_t>(packet.index()));
+    w.writeInt32(static_cast<std::int32_t>(packet.index()));
     if (const auto* snap = std::get_if<zab::Snap>(&packet)) {
         put(w, snap->snapshot);
-        w.i32(static_cast<std::int32_t>(snap->pieces));
-        wire::writeEnsembleId(w, snap->id);
+        w.writeInt32(static_cast<std::int32_t>(snap->pieceCount));
+        wire::writeEnsembleId(w, snap->ensembleId);
     } else if (const auto* piece = std::get_if<zab::SnapData>(&packet)) {
-        w.zxid(piece->zxid);
-        w.i32(static_cast<std::int32_t>(piece->piece));
+        w.writeZxid(piece->zxid);
+        w.writeInt32(static_cast<std::int32_t>(piece->pieceNumber));
     } else {
-        w.raw(wire::encodeQuorumPacket(packet, isFromLeader(packet), sender));
+        w.writeRaw(wire::encodeQuorumPacket(packet, isFromLeader(packet), sender));
     }
 }
 
-void put(Writer& w, const zab::DurableOp& op) {
-    w.i32(static_cast<std::int32_t>(op.index()));
+void put(JuteWriter& w, const zab::DurableOp& op) {
+    w.writeInt32(static_cast<std::int32_t>(op.index()));
     std::visit(overload{
-                   [&](const zab::AppendTxn& e) { w.raw(codec::encodeTxn(*e.txn)); },
-                   [&](const zab::TruncateLog& e) { w.zxid(e.zxid); },
+                   [&](const zab::AppendTxn& e) { w.writeRaw(codec::encodeTxn(*e.txn)); },
+                   [&](const zab::TruncateLog& e) { w.writeZxid(e.zxid); },
                    [&](const zab::SaveSnapshot& e) { put(w, e.snapshot); },
-                   [&](const zab::SaveAcceptedEpoch& e) { w.i32(static_cast<std::int32_t>(e.epoch.value)); },
-                   [&](const zab::SaveCurrentEpoch& e) { w.i32(static_cast<std::int32_t>(e.epoch.value)); },
+                   [&](const zab::SaveAcceptedEpoch& e) { w.writeInt32(static_cast<std::int32_t>(e.epoch.value)); },
+                   [&](const zab::SaveCurrentEpoch& e) { w.writeInt32(static_cast<std::int32_t>(e.epoch.value)); },
                    [&](const zab::SaveEnsembleId& e) { wire::writeEnsembleId(w, e.id); },
                },
                op);
 }
 
-void put(Writer& w, const node::Effect& effect, const wire::SenderInfo& sender) {
-    w.i32(static_cast<std::int32_t>(effect.index()));
+void put(JuteWriter& w, const node::Effect& effect, const wire::SenderInfo& sender) {
+    w.writeInt32(static_cast<std::int32_t>(effect.index()));
     const auto link = [&w](NodeId peer, std::uint32_t connection) {
-        w.i32(peer.value);
-        w.i32(static_cast<std::int32_t>(connection));
+        w.writeInt32(peer.value);
+        w.writeInt32(static_cast<std::int32_t>(connection));
     };
-    const auto client = [&w](ConnectionId id) { w.i32(static_cast<std::int32_t>(id.value)); };
+    const auto client = [&w](ConnectionId id) { w.writeInt32(static_cast<std::int32_t>(id.value)); };
     std::visit(overload{
                    [&](const zab::Send& e) {
                        link(e.to, e.connection);
-                       w.i64(static_cast<std::int64_t>(e.afterPersist));
+                       w.writeInt64(static_cast<std::int64_t>(e.afterPersistId));
                        put(w, e.message, sender);
                    },
                    [&](const zab::Persist& e) {
-                       w.i64(static_cast<std::int64_t>(e.id));
+                       w.writeInt64(static_cast<std::int64_t>(e.id));
                        put(w, e.op);
                    },
                    [&](const zab::SetTimer& e) {
-                       w.i32(static_cast<std::int32_t>(e.timer));
-                       w.i64(e.delay.us);
+                       w.writeInt32(static_cast<std::int32_t>(e.timer));
+                       w.writeInt64(e.delay.us);
                    },
-                   [&](const zab::CancelTimer& e) { w.i32(static_cast<std::int32_t>(e.timer)); },
+                   [&](const zab::CancelTimer& e) { w.writeInt32(static_cast<std::int32_t>(e.timer)); },
                    [&](const zab::Dial& e) { link(e.peer, 0); },
                    [&](const zab::CloseConnection& e) { link(e.peer, e.connection); },
                    [](const zab::Emit&) {},
                    [](const zab::RestartReplica&) {},
                    [&](const zab::EnsembleChanged& e) {
-                       w.raw(e.active->text);
-                       if (e.proposed) w.raw(e.proposed->text);
+                       w.writeRaw(e.activeEnsemble->text);
+                       if (e.proposedEnsemble) w.writeRaw(e.proposedEnsemble->text);
                    },
                    [&](const node::ClientSend& e) {
                        client(e.connection);
-                       w.raw(e.bytes);
+                       w.writeRaw(e.bytes);
                    },
                    [&](const node::ClientClose& e) { client(e.connection); },
                    [&](const node::EnvironmentRequest& e) {
                        client(e.connection);
-                       w.raw(e.word);
+                       w.writeRaw(e.word);
                    },
                },
                effect);
@@ -444,7 +445,7 @@ std::uint64_t fingerprintOf(const node::Effects& effects, const zab::Config& con
     constexpr std::uint64_t Offset = 14695981039346656037U;
     constexpr std::uint64_t Prime = 1099511628211U;
     const wire::SenderInfo sender{config.self, config.ensemble ? config.ensemble->text : std::string()};
-    Writer w;
+    JuteWriter w;
     for (const node::Effect& effect : effects)
         if (!std::holds_alternative<zab::Emit>(effect)) put(w, effect, sender);
     std::uint64_t out = Offset;
@@ -453,22 +454,22 @@ std::uint64_t fingerprintOf(const node::Effects& effects, const zab::Config& con
     return out;
 }
 
-std::string encode(const Header& begin) {
-    Writer w;
-    w.string(Magic);
+std::string encode(const InputLogHeader& begin) {
+    JuteWriter w;
+    w.writeString(Magic);
     forEachSetting(begin.config, Put{w});
-    put(w, begin.durable);
-    w.i64(static_cast<std::int64_t>(begin.fingerprint));
-    return w.frame();
+    put(w, begin.durableState);
+    w.writeInt64(static_cast<std::int64_t>(begin.effectsFingerprint));
+    return w.takeFrame();
 }
 
-std::string encode(const Step& step) {
-    Writer w;
-    w.i64(step.at.us);
-    w.i64(step.clockOriginMs);
+std::string encode(const InputLogStep& step) {
+    JuteWriter w;
+    w.writeInt64(step.at.us);
+    w.writeInt64(step.clockOriginMs);
     put(w, step.input);
-    w.i64(static_cast<std::int64_t>(step.fingerprint));
-    return w.frame();
+    w.writeInt64(static_cast<std::int64_t>(step.effectsFingerprint));
+    return w.takeFrame();
 }
 
 bool isStartOfInputLog(std::string_view start) {
@@ -476,36 +477,36 @@ bool isStartOfInputLog(std::string_view start) {
     return start.find(Magic.substr(0, Magic.rfind(' '))) == LengthsBeforeMagic;
 }
 
-Result<Header> decodeHeader(std::string_view frame) {
-    Reader r(frame);
-    Header out;
-    if (r.string() != Magic || !r.ok()) return Error{{}, "not an input log"};
+Result<InputLogHeader> decodeHeader(std::string_view frame) {
+    JuteReader r(frame);
+    InputLogHeader out;
+    if (r.readString() != Magic || !r.ok()) return Error{{}, "not an input log"};
     forEachSetting(out.config, Get{r});
     if (!r.ok()) return r.error("configuration");
     const Text problem = out.config.zab.membership.validate();
     if (!problem.empty()) return Error{{}, "invalid configuration: " + problem.english};
     const NodeId self = out.config.zab.self;
-    if (!out.config.zab.membership.all().contains(self))
+    if (!out.config.zab.membership.allMembers().contains(self))
         return Error{{}, "invalid configuration: the server is not a member of its ensemble"};
-    out.config.traceLevel = trace::Level::Off;
-    auto durable = readDurable(r, out.config.rules.extendedTypes);
+    out.config.traceLevel = trace::TraceLevel::Off;
+    auto durable = readDurable(r, out.config.validationOptions.extendedTypes);
     if (!durable) return durable.error();
-    out.durable = std::move(durable).value();
-    out.fingerprint = static_cast<std::uint64_t>(r.i64());
+    out.durableState = std::move(durable).value();
+    out.effectsFingerprint = static_cast<std::uint64_t>(r.readInt64());
     if (!r.ok()) return r.error("header");
     return out;
 }
 
-Result<Step> decodeStep(std::string_view frame) {
-    Reader r(frame);
-    Step out;
-    out.at.us = r.i64();
-    out.clockOriginMs = r.i64();
+Result<InputLogStep> decodeStep(std::string_view frame) {
+    JuteReader r(frame);
+    InputLogStep out;
+    out.at.us = r.readInt64();
+    out.clockOriginMs = r.readInt64();
     auto input = readInput(r);
     if (!r.ok()) return r.error("step");
     if (!input) return input.error();
     out.input = std::move(input).value();
-    out.fingerprint = static_cast<std::uint64_t>(r.i64());
+    out.effectsFingerprint = static_cast<std::uint64_t>(r.readInt64());
     if (!r.ok()) return r.error("step");
     return out;
 }

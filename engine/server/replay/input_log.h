@@ -14,30 +14,30 @@
 
 namespace qs::replay {
 
-struct Header {
+struct InputLogHeader {
     node::ReplicaConfig config;
-    zab::DurableState durable;
-    std::uint64_t fingerprint = 0;
+    zab::DurableState durableState;
+    std::uint64_t effectsFingerprint = 0;
 };
-struct Step {
+struct InputLogStep {
     VirtualTime at;
     std::int64_t clockOriginMs = 0;
     node::Input input;
-    std::uint64_t fingerprint = 0;
+    std::uint64_t effectsFingerprint = 0;
 };
 
-/// Returns a fingerprint of the effects that a driver executes. Emit is excluded because it only reports.
+/// Returns a fingerprint of the effects that a driver executes. Emit is excluded because it affects only the trace.
 std::uint64_t fingerprintOf(const node::Effects& effects, const zab::Config& config);
 
 /// Encodes a complete frame. A step's input must come from a driver, so it cannot be Propose or SendPacket.
-std::string encode(const Header& begin);
-std::string encode(const Step& step);
+std::string encode(const InputLogHeader& begin);
+std::string encode(const InputLogStep& step);
 
 /// Returns true if `start`, the first 64 bytes of a file, is the start of an input log of any version.
 bool isStartOfInputLog(std::string_view start);
 
 /// Decodes one frame without its length prefix. Returns an error if it is truncated or malformed.
-Result<Header> decodeHeader(std::string_view frame);
-Result<Step> decodeStep(std::string_view frame);
+Result<InputLogHeader> decodeHeader(std::string_view frame);
+Result<InputLogStep> decodeStep(std::string_view frame);
 
 }  // namespace qs::replay

@@ -12,11 +12,11 @@ namespace {
 
 /// Returns the next frame, or nullopt at the end of the log or at an incomplete frame.
 std::optional<std::string_view> nextFrame(std::string_view& rest) {
-    codec::Reader r(rest);
-    const auto length = static_cast<std::uint32_t>(r.i32());
+    codec::JuteReader r(rest);
+    const auto length = static_cast<std::uint32_t>(r.readInt32());
     if (!r.ok() || length > r.remaining()) return std::nullopt;
-    const std::string_view out = rest.substr(codec::LengthSize, length);
-    rest.remove_prefix(codec::LengthSize + length);
+    const std::string_view out = rest.substr(codec::LengthPrefixBytes, length);
+    rest.remove_prefix(codec::LengthPrefixBytes + length);
     return out;
 }
 
@@ -24,7 +24,7 @@ std::string toText(const node::Input& input) {
     const overload describePeerInput{
         [](const zab::ConnectionUp& e) { return fmt::format("a new connection to {}", e.peer); },
         [](const zab::ConnectionDown& e) { return fmt::format("a closed connection to {}", e.peer); },
-        [](const zab::Unreachable& e) { return fmt::format("{} becoming unreachable", e.peer); },
+        [](const zab::PeerUnreachable& e) { return fmt::format("{} becoming unreachable", e.peer); },
         [](const zab::Received& e) { return fmt::format("{} from {}", zab::kindOf(e.message), e.from); },
         [](const zab::TimerFired& e) { return fmt::format("timer {}", e.timer); },
         [](const zab::Persisted& e) { return fmt::format("persist {} becoming durable", e.id); },
@@ -70,7 +70,7 @@ std::string toText(const node::Effects& effects) {
 
 }  // namespace
 
-Result<Outcome> replay(std::string_view log) {
+Result<ReplayResult> replay(std::string_view log) {
     std::string_view rest = log;
     const auto at = [&](std::string_view frame, const Error& error) {
         return Error{fmt::format("byte {}", frame.data() - log.data()), error.message()};
@@ -79,13 +79,13 @@ Result<Outcome> replay(std::string_view log) {
     if (!first) return Error{"byte 0", "not an input log"};
     const auto begin = decodeHeader(*first);
     if (!begin) return at(*first, begin.error());
-    Outcome out;
-    out.self = begin->config.zab.self;
-    node::Replica replica(begin->config, begin->durable, VirtualTime{});
+    ReplayResult out;
+    out.serverId = begin->config.zab.self;
+    node::Replica replica(begin->config, begin->durableState, VirtualTime{});
     node::Effects effects;
     replica.start(effects);
-    if (fingerprintOf(effects, begin->config.zab) != begin->fingerprint) {
-        out.difference = "at startup, the replica now " + toText(effects);
+    if (fingerprintOf(effects, begin->config.zab) != begin->effectsFingerprint) {
+        out.divergence = "at startup, the replica now " + toText(effects);
         return out;
     }
     while (const auto frame = nextFrame(rest)) {
@@ -94,13 +94,13 @@ Result<Outcome> replay(std::string_view log) {
         effects.clear();
         replica.setClockOrigin(step->clockOriginMs);
         replica.step(step->input, step->at, effects);
-        if (fingerprintOf(effects, begin->config.zab) != step->fingerprint) {
-            out.difference = fmt::format("step {} at {}: after {}, the replica now {}", out.steps + 1, step->at,
+        if (fingerprintOf(effects, begin->config.zab) != step->effectsFingerprint) {
+            out.divergence = fmt::format("step {} at {}: after {}, the replica now {}", out.matchedSteps + 1, step->at,
                                          toText(step->input), toText(effects));
             return out;
         }
-        ++out.steps;
-        out.end = step->at;
+        ++out.matchedSteps;
+        out.endTime = step->at;
     }
     return out;
 }

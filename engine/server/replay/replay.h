@@ -11,17 +11,17 @@
 
 namespace qs::replay {
 
-struct Outcome {
-    std::uint64_t steps = 0;  ///< number of inputs whose effects matched
-    VirtualTime end;          ///< time of the last matching input, since process start
-    NodeId self;              ///< the recorded replica
+struct ReplayResult {
+    std::uint64_t matchedSteps = 0;  ///< number of inputs whose effects matched
+    VirtualTime endTime;             ///< time of the last matching input, since process start
+    NodeId serverId;                 ///< the recorded replica
     /// Describes where the replay first diverged (at startup or at an input) and the new effects. nullopt if all
     /// effects matched.
-    std::optional<std::string> difference;
+    std::optional<std::string> divergence;
 };
 
-/// Replays an input log (input_log.h). The log may end with an incomplete frame if its process was killed. Returns an
-/// error with the byte offset if it is corrupt.
-Result<Outcome> replay(std::string_view log);
+/// Replays an input log (input_log.h). The log may end with an incomplete frame if the server was killed. Returns an
+/// error with the byte offset if the log is corrupt.
+Result<ReplayResult> replay(std::string_view log);
 
 }  // namespace qs::replay

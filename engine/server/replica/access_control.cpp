@@ -10,9 +10,9 @@ namespace qs::node {
 bool AccessControl::authenticate(ClientConnection& c, const codec::AuthRequest& request, StepContext& ctx) {
     constexpr std::size_t MaxBytes = std::size_t{64} * 1024;  // for all identities of a connection
     constexpr std::size_t Overhead = 512;                     // per identity
-    const bool hashed = ctx.config.acceptsHashedAuth && request.scheme == tree::HashedScheme;
+    const bool hashed = ctx.config.acceptsHashedAuth && request.scheme == tree::HashedAuthScheme;
     if (!hashed && request.scheme != "digest") return true;
-    const std::string_view proof = request.auth ? std::string_view(*request.auth) : std::string_view();
+    const std::string_view proof = request.credentials ? std::string_view(*request.credentials) : std::string_view();
     std::size_t capacity = MaxBytes;
     if (hashed && !tree::resolveAcl({{0, "digest", std::string(proof)}}, {}, capacity)) return false;
     const tree::Identity newIdentity{
@@ -34,7 +34,7 @@ bool AccessControl::authenticate(ClientConnection& c, const codec::AuthRequest& 
 
 bool AccessControl::permits(const ClientConnection& c, const tree::AclList& acl, tree::Perm perm, StepContext& ctx) {
     constexpr std::size_t EntryCost = 16;
-    if (ctx.config.rules.skipAcl) return true;
+    if (ctx.config.validationOptions.skipAcl) return true;
     if (!tree::PermissionCache::isWorthCaching(acl, c.identities)) return tree::permits(acl, perm, c.identities);
     tree::PermissionCache& cached = m_cache[c.id];
     const std::size_t before = cached.entriesExamined();

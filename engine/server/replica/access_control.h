@@ -14,7 +14,8 @@ public:
         if (!m_cache.empty()) m_cache.clear();
     }
     /// Adds a digest identity to the connection, and ignores other schemes. Returns false if a hashed identity is
-    /// malformed or the identities would be too large, because every write carries all of them to the leader.
+    /// malformed or the identities would exceed the size limit. The limit exists because every write carries all
+    /// identities to the leader.
     bool authenticate(ClientConnection& c, const codec::AuthRequest& request, StepContext& ctx);
     bool permits(const ClientConnection& c, const tree::AclList& acl, tree::Perm perm, StepContext& ctx);
 

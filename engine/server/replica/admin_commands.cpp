@@ -37,17 +37,17 @@ public:
     void put(const std::string& key, const std::optional<T>& value) {
         if (value) put(key, *value);
     }
-    void put(const std::string& name, const LastMinMax& sizes) {
+    void put(const std::string& name, const SizeStatistics& sizes) {
         put("last_" + name, sizes.last);
         put("min_" + name, sizes.min);
         put("max_" + name, sizes.max);
     }
-    void put(const std::string& name, const Summary& summary) {
+    void put(const std::string& name, const MetricSummary& summary) {
         putRange(name, summary);
         put("cnt_" + name, summary.count);
         put("sum_" + name, summary.sum);
     }
-    void putRange(const std::string& name, const Summary& summary) {
+    void putRange(const std::string& name, const MetricSummary& summary) {
         put("avg_" + name, summary.meanText());
         put("min_" + name, summary.min);
         put("max_" + name, summary.max);
@@ -63,33 +63,33 @@ private:
 // --- srvr, stat and cons -------------------------------------------------------------------------------------------
 
 const char* serverMode(const StepContext& ctx) {
-    if (ctx.replication.readOnly()) return "read-only";
+    if (ctx.replication.isReadOnly()) return "read-only";
     const trace::Role role = ctx.replication.peer().role();
     if (role == trace::Role::Leading) return ctx.config.standalone ? "standalone" : "leader";
     if (role == trace::Role::Observing) return "observer";
     return role == trace::Role::Following ? "follower" : "looking";
 }
 
-/// `clients` is the list of connections that stat adds.
+/// Returns the srvr response. For stat, `clients` is the list of connections to include.
 std::string srvr(const std::string& clients, const StepContext& ctx) {
     const Statistics& s = ctx.statistics;
     std::string out = fmt::format("Zookeeper version: {}\n", VersionText);
-    if (ctx.replication.readOnly()) out += "READ-ONLY mode; serving only read-only clients\n";
+    if (ctx.replication.isReadOnly()) out += "READ-ONLY mode; serving only read-only clients\n";
     out +=
         fmt::format("{}Latency min/avg/max: {}/{}/{}\n", clients, s.latency.min, s.latency.meanText(), s.latency.max);
-    out += fmt::format("Received: {}\nSent: {}\n", s.received, s.sent);
-    out +=
-        fmt::format("Connections: {}\nOutstanding: {}\n", ctx.connections.all().size(), ctx.connections.outstanding());
+    out += fmt::format("Received: {}\nSent: {}\n", s.packetsReceived, s.packetsSent);
+    out += fmt::format("Connections: {}\nOutstanding: {}\n", ctx.connections.all().size(),
+                       ctx.connections.outstandingCount());
     out += fmt::format("Zxid: {:#x}\nMode: {}\n", ctx.replication.servedZxid().value, serverMode(ctx));
     // ZooKeeper counts the root twice, as "" and as "/".
     out += fmt::format("Node count: {}\n", ctx.replication.tree().size() + 1);
     if (!ctx.replication.peer().leading() || ctx.config.standalone) return out;
-    const LastMinMax& sizes = s.proposalSizes;
+    const SizeStatistics& sizes = s.proposalSizes;
     return out + fmt::format("Proposal sizes last/min/max: {}/{}/{}\n", sizes.last, sizes.min, sizes.max);
 }
 
 std::string remoteAddress(const ClientConnection& c) {
-    return fmt::format("/{}:{}", config::withBrackets(c.address), c.port != 0 ? c.port : c.id.value);
+    return fmt::format("/{}:{}", config::withIpv6Brackets(c.address), c.port != 0 ? c.port : c.id.value);
 }
 
 std::string connectionLines(const ClientConnections& connections, ConnectionId requester, bool brief) {
@@ -98,9 +98,9 @@ std::string connectionLines(const ClientConnections& connections, ConnectionId r
         const ConnectionStatistics& s = c.statistics;
         // The number in brackets shows whether the server still reads from the connection.
         out += fmt::format(" {}[{}](queued={},recved={},sent={}", remoteAddress(c), id == requester ? 0 : 1,
-                           c.queue.size(), s.received, s.sent);
+                           c.queue.size(), s.packetsReceived, s.packetsSent);
         if (!brief && c.session) {
-            out += fmt::format(",sid={},lop={},est={},to={}", c.session, s.lastOperation, c.openedMs, c.timeoutMs);
+            out += fmt::format(",sid={},lop={},est={},to={}", c.session, s.lastOperation, c.openedAtMs, c.timeoutMs);
             if (s.lastCxid >= 0) out += fmt::format(",lcxid={:#x}", s.lastCxid);
             out += fmt::format(",lzxid={:#x},lresp={},llat={}", s.lastZxid.value, s.lastResponseMs, s.latency.last);
             const std::int64_t mean = s.latency.count == 0 ? 0 : s.latency.sum / s.latency.count;
@@ -114,7 +114,7 @@ std::string connectionLines(const ClientConnections& connections, ConnectionId r
 // --- wchs, wchc and wchp -------------------------------------------------------------------------------------------
 
 std::string wchs(const tree::WatchTable& watches) {
-    const tree::WatchTable::Counts counts = watches.dataCounts();
+    const tree::WatchTable::Counts counts = watches.dataWatchCounts();
     return fmt::format("{} connections watching {} paths\nTotal watches:{}\n", counts.connections, counts.paths,
                        counts.watches);
 }
@@ -200,13 +200,13 @@ std::string ephemeralLines(const tree::Tree& tree) {
 
 std::string dump(const StepContext& ctx) {
     const SessionTracker& tracker = ctx.sessions.tracker();
-    const bool readOnly = ctx.replication.readOnly();
+    const bool readOnly = ctx.replication.isReadOnly();
     const bool leading = ctx.replication.peer().leading();
     ExpirySets sessions;
     tracker.forEach([&](SessionId session, VirtualTime at) { sessions[at].push_back(toString(session)); });
     ExpirySets connections;
     for (const auto& [id, c] : ctx.connections.all()) {
-        const VirtualTime at = tracker.bucket(c.lastReceivedAt + c.idleTimeout());
+        const VirtualTime at = tracker.expiryBucket(c.lastReceivedAt + c.idleTimeout());
         connections[at].push_back(fmt::format("ip: {} sessionId: {}", remoteAddress(c), c.session));
     }
     std::string out = readOnly ? "SessionTracker dump:\nLocal " : "SessionTracker dump:\n";
@@ -240,12 +240,12 @@ std::string mntr(VirtualTime uptime, const StepContext& ctx) {
     out.put("ephemerals_count", tree.ephemeralCount());
     out.put("num_alive_connections", ctx.connections.all().size());
     out.putRange("latency", s.latency);
-    out.put("outstanding_requests", ctx.connections.outstanding());
+    out.put("outstanding_requests", ctx.connections.outstandingCount());
     out.put("znode_count", tree.size() + 1);
     out.put("global_sessions", tree.sessions().size());
-    out.put("local_sessions", ctx.replication.readOnly() ? ctx.sessions.tracker().size() : 0);
-    out.put("packets_received", s.received);
-    out.put("packets_sent", s.sent);
+    out.put("local_sessions", ctx.replication.isReadOnly() ? ctx.sessions.tracker().size() : 0);
+    out.put("packets_received", s.packetsReceived);
+    out.put("packets_sent", s.packetsSent);
     out.put("client_response_size", s.responseSizes);
     out.put("watch_count", ctx.watches.table().size());
     out.put("approximate_data_size", tree.approximateDataSize());
@@ -256,39 +256,39 @@ std::string mntr(VirtualTime uptime, const StepContext& ctx) {
     out.put("revalidate_count", s.revalidations);
     out.put("stale_sessions_expired", s.staleSessionsExpired);
     out.put("auth_failed_count", s.authenticationsFailed);
-    out.put("readlatency", s.reads);
-    out.put("updatelatency", s.updates);
+    out.put("readlatency", s.readLatency);
+    out.put("updatelatency", s.updateLatency);
     out.put("digest_mismatches_count", s.digestMismatches);
     out.put("proposal_count", s.proposals);
     out.put("commit_count", s.commits);
-    out.put("snap_count", s.snaps);
-    out.put("diff_count", s.diffs);
+    out.put("snap_count", s.snapCount);
+    out.put("diff_count", s.diffCount);
     out.put("looking_count", s.lookingCount);
     out.put("response_bytes", s.responseBytes);
     out.put("watch_bytes", s.watchBytes);
-    out.put("propagation_latency", s.propagation);
+    out.put("propagation_latency", s.propagationLatency);
     for (const auto& [type, name] : WatcherNames) {
-        const auto watchers = s.watchers.find(type);
-        out.put(name, watchers == s.watchers.end() ? Summary{} : watchers->second);
+        const auto watchers = s.watchersPerChange.find(type);
+        out.put(name, watchers == s.watchersPerChange.end() ? MetricSummary{} : watchers->second);
     }
     if (ctx.config.standalone) return out.take();
-    out.put("election_time", s.elections);
-    out.put("unavailable_time", s.outages);
+    out.put("election_time", s.electionTimes);
+    out.put("unavailable_time", s.unavailableTimes);
     out.put("learner_proposal_received_count", s.proposalsReceived);
     out.put("learner_commit_received_count", s.commitsReceived);
     out.put("peer_state", peerState(peer));
     out.put("quorum_size", peer.core().membership().voters.size());
     const zab::Leader* leader = peer.asLeader();
     if (!leader) return out.take();
-    const NodeSet synced = leader->synced();
+    const NodeSet synced = leader->syncedLearners();
     const int followers = synced.intersect(peer.core().membership().voters).size();
     const int observers = synced.intersect(peer.core().membership().observers).size();
     out.put("learners", synced.size());
     out.put("synced_followers", followers);
     out.put("synced_observers", observers);
     out.put("synced_non_voting_followers", synced.size() - followers - observers);
-    out.put("pending_syncs", ctx.leader.pendingSyncs());
-    out.put("leader_uptime", (ctx.now - ctx.leader.startedAt()).ms());
+    out.put("pending_syncs", ctx.leaderProcessor.pendingSyncCount());
+    out.put("leader_uptime", (ctx.now - ctx.leaderProcessor.startedAt()).ms());
     out.put("proposal_size", s.proposalSizes);
     return out.take();
 }
@@ -304,8 +304,8 @@ std::string conf(const ProcessEnvironment& environment, const ReplicaConfig& con
     out.put("dataLogSize", environment.logBytes);
     out.put("tickTime", zab.tick.ms());
     out.put("maxClientCnxns", environment.maxClientConnections);
-    out.put("minSessionTimeout", config.sessionTimeoutMs(std::numeric_limits<std::int32_t>::min()));
-    out.put("maxSessionTimeout", config.sessionTimeoutMs(std::numeric_limits<std::int32_t>::max()));
+    out.put("minSessionTimeout", config.negotiateSessionTimeoutMs(std::numeric_limits<std::int32_t>::min()));
+    out.put("maxSessionTimeout", config.negotiateSessionTimeoutMs(std::numeric_limits<std::int32_t>::max()));
     out.put("clientPortListenBacklog", -1);  // the system default
     out.put("serverId", static_cast<int>(zab.self.value));
     if (config.standalone) return out.take();
@@ -318,7 +318,7 @@ std::string conf(const ProcessEnvironment& environment, const ReplicaConfig& con
     std::string text = out.take() + "membership: \n";
     if (core.ensemble()) return text + core.ensemble()->text;
     // A simulated ensemble has no configuration text, so list only the ids and roles.
-    for (const NodeId n : core.membership().all().nodes())
+    for (const NodeId n : core.membership().allMembers().nodes())
         text += fmt::format("server.{}={}\n", n, core.membership().observers.contains(n) ? "observer" : "participant");
     return text + "version=0";
 }
@@ -326,12 +326,12 @@ std::string conf(const ProcessEnvironment& environment, const ReplicaConfig& con
 }  // namespace
 
 void AdminCommands::handle(ClientConnection& c, StepContext& ctx) {
-    const std::string word = c.frames.buffered().substr(0, WordSize);
-    const bool allowed = !ctx.config.fourLetterWords || ctx.config.fourLetterWords->contains(word);
-    if (allowed && word == "stmk" && c.frames.bufferedSize() < WordSize + sizeof(m_traceMask))
-        return;  // await the mask
+    const std::string word = c.frameReader.bufferedBytes().substr(0, WordSize);
+    const bool allowed = !ctx.config.fourLetterWordWhitelist || ctx.config.fourLetterWordWhitelist->contains(word);
+    if (allowed && word == "stmk" && c.frameReader.bufferedSize() < WordSize + sizeof(m_traceMask))
+        return;  // wait for the trace mask to arrive
     ctx.statistics.countReceived(c.statistics, WordSize);
-    const bool available = ctx.replication.acceptsClients(ctx.config) || ctx.replication.readOnly() ||
+    const bool available = ctx.replication.acceptsClients(ctx.config) || ctx.replication.isReadOnly() ||
                            isOneOf(word, {"ruok", "isro", "envi", "gtmk", "stmk"});
     std::string response;
     if (!allowed) {
@@ -342,7 +342,7 @@ void AdminCommands::handle(ClientConnection& c, StepContext& ctx) {
     } else {
         response = execute(c, word, ctx);
     }
-    ++ctx.statistics.sent;
+    ++ctx.statistics.packetsSent;
     if (!response.empty()) ctx.out.push_back(ClientSend{c.id, std::move(response)});
     if (allowed && available && isOneOf(word, {"conf", "dirs", "envi", "mntr", "srst"}))
         ctx.out.push_back(EnvironmentRequest{c.id, word});
@@ -353,8 +353,8 @@ void AdminCommands::handle(ClientConnection& c, StepContext& ctx) {
 std::string AdminCommands::execute(const ClientConnection& c, std::string_view word, StepContext& ctx) {
     if (word == "ruok") return "imok";
     if (word == "isro")
-        return ctx.replication.readOnly() ? "ro" : ctx.replication.acceptsClients(ctx.config) ? "rw" : "null";
-    if (word == "stmk") m_traceMask = codec::Reader(c.frames.buffered().substr(WordSize)).i64();
+        return ctx.replication.isReadOnly() ? "ro" : ctx.replication.acceptsClients(ctx.config) ? "rw" : "null";
+    if (word == "stmk") m_traceMask = codec::JuteReader(c.frameReader.bufferedBytes().substr(WordSize)).readInt64();
     if (isOneOf(word, {"gtmk", "stmk"})) return std::to_string(m_traceMask);
     if (word == "srvr") return srvr({}, ctx);
     if (word == "stat") return srvr("Clients:\n" + connectionLines(ctx.connections, c.id, true) + "\n", ctx);
@@ -379,8 +379,8 @@ std::string AdminCommands::execute(const ClientConnection& c, std::string_view w
     return out;
 }
 
-std::string AdminCommands::describe(std::string_view word, const ProcessEnvironment& environment,
-                                    const ReplicaConfig& config, const zab::Core& core) {
+std::string AdminCommands::formatEnvironmentResponse(std::string_view word, const ProcessEnvironment& environment,
+                                                     const ReplicaConfig& config, const zab::Core& core) {
     if (word == "conf") return conf(environment, config, core);
     if (word == "dirs") {
         Lines out("", ": ");
@@ -391,18 +391,18 @@ std::string AdminCommands::describe(std::string_view word, const ProcessEnvironm
     if (word == "envi") {
         Lines out("", "=");
         out.put("zookeeper.version", VersionText);
-        for (const auto& [key, value] : environment.environment)
+        for (const auto& [key, value] : environment.properties)
             out.put(key, value);
         return "Environment:\n" + out.take();
     }
     if (word == "srst") return {};  // The driver only resets its counters.
     Lines out("zk_", "\t");
-    out.put("fsynctime", environment.logSyncs);
-    out.put("snapshottime", environment.snapshots);
+    out.put("fsynctime", environment.logSyncTimes);
+    out.put("snapshottime", environment.snapshotTimes);
     out.put("connection_rejected", environment.connectionsRefused);
     out.put("connection_drop_count", environment.connectionsDropped);
-    out.put("sessionless_connections_expired", environment.sessionlessExpired);
-    out.put("open_file_descriptor_count", environment.openDescriptors);
+    out.put("sessionless_connections_expired", environment.sessionlessTimeouts);
+    out.put("open_file_descriptor_count", environment.openDescriptorCount);
     out.put("max_file_descriptor_count", environment.maxDescriptors);
     return out.take();
 }
@@ -422,20 +422,20 @@ void AdminCommands::observe(const trace::EmittedEvent& emitted, VirtualTime now,
     } else if (std::holds_alternative<trace::Committed>(emitted.event)) {
         ++statistics.commits;
     } else if (const auto* chosen = std::get_if<trace::SyncChosen>(&emitted.event)) {
-        ++(chosen->mode == trace::SyncMode::Snap ? statistics.snaps : statistics.diffs);
+        ++(chosen->mode == trace::SyncMode::Snap ? statistics.snapCount : statistics.diffCount);
     } else if (const auto* changed = std::get_if<trace::RoleChanged>(&emitted.event)) {
         if (changed->role == trace::Role::Looking) {
             ++statistics.lookingCount;
             m_lookingSince = m_lookingSince.value_or(now);
             m_downSince = m_downSince.value_or(now);
         } else if (m_lookingSince) {
-            statistics.elections.add((now - *std::exchange(m_lookingSince, std::nullopt)).ms());
+            statistics.electionTimes.add((now - *std::exchange(m_lookingSince, std::nullopt)).ms());
         }
     }
 }
 
 void AdminCommands::onServiceUp(VirtualTime now, Statistics& statistics) {
-    if (m_downSince) statistics.outages.add((now - *std::exchange(m_downSince, std::nullopt)).ms());
+    if (m_downSince) statistics.unavailableTimes.add((now - *std::exchange(m_downSince, std::nullopt)).ms());
 }
 
 }  // namespace qs::node

@@ -17,11 +17,11 @@ class AdminCommands {
 public:
     explicit AdminCommands(VirtualTime now) : m_startedAt(now) {}
 
-    /// Responds on a connection that begins with a four-letter word, and closes it.
+    /// Responds to a four-letter word and closes the connection.
     void handle(ClientConnection& c, StepContext& ctx);
-    /// See Replica::describe().
-    static std::string describe(std::string_view word, const ProcessEnvironment& environment,
-                                const ReplicaConfig& config, const zab::Core& core);
+    /// Returns the response to a four-letter word that needs information about the process.
+    static std::string formatEnvironmentResponse(std::string_view word, const ProcessEnvironment& environment,
+                                                 const ReplicaConfig& config, const zab::Core& core);
 
     /// Updates the metrics from a trace event of the peer.
     void observe(const trace::EmittedEvent& emitted, VirtualTime now, Statistics& statistics);
@@ -34,7 +34,8 @@ private:
     std::optional<VirtualTime> m_lookingSince;            ///< start of the current election
     std::optional<VirtualTime> m_downSince;               ///< start of the first election since the peer last served
     std::list<std::pair<Zxid, std::uint64_t>> m_digests;  ///< recent tree digests, for the hash command
-    std::int64_t m_traceMask = 306;  ///< set by stmk and shown by gtmk, with ZooKeeper's default; has no effect
+    /// Set by stmk and shown by gtmk, but otherwise unused; the default is ZooKeeper's.
+    std::int64_t m_traceMask = 306;
 };
 
 }  // namespace qs::node

@@ -19,15 +19,16 @@ using Stage = ClientConnection::Stage;
 
 namespace {
 
-bool shouldTrace(trace::Level level, const codec::Request& request, bool forwarded) {
-    if (level == trace::Level::Protocol) return forwarded || codec::changesClientState(request);
-    return level == trace::Level::Full && !std::holds_alternative<codec::PingRequest>(request);
+bool shouldTrace(trace::TraceLevel level, const codec::Request& request, bool forwarded) {
+    if (level == trace::TraceLevel::Protocol) return forwarded || codec::changesClientState(request);
+    return level == trace::TraceLevel::Full && !std::holds_alternative<codec::PingRequest>(request);
 }
 
-/// A rejected write other than a multi has no name, because ZooKeeper 3.8 converts it to an error before naming it.
+/// A rejected write other than a multi has no operation name, because ZooKeeper 3.8 converts the write to an error
+/// before recording its name.
 const char* operationNameOf(const PendingRequest& r) {
-    const bool rejected = r.forwarded && r.error != ErrorCode::Ok;
-    return rejected && !std::holds_alternative<tree::MultiRequest>(r.frame.request) ? NoOperation
+    const bool rejected = r.isForwarded && r.error != ErrorCode::Ok;
+    return rejected && !std::holds_alternative<tree::MultiRequest>(r.frame.request) ? NoOperationName
                                                                                     : operationName(r.frame.opcode);
 }
 
@@ -59,12 +60,12 @@ void ClientConnections::open(const ClientOpened& opened, StepContext& ctx) {
     c.id = opened.connection;
     c.address = opened.address;
     c.port = opened.port;
-    c.frames = codec::FrameReader(ctx.config.maxFrame);
-    c.openedMs = ctx.wallMs();
+    c.frameReader = codec::FrameReader(ctx.config.maxFrameBytes);
+    c.openedAtMs = ctx.wallMs();
     c.lastReceivedAt = ctx.now;
     c.identities = {{"ip", opened.address}};
     ctx.emitEvent(trace::ClientConnected{c.id, opened.external});
-    if (ctx.config.rules.skipAcl) ctx.emitEvent(trace::Authenticated{c.id, {}, tree::superuserHash()});
+    if (ctx.config.validationOptions.skipAcl) ctx.emitEvent(trace::Authenticated{c.id, {}, tree::superuserHash()});
 }
 
 void ClientConnections::close(ConnectionId id, Text reason, StepContext& ctx) {
@@ -84,20 +85,20 @@ void ClientConnections::remove(ConnectionId id, Text reason, StepContext& ctx) {
     const SessionId session = c->session;
     m_outstanding -= c->queue.size();
     for (const PendingRequest& request : c->queue)
-        m_outstandingBytes -= request.bytes;
+        m_outstandingBytes -= request.outstandingBytes;
     ctx.sessions.detach(*c);
-    ctx.reads.onDisconnected(*c);
+    ctx.readPath.onDisconnected(*c);
     ctx.watches.onDisconnected(id, ctx.budget);
-    const std::size_t orphanedBytes = ctx.writes.onDisconnected(*c, ctx);
+    const std::size_t orphanedBytes = ctx.writePath.onDisconnected(*c, ctx);
     m_connections.erase(id);
     ctx.emitEvent(trace::ClientDisconnected{id, session, {}}, std::move(reason));
-    ctx.writes.trackOrphans(session, orphanedBytes, ctx);
+    ctx.writePath.trackOrphanedWrites(session, orphanedBytes, ctx);
 }
 
 // --- Time slices ---------------------------------------------------------------------------------------------------
 
 bool ClientConnections::mustYield(ClientConnection& c, const WorkBudget& budget) {
-    if (!c.hasYielded && budget.exhausted()) {
+    if (!c.hasYielded && budget.isExhausted()) {
         c.hasYielded = true;
         m_yielded.push_back(c.id);
     }
@@ -108,7 +109,7 @@ void ClientConnections::resume(ConnectionId id, StepContext& ctx) {
     ClientConnection* c = find(id);
     if (!c || c->isParked) return;
     c->hasYielded = false;
-    pump(id, ctx);
+    processQueue(id, ctx);
     readFrames(id, ctx);
 }
 
@@ -132,20 +133,20 @@ void ClientConnections::receive(ConnectionId id, const std::string& bytes, StepC
         if (c->stage == Stage::Established) ctx.sessions.touch(*c, ctx);
         return;
     }
-    c->frames.feed(bytes);
-    if (c->stage == Stage::New && codec::isFourLetterWord(c->frames.buffered().substr(0, 4)))
-        return ctx.admin.handle(*c, ctx);
+    c->frameReader.feed(bytes);
+    if (c->stage == Stage::New && codec::isFourLetterWord(c->frameReader.bufferedBytes().substr(0, 4)))
+        return ctx.adminCommands.handle(*c, ctx);
     readFrames(id, ctx);
 }
 
 void ClientConnections::readFrames(ConnectionId id, StepContext& ctx) {
     while (ClientConnection* c = find(id)) {
         if (c->stage == Stage::Opening || c->stage == Stage::Revalidating || mustYield(*c, ctx.budget)) return;
-        std::optional<std::string> payload = c->frames.next();
-        if (c->frames.broken()) return close(id, makeText<Phrase::InvalidFrameLength>(), ctx);
+        std::optional<std::string> payload = c->frameReader.next();
+        if (c->frameReader.isBroken()) return close(id, makeText<Phrase::InvalidFrameLength>(), ctx);
         if (!payload) return;
-        if (ctx.writes.mustDelay(*c, *payload, ctx.budget)) {
-            ctx.writes.delay(id, std::move(*payload));
+        if (ctx.writePath.mustDelay(*c, *payload, ctx.budget)) {
+            ctx.writePath.delay(id, std::move(*payload));
             return park(*c);
         }
         if (!onFrame(*c, *payload, ctx)) return;
@@ -155,7 +156,7 @@ void ClientConnections::readFrames(ConnectionId id, StepContext& ctx) {
 bool ClientConnections::onFrame(ClientConnection& c, const std::string& payload, StepContext& ctx) {
     constexpr std::size_t RequestCost = 512;
     ctx.budget.charge(RequestCost + payload.size());
-    ctx.statistics.countReceived(c.statistics, codec::LengthSize + payload.size());
+    ctx.statistics.countReceived(c.statistics, codec::LengthPrefixBytes + payload.size());
     if (c.stage == Stage::New) {
         ctx.sessions.onConnectRequest(c, payload, ctx);
     } else if (auto frame = codec::decodeRequest(payload)) {
@@ -177,64 +178,64 @@ void ClientConnections::enqueue(ClientConnection& c, codec::ClientFrame&& frame,
         ctx.emitEvent(trace::ClientCall{id, c.session, frame.xid, frame.opcode, {}},
                       std::string(codec::pathOf(frame.request)));
     }
-    // An auth request takes effect on arrival, because the writes after it are forwarded before it is answered. A
-    // failed one is replaced by a request without a scheme, which ReadPath rejects.
+    // An auth request takes effect on arrival, because later writes are forwarded before the auth reply is sent. A
+    // failed auth request is replaced by one without a scheme, which ReadPath rejects.
     const auto* auth = std::get_if<codec::AuthRequest>(&frame.request);
-    if (auth && !ctx.access.authenticate(c, *auth, ctx)) frame.request = codec::AuthRequest{};
+    if (auth && !ctx.accessControl.authenticate(c, *auth, ctx)) frame.request = codec::AuthRequest{};
     c.queue.push_back({std::move(frame), ctx.now, op.has_value(), isTraced});
     ++m_outstanding;
-    if (op && ctx.replication.readOnly()) return WritePath::rejectLast(c, ctx);
+    if (op && ctx.replication.isReadOnly()) return WritePath::rejectLastRequest(c, ctx);
     PendingRequest& request = c.queue.back();
     const std::size_t cost = op ? forwardingCost(*op, c.identities) : 0;
     ctx.budget.charge(cost);
-    request.bytes = frameSize + cost;
-    m_outstandingBytes += request.bytes;
+    request.outstandingBytes = frameSize + cost;
+    m_outstandingBytes += request.outstandingBytes;
     if (op) {
-        ctx.writes.forwardLast(c, std::move(*op), frameSize, ctx);
+        ctx.writePath.forwardLastRequest(c, std::move(*op), frameSize, ctx);
     } else if (c.queue.size() > 1) {
-        request.work = ReadPath::estimateWork(request.frame.request, ctx);
-        c.readWork += request.work;
+        request.estimatedWork = ReadPath::estimateWork(request.frame.request, ctx);
+        c.queuedReadWork += request.estimatedWork;
     }
-    pump(id, ctx);
+    processQueue(id, ctx);
 }
 
 /// A read waits for earlier writes and syncs, and for its connection's next time slice. However, a read must not see a
-/// later write of its own connection, so it cannot yield while such a write is in flight. A write is therefore held
-/// back while expensive reads precede it. The connection is closed if the znodes have since grown so much that its
-/// reads would stall other clients.
+/// later write from the same connection, so it cannot yield while such a write is in flight. A write is therefore held
+/// back while expensive reads precede it. If the znodes then grow so much that those reads would stall other clients,
+/// the connection is closed.
 ///
-/// Every reply also waits for the connection's pending watch events. WatchManager then calls pump() again before the
-/// next transaction is applied.
-void ClientConnections::pump(ConnectionId id, StepContext& ctx) {
+/// Every reply also waits for the connection's pending watch events. WatchManager then calls this function again before
+/// the next transaction is applied.
+void ClientConnections::processQueue(ConnectionId id, StepContext& ctx) {
     std::size_t readWork = 0;
     while (ClientConnection* c = find(id)) {
         if (c->queue.empty()) return;
         PendingRequest& head = c->queue.front();
-        if (head.isHeld) return ctx.writes.forwardHeld(*c, ctx);
-        if (head.awaitsLeader() || !ctx.watches.catchUp(id, SendMode::Sliced, ctx)) return;
-        if (head.forwarded) {
-            ctx.writes.completeFirst(*c, ctx);
+        if (head.isHeld) return ctx.writePath.forwardHeldRequests(*c, ctx);
+        if (head.awaitsLeader() || !ctx.watches.sendEventsFor(id, SendMode::Sliced, ctx)) return;
+        if (head.isForwarded) {
+            ctx.writePath.completeFirstRequest(*c, ctx);
         } else {
             if (c->writesInFlight == 0 && mustYield(*c, ctx.budget)) return;
             if (c->writesInFlight > 0 && ReadPath::wouldStall(head.frame.request, readWork, ctx))
                 return close(id, makeText<Phrase::ReadsBeforeWriteTooLarge>(), ctx);
-            const std::size_t before = ctx.budget.used();
-            if (!ctx.watches.restore(*c, head, ctx)) continue;
-            if (!ctx.reads.serveFirst(*c, ctx)) return;
-            readWork += ctx.budget.used() - before;
+            const std::size_t before = ctx.budget.usedWork();
+            if (!ctx.watches.restoreWatches(*c, head, ctx)) continue;
+            if (!ctx.readPath.serveFirstRequest(*c, ctx)) return;
+            readWork += ctx.budget.usedWork() - before;
         }
-        replyToFirst(*c, ctx);
+        replyToFirstRequest(*c, ctx);
     }
 }
 
-void ClientConnections::replyToFirst(ClientConnection& c, StepContext& ctx) {
+void ClientConnections::replyToFirstRequest(ClientConnection& c, StepContext& ctx) {
     const ConnectionId id = c.id;
     PendingRequest r = std::move(c.queue.front());
     c.queue.pop_front();
-    c.readWork -= r.work;
+    c.queuedReadWork -= r.estimatedWork;
     --m_outstanding;
-    m_outstandingBytes -= r.bytes;
-    const std::size_t size = r.sentBytes + r.reply.size() - codec::LengthSize;
+    m_outstandingBytes -= r.outstandingBytes;
+    const std::size_t size = r.sentBytes + r.reply.size() - codec::LengthPrefixBytes;
     ctx.statistics.responseSizes.add(size);
     send(c, std::move(r.reply), ctx);
     if (r.isTraced)
@@ -249,7 +250,7 @@ void ClientConnections::replyToFirst(ClientConnection& c, StepContext& ctx) {
     }
     if (r.error == ErrorCode::Unimplemented && !codec::isKnownOpcode(r.frame.opcode))
         close(id, makeText<Phrase::UnknownOpcode>(), ctx);
-    if (ctx.watches.isOverLimit(id)) close(id, makeText<Phrase::TooManyWatches>(), ctx);
+    if (ctx.watches.exceedsWatchMemoryLimit(id)) close(id, makeText<Phrase::TooManyWatches>(), ctx);
 }
 
 void ClientConnections::send(ClientConnection& c, std::string bytes, StepContext& ctx) {

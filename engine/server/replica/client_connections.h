@@ -14,9 +14,9 @@ namespace qs::node {
 struct PendingRequest {
     codec::ClientFrame frame;
     VirtualTime receivedAt;
-    bool forwarded = false;  ///< the request is a write or sync, which needs the leader
+    bool isForwarded = false;  ///< the request is a write or sync, which needs the leader
     bool isTraced = false;
-    std::size_t bytes = 0;  ///< contribution to ClientConnections::outstandingBytes()
+    std::size_t outstandingBytes = 0;  ///< contribution to ClientConnections::outstandingBytes()
 
     std::string reply = {};  ///< the reply frame, or its last chunk
     tree::ErrorCode error = tree::ErrorCode::Ok;
@@ -24,18 +24,19 @@ struct PendingRequest {
     std::uint64_t contentHash = 0;  ///< hash of the reply for the trace
 
     // Used by WritePath.
-    bool done = false;    ///< the outcome is known; for a write, `reply` is set
-    bool isHeld = false;  ///< the request is in ClientConnection::held
+    bool isDone = false;  ///< the outcome is known; for a write, `reply` is set
+    bool isHeld = false;  ///< the request is held back until earlier reads complete
     bool isLargeWrite = false;
-    std::uint32_t probe = 0;  ///< the last probe sent for this write (see WritePath::probe()), or 0
+    /// ID of the last probe sent for this write (see WritePath::probeId()), or 0 if there is none.
+    std::uint32_t probeId = 0;
 
     // Used by ReadPath and WatchManager.
-    std::size_t work = 0;             ///< contribution to ClientConnection::readWork
+    std::size_t estimatedWork = 0;    ///< contribution to ClientConnection::queuedReadWork
     std::size_t sentBytes = 0;        ///< size of the chunks sent before `reply`
-    std::size_t restoredWatches = 0;  ///< progress of a setWatches request
+    std::size_t restoredWatches = 0;  ///< number of watches that a setWatches request has restored so far
 
-    bool isWrite() const { return forwarded && !std::holds_alternative<codec::SyncRequest>(frame.request); }
-    bool awaitsLeader() const { return forwarded && !done; }
+    bool isWrite() const { return isForwarded && !std::holds_alternative<codec::SyncRequest>(frame.request); }
+    bool awaitsLeader() const { return isForwarded && !isDone; }
     void setReply(const codec::ReplyHeader& header, const codec::ReplyBody& body);
 };
 
@@ -45,9 +46,9 @@ struct ClientConnection {
     ConnectionId id;
     std::string address;
     std::uint16_t port = 0;
-    codec::FrameReader frames;
+    codec::FrameReader frameReader;
     tree::Identities identities;
-    std::int64_t openedMs = 0;  ///< wall clock in ms since 1970
+    std::int64_t openedAtMs = 0;  ///< wall clock in ms since 1970
     VirtualTime lastReceivedAt;
     ConnectionStatistics statistics;
 
@@ -60,14 +61,15 @@ struct ClientConnection {
     VirtualTime handshakeAt;
 
     std::deque<PendingRequest> queue;
-    std::size_t readWork = 0;        ///< estimated work for the reads in `queue`
-    std::size_t longReadWork = 0;    ///< work that the last long read took
-    std::size_t writesInFlight = 0;  ///< number of writes in `queue` that are not held
-    std::list<zab::Request> held;    ///< writes and syncs that wait for earlier reads; see ClientConnections::pump()
+    std::size_t queuedReadWork = 0;    ///< estimated work for the reads in `queue`
+    std::size_t lastLongReadWork = 0;  ///< work that the last long read took
+    std::size_t writesInFlight = 0;    ///< number of writes in `queue` that are not held
+    /// Writes and syncs that wait for earlier reads; see ClientConnections::processQueue()
+    std::list<zab::Request> heldRequests;
     bool hasWritten = false;
     bool awaitsBarrier = false;  ///< writes of the session's earlier connections may be in flight; see WritePath
     bool hasYielded = false;     ///< no request is decoded and no read is served until the next ClientSlice
-    bool isParked = false;       ///< the connection waits for deferred work. Invariant: implies `hasYielded`
+    bool isParked = false;       ///< the connection is waiting for deferred work; implies `hasYielded`
 
     VirtualTime idleTimeout() const { return session ? VirtualTime::ofMs(timeoutMs) : SessionlessTimeout; }
 };
@@ -88,9 +90,9 @@ public:
     /// Returns false if the frame is a malformed request, which closes the connection.
     bool onFrame(ClientConnection& c, const std::string& payload, StepContext& ctx);
     /// Serves the queued reads and sends the replies that are ready, in request order.
-    void pump(ConnectionId id, StepContext& ctx);
+    void processQueue(ConnectionId id, StepContext& ctx);
     /// Dequeues the first request and sends its reply, which must be set. May close the connection.
-    void replyToFirst(ClientConnection& c, StepContext& ctx);
+    void replyToFirstRequest(ClientConnection& c, StepContext& ctx);
     static void send(ClientConnection& c, std::string bytes, StepContext& ctx);
 
     /// Returns true if the connection must wait for a ClientSlice, which happens once the step's budget is exhausted.
@@ -101,14 +103,14 @@ public:
     void park(ClientConnection& c);
     void unpark(ClientConnection& c);
     /// The connections that yielded, or were parked or unparked, in this step.
-    const std::vector<ConnectionId>& yielded() const { return m_yielded; }
+    const std::vector<ConnectionId>& yieldedConnections() const { return m_yielded; }
 
     /// Returns the connection, or null if it is closed.
     const ClientConnection* find(ConnectionId id) const;
     ClientConnection* find(ConnectionId id);
     ClientConnection& at(ConnectionId id) { return m_connections.at(id); }
     const std::map<ConnectionId, ClientConnection>& all() const { return m_connections; }
-    std::size_t outstanding() const { return m_outstanding; }
+    std::size_t outstandingCount() const { return m_outstanding; }
     std::size_t outstandingBytes() const { return m_outstandingBytes; }
     void resetStatistics();
 
@@ -118,7 +120,7 @@ private:
     std::map<ConnectionId, ClientConnection> m_connections;
     std::vector<ConnectionId> m_yielded;
     std::size_t m_outstanding = 0;       ///< number of requests in all queues
-    std::size_t m_outstandingBytes = 0;  ///< Invariant: the sum of PendingRequest::bytes over all queues
+    std::size_t m_outstandingBytes = 0;  ///< Invariant: the sum of PendingRequest::outstandingBytes over all queues
 };
 
 }  // namespace qs::node

@@ -18,7 +18,7 @@ void LeaderProcessor::start(StepContext& ctx) {
     ctx.out.push_back(zab::SetTimer{trace::TimerKind::ContainerTick, ctx.config.containerCheckInterval});
 }
 
-void LeaderProcessor::compactTree(const Replication& replication) {
+void LeaderProcessor::compactSpeculativeTree(const Replication& replication) {
     constexpr std::size_t MinInterval = 64;  // in transactions
     const zab::Core& core = replication.peer().core();
     if (++m_sinceCompaction < MinInterval || m_sinceCompaction / 16 < core.unappliedCount()) return;
@@ -30,14 +30,14 @@ void LeaderProcessor::compactTree(const Replication& replication) {
 // --- Requests ------------------------------------------------------------------------------------------------------
 
 void LeaderProcessor::onRequest(NodeId from, zab::Request&& request, StepContext& ctx) {
-    mustQueue() ? enqueue(from, std::move(request), ctx) : process(from, std::move(request), ctx);
+    mustQueueRequests() ? enqueue(from, std::move(request), ctx) : process(from, std::move(request), ctx);
 }
 
 void LeaderProcessor::enqueue(NodeId from, LeaderQueue::Packet packet, StepContext& ctx) {
     const zab::Leader* leader = ctx.replication.peer().asLeader();
     if (!leader) return;
     const auto* request = std::get_if<zab::Request>(&packet);
-    const bool isLong = request && LongWrite::exceedsChanges(*request, ctx.budget.changesPerSlice());
+    const bool isLong = request && LongWrite::exceedsChangeLimit(*request, ctx.budget.changesPerSlice());
     m_queue.push({from, leader->connectionOf(from), std::move(packet), isLong});
 }
 
@@ -45,20 +45,20 @@ void LeaderProcessor::process(NodeId from, zab::Request&& request, StepContext& 
     const zab::Leader* leader = ctx.replication.peer().asLeader();
     if (!leader || !leader->canPropose()) return;  // The leadership is ending, which closes the client's connection.
     if (std::holds_alternative<zab::SyncRequest>(request.op)) {
-        const PendingSync sync{leader->lastProposed(), from, leader->connectionOf(from)};
+        const PendingSync sync{leader->lastProposedZxid(), from, leader->connectionOf(from)};
         // Syncs can be pending without an outstanding proposal while a commit is being delivered.
-        if (leader->outstanding() == 0 && m_pendingSyncs.empty()) return completeSync(sync, ctx);
+        if (leader->outstandingCount() == 0 && m_pendingSyncs.empty()) return completeSync(sync, ctx);
         return m_pendingSyncs.push_back(sync);
     }
     const SessionId session = request.session;
     const auto& write = std::get<tree::WriteRequest>(request.op);
     if (std::holds_alternative<tree::CreateSessionRequest>(write))
-        return propose(session, request.cxid, tree::prepare(m_speculative, {session, {}}, write), ctx);
+        return propose(session, request.cxid, tree::prepareTxn(m_speculative, {session, {}}, write), ctx);
     const auto error =
         ctx.sessions.checkSession(session, from, std::holds_alternative<tree::CloseSessionRequest>(write));
     if (error != tree::ErrorCode::Ok) return propose(session, request.cxid, tree::ErrorTxn{error}, ctx);
-    if (LongWrite::exceedsChanges(request, ctx.budget.changesPerSlice()))
-        return m_longWrite.validate(std::move(request));
+    if (LongWrite::exceedsChangeLimit(request, ctx.budget.changesPerSlice()))
+        return m_longWrite.startValidating(std::move(request));
     propose(session, request.cxid, prepare(request, write, ctx), ctx);
 }
 
@@ -69,7 +69,7 @@ tree::TxnBody LeaderProcessor::prepare(const zab::Request& request, const tree::
         return prepareReconfig(*reconfig, request.identities, m_speculative, ctx.replication.peer(), ctx.config);
     if (std::holds_alternative<tree::CloseSessionRequest>(write))
         return prepareClose(request.session, ctx.config.maxTxnBytes());
-    return tree::prepare(m_speculative, {request.session, request.identities}, write, ctx.config.rules);
+    return tree::prepareTxn(m_speculative, {request.session, request.identities}, write, ctx.config.validationOptions);
 }
 
 /// Omits the list of ephemerals if it is too long to propose. Each replica then finds them itself.
@@ -80,7 +80,7 @@ tree::TxnBody LeaderProcessor::prepareClose(SessionId session, std::size_t maxTx
         return bytes <= maxTxnBytes;
     });
     if (bytes > maxTxnBytes) return tree::CloseSessionTxn{};
-    return tree::prepare(m_speculative, {session, {}}, tree::CloseSessionRequest{});
+    return tree::prepareTxn(m_speculative, {session, {}}, tree::CloseSessionRequest{});
 }
 
 void LeaderProcessor::propose(SessionId session, std::int32_t cxid, tree::TxnBody body, StepContext& ctx) {
@@ -94,19 +94,21 @@ void LeaderProcessor::propose(SessionId session, std::int32_t cxid, tree::TxnBod
     txn->body = std::move(body);
     std::size_t size = codec::encodeTxn(*txn).size();
     if (size + codec::DigestBytes > ctx.config.maxTxnBytes() && !QS_MUTANT(TooLongIsProposed)) {
-        // Learners would reject the transaction. A closeSession cannot fail, so it loses its list of ephemerals.
+        // Learners would reject a transaction this large. A closeSession must not fail, so its list of ephemerals is
+        // omitted instead.
         const bool closes = std::holds_alternative<tree::CloseSessionTxn>(txn->body);
         txn->body = closes ? tree::TxnBody(tree::CloseSessionTxn{}) : tree::ErrorTxn{tree::ErrorCode::MarshallingError};
         size = codec::encodeTxn(*txn).size();
     }
     if (m_speculative.exceedsBudget(*txn, ctx.budget.changesPerSlice()))
-        return m_longWrite.apply(m_speculative, txn, size);
+        return m_longWrite.startApplying(m_speculative, txn, size);
     broadcast(txn, size, m_speculative.apply(*txn), ctx);
 }
 
-/// Passes the transaction to the peer. It must be the last one applied to m_speculative. `size` excludes the digest.
-void LeaderProcessor::broadcast(const std::shared_ptr<tree::Txn>& txn, std::size_t size, const tree::Outcome& outcome,
-                                StepContext& ctx) {
+/// Passes the transaction to the peer. The transaction must be the last one applied to m_speculative. `size` excludes
+/// the digest.
+void LeaderProcessor::broadcast(const std::shared_ptr<tree::Txn>& txn, std::size_t size,
+                                const tree::ApplyOutcome& outcome, StepContext& ctx) {
     // An error transaction carries no digest (zookeeper-protocol.md 5.1).
     if (!std::holds_alternative<tree::ErrorTxn>(txn->body)) {
         txn->treeDigest = m_speculative.digest();
@@ -116,7 +118,7 @@ void LeaderProcessor::broadcast(const std::shared_ptr<tree::Txn>& txn, std::size
     ctx.statistics.proposalSizes.add(size);
     ctx.replication.feed(zab::Propose{txn}, ctx);
     if (QS_MUTANT(AnswersBeforeCommit))
-        ctx.writes.onCommitted(ctx.sessions.connectionOf(txn->session), txn, outcome, ctx);
+        ctx.writePath.onCommitted(ctx.sessions.connectionOf(txn->session), txn, outcome, ctx);
 }
 
 void LeaderProcessor::completeSyncs(StepContext& ctx) {
@@ -127,9 +129,10 @@ void LeaderProcessor::completeSyncs(StepContext& ctx) {
     }
 }
 
-/// Drops the reply if the learner has reconnected, because it would complete a different sync on the new connection.
+/// Drops the reply if the learner has reconnected, because the reply would complete a different sync on the new
+/// connection.
 void LeaderProcessor::completeSync(const PendingSync& sync, StepContext& ctx) {
-    if (sync.from == ctx.config.zab.self) return ctx.writes.onSyncReply(ctx);
+    if (sync.from == ctx.config.zab.self) return ctx.writePath.onSyncReply(ctx);
     const zab::Leader* leader = ctx.replication.peer().asLeader();
     const bool linked = leader && leader->connectionOf(sync.from) == sync.link;
     if (linked || QS_MUTANT(SyncOutlivesLink)) ctx.replication.send(sync.from, zab::Sync{}, ctx);
@@ -149,19 +152,20 @@ void LeaderProcessor::continueLongWrite(StepContext& ctx) {
         m_longWrite = {};
         return;
     }
-    LongWrite::SliceResult done = m_longWrite.advance(m_speculative, ctx.config.rules, ctx.budget.changesPerSlice());
+    LongWrite::SliceResult done =
+        m_longWrite.advance(m_speculative, ctx.config.validationOptions, ctx.budget.changesPerSlice());
     std::visit(overload{[](std::monostate) {},
-                        [&](LongWrite::Validated& v) { propose(v.session, v.cxid, std::move(v.body), ctx); },
-                        [&](const LongWrite::Applied& a) { broadcast(a.txn, a.size, a.outcome, ctx); }},
+                        [&](LongWrite::ValidatedWrite& v) { propose(v.session, v.cxid, std::move(v.body), ctx); },
+                        [&](const LongWrite::AppliedWrite& a) { broadcast(a.txn, a.size, a.outcome, ctx); }},
                done);
 }
 
 void LeaderProcessor::drainQueue(StepContext& ctx) {
-    while (!m_queue.empty() && !hasLongWrite() && !ctx.budget.exhausted()) {
+    while (!m_queue.empty() && !hasLongWrite() && !ctx.budget.isExhausted()) {
         LeaderQueue::Entry next = m_queue.pop();
         ctx.budget.charge(WorkBudget::ChangeCost);
         const zab::Leader* leader = ctx.replication.peer().asLeader();
-        if (!leader || leader->connectionOf(next.from) != next.link) continue;
+        if (!leader || leader->connectionOf(next.from) != next.connection) continue;
         std::visit(overload{[&](zab::Request& m) { process(next.from, std::move(m), ctx); },
                             [&](const zab::Revalidate& m) { ctx.sessions.revalidate(next.from, m, ctx); }},
                    next.packet);
@@ -174,7 +178,7 @@ void LeaderProcessor::closeSessions(const std::vector<SessionId>& expired, StepC
 }
 
 void LeaderProcessor::drainExpired(StepContext& ctx) {
-    while (!m_expired.empty() && !hasLongWrite() && !ctx.budget.exhausted()) {
+    while (!m_expired.empty() && !hasLongWrite() && !ctx.budget.isExhausted()) {
         const SessionId session = m_expired.front();
         m_expired.pop_front();
         if (!ctx.replication.peer().canPropose()) continue;
@@ -187,25 +191,25 @@ void LeaderProcessor::drainExpired(StepContext& ctx) {
 void LeaderProcessor::onContainerTick(StepContext& ctx) {
     if (!ctx.replication.peer().canPropose()) return;
     ctx.out.push_back(zab::SetTimer{trace::TimerKind::ContainerTick, ctx.config.containerCheckInterval});
-    if (!m_scan) m_scan = Scan{{}, ctx.config.containersPerCheck};
+    if (!m_scan) m_scan = Scan{{}, ctx.config.maxContainersPerCheck};
     continueScan(ctx);
 }
 
 /// Deletes containers that have lost their last child, and expired TTL znodes. Scans the speculative tree, because
-/// outstanding proposals may yet be acknowledged. Unlike in ZooKeeper, a new leader gives each TTL znode its full TTL,
-/// because the previous leader's clock may have been behind.
+/// outstanding proposals may still commit. Unlike in ZooKeeper, a new leader gives each TTL znode its full TTL, because
+/// the previous leader's clock may have been behind.
 void LeaderProcessor::continueScan(StepContext& ctx) {
     if (!m_scan || hasLongWrite()) return;
     auto found = m_speculative.findExpired(ctx.wallMs(), m_scan->nextPath, ctx.budget.changesPerSlice() / 2);
     found.paths.resize(std::min(found.paths.size(), m_scan->deletionsLeft));
-    *m_scan = {std::move(found.next), m_scan->deletionsLeft - found.paths.size()};
+    *m_scan = {std::move(found.resumePath), m_scan->deletionsLeft - found.paths.size()};
     if (m_scan->nextPath.empty() || m_scan->deletionsLeft == 0) m_scan.reset();
     const std::int64_t uptimeMs = (ctx.now - m_startedAt).ms();
     for (const std::string& path : found.paths) {
         if (!ctx.replication.peer().canPropose()) return;
         const tree::Znode* znode = m_speculative.find(path);
         if (znode && znode->kind == tree::ZnodeKind::Ttl && uptimeMs <= znode->ttlMs()) continue;
-        tree::TxnBody body = tree::prepare(m_speculative, {}, tree::DeleteContainerRequest{path});
+        tree::TxnBody body = tree::prepareTxn(m_speculative, {}, tree::DeleteContainerRequest{path});
         if (!std::holds_alternative<tree::ErrorTxn>(body)) propose({}, 0, std::move(body), ctx);
     }
 }

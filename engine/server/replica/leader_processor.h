@@ -19,13 +19,13 @@ public:
     /// Handles a write or sync from server `from`, or queues it if a long write precedes it.
     void onRequest(NodeId from, zab::Request&& request, StepContext& ctx);
     bool hasLongWrite() const { return m_longWrite.isInProgress(); }
-    bool mustQueue() const { return hasLongWrite() || !m_queue.empty(); }
+    bool mustQueueRequests() const { return hasLongWrite() || !m_queue.empty(); }
     void enqueue(NodeId from, LeaderQueue::Packet packet, StepContext& ctx);
     void dropQueuedWrites(NodeId from, SessionId session) { m_queue.dropWrites(from, session); }
     /// Proposes closeSession for each of the expired sessions, now or as deferred work.
     void closeSessions(const std::vector<SessionId>& expired, StepContext& ctx);
     void onContainerTick(StepContext& ctx);
-    bool hasDeferredWork() const { return mustQueue() || !m_expired.empty() || m_scan; }
+    bool hasDeferredWork() const { return mustQueueRequests() || !m_expired.empty() || m_scan; }
     void runDeferredWork(StepContext& ctx);
 
     /// Answers the syncs whose preceding transactions have all been delivered.
@@ -33,9 +33,9 @@ public:
     /// Must be called after each delivered transaction. Applying a transaction to both the speculative and the
     /// committed tree stores its znodes twice, so this occasionally rebuilds the speculative tree to share memory
     /// again.
-    void compactTree(const Replication& replication);
+    void compactSpeculativeTree(const Replication& replication);
 
-    std::size_t pendingSyncs() const { return m_pendingSyncs.size(); }
+    std::size_t pendingSyncCount() const { return m_pendingSyncs.size(); }
     VirtualTime startedAt() const { return m_startedAt; }
 
 private:
@@ -54,7 +54,7 @@ private:
     tree::TxnBody prepare(const zab::Request& request, const tree::WriteRequest& write, const StepContext& ctx) const;
     tree::TxnBody prepareClose(SessionId session, std::size_t maxTxnBytes) const;
     void propose(SessionId session, std::int32_t cxid, tree::TxnBody body, StepContext& ctx);
-    void broadcast(const std::shared_ptr<tree::Txn>& txn, std::size_t size, const tree::Outcome& outcome,
+    void broadcast(const std::shared_ptr<tree::Txn>& txn, std::size_t size, const tree::ApplyOutcome& outcome,
                    StepContext& ctx);
     static void completeSync(const PendingSync& sync, StepContext& ctx);
     void continueLongWrite(StepContext& ctx);

@@ -25,11 +25,11 @@ bool mustStayOrdered(const LeaderQueue::Entry& a, const LeaderQueue::Entry& b) {
 void LeaderQueue::push(Entry next) {
     constexpr std::size_t MaxOvertaken = 4096;
     auto position = m_entries.end();
-    for (auto it = position; it != m_entries.begin() && !next.isLong;) {
+    for (auto it = position; it != m_entries.begin() && !next.isLongWrite;) {
         --it;
         if (mustStayOrdered(*it, next)) break;
-        if (!it->isLong) continue;
-        if (++it->overtaken > MaxOvertaken) break;
+        if (!it->isLongWrite) continue;
+        if (++it->timesOvertaken > MaxOvertaken) break;
         position = it;
     }
     m_entries.insert(position, std::move(next));

@@ -12,21 +12,21 @@ namespace {
 /// The cost of looking up a znode by path.
 constexpr std::size_t ZnodeLookupCost = 4 * ZnodeVisitCost;
 
-ErrorCode checkReadable(const Listing::Task& task, const tree::Znode* znode) {
+ErrorCode checkReadable(const ListingBuilder::Task& task, const tree::Znode* znode) {
     if (!znode) return ErrorCode::NoNode;
     return task.mayRead(znode->acl) ? ErrorCode::Ok : ErrorCode::NoAuth;
 }
 
 }  // namespace
 
-bool Listing::handles(const codec::Request& request) {
+bool ListingBuilder::canHandle(const codec::Request& request) {
     return std::holds_alternative<codec::GetChildrenRequest>(request) ||
            std::holds_alternative<codec::GetAllChildrenNumberRequest>(request) ||
            std::holds_alternative<codec::GetEphemeralsRequest>(request) ||
            std::holds_alternative<codec::MultiReadRequest>(request);
 }
 
-void Listing::advance(const Task& task, std::size_t maxWork) {
+void ListingBuilder::advance(const Task& task, std::size_t maxWork) {
     m_workLimit = m_workDone + std::min(maxWork, SIZE_MAX - m_workDone);
     if (const auto* list = std::get_if<codec::GetChildrenRequest>(&task.request)) {
         m_isDone = children(task, *list);
@@ -40,31 +40,31 @@ void Listing::advance(const Task& task, std::size_t maxWork) {
     if (!m_isDone) m_reply.startChunk();
 }
 
-bool Listing::children(const Task& task, const codec::GetChildrenRequest& request) {
+bool ListingBuilder::children(const Task& task, const codec::GetChildrenRequest& request) {
     const tree::Znode* znode = task.tree.find(request.path);
     if (!m_next) m_error = checkReadable(task, znode);
     if (m_error != ErrorCode::Ok) return true;
     if (!names(task, request.path, 0)) return false;
-    if (request.withStat) m_reply.stat(tree::statOf(*znode));
+    if (request.withStat) m_reply.writeStat(tree::statOf(*znode));
     return true;
 }
 
-bool Listing::descendants(const Task& task, const std::string& path) {
+bool ListingBuilder::descendants(const Task& task, const std::string& path) {
     if (!m_next) m_error = checkReadable(task, task.tree.find(path));
     if (m_error != ErrorCode::Ok) return true;
-    tree::Tree::PartialCount counted =
+    tree::Tree::PartialDescendantCount counted =
         task.tree.countDescendants(path, m_next.value_or(""), [this](std::string_view seen) {
             m_workDone += ZnodeVisitCost + seen.size();
             return hasTime();
         });
-    m_count += counted.znodes;
-    m_next = std::move(counted.next);
-    if (m_next->empty()) m_reply.number(m_count);
+    m_count += counted.znodeCount;
+    m_next = std::move(counted.resumePath);
+    if (m_next->empty()) m_reply.writeInt32(m_count);
     return m_next->empty();
 }
 
-bool Listing::ephemerals(const Task& task, const std::string& prefix) {
-    if (!m_next) m_reply.beginNames();
+bool ListingBuilder::ephemerals(const Task& task, const std::string& prefix) {
+    if (!m_next) m_reply.beginNameList();
     const std::string from = std::exchange(m_next, std::nullopt).value_or(prefix);
     task.tree.forEachEphemeral(task.session, from, [&](const std::string& path) {
         return path.starts_with(prefix) && add(task, path, 0, ZnodeVisitCost);
@@ -72,16 +72,16 @@ bool Listing::ephemerals(const Task& task, const std::string& prefix) {
     return endNames();
 }
 
-bool Listing::parts(const Task& task, const codec::MultiReadRequest& request) {
+bool ListingBuilder::parts(const Task& task, const codec::MultiReadRequest& request) {
     for (; m_parts < request.parts.size(); ++m_parts) {
         if (!hasTime() || !part(task, request.parts[m_parts])) return false;
         if (m_error != ErrorCode::Ok) return true;
     }
-    m_reply.endResults();
+    m_reply.endMultiResults();
     return true;
 }
 
-bool Listing::part(const Task& task, const codec::MultiReadRequest::Part& request) {
+bool ListingBuilder::part(const Task& task, const codec::MultiReadRequest::Part& request) {
     constexpr std::size_t NameOverhead = 64;  // bytes counted per name in addition to its length
     const std::string& path = std::visit([](const auto& each) -> const std::string& { return each.path; }, request);
     if (m_next) return names(task, path, NameOverhead);
@@ -101,12 +101,12 @@ bool Listing::part(const Task& task, const codec::MultiReadRequest::Part& reques
         result.body.data = znode->data;
         result.body.stat = tree::statOf(*znode);
     }
-    m_reply.result(result);
+    m_reply.writeMultiResult(result);
     return true;
 }
 
-bool Listing::names(const Task& task, const std::string& parent, std::size_t extra) {
-    if (!m_next) m_reply.beginNames();
+bool ListingBuilder::names(const Task& task, const std::string& parent, std::size_t extra) {
+    if (!m_next) m_reply.beginNameList();
     const std::string from = std::exchange(m_next, std::nullopt).value_or("");
     task.tree.forEachChild(
         parent,
@@ -117,23 +117,23 @@ bool Listing::names(const Task& task, const std::string& parent, std::size_t ext
 
 /// Adds a name, charging `extra` bytes and `work` in addition to its length. Returns false if the size limit is
 /// exceeded or the budget is used up. In the latter case, the list resumes with this name.
-bool Listing::add(const Task& task, std::string_view name, std::size_t extra, std::size_t work) {
+bool ListingBuilder::add(const Task& task, std::string_view name, std::size_t extra, std::size_t work) {
     if (!hasTime()) m_next = name;
     if (m_next || !fits(task, name.size() + extra)) return false;
-    m_reply.name(name);
+    m_reply.writeName(name);
     m_workDone += work + name.size();
     return true;
 }
 
-bool Listing::fits(const Task& task, std::size_t bytes) {
+bool ListingBuilder::fits(const Task& task, std::size_t bytes) {
     m_size += bytes;
     if (m_size > task.maxBytes) m_error = ErrorCode::MarshallingError;
     return m_error == ErrorCode::Ok;
 }
 
 /// Ends the list and returns true, unless the list will be resumed.
-bool Listing::endNames() {
-    if (!m_next) m_reply.endNames();
+bool ListingBuilder::endNames() {
+    if (!m_next) m_reply.endNameList();
     return !m_next;
 }
 

@@ -17,30 +17,30 @@ inline std::size_t childVisitCost(std::string_view parent) {
     return ZnodeVisitCost + parent.size() / 8;
 }
 
-class Listing {
+class ListingBuilder {
 public:
     /// The read and its context, which must be the same in every call to advance().
     struct Task {
-        const codec::Request& request;  ///< must satisfy handles()
+        const codec::Request& request;  ///< must be a request that this class can handle
         const tree::Tree& tree;
         SessionId session;
         std::function<bool(const tree::AclList&)> mayRead;
         std::size_t maxBytes = 0;  ///< see ReplicaConfig::maxResponseBytes()
     };
 
-    static bool handles(const codec::Request& request);
+    static bool canHandle(const codec::Request& request);
 
     /// Continues until the response is complete or about `maxWork` units are spent. isDone() must be false.
     void advance(const Task& task, std::size_t maxWork);
     /// Returns the work done so far, in work units.
-    std::size_t work() const { return m_workDone; }
+    std::size_t workDone() const { return m_workDone; }
     bool isDone() const { return m_isDone; }
     /// Returns NoNode, NoAuth, MarshallingError if the response is too large, or Ok. A failed part of a multiRead does
     /// not count as an error.
     tree::ErrorCode error() const { return m_error; }
-    /// Returns the reply frame, in at most one chunk per advance() call. isDone() must be true.
-    std::list<std::string> frame(std::int32_t xid, Zxid zxid) && {
-        return std::move(m_reply).frame({xid, zxid, m_error});
+    /// Returns the reply frame, split into at most one chunk per advance() call. isDone() must be true.
+    std::list<std::string> takeFrame(std::int32_t xid, Zxid zxid) && {
+        return std::move(m_reply).takeFrame({xid, zxid, m_error});
     }
 
 private:

@@ -7,7 +7,7 @@
 
 namespace qs::node {
 
-bool LongWrite::exceedsChanges(const zab::Request& request, std::size_t changes) {
+bool LongWrite::exceedsChangeLimit(const zab::Request& request, std::size_t changes) {
     const auto costOf = overload{[](const tree::CreateRequest& r) { return tree::createCost(r.path); },
                                  [](const auto& r) { return tree::changeCost(r.path); }};
     const auto* write = std::get_if<tree::WriteRequest>(&request.op);
@@ -17,7 +17,7 @@ bool LongWrite::exceedsChanges(const zab::Request& request, std::size_t changes)
                                    [&](const auto& part) { return (sum += std::visit(costOf, part)) > changes; });
     }
     if (const auto* create = std::get_if<tree::CreateRequest>(write))
-        return create->acl.size() > changes || (tree::isQuotaStats(create->path) && costOf(*create) > changes);
+        return create->acl.size() > changes || (tree::isQuotaStatsPath(create->path) && costOf(*create) > changes);
     const auto* setAcl = std::get_if<tree::SetAclRequest>(write);
     return setAcl && setAcl->acl.size() > changes;
 }
@@ -32,9 +32,9 @@ LongWrite::SliceResult LongWrite::advance(tree::Tree& speculative, const tree::V
         if (multi && !validating->multi) validating->multi.emplace(speculative);
         std::optional<tree::TxnBody> body =
             multi ? validating->multi->advance({request.session, request.identities}, *multi, rules, changes)
-                  : tree::prepare(speculative, {request.session, request.identities}, write, rules);
+                  : tree::prepareTxn(speculative, {request.session, request.identities}, write, rules);
         if (!body) return out;
-        out = Validated{request.session, request.cxid, std::move(*body)};
+        out = ValidatedWrite{request.session, request.cxid, std::move(*body)};
     } else {
         auto& applying = std::get<Applying>(m_stage);
         if (!applying.application.advance(changes)) return out;

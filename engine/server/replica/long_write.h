@@ -1,5 +1,5 @@
-// A leader's next proposal when preparing it takes several time slices. The write is validated first, and the
-// transaction is then applied to the leader's speculative tree. Nothing else is proposed in the meantime.
+// A write that takes the leader several time slices to prepare. The write is validated first, and its transaction is
+// then applied to the leader's speculative tree. Nothing else is proposed in the meantime.
 #pragma once
 
 #include <memory>
@@ -13,33 +13,34 @@ namespace qs::node {
 
 class LongWrite {
 public:
-    struct Validated {
+    struct ValidatedWrite {
         SessionId session;
         std::int32_t cxid = 0;
         tree::TxnBody body;
     };
-    struct Applied {
-        /// The transaction, without its digest yet. Copies of the replica share it and compute the same digest.
+    struct AppliedWrite {
+        /// The transaction, whose digest is not set yet. Copies of the replica share it and compute the same digest.
         std::shared_ptr<tree::Txn> txn;
         std::size_t size = 0;  ///< size in bytes, excluding the digest
-        tree::Outcome outcome = {};
+        tree::ApplyOutcome outcome = {};
     };
     /// The result of one time slice. std::monostate means that more slices are needed.
-    using SliceResult = std::variant<std::monostate, Validated, Applied>;
+    using SliceResult = std::variant<std::monostate, ValidatedWrite, AppliedWrite>;
 
-    /// Returns true if the request is a write with more than `changes` ACL entries, or whose parts or new quota cost
-    /// more than `changes` changes (see tree::changeCost()).
-    static bool exceedsChanges(const zab::Request& request, std::size_t changes);
+    /// Returns true if the request is a write that is too large for one time slice. `changes` limits both the number of
+    /// ACL entries and the cost of a multi or a new quota (see tree::changeCost()).
+    static bool exceedsChangeLimit(const zab::Request& request, std::size_t changes);
 
     bool isInProgress() const { return !std::holds_alternative<std::monostate>(m_stage); }
     /// Starts validating `request`, which must be a write other than a reconfiguration.
-    void validate(zab::Request request) { m_stage = Validating{std::move(request)}; }
+    void startValidating(zab::Request request) { m_stage = Validating{std::move(request)}; }
     /// Starts applying `txn`. `size` excludes the digest.
-    void apply(const tree::Tree& speculative, const std::shared_ptr<tree::Txn>& txn, std::size_t size) {
+    void startApplying(const tree::Tree& speculative, const std::shared_ptr<tree::Txn>& txn, std::size_t size) {
         m_stage = Applying{{speculative, txn}, {txn, size}};
     }
-    /// Continues for about `changes` changes. `speculative` is modified only when the result is Applied. A write must
-    /// be in progress, and `speculative` must not have been modified elsewhere since it began.
+    /// Continues the write, processing about `changes` znode changes. `speculative` is modified only when the result is
+    /// AppliedWrite. A write must be in progress, and `speculative` must not have been modified elsewhere since the
+    /// write began.
     SliceResult advance(tree::Tree& speculative, const tree::ValidationOptions& rules, std::size_t changes);
 
 private:
@@ -48,8 +49,8 @@ private:
         std::optional<tree::MultiPreparation> multi = {};
     };
     struct Applying {
-        tree::Tree::IncrementalApply application;
-        Applied result;
+        tree::Tree::IncrementalApplier application;
+        AppliedWrite result;
     };
 
     std::variant<std::monostate, Validating, Applying> m_stage;

@@ -21,15 +21,15 @@ struct ProcessEnvironment {
     std::optional<std::string> dataLogDir;
     std::uint64_t dataBytes = 0;
     std::uint64_t logBytes = 0;
-    std::vector<std::pair<std::string, std::string>> environment;
-    std::optional<std::uint64_t> openDescriptors;
+    std::vector<std::pair<std::string, std::string>> properties;
+    std::optional<std::uint64_t> openDescriptorCount;
     std::optional<std::uint64_t> maxDescriptors;
     // Metrics since process start or the last srst.
-    std::optional<Summary> logSyncs;                  ///< transaction log sync times, in ms
-    std::optional<Summary> snapshots;                 ///< snapshot write times, in ms
-    std::optional<std::uint64_t> connectionsRefused;  ///< connections rejected because of a limit
-    std::optional<std::uint64_t> connectionsDropped;  ///< connections closed by the client or broken
-    std::optional<std::uint64_t> sessionlessExpired;  ///< connections that timed out before requesting a session
+    std::optional<MetricSummary> logSyncTimes;         ///< transaction log sync times, in ms
+    std::optional<MetricSummary> snapshotTimes;        ///< snapshot write times, in ms
+    std::optional<std::uint64_t> connectionsRefused;   ///< connections refused because of a limit
+    std::optional<std::uint64_t> connectionsDropped;   ///< connections closed by the client or broken
+    std::optional<std::uint64_t> sessionlessTimeouts;  ///< connections that timed out before requesting a session
 };
 
 }  // namespace qs::node

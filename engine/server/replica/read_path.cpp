@@ -26,7 +26,7 @@ struct SimpleRead {
     ErrorCode readZnode(const std::string& path, bool withData) {
         const tree::Znode* node = ctx.replication.tree().find(path);
         if (!node) return ErrorCode::NoNode;
-        if (!ctx.access.permits(c, node->acl, Perm::Read, ctx)) return ErrorCode::NoAuth;
+        if (!ctx.accessControl.permits(c, node->acl, Perm::Read, ctx)) return ErrorCode::NoAuth;
         body.stat = tree::statOf(*node);
         if (withData) body.data = node->data;
         return ErrorCode::Ok;
@@ -45,8 +45,8 @@ struct SimpleRead {
     ErrorCode operator()(const codec::GetAclRequest& r) {
         const tree::Znode* node = ctx.replication.tree().find(r.path);
         if (!node) return ErrorCode::NoNode;
-        const bool admin = ctx.access.permits(c, node->acl, Perm::Admin, ctx) || QS_MUTANT(AclShowsHashes);
-        if (!admin && !ctx.access.permits(c, node->acl, Perm::Read, ctx)) return ErrorCode::NoAuth;
+        const bool admin = ctx.accessControl.permits(c, node->acl, Perm::Admin, ctx) || QS_MUTANT(AclShowsHashes);
+        if (!admin && !ctx.accessControl.permits(c, node->acl, Perm::Read, ctx)) return ErrorCode::NoAuth;
         body.stat = tree::statOf(*node);
         body.acl = *node->acl;
         if (!admin) body.acl = tree::maskDigests(body.acl);
@@ -62,7 +62,7 @@ struct SimpleRead {
     ErrorCode operator()(const codec::AddWatchRequest& r) {
         if (r.mode != 0 && r.mode != 1) return ErrorCode::MarshallingError;
         const tree::WatchKind kind = r.mode == 0 ? tree::WatchKind::Persistent : tree::WatchKind::PersistentRecursive;
-        if (tree::isTooDeep(kind, r.path)) return ErrorCode::BadArguments;
+        if (tree::isWatchTooDeep(kind, r.path)) return ErrorCode::BadArguments;
         ctx.watches.add(c, kind, r.path, ctx);
         return ErrorCode::Ok;
     }
@@ -74,7 +74,7 @@ struct SimpleRead {
                                                                       : ctx.watches.remove(c, r.path, type, ctx);
         return found ? ErrorCode::Ok : ErrorCode::NoWatcher;
     }
-    /// WatchManager::restore() has already done the work of a setWatches.
+    /// WatchManager::restoreWatches() has already done the work of a setWatches.
     ErrorCode operator()(const OneOf<codec::PingRequest, codec::SetWatchesRequest> auto&) { return ErrorCode::Ok; }
     ErrorCode operator()(const codec::SaslRequest&) {
         header.zxid = {};
@@ -83,7 +83,7 @@ struct SimpleRead {
     ErrorCode operator()(const codec::AuthRequest& r) {
         header.zxid = {};
         const bool known = r.scheme == "digest" || r.scheme == "ip" ||
-                           (ctx.config.acceptsHashedAuth && r.scheme == tree::HashedScheme);
+                           (ctx.config.acceptsHashedAuth && r.scheme == tree::HashedAuthScheme);
         return known ? ErrorCode::Ok : ErrorCode::AuthFailed;
     }
     ErrorCode operator()(const codec::UnsupportedRequest&) {
@@ -111,18 +111,20 @@ std::size_t minWorkToList(const tree::Tree& tree, const std::string& path) {
     return parent ? childVisitCost(path) * static_cast<std::size_t>(parent->childCount) : 0;
 }
 
-/// Continues the listing for the connection's first request, for about `maxWork`.
-void advanceListing(Listing& listing, const ClientConnection& c, const tree::Tree& tree, std::size_t maxWork,
+/// Continues the listing for the connection's first request, spending about `maxWork` work units.
+void advanceListing(ListingBuilder& listing, const ClientConnection& c, const tree::Tree& tree, std::size_t maxWork,
                     StepContext& ctx) {
-    const auto mayRead = [&c, &ctx](const tree::AclList& acl) { return ctx.access.permits(c, acl, Perm::Read, ctx); };
-    const std::size_t before = listing.work();
+    const auto mayRead = [&c, &ctx](const tree::AclList& acl) {
+        return ctx.accessControl.permits(c, acl, Perm::Read, ctx);
+    };
+    const std::size_t before = listing.workDone();
     listing.advance({c.queue.front().frame.request, tree, c.session, mayRead, ctx.config.maxResponseBytes()}, maxWork);
-    ctx.budget.charge(listing.work() - before);
+    ctx.budget.charge(listing.workDone() - before);
 }
 
 /// Sets the child watch that the connection's first request asks for. As in ZooKeeper, the watch remains if the list
 /// later turns out to be too long.
-void watchChildren(const ClientConnection& c, const Listing& listing, StepContext& ctx) {
+void watchChildren(const ClientConnection& c, const ListingBuilder& listing, StepContext& ctx) {
     const auto* r = std::get_if<codec::GetChildrenRequest>(&c.queue.front().frame.request);
     if (r && r->watch && listing.error() == ErrorCode::Ok)
         ctx.watches.add(c, tree::WatchKind::ChildWatch, r->path, ctx);
@@ -130,9 +132,9 @@ void watchChildren(const ClientConnection& c, const Listing& listing, StepContex
 
 }  // namespace
 
-bool ReadPath::serveFirst(ClientConnection& c, StepContext& ctx) {
+bool ReadPath::serveFirstRequest(ClientConnection& c, StepContext& ctx) {
     PendingRequest& first = c.queue.front();
-    if (Listing::handles(first.frame.request)) return serveListing(c, ctx);
+    if (ListingBuilder::canHandle(first.frame.request)) return serveListing(c, ctx);
     SimpleRead read{c, ctx, {first.frame.xid, ctx.replication.servedZxid(), ErrorCode::Ok}};
     read.header.error = std::visit(read, std::as_const(first.frame.request));
     first.setReply(read.header, read.body);
@@ -156,7 +158,7 @@ std::size_t ReadPath::estimateWork(const codec::Request& read, StepContext& ctx)
         });
         return work;
     }
-    const bool isUnbounded = Listing::handles(read) || std::holds_alternative<codec::GetAclRequest>(read) ||
+    const bool isUnbounded = ListingBuilder::canHandle(read) || std::holds_alternative<codec::GetAclRequest>(read) ||
                              std::holds_alternative<codec::SetWatchesRequest>(read) ||
                              std::holds_alternative<codec::WhoAmIRequest>(read);
     return isUnbounded ? ctx.config.maxResponseBytes() : BaseCost;
@@ -166,20 +168,22 @@ bool ReadPath::wouldStall(const codec::Request& read, std::size_t workBefore, co
     const auto* children = std::get_if<codec::GetChildrenRequest>(&read);
     const std::size_t next = children ? minWorkToList(ctx.replication.tree(), children->path) : 0;
     return ctx.budget.exceedsReadSlice((workBefore + next) / 2) &&
-           ctx.budget.exceedsReadSlice((ctx.budget.used() + next) / 16);
+           ctx.budget.exceedsReadSlice((ctx.budget.usedWork() + next) / 16);
 }
 
-/// Two kinds of listing complete in one step at any cost. One is followed by a write in flight (see
-/// ClientConnections::pump()). The other is traced, and the checkers need its content before the next transaction.
+/// Two kinds of listing must complete in one step, regardless of cost. The first is a listing followed by an in-flight
+/// write (see ClientConnections::processQueue()). The second is a traced listing, because the checkers need its content
+/// before the next transaction.
 bool ReadPath::serveListing(ClientConnection& c, StepContext& ctx) {
     PendingRequest& first = c.queue.front();
     const tree::Tree& tree = ctx.replication.tree();
-    const std::size_t maxWork = c.writesInFlight > 0 || first.isTraced ? SIZE_MAX : ctx.budget.readSlice();
+    const std::size_t maxWork = c.writesInFlight > 0 || first.isTraced ? SIZE_MAX : ctx.budget.readSliceSize();
     const bool mustWait = hasLongReads();
-    Listing listing;
-    // Only the work for getChildren is known in advance. The connection's last long read is the estimate for others.
+    ListingBuilder listing;
+    // The cost is known in advance only for getChildren. For other requests, the connection's last long read serves as
+    // the estimate.
     const auto* children = mustWait ? std::get_if<codec::GetChildrenRequest>(&first.frame.request) : nullptr;
-    const std::size_t expected = children ? minWorkToList(tree, children->path) : c.longReadWork;
+    const std::size_t expected = children ? minWorkToList(tree, children->path) : c.lastLongReadWork;
     if (!children || expected <= maxWork) advanceListing(listing, c, tree, maxWork, ctx);
     if (!listing.isDone()) {
         ctx.connections.park(c);
@@ -190,10 +194,10 @@ bool ReadPath::serveListing(ClientConnection& c, StepContext& ctx) {
     watchChildren(c, listing, ctx);
     first.error = listing.error();
     first.zxid = ctx.replication.servedZxid();
-    first.reply = std::move(std::move(listing).frame(first.frame.xid, first.zxid).front());
+    first.reply = std::move(std::move(listing).takeFrame(first.frame.xid, first.zxid).front());
     if (first.isTraced && first.error == ErrorCode::Ok) {
         const auto body =
-            codec::decodeReplyBody(std::string_view(first.reply).substr(codec::LengthSize), first.frame.opcode);
+            codec::decodeReplyBody(std::string_view(first.reply).substr(codec::LengthPrefixBytes), first.frame.opcode);
         first.contentHash = codec::contentHash(first.frame.opcode, body.value());
     }
     return true;
@@ -201,10 +205,10 @@ bool ReadPath::serveListing(ClientConnection& c, StepContext& ctx) {
 
 void ReadPath::runLongReads(StepContext& ctx) {
     while (hasLongReads()) {
-        const bool writesWait =
-            ctx.leader.hasLongWrite() || ctx.watches.hasPendingEvents() || ctx.replication.mustApplyAhead(ctx.budget);
-        const std::size_t slice = writesWait && !blocksCommits() ? ctx.budget.slice() : ctx.budget.readSlice();
-        const std::size_t before = ctx.budget.used();
+        const bool writesWait = ctx.leaderProcessor.hasLongWrite() || ctx.watches.hasPendingEvents() ||
+                                ctx.replication.mustApplyAhead(ctx.budget);
+        const std::size_t slice = writesWait && !blocksCommits() ? ctx.budget.sliceSize() : ctx.budget.readSliceSize();
+        const std::size_t before = ctx.budget.usedWork();
         if (before >= slice) return;
         if (!m_active) {
             admitNext(slice - before, ctx);
@@ -214,7 +218,7 @@ void ReadPath::runLongReads(StepContext& ctx) {
         } else {
             sendChunk(ctx);
         }
-        m_waiting.charge(ctx.budget.used() - before);
+        m_waiting.charge(ctx.budget.usedWork() - before);
     }
 }
 
@@ -222,16 +226,16 @@ void ReadPath::runLongReads(StepContext& ctx) {
 void ReadPath::admitNext(std::size_t maxWork, StepContext& ctx) {
     ClientConnection& c = ctx.connections.at(m_waiting.front());
     c.hasYielded = false;
-    if (!ctx.watches.catchUp(c.id, SendMode::Sliced, ctx)) return;
+    if (!ctx.watches.sendEventsFor(c.id, SendMode::Sliced, ctx)) return;
     c.hasYielded = true;
-    Listing listing;
+    ListingBuilder listing;
     advanceListing(listing, c, ctx.replication.tree(), maxWork, ctx);
     activateNext(std::move(listing), ctx);
 }
 
 /// Makes the first waiting read the active one. `listing` must have started on the current tree, and the connection
 /// must have received all its events up to that state.
-void ReadPath::activateNext(Listing&& listing, StepContext& ctx) {
+void ReadPath::activateNext(ListingBuilder&& listing, StepContext& ctx) {
     const ConnectionId id = m_waiting.pop();
     watchChildren(ctx.connections.at(id), listing, ctx);
     m_active = LongRead{id, {ctx.replication.tree(), ctx.replication.servedZxid()}, std::move(listing)};
@@ -247,7 +251,7 @@ void ReadPath::sendChunk(StepContext& ctx) {
     if (read.chunks.empty()) {
         first.error = read.listing.error();
         first.zxid = read.view.zxid;
-        read.chunks = std::move(read.listing).frame(first.frame.xid, first.zxid);
+        read.chunks = std::move(read.listing).takeFrame(first.frame.xid, first.zxid);
     }
     std::string chunk = std::move(read.chunks.front());
     read.chunks.pop_front();
@@ -257,11 +261,11 @@ void ReadPath::sendChunk(StepContext& ctx) {
         return ctx.out.push_back(ClientSend{id, std::move(chunk), false});
     }
     first.reply = std::move(chunk);
-    c.longReadWork = read.listing.work();
+    c.lastLongReadWork = read.listing.workDone();
     std::string events = std::move(read.events);
     m_active.reset();
     ctx.connections.unpark(c);
-    ctx.connections.replyToFirst(c, ctx);
+    ctx.connections.replyToFirstRequest(c, ctx);
     if (!events.empty() && ctx.connections.find(id)) ctx.out.push_back(ClientSend{id, std::move(events), true});
 }
 

@@ -12,13 +12,14 @@ namespace qs::node {
 
 class ReadPath {
 public:
-    /// Sets the reply of the connection's first request, which must not be forwarded. Returns false if the request is a
-    /// long read. The connection is then parked until runLongReads() has sent the reply.
-    bool serveFirst(ClientConnection& c, StepContext& ctx);
+    /// Sets the reply to the connection's first request, which must be one that this server handles locally. Returns
+    /// false if the request is a long read. The connection is then parked until runLongReads() has sent the reply.
+    bool serveFirstRequest(ClientConnection& c, StepContext& ctx);
     /// Estimates the work for a request from the current tree.
     static std::size_t estimateWork(const codec::Request& read, StepContext& ctx);
-    /// Whether a read that cannot yield would make the step too long, and its connection has far more to read than was
-    /// estimated. `workBefore` is the work for the connection's earlier reads in this step.
+    /// Returns true if a read that cannot yield would stall other clients. This is the case when both the step and the
+    /// connection's reads far exceed their budgets. `workBefore` is the work done for the connection's earlier reads in
+    /// this step.
     static bool wouldStall(const codec::Request& read, std::size_t workBefore, const StepContext& ctx);
 
     bool hasLongReads() const { return m_active || !m_waiting.empty(); }
@@ -35,19 +36,20 @@ public:
 private:
     static constexpr std::size_t MaxBufferedBytes = std::size_t{4} << 20U;
 
-    /// A read that takes more than one step. It sets its watch at the start and sees the tree as of that time. Later
-    /// events of its connection follow the reply, so the client receives the same bytes as from a single step.
+    /// A read that takes more than one step. It sets its watch at the start and sees the tree as of that time. The
+    /// connection's later watch events are sent after the reply, so the client receives the same bytes as if the read
+    /// had taken one step.
     struct LongRead {
         ConnectionId connection;  ///< Invariant: the read is the first request in its queue
         TreeView view;
-        Listing listing;
+        ListingBuilder listing;
         std::list<std::string> chunks = {};  ///< the unsent part of the reply; empty until the listing is done
         std::string events = {};             ///< frames of the buffered events
     };
 
     bool serveListing(ClientConnection& c, StepContext& ctx);
     void admitNext(std::size_t maxWork, StepContext& ctx);
-    void activateNext(Listing&& listing, StepContext& ctx);
+    void activateNext(ListingBuilder&& listing, StepContext& ctx);
     void sendChunk(StepContext& ctx);
 
     std::optional<LongRead> m_active;

@@ -18,8 +18,8 @@ namespace {
 /// Maximum size of a configuration text. It is carried by election notifications, whose size is limited.
 constexpr std::size_t MaxConfigBytes = std::size_t{64} * 1024;
 
-/// The requested configuration. `idOutOfRange` is set if a joining server's ID exceeds NodeId::Max, in which case it is
-/// omitted from `list`.
+/// The requested configuration. If a joining server's ID exceeds NodeId::Max, that server is omitted from `list` and
+/// `idOutOfRange` is set.
 struct RequestedConfig {
     ServerList list;
     bool idOutOfRange = false;
@@ -42,8 +42,8 @@ std::vector<std::string_view> splitAndTrim(std::string_view text, char separator
 }
 
 std::vector<config::HostPort> addressesOf(const ServerLine& line) {
-    std::vector<config::HostPort> out{line.quorum, line.election};
-    if (line.client) out.push_back(*line.client);
+    std::vector<config::HostPort> out{line.quorumAddress, line.electionAddress};
+    if (line.clientAddress) out.push_back(*line.clientAddress);
     return out;
 }
 
@@ -75,7 +75,7 @@ std::optional<ErrorCode> addJoiningServer(std::string_view joiner, RequestedConf
     if (!config::parseJavaInteger(id)) return ErrorCode::MarshallingError;
     const auto known = config::parseServerId(id);
     const auto line = config::parseServerLine(known ? *known : NodeId{}, halves[1]);
-    if (!line || !line->client) return ErrorCode::BadArguments;
+    if (!line || !line->clientAddress) return ErrorCode::BadArguments;
     if (!known) {
         out.idOutOfRange = true;
         return std::nullopt;
@@ -111,8 +111,8 @@ tree::TxnBody prepareReconfig(const tree::ReconfigRequest& request, const tree::
     if (core.proposedEnsemble()) return reject(ErrorCode::ReconfigInProgress);
     if (request.fromVersion != -1 && static_cast<std::uint64_t>(request.fromVersion) != core.ensemble()->version())
         return reject(ErrorCode::BadVersion);
-    ConfigOrError result =
-        request.newMembers ? parseNewMembers(*request.newMembers) : applyIncremental(core.ensemble()->list, request);
+    ConfigOrError result = request.newMembers ? parseNewMembers(*request.newMembers)
+                                              : applyIncremental(core.ensemble()->serverList, request);
     if (const auto* problem = std::get_if<ErrorCode>(&result)) return reject(*problem);
     auto& wanted = std::get<RequestedConfig>(result);
     const Membership membership = wanted.list.membership();
@@ -121,7 +121,8 @@ tree::TxnBody prepareReconfig(const tree::ReconfigRequest& request, const tree::
     synced.insert(config.zab.self);
     if (!membership.isQuorum(synced)) return reject(ErrorCode::NewConfigNoQuorum);
     const tree::Znode* znode = speculative.find(tree::ConfigPath);
-    const bool permitted = config.rules.skipAcl || (znode && tree::permits(znode->acl, tree::Perm::Write, identities));
+    const bool permitted =
+        config.validationOptions.skipAcl || (znode && tree::permits(znode->acl, tree::Perm::Write, identities));
     if (!permitted) return reject(ErrorCode::NoAuth);
     if (wanted.idOutOfRange) return reject(ErrorCode::BadArguments);
     wanted.list.version = peer.asLeader()->nextZxid().value;

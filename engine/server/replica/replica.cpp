@@ -54,15 +54,15 @@ void Replica::onPeerInput(const zab::Input& input, StepContext& ctx) {
 }
 
 bool Replica::hasDeferredWork() const {
-    return m_leader.hasDeferredWork() || !m_watches.table().isSwept() || isPreparingCommit() ||
-           m_reads.hasLongReads() || m_writes.canAdmit(m_budget);
+    return m_leader.hasDeferredWork() || !m_watches.table().hasNoStaleWatches() || isPreparingCommit() ||
+           m_reads.hasLongReads() || m_writes.canAdmitDelayedWrite(m_budget);
 }
 
 void Replica::runDeferredWork(StepContext& ctx) {
-    m_watches.sweep(m_budget.slice());
+    m_watches.freeStaleWatches(m_budget.sliceSize());
     m_reads.runLongReads(ctx);
     m_budget.reset();  // The remaining work gets its own time slice.
-    if (m_writes.canAdmit(m_budget)) return m_writes.admitNext(ctx);
+    if (m_writes.canAdmitDelayedWrite(m_budget)) return m_writes.admitNextDelayedWrite(ctx);
     if (m_watches.hasPendingEvents()) return m_watches.sendPendingEvents(SendMode::Sliced, ctx);
     if (m_replication.mustApplyAhead(m_budget)) return m_replication.applyAhead(ctx);
     m_leader.runDeferredWork(ctx);
@@ -80,7 +80,7 @@ bool Replica::awaitsDeferredWork(ConnectionId connection) const {
 
 std::size_t Replica::unreadBytes(ConnectionId connection) const {
     const ClientConnection* c = m_connections.find(connection);
-    return c ? c->frames.bufferedSize() : 0;
+    return c ? c->frameReader.bufferedSize() : 0;
 }
 
 VirtualTime Replica::idleTimeout(ConnectionId connection) const {

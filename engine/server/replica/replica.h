@@ -36,7 +36,7 @@ public:
     bool acceptsLearners() const { return peer().acceptsLearners(); }
     bool serving() const { return peer().serving(); }
     /// The number of client requests that have no reply yet.
-    std::size_t outstanding() const { return m_connections.outstanding(); }
+    std::size_t outstandingCount() const { return m_connections.outstandingCount(); }
     /// The memory that the outstanding requests may occupy, here and on other servers.
     std::size_t outstandingBytes() const { return m_connections.outstandingBytes(); }
     /// The number of bytes received on the connection and not yet decoded.
@@ -44,31 +44,32 @@ public:
     /// Whether the next reply on the connection waits for the leader.
     bool awaitsLeader(ConnectionId connection) const;
     /// The connections that yielded in the last step and need a ClientSlice.
-    const std::vector<ConnectionId>& yieldedConnections() const { return m_connections.yielded(); }
+    const std::vector<ConnectionId>& yieldedConnections() const { return m_connections.yieldedConnections(); }
     /// Returns true if the connection is waiting for deferred work to complete its long read or admit its write. A
     /// ClientSlice for it has no effect until yieldedConnections() lists it again.
     bool awaitsDeferredWork(ConnectionId connection) const;
-    /// Returns true if deferred work is waiting for a ClientSlice without a connection. Deferred work includes long
-    /// reads, delayed writes, long transactions, watch events, expired sessions, the container scan and freeing dead
-    /// watches.
+    /// Returns true if there is deferred work, which runs on a ClientSlice that names no connection. Deferred work
+    /// includes long reads, delayed writes, long transactions, watch events, expired sessions, the container scan and
+    /// freeing the watches of closed connections.
     bool hasDeferredWork() const;
     /// Whether the transaction has more changes than fit into one time slice.
-    bool isLong(const tree::Txn& txn) const { return m_replication.isLong(txn, m_budget); }
-    /// Whether deferred work should finish before the next commit. The driver holds back inputs that could commit until
-    /// then, because a commit would do all of that work in one step or add to the buffered watch events.
+    bool isLongTxn(const tree::Txn& txn) const { return m_replication.isLongTxn(txn, m_budget); }
+    /// Returns true if deferred work should finish before the next commit. Until then, the driver holds back inputs
+    /// that could cause a commit. A commit would otherwise do all of that work in one step, or add to the buffered
+    /// watch events.
     bool isPreparingCommit() const {
         return m_watches.hasPendingEvents() || m_replication.mustApplyAhead(m_budget) || m_reads.blocksCommits();
     }
-    /// Whether the writes of all clients wait for deferred work.
-    bool delaysWrites() const { return m_leader.hasLongWrite() || isPreparingCommit(); }
+    /// Returns true if the writes of all clients are waiting for deferred work.
+    bool areWritesDelayed() const { return m_leader.hasLongWrite() || isPreparingCommit(); }
     /// Returns the session's connection to this server, or a null id if there is none.
     ConnectionId connectionOf(SessionId session) const { return m_sessions.connectionOf(session); }
     /// Returns the session timeout of the connection, or SessionlessTimeout if it has no session.
     VirtualTime idleTimeout(ConnectionId connection) const;
     /// Returns the response to the four-letter word in an EnvironmentRequest. For mntr, returns only the process
     /// metrics.
-    std::string describe(std::string_view word, const ProcessEnvironment& environment) const {
-        return AdminCommands::describe(word, environment, m_config, peer().core());
+    std::string formatAdminResponse(std::string_view word, const ProcessEnvironment& environment) const {
+        return AdminCommands::formatEnvironmentResponse(word, environment, m_config, peer().core());
     }
 
 private:

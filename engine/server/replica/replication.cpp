@@ -18,10 +18,11 @@ namespace qs::node {
 namespace {
 
 void routePacket(NodeId from, zab::QuorumPacket&& packet, StepContext& ctx) {
-    if (auto* request = std::get_if<zab::Request>(&packet)) return ctx.leader.onRequest(from, std::move(*request), ctx);
+    if (auto* request = std::get_if<zab::Request>(&packet))
+        return ctx.leaderProcessor.onRequest(from, std::move(*request), ctx);
     if (const auto* m = std::get_if<zab::Revalidate>(&packet)) return ctx.sessions.onRevalidate(from, *m, ctx);
     if (const auto* ping = std::get_if<zab::Ping>(&packet)) return ctx.sessions.onPing(from, *ping, ctx);
-    if (std::holds_alternative<zab::Sync>(packet)) ctx.writes.onSyncReply(ctx);
+    if (std::holds_alternative<zab::Sync>(packet)) ctx.writePath.onSyncReply(ctx);
 }
 
 }  // namespace
@@ -48,8 +49,8 @@ void Replication::feed(const zab::Input& input, StepContext& ctx) {
     m_effects = std::move(effects);
 }
 
-/// An INFORM combines a PROPOSAL and its COMMIT. For a long transaction they are fed separately, so that an observer
-/// can apply the transaction ahead in between, as a follower does.
+/// An INFORM combines a PROPOSAL and its COMMIT. For a long transaction, the two are fed separately. Like a follower,
+/// an observer can then precompute the transaction's changes before the commit.
 void Replication::receive(const zab::Input& input, StepContext& ctx) {
     const auto& received = std::get<zab::Received>(input);
     const auto* packet = std::get_if<zab::QuorumPacket>(&received.message);
@@ -57,7 +58,7 @@ void Replication::receive(const zab::Input& input, StepContext& ctx) {
     if (std::get_if<zab::Proposal>(packet)) ++ctx.statistics.proposalsReceived;
     if (inform || std::get_if<zab::Commit>(packet)) ++ctx.statistics.commitsReceived;
     if (packet && m_informed) commitInformed(ctx);
-    if (!inform || !m_peer.serving() || !isLong(*inform->txn, ctx.budget)) return feed(input, ctx);
+    if (!inform || !m_peer.serving() || !isLongTxn(*inform->txn, ctx.budget)) return feed(input, ctx);
     m_informed = {received.from, received.connection, zab::Commit{inform->txn->zxid, inform->designatedLeader}};
     feed(zab::Received{received.from, received.connection, zab::Proposal{inform->txn}}, ctx);
 }
@@ -71,14 +72,14 @@ void Replication::send(NodeId to, zab::QuorumPacket packet, StepContext& ctx) {
 }
 
 void Replication::submit(zab::Request&& request, StepContext& ctx) {
-    if (m_peer.leading()) return ctx.leader.onRequest(ctx.config.zab.self, std::move(request), ctx);
+    if (m_peer.leading()) return ctx.leaderProcessor.onRequest(ctx.config.zab.self, std::move(request), ctx);
     send(m_peer.leader(), std::move(request), ctx);
 }
 
 bool Replication::mustApplyAhead(const WorkBudget& budget) const {
     if (!hasUnappliedLongTxn() || !m_peer.serving()) return false;
     const tree::TxnPtr next = m_peer.core().nextToApply();
-    return next && !m_peer.core().isAppliedAhead(next) && isLong(*next, budget);
+    return next && !m_peer.core().isAppliedAhead(next) && isLongTxn(*next, budget);
 }
 
 void Replication::applyAhead(StepContext& ctx) {
@@ -98,17 +99,17 @@ void Replication::handleEffects(zab::Effects& effects, StepContext& ctx) {
                   zab::EnsembleChanged> auto& e) { pass(e); },
         [&](zab::Persist& e) {
             const auto* append = std::get_if<zab::AppendTxn>(&e.op);
-            if (append && isLong(*append->txn, ctx.budget)) m_lastLongTxn = append->txn->zxid;
+            if (append && isLongTxn(*append->txn, ctx.budget)) m_lastLongTxn = append->txn->zxid;
             pass(e);
         },
         [&](zab::Emit& e) {
             if (ctx.watches.hasPendingEvents() && std::holds_alternative<trace::Applied>(e.event.event))
                 flushWatchEvents(ctx);
-            ctx.admin.observe(e.event, ctx.now, ctx.statistics);
+            ctx.adminCommands.observe(e.event, ctx.now, ctx.statistics);
             pass(e);
         },
         [&](zab::Delivered& e) { onDelivered(e, ctx); },
-        [&](zab::ServiceUp& e) { onServiceUp(e.leading, ctx); },
+        [&](zab::ServiceUp& e) { onServiceUp(e.isLeader, ctx); },
         [&](zab::ServiceDown&) { onServiceDown(ctx); },
         [&](zab::PacketForReplica& e) { routePacket(e.from, std::move(e.packet), ctx); },
     };
@@ -119,7 +120,7 @@ void Replication::handleEffects(zab::Effects& effects, StepContext& ctx) {
 /// Sends all pending watch events because the peer has applied further transactions. The reads queued behind the events
 /// must not see those transactions.
 void Replication::flushWatchEvents(StepContext& ctx) {
-    std::optional<TreeView> before = std::exchange(m_view, std::move(ctx.watches.pendingView()));
+    std::optional<TreeView> before = std::exchange(m_view, std::move(ctx.watches.pendingTreeView()));
     ctx.watches.sendPendingEvents(SendMode::AtOnce, ctx);
     m_view = std::move(before);
 }
@@ -129,30 +130,30 @@ void Replication::onDelivered(zab::Delivered& delivered, StepContext& ctx) {
     QS_CHECK(!m_view);
     m_view = TreeView{std::move(delivered.state), txn->zxid};
     // The timestamp comes from the leader's clock, which may be ahead of this server's.
-    if (const std::int64_t took = ctx.wallMs() - txn->timeMs; took >= 0) ctx.statistics.propagation.add(took);
+    if (const std::int64_t took = ctx.wallMs() - txn->timeMs; took >= 0) ctx.statistics.propagationLatency.add(took);
     if (!QS_MUTANT(EventAfterAnswer)) ctx.watches.trigger(std::move(delivered.outcome.changes), ctx);
     const ConnectionId connection = ctx.sessions.connectionOf(txn->session);
     if (const auto* create = std::get_if<tree::CreateSessionTxn>(&txn->body)) {
-        ctx.sessions.onCreated(txn->session, create->timeoutMs, connection, ctx);
+        ctx.sessions.onSessionCreated(txn->session, create->timeoutMs, connection, ctx);
     } else {
         const bool closes = std::holds_alternative<tree::CloseSessionTxn>(txn->body);
         // A connection that is about to close gets no further time slice for its events.
-        if (connection && closes) ctx.watches.catchUp(connection, SendMode::AtOnce, ctx);
-        if (connection) ctx.writes.onCommitted(connection, txn, delivered.outcome, ctx);
-        if (closes) ctx.sessions.onClosed(txn->session, connection, ctx);
+        if (connection && closes) ctx.watches.sendEventsFor(connection, SendMode::AtOnce, ctx);
+        if (connection) ctx.writePath.onCommitted(connection, txn, delivered.outcome, ctx);
+        if (closes) ctx.sessions.onSessionClosed(txn->session, connection, ctx);
     }
-    ctx.leader.completeSyncs(ctx);
+    ctx.leaderProcessor.completeSyncs(ctx);
     if (QS_MUTANT(EventAfterAnswer)) ctx.watches.trigger(std::move(delivered.outcome.changes), ctx);
-    if (m_peer.leading()) ctx.leader.compactTree(*this);
-    if (ctx.watches.hasPendingEvents()) ctx.watches.pendingView() = std::move(m_view);
+    if (m_peer.leading()) ctx.leaderProcessor.compactSpeculativeTree(*this);
+    if (ctx.watches.hasPendingEvents()) ctx.watches.pendingTreeView() = std::move(m_view);
     m_view.reset();
 }
 
 void Replication::onServiceUp(bool leading, StepContext& ctx) {
-    ctx.admin.onServiceUp(ctx.now, ctx.statistics);
+    ctx.adminCommands.onServiceUp(ctx.now, ctx.statistics);
     if (!leading) return;
     ctx.sessions.startLeading(ctx);
-    ctx.leader.start(ctx);
+    ctx.leaderProcessor.start(ctx);
 }
 
 void Replication::onServiceDown(StepContext& ctx) {
@@ -160,8 +161,8 @@ void Replication::onServiceDown(StepContext& ctx) {
     ctx.out.push_back(zab::CancelTimer{trace::TimerKind::SessionTick});
     ctx.connections.closeAll(makeText<Phrase::ServerStoppedServing>(), ctx);
     ctx.sessions.stop();
-    ctx.writes.stop();
-    ctx.leader.stop();
+    ctx.writePath.stop();
+    ctx.leaderProcessor.stop();
     m_informed.reset();
 }
 
@@ -186,7 +187,8 @@ void Replication::enterReadOnly(StepContext& ctx) {
     ctx.sessions.startTracking(ctx);
 }
 
-/// Also ends all connections, watches and local sessions, because clients may have read data that was never committed.
+/// Also closes all connections and discards all watches and local sessions, because clients may have read data that was
+/// never committed.
 void Replication::leaveReadOnly(StepContext& ctx) {
     ctx.connections.closeAll(makeText<Phrase::NoLongerReadOnly>(), ctx);
     ctx.sessions.stopTracking(ctx);

@@ -31,7 +31,7 @@ public:
     void enterReadOnly(StepContext& ctx);
 
     const zab::Peer& peer() const { return m_peer; }
-    bool readOnly() const { return m_readOnly; }
+    bool isReadOnly() const { return m_readOnly; }
     /// Whether clients may open read-write sessions on this server.
     bool acceptsClients(const ReplicaConfig& config) const {
         return m_peer.serving() && (config.leaderServes || config.standalone || !m_peer.leading());
@@ -44,7 +44,7 @@ public:
     Zxid servedZxid() const;
 
     /// Whether the transaction has more changes than fit into one time slice.
-    bool isLong(const tree::Txn& txn, const WorkBudget& budget) const {
+    bool isLongTxn(const tree::Txn& txn, const WorkBudget& budget) const {
         return m_peer.core().tree().exceedsBudget(txn, budget.changesPerSlice());
     }
     bool hasUnappliedLongTxn() const { return m_lastLongTxn > m_peer.core().appliedZxid(); }
@@ -65,13 +65,14 @@ private:
 
     zab::Peer m_peer;
     zab::Effects m_effects;  ///< an empty buffer whose capacity is reused
-    /// Replaces the peer's tree for clients. While a transaction is delivered, it is the state right after that
-    /// transaction. In read-only mode, it contains everything logged.
+    /// The tree that clients see instead of the peer's tree, if set. While a transaction is being delivered, this is
+    /// the state right after that transaction. In read-only mode, it contains everything logged.
     std::optional<TreeView> m_view;
     bool m_looking = false;   ///< the peer was LOOKING at the last checkRole(); always false without readOnlyMode
     bool m_readOnly = false;  ///< Invariant: if true, m_view is set and the peer is not serving
-    std::optional<zab::Received> m_informed;  ///< on an observer, the COMMIT that a long INFORM implies; see receive()
-    Zxid m_lastLongTxn;                       ///< the last long transaction that was logged
+    /// On an observer, the pending COMMIT half of an INFORM with a long transaction; see receive()
+    std::optional<zab::Received> m_informed;
+    Zxid m_lastLongTxn;  ///< the last long transaction that was logged
 };
 
 }  // namespace qs::node

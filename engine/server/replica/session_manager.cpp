@@ -37,16 +37,16 @@ void SessionManager::onConnectRequest(ClientConnection& c, const std::string& pa
     ++ctx.statistics.connectionRequests;
     const auto request = codec::decodeConnectRequest(payload);
     if (!request) return ctx.connections.close(c.id, request.error().message(), ctx);
-    if (!ctx.replication.acceptsClients(ctx.config) && !ctx.replication.readOnly())
+    if (!ctx.replication.acceptsClients(ctx.config) && !ctx.replication.isReadOnly())
         return ctx.connections.close(c.id, makeText<Phrase::NotServingYet>(), ctx);
     if (request->lastZxidSeen > ctx.replication.servedZxid() && !QS_MUTANT(StaleServerAccepts))
         return ctx.connections.close(c.id, makeText<Phrase::ClientIsAhead>(request->lastZxidSeen), ctx);
     c.hasReadOnlyByte = request->hasReadOnlyByte;
-    c.timeoutMs = ctx.config.sessionTimeoutMs(request->timeoutMs);
+    c.timeoutMs = ctx.config.negotiateSessionTimeoutMs(request->timeoutMs);
     c.lastZxidSeen = request->lastZxidSeen;
     c.handshakeAt = ctx.now;
     if (request->session) ++ctx.statistics.connectionRevalidations;
-    if (ctx.replication.readOnly()) return openLocal(c, *request, ctx);
+    if (ctx.replication.isReadOnly()) return openLocal(c, *request, ctx);
     if (request->session) return resume(c, *request, ctx);
     c.stage = Stage::Opening;
     c.session = nextId();
@@ -72,7 +72,7 @@ void SessionManager::resume(ClientConnection& c, const codec::ConnectRequest& re
         m_revalidations.insert(c.session);
         ctx.replication.send(ctx.replication.peer().leader(), packet, ctx);
     }
-    ctx.writes.sendBarrier(c, ctx);
+    ctx.writePath.sendBarrier(c, ctx);
     if (leading) finishHandshake(ctx.connections.at(id), valid, true, ctx);
 }
 
@@ -108,7 +108,7 @@ void SessionManager::finishHandshake(ClientConnection& c, bool valid, bool resum
     response.timeoutMs = c.timeoutMs;
     response.session = c.session;
     response.password = codec::sessionPassword(c.session, ctx.config.sessionSecret);
-    response.readOnly = ctx.replication.readOnly();
+    response.readOnly = ctx.replication.isReadOnly();
     ClientConnections::send(c, codec::encodeConnectResponse(response), ctx);
     if (!resumed)
         ctx.statistics.countReply(c.statistics, "SESS", 0, ctx.replication.servedZxid(), c.handshakeAt, ctx.now, true);
@@ -116,7 +116,8 @@ void SessionManager::finishHandshake(ClientConnection& c, bool valid, bool resum
     ctx.connections.readFrames(c.id, ctx);
 }
 
-void SessionManager::onCreated(SessionId session, std::int32_t timeoutMs, ConnectionId connection, StepContext& ctx) {
+void SessionManager::onSessionCreated(SessionId session, std::int32_t timeoutMs, ConnectionId connection,
+                                      StepContext& ctx) {
     if (ctx.replication.peer().leading()) {
         m_tracker.add(session, timeoutMs, {}, ctx.now);
     } else {
@@ -125,7 +126,7 @@ void SessionManager::onCreated(SessionId session, std::int32_t timeoutMs, Connec
     if (connection) finishHandshake(ctx.connections.at(connection), true, false, ctx);
 }
 
-void SessionManager::onClosed(SessionId session, ConnectionId connection, StepContext& ctx) {
+void SessionManager::onSessionClosed(SessionId session, ConnectionId connection, StepContext& ctx) {
     m_tracker.remove(session);
     m_touched.erase(session);
     // A reconnecting client learns of the expiry from the response to its REVALIDATE.
@@ -136,16 +137,16 @@ void SessionManager::onClosed(SessionId session, ConnectionId connection, StepCo
 // --- Ownership -----------------------------------------------------------------------------------------------------
 
 void SessionManager::onRevalidate(NodeId from, const zab::Revalidate& m, StepContext& ctx) {
-    if (!ctx.leader.mustQueue()) return revalidate(from, m, ctx);
+    if (!ctx.leaderProcessor.mustQueueRequests()) return revalidate(from, m, ctx);
     m_tracker.touch(m.session, m.timeoutMs, ctx.now);
-    ctx.leader.enqueue(from, m, ctx);
+    ctx.leaderProcessor.enqueue(from, m, ctx);
 }
 
 void SessionManager::revalidate(NodeId from, const zab::Revalidate& m, StepContext& ctx) {
     if (m.valid) {
-        // Only the response to the session's last REVALIDATE counts, whereas ZooKeeper accepts the first. A client
-        // admitted earlier could write and move to another server. The last REVALIDATE would then reclaim the session,
-        // and the write behind it would be applied after later writes.
+        // Only the response to the session's last REVALIDATE counts, whereas ZooKeeper accepts the first. If the client
+        // were admitted earlier, it could write and then move to another server. The last REVALIDATE would then reclaim
+        // the session, and the write queued behind it would be applied out of order.
         m_revalidations.extract(m.session);
         if (m_revalidations.contains(m.session)) return;
         ClientConnection* c = ctx.connections.find(connectionOf(m.session));
@@ -161,7 +162,7 @@ void SessionManager::revalidate(NodeId from, const zab::Revalidate& m, StepConte
 }
 
 tree::ErrorCode SessionManager::checkSession(SessionId session, NodeId from, bool closes) {
-    if (!m_tracker.active(session) && !QS_MUTANT(ClosedSessionWrites)) return tree::ErrorCode::SessionExpired;
+    if (!m_tracker.isActive(session) && !QS_MUTANT(ClosedSessionWrites)) return tree::ErrorCode::SessionExpired;
     const NodeId owner = m_tracker.owner(session);
     if (owner && owner != from) return tree::ErrorCode::SessionMoved;
     m_tracker.setOwner(session, from);
@@ -172,7 +173,7 @@ tree::ErrorCode SessionManager::checkSession(SessionId session, NodeId from, boo
 // --- Expiry --------------------------------------------------------------------------------------------------------
 
 void SessionManager::touch(const ClientConnection& c, StepContext& ctx) {
-    if (ctx.replication.peer().leading() || ctx.replication.readOnly()) {
+    if (ctx.replication.peer().leading() || ctx.replication.isReadOnly()) {
         m_tracker.touch(c.session, c.timeoutMs, ctx.now);
     } else {
         m_touched[c.session] = c.timeoutMs;
@@ -181,13 +182,13 @@ void SessionManager::touch(const ClientConnection& c, StepContext& ctx) {
 
 void SessionManager::onPing(NodeId from, const zab::Ping& ping, StepContext& ctx) {
     if (ctx.replication.peer().leading()) {
-        for (const auto& touched : ping.touches)
+        for (const auto& touched : ping.touchedSessions)
             m_tracker.touch(touched.session, touched.timeoutMs, ctx.now);
         return;
     }
     zab::Ping response{ping.zxid, {}};
     for (const auto& [session, timeoutMs] : m_touched)
-        response.touches.push_back({session, timeoutMs});
+        response.touchedSessions.push_back({session, timeoutMs});
     m_touched.clear();
     ctx.replication.send(from, std::move(response), ctx);
 }
@@ -215,14 +216,14 @@ void SessionManager::stop() {
 }
 
 void SessionManager::scheduleTick(StepContext& ctx) {
-    ctx.out.push_back(zab::SetTimer{trace::TimerKind::SessionTick, m_tracker.untilNextTick(ctx.now)});
+    ctx.out.push_back(zab::SetTimer{trace::TimerKind::SessionTick, m_tracker.scheduleNextTick(ctx.now)});
 }
 
 void SessionManager::onTick(StepContext& ctx) {
-    if (!ctx.replication.readOnly() && !ctx.replication.peer().canPropose()) return;
+    if (!ctx.replication.isReadOnly() && !ctx.replication.peer().canPropose()) return;
     const std::vector<SessionId> expired = m_tracker.expire(ctx.now);
     scheduleTick(ctx);
-    if (!ctx.replication.readOnly()) return ctx.leader.closeSessions(expired, ctx);
+    if (!ctx.replication.isReadOnly()) return ctx.leaderProcessor.closeSessions(expired, ctx);
     for (const SessionId session : expired) {
         m_tracker.remove(session);
         ctx.connections.close(connectionOf(session), makeText<Phrase::LocalSessionExpired>(), ctx);
@@ -230,9 +231,9 @@ void SessionManager::onTick(StepContext& ctx) {
 }
 
 void SessionManager::expire(SessionId session, StepContext& ctx) {
-    if (ctx.replication.readOnly() || !m_tracker.active(session)) return;
+    if (ctx.replication.isReadOnly() || !m_tracker.isActive(session)) return;
     m_tracker.setClosing(session);
-    ctx.leader.closeSessions({session}, ctx);
+    ctx.leaderProcessor.closeSessions({session}, ctx);
 }
 
 }  // namespace qs::node

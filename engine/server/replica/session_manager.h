@@ -25,21 +25,22 @@ public:
     void touch(const ClientConnection& c, StepContext& ctx);
 
     /// Handles a committed createSession or closeSession. `connection` is the session's connection, or a null id.
-    void onCreated(SessionId session, std::int32_t timeoutMs, ConnectionId connection, StepContext& ctx);
-    void onClosed(SessionId session, ConnectionId connection, StepContext& ctx);
+    void onSessionCreated(SessionId session, std::int32_t timeoutMs, ConnectionId connection, StepContext& ctx);
+    void onSessionClosed(SessionId session, ConnectionId connection, StepContext& ctx);
     void onPing(NodeId from, const zab::Ping& ping, StepContext& ctx);
     /// Calls revalidate(), or queues the packet if a long write precedes it.
     void onRevalidate(NodeId from, const zab::Revalidate& m, StepContext& ctx);
     /// On the leader, reports whether the session is alive. If so, restarts its timeout and makes `from` its owner. On
     /// a learner, handles the leader's response.
     void revalidate(NodeId from, const zab::Revalidate& m, StepContext& ctx);
-    /// On the leader, checks a write that server `from` has forwarded. Returns SessionExpired, SessionMoved or Ok. On
-    /// success, `from` becomes the owner. If `closes` is true, the session then accepts no further writes.
+    /// On the leader, checks the session of a write forwarded by server `from`. Returns SessionExpired, SessionMoved or
+    /// Ok. On success, `from` becomes the session's owner. If `closes` is true, the session then accepts no further
+    /// writes.
     tree::ErrorCode checkSession(SessionId session, NodeId from, bool closes);
 
     /// Takes over all sessions of the ensemble. Each gets its full timeout.
     void startLeading(StepContext& ctx);
-    /// Starts or stops expiring sessions on this server. Both forget the tracked sessions.
+    /// Starts or stops expiring sessions on this server. Both functions clear the tracked sessions.
     void startTracking(StepContext& ctx);
     void stopTracking(StepContext& ctx);
     /// Resets the state when the peer stops serving.
@@ -47,7 +48,7 @@ public:
     /// Expires the sessions that have timed out.
     void onTick(StepContext& ctx);
     void expire(SessionId session, StepContext& ctx);
-    void removeLocal(SessionId session) { m_tracker.remove(session); }
+    void removeLocalSession(SessionId session) { m_tracker.remove(session); }
     const SessionTracker& tracker() const { return m_tracker; }
 
 private:

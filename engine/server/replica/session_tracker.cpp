@@ -5,18 +5,18 @@
 namespace qs::node {
 
 void SessionTracker::add(SessionId session, std::int32_t timeoutMs, NodeId owner, VirtualTime now) {
-    m_sessions[session] = {timeoutMs, bucket(now + VirtualTime::ofMs(timeoutMs)), owner, false};
+    m_sessions[session] = {timeoutMs, expiryBucket(now + VirtualTime::ofMs(timeoutMs)), owner, false};
 }
 
 bool SessionTracker::touch(SessionId session, std::int32_t timeoutMs, VirtualTime now) {
     const auto it = m_sessions.find(session);
     if (it == m_sessions.end() || it->second.closing) return false;
     it->second.timeoutMs = timeoutMs;
-    it->second.expiresAt = std::max(it->second.expiresAt, bucket(now + VirtualTime::ofMs(timeoutMs)));
+    it->second.expiresAt = std::max(it->second.expiresAt, expiryBucket(now + VirtualTime::ofMs(timeoutMs)));
     return true;
 }
 
-bool SessionTracker::active(SessionId session) const {
+bool SessionTracker::isActive(SessionId session) const {
     const auto it = m_sessions.find(session);
     return it != m_sessions.end() && !it->second.closing;
 }

@@ -23,13 +23,13 @@ public:
     void remove(SessionId session) { m_sessions.erase(session); }
     /// Restarts the timeout of a session. Returns false if the session is unknown or being closed.
     bool touch(SessionId session, std::int32_t timeoutMs, VirtualTime now);
-    bool active(SessionId session) const;
+    bool isActive(SessionId session) const;
     /// Returns the server that owns the session's connection. The result is unset if the owner is not known yet.
     NodeId owner(SessionId session) const;
     void setOwner(SessionId session, NodeId owner);
     void setClosing(SessionId session);
-    /// Marks timed-out sessions as closing and returns them in ID order. If this call is late, the server was stalled
-    /// and may have missed heartbeats, so it first extends all sessions.
+    /// Marks timed-out sessions as closing and returns them in ID order. If this call is late, all timeouts are
+    /// extended first, because the server was stalled and may have missed heartbeats.
     std::vector<SessionId> expire(VirtualTime now);
     std::size_t size() const { return m_sessions.size(); }
     /// Calls f(session, expiresAt) for every session, in ID order.
@@ -39,10 +39,10 @@ public:
             f(session, entry.expiresAt);
     }
     /// Returns the expiry bucket for a timeout that ends at `t`: the next multiple of a tick after `t`.
-    VirtualTime bucket(VirtualTime t) const { return VirtualTime{(t.us / m_tick.us + 1) * m_tick.us}; }
+    VirtualTime expiryBucket(VirtualTime t) const { return VirtualTime{(t.us / m_tick.us + 1) * m_tick.us}; }
     /// Schedules expire() for the next multiple of a tick and returns the time until then.
-    VirtualTime untilNextTick(VirtualTime now) {
-        m_due = bucket(now);
+    VirtualTime scheduleNextTick(VirtualTime now) {
+        m_due = expiryBucket(now);
         return m_due - now;
     }
 

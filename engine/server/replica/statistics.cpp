@@ -5,7 +5,7 @@
 
 namespace qs::node {
 
-std::string Summary::meanText() const {
+std::string MetricSummary::meanText() const {
     if (count == 0) return "0.0";
     const std::int64_t scaled = (sum * 10000 + count / 2) / count;
     std::string out = fmt::format("{}.{:04}", scaled / 10000, scaled % 10000);
@@ -27,18 +27,18 @@ const char* operationName(std::int32_t opcode) {
         {GetEphemerals, "GETE"}, {WhoAmI, "HOMI"},          {CloseSession, "CLOS"}, {GetAllChildrenNumber, "GETACN"}};
     for (const auto& [each, name] : Names)
         if (each == static_cast<codec::Opcode>(opcode)) return name;
-    return NoOperation;
+    return NoOperationName;
 }
 
 void Statistics::countReceived(ConnectionStatistics& connection, std::size_t bytes) {
-    ++connection.received;
-    ++received;
+    ++connection.packetsReceived;
+    ++packetsReceived;
     bytesReceived += bytes;
 }
 
 void Statistics::countSent(ConnectionStatistics& connection) {
-    ++connection.sent;
-    ++sent;
+    ++connection.packetsSent;
+    ++packetsSent;
 }
 
 void Statistics::countReply(ConnectionStatistics& connection, const char* operation, std::int32_t cxid, Zxid zxid,
@@ -50,7 +50,7 @@ void Statistics::countReply(ConnectionStatistics& connection, const char* operat
     const std::int64_t ms = (now - receivedAt).ms();
     connection.latency.add(ms);
     latency.add(ms);
-    (isUpdate ? updates : reads).add(ms);
+    (isUpdate ? updateLatency : readLatency).add(ms);
 }
 
 }  // namespace qs::node

@@ -14,7 +14,7 @@
 namespace qs::node {
 
 /// Summary statistics for a series of values, such as latencies. All fields are 0 before the first add().
-struct Summary {
+struct MetricSummary {
     std::int64_t last = 0;
     std::int64_t min = 0;
     std::int64_t max = 0;
@@ -33,7 +33,7 @@ struct Summary {
 };
 
 /// Sizes in bytes. All fields are -1 before the first add().
-struct LastMinMax {
+struct SizeStatistics {
     std::int64_t last = -1;
     std::int64_t min = -1;
     std::int64_t max = -1;
@@ -45,28 +45,28 @@ struct LastMinMax {
     }
 };
 
-inline constexpr const char* NoOperation = "NA";
-/// Returns ZooKeeper's abbreviation for the opcode, such as GETD, or NoOperation if it has none.
+inline constexpr const char* NoOperationName = "NA";
+/// Returns ZooKeeper's abbreviation for the opcode, such as GETD, or NoOperationName if it has none.
 const char* operationName(std::int32_t opcode);
 
 struct ConnectionStatistics {
-    std::uint64_t received = 0;
-    std::uint64_t sent = 0;
-    const char* lastOperation = NoOperation;
+    std::uint64_t packetsReceived = 0;
+    std::uint64_t packetsSent = 0;
+    const char* lastOperation = NoOperationName;
     std::int32_t lastCxid = -1;
     Zxid lastZxid{UINT64_MAX};
     std::int64_t lastResponseMs = 0;  ///< time of the last response, by the server's monotonic clock
-    Summary latency;                  ///< in ms
+    MetricSummary latency;            ///< in ms
 };
 
 struct Statistics {
-    std::uint64_t received = 0;
-    std::uint64_t sent = 0;
-    Summary latency;  ///< in ms
-    LastMinMax responseSizes;
-    LastMinMax proposalSizes;  ///< since this server became leader
-    Summary reads;             ///< latencies in ms of requests that create no transaction
-    Summary updates;           ///< latencies in ms of requests that create a transaction
+    std::uint64_t packetsReceived = 0;
+    std::uint64_t packetsSent = 0;
+    MetricSummary latency;  ///< in ms
+    SizeStatistics responseSizes;
+    SizeStatistics proposalSizes;  ///< since this server became leader
+    MetricSummary readLatency;     ///< latencies in ms of requests that create no transaction
+    MetricSummary updateLatency;   ///< latencies in ms of requests that create a transaction
 
     // Counters for mntr.
     std::uint64_t bytesReceived = 0;
@@ -79,17 +79,17 @@ struct Statistics {
     std::uint64_t lookingCount = 0;
     std::uint64_t proposals = 0;          ///< leader: transactions proposed
     std::uint64_t commits = 0;            ///< leader: transactions committed
-    std::uint64_t snaps = 0;              ///< leader: SNAP packets to learners
-    std::uint64_t diffs = 0;              ///< leader: DIFF and TRUNC packets to learners
+    std::uint64_t snapCount = 0;          ///< leader: SNAP packets to learners
+    std::uint64_t diffCount = 0;          ///< leader: DIFF and TRUNC packets to learners
     std::uint64_t proposalsReceived = 0;  ///< learner: PROPOSAL packets
     std::uint64_t commitsReceived = 0;    ///< learner: COMMIT and INFORM packets
     std::uint64_t responseBytes = 0;
     std::uint64_t watchBytes = 0;
-    Summary elections;    ///< duration of each election, in ms
-    Summary outages;      ///< time from the start of an election until the server is serving, in ms
-    Summary propagation;  ///< time from a transaction's creation on the leader to its delivery here, in ms
+    MetricSummary electionTimes;       ///< duration of each election, in ms
+    MetricSummary unavailableTimes;    ///< time from the start of an election until the server is serving, in ms
+    MetricSummary propagationLatency;  ///< time from a transaction's creation on the leader to its delivery here, in ms
     /// Number of watchers notified per change, by event type. Changes without watchers are not counted.
-    std::map<tree::WatchEventType, Summary> watchers;
+    std::map<tree::WatchEventType, MetricSummary> watchersPerChange;
 
     // These functions update the counters of both the server and a connection.
     void countReceived(ConnectionStatistics& connection, std::size_t bytes);

@@ -15,7 +15,7 @@ using machine::ClientClosed;
 using machine::ClientOpened;
 using machine::ClientReceived;
 /// Grants a time slice to a connection that has yielded. The driver first serves other connections and waits until it
-/// can buffer more replies. Without a connection, the slice is for deferred work (see Replica::hasDeferredWork()).
+/// can buffer more replies. If `connection` is unset, the slice is for deferred work (see Replica::hasDeferredWork()).
 struct ClientSlice {
     ConnectionId connection;
 };
@@ -27,8 +27,9 @@ using Input = std::variant<zab::Input, ClientOpened, ClientReceived, ClientClose
 
 using machine::ClientClose;
 using machine::ClientSend;
-/// Reports a four-letter word that needs information about the process. The driver calls Replica::describe() and sends
-/// the result after the bytes already queued for the connection. For srst, the driver also resets its own counters.
+/// Reports a four-letter word that needs information about the process. The driver calls Replica::formatAdminResponse()
+/// and sends the result after the bytes already queued for the connection. For srst, the driver also resets its own
+/// counters.
 struct EnvironmentRequest {
     ConnectionId connection;
     std::string word;
@@ -68,16 +69,16 @@ struct StepContext {
     Replication& replication;
     ClientConnections& connections;
     SessionManager& sessions;
-    AccessControl& access;
-    ReadPath& reads;
-    WritePath& writes;
+    AccessControl& accessControl;
+    ReadPath& readPath;
+    WritePath& writePath;
     WatchManager& watches;
-    LeaderProcessor& leader;
-    AdminCommands& admin;
+    LeaderProcessor& leaderProcessor;
+    AdminCommands& adminCommands;
 
     std::int64_t wallMs() const { return config.clockOriginMs + now.ms(); }
     void emitEvent(trace::Event event, std::optional<Text> text = {}) const {
-        if (config.traceLevel != trace::Level::Off) out.push_back(zab::Emit{{event, nullptr, std::move(text)}});
+        if (config.traceLevel != trace::TraceLevel::Off) out.push_back(zab::Emit{{event, nullptr, std::move(text)}});
     }
 };
 

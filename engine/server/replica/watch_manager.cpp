@@ -14,15 +14,15 @@ namespace {
 
 /// Traces and counts an event that the caller sends.
 void recordEvent(ClientConnection& c, const codec::WatcherEvent& event, std::size_t frameSize, StepContext& ctx) {
-    if (ctx.config.traceLevel != trace::Level::Off)  // avoids copying the path
+    if (ctx.config.traceLevel != trace::TraceLevel::Off)  // avoids copying the path
         ctx.emitEvent(trace::WatchFired{c.id, c.session, event.type, {}}, event.path);
     ctx.statistics.countSent(c.statistics);
-    ctx.statistics.responseSizes.add(frameSize - codec::LengthSize);
-    ctx.statistics.watchBytes += frameSize - codec::LengthSize;
+    ctx.statistics.responseSizes.add(frameSize - codec::LengthPrefixBytes);
+    ctx.statistics.watchBytes += frameSize - codec::LengthPrefixBytes;
 }
 
 void sendEvents(ConnectionId id, std::string frames, StepContext& ctx) {
-    if (std::string* buffer = ctx.reads.eventBuffer(id)) {
+    if (std::string* buffer = ctx.readPath.eventBuffer(id)) {
         *buffer += frames;
     } else {
         ctx.out.push_back(ClientSend{id, std::move(frames), true});
@@ -43,18 +43,18 @@ bool WatchManager::remove(const ClientConnection& c, const std::string& path, tr
     return true;
 }
 
-bool WatchManager::restore(ClientConnection& c, PendingRequest& request, StepContext& ctx) {
+bool WatchManager::restoreWatches(ClientConnection& c, PendingRequest& request, StepContext& ctx) {
     const auto* r = std::get_if<codec::SetWatchesRequest>(&request.frame.request);
     if (!r) return true;
     using enum tree::WatchKind;
     std::size_t offset = 0;  // number of watches in the preceding lists
-    for (const auto& [kind, paths] : {std::pair{DataWatch, &r->data},
-                                      {ExistsWatch, &r->exist},
-                                      {ChildWatch, &r->child},
-                                      {Persistent, &r->persistent},
-                                      {PersistentRecursive, &r->persistentRecursive}}) {
+    for (const auto& [kind, paths] : {std::pair{DataWatch, &r->dataWatches},
+                                      {ExistsWatch, &r->existWatches},
+                                      {ChildWatch, &r->childWatches},
+                                      {Persistent, &r->persistentWatches},
+                                      {PersistentRecursive, &r->persistentRecursiveWatches}}) {
         for (; request.restoredWatches < offset + paths->size(); ++request.restoredWatches) {
-            if (ctx.budget.exhausted() && c.writesInFlight == 0) return false;
+            if (ctx.budget.isExhausted() && c.writesInFlight == 0) return false;
             restoreOne(c, kind, (*paths)[request.restoredWatches - offset], r->relativeZxid, ctx);
         }
         offset += paths->size();
@@ -66,13 +66,13 @@ bool WatchManager::restore(ClientConnection& c, PendingRequest& request, StepCon
 /// event also needs READ permission.
 void WatchManager::restoreOne(ClientConnection& c, tree::WatchKind kind, const std::string& path, Zxid seen,
                               StepContext& ctx) {
-    ctx.budget.charge(tree::WatchTable::bytesFor(path));
-    if (tree::isTooDeep(kind, path)) return;
+    ctx.budget.charge(tree::WatchTable::estimateBytesFor(path));
+    if (tree::isWatchTooDeep(kind, path)) return;
     ctx.emitEvent(trace::WatchRestored{c.id, c.session, kind, seen, {}}, path);
     const auto missed = tree::missedEvent(ctx.replication.tree(), kind, path, seen);
     if (!missed) return add(c, kind, path, ctx);
     const tree::Znode* node = ctx.replication.tree().find(path);
-    if (node && !ctx.access.permits(c, node->acl, tree::Perm::Read, ctx) && !QS_MUTANT(EventsIgnoreAcl)) return;
+    if (node && !ctx.accessControl.permits(c, node->acl, tree::Perm::Read, ctx) && !QS_MUTANT(EventsIgnoreAcl)) return;
     const codec::WatcherEvent event{*missed, path};
     std::string frame = codec::encodeWatcherEvent(event);
     recordEvent(c, event, frame.size(), ctx);
@@ -81,19 +81,19 @@ void WatchManager::restoreOne(ClientConnection& c, tree::WatchKind kind, const s
 
 void WatchManager::onDisconnected(ConnectionId id, WorkBudget& budget) {
     if (m_pending) m_pending->batches.erase(id);
-    m_table.remove(id);
-    budget.charge(m_table.sweep(budget.left()));
+    m_table.removeConnection(id);
+    budget.charge(m_table.sweepStaleWatches(budget.remainingWork()));
 }
 
-bool WatchManager::isOverLimit(ConnectionId id) const {
+bool WatchManager::exceedsWatchMemoryLimit(ConnectionId id) const {
     constexpr std::size_t MaxTotalBytes = std::size_t{512} << 20U;
     constexpr std::size_t MaxOwnBytes = std::size_t{64} << 20U;
-    return m_table.bytes() > MaxTotalBytes && m_table.bytesOf(id) > MaxOwnBytes;
+    return m_table.memoryUsage() > MaxTotalBytes && m_table.memoryUsageOf(id) > MaxOwnBytes;
 }
 
 // --- Events --------------------------------------------------------------------------------------------------------
 
-void WatchManager::trigger(std::vector<tree::Change>&& changes, StepContext& ctx) {
+void WatchManager::trigger(std::vector<tree::TreeChange>&& changes, StepContext& ctx) {
     constexpr std::size_t MinChangesToBatch = 100;
     if (m_table.size() == 0 || changes.empty()) return;
     const bool batched = changes.size() >= MinChangesToBatch;
@@ -103,7 +103,7 @@ void WatchManager::trigger(std::vector<tree::Change>&& changes, StepContext& ctx
 
 void WatchManager::sendPendingEvents(SendMode mode, StepContext& ctx) {
     PendingEvents& pending = *m_pending;
-    const auto hasTime = [&] { return mode == SendMode::AtOnce || !ctx.budget.exhausted(); };
+    const auto hasTime = [&] { return mode == SendMode::AtOnce || !ctx.budget.isExhausted(); };
     const auto isAhead = [&pending](ConnectionId id) {
         const auto batch = pending.batches.find(id);
         return batch != pending.batches.end() && batch->second.fired > pending.fired;
@@ -114,7 +114,7 @@ void WatchManager::sendPendingEvents(SendMode mode, StepContext& ctx) {
     while (!pending.batches.empty() && hasTime()) {
         const ConnectionId id = pending.batches.begin()->first;
         sendBatch(id, ctx);
-        ctx.connections.pump(id, ctx);
+        ctx.connections.processQueue(id, ctx);
         if (!m_pending) return;  // Forwarding a held write can end the leadership, which applies the log.
         pending.batches.erase(id);
     }
@@ -122,11 +122,11 @@ void WatchManager::sendPendingEvents(SendMode mode, StepContext& ctx) {
     if (pending.fired == pending.changes.size() && pending.batches.empty()) m_pending.reset();
 }
 
-bool WatchManager::catchUp(ConnectionId id, SendMode mode, StepContext& ctx) {
+bool WatchManager::sendEventsFor(ConnectionId id, SendMode mode, StepContext& ctx) {
     if (!m_pending) return true;
-    const std::vector<tree::Change>& changes = m_pending->changes;
+    const std::vector<tree::TreeChange>& changes = m_pending->changes;
     std::size_t& fired = m_pending->batches[id].fired;
-    fired = m_table.bytesOf(id) == 0 ? changes.size() : std::max(fired, m_pending->fired);
+    fired = m_table.memoryUsageOf(id) == 0 ? changes.size() : std::max(fired, m_pending->fired);
     for (; fired < changes.size(); ++fired) {
         if (mode == SendMode::Sliced && ctx.connections.mustYield(ctx.connections.at(id), ctx.budget)) return false;
         fire(changes[fired], {id}, ctx);
@@ -152,20 +152,20 @@ void WatchManager::sendBatch(ConnectionId id, StepContext& ctx) {
     if (batch.overflowed) ctx.connections.close(id, makeText<Phrase::TooManyEvents>(), ctx);
 }
 
-void WatchManager::fire(const tree::Change& change, const tree::ConnectionFilter& audience, StepContext& ctx) {
+void WatchManager::fire(const tree::TreeChange& change, const tree::ConnectionFilter& audience, StepContext& ctx) {
     constexpr std::size_t LookupCost = 32;  // per change, in addition to its path, events and freed watches
-    constexpr std::size_t VisitCost = 16;   // see WatchTable::visits()
-    const std::size_t bytesBefore = m_table.bytes();
-    const std::size_t visitsBefore = m_table.visits();
+    constexpr std::size_t VisitCost = 16;   // see WatchTable::visitCount()
+    const std::size_t bytesBefore = m_table.memoryUsage();
+    const std::size_t visitsBefore = m_table.visitCount();
     std::map<tree::WatchEventType, std::int64_t> watchers;
     for (const tree::TriggeredEvent& firing : m_table.fire(change, audience)) {
         watchers[firing.type] += std::ssize(firing.connections);
         deliver(firing, ctx);
     }
     for (const auto& [type, count] : watchers)
-        ctx.statistics.watchers[type].add(count);
-    ctx.budget.charge(LookupCost + change.path.size() + (bytesBefore - m_table.bytes()) / 4);
-    ctx.budget.charge(VisitCost * (m_table.visits() - visitsBefore));
+        ctx.statistics.watchersPerChange[type].add(count);
+    ctx.budget.charge(LookupCost + change.path.size() + (bytesBefore - m_table.memoryUsage()) / 4);
+    ctx.budget.charge(VisitCost * (m_table.visitCount() - visitsBefore));
 }
 
 /// Sends or batches one event. A client without READ permission on the znode does not receive the event, but its
@@ -179,11 +179,11 @@ void WatchManager::deliver(const tree::TriggeredEvent& firing, StepContext& ctx)
     for (const ConnectionId id : firing.connections) {
         if (!reserve(id, event.path.size())) {
             m_pending->batches[id].overflowed = true;
-            m_table.remove(id);
+            m_table.removeConnection(id);
             continue;
         }
         ClientConnection& c = ctx.connections.at(id);
-        if (!isOpen && !ctx.access.permits(c, firing.acl, tree::Perm::Read, ctx) && !QS_MUTANT(EventsIgnoreAcl))
+        if (!isOpen && !ctx.accessControl.permits(c, firing.acl, tree::Perm::Read, ctx) && !QS_MUTANT(EventsIgnoreAcl))
             continue;
         recordEvent(c, event, frame.size(), ctx);
         if (m_pending->batched) {
@@ -201,8 +201,8 @@ void WatchManager::beginStep() {
 }
 
 /// Counts an event against the memory limits of one step, which may deliver many transactions. Above the soft limit,
-/// each connection still has an allowance, so that many watchers with few events each are served. Once an event of a
-/// connection is refused, all its later events are refused too.
+/// each connection still has a small allowance, so that clients with few events still receive them. Once one event
+/// exceeds the limits, so do all later events for that connection.
 bool WatchManager::reserve(ConnectionId id, std::size_t pathSize) {
     constexpr std::size_t Overhead = 128;
     constexpr std::size_t SoftLimit = std::size_t{32} << 20U;

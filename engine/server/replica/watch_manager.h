@@ -2,9 +2,9 @@
 // DataTree.setWatches; zookeeper-protocol.md 2.6.
 //
 // A transaction can cause one event per change and watcher, so its events are sent in time slices. Deferred work fires
-// each change for all connections together. A connection with a reply to send catches up alone, because its events must
-// precede the reply. If that connection yields first, deferred work sends its events and reply before the next
-// transaction is applied.
+// each change for all connections together. A connection that has a reply to send receives its own events early,
+// because they must precede the reply. If that connection yields first, deferred work sends its events and reply before
+// the next transaction is applied.
 #pragma once
 
 #include <map>
@@ -25,35 +25,37 @@ public:
     bool remove(const ClientConnection& c, const std::string& path, tree::WatcherType type, StepContext& ctx);
     /// Continues a setWatches request, with which a client restores its watches after reconnecting. Returns false if
     /// the time slice ended before the last watch. Returns true for any other request.
-    bool restore(ClientConnection& c, PendingRequest& request, StepContext& ctx);
+    bool restoreWatches(ClientConnection& c, PendingRequest& request, StepContext& ctx);
     void onDisconnected(ConnectionId id, WorkBudget& budget);
-    /// Frees about `bytes` of the watches of closed connections.
-    void sweep(std::size_t bytes) { m_table.sweep(bytes); }
-    /// Whether the connection must be closed because watches use too much memory and it owns a large part of them.
-    bool isOverLimit(ConnectionId id) const;
+    /// Frees about `bytes` bytes of watches that belonged to closed connections.
+    void freeStaleWatches(std::size_t bytes) { m_table.sweepStaleWatches(bytes); }
+    /// Returns true if the connection must be closed because watches use too much memory and a large share of them
+    /// belongs to this connection.
+    bool exceedsWatchMemoryLimit(ConnectionId id) const;
     const tree::WatchTable& table() const { return m_table; }
 
-    /// Sends as many events of a transaction as the time slice allows. No events may be pending.
-    void trigger(std::vector<tree::Change>&& changes, StepContext& ctx);
+    /// Sends as many of a transaction's watch events as the time slice allows. No earlier events may be pending.
+    void trigger(std::vector<tree::TreeChange>&& changes, StepContext& ctx);
     /// Whether some events of the last applied transaction are not sent yet.
     bool hasPendingEvents() const { return m_pending.has_value(); }
-    /// Continues with the events of all connections and the replies queued behind them. Requires hasPendingEvents().
+    /// Continues sending the pending events of all connections, and the replies queued behind them. Requires
+    /// hasPendingEvents().
     void sendPendingEvents(SendMode mode, StepContext& ctx);
-    /// Sends the pending events of one connection. Watches that it sets afterward do not fire for the transaction.
-    /// Returns false if the connection has yielded or was closed.
-    bool catchUp(ConnectionId id, SendMode mode, StepContext& ctx);
+    /// Sends the pending events of one connection. Watches that the connection sets afterward do not fire for the
+    /// current transaction. Returns false if the connection has yielded or was closed.
+    bool sendEventsFor(ConnectionId id, SendMode mode, StepContext& ctx);
     /// The state right after the transaction, or nullopt while it is being delivered. Requires hasPendingEvents().
-    std::optional<TreeView>& pendingView() { return m_pending->view; }
+    std::optional<TreeView>& pendingTreeView() { return m_pending->view; }
 
 private:
     /// The pending events of one connection.
     struct Batch {
-        std::size_t fired = 0;              ///< number of changes that the connection has caught up with
+        std::size_t fired = 0;              ///< number of changes that have already fired for this connection
         std::vector<std::uint32_t> events;  ///< unsent events, as indexes into PendingEvents::frames
         bool overflowed = false;            ///< the memory limit was hit, so the connection is closed after `events`
     };
     struct PendingEvents {
-        std::vector<tree::Change> changes;
+        std::vector<tree::TreeChange> changes;
         bool batched = false;   ///< each connection gets its remaining events in one effect, which is much cheaper
         std::size_t fired = 0;  ///< number of changes that have fired for all connections
         std::vector<std::string> frames = {};  ///< the batched events, which connections share
@@ -62,7 +64,7 @@ private:
     };
 
     void restoreOne(ClientConnection& c, tree::WatchKind kind, const std::string& path, Zxid seen, StepContext& ctx);
-    void fire(const tree::Change& change, const tree::ConnectionFilter& audience, StepContext& ctx);
+    void fire(const tree::TreeChange& change, const tree::ConnectionFilter& audience, StepContext& ctx);
     void deliver(const tree::TriggeredEvent& firing, StepContext& ctx);
     void sendBatch(ConnectionId id, StepContext& ctx);
     bool reserve(ConnectionId id, std::size_t pathSize);

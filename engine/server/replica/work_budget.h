@@ -10,25 +10,25 @@ namespace qs::node {
 
 class WorkBudget {
 public:
-    /// The work for changing one znode.
+    /// The cost of changing one znode, in work units.
     static constexpr std::size_t ChangeCost = 256;
 
     explicit WorkBudget(std::size_t slice) : m_slice(slice) {}
 
     void reset() { m_used = 0; }
     void charge(std::size_t work) { m_used += work; }
-    std::size_t used() const { return m_used; }
-    std::size_t left() const { return m_slice - std::min(m_used, m_slice); }
-    bool exhausted() const { return m_used >= m_slice; }
+    std::size_t usedWork() const { return m_used; }
+    std::size_t remainingWork() const { return m_slice - std::min(m_used, m_slice); }
+    bool isExhausted() const { return m_used >= m_slice; }
 
-    std::size_t slice() const { return m_slice; }
+    std::size_t sliceSize() const { return m_slice; }
     std::size_t changesPerSlice() const { return m_slice / ChangeCost; }
-    /// The work up to which reads are completed in one step.
-    std::size_t readSlice() const { return std::min(m_slice, SIZE_MAX / 8) * 8; }
-    bool exceedsReadSlice(std::size_t work) const { return work > readSlice(); }
+    /// Returns the maximum work for a read that completes in one step.
+    std::size_t readSliceSize() const { return std::min(m_slice, SIZE_MAX / 8) * 8; }
+    bool exceedsReadSlice(std::size_t work) const { return work > readSliceSize(); }
     bool isLargeFrame(std::size_t bytes) const { return bytes > m_slice / 2; }
-    /// Whether in-flight writes of this total size are too many to admit another.
-    bool isBacklog(std::size_t bytes) const { return bytes / 16 > readSlice(); }
+    /// Returns true if in-flight writes totaling `bytes` form a backlog, so that no further write should be admitted.
+    bool exceedsBacklogLimit(std::size_t bytes) const { return bytes / 16 > readSliceSize(); }
 
 private:
     std::size_t m_slice;

@@ -21,22 +21,22 @@ namespace {
 
 /// Returns the results of a multi in request order. If one part failed, all are reported as errors.
 std::vector<codec::ReplyBody::Part> resultsOf(const tree::MultiRequest& request, const tree::TxnPtr& txn,
-                                              const tree::Outcome& outcome) {
+                                              const tree::ApplyOutcome& outcome) {
     const auto* multi = std::get_if<tree::MultiTxn>(&txn->body);
     const bool failed = multi && multi->failed();
-    std::vector<codec::ReplyBody::Part> out(std::min(outcome.parts.size(), request.parts.size()));
+    std::vector<codec::ReplyBody::Part> out(std::min(outcome.partOutcomes.size(), request.parts.size()));
     for (std::size_t i = 0; i < out.size(); ++i) {
         out[i].opcode = codec::resultOpcodeOf(request.parts[i]);
-        out[i].error = outcome.parts[i].code;
+        out[i].error = outcome.partOutcomes[i].code;
         out[i].failed = failed;
-        out[i].body.path = outcome.parts[i].path;
-        out[i].body.stat = outcome.parts[i].stat;
+        out[i].body.path = outcome.partOutcomes[i].path;
+        out[i].body.stat = outcome.partOutcomes[i].stat;
     }
     return out;
 }
 
 std::size_t largeBytesOf(const PendingRequest& request) {
-    return request.isLargeWrite && !request.isHeld ? request.bytes : 0;
+    return request.isLargeWrite && !request.isHeld ? request.outstandingBytes : 0;
 }
 
 }  // namespace
@@ -77,18 +77,19 @@ std::size_t forwardingCost(const zab::ForwardedOp& op, const tree::Identities& i
 // --- Admission -----------------------------------------------------------------------------------------------------
 
 /// A large write can grow tenfold when decoded, so large writes wait while there is a backlog. A small write waits only
-/// if it is the first on its connection and orphans form a backlog. A client that keeps reconnecting could otherwise
-/// add orphans without bound.
+/// if it is the first on its connection and there is a backlog of orphaned writes. Otherwise, a client that keeps
+/// reconnecting could create any number of orphaned writes.
 bool WritePath::mustDelay(const ClientConnection& c, std::string_view payload, const WorkBudget& budget) const {
-    const bool congested = budget.isLargeFrame(payload.size()) ? !m_delayed.empty() || isFull(budget)
-                                                               : !c.hasWritten && budget.isBacklog(m_orphanedBytes);
+    const bool congested = budget.isLargeFrame(payload.size())
+                               ? !m_delayed.empty() || isFull(budget)
+                               : !c.hasWritten && budget.exceedsBacklogLimit(m_orphanedBytes);
     if (!congested || c.stage != ClientConnection::Stage::Established) return false;
-    codec::Reader header(payload);
-    header.i32();  // the xid
-    return codec::isWriteOpcode(header.i32());
+    codec::JuteReader header(payload);
+    header.readInt32();  // the xid
+    return codec::isWriteOpcode(header.readInt32());
 }
 
-void WritePath::admitNext(StepContext& ctx) {
+void WritePath::admitNextDelayedWrite(StepContext& ctx) {
     const auto [id, payload] = std::move(m_delayed.front());
     m_delayed.pop_front();
     ClientConnection& c = ctx.connections.at(id);
@@ -102,20 +103,20 @@ void WritePath::countInFlight(ClientConnection& c, const PendingRequest& request
 }
 
 std::size_t WritePath::onDisconnected(const ClientConnection& c, StepContext& ctx) {
-    // No limit would account for these writes any longer.
-    if (c.writesInFlight > 0) ctx.leader.dropQueuedWrites(ctx.config.zab.self, c.session);
+    // Drop the queued writes, because they would no longer count toward any limit.
+    if (c.writesInFlight > 0) ctx.leaderProcessor.dropQueuedWrites(ctx.config.zab.self, c.session);
     if (c.isParked) m_delayed.remove_if([&c](const auto& each) { return each.first == c.id; });
     std::size_t orphanedBytes = 0;
     for (const PendingRequest& request : c.queue) {
-        if (request.isWrite() && !request.isHeld && !request.done) orphanedBytes += request.bytes;
+        if (request.isWrite() && !request.isHeld && !request.isDone) orphanedBytes += request.outstandingBytes;
         m_largeBytes -= largeBytesOf(request);
     }
     return orphanedBytes;
 }
 
-void WritePath::trackOrphans(SessionId session, std::size_t bytes, StepContext& ctx) {
-    // A few bytes are not worth a sync, because the connection itself cost as much.
-    if (bytes <= ctx.budget.slice() / 64 || !ctx.replication.peer().serving()) return;
+void WritePath::trackOrphanedWrites(SessionId session, std::size_t bytes, StepContext& ctx) {
+    // Small orphaned writes are not worth a sync, because they cost no more than the connection itself.
+    if (bytes <= ctx.budget.sliceSize() / 64 || !ctx.replication.peer().serving()) return;
     m_orphanedBytes += bytes;
     sendSync(session, {{}, std::nullopt, 0, bytes}, ctx);
 }
@@ -127,28 +128,29 @@ void WritePath::stop() {
 
 // --- Forwarding ----------------------------------------------------------------------------------------------------
 
-void WritePath::forwardLast(ClientConnection& c, zab::ForwardedOp&& op, std::size_t frameSize, StepContext& ctx) {
+void WritePath::forwardLastRequest(ClientConnection& c, zab::ForwardedOp&& op, std::size_t frameSize,
+                                   StepContext& ctx) {
     PendingRequest& last = c.queue.back();
     c.hasWritten = c.hasWritten || last.isWrite();
     last.isLargeWrite = last.isWrite() && ctx.budget.isLargeFrame(frameSize);
-    last.isHeld = !c.held.empty() || ctx.budget.exceedsReadSlice(c.readWork);
+    last.isHeld = !c.heldRequests.empty() || ctx.budget.exceedsReadSlice(c.queuedReadWork);
     zab::Request request{c.session, last.frame.xid, std::move(op), c.identities};
-    if (last.isHeld) return c.held.push_back(std::move(request));
+    if (last.isHeld) return c.heldRequests.push_back(std::move(request));
     countInFlight(c, last);
     forward(c.id, std::move(request), ctx);
 }
 
-void WritePath::forwardHeld(ClientConnection& c, StepContext& ctx) {
+void WritePath::forwardHeldRequests(ClientConnection& c, StepContext& ctx) {
     const ConnectionId id = c.id;
     std::list<zab::Request> released;  // A separate list, because forwarding can reenter and change the connection.
     std::size_t work = 0;
     for (auto it = c.queue.begin(); it != c.queue.end() && !ctx.budget.exceedsReadSlice(work); ++it) {
         // Estimate again, because the znodes may have grown.
-        const std::size_t estimate = it->forwarded ? 0 : ReadPath::estimateWork(it->frame.request, ctx);
-        c.readWork = c.readWork - std::exchange(it->work, estimate) + estimate;
+        const std::size_t estimate = it->isForwarded ? 0 : ReadPath::estimateWork(it->frame.request, ctx);
+        c.queuedReadWork = c.queuedReadWork - std::exchange(it->estimatedWork, estimate) + estimate;
         work += estimate;
         if (!std::exchange(it->isHeld, false)) continue;
-        released.splice(released.end(), c.held, c.held.begin());
+        released.splice(released.end(), c.heldRequests, c.heldRequests.begin());
         countInFlight(c, *it);
     }
     for (zab::Request& request : released)
@@ -170,48 +172,49 @@ void WritePath::sendBarrier(ClientConnection& c, StepContext& ctx) {
     sendSync(c.session, {c.id, std::nullopt}, ctx);
 }
 
-void WritePath::rejectLast(ClientConnection& c, StepContext& ctx) {
+void WritePath::rejectLastRequest(ClientConnection& c, StepContext& ctx) {
     const ConnectionId id = c.id;
     const SessionId session = c.session;
     PendingRequest& last = c.queue.back();
     const bool closes = std::holds_alternative<tree::CloseSessionRequest>(last.frame.request);
-    last.done = true;
+    last.isDone = true;
     last.error = closes ? ErrorCode::Ok : ErrorCode::NotReadOnly;
     last.zxid = ctx.replication.servedZxid();
     last.reply = codec::encodeReply({last.frame.xid, last.zxid, last.error}, last.frame.opcode, {});
     if (last.isWrite()) ++c.writesInFlight;
-    ctx.connections.pump(id, ctx);
+    ctx.connections.processQueue(id, ctx);
     if (!closes) return;
-    ctx.sessions.removeLocal(session);
+    ctx.sessions.removeLocalSession(session);
     ctx.connections.close(id, makeText<Phrase::SessionEnded>(), ctx);
 }
 
 // --- Results -------------------------------------------------------------------------------------------------------
 
-void WritePath::onCommitted(ConnectionId id, const tree::TxnPtr& txn, const tree::Outcome& outcome, StepContext& ctx) {
+void WritePath::onCommitted(ConnectionId id, const tree::TxnPtr& txn, const tree::ApplyOutcome& outcome,
+                            StepContext& ctx) {
     ClientConnection* c = ctx.connections.find(id);
     if (!c || (c->awaitsBarrier && !QS_MUTANT(AnswersByXid))) return;
-    const auto write = std::ranges::find_if(c->queue, [](const PendingRequest& r) { return r.isWrite() && !r.done; });
+    const auto write = std::ranges::find_if(c->queue, [](const PendingRequest& r) { return r.isWrite() && !r.isDone; });
     if (write == c->queue.end() || write->frame.xid != txn->cxid) return;
     if (outcome.code == ErrorCode::SessionMoved) return probe(*c, *write, ctx);
     codec::ReplyBody body;
     body.path = outcome.path;
     body.stat = outcome.stat;
-    if (const auto* reconfig = std::get_if<tree::ReconfigTxn>(&txn->body)) body.data = reconfig->text;
+    if (const auto* reconfig = std::get_if<tree::ReconfigTxn>(&txn->body)) body.data = reconfig->configText;
     if (const auto* multi = std::get_if<tree::MultiRequest>(&write->frame.request))
         body.parts = resultsOf(*multi, txn, outcome);
-    write->done = true;
+    write->isDone = true;
     const Zxid zxid = QS_MUTANT(AnswersEarlierZxid) ? Zxid{txn->zxid.value - 1} : txn->zxid;
     write->setReply({write->frame.xid, zxid, outcome.code}, body);
-    ctx.connections.pump(id, ctx);
+    ctx.connections.processQueue(id, ctx);
 }
 
 /// Handles a SessionMoved that matches `write`. Either the session has moved away from this server, or the error
 /// belongs to a late write from the session's previous server. Sends a sync to find out. In the second case, the real
 /// outcome of `write` is delivered before the sync returns.
 void WritePath::probe(const ClientConnection& c, PendingRequest& write, StepContext& ctx) {
-    write.probe = ++m_lastProbe;
-    sendSync(c.session, {c.id, std::nullopt, write.probe}, ctx);
+    write.probeId = ++m_lastProbe;
+    sendSync(c.session, {c.id, std::nullopt, write.probeId}, ctx);
 }
 
 void WritePath::onSyncReply(StepContext& ctx) {
@@ -222,7 +225,8 @@ void WritePath::onSyncReply(StepContext& ctx) {
     ClientConnection* c = ctx.connections.find(sync.connection);
     if (!c) return;
     if (sync.probe != 0) {
-        if (std::ranges::any_of(c->queue, [&](const PendingRequest& r) { return r.probe == sync.probe && !r.done; }))
+        if (std::ranges::any_of(c->queue,
+                                [&](const PendingRequest& r) { return r.probeId == sync.probe && !r.isDone; }))
             ctx.connections.close(c->id, makeText<Phrase::SessionMoved>(), ctx);
     } else if (!sync.xid) {
         c->awaitsBarrier = false;
@@ -230,17 +234,18 @@ void WritePath::onSyncReply(StepContext& ctx) {
         const auto request = std::ranges::find_if(c->queue, [&](const PendingRequest& r) {
             return r.awaitsLeader() && !r.isWrite() && r.frame.xid == *sync.xid;
         });
-        if (request != c->queue.end()) request->done = true;
-        ctx.connections.pump(c->id, ctx);
+        if (request != c->queue.end()) request->isDone = true;
+        ctx.connections.processQueue(c->id, ctx);
     }
 }
 
-void WritePath::completeFirst(ClientConnection& c, StepContext& ctx) {
+void WritePath::completeFirstRequest(ClientConnection& c, StepContext& ctx) {
     PendingRequest& first = c.queue.front();
     if (first.isWrite()) --c.writesInFlight;
     m_largeBytes -= largeBytesOf(first);
     if (!first.reply.empty()) return;
-    // The reply to a sync is built this late because an earlier read may have yielded, and zxids must not decrease.
+    // The reply to a sync is built only now, because an earlier read may have yielded and the zxids in replies must not
+    // decrease.
     codec::ReplyBody body;
     body.path = std::get<codec::SyncRequest>(first.frame.request).path;
     first.setReply({first.frame.xid, ctx.replication.servedZxid(), ErrorCode::Ok}, body);

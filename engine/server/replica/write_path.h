@@ -30,42 +30,43 @@ public:
     /// Whether the frame is a write that must wait until fewer writes are in flight.
     bool mustDelay(const ClientConnection& c, std::string_view payload, const WorkBudget& budget) const;
     void delay(ConnectionId id, std::string payload) { m_delayed.emplace_back(id, std::move(payload)); }
-    bool canAdmit(const WorkBudget& budget) const { return !m_delayed.empty() && !isFull(budget); }
-    /// Handles the oldest delayed write. Requires canAdmit().
-    void admitNext(StepContext& ctx);
+    bool canAdmitDelayedWrite(const WorkBudget& budget) const { return !m_delayed.empty() && !isFull(budget); }
+    /// Handles the oldest delayed write. Requires canAdmitDelayedWrite().
+    void admitNextDelayedWrite(StepContext& ctx);
 
     /// Forwards the connection's last request, or holds it back if expensive reads precede it.
-    void forwardLast(ClientConnection& c, zab::ForwardedOp&& op, std::size_t frameSize, StepContext& ctx);
-    /// Forwards the held requests that only cheap reads precede. The first request in the queue must be held.
-    void forwardHeld(ClientConnection& c, StepContext& ctx);
-    /// Rejects the connection's last request in read-only mode. Only closeSession succeeds and ends the local session.
-    static void rejectLast(ClientConnection& c, StepContext& ctx);
+    void forwardLastRequest(ClientConnection& c, zab::ForwardedOp&& op, std::size_t frameSize, StepContext& ctx);
+    /// Forwards the held requests that are preceded only by cheap reads. The first request in the queue must be held.
+    void forwardHeldRequests(ClientConnection& c, StepContext& ctx);
+    /// Rejects the connection's last request in read-only mode. The exception is closeSession, which succeeds and ends
+    /// the local session.
+    static void rejectLastRequest(ClientConnection& c, StepContext& ctx);
     /// Prepares the connection's first request for its reply. The request must be done.
-    void completeFirst(ClientConnection& c, StepContext& ctx);
+    void completeFirstRequest(ClientConnection& c, StepContext& ctx);
     void sendBarrier(ClientConnection& c, StepContext& ctx);
 
     /// Replies to the write that produced `txn`, if it came on this connection.
-    void onCommitted(ConnectionId id, const tree::TxnPtr& txn, const tree::Outcome& outcome, StepContext& ctx);
+    void onCommitted(ConnectionId id, const tree::TxnPtr& txn, const tree::ApplyOutcome& outcome, StepContext& ctx);
     /// Handles the leader's reply to the oldest outstanding sync.
     void onSyncReply(StepContext& ctx);
 
-    /// Releases the connection's writes. Returns the size of those still in flight, which are now orphans.
+    /// Releases the connection's writes. Returns the size in bytes of those still in flight, which are now orphaned.
     std::size_t onDisconnected(const ClientConnection& c, StepContext& ctx);
     /// Counts orphaned writes as in flight until a sync sent after them returns.
-    void trackOrphans(SessionId session, std::size_t bytes, StepContext& ctx);
+    void trackOrphanedWrites(SessionId session, std::size_t bytes, StepContext& ctx);
     /// Resets the state when the peer stops serving. All connections must be closed.
     void stop();
 
 private:
-    /// A sync sent to the leader for a client, as a barrier, as a probe, or after orphaned writes.
+    /// A sync sent to the leader. It is a client's sync, a barrier, a probe, or a marker that follows orphaned writes.
     struct OutstandingSync {
         ConnectionId connection;
         std::optional<std::int32_t> xid;  ///< set for a client's sync
-        std::uint32_t probe = 0;          ///< matches PendingRequest::probe, or 0 if the sync is not a probe
+        std::uint32_t probe = 0;          ///< matches PendingRequest::probeId, or 0 if the sync is not a probe
         std::size_t orphanedBytes = 0;
     };
 
-    bool isFull(const WorkBudget& budget) const { return budget.isBacklog(m_largeBytes + m_orphanedBytes); }
+    bool isFull(const WorkBudget& budget) const { return budget.exceedsBacklogLimit(m_largeBytes + m_orphanedBytes); }
     void countInFlight(ClientConnection& c, const PendingRequest& request);
     void forward(ConnectionId id, zab::Request&& request, StepContext& ctx);
     void sendSync(SessionId session, const OutstandingSync& sync, StepContext& ctx);

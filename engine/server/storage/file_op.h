@@ -51,8 +51,9 @@ inline bool needsSpace(const FileOp& op) {
 
 struct Step {
     FileOp op;
-    /// When the operation completes, all zab::Persist IDs up to this one are durable. 0 if it completes no persist.
-    std::uint64_t durable = 0;
+    /// Once this operation completes, all persists up to this ID are durable. The value is 0 if the operation completes
+    /// no persist.
+    std::uint64_t durablePersistId = 0;
 };
 using Steps = std::vector<Step>;
 

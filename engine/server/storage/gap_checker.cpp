@@ -17,17 +17,17 @@ std::optional<Error> GapChecker::check(Zxid last, const Position& next) {
     const std::string follows = fmt::format("{} follows {}", next.zxid, last);
     if (next.predecessor && torn) return torn;
     if (next.predecessor)
-        return Error{next.text,
+        return Error{next.location,
                      fmt::format("a transaction log is missing: {} instead of {}", follows, *next.predecessor)};
     if (torn) {
         m_gaps.push_back({next.zxid, true, *torn});
     } else if (sameEpoch) {
-        m_gaps.push_back({next.zxid, true, {next.text, "gap in the transaction log: " + follows}});
-    } else if (next.first) {
+        m_gaps.push_back({next.zxid, true, {next.location, "gap in the transaction log: " + follows}});
+    } else if (next.isFirstInFile) {
         const bool isBeginning = last == Zxid{} && next.zxid == Zxid::of(Epoch{1}, 1);
         m_gaps.push_back({next.zxid,
                           last < m_completeUpTo && !isBeginning,
-                          {next.text, "a transaction log is missing: " + follows}});
+                          {next.location, "a transaction log is missing: " + follows}});
     }
     return std::nullopt;
 }

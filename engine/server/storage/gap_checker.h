@@ -39,10 +39,11 @@ class GapChecker {
 public:
     /// The position of a transaction in the logs.
     struct Position {
-        std::string text;  ///< file and offset, for error messages
+        std::string location;  ///< file and offset, for error messages
         Zxid zxid;
-        bool first = false;               ///< this is the first transaction in its file
-        std::optional<Zxid> predecessor;  ///< if `first`, the preceding transaction named in the file header
+        bool isFirstInFile = false;  ///< this is the first transaction in its file
+        /// For the first transaction in a file, the preceding transaction named in the file header.
+        std::optional<Zxid> predecessor;
     };
     /// Treats every gap that starts before `zxid` as an error unless a digest clears it, because no snapshot covers
     /// that range.
@@ -50,12 +51,13 @@ public:
     /// Checks for a gap between `last` and the next transaction. Returns an error if a transaction is definitely
     /// missing.
     std::optional<Error> check(Zxid last, const Position& next);
-    /// Records that the last log read ends with a torn write, which `damage` describes.
+    /// Records that the most recently read log ends with a torn write, which `damage` describes.
     void recordTornTail(Error damage) { m_torn = std::move(damage); }
-    /// Compares a transaction's digest with that of the local tree after it. Must be called in zxid order.
+    /// Compares a transaction's digest with the digest of the local tree after applying the transaction. Must be called
+    /// in zxid order.
     void compareDigest(const tree::Txn& txn, std::uint64_t digest);
-    /// Returns true if there are gaps that no digest has cleared.
-    bool hasUnclearedGaps() const { return !m_gaps.empty(); }
+    /// Returns true if there are gaps that no matching digest has proved harmless.
+    bool hasUnresolvedGaps() const { return !m_gaps.empty(); }
     /// Returns the error for the first fatal gap, or nullopt if there is none. compareDigest() must have been called
     /// for all transactions.
     std::optional<Error> firstError() const;

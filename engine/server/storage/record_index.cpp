@@ -10,7 +10,7 @@ RecordIndex::RecordIndex() : m_end(codec::LogHeaderBytes) {}
 
 void RecordIndex::add(Zxid zxid, std::uint64_t end) {
     QS_CHECK(end > m_end && end - m_end <= 0xffffffff);
-    if (m_runs.empty() || zxid.value != m_runs.back().last().value + 1) m_runs.push_back({zxid});
+    if (m_runs.empty() || zxid.value != m_runs.back().lastZxid().value + 1) m_runs.push_back({zxid});
     ++m_runs.back().count;
     m_sizes.push_back(static_cast<std::uint32_t>(end - m_end));
     m_end = end;
@@ -18,7 +18,7 @@ void RecordIndex::add(Zxid zxid, std::uint64_t end) {
 
 void RecordIndex::truncateAfter(Zxid zxid) {
     std::size_t keep = m_sizes.size();
-    for (; keep > 0 && last() > zxid; --keep) {
+    for (; keep > 0 && lastZxid() > zxid; --keep) {
         m_end -= m_sizes[keep - 1];
         if (--m_runs.back().count == 0) m_runs.pop_back();
     }

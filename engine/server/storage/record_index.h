@@ -21,11 +21,11 @@ public:
 
     bool empty() const { return m_sizes.empty(); }
     /// Returns the zxid of the last record, or zero if there is none.
-    Zxid last() const { return m_runs.empty() ? Zxid{} : m_runs.back().last(); }
+    Zxid lastZxid() const { return m_runs.empty() ? Zxid{} : m_runs.back().lastZxid(); }
     /// Returns the file offset after the last record, or after the header if there is none.
-    std::uint64_t end() const { return m_end; }
+    std::uint64_t endOffset() const { return m_end; }
 
-    /// Adds the next record, which ends at offset `end`. `end` must be greater than end().
+    /// Adds the next record, which ends at offset `end`. The offset must be greater than endOffset().
     void add(Zxid zxid, std::uint64_t end);
     /// Removes all records above `zxid`.
     void truncateAfter(Zxid zxid);
@@ -37,7 +37,7 @@ private:
     struct Run {
         Zxid first;
         std::uint64_t count = 0;
-        Zxid last() const { return Zxid{first.value + count - 1}; }
+        Zxid lastZxid() const { return Zxid{first.value + count - 1}; }
     };
 
     std::vector<Run> m_runs;                  ///< all records; few runs, because zxids are consecutive within an epoch

@@ -24,7 +24,7 @@ constexpr Zxid NoLimit{~std::uint64_t{0}};
 class InMemoryReader : public DirectoryReader {
 public:
     explicit InMemoryReader(const Files& files) : m_files(files) {}
-    Result<std::vector<std::string>> names() const override {
+    Result<std::vector<std::string>> fileNames() const override {
         std::vector<std::string> out;
         for (const auto& [name, bytes] : m_files)
             out.push_back(name);
@@ -55,7 +55,7 @@ public:
           m_fresh(fresh),
           m_policy(policy),
           m_extendedTypes(extendedTypes) {
-        const auto names = folder.names();
+        const auto names = folder.fileNames();
         if (names) {
             m_names.insert(names->begin(), names->end());
         } else {
@@ -63,7 +63,7 @@ public:
         }
     }
 
-    Result<Recovered> run() {
+    Result<RecoveryResult> run() {
         classifyFiles();
         loadSnapshot();
         loadLogs();
@@ -73,18 +73,18 @@ public:
         const zab::EnsembleId id = ensembleId();
         zab::DurableState state;
         if (good()) state = makeState(accepted, current);
-        state.id = id;
+        state.ensembleId = id;
         if (!good()) return *m_error;
         repair();
-        return Recovered{std::move(state),
-                         Store(std::move(m_segments), std::move(m_snapshots)),
-                         std::move(m_repairs),
-                         m_txnCount,
-                         m_logsRead,
-                         m_wasTorn,
-                         std::move(m_damage),
-                         m_install || m_limit != NoLimit,
-                         m_standaloneEpoch.value_or(Epoch{})};
+        return RecoveryResult{std::move(state),
+                              Store(std::move(m_segments), std::move(m_snapshots)),
+                              std::move(m_repairs),
+                              m_txnCount,
+                              m_logsRead,
+                              m_wasTorn,
+                              std::move(m_damage),
+                              m_install || m_limit != NoLimit,
+                              m_standaloneEpoch.value_or(Epoch{})};
     }
 
 private:
@@ -165,7 +165,7 @@ private:
 
     void setBase(tree::Tree tree, Zxid zxid) {
         m_base.tree = std::move(tree);
-        if (zxid.value != 0) m_base.last = tree::placeholderTxn(zxid);
+        if (zxid.value != 0) m_base.lastTxn = tree::placeholderTxn(zxid);
     }
 
     /// Loads the newest compressed snapshot. Returns false if it cannot be read.
@@ -201,7 +201,7 @@ private:
                 m_base.tree = m_fresh;
                 m_gaps.requireCompleteUpTo(Zxid{1});
             } else {
-                fail(makeFileName(LogPrefix, m_segments.front().first),
+                fail(makeFileName(LogPrefix, m_segments.front().firstZxid),
                      {{}, "found a transaction log but no snapshot"});
             }
             return;
@@ -226,7 +226,7 @@ private:
         if (!good()) return;
         m_snapshotZxid = m_lastZxid = m_base.zxid();
         std::size_t begin = m_segments.size();
-        while (begin > 0 && (begin == m_segments.size() || m_segments[begin].first > m_lastZxid))
+        while (begin > 0 && (begin == m_segments.size() || m_segments[begin].firstZxid > m_lastZxid))
             --begin;
         for (std::size_t i = begin; i < m_segments.size() && good(); ++i)
             loadLog(m_segments[i], i + 1 == m_segments.size());
@@ -235,11 +235,11 @@ private:
         if (m_damage && (!good() || m_lastZxid < m_mustReach)) m_error = m_damage;
     }
 
-    void loadLog(Segment& segment, bool lastFile) {
+    void loadLog(LogSegment& segment, bool lastFile) {
         const bool installing = m_install && hasPendingInstallLog();
-        const std::string name = makeFileName(installing ? InstallLogPrefix : LogPrefix, segment.first);
-        // During a truncation, the last live file must not end with a torn record, because it may have been followed by
-        // a file that the truncation removes.
+        const std::string name = makeFileName(installing ? InstallLogPrefix : LogPrefix, segment.firstZxid);
+        // During a truncation, the last surviving file must not end with a torn record, because the truncation may be
+        // removing a later file.
         ++m_logsRead;
         codec::LogReader log(read(name), !lastFile || m_limit == NoLimit);
         std::size_t begin = codec::LogHeaderBytes;
@@ -249,29 +249,29 @@ private:
                 return;
             }
             addTxn(name, begin, record->txn, log.previousZxid());
-            segment.records.add(record->txn->zxid, record->end);
-            begin = record->end;
+            segment.records.add(record->txn->zxid, record->endOffset);
+            begin = record->endOffset;
         }
         if (log.error()) {
             fail(name, *log.error());
             return;
         }
-        // Even a log without a complete record names its predecessor, unless the header itself is torn. In that case,
-        // the header ends with a zero byte, and the decoded zxid ends with 0xff.
+        // Even a log without a complete record names its predecessor, unless the header itself is torn. A torn header
+        // ends with a zero byte, so the decoded zxid ends with 0xff.
         const bool names = log.previousZxid() && (log.previousZxid()->value & 0xffU) != 0xffU;
         if (segment.records.empty() && names)
-            setError(m_gaps.check(m_lastZxid, {name, segment.first, true, log.previousZxid()}));
-        m_wasTorn = log.torn().has_value();
+            setError(m_gaps.check(m_lastZxid, {name, segment.firstZxid, true, log.previousZxid()}));
+        m_wasTorn = log.tornTailError().has_value();
         if (!m_wasTorn) return;
         m_torn.push_back({name, log.validBytes()});
-        m_gaps.recordTornTail({name + ", " + log.torn()->location.english, log.torn()->text});
+        m_gaps.recordTornTail({name + ", " + log.tornTailError()->location.english, log.tornTailError()->text});
     }
 
     /// `before` is the predecessor named in the log's header.
     void addTxn(const std::string& name, std::size_t offset, const tree::TxnPtr& txn, std::optional<Zxid> before) {
         const Zxid zxid = txn->zxid;
         if (zxid == m_snapshotZxid) {
-            m_base.last = txn;
+            m_base.lastTxn = txn;
             m_gaps.compareDigest(*txn, m_base.tree.digest());
         }
         if (zxid <= m_snapshotZxid) return;
@@ -291,14 +291,14 @@ private:
             m_base.tree.apply(*m_log[i]);
             m_gaps.compareDigest(*m_log[i], m_base.tree.digest());
         }
-        m_base.last = m_log[count - 1];
+        m_base.lastTxn = m_log[count - 1];
         m_log.dropFront(count);
     }
 
     /// If there are uncleared gaps, applies the transactions to a copy of the tree to check their digests.
     void checkGaps() {
         if (!good()) return;
-        if (m_gaps.hasUnclearedGaps()) {
+        if (m_gaps.hasUnresolvedGaps()) {
             tree::Tree tree = m_base.tree;
             for (std::size_t i = 0; i < m_log.size(); ++i) {
                 tree.apply(*m_log[i]);
@@ -313,7 +313,7 @@ private:
     void dropEmptyLogs(std::size_t begin) {
         for (std::size_t i = m_segments.size(); i-- > begin;) {
             if (!m_segments[i].records.empty()) continue;
-            const std::string name = makeFileName(LogPrefix, m_segments[i].first);
+            const std::string name = makeFileName(LogPrefix, m_segments[i].firstZxid);
             m_leftovers.push_back(name);
             std::erase_if(m_torn, [&name](const Truncate& torn) { return torn.name == name; });
             if (m_cut.name == name) m_cut = {};
@@ -351,7 +351,7 @@ private:
     zab::EnsembleId ensembleId() {
         zab::EnsembleId out;
         unsigned agreed = 0;
-        readNumbers(EnsembleIdName, "invalid ensemble ID", out.value, out.proposedIn.value, agreed);
+        readNumbers(EnsembleIdName, "invalid ensemble ID", out.value, out.proposalEpoch.value, agreed);
         out.agreed = agreed != 0;
         return out;
     }
@@ -372,7 +372,7 @@ private:
         if (state.acceptedEpoch < logged)
             fail(std::string(AcceptedEpochName),
                  {{}, "the epoch is less than that of the last transaction, " + toString(m_lastZxid)});
-        state.reloadableFrom = m_snapshotZxid;
+        state.diskSnapshotZxid = m_snapshotZxid;
         state.history = zab::History(std::make_shared<const zab::Snapshot>(std::move(m_base)), std::move(m_log));
         return state;
     }
@@ -385,12 +385,13 @@ private:
         if (m_isNew) replaceFile(makeFileName(SnapshotPrefix, {}), codec::encodeSnapshot(m_fresh), 0, m_repairs);
         for (const Truncate& torn : m_torn) {
             m_repairs.push_back({torn});
-            if (torn.name != makeFileName(LogPrefix, m_segments.back().first)) m_repairs.push_back({Fsync{torn.name}});
+            if (torn.name != makeFileName(LogPrefix, m_segments.back().firstZxid))
+                m_repairs.push_back({Fsync{torn.name}});
         }
         // The log may hold records that are only in the page cache and were never reported durable. The peer counts
         // them as durable from here on, so they are synced first.
         if (!m_install && !m_segments.empty())
-            m_repairs.push_back({Fsync{makeFileName(LogPrefix, m_segments.back().first)}});
+            m_repairs.push_back({Fsync{makeFileName(LogPrefix, m_segments.back().firstZxid)}});
         m_repairs.push_back({SyncDirectory{}});
         if (m_install) {
             finishInstall(*m_install, m_dead, hasPendingInstallLog(), m_repairs);
@@ -407,14 +408,14 @@ private:
     std::set<std::string> m_names;
     std::optional<Error> m_error;
     std::optional<Error> m_damage;  ///< set if the newest snapshot is corrupt and an older one is used
-    Zxid m_mustReach;               ///< zxid of that snapshot, which the logs must reach
+    Zxid m_mustReach;               ///< zxid of the corrupt snapshot, which the logs must reach
     std::optional<Zxid> m_install;
     Zxid m_limit = NoLimit;
     bool m_isNew = false;
     std::vector<Zxid> m_snapshots;
     std::map<Zxid, std::string> m_compressed;  ///< names of compressed snapshots (snapshot.compression.method)
     std::string m_decompressed;  ///< content of the newest compressed snapshot, to be saved uncompressed; may be empty
-    std::vector<Segment> m_segments;
+    std::vector<LogSegment> m_segments;
     std::vector<std::string> m_dead;       ///< logs and snapshots that a replacement or truncation removes
     std::vector<std::string> m_leftovers;  ///< files to remove: interrupted writes and empty logs
     std::vector<Truncate> m_torn;          ///< truncations that remove torn log tails
@@ -433,12 +434,12 @@ private:
 
 }  // namespace
 
-Result<Recovered> recover(const DirectoryReader& folder, HistoryLimit keep, const tree::Tree& fresh,
-                          LogsWithoutSnapshot policy, bool extendedTypes) {
+Result<RecoveryResult> recover(const DirectoryReader& folder, HistoryLimit keep, const tree::Tree& fresh,
+                               LogsWithoutSnapshot policy, bool extendedTypes) {
     return Recovery(folder, keep, fresh, policy, extendedTypes).run();
 }
 
-Result<Recovered> recover(const Files& files, const tree::Tree& fresh) {
+Result<RecoveryResult> recover(const Files& files, const tree::Tree& fresh) {
     return recover(InMemoryReader(files), HistoryLimit{}, fresh);
 }
 

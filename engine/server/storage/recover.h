@@ -16,21 +16,21 @@
 
 namespace qs::storage {
 
-struct Recovered {
+struct RecoveryResult {
     /// The peer's durable state. The snapshot's last transaction comes from the log, or is a placeholder if that record
-    /// is gone (tree/stand_in.h).
+    /// is gone (see tree::placeholderTxn()).
     zab::DurableState state;
     Store store;
     /// Steps to execute before the peer starts. They complete interrupted operations, truncate torn log tails, remove
     /// leftover files and sync the newest log, whose tail may be only in the page cache. For a new replica, they write
     /// snapshot.0.
     Steps repairs;
-    std::size_t sinceSnapshot = 0;       ///< number of logged transactions after the newest snapshot
-    std::uint32_t logs = 0;              ///< number of log files read
-    bool torn = false;                   ///< the last record was incomplete and was dropped
-    std::optional<Error> snapshotError;  ///< set if the newest snapshot was corrupt and an older one was used
-    bool unfinished = false;             ///< a truncation or snapshot replacement was interrupted; repairs finish it
-    Epoch standaloneEpoch;               ///< last epoch started in standalone mode, or 0
+    std::size_t txnsSinceSnapshot = 0;    ///< number of logged transactions after the newest snapshot
+    std::uint32_t logFileCount = 0;       ///< number of log files read
+    bool hadTornTail = false;             ///< the last record was incomplete and was dropped
+    std::optional<Error> snapshotError;   ///< set if the newest snapshot was corrupt and an older one was used
+    bool hadUnfinishedOperation = false;  ///< a truncation or snapshot replacement was interrupted; repairs finish it
+    Epoch standaloneEpoch;                ///< last epoch started in standalone mode, or 0
 };
 
 /// A directory whose files are read incrementally, because together they may be far larger than the replica's state.
@@ -39,14 +39,14 @@ public:
     virtual ~DirectoryReader() = default;
     /// Returns the names of all files. Returns an error if the directory cannot be listed, or if a file is in dataDir
     /// instead of dataLogDir or vice versa.
-    virtual Result<std::vector<std::string>> names() const = 0;
-    /// Reads into `into` from `offset` and returns the number of bytes read, which is short only at the end of the
-    /// file. `name` must be one of names(). Returns an error if the file cannot be read.
+    virtual Result<std::vector<std::string>> fileNames() const = 0;
+    /// Fills the buffer `into` from `offset` and returns the number of bytes read, which is short only at the end of
+    /// the file. The file `name` must exist. Returns an error if the file cannot be read.
     virtual Result<std::size_t> read(const std::string& name, std::uint64_t offset, std::span<char> into) const = 0;
 };
 
-/// Limits the transactions that recovery holds in memory to twice `transactions`. At least the last `transactions` stay
-/// in the history. Older ones may be folded into the base tree, but remain on disk after DurableState::reloadableFrom.
+/// Limits the history that recovery holds in memory. It keeps between `transactions` and twice that many of the newest
+/// transactions. Older ones may be folded into the base tree, but remain on disk after DurableState::diskSnapshotZxid.
 struct HistoryLimit {
     std::size_t transactions = std::numeric_limits<std::size_t>::max();
 };
@@ -59,8 +59,8 @@ enum class LogsWithoutSnapshot : std::uint8_t {
 
 /// Recovers from a directory. An empty directory yields a new replica with the tree `fresh`. For `extendedTypes`, see
 /// tree::kindOf(). Errors include the file name and, for corruption, the offset.
-Result<Recovered> recover(const DirectoryReader& folder, HistoryLimit keep, const tree::Tree& fresh = tree::Tree(),
-                          LogsWithoutSnapshot policy = LogsWithoutSnapshot::Reject, bool extendedTypes = true);
-Result<Recovered> recover(const Files& files, const tree::Tree& fresh = tree::Tree());
+Result<RecoveryResult> recover(const DirectoryReader& folder, HistoryLimit keep, const tree::Tree& fresh = tree::Tree(),
+                               LogsWithoutSnapshot policy = LogsWithoutSnapshot::Reject, bool extendedTypes = true);
+Result<RecoveryResult> recover(const Files& files, const tree::Tree& fresh = tree::Tree());
 
 }  // namespace qs::storage

@@ -32,7 +32,7 @@ void saveEpoch(std::string_view name, Epoch epoch, std::uint64_t id, Steps& step
 }
 
 std::string textOf(const zab::EnsembleId& id) {
-    return fmt::format("{} {} {}", id.value, id.proposedIn, id.agreed ? 1 : 0);
+    return fmt::format("{} {} {}", id.value, id.proposalEpoch, id.agreed ? 1 : 0);
 }
 
 }  // namespace
@@ -101,7 +101,7 @@ Steps Store::write(std::span<const zab::Persist> persists) {
             persists[i].op);
         const bool more = i + 1 < persists.size() && std::holds_alternative<zab::AppendTxn>(persists[i + 1].op);
         if (batch.empty() || more) continue;
-        const std::string name = makeFileName(LogPrefix, m_segments.back().first);
+        const std::string name = makeFileName(LogPrefix, m_segments.back().firstZxid);
         steps.push_back({Append{name, std::move(batch)}});
         steps.push_back({Fsync{name}, id});
         batch.clear();
@@ -125,15 +125,15 @@ void Store::append(const tree::Txn& txn, std::string& batch, Steps& steps) {
     if (!m_open) {
         const std::string name = makeFileName(LogPrefix, txn.zxid);
         steps.push_back({Create{name}});
-        steps.push_back({Append{name, codec::logHeader(std::max(lastZxid(), m_snapshots.back()))}});
+        steps.push_back({Append{name, codec::encodeLogHeader(std::max(lastZxid(), m_snapshots.back()))}});
         steps.push_back({SyncDirectory{}});
         m_segments.push_back({txn.zxid, {}});
         m_open = true;
     }
-    Segment& segment = m_segments.back();
-    const std::string record = codec::logRecord(txn, batch.size());
+    LogSegment& segment = m_segments.back();
+    const std::string record = codec::encodeLogRecord(txn, batch.size());
     batch += record;
-    segment.records.add(txn.zxid, segment.records.end() + record.size());
+    segment.records.add(txn.zxid, segment.records.endOffset() + record.size());
 }
 
 void Store::truncate(Zxid zxid, std::uint64_t id, Steps& steps) {
@@ -147,13 +147,13 @@ void Store::truncate(Zxid zxid, std::uint64_t id, Steps& steps) {
     std::vector<std::string> dead;
     for (; m_snapshots.back() > zxid; m_snapshots.pop_back())
         dead.push_back(makeFileName(SnapshotPrefix, m_snapshots.back()));
-    for (; !m_segments.empty() && m_segments.back().first > zxid; m_segments.pop_back())
-        dead.push_back(makeFileName(LogPrefix, m_segments.back().first));
+    for (; !m_segments.empty() && m_segments.back().firstZxid > zxid; m_segments.pop_back())
+        dead.push_back(makeFileName(LogPrefix, m_segments.back().firstZxid));
     Truncate cut;
     if (lastZxid() > zxid) {
         RecordIndex& records = m_segments.back().records;
         records.truncateAfter(zxid);
-        cut = {makeFileName(LogPrefix, m_segments.back().first), records.end()};
+        cut = {makeFileName(LogPrefix, m_segments.back().firstZxid), records.endOffset()};
     }
     finishTruncation(zxid, dead, cut, steps);
     m_open = false;
@@ -164,47 +164,47 @@ void Store::replace(const zab::Snapshot& snapshot, std::uint64_t id, Steps& step
     std::vector<std::string> dead;
     for (const Zxid old : m_snapshots)
         dead.push_back(makeFileName(SnapshotPrefix, old));
-    for (const Segment& old : m_segments)
-        dead.push_back(makeFileName(LogPrefix, old.first));
+    for (const LogSegment& old : m_segments)
+        dead.push_back(makeFileName(LogPrefix, old.firstZxid));
     m_snapshots = {zxid};
     m_segments.clear();
     m_open = false;
-    if (snapshot.last) {
-        const std::string header = codec::logHeader();
-        const std::string record = codec::logRecord(*snapshot.last);
+    if (snapshot.lastTxn) {
+        const std::string header = codec::encodeLogHeader();
+        const std::string record = codec::encodeLogRecord(*snapshot.lastTxn);
         writeFile(makeFileName(InstallLogPrefix, zxid), header + record, steps);
         // The name of install.log.Z must be durable before the rename that relies on it.
         steps.push_back({SyncDirectory{}});
-        Segment segment{zxid, {}};
+        LogSegment segment{zxid, {}};
         segment.records.add(zxid, header.size() + record.size());
         m_segments.push_back(std::move(segment));
     }
     replaceFile(makeFileName(InstallSnapshotPrefix, zxid), codec::encodeSnapshot(snapshot.tree), id, steps);
-    finishInstall(zxid, dead, snapshot.last != nullptr, steps);
+    finishInstall(zxid, dead, snapshot.lastTxn != nullptr, steps);
 }
 
-Steps Store::roll(const zab::Snapshot& snapshot) {
+Steps Store::snapshotAndRollLog(const zab::Snapshot& snapshot) {
     const Zxid zxid = snapshot.zxid();
     Steps steps;
     if (m_held || (!m_snapshots.empty() && m_snapshots.back() >= zxid)) return steps;
-    writeFile(temporarySnapshot(zxid), codec::encodeSnapshot(snapshot.tree), steps);
-    const Steps rest = rollTo(zxid);
+    writeFile(temporarySnapshotName(zxid), codec::encodeSnapshot(snapshot.tree), steps);
+    const Steps rest = adoptSnapshotAndRollLog(zxid);
     steps.insert(steps.end(), rest.begin(), rest.end());
     return steps;
 }
 
-std::string temporarySnapshot(Zxid zxid) {
+std::string temporarySnapshotName(Zxid zxid) {
     return makeFileName(SnapshotPrefix, zxid) + std::string(TemporarySuffix);
 }
 
-Steps Store::rollTo(Zxid zxid) {
+Steps Store::adoptSnapshotAndRollLog(Zxid zxid) {
     Steps steps;
     if (m_held || (!m_snapshots.empty() && m_snapshots.back() >= zxid)) {
-        steps.push_back({Remove{temporarySnapshot(zxid)}});
+        steps.push_back({Remove{temporarySnapshotName(zxid)}});
         return steps;
     }
     QS_CHECK(zxid <= lastZxid());
-    steps.push_back({Rename{temporarySnapshot(zxid), makeFileName(SnapshotPrefix, zxid)}});
+    steps.push_back({Rename{temporarySnapshotName(zxid), makeFileName(SnapshotPrefix, zxid)}});
     steps.push_back({SyncDirectory{}});
     m_snapshots.push_back(zxid);
     m_open = false;
@@ -221,8 +221,8 @@ void Store::purge(Steps& steps) {
         m_snapshots.erase(m_snapshots.begin());
     }
     // Keep the log with the oldest snapshot's last transaction, which identifies that snapshot's history.
-    while (m_segments.size() > 1 && m_segments[1].first <= m_snapshots.front()) {
-        steps.push_back({Remove{makeFileName(LogPrefix, m_segments.front().first)}});
+    while (m_segments.size() > 1 && m_segments[1].firstZxid <= m_snapshots.front()) {
+        steps.push_back({Remove{makeFileName(LogPrefix, m_segments.front().firstZxid)}});
         m_segments.erase(m_segments.begin());
     }
     if (steps.size() > before) steps.push_back({SyncDirectory{}});
@@ -233,14 +233,14 @@ void Store::purge(Steps& steps) {
 void Store::freeOldIndexes() {
     if (m_snapshots.size() < MinRetainedSnapshots) return;
     const Zxid oldest = m_snapshots[m_snapshots.size() - MinRetainedSnapshots];
-    for (std::size_t i = 0; i + 1 < m_segments.size() && m_segments[i + 1].first <= oldest; ++i)
+    for (std::size_t i = 0; i + 1 < m_segments.size() && m_segments[i + 1].firstZxid <= oldest; ++i)
         m_segments[i].records = {};
 }
 
 void Store::appendState(StateEncoding& out) const {
     out.add(m_segments.size());
-    for (const Segment& segment : m_segments) {
-        out.add(segment.first);
+    for (const LogSegment& segment : m_segments) {
+        out.add(segment.firstZxid);
         segment.records.appendState(out);
     }
     out.add(m_snapshots.size());

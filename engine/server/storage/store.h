@@ -7,7 +7,7 @@
 // 2. Collect the peer's Persist effects. When the disk is idle, pass them all to write() and execute the steps in
 //    order. After each step, report a nonzero step.durable to the peer as Persisted. Consecutive appends share one
 //    Fsync.
-// 3. Call roll() periodically, while no steps are in progress.
+// 3. Call snapshotAndRollLog() periodically, while no steps are in progress.
 // 4. Exit if a file operation fails, because only recover() can then determine what is on disk.
 //
 // Differences from ZooKeeper, which can lose or mix histories if it crashes at these points:
@@ -30,10 +30,10 @@
 namespace qs::storage {
 
 /// One log file.
-struct Segment {
-    Zxid first;  ///< zxid of the first record, as in the file name
-    /// Empty for a file that entirely precedes the newest Store::MinRetainedSnapshots snapshots, or the snapshot that
-    /// recovery loaded.
+struct LogSegment {
+    Zxid firstZxid;  ///< zxid of the first record, as in the file name
+    /// The records in the file. The index is empty if the whole file precedes either the newest
+    /// Store::MinRetainedSnapshots snapshots or the snapshot that recovery loaded.
     RecordIndex records;
 };
 
@@ -44,31 +44,31 @@ public:
     static constexpr std::size_t MinRetainedSnapshots = 3;
 
     /// Used by recover(). Both lists describe the files on disk, in ascending order.
-    Store(std::vector<Segment> segments, std::vector<Zxid> snapshots)
+    Store(std::vector<LogSegment> segments, std::vector<Zxid> snapshots)
         : m_segments(std::move(segments)), m_snapshots(std::move(snapshots)) {}
 
     /// Returns the steps that make `persists` durable, in order. A truncation must not go below the oldest snapshot.
     Steps write(std::span<const zab::Persist> persists);
     /// Returns true if the next transaction will be appended to an existing file.
-    bool isOpen() const { return m_open; }
-    /// Sets how many snapshots roll() keeps, along with the logs they need. `count` must be at least
+    bool hasOpenLog() const { return m_open; }
+    /// Sets how many snapshots snapshotAndRollLog() keeps, along with the logs they need. `count` must be at least
     /// MinRetainedSnapshots (the default), or 0 to keep all.
     void setSnapshotRetainCount(std::size_t count) { m_retainCount = count; }
 
-    /// Switches to standalone mode. Epochs go to a separate file, which preserves the server's promises as an ensemble
-    /// member. If `deferSessions` is true (the disk has no standalone writes yet), session-only transactions stay in
-    /// memory until a znode changes, so that merely reading the data leaves the log untouched. A crash ends those
-    /// sessions.
+    /// Switches to standalone mode. Epochs go to a separate file, which preserves the promises that the server made as
+    /// an ensemble member. Pass true for `deferSessions` if the disk has no standalone writes yet. Session-only
+    /// transactions then stay in memory until a znode changes, so that merely reading the data leaves the log
+    /// untouched. A crash ends those sessions.
     void setStandalone(bool deferSessions);
 
     /// Saves a snapshot of the replica's tree, starts a new log file, and removes old snapshots and the logs that only
     /// they needed. Returns no steps if an equally new snapshot is on disk or transactions are being held in memory.
     /// The snapshot's last transaction must already have been passed to write().
-    Steps roll(const zab::Snapshot& snapshot);
-    /// Like roll(), for a snapshot that the caller has already written and synced as temporarySnapshot(zxid). Where
-    /// roll() would do nothing, this only removes that file. write() must not have received a SaveSnapshot or
-    /// TruncateLog since the caller started writing the snapshot.
-    Steps rollTo(Zxid zxid);
+    Steps snapshotAndRollLog(const zab::Snapshot& snapshot);
+    /// Like snapshotAndRollLog(), for a snapshot that the caller has already written and synced under the name
+    /// temporarySnapshotName(zxid). If snapshotAndRollLog() would do nothing, this only removes that file. write() must
+    /// not have received a SaveSnapshot or TruncateLog since the caller started writing the snapshot.
+    Steps adoptSnapshotAndRollLog(Zxid zxid);
 
     /// Appends the index to `out` for state comparison.
     void appendState(StateEncoding& out) const;
@@ -80,9 +80,9 @@ private:
     void replace(const zab::Snapshot& snapshot, std::uint64_t id, Steps& steps);
     void purge(Steps& steps);
     void freeOldIndexes();
-    Zxid lastZxid() const { return m_segments.empty() ? Zxid{} : m_segments.back().records.last(); }
+    Zxid lastZxid() const { return m_segments.empty() ? Zxid{} : m_segments.back().records.lastZxid(); }
 
-    std::vector<Segment> m_segments;
+    std::vector<LogSegment> m_segments;
     std::vector<Zxid> m_snapshots;
     std::size_t m_retainCount = MinRetainedSnapshots;
     bool m_open = false;  ///< the next append goes to the last segment, not to a new one
@@ -91,11 +91,11 @@ private:
     std::optional<std::vector<tree::TxnPtr>> m_held;
 };
 
-/// Replaces the file `name` atomically: writes a temporary file and renames it. The last step, a SyncDirectory, carries
-/// `durable`.
+/// Adds the steps that replace the file `name` atomically by writing a temporary file and renaming it. The last step, a
+/// SyncDirectory, completes the persist with the ID `durable`.
 void replaceFile(const std::string& name, std::string bytes, std::uint64_t durable, Steps& steps);
 /// Returns the name under which a snapshot is written before it is renamed.
-std::string temporarySnapshot(Zxid zxid);
+std::string temporarySnapshotName(Zxid zxid);
 /// Completes a replacement marked by install.snapshot.Z and renames that file to snapshot.Z. `dead` lists the logs and
 /// snapshots being replaced. `withLog` is true if install.log.Z still has to be renamed.
 void finishInstall(Zxid zxid, const std::vector<std::string>& dead, bool withLog, Steps& steps);

@@ -11,10 +11,10 @@
 
 namespace qs::wire {
 
+using codec::JuteReader;
+using codec::JuteWriter;
 using codec::PacketType;
 using codec::RawPacket;
-using codec::Reader;
-using codec::Writer;
 
 namespace {
 
@@ -23,37 +23,37 @@ constexpr std::int32_t CreateSessionType = -10;
 constexpr std::int64_t NoCandidate = std::numeric_limits<std::int64_t>::min();
 constexpr std::uint64_t NoZxid = ~std::uint64_t{0};
 
-tree::Data dataOf(const Writer& w) {
+tree::Data dataOf(const JuteWriter& w) {
     return tree::Data(w.bytes());
 }
 
 /// Returns the payload of a DIFF, TRUNC or SNAP: the ensemble ID, or null if there is none, as with Apache ZooKeeper.
 tree::Data dataOf(const zab::EnsembleId& id) {
-    Writer w;
+    JuteWriter w;
     if (id.value == 0) return nullptr;
     writeEnsembleId(w, id);
     return dataOf(w);
 }
 
 /// Writes the type and body of a request, in the layout of a client's frame.
-void writeRequest(Writer& w, const zab::Request& request) {
+void writeRequest(JuteWriter& w, const zab::Request& request) {
     // The original bytes of a rejected request are gone, so send a substitute that the leader rejects for the same
     // reason. A create without a body is malformed, and deleteContainer on the root is a bad argument.
     constexpr std::int32_t WithoutBody = static_cast<std::int32_t>(codec::Opcode::Create);
     const auto asClient = [&](const codec::Request& r) {
         // The first 8 bytes are the length and the xid of the client's frame.
-        w.raw(std::string_view(codec::encodeRequest(request.cxid, r)).substr(8));
+        w.writeRaw(std::string_view(codec::encodeRequest(request.cxid, r)).substr(8));
     };
     const auto write = [&](const tree::WriteRequest& op) {
         std::visit(overload{
                        [&](const tree::CreateSessionRequest& r) {
-                           w.i32(CreateSessionType);
-                           w.i32(r.timeoutMs);
+                           w.writeInt32(CreateSessionType);
+                           w.writeInt32(r.timeoutMs);
                        },
                        [&](const tree::RejectedRequest& r) {
                            if (r.code == tree::ErrorCode::BadArguments)
                                return asClient(tree::DeleteContainerRequest{"/"});
-                           w.i32(WithoutBody);
+                           w.writeInt32(WithoutBody);
                        },
                        [&](const auto& r) { asClient(r); },
                    },
@@ -63,46 +63,46 @@ void writeRequest(Writer& w, const zab::Request& request) {
 }
 
 RawPacket rawOf(const zab::QuorumPacket& packet, const SenderInfo& sender) {
-    Writer w;
+    JuteWriter w;
     const overload toRaw{
         [&](const zab::LearnerInfo& m) {
-            w.i64(sender.self.value);
-            w.i32(ProtocolVersion);
-            w.i64(static_cast<std::int64_t>(m.configVersion));
+            w.writeInt64(sender.self.value);
+            w.writeInt32(ProtocolVersion);
+            w.writeInt64(static_cast<std::int64_t>(m.configVersion));
             // A Quorumscope extension. Apache ZooKeeper leaders ignore anything after the version.
-            if (m.currentEpoch) w.i32(static_cast<std::int32_t>(m.currentEpoch->value));
-            if (m.currentEpoch && m.id) writeEnsembleId(w, *m.id);
-            const PacketType type = m.observer ? PacketType::ObserverInfo : PacketType::FollowerInfo;
+            if (m.currentEpoch) w.writeInt32(static_cast<std::int32_t>(m.currentEpoch->value));
+            if (m.currentEpoch && m.ensembleId) writeEnsembleId(w, *m.ensembleId);
+            const PacketType type = m.isObserver ? PacketType::ObserverInfo : PacketType::FollowerInfo;
             return RawPacket{type, Zxid::of(m.acceptedEpoch, 0), dataOf(w)};
         },
         [&](const zab::LeaderInfo& m) {
-            w.i32(ProtocolVersion);
+            w.writeInt32(ProtocolVersion);
             return RawPacket{PacketType::LeaderInfo, Zxid::of(m.newEpoch, 0), dataOf(w)};
         },
         [&](const zab::AckEpoch& m) {
-            w.i32(m.currentEpoch ? static_cast<std::int32_t>(m.currentEpoch->value) : -1);
+            w.writeInt32(m.currentEpoch ? static_cast<std::int32_t>(m.currentEpoch->value) : -1);
             return RawPacket{PacketType::AckEpoch, m.lastZxid, dataOf(w)};
         },
         [](const zab::Diff& m) {
-            return RawPacket{PacketType::Diff, m.zxid, dataOf(m.id)};
+            return RawPacket{PacketType::Diff, m.zxid, dataOf(m.ensembleId)};
         },
         [](const zab::Trunc& m) {
-            return RawPacket{PacketType::Trunc, m.zxid, dataOf(m.id)};
+            return RawPacket{PacketType::Trunc, m.zxid, dataOf(m.ensembleId)};
         },
         [](const zab::Snap& m) {
-            return RawPacket{PacketType::Snap, m.snapshot->zxid(), dataOf(m.id)};
+            return RawPacket{PacketType::Snap, m.snapshot->zxid(), dataOf(m.ensembleId)};
         },
         [](const zab::SnapData&) { return RawPacket{}; },
         [&](const zab::NewLeader& m) {
-            const std::string& config = m.ensemble ? m.ensemble->text : sender.config;
+            const std::string& config = m.ensemble ? m.ensemble->text : sender.configText;
             return RawPacket{PacketType::NewLeader, Zxid::of(m.epoch, 0), tree::Data(config)};
         },
         [](const zab::Ack& m) {
             return RawPacket{PacketType::Ack, m.zxid};
         },
         [&](const zab::UpToDate& m) {
-            if (!m.isAgreed) return RawPacket{PacketType::UpToDate, Zxid{NoZxid}};
-            w.boolean(true);
+            if (!m.isEnsembleIdAgreed) return RawPacket{PacketType::UpToDate, Zxid{NoZxid}};
+            w.writeBool(true);
             return RawPacket{PacketType::UpToDate, Zxid{NoZxid}, dataOf(w)};
         },
         [](const zab::Proposal& m) {
@@ -110,31 +110,31 @@ RawPacket rawOf(const zab::QuorumPacket& packet, const SenderInfo& sender) {
         },
         [&](const zab::Commit& m) {
             if (!m.designatedLeader) return RawPacket{PacketType::Commit, m.zxid};
-            w.i64(m.designatedLeader.value);
+            w.writeInt64(m.designatedLeader.value);
             return RawPacket{PacketType::CommitAndActivate, m.zxid, dataOf(w)};
         },
         [&](const zab::Inform& m) {
-            if (m.designatedLeader) w.i64(m.designatedLeader.value);
-            w.raw(codec::encodeTxn(*m.txn));
+            if (m.designatedLeader) w.writeInt64(m.designatedLeader.value);
+            w.writeRaw(codec::encodeTxn(*m.txn));
             return RawPacket{m.designatedLeader ? PacketType::InformAndActivate : PacketType::Inform, m.txn->zxid,
                              dataOf(w)};
         },
         [&](const zab::Request& m) {
-            w.i64(m.session.value);
-            w.i32(m.cxid);
+            w.writeInt64(m.session.value);
+            w.writeInt32(m.cxid);
             writeRequest(w, m);
             return RawPacket{PacketType::ForwardedRequest, Zxid{NoZxid}, dataOf(w), m.identities};
         },
         [&](const zab::Ping& m) {
-            for (const zab::SessionTouch& t : m.touches) {
-                w.i64(t.session.value);
-                w.i32(t.timeoutMs);
+            for (const zab::SessionTouch& t : m.touchedSessions) {
+                w.writeInt64(t.session.value);
+                w.writeInt32(t.timeoutMs);
             }
             return RawPacket{PacketType::Ping, m.zxid, dataOf(w)};
         },
         [&](const zab::Revalidate& m) {
-            w.i64(m.session.value);
-            m.valid ? w.boolean(*m.valid) : w.i32(m.timeoutMs);
+            w.writeInt64(m.session.value);
+            m.valid ? w.writeBool(*m.valid) : w.writeInt32(m.timeoutMs);
             return RawPacket{PacketType::Revalidate, Zxid{NoZxid}, dataOf(w)};
         },
         [](const zab::Sync&) {
@@ -170,17 +170,17 @@ trace::Role roleOf(codec::ServerState state) {
 
 }  // namespace
 
-void writeEnsembleId(Writer& w, const zab::EnsembleId& id) {
-    w.i64(static_cast<std::int64_t>(id.value));
-    w.i32(static_cast<std::int32_t>(id.proposedIn.value));
-    w.boolean(id.agreed);
+void writeEnsembleId(JuteWriter& w, const zab::EnsembleId& id) {
+    w.writeInt64(static_cast<std::int64_t>(id.value));
+    w.writeInt32(static_cast<std::int32_t>(id.proposalEpoch.value));
+    w.writeBool(id.agreed);
 }
 
-zab::EnsembleId readEnsembleId(Reader& r) {
+zab::EnsembleId readEnsembleId(JuteReader& r) {
     zab::EnsembleId out;
-    out.value = static_cast<std::uint64_t>(r.i64());
-    out.proposedIn = Epoch{static_cast<std::uint32_t>(r.i32())};
-    out.agreed = r.boolean();
+    out.value = static_cast<std::uint64_t>(r.readInt64());
+    out.proposalEpoch = Epoch{static_cast<std::uint32_t>(r.readInt32())};
+    out.agreed = r.readBool();
     return out;
 }
 
@@ -204,8 +204,8 @@ std::string encodeVote(const zab::Notification& n, const SenderInfo& sender) {
     out.zxid = n.vote.leader ? static_cast<std::int64_t>(n.vote.zxid.value) : NoCandidate;
     out.peerEpoch = n.vote.leader ? std::int64_t{n.vote.peerEpoch.value} : NoCandidate;
     out.round = n.round;
-    out.config = n.ensemble ? n.ensemble->text : sender.config;
-    out.ensembleId = n.agreedId;
+    out.configText = n.ensemble ? n.ensemble->text : sender.configText;
+    out.ensembleId = n.agreedEnsembleId;
     return codec::encodeNotification(out);
 }
 
@@ -214,8 +214,8 @@ std::optional<zab::Notification> decodeVote(const codec::ElectionNotification& n
     out.state = roleOf(n.state);
     if (n.round < 0 || n.round > std::numeric_limits<std::uint32_t>::max()) return std::nullopt;
     out.round = static_cast<std::uint32_t>(n.round);
-    out.ensemble = zab::parseEnsemble(n.config);
-    out.agreedId = n.ensembleId;
+    out.ensemble = zab::parseEnsemble(n.configText);
+    out.agreedEnsembleId = n.ensembleId;
     if (n.leader == NoCandidate) return out;
     const auto leader = nodeOf(n.leader);
     const bool isEpoch = n.peerEpoch >= 0 && n.peerEpoch <= std::numeric_limits<std::uint32_t>::max();
@@ -244,7 +244,7 @@ std::optional<zab::QuorumPacket> QuorumPacketDecoder::next() {
             const Zxid zxid = *std::exchange(m_snapshot, std::nullopt);
             auto snapshot = std::make_shared<zab::Snapshot>();
             snapshot->tree = std::move(*tree);
-            if (zxid != Zxid{}) snapshot->last = tree::placeholderTxn(zxid);  // the stream lacks this transaction
+            if (zxid != Zxid{}) snapshot->lastTxn = tree::placeholderTxn(zxid);  // the stream lacks this transaction
             m_ready.emplace_back(zab::SnapData{zxid, 1});
             out = zab::Snap{std::move(snapshot), 1, m_snapshotId};
         }
@@ -311,7 +311,7 @@ std::optional<zab::QuorumPacket> QuorumPacketDecoder::decode(const RawPacket& ra
 /// payload is malformed.
 std::optional<zab::EnsembleId> QuorumPacketDecoder::idOf(const RawPacket& raw) {
     if (!raw.data) return zab::EnsembleId{};
-    Reader r(*raw.data);
+    JuteReader r(*raw.data);
     const zab::EnsembleId out = readEnsembleId(r);
     if (!r.ok()) return fail(r.error("ensemble ID").message());
     return out;
@@ -320,25 +320,25 @@ std::optional<zab::EnsembleId> QuorumPacketDecoder::idOf(const RawPacket& raw) {
 std::optional<zab::QuorumPacket> QuorumPacketDecoder::learnerInfo(const RawPacket& raw) {
     if (m_fromLeader) return fail("unexpected FOLLOWERINFO from a leader");
     if (!raw.data) return fail("the learner sent no server ID");
-    Reader r(*raw.data);
-    const auto learner = nodeOf(r.i64());
+    JuteReader r(*raw.data);
+    const auto learner = nodeOf(r.readInt64());
     if (!r.ok() || !learner) return fail("the learner sent an invalid server ID");
     m_learner = *learner;
-    admit();
-    if (r.remaining() > 0) r.i32();  // protocol version
-    const std::int64_t configVersion = r.remaining() > 0 ? r.i64() : 0;
+    liftFirstPacketLimit();
+    if (r.remaining() > 0) r.readInt32();  // protocol version
+    const std::int64_t configVersion = r.remaining() > 0 ? r.readInt64() : 0;
     zab::LearnerInfo out{raw.zxid.epoch(), raw.type == PacketType::ObserverInfo,
                          static_cast<std::uint64_t>(configVersion)};
-    if (r.remaining() > 0) out.currentEpoch = Epoch{static_cast<std::uint32_t>(r.i32())};
-    if (r.remaining() > 0) out.id = readEnsembleId(r);
+    if (r.remaining() > 0) out.currentEpoch = Epoch{static_cast<std::uint32_t>(r.readInt32())};
+    if (r.remaining() > 0) out.ensembleId = readEnsembleId(r);
     if (!r.ok()) return fail(r.error("learner info").message());
     return out;
 }
 
 std::optional<zab::QuorumPacket> QuorumPacketDecoder::ackEpoch(const RawPacket& raw) {
     if (!raw.data) return fail("ACKEPOCH without an epoch");
-    Reader r(*raw.data);
-    const std::int32_t epoch = r.i32();
+    JuteReader r(*raw.data);
+    const std::int32_t epoch = r.readInt32();
     if (!r.ok()) return fail(r.error("ACKEPOCH").message());
     zab::AckEpoch out{raw.zxid, std::nullopt};
     if (epoch != -1) out.currentEpoch = Epoch{static_cast<std::uint32_t>(epoch)};
@@ -347,8 +347,8 @@ std::optional<zab::QuorumPacket> QuorumPacketDecoder::ackEpoch(const RawPacket& 
 
 std::optional<zab::QuorumPacket> QuorumPacketDecoder::commitAndActivate(const RawPacket& raw) {
     if (!raw.data) return fail("COMMITANDACTIVATE without a leader");
-    Reader r(*raw.data);
-    const auto leader = nodeOf(r.i64());
+    JuteReader r(*raw.data);
+    const auto leader = nodeOf(r.readInt64());
     if (!r.ok() || !leader) return fail("COMMITANDACTIVATE without a leader");
     return zab::Commit{raw.zxid, *leader};
 }
@@ -358,8 +358,8 @@ std::optional<zab::QuorumPacket> QuorumPacketDecoder::txn(const RawPacket& raw) 
     NodeId designated;
     std::string_view record = *raw.data;
     if (raw.type == PacketType::InformAndActivate) {
-        Reader r(record);
-        const auto leader = nodeOf(r.i64());
+        JuteReader r(record);
+        const auto leader = nodeOf(r.readInt64());
         if (!r.ok() || !leader) return fail("INFORMANDACTIVATE without a leader");
         designated = *leader;
         record.remove_prefix(r.offset());
@@ -374,24 +374,24 @@ std::optional<zab::QuorumPacket> QuorumPacketDecoder::txn(const RawPacket& raw) 
 
 std::optional<zab::QuorumPacket> QuorumPacketDecoder::request(const RawPacket& raw) {
     if (!raw.data) return fail("REQUEST without data");
-    Reader r(*raw.data);
+    JuteReader r(*raw.data);
     zab::Request out;
-    out.session = SessionId{r.i64()};
-    out.cxid = r.i32();
+    out.session = SessionId{r.readInt64()};
+    out.cxid = r.readInt32();
     out.identities = raw.authInfo;
-    Reader ahead = r;
-    const std::int32_t type = ahead.i32();
+    JuteReader ahead = r;
+    const std::int32_t type = ahead.readInt32();
     if (!ahead.ok()) return fail(ahead.error("REQUEST").message());
     if (type == CreateSessionType) {
-        const tree::CreateSessionRequest create{ahead.i32()};
+        const tree::CreateSessionRequest create{ahead.readInt32()};
         if (!ahead.ok()) return fail(ahead.error("REQUEST").message());
         out.op = tree::WriteRequest{create};
         return out;
     }
     // Decoded like the client's own frame: xid, type and body.
-    Writer frame;
-    frame.i32(out.cxid);
-    frame.raw(std::string_view(*raw.data).substr(r.offset()));
+    JuteWriter frame;
+    frame.writeInt32(out.cxid);
+    frame.writeRaw(std::string_view(*raw.data).substr(r.offset()));
     const auto decoded = codec::decodeRequest(frame.bytes());
     if (!decoded) return fail("malformed REQUEST: " + decoded.error().message());
     auto op = node::forwardedOp(*decoded);
@@ -403,10 +403,10 @@ std::optional<zab::QuorumPacket> QuorumPacketDecoder::request(const RawPacket& r
 std::optional<zab::QuorumPacket> QuorumPacketDecoder::ping(const RawPacket& raw) {
     zab::Ping out{raw.zxid, {}};
     if (raw.data) {
-        Reader r(*raw.data);
+        JuteReader r(*raw.data);
         while (r.ok() && r.remaining() > 0) {
-            const SessionId session{r.i64()};
-            out.touches.push_back({session, r.i32()});
+            const SessionId session{r.readInt64()};
+            out.touchedSessions.push_back({session, r.readInt32()});
         }
         if (!r.ok()) return fail(r.error("PING").message());
     }
@@ -415,13 +415,13 @@ std::optional<zab::QuorumPacket> QuorumPacketDecoder::ping(const RawPacket& raw)
 
 std::optional<zab::QuorumPacket> QuorumPacketDecoder::revalidate(const RawPacket& raw) {
     if (!raw.data) return fail("REVALIDATE without a session");
-    Reader r(*raw.data);
+    JuteReader r(*raw.data);
     zab::Revalidate out;
-    out.session = SessionId{r.i64()};
+    out.session = SessionId{r.readInt64()};
     if (m_fromLeader) {
-        out.valid = r.boolean();
+        out.valid = r.readBool();
     } else {
-        out.timeoutMs = r.i32();
+        out.timeoutMs = r.readInt32();
     }
     if (!r.ok()) return fail(r.error("REVALIDATE").message());
     return out;

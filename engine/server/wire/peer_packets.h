@@ -16,12 +16,12 @@ namespace qs::wire {
 /// Information about the sender that is encoded along with its messages.
 struct SenderInfo {
     NodeId self;
-    std::string config;  ///< configuration text for a NewLeader or Notification whose `ensemble` is null
+    std::string configText;  ///< configuration text for a NewLeader or Notification whose `ensemble` is null
 };
 
 /// An ensemble ID is encoded as i64 value, i32 proposedIn, bool agreed.
-void writeEnsembleId(codec::Writer& w, const zab::EnsembleId& id);
-zab::EnsembleId readEnsembleId(codec::Reader& r);
+void writeEnsembleId(codec::JuteWriter& w, const zab::EnsembleId& id);
+zab::EnsembleId readEnsembleId(codec::JuteReader& r);
 
 /// Encodes a packet. `fromLeader` is true if the sender is the leader. Returns no bytes for SnapData, because the
 /// encoded Snap includes the whole tree.
@@ -44,12 +44,12 @@ public:
           m_reader(fromLeader ? maxBytes : MaxFirstPacketBytes, extendedTypes) {}
 
     /// Lifts the first-packet size limit once the learner has identified itself.
-    void admit() { m_reader.setMaxDataBytes(m_maxBytes); }
+    void liftFirstPacketLimit() { m_reader.setMaxDataBytes(m_maxBytes); }
     void feed(std::string_view bytes) { m_reader.feed(bytes); }
     /// Returns the next message, or nullopt if more bytes are needed or an error has occurred.
     std::optional<zab::QuorumPacket> next();
     /// Returns the learner's sid, which is unset until its FOLLOWERINFO or OBSERVERINFO has been read.
-    NodeId learner() const { return m_learner; }
+    NodeId learnerId() const { return m_learner; }
     /// Returns the first error message, or an empty string if there is none.
     const std::string& errorMessage() const { return m_errorMessage; }
 
@@ -71,8 +71,9 @@ private:
     std::size_t m_maxBytes;
     codec::PacketReader m_reader;
     NodeId m_learner;
-    std::optional<Zxid> m_snapshot;  ///< last zxid of the tree that comes next, or nullopt if a packet comes next
-    zab::EnsembleId m_snapshotId;    ///< ensemble ID from the last SNAP
+    /// Last zxid of the tree that is expected next, or nullopt if a packet is expected.
+    std::optional<Zxid> m_snapshot;
+    zab::EnsembleId m_snapshotId;  ///< ensemble ID from the last SNAP
     std::deque<zab::QuorumPacket> m_ready;
     std::string m_errorMessage;
 };

@@ -16,47 +16,48 @@ namespace {
 /// All metrics of one system.
 struct SystemMetrics {
     explicit SystemMetrics(const compare::System& system, const compare::Plan& plan)
-        : available(compare::availabilityOf(system.history(), plan.load.deadline, {}, system.simulator().now())),
+        : available(compare::availabilityOf(system.history(), plan.workload.deadline, {}, system.simulator().now())),
           consistency(compare::classifyConsistency(system.history(), system.lineage())),
           staleReads(compare::countStaleReads(system.history())),
-          atRisk(system.atRisk()),
+          atRisk(system.atRiskWriteCount()),
           lost(compare::countLostWrites(system.history(), system.lineage(), system.partitions())),
           writes(compare::latencyOf(system.history(), true)),
           reads(compare::latencyOf(system.history(), false)) {
-        for (const trace::CheckerStatus& check : system.checks())
-            violations += check.violations;
+        for (const trace::CheckerStatus& check : system.checkerStatuses())
+            violations += check.violationCount;
     }
     compare::Availability available;
-    compare::Consistency consistency;
-    compare::StaleReads staleReads;
+    compare::ConsistencyLevel consistency;
+    compare::StaleReadStats staleReads;
     std::size_t atRisk;
     compare::LostWriteCounts lost;
-    compare::Latency writes;
-    compare::Latency reads;
+    compare::LatencySummary writes;
+    compare::LatencySummary reads;
     std::uint64_t violations = 0;
 };
 
 nlohmann::json jsonOf(const compare::SuccessRate& share) {
-    return {{"due", share.due}, {"answered", share.succeeded}};
+    return {{"due", share.eligibleRequestCount}, {"answered", share.succeeded}};
 }
 
-nlohmann::json jsonOf(const compare::Latency& latency) {
+nlohmann::json jsonOf(const compare::LatencySummary& latency) {
     return {{"count", latency.count}, {"medianUs", latency.median.us}, {"p99Us", latency.p99.us}};
 }
 
 nlohmann::json jsonOf(const compare::Operation& op) {
     return {{"server", toString(op.node)},
             {"does", op.isWrite ? "write" : "read"},
-            {"register", compare::pathOf(op.key)},
+            {"register", compare::registerPath(op.key)},
             {"value", op.value},
             {"askedUs", op.invokedAt.us},
-            {"endedUs", op.outcome == compare::Outcome::Ok ? nlohmann::json(op.completedAt.us) : nlohmann::json()}};
+            {"endedUs",
+             op.outcome == compare::OperationOutcome::Ok ? nlohmann::json(op.completedAt.us) : nlohmann::json()}};
 }
 
 nlohmann::json jsonOf(const compare::DistanceMetrics& metrics) {
     return {{"server", toString(metrics.node)},
-            {"roundTripUs", metrics.distance.us},
-            {"writes", jsonOf(metrics.writes)},
+            {"roundTripUs", metrics.quorumRoundTrip.us},
+            {"writes", jsonOf(metrics.writeLatency)},
             {"staleReads", {{"count", metrics.staleReads.count}, {"oldestUs", metrics.staleReads.maxStaleness.us}}}};
 }
 
@@ -77,17 +78,17 @@ nlohmann::json jsonOf(const compare::System& system, const compare::Plan& plan) 
             {{"atUs", refusal.at.us}, {"command", refusal.command}, {"reason", refusal.reason.english}});
     return {{"system", compare::format(system.plan())},
             {"available", jsonOf(f.available.overall)},
-            {"excludedRequests", f.available.overall.excluded},
+            {"excludedRequests", f.available.overall.excludedCount},
             {"servers", servers},
             {"consistency", std::string(toString(f.consistency))},
             {"notLinearizable", anomaly},
             {"staleReads", {{"count", f.staleReads.count}, {"oldestUs", f.staleReads.maxStaleness.us}}},
             {"atRisk", f.atRisk},
             {"lost",
-             {{"toOtherSide", f.lost.toOtherSide},
-              {"toEarlier", f.lost.toEarlier},
-              {"toOwnSide", f.lost.toOwnSide},
-              {"toNothing", f.lost.toNothing}}},
+             {{"toOtherSide", f.lost.lostAcrossPartition},
+              {"toEarlier", f.lost.lostToEarlierWrite},
+              {"toOwnSide", f.lost.lostToConcurrentWrite},
+              {"toNothing", f.lost.lostWithoutOverwrite}}},
             {"writes", jsonOf(f.writes)},
             {"reads", jsonOf(f.reads)},
             {"distances", distances},
@@ -100,33 +101,35 @@ std::string millis(VirtualTime t) {
 }
 
 std::string availabilityText(const compare::SuccessRate& share) {
-    std::string out = share.due == 0
-                          ? "no requests were due"
-                          : fmt::format("{}% ({} of {} requests)", share.percent(), share.succeeded, share.due);
-    if (share.excluded != 0) out += fmt::format("; excludes {} requests to crashed or frozen nodes", share.excluded);
+    std::string out = share.eligibleRequestCount == 0 ? "no requests were due"
+                                                      : fmt::format("{}% ({} of {} requests)", share.percent(),
+                                                                    share.succeeded, share.eligibleRequestCount);
+    if (share.excludedCount != 0)
+        out += fmt::format("; excludes {} requests to crashed or frozen nodes", share.excludedCount);
     return out;
 }
 
 std::string lostText(const compare::LostWriteCounts& lost) {
     const std::string causes =
         fmt::format(" ({} overwritten across a partition, {} overwritten by an earlier write, {} not overwritten)",
-                    lost.toOtherSide, lost.toEarlier, lost.toNothing);
+                    lost.lostAcrossPartition, lost.lostToEarlierWrite, lost.lostWithoutOverwrite);
     return fmt::format("{}{}; overwritten by concurrent writes: {}", lost.countExcludingConcurrent(),
-                       lost.countExcludingConcurrent() > 0 ? causes : "", lost.toOwnSide);
+                       lost.countExcludingConcurrent() > 0 ? causes : "", lost.lostToConcurrentWrite);
 }
 
-std::string latencyText(const compare::Latency& latency) {
+std::string latencyText(const compare::LatencySummary& latency) {
     return latency.count == 0 ? "none" : millis(latency.median) + " median, p99 " + millis(latency.p99);
 }
 
-/// Returns one line per node and quorum round-trip time, or an empty string if the round-trip times never changed.
+/// Returns one line for each combination of node and quorum round-trip time, or an empty string if the round-trip times
+/// never changed.
 std::string distanceText(const compare::System& system) {
-    if (system.distances().size() < 2) return {};
+    if (system.quorumDistanceHistory().size() < 2) return {};
     std::string out = "  by quorum round-trip time:\n";
     for (const compare::DistanceMetrics& metrics : compare::metricsByDistance(system))
-        out +=
-            fmt::format("    node {}, {}: write latency {}, max staleness {}\n", metrics.node, millis(metrics.distance),
-                        millis(metrics.writes.median), millis(metrics.staleReads.maxStaleness));
+        out += fmt::format("    node {}, {}: write latency {}, max staleness {}\n", metrics.node,
+                           millis(metrics.quorumRoundTrip), millis(metrics.writeLatency.median),
+                           millis(metrics.staleReads.maxStaleness));
     return out;
 }
 
@@ -147,7 +150,7 @@ std::string describe(const compare::Comparison& comparison) {
         for (const auto& refusal : system.rejections())
             out += fmt::format("  rejected at {}: {} ({})\n", refusal.at, refusal.command, refusal.reason.english);
         if (const auto& first = system.firstViolation())
-            out += fmt::format("  VIOLATED: {} invariant violations; the first is {}: {}\n", f.violations,
+            out += fmt::format("  VIOLATED: {} invariant violation(s); the first is {}: {}\n", f.violations,
                                first->checkerId, first->text.english);
     }
     return out;
@@ -157,12 +160,12 @@ std::string toJson(const compare::Comparison& comparison) {
     nlohmann::json systems = nlohmann::json::array();
     for (const compare::System& system : comparison.systems())
         systems.push_back(jsonOf(system, comparison.plan()));
-    return printableJson(nlohmann::json{
+    return toPrintableJson(nlohmann::json{
         {"name", comparison.plan().name.text}, {"endUs", comparison.now().us}, {"systems", std::move(systems)}});
 }
 
 std::string historyJsonLines(const compare::System& system) {
-    /// A Jepsen process runs one operation at a time. It is retired after an operation with an unknown outcome.
+    /// A Jepsen process runs one operation at a time, and is retired after an operation with an unknown outcome.
     struct Process {
         std::string client;
         VirtualTime freeAt;
@@ -193,19 +196,20 @@ std::string historyJsonLines(const compare::System& system) {
             processes, [&](const Process& p) { return p.client == client && p.freeAt < op.invokedAt; });
         const auto process = static_cast<std::size_t>(free - processes.begin());
         if (free == processes.end()) processes.push_back({client, {}});
-        const bool isKnown = op.outcome != compare::Outcome::Pending && op.outcome != compare::Outcome::Unknown;
+        const bool isKnown =
+            op.outcome != compare::OperationOutcome::Pending && op.outcome != compare::OperationOutcome::Unknown;
         processes[process].freeAt = isKnown ? op.completedAt : VirtualTime::never();
         const std::string written = op.isWrite ? op.value : "";
         add(op.invokedAt, process, "invoke", op, written);
-        if (op.outcome == compare::Outcome::Pending) continue;
-        const bool isOk = op.outcome == compare::Outcome::Ok;
+        if (op.outcome == compare::OperationOutcome::Pending) continue;
+        const bool isOk = op.outcome == compare::OperationOutcome::Ok;
         add(op.completedAt, process, isOk ? "ok" : isKnown ? "fail" : "info", op, isOk ? op.value : written);
         if (!op.siblings.empty()) lines.back().second["siblings"] = op.siblings;
     }
     std::ranges::stable_sort(lines, {}, [](const auto& line) { return line.first; });
     std::string out;
     for (const auto& [at, event] : lines)
-        out += printableJson(event) + "\n";
+        out += toPrintableJson(event) + "\n";
     return out;
 }
 

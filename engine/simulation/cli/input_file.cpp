@@ -14,7 +14,7 @@ Result<InputFile> InputFile::open(const std::string& file, const std::string& ki
     if (std::filesystem::is_directory(file, error)) return Error{file, "is a directory, not a " + kind + " file"};
     InputFile out;
     if (std::filesystem::is_other(file, error)) {
-        auto piped = io::readFile(file, maxPipeBytes, io::Pipes::Allow);
+        auto piped = io::readFile(file, maxPipeBytes, io::PipePolicy::Allow);
         if (!piped) return piped.error();
         const auto bytes = std::make_shared<std::string>(std::move(piped).value());
         out.m_size = bytes->size();

@@ -15,7 +15,7 @@ public:
     /// `kind` names the expected file type in error messages, and `maxPipeBytes` is the size limit for a pipe. Fails if
     /// the file cannot be read, is a device, or is a pipe that exceeds the limit.
     static Result<InputFile> open(const std::string& file, const std::string& kind, std::size_t maxPipeBytes);
-    /// Valid as long as this object or a copy of it exists.
+    /// The returned view is valid as long as this object or a copy of it exists.
     std::string_view bytes() const { return {m_bytes.get(), m_size}; }
 
 private:

@@ -38,8 +38,9 @@ constexpr int ExpectationFailed = 1;
 constexpr int BadInput = 2;
 constexpr int Violation = 3;
 constexpr std::size_t MaxPipeBytes = std::size_t{1} << 31;  ///< Size limit for a trace or log read from a pipe.
-constexpr std::uint64_t MaxTraceRecords = 10'000'000;       ///< `run` keeps the trace in memory until the end.
-/// The number of failures to shrink per campaign. Any others most likely have the same cause.
+/// Limits memory use, because `run` keeps the whole trace in memory.
+constexpr std::uint64_t MaxTraceRecords = 10'000'000;
+/// The maximum number of failures to shrink per campaign. Further failures most likely have the same cause.
 constexpr std::size_t MaxFailuresToShrink = 3;
 #ifdef QS_MUTANTS
 constexpr const char* Program = "quorumscope-sim-mutants";
@@ -48,7 +49,7 @@ constexpr const char* Program = "quorumscope-sim";
 #endif
 
 int reportError(const std::string& text) {
-    std::cerr << Program << ": " << printable(text) << "\n";
+    std::cerr << Program << ": " << toPrintable(text) << "\n";
     return BadInput;
 }
 
@@ -75,11 +76,11 @@ struct RunOptions {
 bool writeTrace(const RunOptions& options, scenario::Runner& runner) {
     const trace::Batch batch = runner.takeBatch();
     std::string stream;
-    if (!options.trace.empty()) trace::StreamWriter(stream, runner.simulator().setting()).write(batch);
+    if (!options.trace.empty()) trace::StreamWriter(stream, runner.simulator().ensembleSettings()).write(batch);
     std::string json;
     if (!options.traceJson.empty()) {
         trace::Tables tables;  // The simulator's own tables evict old entries.
-        tables.setRoles(runner.simulator().setting().paxos);
+        tables.setPaxosRoles(runner.simulator().ensembleSettings().paxosRules);
         tables.append(batch.texts, batch.txns);
         json = campaign::toJsonLines(batch, tables);
     }
@@ -101,7 +102,7 @@ int runBranch(const RunOptions& options, const scenario::Scenario& s, std::strin
         runner.takeResponses();
         runner.simulator().takeClientOutput();
     }
-    transcript += printableLines(runner.transcript());
+    transcript += toPrintableLines(runner.transcript());
     if (!writeTrace(options, runner)) return BadInput;
     std::cout << scenario::toText(s, runner.report());
     return runner.report().exitCode();
@@ -115,7 +116,7 @@ std::string validateSeed(const std::string& text) {
 
 /// Reads a scenario and applies the --set overrides.
 Result<scenario::Scenario> readScenario(const std::string& file, const std::vector<std::string>& values = {}) {
-    scenario::Settings settings;
+    scenario::ParameterOverrides settings;
     for (const std::string& set : values) {
         const auto equals = set.find('=');
         if (equals == std::string::npos || equals == 0) return Error{"--set", "expected NAME=VALUE, found " + set};
@@ -147,7 +148,7 @@ int run(const RunOptions& options) {
     int worst = 0;
     std::string transcript;
     for (const scenario::Scenario& branchScenario : branches) {
-        if (branches.size() > 1) transcript += "=== " + printable(branchScenario.name.text) + "\n";
+        if (branches.size() > 1) transcript += "=== " + toPrintable(branchScenario.name.text) + "\n";
         const int exitCode = runBranch(options, branchScenario, transcript);
         if (exitCode == BadInput) return BadInput;
         worst = std::max(worst, exitCode);
@@ -178,11 +179,11 @@ int checkTrace(const TraceFileOptions& options) {
     for (const auto& check : checked->checks)
         std::cout << scenario::formatCheckStatus(check) << "\n";
     for (const auto& violation : checked->violations)
-        std::cout << "record " << violation.record << " " << violation.checkerId << ": " << violation.text.english
+        std::cout << "record " << violation.recordSeq << " " << violation.checkerId << ": " << violation.text.english
                   << "\n";
-    if (checked->partial) std::cout << "not checked: recording started after the ensemble did\n";
-    std::cout << (checked->violations.empty() ? "ok: " : "violated: ") << checked->records << " records, "
-              << toString(checked->end) << " of virtual time\n";
+    if (checked->isPartial) std::cout << "not checked: recording began after the ensemble started\n";
+    std::cout << (checked->violations.empty() ? "ok: " : "violated: ") << checked->recordCount << " records, "
+              << toString(checked->endTime) << " of virtual time\n";
     return checked->violations.empty() ? 0 : Violation;
 }
 
@@ -193,10 +194,11 @@ int replayInputs(const std::string& file) {
     if (!log) return reportError(log.error().message());
     const auto outcome = replay::replay(log->bytes());
     if (!outcome) return reportError(file + ": " + outcome.error().message());
-    if (outcome->difference) std::cout << *outcome->difference << "\n";
-    std::cout << (outcome->difference ? "diverged: " : "ok: ") << "server " << toString(outcome->self) << ", "
-              << outcome->steps << " inputs replayed with identical effects, up to " << toString(outcome->end) << "\n";
-    return outcome->difference ? Violation : 0;
+    if (outcome->divergence) std::cout << *outcome->divergence << "\n";
+    std::cout << (outcome->divergence ? "diverged: " : "ok: ") << "server " << toString(outcome->serverId) << ", "
+              << outcome->matchedSteps << " inputs replayed with identical effects, up to "
+              << toString(outcome->endTime) << "\n";
+    return outcome->divergence ? Violation : 0;
 }
 
 // --- fuzz ----------------------------------------------------------------------------------------------------------
@@ -239,17 +241,17 @@ bool writeFailures(const std::string& folder, const campaign::FuzzResult& result
     if (folder.empty() || result.failures.empty()) return true;
     if (!createDirectory(folder)) return false;
     for (const auto& failure : result.failures) {
-        if (failure.scenario.empty()) continue;  // Violations of campaign-level checks have no scenario.
-        if (!writeFile(folder + "/" + campaign::fileNameOf(failure), failure.scenario)) return false;
+        if (failure.reproducingScenario.empty()) continue;  // Violations of campaign-level checks have no scenario.
+        if (!writeFile(folder + "/" + campaign::fileNameOf(failure), failure.reproducingScenario)) return false;
     }
     return true;
 }
 
 int fuzz(FuzzArguments args, const std::string& mutant) {
-    if (!parseSeeds(args.seeds, args.options.first, args.options.last)) return BadInput;
-    args.options.stopAt = killingInvariant(mutant);
+    if (!parseSeeds(args.seeds, args.options.firstSeed, args.options.lastSeed)) return BadInput;
+    args.options.targetCheckId = killingInvariant(mutant);
     args.options.protocol = parseProtocol(args.protocol).value();
-    if (args.options.recipes && args.options.protocol != Protocol::Zab)
+    if (args.options.useRecipes && args.options.protocol != Protocol::Zab)
         return reportError("--recipes requires --protocol zab");
     const std::clock_t begin = std::clock();
     campaign::FuzzResult result = campaign::runFuzzCampaign(args.options);
@@ -257,7 +259,7 @@ int fuzz(FuzzArguments args, const std::string& mutant) {
     if (!args.out.empty()) result.shrinkFailures(MaxFailuresToShrink);
     std::string replay = std::string(Program) + " fuzz --replicas " + std::to_string(args.options.replicas);
     if (args.options.protocol != Protocol::Zab) replay += " --protocol " + args.protocol;
-    if (args.options.recipes) replay += " --recipes";
+    if (args.options.useRecipes) replay += " --recipes";
     if (!mutant.empty()) replay += " --mutant " + mutant;
     std::cout << (args.json ? campaign::toJson(result, replay, cpu, args.out) + "\n"
                             : campaign::describe(result, replay));
@@ -275,8 +277,8 @@ struct FuzzOpsArguments {
 };
 
 int fuzzOps(FuzzOpsArguments args, const std::string& mutant) {
-    if (!parseSeeds(args.seeds, args.options.first, args.options.last)) return BadInput;
-    args.options.stopAt = killingInvariant(mutant);
+    if (!parseSeeds(args.seeds, args.options.firstSeed, args.options.lastSeed)) return BadInput;
+    args.options.targetCheckId = killingInvariant(mutant);
     const std::clock_t begin = std::clock();
     const campaign::OperatorFuzzResult result = campaign::runOperatorFuzz(args.options);
     const double cpu = static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;
@@ -303,11 +305,11 @@ int modelCheck(const ModelCheckArguments& args) {
     std::string file;
     if (explored->counterexample && !args.out.empty()) {
         if (!createDirectory(args.out)) return BadInput;
-        file = args.out + "/model-check-" + explored->search.violation->check + ".scenario";
+        file = args.out + "/model-check-" + explored->searchStats.violation->checkId + ".scenario";
         if (!writeFile(file, scenario::format(*explored->counterexample))) return BadInput;
     }
     std::cout << (args.json ? campaign::toJson(*explored, file) + "\n" : campaign::describe(*explored, file));
-    return explored->search.violation ? Violation : 0;
+    return explored->searchStats.violation ? Violation : 0;
 }
 
 // --- compare -------------------------------------------------------------------------------------------------------
@@ -325,11 +327,11 @@ int compareSystems(const CompareArguments& args) {
     if (!plan) return reportError(plan.error().message());
     compare::Comparison comparison(*plan);
     do {
-        comparison.runSlice(plan->end);
+        comparison.runSlice(plan->endTime);
         for (compare::System& system : comparison.systems())
             system.takeBatch();  // Nothing reads the trace, and it would grow with the run.
         if (const auto exceeded = comparison.exceededLimit()) return reportError(args.file + ": " + *exceeded);
-    } while (comparison.now() < plan->end);
+    } while (comparison.now() < plan->endTime);
     std::cout << (args.json ? campaign::toJson(comparison) + "\n" : campaign::describe(comparison));
     int number = 0;
     for (const compare::System& system : comparison.systems()) {
@@ -337,7 +339,8 @@ int compareSystems(const CompareArguments& args) {
         if (!args.history.empty() && !writeFile(file, campaign::historyJsonLines(system))) return BadInput;
     }
     const auto hasViolations = [](const compare::System& system) {
-        return std::ranges::any_of(system.checks(), [](const auto& check) { return check.violations > 0; });
+        return std::ranges::any_of(system.checkerStatuses(),
+                                   [](const auto& check) { return check.violationCount > 0; });
     };
     return std::ranges::any_of(comparison.systems(), hasViolations) ? Violation : 0;
 }
@@ -371,7 +374,7 @@ int listScenarios(const std::string& chosen) {
     for (const auto& file : files) {
         const auto parsed = readScenario(file);
         if (!parsed) return reportError(parsed.error().message());
-        std::cout << printable(file + "  " + parsed->name.text) << "\n";
+        std::cout << toPrintable(file + "  " + parsed->name.text) << "\n";
     }
     return 0;
 }
@@ -395,7 +398,7 @@ int list(const std::string& what, const std::string& folder) {
     for (const auto& m : mutants()) {
         std::cout << m.name << "  " << m.killedBy << "  " << (m.references.empty() ? "-" : m.references) << "  "
                   << m.description;
-        if (!m.equivalent.empty()) std::cout << " (equivalent " << m.equivalent << ")";
+        if (!m.equivalenceNote.empty()) std::cout << " (equivalent " << m.equivalenceNote << ")";
         std::cout << "\n";
     }
     return 0;
@@ -443,18 +446,18 @@ int dispatch(int argc, char** argv) {
     fuzzCommand->add_option("--protocol", fuzzArguments.protocol, "Protocol to test")
         ->check(CLI::IsMember(protocols))
         ->capture_default_str();
-    fuzzCommand->add_flag("--recipes", fuzzArguments.options.recipes,
+    fuzzCommand->add_flag("--recipes", fuzzArguments.options.useRecipes,
                           "Run recipe clients and check for stale fencing tokens and duplicate names");
     fuzzCommand->add_option("--out", fuzzArguments.out,
-                            "Save failing seeds as scenarios in this directory; the first three are shrunk");
-    fuzzCommand->add_flag("--hash", fuzzArguments.options.hash, "Print a hash of each seed's trace");
+                            "Save failing seeds as scenarios in this directory and minimize the first three");
+    fuzzCommand->add_flag("--hash", fuzzArguments.options.hashAllTraces, "Print a hash of each seed's trace");
     fuzzCommand->add_flag("--json", fuzzArguments.json, "Print JSON instead of text");
 
     FuzzOpsArguments fuzzOpsArguments;
     auto* fuzzOpsCommand =
         app.add_subcommand("fuzz-ops", "Fuzz operator actions, such as swapping disks or running a server standalone");
     fuzzOpsCommand->add_option("--seeds", fuzzOpsArguments.seeds, "Range of seeds (A..B)")->capture_default_str();
-    fuzzOpsCommand->add_flag("--log", fuzzOpsArguments.options.log, "Print a timestamped event log");
+    fuzzOpsCommand->add_flag("--log", fuzzOpsArguments.options.keepLog, "Print a timestamped event log");
     fuzzOpsCommand->add_flag("--json", fuzzOpsArguments.json, "Print JSON instead of text");
 
     ModelCheckArguments modelCheckArguments;
@@ -465,10 +468,10 @@ int dispatch(int argc, char** argv) {
                      "The scenario that defines the initial state and the bounds")
         ->required();
     modelCheckCommand
-        ->add_option("--depth", modelCheckArguments.options.depth, "Maximum number of events per execution")
+        ->add_option("--depth", modelCheckArguments.options.maxDepth, "Maximum number of events per execution")
         ->capture_default_str();
     modelCheckCommand
-        ->add_option("--states", modelCheckArguments.options.states, "Stop after this many distinct states")
+        ->add_option("--states", modelCheckArguments.options.maxStates, "Stop after this many distinct states")
         ->check(CLI::Range(1, 2'000'000'000))
         ->capture_default_str();
     modelCheckCommand->add_option("--set", modelCheckArguments.settings,
@@ -530,7 +533,7 @@ int main(int argc, char** argv) {
     try {
         return io::finishStandardOutput(Program, dispatch(argc, argv));
     } catch (const CheckFailed& failed) {
-        std::cerr << Program << ": " << printableLines(failed.what()) << "\n";
+        std::cerr << Program << ": " << toPrintableLines(failed.what()) << "\n";
         return Violation;
     } catch (const std::bad_alloc&) {
         return reportError("out of memory");

@@ -23,16 +23,16 @@ template <class Failure>
 std::string failuresText(const std::vector<Failure>& failures, const std::string& replay) {
     std::string out;
     for (const Failure& f : failures)
-        out += fmt::format("VIOLATION seed {} {}: {}\n  replay: {}\n", f.seed, f.violated, f.text,
+        out += fmt::format("VIOLATION seed {} {}: {}\n  replay: {}\n", f.seed, f.violatedCheckId, f.violationText,
                            replayCommand(f, replay));
     return out;
 }
 
 double statesPerSecond(const explorer::ModelCheckResult& e) {
-    return e.cpuSeconds > 0 ? static_cast<double>(e.search.states) / e.cpuSeconds : 0;
+    return e.cpuSeconds > 0 ? static_cast<double>(e.searchStats.states) / e.cpuSeconds : 0;
 }
 
-std::uint64_t syncCount(const Totals& t, trace::SyncMode mode) {
+std::uint64_t syncCount(const FuzzTotals& t, trace::SyncMode mode) {
     const auto it = t.syncs.find(mode);
     return it == t.syncs.end() ? 0 : it->second;
 }
@@ -42,9 +42,10 @@ std::string formatHundredths(std::int64_t hundredths) {
 }
 
 /// Returns why the goal is unreachable with this protocol and number of voters, or an empty string if it is reachable.
-std::string unreachableReason(const Goal& goal, int voters, Protocol protocol) {
+std::string unreachableReason(const CoverageGoal& goal, int voters, Protocol protocol) {
     if (goal.protocol != protocol) return "requires a different protocol";
-    if (goal.voters != 0 && goal.voters != voters) return fmt::format("requires {} voters", goal.voters);
+    if (goal.requiredVoters != 0 && goal.requiredVoters != voters)
+        return fmt::format("requires {} voters", goal.requiredVoters);
     return std::string(goal.unreachableReason);
 }
 
@@ -53,7 +54,7 @@ std::string unreachableReason(const Goal& goal, int voters, Protocol protocol) {
 std::string goalsText(const GoalCounts& counts, int voters, Protocol protocol) {
     std::string reached;
     std::string missed;
-    for (const Goal& goal : goals()) {
+    for (const CoverageGoal& goal : goals()) {
         if (protocol == Protocol::Paxos && goal.protocol != protocol) continue;
         const std::uint64_t count = counts[static_cast<std::size_t>(goal.number - 1)];
         const std::string why = unreachableReason(goal, voters, protocol);
@@ -68,34 +69,34 @@ std::string goalsText(const GoalCounts& counts, int voters, Protocol protocol) {
     return "  goals reached:" + reached + "\n" + missed;
 }
 
-std::string totalsText(const Totals& t, Protocol protocol) {
-    const std::string size =
-        fmt::format("trace records: {}; virtual hours: {}", t.records, formatHundredths(t.simulated.us / 36'000'000));
+std::string totalsText(const FuzzTotals& t, Protocol protocol) {
+    const std::string size = fmt::format("trace records: {}; virtual hours: {}", t.records,
+                                         formatHundredths(t.simulatedTime.us / 36'000'000));
     if (protocol == Protocol::Paxos)
         return fmt::format(
             "  values submitted: {}; ballots: {}; values chosen: {}; runs in which all learners learned the result: "
             "{}\n"
             "  faults: {}; {}\n",
-            t.operations, t.epochs, t.committed, t.acknowledged, t.faults, size);
+            t.operations, t.epochs, t.committedOperations, t.acknowledgedOperations, t.faults, size);
     if (protocol == Protocol::Eventual)
         return fmt::format(
             "  client requests: {} of {} succeeded, {} with unknown outcome\n"
             "  writes persisted locally: {}; faults: {}; {}\n",
-            t.acknowledged, t.operations, t.lost, t.committed, t.faults, size);
+            t.acknowledgedOperations, t.operations, t.connectionLosses, t.committedOperations, t.faults, size);
     return fmt::format(
         "  client writes: {} of {} acknowledged, {} with unknown outcome\n"
         "  transactions committed: {}; {}\n"
         "  faults: {} ({} outside the fault model); epoch changes: {}; leader changes: {}; syncs: {} DIFF, {} TRUNC, "
         "{} SNAP\n",
-        t.acknowledged, t.operations, t.lost, t.committed, size, t.faults, t.outOfModelFaults, t.epochs,
-        t.leaderChanges, syncCount(t, trace::SyncMode::Diff), syncCount(t, trace::SyncMode::Trunc),
-        syncCount(t, trace::SyncMode::Snap));
+        t.acknowledgedOperations, t.operations, t.connectionLosses, t.committedOperations, size, t.faults,
+        t.outOfModelFaults, t.epochs, t.leaderChanges, syncCount(t, trace::SyncMode::Diff),
+        syncCount(t, trace::SyncMode::Trunc), syncCount(t, trace::SyncMode::Snap));
 }
 
 /// Returns the per-run checks followed by the campaign-level checks.
 std::vector<trace::CheckerStatus> allChecks(const FuzzResult& r) {
     std::vector<trace::CheckerStatus> out = r.totals.checks;
-    out.insert(out.end(), r.meta.statuses().begin(), r.meta.statuses().end());
+    out.insert(out.end(), r.metaChecks.statuses().begin(), r.metaChecks.statuses().end());
     return out;
 }
 
@@ -106,15 +107,16 @@ std::string fileNameOf(const SeedResult& failure) {
 }
 
 std::string describe(const FuzzResult& r, const std::string& replay) {
-    const Totals& t = r.totals;
-    std::string out =
-        fmt::format("{} seeds, {} invalid, {} with a violation\n", r.seeds, r.invalidSeeds.size(), r.failures.size());
+    const FuzzTotals& t = r.totals;
+    std::string out = fmt::format("{} seeds, {} invalid, {} with a violation\n", r.seedCount, r.invalidSeeds.size(),
+                                  r.failures.size());
     out += totalsText(t, r.protocol);
     for (const trace::CheckerStatus& c : allChecks(r))
         out += fmt::format("  {} {}: {} (evaluated {}, premise true {}, violations {})\n", c.id, c.name,
-                           scenario::statusText(c), c.evaluated, c.premiseTrue, c.violations);
+                           scenario::statusText(c), c.evaluationCount, c.exercisedCount, c.violationCount);
     if (r.protocol == Protocol::Zab)
-        out += fmt::format("  register histories: {} checked, {} inconclusive\n", t.registers, t.undecidedRegisters);
+        out += fmt::format("  register histories: {} checked, {} inconclusive\n", t.checkedRegisters,
+                           t.undecidedRegisters);
     if (r.protocol != Protocol::Eventual) out += goalsText(t.goals, r.replicas, r.protocol);
     for (const auto& [seed, hash] : r.traceHashes)
         out += fmt::format("  seed {} trace 0x{:016x}\n", seed, hash);
@@ -124,37 +126,37 @@ std::string describe(const FuzzResult& r, const std::string& replay) {
 }
 
 std::string toJson(const FuzzResult& r, const std::string& replay, double cpuSeconds, const std::string& folder) {
-    const Totals& t = r.totals;
+    const FuzzTotals& t = r.totals;
     nlohmann::json checks = nlohmann::json::object();
     for (const auto& c : allChecks(r)) {
         checks[std::string(c.id)] = {
-            {"evaluated", c.evaluated}, {"premiseTrue", c.premiseTrue}, {"violations", c.violations}};
+            {"evaluated", c.evaluationCount}, {"premiseTrue", c.exercisedCount}, {"violations", c.violationCount}};
     }
     nlohmann::json reached = nlohmann::json::object();
-    for (const Goal& goal : goals())
+    for (const CoverageGoal& goal : goals())
         reached[idOf(goal)] = t.goals[static_cast<std::size_t>(goal.number - 1)];
     nlohmann::json hashes = nlohmann::json::object();
     for (const auto& [seed, hash] : r.traceHashes)
         hashes[std::to_string(seed)] = fmt::format("0x{:016x}", hash);
     nlohmann::json failures = nlohmann::json::array();
     for (const auto& f : r.failures) {
-        failures.push_back(
-            {{"seed", f.seed},
-             {"check", f.violated},
-             {"text", f.text},
-             {"replay", replayCommand(f, replay)},
-             {"scenario",
-              folder.empty() || f.scenario.empty() ? nlohmann::json() : nlohmann::json(folder + "/" + fileNameOf(f))}});
+        failures.push_back({{"seed", f.seed},
+                            {"check", f.violatedCheckId},
+                            {"text", f.violationText},
+                            {"replay", replayCommand(f, replay)},
+                            {"scenario", folder.empty() || f.reproducingScenario.empty()
+                                             ? nlohmann::json()
+                                             : nlohmann::json(folder + "/" + fileNameOf(f))}});
     }
-    const nlohmann::json out = {{"seeds", r.seeds},
+    const nlohmann::json out = {{"seeds", r.seedCount},
                                 {"invalid", r.invalidSeeds.size()},
                                 {"invalidSeeds", r.invalidSeeds},
                                 {"violations", r.failures.size()},
-                                {"committed", t.committed},
-                                {"acknowledged", t.acknowledged},
-                                {"lost", t.lost},
+                                {"committed", t.committedOperations},
+                                {"acknowledged", t.acknowledgedOperations},
+                                {"lost", t.connectionLosses},
                                 {"operations", t.operations},
-                                {"registers", t.registers},
+                                {"registers", t.checkedRegisters},
                                 {"undecidedRegisters", t.undecidedRegisters},
                                 {"epochs", t.epochs},
                                 {"leaderChanges", t.leaderChanges},
@@ -165,13 +167,13 @@ std::string toJson(const FuzzResult& r, const std::string& replay, double cpuSec
                                   {"TRUNC", syncCount(t, trace::SyncMode::Trunc)},
                                   {"SNAP", syncCount(t, trace::SyncMode::Snap)}}},
                                 {"records", t.records},
-                                {"simulatedHours", static_cast<double>(t.simulated.ms()) / 3600000.0},
+                                {"simulatedHours", static_cast<double>(t.simulatedTime.ms()) / 3600000.0},
                                 {"cpuSeconds", cpuSeconds},
                                 {"goals", reached},
                                 {"checks", checks},
                                 {"traceHashes", hashes},
                                 {"failures", failures}};
-    return printableJson(out);
+    return toPrintableJson(out);
 }
 
 std::string describe(const OperatorFuzzResult& r, const std::string& replay) {
@@ -179,11 +181,12 @@ std::string describe(const OperatorFuzzResult& r, const std::string& replay) {
     for (const std::string& line : r.log)
         out += line + "\n";
     out += fmt::format("{} seeds, {} with a violation\n  {} transactions committed, {} starts, {} of virtual time\n",
-                       r.seeds, r.failures.size(), r.totals.committed, r.totals.starts, r.totals.simulated);
+                       r.seedCount, r.failures.size(), r.totals.committedTxnCount, r.totals.startCount,
+                       r.totals.simulatedTime);
     for (std::size_t i = 0; i < OperatorInvariants.size(); ++i) {
-        const std::uint64_t count = r.totals.exercised[i];
-        const bool broken =
-            std::ranges::count(r.failures, std::string(OperatorInvariants[i].id), &OperatorSeedResult::violated) > 0;
+        const std::uint64_t count = r.totals.exercisedCounts[i];
+        const bool broken = std::ranges::count(r.failures, std::string(OperatorInvariants[i].id),
+                                               &OperatorSeedResult::violatedCheckId) > 0;
         const char* state = broken ? "VIOLATED" : count == 0 ? "not exercised" : "holds";
         out += fmt::format("  {}, {}: {} (exercised {})\n", OperatorInvariants[i].id, OperatorInvariants[i].description,
                            state, count);
@@ -199,36 +202,38 @@ std::string describe(const OperatorFuzzResult& r, const std::string& replay) {
 std::string toJson(const OperatorFuzzResult& r, const std::string& replay, double cpuSeconds) {
     nlohmann::json invariants = nlohmann::json::object();
     for (std::size_t i = 0; i < OperatorInvariants.size(); ++i)
-        invariants[OperatorInvariants[i].id] = r.totals.exercised[i];
+        invariants[OperatorInvariants[i].id] = r.totals.exercisedCounts[i];
     nlohmann::json actions = nlohmann::json::object();
     for (std::size_t i = 0; i < OperatorEventDescriptions.size(); ++i)
         actions[OperatorEventDescriptions[i]] = r.totals.eventCounts[i];
     nlohmann::json failures = nlohmann::json::array();
     for (const OperatorSeedResult& f : r.failures)
-        failures.push_back(
-            {{"seed", f.seed}, {"check", f.violated}, {"text", f.text}, {"replay", replayCommand(f, replay)}});
-    const nlohmann::json out = {{"seeds", r.seeds},
+        failures.push_back({{"seed", f.seed},
+                            {"check", f.violatedCheckId},
+                            {"text", f.violationText},
+                            {"replay", replayCommand(f, replay)}});
+    const nlohmann::json out = {{"seeds", r.seedCount},
                                 {"violations", r.failures.size()},
-                                {"committed", r.totals.committed},
-                                {"starts", r.totals.starts},
-                                {"simulatedHours", static_cast<double>(r.totals.simulated.ms()) / 3600000.0},
+                                {"committed", r.totals.committedTxnCount},
+                                {"starts", r.totals.startCount},
+                                {"simulatedHours", static_cast<double>(r.totals.simulatedTime.ms()) / 3600000.0},
                                 {"cpuSeconds", cpuSeconds},
                                 {"exercised", invariants},
                                 {"acts", actions},
                                 {"log", r.log},
                                 {"failures", failures}};
-    return printableJson(out);
+    return toPrintableJson(out);
 }
 
 std::string describe(const explorer::ModelCheckResult& e, const std::string& file) {
-    const explorer::SearchCounts& s = e.search;
+    const explorer::SearchStats& s = e.searchStats;
     std::string out = fmt::format("depth {}, {}, {} transitions\n{} s CPU time, {} states per second\n", s.depth,
                                   s.complete ? "complete" : "incomplete", s.transitions,
                                   formatHundredths(static_cast<std::int64_t>(e.cpuSeconds * 100)),
                                   static_cast<std::uint64_t>(statesPerSecond(e)));
     const std::string states = fmt::format("{} distinct states\n", s.states);
     if (!s.violation) return out + "no violation\n" + states;
-    out += fmt::format("VIOLATION {} after {} events: {}\n", s.violation->check, e.events, s.violation->text);
+    out += fmt::format("VIOLATION {} after {} events: {}\n", s.violation->checkId, e.eventCount, s.violation->text);
     for (const std::string& command : e.commands)
         out += "    " + command + "\n";
     if (e.counterexample)
@@ -239,12 +244,12 @@ std::string describe(const explorer::ModelCheckResult& e, const std::string& fil
 }
 
 std::string toJson(const explorer::ModelCheckResult& e, const std::string& file) {
-    const explorer::SearchCounts& s = e.search;
+    const explorer::SearchStats& s = e.searchStats;
     nlohmann::json violation;
     if (s.violation) {
-        violation = {{"check", s.violation->check},
+        violation = {{"check", s.violation->checkId},
                      {"text", s.violation->text},
-                     {"events", e.events},
+                     {"events", e.eventCount},
                      {"simulator", e.simulatorViolations},
                      {"scenario", file.empty() ? nlohmann::json() : nlohmann::json(file)}};
     }
@@ -252,7 +257,7 @@ std::string toJson(const explorer::ModelCheckResult& e, const std::string& file)
                                 {"depth", s.depth},           {"complete", s.complete},
                                 {"cpuSeconds", e.cpuSeconds}, {"statesPerSecond", statesPerSecond(e)},
                                 {"violation", violation}};
-    return printableJson(out);
+    return toPrintableJson(out);
 }
 
 }  // namespace qs::campaign

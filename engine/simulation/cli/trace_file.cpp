@@ -18,7 +18,7 @@ using BatchHandler = std::function<void(trace::Batch&, const trace::Tables&)>;
 
 std::optional<Error> readAll(trace::StreamReader& reader, const BatchHandler& handle) {
     trace::Tables tables;
-    tables.setRoles(reader.settings().paxos);
+    tables.setPaxosRoles(reader.settings().paxosRules);
     for (;;) {
         auto next = reader.next(RecordsPerBatch);
         if (!next) return next.error();
@@ -49,18 +49,18 @@ Result<TraceCheckResult> checkTrace(std::string_view stream) {
     auto reader = trace::StreamReader::open(stream);
     if (!reader) return reader.error();
     trace::StreamReader opened = std::move(reader).value();
-    check::Suite suite(opened.settings());
+    check::CheckerSuite suite(opened.settings());
     TraceCheckResult out;
     const auto error = readAll(opened, [&](trace::Batch& batch, const trace::Tables& tables) {
         suite.observe(batch, tables);
-        out.records += batch.records.size();
-        out.end = batch.endTime;
+        out.recordCount += batch.records.size();
+        out.endTime = batch.endTime;
         out.violations.insert(out.violations.end(), std::make_move_iterator(batch.violations.begin()),
                               std::make_move_iterator(batch.violations.end()));
     });
     if (error) return *error;
     out.checks = suite.statuses();
-    out.partial = suite.isPartial();
+    out.isPartial = suite.isTracePartial();
     return out;
 }
 

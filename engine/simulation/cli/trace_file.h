@@ -16,11 +16,11 @@ namespace qs::campaign {
 std::optional<Error> printTrace(std::string_view stream, bool json, std::ostream& out);
 
 struct TraceCheckResult {
-    std::uint64_t records = 0;
-    VirtualTime end;
+    std::uint64_t recordCount = 0;
+    VirtualTime endTime;
     std::vector<trace::CheckerStatus> checks;
     std::vector<trace::Violation> violations;  ///< In record order.
-    bool partial = false;  ///< Recording started after the ensemble did, so the trace could not be checked.
+    bool isPartial = false;  ///< Recording began after the ensemble started, so the trace could not be checked.
 };
 /// Runs all checkers on the whole stream. Returns any error from trace::StreamReader.
 Result<TraceCheckResult> checkTrace(std::string_view stream);

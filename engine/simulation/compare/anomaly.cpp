@@ -12,16 +12,16 @@ namespace qs::compare {
 namespace {
 
 VirtualTime endOf(const Operation& op) {
-    return op.outcome == Outcome::Ok ? op.completedAt : VirtualTime::never();
+    return op.outcome == OperationOutcome::Ok ? op.completedAt : VirtualTime::never();
 }
 
 /// Returns one register's history as of `time`. Operations that completed later are marked as pending.
-History upTo(VirtualTime time, const History& history) {
+History historyAsOf(VirtualTime time, const History& history) {
     History out;
     for (const Operation& op : history) {
         if (op.invokedAt > time) break;
         out.push_back(op);
-        if (op.completedAt > time) out.back().outcome = Outcome::Pending;
+        if (op.completedAt > time) out.back().outcome = OperationOutcome::Pending;
     }
     return out;
 }
@@ -30,10 +30,10 @@ History upTo(VirtualTime time, const History& history) {
 VirtualTime firstAnomalyTime(const History& history) {
     std::vector<VirtualTime> responses;
     for (const Operation& op : history)
-        if (op.outcome == Outcome::Ok) responses.push_back(op.completedAt);
+        if (op.outcome == OperationOutcome::Ok) responses.push_back(op.completedAt);
     std::ranges::sort(responses);
-    return *std::ranges::partition_point(responses,
-                                         [&](VirtualTime time) { return !findContradiction(upTo(time, history)); });
+    return *std::ranges::partition_point(
+        responses, [&](VirtualTime time) { return !findContradiction(historyAsOf(time, history)); });
 }
 
 /// Returns the operations that prove that the register held `value` both after `first` and before `last`. Uses one
@@ -42,7 +42,7 @@ History witnesses(const History& history, const std::string& value, VirtualTime 
     const Operation* earliest = nullptr;
     const Operation* latest = nullptr;
     for (const Operation& op : history) {
-        if (op.value != value || (!op.isWrite && op.outcome != Outcome::Ok)) continue;
+        if (op.value != value || (!op.isWrite && op.outcome != OperationOutcome::Ok)) continue;
         if (op.invokedAt > first && endOf(op) < last) return {op};
         if (!earliest || endOf(op) < endOf(*earliest)) earliest = &op;
         if (!latest || op.invokedAt > latest->invokedAt) latest = &op;
@@ -52,15 +52,15 @@ History witnesses(const History& history, const std::string& value, VirtualTime 
 }
 
 History findRegisterAnomaly(const History& history) {
-    const History known = upTo(firstAnomalyTime(history), history);
+    const History known = historyAsOf(firstAnomalyTime(history), history);
     const auto [one, other] = *findContradiction(known);
-    // The interval in which operations on the other value conflict with operations on this one.
+    // The interval in which operations on the value `other` conflict with operations on the value `one`.
     VirtualTime firstEnd = one == InitialValue ? VirtualTime{-1} : VirtualTime::never();
     VirtualTime lastBegin{-1};
     const Operation* first = nullptr;
     const Operation* last = nullptr;
     for (const Operation& op : known) {
-        if (op.value != one || (!op.isWrite && op.outcome != Outcome::Ok)) continue;
+        if (op.value != one || (!op.isWrite && op.outcome != OperationOutcome::Ok)) continue;
         if (endOf(op) < firstEnd) {
             firstEnd = endOf(op);
             first = &op;
@@ -91,7 +91,7 @@ History firstStaleRead(const History& history) {
     const Operation* shown = nullptr;
     const Operation* missed = nullptr;
     for (const Operation& op : history) {
-        if (op.key != read.key || op.outcome != Outcome::Ok) continue;
+        if (op.key != read.key || op.outcome != OperationOutcome::Ok) continue;
         const bool hasValue = op.value == read.value || std::ranges::count(op.siblings, read.value) > 0;
         if (hasValue && (!shown || op.completedAt < shown->completedAt)) shown = &op;
         if (op.isWrite && op.completedAt == replacedAt) missed = &op;  // Keep the one invoked last.
@@ -124,9 +124,9 @@ History findMonotonicityAnomaly(const History& history, const Lineage& lineage) 
     };
     std::map<std::tuple<NodeId, bool, std::uint32_t>, Seen> newest;  // Keyed by client and register.
     for (const Operation& op : history) {
-        if (op.outcome != Outcome::Ok) continue;
+        if (op.outcome != OperationOutcome::Ok) continue;
         Seen& seen = newest[{op.node, op.isWrite, op.key}];
-        if (seen.version.observeAndCheckRegression(lineage.find(pathOf(op.key), op.value), op.value))
+        if (seen.version.observeAndCheckRegression(lineage.find(registerPath(op.key), op.value), op.value))
             return {*seen.by, op};
         seen.by = &op;
     }

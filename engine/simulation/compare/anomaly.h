@@ -10,8 +10,8 @@ namespace qs::compare {
 /// if there are none. If there are stale reads, the result ends with the first stale read, preceded by the write that
 /// it missed. Otherwise it contains the operations of the earliest conflict.
 History findLinearizabilityAnomaly(const History& history);
-/// Returns the first case of a client going back to an older version of a register: the operation that saw the newer
-/// version, then the one that saw the older version. Returns an empty history if no client went back.
+/// Finds the first time that a client saw an older version of a register after a newer one. Returns those two
+/// operations in that order, or an empty history if this never happened.
 History findMonotonicityAnomaly(const History& history, const Lineage& lineage);
 
 }  // namespace qs::compare

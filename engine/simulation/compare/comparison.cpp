@@ -14,11 +14,12 @@ namespace {
 /// that there is no partition.
 std::vector<NodeSet> partitionSides(const sim::Simulator& simulator) {
     std::vector<NodeSet> out;
-    for (const NodeId node : simulator.membership().all().nodes()) {
+    for (const NodeId node : simulator.membership().allMembers().nodes()) {
         NodeSet side = NodeSet::of(node);
         const auto reaches = [&](const NodeSet& other) {
-            return std::ranges::any_of(
-                other.nodes(), [&](NodeId n) { return !simulator.linkCut(n, node) && !simulator.linkCut(node, n); });
+            return std::ranges::any_of(other.nodes(), [&](NodeId n) {
+                return !simulator.isLinkCut(n, node) && !simulator.isLinkCut(node, n);
+            });
         };
         for (const NodeSet& other : out)
             if (reaches(other)) side = side.unite(other);
@@ -28,12 +29,13 @@ std::vector<NodeSet> partitionSides(const sim::Simulator& simulator) {
     return out;
 }
 
-/// All registers exist before the workload starts, so NoNode on a read counts as a successful read of stale state.
-Outcome outcomeOf(const client::NamedResponse& response, bool isWrite) {
-    if (response.withdrawn) return Outcome::Withdrawn;
-    if (response.connectionLoss) return Outcome::Unknown;
+/// All registers are created before the workload starts, so a read that returns NoNode counts as a successful stale
+/// read.
+OperationOutcome outcomeOf(const client::ResponseWithClientName& response, bool isWrite) {
+    if (response.withdrawn) return OperationOutcome::Withdrawn;
+    if (response.connectionLoss) return OperationOutcome::Unknown;
     const bool isOk = response.error == tree::ErrorCode::Ok || (response.error == tree::ErrorCode::NoNode && !isWrite);
-    return isOk ? Outcome::Ok : Outcome::Failed;
+    return isOk ? OperationOutcome::Ok : OperationOutcome::Failed;
 }
 
 /// Stores the result of a read. Siblings arrive one per line, newest first.
@@ -52,10 +54,10 @@ void storeReadResult(Operation& read, const std::string& data) {
 System::System(const SystemPlan& plan)
     : m_plan(plan),
       m_simulator(plan.config),
-      m_suite(m_simulator.setting()),
-      m_lineage(plan.config.protocol == Protocol::Eventual && plan.config.eventual.rules.keepsSiblings),
+      m_suite(m_simulator.ensembleSettings()),
+      m_lineage(plan.config.protocol == Protocol::Eventual && plan.config.eventualSettings.rules.keepsSiblings),
       m_distances(plan.config.membership(), plan.config.latency) {
-    collect();
+    collectTrace();
 }
 
 /// Returns false if the simulator rejected the command.
@@ -67,19 +69,19 @@ bool System::submit(const command::Command& command, const std::string& text) {
     }
     m_commands.emplace_back(m_simulator.now(), text);
     const auto* request = std::get_if<command::ClientRequest>(&command);
-    const auto* start = std::get_if<command::ClientStart>(&command);
+    const auto* start = std::get_if<command::StartClient>(&command);
     if (request) ++m_requestCounts[request->client];
     if (start) m_clients.emplace(start->name, *start);
-    if (!request && !start) m_changedAt = m_simulator.now();
+    if (!request && !start) m_lastChangeTime = m_simulator.now();
     return true;
 }
 
-/// Sends a different request from the same client for the same znode.
-bool System::submitRequest(command::ClientVerb verb, const command::ClientRequest& like) {
+/// Sends a request with the given verb, using the client and znode of an existing request.
+bool System::submitRequest(command::ClientVerb verb, const command::ClientRequest& templateRequest) {
     command::ClientRequest out;
-    out.client = like.client;
+    out.client = templateRequest.client;
     out.verb = verb;
-    out.path = like.path;
+    out.path = templateRequest.path;
     return submit(out, command::format(out));
 }
 
@@ -90,7 +92,7 @@ bool System::submitRequest(command::ClientVerb verb, const command::ClientReques
 std::string System::currentReader(NodeId node, const std::string& reader) {
     std::string& readOnlyClient = m_readOnlyClients[node];
     if (m_readOnly.contains(node) && readOnlyClient.empty()) {
-        command::ClientStart start = m_clients.at(reader);
+        command::StartClient start = m_clients.at(reader);
         const std::string name = "local" + toString(node);  // ZooKeeper calls this a local session.
         start.name = name;
         for (int number = 2; m_clients.contains(start.name); ++number)
@@ -123,7 +125,7 @@ void System::execute(const TimedCommand& entry) {
         request->client = currentReader(entry.operation->node, request->client);
         text = command::format(command);
     }
-    if (isRead && m_plan.syncsReads) submitRequest(command::ClientVerb::Sync, *request);
+    if (isRead && m_plan.syncsBeforeReads) submitRequest(command::ClientVerb::Sync, *request);
     if (!(readsFirst ? submitRequest(command::ClientVerb::Get, *request) : submit(command, text))) return;
     updatePartitions();
     if (readsFirst) m_deferredWrites[m_history.size()] = entry.command;
@@ -133,7 +135,7 @@ void System::execute(const TimedCommand& entry) {
         m_history.back().invokedAt = m_simulator.now();
     }
     recordStoppedServers();
-    collect();
+    collectTrace();
 }
 
 void System::recordStoppedServers() {
@@ -149,8 +151,8 @@ void System::updatePartitions() {
     std::vector<NodeSet> sides = partitionSides(m_simulator);
     if (!m_partitions.empty() && m_partitions.back().until.isNever()) {
         if (m_partitions.back().sides == sides) return;
-        const Writes still = atRiskWith(sides);
-        std::ranges::copy_if(atRiskWith(m_partitions.back().sides),
+        const WriteSet still = writesAtRiskFor(sides);
+        std::ranges::copy_if(writesAtRiskFor(m_partitions.back().sides),
                              std::inserter(m_previouslyAtRisk, m_previouslyAtRisk.end()),
                              [&](const auto& write) { return !still.contains(write); });
         m_partitions.back().until = m_simulator.now();
@@ -158,14 +160,16 @@ void System::updatePartitions() {
     if (sides.size() > 1) m_partitions.push_back({std::move(sides), m_simulator.now()});
 }
 
-std::size_t System::atRisk() const {
-    Writes all = m_previouslyAtRisk;
-    if (!m_partitions.empty() && m_partitions.back().until.isNever()) all.merge(atRiskWith(m_partitions.back().sides));
+std::size_t System::atRiskWriteCount() const {
+    WriteSet all = m_previouslyAtRisk;
+    if (!m_partitions.empty() && m_partitions.back().until.isNever())
+        all.merge(writesAtRiskFor(m_partitions.back().sides));
     return all.size();
 }
 
 void System::runUntil(VirtualTime until) {
-    if (until <= m_simulator.now()) return;  // As in a scenario, nothing runs between two commands with the same time.
+    // As in a scenario, no events run between two commands that are scheduled for the same time.
+    if (until <= m_simulator.now()) return;
     for (;;) {
         const std::optional<VirtualTime> next = m_simulator.nextEventAt();
         const bool isOver = !next || *next > until;
@@ -179,29 +183,29 @@ void System::runUntil(VirtualTime until) {
         }
     }
     m_simulator.runUntil(until);
-    collect();
+    collectTrace();
 }
 
-/// If the sync before a read fails, the read fails too, whatever it returns.
+/// A read fails if the preceding sync failed, regardless of the read's own response.
 void System::processResponses() {
-    for (const client::NamedResponse& response : m_simulator.takeClientResponses()) {
-        auto open = m_inFlight.find({response.client, response.request});
-        const bool isSync = open == m_inFlight.end() && m_plan.syncsReads;
-        if (isSync) open = m_inFlight.find({response.client, response.request + 1});
+    for (const client::ResponseWithClientName& response : m_simulator.takeClientResponses()) {
+        auto open = m_inFlight.find({response.client, response.requestNumber});
+        const bool isSync = open == m_inFlight.end() && m_plan.syncsBeforeReads;
+        if (isSync) open = m_inFlight.find({response.client, response.requestNumber + 1});
         if (open == m_inFlight.end()) continue;
         Operation& op = m_history[open->second];
-        const Outcome outcome = outcomeOf(response, op.isWrite);
-        if (isSync && (op.isWrite || outcome == Outcome::Ok)) continue;
+        const OperationOutcome outcome = outcomeOf(response, op.isWrite);
+        if (isSync && (op.isWrite || outcome == OperationOutcome::Ok)) continue;
         const bool waitedForRead = m_deferredWrites.contains(open->second);
-        if (waitedForRead && outcome == Outcome::Ok) {
+        if (waitedForRead && outcome == OperationOutcome::Ok) {
             m_readyWrites.push_back(open->second);
             m_inFlight.erase(open);
             continue;
         }
         if (waitedForRead) m_deferredWrites.erase(open->second);
-        op.outcome = waitedForRead ? Outcome::Withdrawn : outcome;
+        op.outcome = waitedForRead ? OperationOutcome::Withdrawn : outcome;
         op.completedAt = m_simulator.now();
-        if (!op.isWrite && op.outcome == Outcome::Ok) storeReadResult(op, response.data);
+        if (!op.isWrite && op.outcome == OperationOutcome::Ok) storeReadResult(op, response.data);
         m_inFlight.erase(open);
     }
 }
@@ -216,7 +220,7 @@ void System::submitReadyWrites() {
     }
 }
 
-void System::collect() {
+void System::collectTrace() {
     processResponses();
     trace::Batch batch = m_simulator.takeBatch();
     if (batch.records.empty()) return;
@@ -225,7 +229,7 @@ void System::collect() {
     m_distances.observe(batch);
     for (const trace::Record& record : batch.records)
         m_readOnly.update(record);
-    m_checks = std::move(batch.checkers);
+    m_checkerStatuses = std::move(batch.checkerStatuses);
     if (!m_firstViolation && !batch.violations.empty()) m_firstViolation = batch.violations.front();
     const auto move = [](auto& from, auto& to) { std::move(from.begin(), from.end(), std::back_inserter(to)); };
     move(batch.records, m_pending.records);
@@ -236,7 +240,7 @@ void System::collect() {
 
 trace::Batch System::takeBatch() {
     m_pending.endTime = m_simulator.now();
-    m_pending.checkers = m_checks;
+    m_pending.checkerStatuses = m_checkerStatuses;
     return std::exchange(m_pending, {});
 }
 
@@ -249,7 +253,7 @@ scenario::Scenario System::toScenario(VirtualTime until) const {
     for (const auto& [at, text] : m_commands) {
         if (at > end) break;
         if (at != last) steps.push_back({0, 0, scenario::Delay{true, at}});
-        steps.push_back({0, 0, scenario::Do{text, 1}});
+        steps.push_back({0, 0, scenario::RunCommand{text, 1}});
         last = at;
     }
     if (last != end) steps.push_back({0, 0, scenario::Delay{true, end}});
@@ -261,7 +265,8 @@ scenario::Scenario System::toScenario(VirtualTime until) const {
 
 Comparison::Comparison(const Plan& plan) : m_plan(plan), m_systems(plan.systems.begin(), plan.systems.end()) {
     const sim::SimulatorConfig& first = plan.systems.front().config;
-    for (TimedCommand& entry : generateCommands(plan.load, first.membership().all().size(), first.seed, plan.end))
+    for (TimedCommand& entry :
+         generateCommands(plan.workload, first.membership().allMembers().size(), first.seed, plan.endTime))
         m_scheduled.emplace(entry.at, std::move(entry));
     for (const TimedCommand& entry : plan.script)
         m_scheduled.emplace(entry.at, entry);

@@ -28,17 +28,17 @@ public:
     const sim::Simulator& simulator() const { return m_simulator; }
     const History& history() const { return m_history; }
     const Lineage& lineage() const { return m_lineage; }
-    const std::vector<trace::CheckerStatus>& checks() const { return m_checks; }
+    const std::vector<trace::CheckerStatus>& checkerStatuses() const { return m_checkerStatuses; }
     /// Returns the first invariant violation, or nullopt if there is none.
     const std::optional<trace::Violation>& firstViolation() const { return m_firstViolation; }
     /// Returns all network partitions so far, in chronological order.
     const std::vector<Partition>& partitions() const { return m_partitions; }
     /// Returns the time of the last non-client command (usually a fault or a recovery), or 0 if there was none.
-    VirtualTime changedAt() const { return m_changedAt; }
+    VirtualTime lastChangeTime() const { return m_lastChangeTime; }
     /// Returns the servers' quorum round-trip times after each change. The first entry is the initial state.
-    const std::vector<QuorumDistances>& distances() const { return m_distances.all(); }
+    const std::vector<QuorumDistances>& quorumDistanceHistory() const { return m_distances.history(); }
     /// Returns the number of writes that are at risk now or were at risk when a partition ended.
-    std::size_t atRisk() const;
+    std::size_t atRiskWriteCount() const;
     struct Rejection {
         VirtualTime at;
         std::string command;
@@ -47,48 +47,50 @@ public:
     const std::vector<Rejection>& rejections() const { return m_rejections; }
     /// Returns the trace records and violations since the last call.
     trace::Batch takeBatch();
-    /// Returns the run so far as a scenario that reproduces the same trace. Pass `until` to end it earlier.
+    /// Returns the run so far as a scenario that reproduces the same trace. Pass `until` to end the scenario earlier.
     scenario::Scenario toScenario(VirtualTime until = VirtualTime::never()) const;
 
 private:
     bool submit(const command::Command& command, const std::string& text);
-    bool submitRequest(command::ClientVerb verb, const command::ClientRequest& like);
+    bool submitRequest(command::ClientVerb verb, const command::ClientRequest& templateRequest);
     std::string currentReader(NodeId node, const std::string& reader);
     void submitReadyWrites();
     void processResponses();
-    void collect();
+    void collectTrace();
     void recordStoppedServers();
     void updatePartitions();
-    Writes atRiskWith(const std::vector<NodeSet>& sides) const { return compare::atRisk(m_history, m_lineage, sides); }
+    WriteSet writesAtRiskFor(const std::vector<NodeSet>& sides) const {
+        return compare::writesAtRisk(m_history, m_lineage, sides);
+    }
 
     SystemPlan m_plan;
     sim::Simulator m_simulator;
-    check::Suite m_suite;
-    std::vector<trace::CheckerStatus> m_checks;
+    check::CheckerSuite m_suite;
+    std::vector<trace::CheckerStatus> m_checkerStatuses;
     std::optional<trace::Violation> m_firstViolation;
     Lineage m_lineage;
     History m_history;
     std::map<std::string, std::uint64_t> m_requestCounts;  ///< Keyed by client.
-    std::map<std::string, command::ClientStart> m_clients;
+    std::map<std::string, command::StartClient> m_clients;
     check::ReadOnlyServers m_readOnly;
     std::map<NodeId, std::string> m_readOnlyClients;  ///< Substitute readers for servers that are or were read-only.
     std::map<std::pair<std::string, std::uint64_t>, std::size_t> m_inFlight;  ///< Operations awaiting a response.
-    /// Write commands that are waiting for a preliminary read, keyed by operation. The operation's entry in m_inFlight
-    /// tracks that read.
+    /// Write commands that are waiting for a preliminary read, keyed by operation index. The read is tracked in
+    /// m_inFlight under the same index.
     std::map<std::size_t, std::string> m_deferredWrites;
     std::vector<std::size_t> m_readyWrites;  ///< Deferred writes whose reads completed at the current time.
     std::vector<std::pair<VirtualTime, std::string>> m_commands;
     std::vector<Rejection> m_rejections;
     std::vector<Partition> m_partitions;
-    VirtualTime m_changedAt;
+    VirtualTime m_lastChangeTime;
     DistanceTracker m_distances;
-    Writes m_previouslyAtRisk;  ///< Writes that were at risk when a partition ended.
+    WriteSet m_previouslyAtRisk;  ///< Writes that were at risk when a partition ended.
     trace::Batch m_pending;
 };
 
 /// Returns the metrics for the whole run so far.
 inline std::vector<DistanceMetrics> metricsByDistance(const System& system) {
-    return metricsByDistance(system.history(), system.distances(), system.partitions());
+    return metricsByDistance(system.history(), system.quorumDistanceHistory(), system.partitions());
 }
 
 class Comparison {
@@ -99,9 +101,11 @@ public:
     void runUntil(VirtualTime until);
     /// Like runUntil(), but advances by at most one second. Between slices, the caller can take the trace or cancel.
     void runSlice(VirtualTime until) { runUntil(std::min(until, m_now + VirtualTime::ofMs(1000))); }
-    /// Describes the memory limit that a system has exceeded, or returns nullopt. Check this between slices.
+    /// Returns a description of the memory limit that a system has exceeded, or nullopt if no limit was exceeded. Call
+    /// this between slices.
     std::optional<std::string> exceededLimit() const;
-    /// Adds a command for all systems to the plan, and executes it if it is due. It must not be scheduled before now().
+    /// Adds a command for all systems to the plan, and executes the command if it is due. Precondition: the command is
+    /// not scheduled before now().
     void add(const TimedCommand& entry);
     /// Removes the plan's commands that are not yet due. The workload must have started.
     void dropFutureCommands();

@@ -21,22 +21,23 @@ void DistanceTracker::observe(const trace::Batch& batch) {
 /// Changes at the same instant are merged into one entry.
 void DistanceTracker::recompute(VirtualTime at) {
     QuorumDistances out{at, {}};
-    for (const NodeId node : m_membership.all().nodes()) {
+    for (const NodeId node : m_membership.allMembers().nodes()) {
         std::vector<std::pair<VirtualTime, NodeId>> others;
         for (const NodeId other : m_membership.voters.nodes())
             if (other != node)
                 others.emplace_back(m_latency + m_latency + m_delays[{node, other}] + m_delays[{other, node}], other);
         std::ranges::sort(others);
         NodeSet reached = NodeSet::of(node);
-        VirtualTime& distance = out.toQuorum[node];
+        VirtualTime& distance = out.roundTripByServer[node];
         for (const auto& [roundTrip, other] : others) {
             if (m_membership.isQuorum(reached)) break;
             reached.insert(other);
             distance = roundTrip;
         }
     }
-    if (!m_all.empty() && m_all.back().since == at) m_all.pop_back();
-    if (m_all.empty() || m_all.back().toQuorum != out.toQuorum) m_all.push_back(std::move(out));
+    if (!m_history.empty() && m_history.back().since == at) m_history.pop_back();
+    if (m_history.empty() || m_history.back().roundTripByServer != out.roundTripByServer)
+        m_history.push_back(std::move(out));
 }
 
 std::vector<DistanceMetrics> metricsByDistance(const History& history, const std::vector<QuorumDistances>& distances,
@@ -45,7 +46,7 @@ std::vector<DistanceMetrics> metricsByDistance(const History& history, const std
     /// The requests to one server at one distance.
     struct Group {
         History writes;
-        StaleReads staleReads;
+        StaleReadStats staleReads;
     };
     std::map<std::pair<NodeId, VirtualTime>, Group> groups;
     auto now = distances.begin();
@@ -56,8 +57,8 @@ std::vector<DistanceMetrics> metricsByDistance(const History& history, const std
         const bool isWithinPeriod = now + 1 == distances.end() || op.completedAt < (now + 1)->since;
         const bool overlapsPartition = std::ranges::any_of(
             partitions, [&](const Partition& cut) { return cut.since <= op.completedAt && op.invokedAt <= cut.until; });
-        if (op.outcome != Outcome::Ok || !isWithinPeriod || overlapsPartition) continue;
-        Group& group = groups[{op.node, now->toQuorum.at(op.node)}];
+        if (op.outcome != OperationOutcome::Ok || !isWithinPeriod || overlapsPartition) continue;
+        Group& group = groups[{op.node, now->roundTripByServer.at(op.node)}];
         if (op.isWrite) group.writes.push_back(op);
         if (ages[i] > VirtualTime{}) ++group.staleReads.count;
         group.staleReads.maxStaleness = std::max(group.staleReads.maxStaleness, ages[i]);

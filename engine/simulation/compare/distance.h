@@ -13,10 +13,11 @@
 
 namespace qs::compare {
 
-/// Each server's mean round-trip time to the farthest member of its nearest quorum, in effect from `since`.
+/// The mean round-trip time from each server to the farthest member of its nearest quorum. The values apply from
+/// `since` onward.
 struct QuorumDistances {
     VirtualTime since;
-    std::map<NodeId, VirtualTime> toQuorum;
+    std::map<NodeId, VirtualTime> roundTripByServer;
 };
 
 /// Computes quorum distances from the link delays in the trace.
@@ -26,8 +27,8 @@ public:
     DistanceTracker(const Membership& membership, VirtualTime latency);
 
     void observe(const trace::Batch& batch);
-    /// In chronological order.
-    const std::vector<QuorumDistances>& all() const { return m_all; }
+    /// Returns the quorum distances after each change, in chronological order.
+    const std::vector<QuorumDistances>& history() const { return m_history; }
 
 private:
     void recompute(VirtualTime at);
@@ -35,15 +36,15 @@ private:
     Membership m_membership;
     VirtualTime m_latency;
     std::map<std::pair<NodeId, NodeId>, VirtualTime> m_delays;
-    std::vector<QuorumDistances> m_all;
+    std::vector<QuorumDistances> m_history;
 };
 
 /// The metrics of one server at one quorum distance, excluding periods with a partition.
 struct DistanceMetrics {
     NodeId node;
-    VirtualTime distance;
-    Latency writes;
-    StaleReads staleReads;
+    VirtualTime quorumRoundTrip;
+    LatencySummary writeLatency;
+    StaleReadStats staleReads;
 };
 /// The result is sorted by server, then by distance. Combinations with no acknowledged write are omitted.
 std::vector<DistanceMetrics> metricsByDistance(const History& history, const std::vector<QuorumDistances>& distances,

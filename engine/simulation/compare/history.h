@@ -11,7 +11,7 @@
 
 namespace qs::compare {
 
-enum class Outcome : std::uint8_t {
+enum class OperationOutcome : std::uint8_t {
     Pending,    ///< No response yet.
     Ok,         ///< A write was acknowledged, or a read returned a value or NoNode.
     Failed,     ///< The server returned an error. The operation had no effect.
@@ -28,7 +28,7 @@ struct Operation {
     std::vector<std::string> siblings = {};
     VirtualTime invokedAt;
     VirtualTime completedAt = VirtualTime::never();  ///< When the response arrived or the client gave up.
-    Outcome outcome = Outcome::Pending;
+    OperationOutcome outcome = OperationOutcome::Pending;
     /// When the server crashed or froze, if that happened before the response. Never earlier than `invokedAt`.
     VirtualTime serverStoppedAt = VirtualTime::never();
 };

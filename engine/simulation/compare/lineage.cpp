@@ -5,7 +5,7 @@
 
 namespace qs::compare {
 
-/// Returns the existing id if the transaction is already known.
+/// Returns the existing ID if the transaction is already known.
 Lineage::Id Lineage::add(trace::TxnRef txn, NodeId node, const trace::Tables& tables) {
     const auto [known, isNew] = m_byTxn.try_emplace(txn.index, m_writes.size());
     if (!isNew) return known->second;
@@ -65,8 +65,8 @@ void Lineage::observe(const trace::Batch& batch, const trace::Tables& tables) {
     }
 }
 
-/// Makes `end` the last transaction of the history, and rolls back the writes that do not lead to it. If `end` is
-/// already in the history, it normally comes from a deposed leader, so it is ignored unless `canRollBack` is set.
+/// Makes `end` the last transaction of the history, and rolls back the writes that are not its ancestors. A transaction
+/// that is already in the history normally comes from a deposed leader, and is ignored unless `canRollBack` is set.
 void Lineage::followHistory(trace::TxnRef end, bool canRollBack, VirtualTime at, const trace::Tables& tables) {
     std::vector<trace::TxnRef> fresh;
     trace::TxnRef common = end;
@@ -88,7 +88,7 @@ void Lineage::followHistory(trace::TxnRef end, bool canRollBack, VirtualTime at,
         const trace::TxnRef txn = m_history.emplace_back(fresh.back());
         m_inHistory.insert(txn.index);
         const std::string path(tree::pathOf(tables.txn(txn)->body));
-        if (path.empty()) continue;  // Session creation or closure.
+        if (path.empty()) continue;  // The transaction opens or closes a session.
         const Id id = add(txn, {}, tables);
         m_writes[id].isRolledBack = false;
         const auto [last, isFirst] = m_committed.try_emplace(path, id);
@@ -109,8 +109,8 @@ void Lineage::recordStored(const trace::VersionStored& kept, const trace::Record
     const auto [sequence, isFirst] = m_openSequences[r.node].try_emplace(path, m_sequences.size());
     if (isFirst) m_sequences.emplace_back();
     m_sequences[sequence->second].push_back({id, r.at});
-    if (!replaced || m_writes[*replaced].lostTo || descendsFrom(id, *replaced)) return;
-    m_writes[*replaced].lostTo = id;
+    if (!replaced || m_writes[*replaced].overwrittenBy || descendsFrom(id, *replaced)) return;
+    m_writes[*replaced].overwrittenBy = id;
     m_writes[*replaced].lostAt = r.at;
 }
 
@@ -119,12 +119,12 @@ const Lineage::Write* Lineage::find(const std::string& path, const std::string& 
     return it == m_byValue.end() ? nullptr : &m_writes[it->second];
 }
 
-const Lineage::Write* Lineage::newestAt(const NodeSet& nodes, const std::string& path) const {
+const Lineage::Write* Lineage::newestWriteOn(const NodeSet& nodes, const std::string& path) const {
     if (const auto committed = m_committed.find(path); committed != m_committed.end())
         return &m_writes[committed->second];
     const Write* out = nullptr;
     for (const NodeId node : nodes.nodes()) {
-        const check::DurableVersions::Version* held = m_disks.find(node, path);
+        const check::DurableVersions::Version* held = m_disks.newestVersion(node, path);
         const Write* write = held ? &m_writes[m_byTxn.at(held->txn.index)] : nullptr;
         if (write && (!out || write->rank > out->rank)) out = write;
     }
@@ -149,9 +149,9 @@ bool KnownVersion::observeAndCheckRegression(const Lineage::Write* write, const 
     return isOlder;
 }
 
-bool Lineage::survives(const Write& write) const {
+bool Lineage::survivesOnAnyDisk(const Write& write) const {
     if (!write.node) return !write.isRolledBack;
-    return write.hasSuccessor || m_disks.isAnywhere(write.path, write.zxid);
+    return write.hasSuccessor || m_disks.isOnAnyServer(write.path, write.zxid);
 }
 
 }  // namespace qs::compare

@@ -1,6 +1,6 @@
-// Tracks the lineage of each register's writes in one system's trace, that is, which write each one was applied on top
-// of. The lineage shows whether a write is still current, was built on by a later write, or was lost to a concurrent
-// one.
+// Tracks the lineage of each register's writes in one system's trace: the earlier writes that each write was applied on
+// top of. The lineage shows whether a write is still current, was superseded by a later write, or was lost to a
+// concurrent write.
 #pragma once
 
 #include <map>
@@ -19,7 +19,7 @@ class Lineage {
 public:
     /// A write's position in the system's conflict resolution order: (time, counter, server).
     using Rank = std::tuple<std::int64_t, std::uint64_t, std::uint32_t>;
-    /// An index into writes(). A zxid is not unique, because a server that loses its disk reuses zxids.
+    /// An index into writes(). A zxid cannot serve as the ID, because a server that loses its disk reuses zxids.
     using Id = std::size_t;
     struct Write {
         Id id = 0;
@@ -28,19 +28,19 @@ public:
         std::string value;
         NodeId node;  ///< The server that accepted the write, or none if the system orders all writes globally.
         Rank rank;
-        /// The writes that this one replaced on that server. There is at most one unless siblings are kept.
+        /// The writes that this write replaced on the accepting server. There is at most one unless siblings are kept.
         std::vector<Id> parents;
-        bool hasSuccessor = false;  ///< Another write was applied on top of this one.
-        std::optional<Id> lostTo;   ///< The first concurrent write that replaced this one on any server.
-        bool isRolledBack = false;  ///< ZAB only: the write was committed but is no longer in the history.
-        VirtualTime lostAt;         ///< When the write was replaced or rolled back.
+        bool hasSuccessor = false;        ///< Another write was applied on top of this one.
+        std::optional<Id> overwrittenBy;  ///< The first concurrent write that replaced this one on any server.
+        bool isRolledBack = false;        ///< ZAB only: the write was committed but is no longer in the history.
+        VirtualTime lostAt;               ///< When the write was replaced or rolled back.
     };
-    struct Stored {
-        Id write;
+    struct StoredVersion {
+        Id writeId;
         VirtualTime at;
     };
     /// The successive versions of one register on one disk.
-    using Sequence = std::vector<Stored>;
+    using VersionSequence = std::vector<StoredVersion>;
 
     /// If `keepsSiblings` is set (see StoreRules), no write is lost to a concurrent one.
     explicit Lineage(bool keepsSiblings = false) : m_keepsSiblings(keepsSiblings) {}
@@ -54,13 +54,13 @@ public:
     const Write* find(const std::string& path, const std::string& value) const;
     const std::vector<Write>& writes() const { return m_writes; }
     /// One sequence for each disk and register of a last-writer-wins store; empty for other systems.
-    const std::vector<Sequence>& sequences() const { return m_sequences; }
+    const std::vector<VersionSequence>& storedVersionSequences() const { return m_sequences; }
     /// Returns the register's highest-ranked write on the disks of `nodes`, or null if there is none.
-    const Write* newestAt(const NodeSet& nodes, const std::string& path) const;
+    const Write* newestWriteOn(const NodeSet& nodes, const std::string& path) const;
     /// Returns the rank of the next write to the same register, or nullopt if there is none.
     std::optional<Rank> nextRank(const Write& write) const;
     /// Returns true if the write, or one that descends from it, is on some server's disk.
-    bool survives(const Write& write) const;
+    bool survivesOnAnyDisk(const Write& write) const;
 
 private:
     Id add(trace::TxnRef txn, NodeId node, const trace::Tables& tables);
@@ -79,13 +79,14 @@ private:
 
     // AP store
     check::DurableVersions m_disks;
-    std::vector<Sequence> m_sequences;
-    std::map<NodeId, std::map<std::string, std::size_t>> m_openSequences;  ///< indices for the current disks, by path
+    std::vector<VersionSequence> m_sequences;
+    /// Indices into m_sequences for the current disks, keyed by node and path.
+    std::map<NodeId, std::map<std::string, std::size_t>> m_openSequences;
 
     // ZAB
-    std::vector<trace::TxnRef> m_history;   ///< the committed transactions, oldest first
-    std::set<std::uint32_t> m_inHistory;    ///< TxnRef::index of each transaction in m_history
-    std::map<std::string, Id> m_committed;  ///< the last write in m_history, by path
+    std::vector<trace::TxnRef> m_history;   ///< The committed transactions, oldest first.
+    std::set<std::uint32_t> m_inHistory;    ///< The TxnRef::index of each transaction in m_history.
+    std::map<std::string, Id> m_committed;  ///< The last write in m_history, keyed by path.
     bool m_hasLostDisk = false;
 };
 
@@ -98,8 +99,8 @@ public:
 
 private:
     std::optional<Lineage::Rank> m_newest;
-    /// The last value seen is newer than m_newest but has not been stored. A leader that loses its quorum and becomes
-    /// read-only can expose such writes.
+    /// True if the last value seen is newer than m_newest but has not been stored. A leader that loses its quorum and
+    /// becomes read-only can serve such values.
     bool m_isAhead = false;
 };
 

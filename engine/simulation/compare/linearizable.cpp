@@ -7,17 +7,17 @@ namespace qs::compare {
 
 namespace {
 
-constexpr VirtualTime Before{-1};
+constexpr VirtualTime BeforeStart{-1};
 
 /// A write and the reads that returned its value.
 struct Cluster {
-    const std::string* value = nullptr;  ///< a pointer keeps clusters cheap to sort
+    const std::string* value = nullptr;  ///< Stored as a pointer to keep clusters cheap to sort.
     /// Remains never() if no write of this value can have taken effect.
     VirtualTime writeBegan = VirtualTime::never();
     VirtualTime firstEnd = VirtualTime::never();
-    VirtualTime lastBegin = Before;
+    VirtualTime lastBegin = BeforeStart;
     bool isRead = false;
-    bool isDone = false;  ///< The write was acknowledged.
+    bool isAcknowledged = false;  ///< The write was acknowledged.
 
     void add(VirtualTime begin, VirtualTime end) {
         firstEnd = std::min(firstEnd, end);
@@ -28,19 +28,19 @@ struct Cluster {
 std::map<std::string, Cluster> clustersOf(const History& history) {
     std::map<std::string, Cluster> out;
     Cluster& first = out[InitialValue];
-    first.writeBegan = Before;
-    first.isDone = true;
-    first.add(Before, Before);
+    first.writeBegan = BeforeStart;
+    first.isAcknowledged = true;
+    first.add(BeforeStart, BeforeStart);
     for (const Operation& op : history) {
-        const bool mayTakeEffect =
-            op.outcome == Outcome::Ok || op.outcome == Outcome::Pending || op.outcome == Outcome::Unknown;
-        if (!mayTakeEffect || (!op.isWrite && op.outcome != Outcome::Ok)) continue;
+        const bool mayTakeEffect = op.outcome == OperationOutcome::Ok || op.outcome == OperationOutcome::Pending ||
+                                   op.outcome == OperationOutcome::Unknown;
+        if (!mayTakeEffect || (!op.isWrite && op.outcome != OperationOutcome::Ok)) continue;
         Cluster& cluster = out[op.value];
-        const bool isComplete = op.outcome == Outcome::Ok;
+        const bool isComplete = op.outcome == OperationOutcome::Ok;
         cluster.add(op.invokedAt, isComplete ? op.completedAt : VirtualTime::never());
         if (op.isWrite) {
             cluster.writeBegan = op.invokedAt;
-            cluster.isDone = isComplete;
+            cluster.isAcknowledged = isComplete;
         } else {
             cluster.isRead = true;
         }
@@ -57,13 +57,13 @@ std::optional<Contradiction> findContradiction(const History& registerHistory) {
     const std::map<std::string, Cluster> byValue = clustersOf(registerHistory);
     for (const auto& [value, cluster] : byValue) {
         // An unacknowledged write that was never read can be ignored.
-        if (!cluster.isDone && !cluster.isRead) continue;
+        if (!cluster.isAcknowledged && !cluster.isRead) continue;
         if (cluster.firstEnd < cluster.writeBegan) return Contradiction{value, value};
         clusters.push_back(cluster);
         clusters.back().value = &value;
     }
     std::ranges::sort(clusters, {}, &Cluster::firstEnd);
-    // For each cluster, the latest `lastBegin` among those with an earlier `firstEnd`.
+    // Among the clusters visited so far, the one with the latest `lastBegin`.
     const Cluster* latest = nullptr;
     for (const Cluster& cluster : clusters) {
         if (latest && latest->firstEnd < cluster.lastBegin && cluster.firstEnd < latest->lastBegin)

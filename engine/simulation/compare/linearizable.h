@@ -13,8 +13,9 @@ namespace qs::compare {
 /// The value of a register before its first write.
 inline constexpr const char* InitialValue = "0";
 
-/// Two values that must each precede the other, because each has an operation that completed before an operation on the
-/// other began. The values are equal if a read returned a value that had not been written yet.
+/// Two values that must each precede the other, which proves that a history is not linearizable. Value A must precede
+/// value B if an operation on A completed before an operation on B began. The two values are equal if a read returned a
+/// value that had not been written yet.
 using Contradiction = std::pair<std::string, std::string>;
 /// Returns a contradiction, or nullopt if the history is linearizable. All operations must be on one register.
 std::optional<Contradiction> findContradiction(const History& registerHistory);

@@ -25,13 +25,14 @@ public:
     explicit SessionOrder(const Lineage& lineage) : m_lineage(lineage) {}
 
     void observe(const Operation& op) {
-        const Lineage::Write* write = m_lineage.find(pathOf(op.key), op.value);
+        const Lineage::Write* write = m_lineage.find(registerPath(op.key), op.value);
         m_hasRegressed = m_known[op.key].observeAndCheckRegression(write, op.value) || m_hasRegressed;
         if (!write) {
             m_isExplained = false;
             return;
         }
-        // A read can go anywhere between its write and the register's next write. The earliest position is best.
+        // A read can be ordered anywhere between the write that it observed and the register's next write. Choose the
+        // earliest position.
         m_isExplained = m_isExplained && (!op.isWrite || write->rank >= m_position);
         m_position = std::max(m_position, write->rank);
         const std::optional<Lineage::Rank> next = m_lineage.nextRank(*write);
@@ -52,25 +53,28 @@ private:
 std::vector<const Operation*> acknowledgedWrites(const History& history, const Lineage& lineage) {
     std::vector<const Operation*> out(lineage.writes().size());
     for (const Operation& op : history) {
-        if (!op.isWrite || op.outcome != Outcome::Ok) continue;
-        if (const Lineage::Write* write = lineage.find(pathOf(op.key), op.value)) out[write->id] = &op;
+        if (!op.isWrite || op.outcome != OperationOutcome::Ok) continue;
+        if (const Lineage::Write* write = lineage.find(registerPath(op.key), op.value)) out[write->id] = &op;
     }
     return out;
 }
 
-/// Finds the acknowledged writes after which some disk stored a write that had been acknowledged before they began.
-/// Returns that earlier write for each of them, with the first time at which this happened.
-std::map<const Operation*, Lineage::Stored> overwrittenByEarlier(const History& history, const Lineage& lineage) {
+/// Finds the acknowledged writes that some disk later overwrote with an older write, meaning one that had been
+/// acknowledged before the overwritten write began. Maps each overwritten write to the older write and the time of the
+/// first overwrite.
+std::map<const Operation*, Lineage::StoredVersion> overwrittenByEarlier(const History& history,
+                                                                        const Lineage& lineage) {
     const std::vector<const Operation*> acknowledged = acknowledgedWrites(history, lineage);
-    std::map<const Operation*, Lineage::Stored> out;
-    for (const Lineage::Sequence& sequence : lineage.sequences()) {
-        const Lineage::Stored* earliest = nullptr;  // The later version that was acknowledged first.
+    std::map<const Operation*, Lineage::StoredVersion> out;
+    for (const Lineage::VersionSequence& sequence : lineage.storedVersionSequences()) {
+        // Among the versions stored later, the one that was acknowledged first.
+        const Lineage::StoredVersion* earliest = nullptr;
         for (auto stored = sequence.rbegin(); stored != sequence.rend(); ++stored) {
-            const Operation* op = acknowledged[stored->write];
+            const Operation* op = acknowledged[stored->writeId];
             if (!op) continue;
-            if (!earliest || op->completedAt < acknowledged[earliest->write]->completedAt) earliest = &*stored;
-            if (acknowledged[earliest->write]->completedAt >= op->invokedAt) continue;
-            Lineage::Stored& first = out.try_emplace(op, *earliest).first->second;
+            if (!earliest || op->completedAt < acknowledged[earliest->writeId]->completedAt) earliest = &*stored;
+            if (acknowledged[earliest->writeId]->completedAt >= op->invokedAt) continue;
+            Lineage::StoredVersion& first = out.try_emplace(op, *earliest).first->second;
             if (earliest->at < first.at) first = *earliest;
         }
     }
@@ -83,27 +87,27 @@ Availability availabilityOf(const History& history, VirtualTime deadline, Virtua
     Availability out;
     for (const Operation& op : history) {
         if (op.invokedAt < from || now - op.invokedAt < deadline) continue;
-        const bool inTime = op.outcome == Outcome::Ok && op.completedAt - op.invokedAt <= deadline;
+        const bool inTime = op.outcome == OperationOutcome::Ok && op.completedAt - op.invokedAt <= deadline;
         if (!inTime && op.serverStoppedAt - op.invokedAt < deadline) {
-            ++out.overall.excluded;
-            out.stopped.insert(op.node);
+            ++out.overall.excludedCount;
+            out.stoppedServers.insert(op.node);
             continue;
         }
         for (SuccessRate* share : {&out.overall, &out.byServer[op.node]}) {
-            ++share->due;
+            ++share->eligibleRequestCount;
             if (inTime) ++share->succeeded;
         }
         if (!op.isWrite) continue;
-        ++out.writes[op.node].due;
-        if (inTime) ++out.writes[op.node].succeeded;
+        ++out.writesByServer[op.node].eligibleRequestCount;
+        if (inTime) ++out.writesByServer[op.node].succeeded;
     }
     return out;
 }
 
-Latency latencyOf(const History& history, bool forWrites, VirtualTime from) {
+LatencySummary latencyOf(const History& history, bool forWrites, VirtualTime from) {
     std::vector<VirtualTime> times;
     for (const Operation& op : history)
-        if (op.outcome == Outcome::Ok && op.isWrite == forWrites && op.invokedAt >= from)
+        if (op.outcome == OperationOutcome::Ok && op.isWrite == forWrites && op.invokedAt >= from)
             times.push_back(op.completedAt - op.invokedAt);
     if (times.empty()) return {};
     std::ranges::sort(times);
@@ -118,7 +122,7 @@ std::vector<VirtualTime> readStaleness(const History& history) {
     // When each value first appeared in a response.
     std::map<std::pair<std::uint32_t, std::string>, VirtualTime> known;
     for (const Operation& op : history) {
-        if (op.outcome != Outcome::Ok) continue;
+        if (op.outcome != OperationOutcome::Ok) continue;
         if (op.isWrite) writes[op.key].emplace_back(op.invokedAt, op.completedAt);
         const auto markKnown = [&](const std::string& value) {
             const VirtualTime end = value.empty() || value == InitialValue ? BeforeAll : op.completedAt;
@@ -134,7 +138,7 @@ std::vector<VirtualTime> readStaleness(const History& history) {
     std::vector<VirtualTime> out(history.size());
     for (std::size_t i = 0; i < history.size(); ++i) {
         const Operation& op = history[i];
-        if (op.isWrite || op.outcome != Outcome::Ok) continue;
+        if (op.isWrite || op.outcome != OperationOutcome::Ok) continue;
         VirtualTime newest = known.at({op.key, op.value});
         for (const std::string& sibling : op.siblings)
             newest = std::max(newest, known.at({op.key, sibling}));
@@ -145,8 +149,8 @@ std::vector<VirtualTime> readStaleness(const History& history) {
     return out;
 }
 
-StaleReads countStaleReads(const History& history) {
-    StaleReads out;
+StaleReadStats countStaleReads(const History& history) {
+    StaleReadStats out;
     for (const VirtualTime age : readStaleness(history)) {
         if (age == VirtualTime{}) continue;
         ++out.count;
@@ -155,28 +159,29 @@ StaleReads countStaleReads(const History& history) {
     return out;
 }
 
-std::string_view toString(Consistency v) {
+std::string_view toString(ConsistencyLevel v) {
     static constexpr std::string_view Names[] = {"none", "per session", "per session, possibly sequential",
                                                  "sequential", "linearizable"};
     return enumName(v, Names);
 }
 
-Consistency classifyConsistency(const History& history, const Lineage& lineage) {
-    if (!findContradictionInAnyRegister(history)) return Consistency::Linearizable;
+ConsistencyLevel classifyConsistency(const History& history, const Lineage& lineage) {
+    if (!findContradictionInAnyRegister(history)) return ConsistencyLevel::Linearizable;
     std::map<std::pair<NodeId, bool>, SessionOrder> sessions;
     for (const Operation& op : history)
-        if (op.outcome == Outcome::Ok) sessions.try_emplace({op.node, op.isWrite}, lineage).first->second.observe(op);
+        if (op.outcome == OperationOutcome::Ok)
+            sessions.try_emplace({op.node, op.isWrite}, lineage).first->second.observe(op);
     const auto all = [&](bool (SessionOrder::*holds)() const, bool wanted) {
         return std::ranges::all_of(sessions, [&](const auto& s) { return (s.second.*holds)() == wanted; });
     };
-    if (all(&SessionOrder::isExplained, true)) return Consistency::Sequential;
-    if (!all(&SessionOrder::hasRegressed, false)) return Consistency::None;
+    if (all(&SessionOrder::isExplained, true)) return ConsistencyLevel::Sequential;
+    if (!all(&SessionOrder::hasRegressed, false)) return ConsistencyLevel::None;
     if (const auto isExplained = isSequentiallyConsistent(history))
-        return *isExplained ? Consistency::Sequential : Consistency::PerSession;
-    return violatesSequentialConsistency(history) ? Consistency::PerSession : Consistency::Undecided;
+        return *isExplained ? ConsistencyLevel::Sequential : ConsistencyLevel::PerSession;
+    return violatesSequentialConsistency(history) ? ConsistencyLevel::PerSession : ConsistencyLevel::Undecided;
 }
 
-Writes atRisk(const History& history, const Lineage& lineage, const std::vector<NodeSet>& sides) {
+WriteSet writesAtRisk(const History& history, const Lineage& lineage, const std::vector<NodeSet>& sides) {
     if (sides.size() < 2 || lineage.keepsSiblings()) return {};
     const std::vector<const Operation*> acknowledged = acknowledgedWrites(history, lineage);
     std::set<std::uint32_t> keys;
@@ -185,11 +190,11 @@ Writes atRisk(const History& history, const Lineage& lineage, const std::vector<
     NodeSet all;
     for (const NodeSet& side : sides)
         all = all.unite(side);
-    Writes out;
+    WriteSet out;
     for (const std::uint32_t key : keys) {
-        const Lineage::Write* winner = lineage.newestAt(all, pathOf(key));
+        const Lineage::Write* winner = lineage.newestWriteOn(all, registerPath(key));
         for (const NodeSet& side : sides) {
-            const Lineage::Write* newest = lineage.newestAt(side, pathOf(key));
+            const Lineage::Write* newest = lineage.newestWriteOn(side, registerPath(key));
             if (!newest || newest == winner) continue;
             if (!newest->hasSuccessor && acknowledged[newest->id]) out.emplace(key, newest->value);
             const Operation* won = acknowledged[winner->id];
@@ -205,30 +210,30 @@ Writes atRisk(const History& history, const Lineage& lineage, const std::vector<
 std::vector<LostWrite> lostWrites(const History& history, const Lineage& lineage,
                                   const std::vector<Partition>& partitions) {
     std::vector<LostWrite> out;
-    Writes confirmed;
+    WriteSet confirmed;
     for (const Operation& op : history)
-        if (op.isWrite && (op.outcome == Outcome::Ok || op.outcome == Outcome::Pending))
+        if (op.isWrite && (op.outcome == OperationOutcome::Ok || op.outcome == OperationOutcome::Pending))
             confirmed.emplace(op.key, op.value);  // A pending write may still be acknowledged.
-    const std::map<const Operation*, Lineage::Stored> overwritten = overwrittenByEarlier(history, lineage);
+    const std::map<const Operation*, Lineage::StoredVersion> overwritten = overwrittenByEarlier(history, lineage);
     for (const Operation& op : history) {
-        if (!op.isWrite || op.outcome != Outcome::Ok) continue;
-        const Lineage::Write* write = lineage.find(pathOf(op.key), op.value);
+        if (!op.isWrite || op.outcome != OperationOutcome::Ok) continue;
+        const Lineage::Write* write = lineage.find(registerPath(op.key), op.value);
         const auto earlier = overwritten.find(&op);
         const bool toEarlier = earlier != overwritten.end();
-        if (write && !toEarlier && lineage.survives(*write)) continue;
+        if (write && !toEarlier && lineage.survivesOnAnyDisk(*write)) continue;
         LostWrite& lost = out.emplace_back();
         lost.write = op;
         if (!write) continue;
-        lost.toEarlier = toEarlier;
-        lost.at = toEarlier ? earlier->second.at : write->lostAt;
-        if (!toEarlier && !write->lostTo) continue;
-        const Lineage::Write& winner = lineage.writes()[toEarlier ? earlier->second.write : *write->lostTo];
+        lost.lostToEarlierWrite = toEarlier;
+        lost.lostAt = toEarlier ? earlier->second.at : write->lostAt;
+        if (!toEarlier && !write->overwrittenBy) continue;
+        const Lineage::Write& winner = lineage.writes()[toEarlier ? earlier->second.writeId : *write->overwrittenBy];
         lost.replacedBy = winner.value;
-        lost.toOtherSide = std::ranges::any_of(partitions, [&](const Partition& partition) {
-            return partition.since <= lost.at && partition.until >= op.completedAt &&
+        lost.lostAcrossPartition = std::ranges::any_of(partitions, [&](const Partition& partition) {
+            return partition.since <= lost.lostAt && partition.until >= op.completedAt &&
                    sideOf(winner.node, partition.sides) != sideOf(write->node, partition.sides);
         });
-        lost.toUnacknowledged = !confirmed.contains({op.key, winner.value});
+        lost.lostToUnacknowledgedWrite = !confirmed.contains({op.key, winner.value});
     }
     return out;
 }
@@ -237,10 +242,10 @@ LostWriteCounts countLostWrites(const History& history, const Lineage& lineage,
                                 const std::vector<Partition>& partitions) {
     LostWriteCounts out;
     for (const LostWrite& lost : lostWrites(history, lineage, partitions))
-        ++(lost.toOtherSide               ? out.toOtherSide
-           : lost.toEarlier               ? out.toEarlier
-           : lost.isConcurrentOverwrite() ? out.toOwnSide
-                                          : out.toNothing);
+        ++(lost.lostAcrossPartition       ? out.lostAcrossPartition
+           : lost.lostToEarlierWrite      ? out.lostToEarlierWrite
+           : lost.isConcurrentOverwrite() ? out.lostToConcurrentWrite
+                                          : out.lostWithoutOverwrite);
     return out;
 }
 

@@ -30,7 +30,7 @@ public:
         if (m_out.systems.size() < 2 || m_out.systems.size() > MaxSystems)
             return Error{m_file, "a comparison needs two to four `system` lines"};
         for (const SystemPlan& system : m_out.systems)
-            if (system.config.membership().all() != m_out.systems.front().config.membership().all())
+            if (system.config.membership().allMembers() != m_out.systems.front().config.membership().allMembers())
                 return Error{m_file, "all systems must have the same number of nodes"};
         const auto parsed = scenario::parse(steps, m_file, {}, true);
         if (!parsed) return parsed.error();
@@ -44,7 +44,7 @@ public:
 private:
     /// Reads a comparison-specific line. Returns false for any other line.
     bool readLine(std::string_view line, int number) {
-        const command::Bindings noNames;
+        const command::NodeBindings noNames;
         const std::vector<scenario::Parameter> noParameters;
         scenario::LineReader in(line, number, noNames, noParameters);
         if (in.error()) return false;
@@ -52,8 +52,8 @@ private:
         if (in.consume("load")) {
             if (m_hasLoad) in.fail(first, "a comparison can have only one `load` line");
             m_hasLoad = true;
-            m_out.load = readWorkload(in);
-            if (m_out.load.until <= m_out.load.from) in.fail(first, "until= must be later than from=");
+            m_out.workload = readWorkload(in);
+            if (m_out.workload.stopTime <= m_out.workload.startTime) in.fail(first, "until= must be later than from=");
         } else if (in.consume("system")) {
             readSystem(in);
         } else if (in.consume("ensemble")) {
@@ -69,30 +69,30 @@ private:
 
     void readSystem(scenario::LineReader& in) {
         SystemPlan& out = m_out.systems.emplace_back();
-        const auto read = in.extract("read");
+        const auto read = in.extractKeyValueToken("read");
         scenario::readEnsemble(in, out.config);
         if (in.error()) return;
-        out.syncsReads = read && read->text == "read=sync";
+        out.syncsBeforeReads = read && read->text == "read=sync";
         if (out.config.protocol == Protocol::Paxos) {
-            in.failHere("Paxos cannot be compared because it serves no clients; use zab or eventual");
-        } else if (read && !out.syncsReads) {
+            in.failAtNextToken("Paxos cannot be compared because it serves no clients; use zab or eventual");
+        } else if (read && !out.syncsBeforeReads) {
             in.fail(*read, "expected read=sync, found " + command::quote(read->text));
-        } else if (out.syncsReads && out.config.protocol != Protocol::Zab) {
+        } else if (out.syncsBeforeReads && out.config.protocol != Protocol::Zab) {
             in.fail(*read, "read=sync is supported only by zab");
         }
     }
 
     bool readStep(const scenario::Step& step) {
         if (const auto* delay = std::get_if<scenario::Delay>(&step.action)) {
-            const VirtualTime next = delay->absolute ? delay->time : m_out.end + delay->time;
-            if (next < m_out.end) return fail(step, "this time is earlier than the previous step");
+            const VirtualTime next = delay->isAbsolute ? delay->time : m_out.endTime + delay->time;
+            if (next < m_out.endTime) return fail(step, "this time is earlier than the previous step");
             if (next > sim::bounds::MaxRunDuration)
                 return fail(step, "a run cannot be longer than " + formatDuration(sim::bounds::MaxRunDuration));
-            m_out.end = next;
-        } else if (const auto* command = std::get_if<scenario::Do>(&step.action)) {
-            for (int i = 0; i < command->times; ++i)
-                m_out.script.push_back({m_out.end, command->text});
-        } else if (!std::holds_alternative<scenario::Say>(step.action)) {
+            m_out.endTime = next;
+        } else if (const auto* command = std::get_if<scenario::RunCommand>(&step.action)) {
+            for (int i = 0; i < command->repeatCount; ++i)
+                m_out.script.push_back({m_out.endTime, command->text});
+        } else if (!std::holds_alternative<scenario::ShowCaption>(step.action)) {
             return fail(step,
                         "a comparison supports only commands, times and `say`, because all systems run on one clock");
         }
@@ -105,9 +105,10 @@ private:
     }
     /// Returns the number of requests and commands that each system receives up to the last step read.
     std::int64_t requests() const {
-        const Workload& load = m_out.load;
-        const std::int64_t ms = std::max<std::int64_t>(0, (std::min(load.until, m_out.end) - load.from).ms());
-        return ms * load.rate * m_out.systems.front().config.membership().all().size() / 1000 +
+        const Workload& load = m_out.workload;
+        const std::int64_t ms =
+            std::max<std::int64_t>(0, (std::min(load.stopTime, m_out.endTime) - load.startTime).ms());
+        return ms * load.requestsPerSecond * m_out.systems.front().config.membership().allMembers().size() / 1000 +
                std::ssize(m_out.script);
     }
     bool fail(const scenario::Step& step, const std::string& why) {
@@ -129,7 +130,7 @@ Result<Plan> parsePlan(std::string_view text, const std::string& file) {
 
 std::string format(const SystemPlan& system) {
     const std::string line = scenario::formatEnsembleLine(system.config).substr(std::string_view("ensemble ").size());
-    return line + (system.syncsReads ? " read=sync" : "");
+    return line + (system.syncsBeforeReads ? " read=sync" : "");
 }
 
 std::string format(const Plan& plan) {
@@ -138,10 +139,10 @@ std::string format(const Plan& plan) {
     if (!plan.question.text.empty()) out += fmt::format("question {}\n", scenario::quoted(plan.question));
     for (const SystemPlan& system : plan.systems)
         out += fmt::format("system {}\n", format(system));
-    out += fmt::format("load {}\n\n", format(plan.load));
+    out += fmt::format("load {}\n\n", format(plan.workload));
     for (const TimedCommand& entry : plan.script)
         out += fmt::format("at {} {}\n", formatDuration(entry.at), entry.command);
-    return fmt::format("{}at {}\n", out, formatDuration(plan.end));
+    return fmt::format("{}at {}\n", out, formatDuration(plan.endTime));
 }
 
 }  // namespace qs::compare

@@ -20,23 +20,23 @@
 
 namespace qs::compare {
 
-/// The configuration of one system and its read mode.
+/// The configuration and read mode of one system.
 struct SystemPlan {
     sim::SimulatorConfig config;
     /// Readers send a sync before each read (`read=sync`). Only Protocol::Zab supports this.
-    bool syncsReads = false;
+    bool syncsBeforeReads = false;
 };
 
 struct Plan {
     BilingualText name;
-    BilingualText question;  ///< may be empty
+    BilingualText question;  ///< May be empty.
     std::vector<SystemPlan> systems;
-    Workload load;
+    Workload workload;
     std::vector<TimedCommand> script;  ///< Commands for all systems, in chronological order.
-    VirtualTime end;
+    VirtualTime endTime;
 };
 
-/// Errors are located as "file:line" or "file:line:column".
+/// Parses a comparison file. Error locations have the form "file:line" or "file:line:column".
 Result<Plan> parsePlan(std::string_view text, const std::string& file);
 /// Formats the arguments of a `system` line.
 std::string format(const SystemPlan& system);

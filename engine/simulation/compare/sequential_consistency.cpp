@@ -17,12 +17,12 @@ public:
         indexWrites(history);
         std::map<std::pair<NodeId, bool>, std::size_t> clients;
         for (const Operation& op : history) {
-            if (op.outcome != Outcome::Ok) continue;
+            if (op.outcome != OperationOutcome::Ok) continue;
             const auto client = clients.try_emplace({op.node, op.isWrite}, m_clients.size()).first->second;
             if (client == m_clients.size()) m_clients.emplace_back();
             const auto source = m_sources.find({op.key, op.value});
             m_hasUnwrittenValue = m_hasUnwrittenValue || source == m_sources.end();
-            if (source == m_sources.end() || !source->second.isDone) continue;
+            if (source == m_sources.end() || !source->second.isAcknowledged) continue;
             if (op.isWrite) source->second.step = m_steps.size();
             add(client, op.key, op.isWrite, op.value);
         }
@@ -68,7 +68,7 @@ private:
         std::map<std::uint32_t, std::vector<std::size_t>> writes;  ///< Keyed by register.
     };
     struct Source {
-        bool isDone = false;  ///< The write was acknowledged. Other writes, and reads of their values, are ignored.
+        bool isAcknowledged = false;  ///< Unacknowledged writes, and reads of their values, are ignored.
         std::size_t step = 0;
     };
 
@@ -77,8 +77,8 @@ private:
         for (const Operation& op : history) {
             if (m_sources.try_emplace({op.key, InitialValue}, Source{true, m_steps.size()}).second)
                 add(InitialWriter, op.key, true, InitialValue);
-            if (op.isWrite && op.outcome != Outcome::Failed && op.outcome != Outcome::Withdrawn)
-                m_sources[{op.key, op.value}].isDone = op.outcome == Outcome::Ok;
+            if (op.isWrite && op.outcome != OperationOutcome::Failed && op.outcome != OperationOutcome::Withdrawn)
+                m_sources[{op.key, op.value}].isAcknowledged = op.outcome == OperationOutcome::Ok;
         }
     }
     void add(std::size_t client, std::uint32_t key, bool isWrite, const std::string& value) {
@@ -152,7 +152,8 @@ bool mayFollow(const History& ops, unsigned done, std::size_t next) {
         if (isDone(i)) continue;
         const bool isSameClient = ops[i].node == op.node && ops[i].isWrite == op.isWrite;
         // An unacknowledged write may take effect at any time.
-        if (i < next && isSameClient && ops[i].outcome == Outcome::Ok && op.outcome == Outcome::Ok) return false;
+        if (i < next && isSameClient && ops[i].outcome == OperationOutcome::Ok && op.outcome == OperationOutcome::Ok)
+            return false;
         if (op.isWrite && !ops[i].isWrite && ops[i].key == op.key && isWritten(ops[i])) return false;
     }
     return !isDone(next) && (op.isWrite || isWritten(op));
@@ -165,8 +166,9 @@ std::optional<bool> isSequentiallyConsistent(const History& history) {
     if (history.size() > MaxSearchSize) return std::nullopt;
     History ops = history;
     std::erase_if(ops, [](const Operation& op) {
-        const bool mayBeDone = op.isWrite && (op.outcome == Outcome::Pending || op.outcome == Outcome::Unknown);
-        return op.outcome != Outcome::Ok && !mayBeDone;
+        const bool mayBeDone =
+            op.isWrite && (op.outcome == OperationOutcome::Pending || op.outcome == OperationOutcome::Unknown);
+        return op.outcome != OperationOutcome::Ok && !mayBeDone;
     });
     std::vector<bool> isReached(std::size_t{1} << ops.size());  // Indexed by the set of completed operations.
     isReached[0] = true;

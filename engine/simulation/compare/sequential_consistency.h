@@ -1,6 +1,6 @@
-// Checks sequential consistency: whether some total order of all operations respects each client's program order and
-// explains every read. The order need not respect real time. Source: Gibbons and Korach, "Testing Shared Memories"
-// (SIAM J. Comput., 1997). The problem is NP-complete, so some long histories are left undecided.
+// Checks sequential consistency: whether some total order of all operations respects each client's program order and is
+// consistent with every read. The order need not respect real time. Source: Gibbons and Korach, "Testing Shared
+// Memories" (SIAM J. Comput., 1997). The problem is NP-complete, so the check is inconclusive for some long histories.
 #pragma once
 
 #include <optional>

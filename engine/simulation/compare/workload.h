@@ -11,14 +11,15 @@
 namespace qs::compare {
 
 struct Workload {
-    int rate = 20;   ///< Requests per second per server, 1 to 1000.
-    int reads = 50;  ///< Percentage of reads, 0 to 100.
-    int keys = 4;    ///< number of registers, 1 to 100
-    /// A slower response counts as a failure. A request that cannot be sent within this time is withdrawn.
+    int requestsPerSecond = 20;  ///< Requests per second per server, 1 to 1000.
+    int readPercent = 50;        ///< Percentage of reads, 0 to 100.
+    int registerCount = 4;       ///< The number of registers, 1 to 100.
+    /// A response that takes longer than this counts as a failure. A request that cannot be sent within this time is
+    /// withdrawn.
     VirtualTime deadline = VirtualTime::ofMs(1000);
-    VirtualTime from = VirtualTime::ofMs(3000);  ///< time of the first request
+    VirtualTime startTime = VirtualTime::ofMs(3000);  ///< The time of the first request.
     /// When the load stops, or never() to run until the comparison ends.
-    VirtualTime until = VirtualTime::never();
+    VirtualTime stopTime = VirtualTime::never();
 };
 
 /// Reads the settings that follow the `load` keyword. Errors are reported through `in`.
@@ -34,7 +35,7 @@ struct TimedCommand {
 };
 
 /// Returns the path of the register's znode.
-std::string pathOf(std::uint32_t key);
+std::string registerPath(std::uint32_t key);
 /// Generates the workload's commands up to `end` in chronological order: client and register setup, then requests. The
 /// result is deterministic. Writes use the values 1, 2, 3 and so on.
 std::vector<TimedCommand> generateCommands(const Workload& load, int servers, std::uint64_t seed, VirtualTime end);

@@ -26,8 +26,8 @@ void Executor::accept() {
 
 // --- Nodes and disks -----------------------------------------------------------------------------------------------
 
-Response Executor::forEach(const command::Selection& selection, const Predicate& isEligible, Phrase ineligible,
-                           Phrase done, const std::function<void(NodeId)>& action) {
+Response Executor::forEachNode(const command::NodeSelection& selection, const NodePredicate& isEligible,
+                               Phrase ineligible, Phrase done, const std::function<void(NodeId)>& action) {
     const command::NodeRoles selectionContext = m_target.standing();
     const auto chosen = command::selectEligible(selectionContext, selection, isEligible, ineligible);
     if (!chosen) return chosen.error();
@@ -41,10 +41,12 @@ Response Executor::forEach(const command::Selection& selection, const Predicate&
     return Text(done, {names});
 }
 
-/// Like forEach(), for an action on the files of dead nodes. A node with a `diskProblem` is skipped if it is part of a
-/// group, and otherwise causes the `rejection`. If the action fails on one node, it still runs on the others.
-Response Executor::forEachDead(const command::Selection& selection, const NodeErrorFunction& diskProblem,
-                               Phrase rejection, Phrase groupIneligible, Phrase done, const NodeErrorFunction& action) {
+/// Like forEachNode(), but for an action on the files of dead nodes. If `diskProblem` reports a problem for a node, the
+/// node is skipped in a group selection, and otherwise the command fails with `rejection`. If the action fails on one
+/// node, it still runs on the others.
+Response Executor::forEachDeadNode(const command::NodeSelection& selection, const NodeErrorFunction& diskProblem,
+                                   Phrase rejection, Phrase groupIneligible, Phrase done,
+                                   const NodeErrorFunction& action) {
     const auto nodes = select(selection);
     if (!nodes) return nodes.error();
     for (const NodeId n : *nodes) {
@@ -52,9 +54,10 @@ Response Executor::forEachDead(const command::Selection& selection, const NodeEr
         if (!problem.empty()) return reject(Text(rejection, {nameOf(n), problem}));
     }
     const auto isEligible = [&](NodeId n) { return !m_target.node(n).alive && diskProblem(n).empty(); };
-    const Phrase ineligible = selection.isGroup() && m_target.inspectsDisks() ? groupIneligible : Phrase::IsRunning;
+    const Phrase ineligible =
+        selection.isGroup() && m_target.supportsDiskInspection() ? groupIneligible : Phrase::IsRunning;
     Text errors;
-    const Response response = forEach(selection, isEligible, ineligible, done, [&](NodeId n) {
+    const Response response = forEachNode(selection, isEligible, ineligible, done, [&](NodeId n) {
         const Text error = action(n);
         if (!error.empty()) errors = errors.empty() ? error : makeText<Phrase::JoinedErrors>(errors, error);
     });
@@ -62,47 +65,48 @@ Response Executor::forEachDead(const command::Selection& selection, const NodeEr
 }
 
 Response Executor::run(const command::Kill& c) {
-    return forEach(c.nodes, alive(), Phrase::IsAlreadyDown, Phrase::Killed, [&](NodeId n) { m_target.kill(n); });
+    return forEachNode(c.nodes, alivePredicate(), Phrase::IsAlreadyDown, Phrase::Killed,
+                       [&](NodeId n) { m_target.kill(n); });
 }
 
 Response Executor::run(const command::Restart& c) {
-    const auto problem = [&](NodeId n) { return m_target.startProblem(n); };
-    return forEachDead(c.nodes, problem, Phrase::CannotStart, Phrase::IsRunningOrCannotStart, Phrase::Restarted,
-                       [&](NodeId n) { return m_target.start(n); });
+    const auto problem = [&](NodeId n) { return m_target.startBlockedReason(n); };
+    return forEachDeadNode(c.nodes, problem, Phrase::CannotStart, Phrase::IsRunningOrCannotStart, Phrase::Restarted,
+                           [&](NodeId n) { return m_target.start(n); });
 }
 
 Response Executor::run(const command::Freeze& c) {
     const auto running = [&](NodeId n) { return m_target.node(n).alive && !m_target.node(n).frozen; };
-    return forEach(c.nodes, running, Phrase::IsDownOrFrozen, Phrase::Froze, [&](NodeId n) { m_target.freeze(n); });
+    return forEachNode(c.nodes, running, Phrase::IsDownOrFrozen, Phrase::Froze, [&](NodeId n) { m_target.freeze(n); });
 }
 
 Response Executor::run(const command::Thaw& c) {
     const auto frozen = [&](NodeId n) { return m_target.node(n).frozen; };
-    return forEach(c.nodes, frozen, Phrase::IsNotFrozen, Phrase::Thawed, [&](NodeId n) { m_target.thaw(n); });
+    return forEachNode(c.nodes, frozen, Phrase::IsNotFrozen, Phrase::Thawed, [&](NodeId n) { m_target.thaw(n); });
 }
 
 Response Executor::run(const command::DiskFault& c) {
     using What = command::DiskFault::Kind;
     using trace::DiskState;
     const auto change = [&](DiskState state, Phrase done) {
-        const trace::DiskChanged changed{state, state == DiskState::Slow ? c.number : 1};
+        const trace::DiskChanged changed{state, state == DiskState::Slow ? c.numericArgument : 1};
         const auto isEligible = [&](NodeId n) {
             return state != DiskState::Ok || m_target.node(n).diskFaulty || isFuzzing();
         };
-        return forEach(c.nodes, isEligible, Phrase::HasNoDiskFaults, done,
-                       [&](NodeId n) { m_target.changeDisk(n, changed); });
+        return forEachNode(c.nodes, isEligible, Phrase::HasNoDiskFaults, done,
+                           [&](NodeId n) { m_target.changeDisk(n, changed); });
     };
-    const auto problem = [&](NodeId n) { return m_target.damageProblem(n, c); };
+    const auto problem = [&](NodeId n) { return m_target.damageRejectionReason(n, c); };
     switch (c.kind) {
         case What::Full:
             return change(DiskState::Full, Phrase::DiskNowFull);
-        case What::NoFiles:
+        case What::NoFileDescriptors:
             return change(DiskState::NoFiles, Phrase::DiskNowOutOfFiles);
-        case What::Short:
+        case What::ShortWrites:
             return change(DiskState::Short, Phrase::DiskNowShort);
         case What::Failing:
             return change(DiskState::Failing, Phrase::DiskNowFailing);
-        case What::Lying:
+        case What::IgnoresFsync:
             return change(DiskState::Lying, Phrase::DiskNowIgnoresSync);
         case What::Slow:
             return change(DiskState::Slow, Phrase::DiskNowSlow);
@@ -110,14 +114,14 @@ Response Executor::run(const command::DiskFault& c) {
             return change(DiskState::Held, Phrase::DiskNowHeld);
         case What::Ok:
             return change(DiskState::Ok, Phrase::DiskNowOk);
-        case What::Rot:
+        case What::BitRot:
         case What::Garbage:
         case What::Misdirected:
-        case What::Vanish:
+        case What::MissingFile:
         case What::Tail:
         case What::Wipe:
-            return forEachDead(c.nodes, problem, Phrase::NodeNotEligible, Phrase::IsRunningOrHasNoData,
-                               Phrase::DiskDamaged, [&](NodeId n) { return m_target.damageDisk(n, c); });
+            return forEachDeadNode(c.nodes, problem, Phrase::NodeNotEligible, Phrase::IsRunningOrHasNoData,
+                                   Phrase::DiskDamaged, [&](NodeId n) { return m_target.damageDisk(n, c); });
         case What::Sync:
         case What::Crash:
         case What::PowerOff:
@@ -169,23 +173,23 @@ Response Executor::run(const command::Reset& c) {
     accept();
     for (const Link& link : *selected) {
         m_target.setCause(m_cause);
-        m_target.resetLink(link, c.after);
+        m_target.resetLink(link, c.afterMessages);
     }
-    return c.after == 0 ? makeText<Phrase::ConnectionReset>() : makeText<Phrase::WillBeReset>();
+    return c.afterMessages == 0 ? makeText<Phrase::ConnectionReset>() : makeText<Phrase::WillBeReset>();
 }
 
 // --- Clients -------------------------------------------------------------------------------------------------------
 
-/// Returns why a built-in client accepts no requests, or an empty text if it accepts them.
+/// Returns why a built-in client cannot accept requests, or an empty text if it can.
 Text Executor::inactiveReason(const std::string& name, const ClientInfo& client) const {
-    if (client.process.hasClosed || (client.closing && !isFuzzing())) return makeText<Phrase::ClientHasClosed>(name);
+    if (client.process.hasClosed || (client.isClosing && !isFuzzing())) return makeText<Phrase::ClientHasClosed>(name);
     return recipe::rejectionReason(client.process.state, name);
 }
 
-Response Executor::run(const command::ClientStart& c) {
+Response Executor::run(const command::StartClient& c) {
     const ClientInfo client = m_target.client(c.name);
     if (client.exists()) {
-        if (client.external || *client.builtIn != c) return reject(makeText<Phrase::ClientNameInUse>(c.name));
+        if (client.isExternal || *client.startCommand != c) return reject(makeText<Phrase::ClientNameInUse>(c.name));
         if (Text reason = inactiveReason(c.name, client); !reason.empty()) return reject(std::move(reason));
         accept();
         return makeText<Phrase::ClientAlreadyRunning>(c.name);
@@ -199,9 +203,9 @@ Response Executor::run(const command::ClientStart& c) {
 
 Response Executor::run(const command::ClientRequest& c) {
     const ClientInfo client = m_target.client(c.client);
-    if (client.external) return reject(makeText<Phrase::ClientIsExternal>(c.client));
-    if (!client.builtIn) return reject(makeText<Phrase::NoSuchClient>(c.client));
-    if (m_target.recipes().has(c.client)) return reject(makeText<Phrase::ClientRunsRecipe>(c.client));
+    if (client.isExternal) return reject(makeText<Phrase::ClientIsExternal>(c.client));
+    if (!client.startCommand) return reject(makeText<Phrase::NoSuchClient>(c.client));
+    if (m_target.recipes().contains(c.client)) return reject(makeText<Phrase::ClientRunsRecipe>(c.client));
     Text reason = recipe::rejectionReason(client.process.state, c.client);
     if (reason.empty()) reason = inactiveReason(c.client, client);
     if (!reason.empty()) return reject(std::move(reason));
@@ -218,10 +222,10 @@ Response Executor::run(const command::RunRecipe& c) {
 
 Response Executor::run(const command::ClientAction& c) {
     const recipe::RecipeClients& recipes = m_target.recipes();
-    const std::string name = recipes.clientOf(c);
+    const std::string name = recipes.targetClientName(c);
     const ClientInfo client = m_target.client(name);
-    if (client.external) return reject(makeText<Phrase::ClientIsExternal>(name));
-    const auto process = client.builtIn ? std::optional(client.process) : std::nullopt;
+    if (client.isExternal) return reject(makeText<Phrase::ClientIsExternal>(name));
+    const auto process = client.startCommand ? std::optional(client.process) : std::nullopt;
     if (Text reason = recipes.rejectionReason(c, name, process); !reason.empty()) return reject(std::move(reason));
     accept();
     const Text response = recipes.responseTo(c, name);
@@ -235,18 +239,19 @@ Response Executor::run(const command::ResetClient& c) {
     if (!client.connected) return reject(makeText<Phrase::ClientNotConnected>(c.client));
     accept();
     m_target.resetClient(c);
-    return c.after == 0 ? makeText<Phrase::ConnectionReset>() : makeText<Phrase::WillBeReset>();
+    return c.afterBytes == 0 ? makeText<Phrase::ConnectionReset>() : makeText<Phrase::WillBeReset>();
 }
 
-/// An empty selection means all nodes. A client that no longer exists can be healed, so that its fault can be removed.
-Response Executor::setClientCuts(const std::string& name, const command::Selection& selection, bool cut) {
-    const auto nodes = select(selection.set.empty() ? command::Selection{command::NodeSelector::all()} : selection);
+/// An empty selection means all nodes. Healing is allowed even if the client no longer exists, so that a leftover fault
+/// can be cleared.
+Response Executor::setClientCuts(const std::string& name, const command::NodeSelection& selection, bool cut) {
+    const auto nodes = select(selection.set.empty() ? command::NodeSelection{command::NodeSelector::all()} : selection);
     if (!nodes) return nodes.error();
     const ClientInfo client = m_target.client(name);
     if (cut && !client.exists()) return reject(makeText<Phrase::NoSuchClient>(name));
     command::ClientFault fault = client.fault;
     for (const NodeId n : *nodes)
-        cut ? fault.cutFrom.insert(n) : fault.cutFrom.erase(n);
+        cut ? fault.unreachableNodes.insert(n) : fault.unreachableNodes.erase(n);
     if (fault == client.fault) return reject(cut ? makeText<Phrase::AlreadyCut>() : makeText<Phrase::NotCut>());
     accept();
     m_target.setClientFault(name, fault);
@@ -258,7 +263,7 @@ Response Executor::run(const command::DelayClient& c) {
     if (c.latency.us == 0 && client.fault.delay.us == 0) return reject(makeText<Phrase::NotDelayed>());
     if (c.latency.us != 0 && !client.exists()) return reject(makeText<Phrase::NoSuchClient>(c.client));
     accept();
-    m_target.setClientFault(c.client, {client.fault.cutFrom, c.latency});
+    m_target.setClientFault(c.client, {client.fault.unreachableNodes, c.latency});
     return c.latency.us == 0 ? makeText<Phrase::NoLongerDelayed>() : makeText<Phrase::LinkDelayed>();
 }
 

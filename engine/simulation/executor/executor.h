@@ -21,7 +21,7 @@ public:
     Response execute();
 
 protected:
-    using Predicate = std::function<bool(NodeId)>;
+    using NodePredicate = std::function<bool(NodeId)>;
 
     Response run(const command::Kill& c);
     Response run(const command::Restart& c);
@@ -33,7 +33,7 @@ protected:
     Response run(const command::HealAll&);
     Response run(const command::Delay& c);
     Response run(const command::Reset& c);
-    Response run(const command::ClientStart& c);
+    Response run(const command::StartClient& c);
     Response run(const command::ClientRequest& c);
     Response run(const command::RunRecipe& c);
     Response run(const command::ClientAction& c);
@@ -45,12 +45,12 @@ protected:
     Response run(const command::ExpireSession& c);
 
     static Error reject(Text reason) { return {{}, std::move(reason)}; }
-    /// Writes the command to the trace as the cause of the following records. Call this after validation.
+    /// Writes the command to the trace as the cause of subsequent records. Call this after validation.
     void accept();
-    /// Whether the command comes from a fuzzer. A fuzzer may remove a fault that is not active, because rejecting the
-    /// command would change the runs of recorded seeds.
+    /// Returns true if the command comes from a fuzzer. A fuzzer may clear a fault that is not active, because
+    /// rejecting such a command would change the outcome of previously recorded seeds.
     bool isFuzzing() const { return m_source == trace::CommandSource::Campaign; }
-    Result<std::vector<NodeId>> select(const command::Selection& selection) const {
+    Result<std::vector<NodeId>> select(const command::NodeSelection& selection) const {
         return command::select(m_target.standing(), selection);
     }
     template <class HasLink>
@@ -58,22 +58,22 @@ protected:
         return command::selectLinks(m_target.standing(), c.from, c.to, c.bidirectional);
     }
     std::string nameOf(NodeId node) const { return m_target.standing().paxos.nameOf(node); }
-    Predicate alive() const {
+    NodePredicate alivePredicate() const {
         return [this](NodeId n) { return m_target.node(n).alive; };
     }
     static bool anyNode(NodeId) { return true; }
-    /// Accepts the command and calls `action` for each node that command::choose() selects with `isEligible`. Responds
-    /// with the phrase `done` and the node names, or with `ineligible` if no node qualifies.
-    Response forEach(const command::Selection& selection, const Predicate& isEligible, Phrase ineligible, Phrase done,
-                     const std::function<void(NodeId)>& action);
+    /// Accepts the command and calls `action` for each selected node that satisfies `isEligible`. Returns the phrase
+    /// `done` with the node names, or the error `ineligible` if no node qualifies.
+    Response forEachNode(const command::NodeSelection& selection, const NodePredicate& isEligible, Phrase ineligible,
+                         Phrase done, const std::function<void(NodeId)>& action);
 
 private:
     using NodeErrorFunction = std::function<Text(NodeId)>;
 
-    Response forEachDead(const command::Selection& selection, const NodeErrorFunction& diskProblem, Phrase rejection,
-                         Phrase groupIneligible, Phrase done, const NodeErrorFunction& action);
+    Response forEachDeadNode(const command::NodeSelection& selection, const NodeErrorFunction& diskProblem,
+                             Phrase rejection, Phrase groupIneligible, Phrase done, const NodeErrorFunction& action);
     Response setCuts(const Result<std::vector<Link>>& selected, bool cut);
-    Response setClientCuts(const std::string& name, const command::Selection& selection, bool cut);
+    Response setClientCuts(const std::string& name, const command::NodeSelection& selection, bool cut);
     Text inactiveReason(const std::string& name, const ClientInfo& client) const;
 
     FaultTarget& m_target;

@@ -24,18 +24,19 @@ struct NodeInfo {
 
 /// The state of a named client. A built-in client is run by Quorumscope; an external client is another program.
 struct ClientInfo {
-    const command::ClientStart* builtIn = nullptr;  ///< The command that started a built-in client, otherwise null.
-    recipe::RecipeClients::Process process;         ///< Valid only for a built-in client.
-    bool closing = false;                           ///< A built-in client has a pending request to close its session.
-    bool external = false;
+    const command::StartClient* startCommand =
+        nullptr;                                 ///< The command that started a built-in client, otherwise null.
+    recipe::RecipeClients::ProcessInfo process;  ///< Valid only for a built-in client.
+    bool isClosing = false;                      ///< A built-in client has a pending request to close its session.
+    bool isExternal = false;
     bool connected = false;
     SessionId session;
     command::ClientFault fault;  ///< A fault can outlive its client.
 
-    bool exists() const { return builtIn || external; }
+    bool exists() const { return startCommand || isExternal; }
 };
 
-/// The executor validates a command before it calls any action, so the actions do not check their arguments.
+/// The executor validates a command before calling any of these actions, so the actions do not check their arguments.
 class FaultTarget {
 public:
     virtual ~FaultTarget() = default;
@@ -56,12 +57,12 @@ public:
     virtual void changeDisk(NodeId id, trace::DiskChanged change) = 0;
     /// Damages the files of a dead node. Returns an error message, or an empty text on success.
     virtual Text damageDisk(NodeId id, const command::DiskFault& damage) = 0;
-    /// Whether the target implements startProblem() and damageProblem().
-    virtual bool inspectsDisks() const { return false; }
+    /// Whether the target implements startBlockedReason() and damageRejectionReason().
+    virtual bool supportsDiskInspection() const { return false; }
     /// Returns why the node cannot start from its files, or an empty text if it can.
-    virtual Text startProblem(NodeId) const { return {}; }
+    virtual Text startBlockedReason(NodeId) const { return {}; }
     /// Returns why the node's files cannot be damaged in this way, or an empty text if they can.
-    virtual Text damageProblem(NodeId, const command::DiskFault&) const { return {}; }
+    virtual Text damageRejectionReason(NodeId, const command::DiskFault&) const { return {}; }
 
     virtual const std::set<Link>& cuts() const = 0;
     virtual bool isDelayed(Link link) const = 0;
@@ -81,9 +82,9 @@ public:
     virtual bool hasSession(SessionId session) = 0;
     /// Whether the connection is open and belongs to an external client.
     virtual bool isOpen(ConnectionId connection) const = 0;
-    /// Whether a command from `source` must not give this name to an external client.
+    /// Returns true if the name is in use, so that a command from `source` cannot assign it to an external client.
     virtual bool isNameTaken(const std::string& name, trace::CommandSource source) const = 0;
-    virtual void startClient(const command::ClientStart& start, std::vector<NodeId> servers) = 0;
+    virtual void startClient(const command::StartClient& start, std::vector<NodeId> servers) = 0;
     virtual void submit(const command::ClientRequest& request) = 0;
     /// Starts or updates the recipe and returns the response for the user.
     virtual Text runRecipe(const command::RunRecipe& recipe) = 0;

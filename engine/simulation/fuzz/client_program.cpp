@@ -30,7 +30,7 @@ bool isSessionRejection(tree::ErrorCode error) {
 
 // --- Requests ------------------------------------------------------------------------------------------------------
 
-std::string ClientProgram::draw(Rng& rng) {
+std::string ClientProgram::drawRequest(Rng& rng) {
     ++m_serial;
     if (m_readRegister) return readRegister();
     if (m_submitted == 0) {
@@ -78,8 +78,8 @@ std::string ClientProgram::multi(Rng& rng) {
     return "multi create " + path + " never; check " + path + " 7; create " + path + "-too";
 }
 
-/// Creates a sequential child of the client's box znode. Once there are three, deletes them and recreates the box so
-/// that the sequence numbers restart.
+/// Creates a sequential child of the client's box znode. Once there are three children, deletes them and recreates the
+/// box so that the sequence numbers restart.
 std::string ClientProgram::box() {
     const std::string box = "/" + m_name + "-box";
     if (m_boxed.size() < 3) {
@@ -120,18 +120,18 @@ std::string ClientProgram::readRegister() {
     return "get /register";
 }
 
-std::optional<check::RegisterOp> ClientProgram::registerOp(const client::NamedResponse& response,
+std::optional<check::RegisterOp> ClientProgram::registerOp(const client::ResponseWithClientName& response,
                                                            VirtualTime now) const {
     using Result = check::RegisterOp::Result;
     const bool writes = m_lastCompleted.kind == Kind::Register;
     if (!writes && m_lastCompleted.kind != Kind::ReadRegister) return std::nullopt;
-    if (!writes && (response.connectionLoss || m_ordered + 1 != response.request)) return std::nullopt;
+    if (!writes && (response.connectionLoss || m_ordered + 1 != response.requestNumber)) return std::nullopt;
     check::RegisterOp out = m_lastCompleted.op;
     if (response.connectionLoss) {
         out.result = Result::Unknown;
         return out;
     }
-    out.returned = now;
+    out.returnedAt = now;
     static const std::map<tree::ErrorCode, Result> resultOfError{{tree::ErrorCode::Ok, Result::Ok},
                                                                  {tree::ErrorCode::NodeExists, Result::Exists},
                                                                  {tree::ErrorCode::NoNode, Result::Missing},
@@ -146,7 +146,7 @@ std::optional<check::RegisterOp> ClientProgram::registerOp(const client::NamedRe
     return out;
 }
 
-/// Accesses a znode with a restrictive ACL. If it belongs to another client, the request may be denied.
+/// Accesses a znode with a restrictive ACL. If the znode belongs to another client, the request may be denied.
 std::string ClientProgram::accessProtectedZnode(Rng& rng) {
     const bool own = m_others.empty() || rng.chance(1, 3);
     const std::string path = protectedPathOf(own ? m_name : m_others[rng.below(m_others.size())]);
@@ -214,7 +214,7 @@ std::string ClientProgram::watch(Rng& rng) {
     return unverified(Kind::Read, "exists -w " + pick(rng).value_or(counter));
 }
 
-/// Picks one of the client's znodes whose state is certain.
+/// Picks one of the client's znodes that is known to exist and has no request in flight.
 std::optional<std::string> ClientProgram::pick(Rng& rng) const {
     std::vector<std::string> known;
     for (const auto& [path, expected] : m_expected) {
@@ -224,13 +224,13 @@ std::optional<std::string> ClientProgram::pick(Rng& rng) const {
     return known[rng.below(known.size())];
 }
 
-std::string ClientProgram::finalWrite() {
+std::string ClientProgram::finalWriteRequest() {
     m_drawn = {Kind::FinalWrite, "/" + m_name + "-last-" + std::to_string(++m_serial), "end", 0, {}};
     return "create " + m_drawn.path + " end";
 }
 
 void ClientProgram::onSubmitted(VirtualTime now) {
-    m_drawn.op.invoked = now;
+    m_drawn.op.invokedAt = now;
     m_readRegister = m_drawn.kind == Kind::Register;
     if (m_drawn.kind == Kind::Counter) m_counter = m_drawn.value;
     if (m_drawn.kind == Kind::Set || m_drawn.kind == Kind::Delete) m_expected.at(m_drawn.path).busy = true;
@@ -239,8 +239,9 @@ void ClientProgram::onSubmitted(VirtualTime now) {
 
 // --- Responses -----------------------------------------------------------------------------------------------------
 
-std::string ClientProgram::onResponse(const client::NamedResponse& response, std::set<std::string>& granted) {
-    const auto it = m_pending.find(response.request);
+std::string ClientProgram::onResponse(const client::ResponseWithClientName& response,
+                                      std::set<std::string>& sequentialPaths) {
+    const auto it = m_pending.find(response.requestNumber);
     if (it == m_pending.end()) return "client " + m_name + " received a duplicate or unsolicited response";
     const Request sent = it->second;
     m_pending.erase(it);
@@ -255,7 +256,7 @@ std::string ClientProgram::onResponse(const client::NamedResponse& response, std
         const bool reads = sent.kind == Kind::Read || sent.kind == Kind::ReadRegister;
         if (!reads && response.error == tree::ErrorCode::Ok) ++m_acknowledgedWrites;
         const bool ordered = response.zxid != Zxid{} && response.error != tree::ErrorCode::NotReadOnly;
-        if (sent.kind == Kind::Register && ordered) m_ordered = response.request;
+        if (sent.kind == Kind::Register && ordered) m_ordered = response.requestNumber;
         if (sent.kind == Kind::ReadRegister) m_version = response.error == tree::ErrorCode::Ok ? response.version : -1;
         // m_boxed may be wrong after a connection loss, so clear it even if RecreateBox fails.
         if (sent.kind == Kind::CreateInBox && response.error == tree::ErrorCode::Ok) m_boxed.push_back(response.path);
@@ -271,14 +272,14 @@ std::string ClientProgram::onResponse(const client::NamedResponse& response, std
         // If creating the counter failed, a later set returns NoNode. That is not a lost write.
         if (sent.kind == Kind::Counter && !m_counterExists && response.error == tree::ErrorCode::NoNode) return "";
         return fmt::format("client {}, request {} on {}: the result {} contradicts an earlier acknowledged write",
-                           m_name, response.request, sent.path, response.error);
+                           m_name, response.requestNumber, sent.path, response.error);
     }
     ++m_acknowledgedWrites;
-    return applySuccess(sent, response, granted);
+    return applySuccess(sent, response, sequentialPaths);
 }
 
-std::string ClientProgram::applySuccess(const Request& sent, const client::NamedResponse& response,
-                                        std::set<std::string>& granted) {
+std::string ClientProgram::applySuccess(const Request& sent, const client::ResponseWithClientName& response,
+                                        std::set<std::string>& sequentialPaths) {
     switch (sent.kind) {
         case Kind::FinalWrite:
             m_finalWriteSucceeded = true;
@@ -287,7 +288,8 @@ std::string ClientProgram::applySuccess(const Request& sent, const client::Named
             m_expected[sent.path] = {true, sent.data, 0, false, false};
             break;
         case Kind::Sequential:
-            if (!granted.insert(response.path).second) return response.path + " was returned by two sequential creates";
+            if (!sequentialPaths.insert(response.path).second)
+                return response.path + " was returned by two sequential creates";
             m_expected[response.path] = {true, sent.data, 0, false, false};
             break;
         case Kind::Set:
@@ -314,25 +316,25 @@ std::string ClientProgram::applySuccess(const Request& sent, const client::Named
 
 // --- Final verification --------------------------------------------------------------------------------------------
 
-std::optional<ClientProgram::Loss> ClientProgram::findLostWrite(const tree::Tree& tree) const {
+std::optional<ClientProgram::DataLoss> ClientProgram::findLostWrite(const tree::Tree& tree) const {
     for (const auto& [path, expected] : m_expected) {
         if (expected.unknown) continue;
         const tree::Znode* znode = tree.find(path);
-        if (expected.exists && !znode) return Loss{path, true, "the acknowledged write to " + path + " was lost"};
-        if (!expected.exists && znode) return Loss{path, false, path + " reappeared after an acknowledged delete"};
+        if (expected.exists && !znode) return DataLoss{path, true, "the acknowledged write to " + path + " was lost"};
+        if (!expected.exists && znode) return DataLoss{path, false, path + " reappeared after an acknowledged delete"};
         if (!znode) continue;
         const std::string data(*znode->data);
         if (data == expected.data && znode->version == expected.version) continue;
-        return Loss{path, true,
-                    fmt::format(R"({} contains "{}" at version {}, but "{}" at version {} was acknowledged)", path,
-                                data, znode->version, expected.data, expected.version)};
+        return DataLoss{path, true,
+                        fmt::format(R"({} contains "{}" at version {}, but "{}" at version {} was acknowledged)", path,
+                                    data, znode->version, expected.data, expected.version)};
     }
     const std::string path = "/" + m_name + "-counter";
     const tree::Znode* counter = tree.find(path);
-    if (m_counterExists && !counter) return Loss{path, true, "the acknowledged write to " + path + " was lost"};
+    if (m_counterExists && !counter) return DataLoss{path, true, "the acknowledged write to " + path + " was lost"};
     const std::uint64_t value = counter ? numberOf(*counter) : 0;
     if (!counter || (value >= m_acknowledgedCounter && value <= m_counter)) return std::nullopt;
-    return Loss{
+    return DataLoss{
         path, true,
         fmt::format("{} contains {}, but the last acknowledged value was {} and the last submitted value was {}", path,
                     value, m_acknowledgedCounter, m_counter)};

@@ -1,8 +1,8 @@
 // Generates the requests of one simulated client in a fuzz run and tracks what the tree must contain as a result. Each
-// verified path belongs to a single client. After a connection loss, the client stops using and verifying the affected
-// path. The exception is its counter, whose value must be between the last acknowledged and the last submitted value.
-// The responses alone therefore determine the expected tree. The trace checkers cover the rest: shared znodes, ACLs and
-// watches.
+// verified path belongs to a single client, so that client's responses determine the expected contents. After a
+// connection loss, the client stops using and verifying the affected path. The exception is the client's counter znode,
+// whose value must be between the last acknowledged and the last submitted value. The trace checkers cover shared
+// znodes, ACLs and watches.
 #pragma once
 
 #include <cstdint>
@@ -25,35 +25,37 @@ public:
         : m_name(std::move(name)), m_others(std::move(others)) {}
 
     const std::string& name() const { return m_name; }
-    int pending() const { return static_cast<int>(m_pending.size()); }
+    int pendingCount() const { return static_cast<int>(m_pending.size()); }
     /// Generates the next request, as the command text that follows "client NAME: ". The first request creates the
     /// counter.
-    std::string draw(Rng& rng);
+    std::string drawRequest(Rng& rng);
     /// Returns a sync as the next request.
-    std::string sync() { return unverified(Kind::Read, "sync /"); }
+    std::string syncRequest() { return unverified(Kind::Read, "sync /"); }
     /// Records that the last generated request was submitted and that a response will follow.
     void onSubmitted(VirtualTime now);
-    /// Returns true if the last request must be followed immediately by a read, which the next draw() returns.
+    /// Returns true if the last request must be followed immediately by a read. The next call to drawRequest() returns
+    /// that read.
     bool needsFollowUpRead() const { return m_readRegister; }
-    /// Generates the final write of a run, after the ensemble has healed. It may fail once if the session has expired.
-    std::string finalWrite();
+    /// Generates the final write of a run, after the ensemble has healed. The write may fail once if the session has
+    /// expired.
+    std::string finalWriteRequest();
     bool finalWriteSucceeded() const { return m_finalWriteSucceeded; }
 
-    /// Processes a response. Returns a description of any inconsistency, or an empty string. `granted` holds the
-    /// sequential paths that all clients have received so far, and is updated.
-    std::string onResponse(const client::NamedResponse& response, std::set<std::string>& granted);
+    /// Processes a response. Returns a description of any inconsistency, or an empty string. `sequentialPaths` contains
+    /// the sequential znode paths returned to all clients so far, and is updated by this call.
+    std::string onResponse(const client::ResponseWithClientName& response, std::set<std::string>& sequentialPaths);
     /// Returns the operation on the shared register that the last response completed, if any. A read counts only if it
     /// directly follows a write that became a transaction, because other reads need not be linearizable.
-    std::optional<check::RegisterOp> registerOp(const client::NamedResponse& response, VirtualTime now) const;
-    std::uint64_t acknowledgedWrites() const { return m_acknowledgedWrites; }
+    std::optional<check::RegisterOp> registerOp(const client::ResponseWithClientName& response, VirtualTime now) const;
+    std::uint64_t acknowledgedWriteCount() const { return m_acknowledgedWrites; }
 
-    struct Loss {
+    struct DataLoss {
         std::string path;
         bool mustExist = true;
-        std::string text;
+        std::string description;
     };
     /// Returns the first acknowledged write that is missing from `tree`, or nullopt if none is.
-    std::optional<Loss> findLostWrite(const tree::Tree& tree) const;
+    std::optional<DataLoss> findLostWrite(const tree::Tree& tree) const;
 
 private:
     /// Request kinds. CreateInBox and all later kinds are not verified. The box is a parent znode that the client owns.
@@ -103,16 +105,16 @@ private:
     std::string createExpiringZnode(Rng& rng);
     std::string unverified(Kind kind, std::string request);
     std::optional<std::string> pick(Rng& rng) const;
-    std::string applySuccess(const Request& sent, const client::NamedResponse& response,
-                             std::set<std::string>& granted);
+    std::string applySuccess(const Request& sent, const client::ResponseWithClientName& response,
+                             std::set<std::string>& sequentialPaths);
 
     std::string m_name;
     std::vector<std::string> m_others;
     std::uint64_t m_submitted = 0;
-    std::uint64_t m_serial = 0;               ///< makes paths and values unique
-    std::uint64_t m_counter = 0;              ///< last value submitted for the counter
-    std::uint64_t m_acknowledgedCounter = 0;  ///< last acknowledged value of the counter
-    bool m_counterExists = false;             ///< a write of the counter was acknowledged
+    std::uint64_t m_serial = 0;               ///< Makes paths and values unique.
+    std::uint64_t m_counter = 0;              ///< The last value submitted for the counter.
+    std::uint64_t m_acknowledgedCounter = 0;  ///< The last acknowledged value of the counter.
+    bool m_counterExists = false;             ///< True once a write to the counter has been acknowledged.
     std::uint64_t m_acknowledgedWrites = 0;
     bool m_finalWriteSucceeded = false;
     std::vector<std::string> m_boxed;  ///< The known children of the box.

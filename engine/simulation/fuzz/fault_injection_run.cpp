@@ -4,27 +4,27 @@
 
 namespace qs::campaign {
 
-std::string FaultInjectionRun::anyOf(const NodeSet& nodes) {
+std::string FaultInjectionRun::randomNodeOf(const NodeSet& nodes) {
     const std::vector<NodeId> all = nodes.nodes();
     return toString(all[m_rng.below(all.size())]);
 }
 
-std::string FaultInjectionRun::anyLink() {
-    const std::string to = m_rng.chance(1, 4) ? std::string("all") : anyNode();
-    const std::string from = m_rng.chance(1, 4) ? std::string("all") : anyNode();
+std::string FaultInjectionRun::randomLink() {
+    const std::string to = m_rng.chance(1, 4) ? std::string("all") : randomNode();
+    const std::string from = m_rng.chance(1, 4) ? std::string("all") : randomNode();
     return from + "->" + to;
 }
 
 std::string FaultInjectionRun::drawProcessFault() {
     const std::uint64_t roll = m_rng.below(8);
-    if (roll < 2) return "kill " + anyNode();
+    if (roll < 2) return "kill " + randomNode();
     if (roll < 5) return "restart all";
-    if (roll < 6) return "freeze " + anyNode();
+    if (roll < 6) return "freeze " + randomNode();
     return "thaw all";
 }
 
 std::string FaultInjectionRun::drawMessageFault(const std::vector<std::string>& kinds) {
-    const std::string link = anyLink();
+    const std::string link = randomLink();
     const std::string& kind = kinds[m_rng.below(kinds.size())];
     const std::string which = kind.empty() ? link : kind + ' ' + link;
     const std::uint64_t roll = m_rng.below(10);
@@ -34,27 +34,27 @@ std::string FaultInjectionRun::drawMessageFault(const std::vector<std::string>& 
     if (roll < 7) return "release all";
     if (roll < 8) {
         const std::int64_t ms = m_rng.between(1, 100);
-        return fmt::format("delay {} {}ms exp", anyLink(), ms);
+        return fmt::format("delay {} {}ms exp", randomLink(), ms);
     }
-    return roll < 9 ? "cut " + anyLink() : "heal all";
+    return roll < 9 ? "cut " + randomLink() : "heal all";
 }
 
 std::string FaultInjectionRun::drawMachineFault() {
     const std::uint64_t roll = m_rng.below(6);
-    if (roll < 2) return "poweroff " + anyNode();
+    if (roll < 2) return "poweroff " + randomNode();
     if (roll < 3) {
         const std::int64_t ms = m_rng.between(1, 20);
-        return fmt::format("slow {} {}ms", anyNode(), ms);
+        return fmt::format("slow {} {}ms", randomNode(), ms);
     }
     if (roll < 4) {
         const std::int64_t speed = m_rng.between(700, 1400);
-        return fmt::format("drift {} {}", anyNode(), speed);
+        return fmt::format("drift {} {}", randomNode(), speed);
     }
     return roll < 5 ? "slow all ok" : "restart all";
 }
 
 std::string FaultInjectionRun::drawDiskFault() {
-    const std::string disk = "disk " + anyNode();
+    const std::string disk = "disk " + randomNode();
     const std::uint64_t roll = m_rng.below(6);
     if (roll < 1) return fmt::format("{} crash {}", disk, m_rng.below(12));
     if (roll < 3) return fmt::format("{} poweroff {}", disk, m_rng.below(12));
@@ -63,9 +63,9 @@ std::string FaultInjectionRun::drawDiskFault() {
 }
 
 std::string FaultInjectionRun::drawRandomFault(const std::vector<std::string>& kinds) {
-    if (m_messageFaults && m_rng.chance(1, 2)) return drawMessageFault(kinds);
-    if (m_diskFaults && m_rng.chance(1, 3)) return drawDiskFault();
-    if (m_machineFaults && m_rng.chance(1, 3)) return drawMachineFault();
+    if (m_usesMessageFaults && m_rng.chance(1, 2)) return drawMessageFault(kinds);
+    if (m_usesDiskFaults && m_rng.chance(1, 3)) return drawDiskFault();
+    if (m_usesMachineFaults && m_rng.chance(1, 3)) return drawMachineFault();
     return drawProcessFault();
 }
 

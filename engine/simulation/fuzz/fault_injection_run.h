@@ -1,4 +1,4 @@
-// The base class of the Paxos, AP store and recipe fuzz runs. It generates their faults.
+// The base class of the Paxos, AP store and recipe fuzz runs. Generates random faults for these runs.
 #pragma once
 
 #include <string>
@@ -11,23 +11,23 @@ namespace qs::campaign {
 class FaultInjectionRun : protected FuzzRun {
 protected:
     static constexpr VirtualTime StepDuration = VirtualTime::ofMs(10);
-    static constexpr VirtualTime MaxFaultPhase = VirtualTime::ofMs(4000);
+    static constexpr VirtualTime MaxFaultPhaseDuration = VirtualTime::ofMs(4000);
 
-    FaultInjectionRun(const SeedOptions& options, std::uint64_t salt, DrawConfig drawConfig)
+    FaultInjectionRun(const SeedOptions& options, std::uint64_t salt, ConfigGenerator drawConfig)
         : FuzzRun(options, salt, drawConfig) {}
 
-    std::string anyOf(const NodeSet& nodes);
-    std::string anyNode() { return anyOf(m_config.membership().all()); }
-    std::string anyLink();
+    std::string randomNodeOf(const NodeSet& nodes);
+    std::string randomNode() { return randomNodeOf(m_config.membership().allMembers()); }
+    std::string randomLink();
 
     /// Returns a random command that injects or clears a fault. `kinds` lists the message kinds that a fault may
     /// target; an empty string means all kinds.
     std::string drawRandomFault(const std::vector<std::string>& kinds);
 
     // The fault types that this seed uses in addition to crashes and freezes.
-    const bool m_diskFaults = m_rng.chance(1, 2);
-    const bool m_messageFaults = m_rng.chance(2, 3);
-    const bool m_machineFaults = m_rng.chance(2, 3);
+    const bool m_usesDiskFaults = m_rng.chance(1, 2);
+    const bool m_usesMessageFaults = m_rng.chance(2, 3);
+    const bool m_usesMachineFaults = m_rng.chance(2, 3);
 
 private:
     std::string drawProcessFault();
@@ -38,13 +38,13 @@ private:
 
 /// Fuzzes Paxos with one seed. Values are proposed while faults are injected. The faults are then cleared and a single
 /// proposer continues. That proposer and every learner must learn the chosen value.
-SeedResult runPaxosSeed(const SeedOptions& options);
+SeedResult fuzzPaxosWithSeed(const SeedOptions& options);
 /// Fuzzes the AP store with one seed. Clients of every server write, read and delete while faults are injected. The
 /// faults are then cleared, and all servers must converge.
-SeedResult runStoreSeed(const SeedOptions& options);
+SeedResult fuzzStoreWithSeed(const SeedOptions& options);
 /// Fuzzes the recipes with one seed. Clients run a lock, a naming service, a registry, configuration management and
 /// leader election while faults hit servers, connections and clients. The recipes' invariants must hold throughout. The
 /// faults are then cleared, and all clients must converge.
-SeedResult runRecipeSeed(const SeedOptions& options);
+SeedResult fuzzRecipesWithSeed(const SeedOptions& options);
 
 }  // namespace qs::campaign

@@ -6,8 +6,8 @@ namespace qs::campaign {
 
 namespace {
 
-std::string anyNode(const Membership& membership, Rng& rng) {
-    const auto nodes = membership.all().nodes();
+std::string randomNode(const Membership& membership, Rng& rng) {
+    const auto nodes = membership.allMembers().nodes();
     return toString(nodes[rng.below(nodes.size())]);
 }
 
@@ -15,7 +15,7 @@ std::string anyNode(const Membership& membership, Rng& rng) {
 std::string drawPartition(const Membership& membership, Rng& rng) {
     std::string left;
     std::string right;
-    for (const NodeId n : membership.all().nodes()) {
+    for (const NodeId n : membership.allMembers().nodes()) {
         std::string& side = rng.chance(1, 2) ? left : right;
         side += (side.empty() ? "" : ",") + toString(n);
     }
@@ -23,26 +23,26 @@ std::string drawPartition(const Membership& membership, Rng& rng) {
     return "cut " + left + "<->" + right;
 }
 
-std::string anyLink(const Membership& membership, Rng& rng) {
-    const std::string a = rng.chance(1, 3) ? std::string("leader") : anyNode(membership, rng);
-    const std::string b = rng.chance(1, 3) ? std::string("all") : anyNode(membership, rng);
+std::string randomLink(const Membership& membership, Rng& rng) {
+    const std::string a = rng.chance(1, 3) ? std::string("leader") : randomNode(membership, rng);
+    const std::string b = rng.chance(1, 3) ? std::string("all") : randomNode(membership, rng);
     return rng.chance(1, 2) ? a + "->" + b : b + "->" + a;
 }
 
 std::string drawHold(const Membership& membership, Rng& rng) {
     static constexpr const char* FromLeader[] = {"PROPOSAL", "COMMIT", "NEWLEADER", "UPTODATE", "LEADERINFO"};
     static constexpr const char* ToLeader[] = {"ACK", "ACKEPOCH", "FOLLOWERINFO", "REQUEST"};
-    const std::string node = anyNode(membership, rng);
+    const std::string node = randomNode(membership, rng);
     const std::uint64_t roll = rng.below(4);
-    if (roll < 1) return "hold " + anyLink(membership, rng);
+    if (roll < 1) return "hold " + randomLink(membership, rng);
     if (roll < 2) return fmt::format("hold {} all->{}", FromLeader[rng.below(5)], node);
     if (roll < 3) return fmt::format("hold {} {}->all", ToLeader[rng.below(4)], node);
-    return "hold NOTIFICATION " + anyLink(membership, rng);
+    return "hold NOTIFICATION " + randomLink(membership, rng);
 }
 
 std::string drawDelay(const Membership& membership, Rng& rng) {
     static constexpr const char* Spreads[] = {"", " exp", " pareto"};
-    const std::string link = rng.chance(1, 4) ? std::string("all->all") : anyLink(membership, rng);
+    const std::string link = rng.chance(1, 4) ? std::string("all->all") : randomLink(membership, rng);
     if (rng.chance(1, 3)) return "delay " + link + " ok";
     const std::int64_t ms = rng.between(1, rng.chance(1, 3) ? 400 : 60);
     return "delay " + link + ' ' + std::to_string(ms) + "ms" + Spreads[rng.below(3)];
@@ -51,8 +51,8 @@ std::string drawDelay(const Membership& membership, Rng& rng) {
 }  // namespace
 
 std::string drawFault(const Membership& membership, Rng& rng) {
-    const std::string a = anyNode(membership, rng);
-    const std::string b = anyNode(membership, rng);
+    const std::string a = randomNode(membership, rng);
+    const std::string b = randomNode(membership, rng);
     const std::uint64_t roll = rng.below(20);
     if (roll < 2) return "kill leader";
     if (roll < 3) return "kill " + a;
@@ -69,7 +69,7 @@ std::string drawFault(const Membership& membership, Rng& rng) {
 }
 
 std::string drawDiskFault(const Membership& membership, Rng& rng) {
-    const std::string disk = "disk " + (rng.chance(1, 3) ? std::string("leader") : anyNode(membership, rng));
+    const std::string disk = "disk " + (rng.chance(1, 3) ? std::string("leader") : randomNode(membership, rng));
     const std::string soon = ' ' + std::to_string(rng.below(rng.chance(1, 2) ? 12 : 60));
     const std::uint64_t roll = rng.below(12);
     if (roll < 2) return disk + " crash" + soon;
@@ -86,7 +86,7 @@ std::string drawMessageFault(const Membership& membership, Rng& rng) {
     if (roll < 2) return drawHold(membership, rng);
     if (roll < 5) return "release all";
     if (roll == 11) return drawDelay(membership, rng);
-    const std::string link = anyLink(membership, rng);
+    const std::string link = randomLink(membership, rng);
     if (roll < 6) return "deliver " + link;
     if (roll < 7) return "reset " + link;
     if (roll < 8) return fmt::format("reset {} after {}", link, rng.between(1, 40));
@@ -95,7 +95,7 @@ std::string drawMessageFault(const Membership& membership, Rng& rng) {
 }
 
 std::string drawMachineFault(const Membership& membership, Rng& rng) {
-    const std::string node = rng.chance(1, 3) ? std::string("leader") : anyNode(membership, rng);
+    const std::string node = rng.chance(1, 3) ? std::string("leader") : randomNode(membership, rng);
     const std::uint64_t roll = rng.below(10);
     if (roll < 2) return "poweroff " + node;
     if (roll < 4) return fmt::format("slow {} {}ms", node, rng.between(1, rng.chance(1, 4) ? 60 : 10));

@@ -15,8 +15,8 @@ std::string drawFault(const Membership& membership, Rng& rng);
 /// Returns a random disk fault: a crash or power loss between two file operations, a full, failing or slow disk, file
 /// descriptor exhaustion, or short writes. See OutOfModelFaults for data corruption.
 std::string drawDiskFault(const Membership& membership, Rng& rng);
-/// Returns a random network fault: holding or delivering messages, a delay, a clog, a connection reset, or a dropped
-/// vote.
+/// Returns a random network fault: a held or manually delivered message, a delay, a stalled link, a connection reset,
+/// or a dropped vote.
 std::string drawMessageFault(const Membership& membership, Rng& rng);
 /// Returns a random machine fault: power loss, slow processing, or clock skew or drift.
 std::string drawMachineFault(const Membership& membership, Rng& rng);

@@ -2,30 +2,30 @@
 
 namespace qs::campaign {
 
-FuzzRun::FuzzRun(const SeedOptions& options, std::uint64_t salt, DrawConfig drawConfig)
+FuzzRun::FuzzRun(const SeedOptions& options, std::uint64_t salt, ConfigGenerator drawConfig)
     : m_rng(options.seed * 0x9e3779b97f4a7c15ULL + salt),
       m_config(drawConfig(options, m_rng)),
       m_simulator(m_config),
-      m_suite(m_simulator.setting()),
-      m_onlyCheck(options.onlyCheck) {
+      m_suite(m_simulator.ensembleSettings()),
+      m_onlyCheck(options.onlyCheckId) {
     m_result.seed = options.seed;
     m_result.replicas = options.replicas;
     m_result.protocol = options.protocol;
-    if (options.hash) m_hash.emplace(m_simulator.setting());
+    if (options.computeTraceHash) m_hash.emplace(m_simulator.ensembleSettings());
 }
 
 SeedResult FuzzRun::finish() {
-    m_result.totals.simulated = m_simulator.now();
+    m_result.totals.simulatedTime = m_simulator.now();
     m_result.totals.checks = m_suite.statuses();
-    m_result.scenario = scenarioText();
+    m_result.reproducingScenario = scenarioText();
     if (m_hash) m_result.traceHash = m_hash->value();
     return std::move(m_result);
 }
 
 void FuzzRun::reportViolation(const std::string& what, const std::string& text) {
     if (hasFailed()) return;
-    m_result.violated = what;
-    m_result.text = text;
+    m_result.violatedCheckId = what;
+    m_result.violationText = text;
 }
 
 bool FuzzRun::execute(const std::string& text) {
@@ -39,10 +39,10 @@ bool FuzzRun::execute(const std::string& text) {
 
 void FuzzRun::advance(VirtualTime span) {
     m_simulator.runUntil(m_simulator.now() + span);
-    collect();
+    collectOutput();
 }
 
-void FuzzRun::collect() {
+void FuzzRun::collectOutput() {
     trace::Batch batch = m_simulator.takeBatch();
     if (m_hash) m_hash->add(batch);
     m_suite.observe(batch, m_simulator.tables());
@@ -51,24 +51,24 @@ void FuzzRun::collect() {
         onRecord(r);
     for (const trace::Violation& f : batch.violations)
         if (m_onlyCheck.empty() || f.checkerId == m_onlyCheck) reportViolation(f.checkerId, f.text.english);
-    for (const client::NamedResponse& response : m_simulator.takeClientResponses())
+    for (const client::ResponseWithClientName& response : m_simulator.takeClientResponses())
         onResponse(response);
     m_simulator.takeClientOutput();  // Discard output to external clients.
 }
 
 std::string FuzzRun::scenarioText() const {
     scenario::Scenario s;
-    s.name.text = "fuzz seed " + std::to_string(m_result.seed) + (hasFailed() ? ": " + m_result.violated : "");
+    s.name.text = "fuzz seed " + std::to_string(m_result.seed) + (hasFailed() ? ": " + m_result.violatedCheckId : "");
     s.config = m_config;
-    s.steps.add(scenario::By{trace::CommandSource::Campaign});
+    s.steps.add(scenario::SetCommandSource{trace::CommandSource::Campaign});
     VirtualTime last;
     for (const auto& [at, text] : m_commands) {
         if (at != last || s.steps.size() == 1) s.steps.add(scenario::Delay{true, at});
-        s.steps.add(scenario::Do{text, 1});
+        s.steps.add(scenario::RunCommand{text, 1});
         last = at;
     }
     addFinalSteps(s.steps);
-    s.steps.add(scenario::Verify{});
+    s.steps.add(scenario::VerifyInvariants{});
     return scenario::format(s);
 }
 

@@ -18,10 +18,10 @@ namespace qs::campaign {
 
 class FuzzRun {
 protected:
-    using DrawConfig = sim::SimulatorConfig (*)(const SeedOptions& options, Rng& rng);
+    using ConfigGenerator = sim::SimulatorConfig (*)(const SeedOptions& options, Rng& rng);
 
     /// `salt` gives each kind of run a different random sequence for the same seed.
-    FuzzRun(const SeedOptions& options, std::uint64_t salt, DrawConfig drawConfig);
+    FuzzRun(const SeedOptions& options, std::uint64_t salt, ConfigGenerator drawConfig);
     FuzzRun(const FuzzRun&) = delete;
     FuzzRun& operator=(const FuzzRun&) = delete;
     virtual ~FuzzRun() = default;
@@ -29,24 +29,24 @@ protected:
     /// Called for each trace record after the checkers have seen it.
     virtual void onRecord(const trace::Record& r) = 0;
     /// Called for each response to a simulated client.
-    virtual void onResponse(const client::NamedResponse&) {}
+    virtual void onResponse(const client::ResponseWithClientName&) {}
     /// Appends the steps between the last command and the end of the run.
     virtual void addFinalSteps(scenario::Steps& steps) const { steps.add(scenario::Delay{true, m_simulator.now()}); }
 
-    bool hasFailed() const { return !m_result.violated.empty(); }
-    /// Records a violation. Only the first one is kept, because later ones may be consequences of it.
+    bool hasFailed() const { return !m_result.violatedCheckId.empty(); }
+    /// Records a violation. Only the first violation is kept, because later ones may be its consequences.
     void reportViolation(const std::string& what, const std::string& text);
     /// Executes a command. Returns false if the simulator rejects it, in which case nothing changes.
     bool execute(const std::string& text);
     void advance(VirtualTime span);
-    void collect();
+    void collectOutput();
     /// Calls `play` and returns the completed result. A failed assertion ends the run and counts as a violation.
     template <class Play>
     SeedResult runChecked(const Play& play) {
         try {
             play();
         } catch (const CheckFailed& failed) {
-            collect();
+            collectOutput();
             reportViolation("internal", failed.what());
         }
         return finish();
@@ -55,7 +55,7 @@ protected:
     Rng m_rng;
     sim::SimulatorConfig m_config;
     sim::Simulator m_simulator;
-    check::Suite m_suite;
+    check::CheckerSuite m_suite;
     SeedResult m_result;
 
 private:

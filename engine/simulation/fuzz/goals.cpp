@@ -10,13 +10,13 @@ namespace qs::campaign {
 using trace::Role;
 using trace::SyncMode;
 
-std::string idOf(const Goal& goal) {
+std::string idOf(const CoverageGoal& goal) {
     return fmt::format("W-{:02}", goal.number);
 }
 
-const std::vector<Goal>& goals() {
+const std::vector<CoverageGoal>& goals() {
     static constexpr std::string_view Other = "requires a different protocol";
-    static const std::vector<Goal> all = {
+    static const std::vector<CoverageGoal> all = {
         {1, "an epoch was established by a minimal quorum", {}},
         {2, "five voters were partitioned 3 | 2", {}, 5},
         {3, "a leader lost its quorum with transactions in flight", {}},
@@ -37,7 +37,7 @@ const std::vector<Goal>& goals() {
         {18, "a COMMIT arrived between the NEWLEADER ACK and UPTODATE", {}},
         {19, "ACKs arrived out of order", "only a faulty engine reorders ACKs"},
         {20, "a transaction was committed while only a minimal quorum was running", {}},
-        {21, "a proposal was lost when its leader failed", {}},
+        {21, "a proposal was lost when the leader failed", {}},
         {22, "a new leader adopted a proposal from a failed leader", {}},
         {23, "the zxid counter was exhausted and forced a new epoch", {}},
         {24, "a node restarted from a snapshot taken while transactions were being logged", {}},
@@ -177,7 +177,7 @@ void GoalTracker::leaderLost(NodeId id) {
     if (!m_outstanding[id].empty()) hit(3);
 }
 
-/// Ends any sync in progress and counts it as interrupted (W-14, W-15), because the learner is not serving yet.
+/// Ends any sync in progress. The learner has not started serving yet, so the sync counts as interrupted (W-14, W-15).
 void GoalTracker::endSync(Node& node) {
     if (node.sync == SyncMode::Snap && node.snapInProgress) hit(14);
     node.snapInProgress = false;
@@ -218,9 +218,9 @@ void GoalTracker::onReceived(Node& node, const trace::MessageReceived& e) {
 
 void GoalTracker::onPersisted(Node& node, const trace::Persisted& e) {
     if (!node.sync) return;
-    if (e.what == trace::DurableKind::CurrentEpoch) {
+    if (e.what == trace::PersistedKind::CurrentEpoch) {
         node.epochWritten = true;
-    } else if (e.what != trace::DurableKind::AcceptedEpoch) {
+    } else if (e.what != trace::PersistedKind::AcceptedEpoch) {
         node.historyWritten = true;
     }
 }

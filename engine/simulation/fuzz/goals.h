@@ -16,17 +16,17 @@
 
 namespace qs::campaign {
 
-struct Goal {
+struct CoverageGoal {
     int number;  ///< For example, 1 for W-01.
     std::string_view description;
     std::string_view unreachableReason;  ///< Why no run can reach the goal, or empty if it is reachable.
-    int voters = 0;                      ///< The required number of voters, or 0 for any number from 3 up.
+    int requiredVoters = 0;              ///< The required number of voters, or 0 for any number from 3 up.
     Protocol protocol = Protocol::Zab;
 };
 /// Returns the goal's ID, such as "W-07".
-std::string idOf(const Goal& goal);
+std::string idOf(const CoverageGoal& goal);
 /// All goals, W-01 to W-45, in order.
-const std::vector<Goal>& goals();
+const std::vector<CoverageGoal>& goals();
 /// How often each goal was reached. Index 0 is W-01.
 using GoalCounts = std::array<std::uint64_t, 45>;
 
@@ -55,7 +55,7 @@ private:
         /// The current sync has persisted currentEpoch, but the leader has not received the ACK.
         bool epochWritten = false;
         bool snapInProgress = false;    ///< Part of a snapshot has arrived, but NEWLEADER has not.
-        std::uint32_t lastCounter = 0;  ///< zxid counter of the node's last proposal
+        std::uint32_t lastCounter = 0;  ///< The zxid counter of the node's last proposal.
         Zxid snapshotBegun;
         bool loggedSince = false;
     };
@@ -88,15 +88,17 @@ private:
     GoalCounts m_counts{};
     std::map<NodeId, Node> m_nodes;
     std::set<std::pair<NodeId, NodeId>> m_cuts;
-    std::map<NodeId, std::set<trace::TxnRef>> m_outstanding;  ///< uncommitted proposals, by leader
+    std::map<NodeId, std::set<trace::TxnRef>> m_outstanding;  ///< Uncommitted proposals, keyed by leader.
     std::uint64_t m_established = 0;
     bool m_allWereDown = false;
     struct Session {
         NodeId node;
         ConnectionId connection;
-        std::uint64_t established = 0;  ///< number of epochs established when the client last connected
+        /// The number of epochs that had been established when the client last connected.
+        std::uint64_t established = 0;
         bool resumed = false;
-        int replayed = 0;  ///< watches that fired on this connection before the client set a new watch
+        /// The number of watches that fired on this connection before the client set a new watch.
+        int replayed = 0;
     };
     std::map<SessionId, Session> m_sessions;
     std::map<ConnectionId, std::set<Request>> m_pending;

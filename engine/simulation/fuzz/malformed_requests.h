@@ -1,6 +1,6 @@
-// Generates traffic from a buggy or malicious client: requests that are mostly mutated, truncated or given the wrong
-// length. A replica may execute a request that is still valid, return an error code, or close the connection. Any other
-// effect is a bug.
+// Generates traffic from a buggy or malicious client. Most requests are mutated, truncated or have the wrong length. A
+// replica may execute a request that is still valid, return an error code, or close the connection. Any other effect is
+// a bug.
 #pragma once
 
 #include <string>

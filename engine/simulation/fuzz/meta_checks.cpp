@@ -16,7 +16,7 @@ constexpr std::uint64_t SelfTestBudget = 60'000;  ///< The maximum number of tra
 /// in the engine does not count.
 bool violatesCheck(const scenario::Scenario& s, const std::string& check) try {
     sim::Simulator simulator(s.config);
-    check::Suite suite(simulator.setting());
+    check::CheckerSuite suite(simulator.ensembleSettings());
     const auto playUntil = [&](VirtualTime until) {
         simulator.runUntil(until);
         trace::Batch batch = simulator.takeBatch();
@@ -26,7 +26,7 @@ bool violatesCheck(const scenario::Scenario& s, const std::string& check) try {
     for (const scenario::Step& step : s.steps) {
         if (const auto* delay = std::get_if<scenario::Delay>(&step.action)) {
             if (playUntil(delay->time)) return true;
-        } else if (const auto* what = std::get_if<scenario::Do>(&step.action)) {
+        } else if (const auto* what = std::get_if<scenario::RunCommand>(&step.action)) {
             const auto command = command::parse(what->text);
             if (command) (void)simulator.execute(*command, trace::CommandSource::Campaign).ok();
         }
@@ -41,7 +41,7 @@ struct ScheduledCommand {
     const char* command;
 };
 /// A run with a fault outside the fault model: a replica loses a transaction that it acknowledged. A new epoch starts
-/// without the transaction (Z-08), and the ensemble then delivers a different one at its position (Z-03).
+/// without the transaction (Z-08), and the ensemble then delivers a different transaction at the same position (Z-03).
 constexpr ScheduledCommand SelfTestCommands[] = {
     {3000, "client d at leader"},
     {3400, "client d: create /before kept"},
@@ -79,8 +79,8 @@ std::optional<std::string> MetaChecks::runShrinkSelfTest(std::uint64_t seed) {
     failing.config.seed = seed;
     for (const ScheduledCommand& timed : SelfTestCommands) {
         failing.steps.add(scenario::Delay{true, VirtualTime::ofMs(timed.ms)});
-        failing.steps.add(scenario::Do{timed.command, 1});
-        if (rng.chance(1, 2)) failing.steps.add(scenario::Do{"client d: get /before", 1});
+        failing.steps.add(scenario::RunCommand{timed.command, 1});
+        if (rng.chance(1, 2)) failing.steps.add(scenario::RunCommand{"client d: get /before", 1});
     }
     failing.steps.add(scenario::Delay{true, VirtualTime::ofMs(SelfTestEndMs)});
     return checkShrinking(failing, shrink(failing, SelfTestCheck, SelfTestBudget), SelfTestCheck);
@@ -88,10 +88,10 @@ std::optional<std::string> MetaChecks::runShrinkSelfTest(std::uint64_t seed) {
 
 std::optional<std::string> MetaChecks::recordResult(trace::CheckerStatus& status, bool premise, bool holds,
                                                     std::string text) {
-    ++status.evaluated;
-    if (premise) ++status.premiseTrue;
+    ++status.evaluationCount;
+    if (premise) ++status.exercisedCount;
     if (holds) return std::nullopt;
-    ++status.violations;
+    ++status.violationCount;
     return text;
 }
 

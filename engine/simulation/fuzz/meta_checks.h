@@ -11,7 +11,7 @@
 
 namespace qs::campaign {
 
-/// For M-01, a campaign runs one in this many seeds twice.
+/// A campaign runs every Nth seed twice to check determinism (M-01).
 inline constexpr std::uint64_t DeterminismCheckInterval = 100;
 
 class MetaChecks {
@@ -24,8 +24,9 @@ public:
     /// scenarios. If `failing` does not violate the check, M-05 counts as not exercised.
     std::optional<std::string> checkShrinking(const scenario::Scenario& failing, const scenario::Scenario& shrunk,
                                               const std::string& check);
-    /// Exercises M-05 in a campaign with no failures by shrinking a run with a fault outside the fault model. The run
-    /// violates two invariants in sequence, and the shrunk run must still violate the second. `seed` varies the run.
+    /// Exercises M-05 even if a campaign has no failures. Shrinks a run that contains a fault outside the fault model
+    /// and violates two invariants in sequence. The shrunk run must still violate the second invariant. `seed` varies
+    /// the run.
     std::optional<std::string> runShrinkSelfTest(std::uint64_t seed);
 
     const std::vector<trace::CheckerStatus>& statuses() const { return m_statuses; }

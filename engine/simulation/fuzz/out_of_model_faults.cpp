@@ -20,19 +20,19 @@ void OutOfModelFaults::observe(const trace::Record& record, const trace::Tables&
     if (end && (!m_committed || tables.zxid(end) > tables.zxid(m_committed))) m_committed = end;
 }
 
-/// Returns true if all other nodes have persisted the last committed transaction and the last transaction of `node`,
-/// and share the same epochs, which are at least those of `node`. The committed transactions alone are not enough,
-/// because in-flight messages may depend on later transactions that `node` acknowledged or on the epoch that it
-/// accepted.
+/// Returns true if losing the disk of `node` would lose no data. All other nodes must have persisted the last committed
+/// transaction and the last transaction of `node`. They must also share the same epochs, which must be at least those
+/// of `node`. Checking committed transactions alone is not enough, because in-flight messages may depend on later
+/// transactions that `node` acknowledged or on the epoch that it accepted.
 bool OutOfModelFaults::othersHaveAllDataOf(NodeId node, const trace::Tables& tables) const {
-    const check::DurableLogs::Log& own = m_disks.of(node);
+    const check::DurableLogs::Log& own = m_disks.logOf(node);
     const trace::TxnRef tail = own.txns.empty() ? trace::TxnRef{} : own.txns.back();
     const check::DurableLogs::Log* first = nullptr;
-    for (const NodeId n : m_membership.all().nodes()) {
+    for (const NodeId n : m_membership.allMembers().nodes()) {
         if (n == node) continue;
-        const check::DurableLogs::Log& log = m_disks.of(n);
-        if (tail && !m_disks.holds(n, tail, tables)) return false;
-        if (m_committed && !m_disks.holds(n, m_committed, tables)) return false;
+        const check::DurableLogs::Log& log = m_disks.logOf(n);
+        if (tail && !m_disks.contains(n, tail, tables)) return false;
+        if (m_committed && !m_disks.contains(n, m_committed, tables)) return false;
         if (log.acceptedEpoch < own.acceptedEpoch || log.currentEpoch < own.currentEpoch) return false;
         if (first && (log.acceptedEpoch != first->acceptedEpoch || log.currentEpoch != first->currentEpoch))
             return false;
@@ -45,7 +45,7 @@ bool OutOfModelFaults::hasQuorumWithout(NodeSet nodes) const {
     return m_membership.isQuorum(m_membership.voters.without(nodes));
 }
 
-std::vector<std::string> OutOfModelFaults::draw(const trace::Tables& tables, Rng& rng) {
+std::vector<std::string> OutOfModelFaults::drawCommands(const trace::Tables& tables, Rng& rng) {
     if (m_ignoringFsync) {
         if (!othersHaveAllDataOf(m_ignoringFsync, tables)) return {};
         const std::string ignoringFsync = toString(m_ignoringFsync);
@@ -53,10 +53,10 @@ std::vector<std::string> OutOfModelFaults::draw(const trace::Tables& tables, Rng
         ++m_outOfModelCount;
         return {"poweroff " + ignoringFsync, "disk " + ignoringFsync + " ok"};
     }
-    const auto nodes = m_membership.all().nodes();
+    const auto nodes = m_membership.allMembers().nodes();
     const NodeId node = nodes[rng.below(nodes.size())];
     const bool isDetectable = rng.chance(1, 3);
-    if (m_disks.of(node).txns.size() < 3) return {};
+    if (m_disks.logOf(node).txns.size() < 3) return {};
     if (isDetectable) return corruptRecord(node, tables, rng);
     if (!m_damaged.empty() || !hasQuorumWithout(only(node)) || !othersHaveAllDataOf(node, tables)) return {};
     return loseDisk(node, rng);
@@ -75,17 +75,17 @@ std::vector<std::string> OutOfModelFaults::loseDisk(NodeId node, Rng& rng) {
     return {"kill " + name, "disk " + name + Losses[what - 2]};
 }
 
-/// Corrupts a record in the middle of a log, where it will be detected at the next startup. Another voter must have an
-/// intact copy of the record.
+/// Corrupts a record in the middle of a log, so that the corruption is detected at the next startup. Another voter must
+/// have an intact copy of the record.
 std::vector<std::string> OutOfModelFaults::corruptRecord(NodeId node, const trace::Tables& tables, Rng& rng) {
     NodeSet damaged = m_damaged;
     damaged.insert(node);
     if (m_damaged.contains(node) || !hasQuorumWithout(damaged)) return {};
-    const auto& txns = m_disks.of(node).txns;
+    const auto& txns = m_disks.logOf(node).txns;
     const trace::TxnRef txn = txns[txns.size() - 2 - static_cast<std::size_t>(rng.below(txns.size() / 2))];
     bool copied = false;
     for (const NodeId n : m_membership.voters.nodes())
-        copied = copied || (!damaged.contains(n) && m_disks.holds(n, txn, tables));
+        copied = copied || (!damaged.contains(n) && m_disks.contains(n, txn, tables));
     if (!copied) return {};
     m_damaged = damaged;
     const std::string name = toString(node);

@@ -1,8 +1,9 @@
 // Injects disk corruption during a fuzz run. A single fault outside the fault model (verification.md 3) can lose
 // committed transactions. At most one replica per run therefore gets such a fault, and only while every other replica
-// has persisted the same transactions and epochs. Corruption that is detected at startup is within the model: the
-// replica stays down permanently. It is placed so that a quorum keeps intact disks and every record keeps an intact
-// copy.
+// has persisted the same transactions and epochs.
+//
+// Corruption that is detected at startup is within the fault model, and the replica stays down permanently. Such
+// corruption is injected only if a quorum still has intact disks and every record still has an intact copy.
 #pragma once
 
 #include <string>
@@ -22,11 +23,12 @@ public:
     /// Returns the commands for a random disk fault, to be executed immediately, or nothing if no fault is safe now. A
     /// disk that ignores fsync takes two calls: the first enables the fault, and a later one powers the machine off.
     /// The simulator harmlessly rejects a `kill` of a node that is already down.
-    std::vector<std::string> draw(const trace::Tables& tables, Rng& rng);
-    /// Returns true while a disk ignores fsync. During that time, only commands from draw() may power a machine off.
+    std::vector<std::string> drawCommands(const trace::Tables& tables, Rng& rng);
+    /// Returns true while a disk ignores fsync. During that time, only commands from drawCommands() may power off a
+    /// machine.
     bool isIgnoringFsync() const { return static_cast<bool>(m_ignoringFsync); }
     /// Number of faults outside the fault model so far.
-    std::uint64_t outOfModelCount() const { return m_outOfModelCount; }
+    std::uint64_t outOfModelFaultCount() const { return m_outOfModelCount; }
 
 private:
     bool othersHaveAllDataOf(NodeId node, const trace::Tables& tables) const;
@@ -36,8 +38,8 @@ private:
 
     Membership m_membership;
     check::DurableLogs m_disks;
-    trace::TxnRef m_committed;  ///< the last committed transaction
-    NodeSet m_damaged;          ///< nodes whose disks were damaged
+    trace::TxnRef m_committed;  ///< The last committed transaction.
+    NodeSet m_damaged;          ///< The nodes whose disks were damaged.
     NodeId m_ignoringFsync;
     std::uint64_t m_outOfModelCount = 0;
 };

@@ -18,12 +18,12 @@ sim::SimulatorConfig drawPaxosConfig(const SeedOptions& options, Rng& rng) {
     c.protocol = Protocol::Paxos;
     c.seed = options.seed;
     c.latency = VirtualTime::ofMs(Latencies[rng.below(4)]);
-    c.paxos.retry = VirtualTime::ofMs(rng.between(50, 300));
-    c.paxos.backoff = static_cast<Backoff>(rng.below(3));
+    c.paxosSettings.retryInterval = VirtualTime::ofMs(rng.between(50, 300));
+    c.paxosSettings.backoff = static_cast<Backoff>(rng.below(3));
     const int proposers = static_cast<int>(rng.between(2, 3));
     const int learners = static_cast<int>(rng.between(1, 2));
-    c.paxos.rules = rng.chance(1, 3) ? PaxosRules::withCombinedRoles(options.replicas)
-                                     : PaxosRules::withSeparateRoles(proposers, options.replicas, learners);
+    c.paxosSettings.rules = rng.chance(1, 3) ? PaxosRules::withCombinedRoles(options.replicas)
+                                             : PaxosRules::withSeparateRoles(proposers, options.replicas, learners);
     return c;
 }
 
@@ -47,27 +47,27 @@ private:
     void onRecord(const trace::Record& r) override {
         m_goals.observe(r, m_simulator.tables());
         if (const auto* begun = trace::as<trace::BallotStarted>(r)) m_ballots.insert(begun->ballot);
-        if (trace::as<trace::ValueChosen>(r)) ++m_result.totals.committed;
+        if (trace::as<trace::ValueChosen>(r)) ++m_result.totals.committedOperations;
         if (trace::as<trace::ValueLearned>(r)) m_informed.insert(r.node);
         if (trace::as<trace::NodeKilled>(r)) m_informed.erase(r.node);
     }
 
     void propose() {
         static constexpr const char* Values[] = {"tea", "coffee", "cocoa", "milk"};
-        const std::string node = anyOf(m_config.paxos.rules.proposers);
+        const std::string node = randomNodeOf(m_config.paxosSettings.rules.proposers);
         if (execute("propose " + node + ' ' + Values[m_rng.below(4)])) ++m_result.totals.operations;
     }
 
     /// Corrupts the disk of one acceptor, always the same one, so that the others still know the chosen value.
     void corruptOneDisk() {
-        if (!m_corruptedAcceptor) m_corruptedAcceptor = anyOf(m_config.paxos.rules.acceptors);
+        if (!m_corruptedAcceptor) m_corruptedAcceptor = randomNodeOf(m_config.paxosSettings.rules.acceptors);
         execute("kill " + *m_corruptedAcceptor);
         if (execute("disk " + *m_corruptedAcceptor + " rot")) ++m_result.totals.faults;
         execute("restart " + *m_corruptedAcceptor);
     }
 
     void runFaultPhase() {
-        const VirtualTime end{m_rng.between(MaxFaultPhase.us / 8, MaxFaultPhase.us)};
+        const VirtualTime end{m_rng.between(MaxFaultPhaseDuration.us / 8, MaxFaultPhaseDuration.us)};
         while (!hasFailed() && m_simulator.now() < end) {
             if (m_rng.chance(1, 12)) propose();
             if (m_rng.chance(1, 6) && execute(drawRandomFault(Kinds))) ++m_result.totals.faults;
@@ -78,7 +78,7 @@ private:
 
     // --- Recovery phase --------------------------------------------------------------------------------------------
 
-    /// Longer than the limit of P-13, so that P-13 reports first.
+    /// Longer than the time limit of invariant P-13, so that a P-13 violation is reported first.
     VirtualTime recoveryTimeout() const {
         const TimeLimits limits = m_simulator.timeLimits();
         return VirtualTime{20 * (limits.tick.us * 4 + limits.connectTimeout.us * 3)};
@@ -88,7 +88,7 @@ private:
     bool allLearned() const {
         NodeSet learners;
         learners.insert(m_finalProposer);
-        for (const NodeId n : m_config.paxos.rules.learners.nodes())
+        for (const NodeId n : m_config.paxosSettings.rules.learners.nodes())
             if (m_simulator.alive(n)) learners.insert(n);
         return learners.without(m_informed).empty();
     }
@@ -98,7 +98,7 @@ private:
         for (const char* text : {"heal all", "disk all ok", "slow all ok", "drift all 1000", "thaw all"})
             execute(text);
         // Restarting the proposers makes them forget their values.
-        const NodeSet& proposers = m_config.paxos.rules.proposers;
+        const NodeSet& proposers = m_config.paxosSettings.rules.proposers;
         for (const NodeId n : proposers.nodes())
             execute("kill " + toString(n));
         execute("restart all");
@@ -113,10 +113,10 @@ private:
             advance(StepDuration);
         if (!allLearned()) {
             execute("heal all");  // Checkers run only when there is a new trace record.
-            collect();
+            collectOutput();
         }
         if (allLearned()) {
-            ++m_result.totals.acknowledged;
+            ++m_result.totals.acknowledgedOperations;
         } else {
             reportViolation("liveness", "the proposer or a learner had not learned the chosen value " +
                                             toString(recoveryTimeout()) +
@@ -134,7 +134,7 @@ private:
 
 }  // namespace
 
-SeedResult runPaxosSeed(const SeedOptions& options) {
+SeedResult fuzzPaxosWithSeed(const SeedOptions& options) {
     return PaxosRun(options).run();
 }
 

@@ -41,7 +41,7 @@ public:
             runFaultPhase();
             runRecoveryPhase();
         });
-        out.recipes = true;
+        out.useRecipes = true;
         return out;
     }
 
@@ -51,7 +51,7 @@ private:
     void onRecord(const trace::Record& r) override {
         for (const trace::TxnRef txn : m_order.advance(r, m_simulator.tables()))
             m_committed.apply(*m_simulator.tables().txn(txn));
-        if (trace::as<trace::Committed>(r)) ++m_result.totals.committed;
+        if (trace::as<trace::Committed>(r)) ++m_result.totals.committedOperations;
         if (trace::as<trace::EpochEstablished>(r)) ++m_result.totals.epochs;
         if (const auto* written = trace::as<trace::ResourceWritten>(r)) onWritten(*written);
         if (const auto* learned = trace::as<trace::ClientLearned>(r)) onLearned(*learned);
@@ -65,7 +65,7 @@ private:
                 reportViolation("lock", "the fenced resource rejected " + client + ", which holds the lock");
             return;
         }
-        ++m_result.totals.acknowledged;
+        ++m_result.totals.acknowledgedOperations;
         if (e.token < m_newest) reportViolation("lock", client + " wrote with a stale fencing token");
         m_newest = std::max(m_newest, e.token);
     }
@@ -82,7 +82,7 @@ private:
     }
 
     void onLearned(const trace::ClientLearned& e) {
-        ++m_result.totals.acknowledged;
+        ++m_result.totals.acknowledgedOperations;
         const std::string& client = m_simulator.tables().text(e.client);
         const std::string& what = m_simulator.tables().text(e.cachedValue);
         m_known[client] = what;
@@ -115,9 +115,9 @@ private:
     std::string drawAnyFault() {
         const Membership& membership = m_simulator.membership();
         if (m_rng.chance(1, 2)) return drawClientFault();
-        if (m_messageFaults && m_rng.chance(1, 3)) return campaign::drawMessageFault(membership, m_rng);
-        if (m_diskFaults && m_rng.chance(1, 4)) return campaign::drawDiskFault(membership, m_rng);
-        if (m_machineFaults && m_rng.chance(1, 4)) return campaign::drawMachineFault(membership, m_rng);
+        if (m_usesMessageFaults && m_rng.chance(1, 3)) return campaign::drawMessageFault(membership, m_rng);
+        if (m_usesDiskFaults && m_rng.chance(1, 4)) return campaign::drawDiskFault(membership, m_rng);
+        if (m_usesMachineFaults && m_rng.chance(1, 4)) return campaign::drawMachineFault(membership, m_rng);
         return campaign::drawFault(membership, m_rng);
     }
 
@@ -142,8 +142,8 @@ private:
         if (!disagreement().empty()) reportViolation("liveness", disagreement());
     }
 
-    /// Describes the first condition that has not converged yet, or returns an empty string. ada publishes the
-    /// configuration that bob and cem read. The web clients discover the orders instances.
+    /// Describes the first condition that has not converged yet, or returns an empty string. The client ada publishes
+    /// the configuration that bob and cem read. The web clients discover the instances of the orders service.
     std::string disagreement() {
         if (!m_simulator.converged()) return "the servers have different data: " + m_simulator.status();
         for (const char* reader : {"bob", "cem"})
@@ -166,7 +166,7 @@ private:
 
 }  // namespace
 
-SeedResult runRecipeSeed(const SeedOptions& options) {
+SeedResult fuzzRecipesWithSeed(const SeedOptions& options) {
     return RecipeRun(options).run();
 }
 

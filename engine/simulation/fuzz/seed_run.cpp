@@ -21,10 +21,11 @@ constexpr VirtualTime MaxFaultPhase = VirtualTime::ofMs(120000);
 constexpr int Clients = 4;
 constexpr int MaxPending = 4;
 constexpr int MaxPendingWhenMisbehaving = 12;
-constexpr std::uint64_t RequestOneIn = 5;  ///< On average, a client sends a request in one of this many steps.
+constexpr std::uint64_t RequestOneIn = 5;  ///< On average, a client sends one request every this many steps.
 constexpr std::uint64_t MinWrites = 60;
-constexpr std::uint64_t MinEpochs = 2;  ///< epochs established after the first one
-/// With two voters, the first forced change may only establish the first epoch, which MinEpochs does not count.
+constexpr std::uint64_t MinEpochs = 2;  ///< The minimum number of epochs to establish after the first.
+/// With two voters, the first forced leader change may only establish the first epoch, which does not count toward
+/// MinEpochs.
 constexpr int MaxForcedLeaderChanges = 3;
 
 /// Returns true if leadership can move permanently: no voter is a quorum by itself or belongs to every quorum.
@@ -55,9 +56,9 @@ void drawWeights(sim::SimulatorConfig& c, Rng& rng) {
 void drawUncommonSettings(sim::SimulatorConfig& c, Rng& rng) {
     static constexpr std::int64_t FinalizeWaits[] = {0, 20, 100};
     if (c.voters >= 3 && rng.chance(1, 8)) drawWeights(c, rng);
-    if (rng.chance(1, 12)) c.firstSequence = INT32_MAX - static_cast<std::int32_t>(rng.between(3, 60));
-    if (rng.chance(1, 12)) c.startCounter = UINT32_MAX - static_cast<std::uint32_t>(rng.between(40, 300));
-    if (rng.chance(1, 4)) c.committedWindow = static_cast<std::size_t>(rng.between(5, 100));
+    if (rng.chance(1, 12)) c.initialSequenceNumber = INT32_MAX - static_cast<std::int32_t>(rng.between(3, 60));
+    if (rng.chance(1, 12)) c.zxidCounterAtEpochStart = UINT32_MAX - static_cast<std::uint32_t>(rng.between(40, 300));
+    if (rng.chance(1, 4)) c.commitLogCount = static_cast<std::size_t>(rng.between(5, 100));
     if (rng.chance(1, 6)) c.finalizeWait = VirtualTime::ofMs(FinalizeWaits[rng.below(3)]);
     c.readOnly = rng.chance(1, 6);
 }
@@ -106,8 +107,8 @@ private:
     void onRecord(const trace::Record& r) override {
         m_goals.observe(r, m_simulator.tables());
         m_outOfModelFaults.observe(r, m_simulator.tables());
-        Totals& t = m_result.totals;
-        if (trace::as<trace::Committed>(r)) ++t.committed;
+        FuzzTotals& t = m_result.totals;
+        if (trace::as<trace::Committed>(r)) ++t.committedOperations;
         if (const auto* sync = trace::as<trace::SyncChosen>(r)) ++t.syncs[sync->mode];
         if (trace::as<trace::EpochEstablished>(r)) {
             if (m_leader) ++t.epochs;
@@ -118,11 +119,11 @@ private:
 
     // --- Load ------------------------------------------------------------------------------------------------------
 
-    /// Starts the clients on different nodes. Some know only a few servers, so their sessions can expire while all of
-    /// those are frozen (W-32). If disk corruption is enabled, a node may stay down permanently, so every client knows
-    /// all servers.
+    /// Starts the clients on different nodes. Some clients know only a few servers, so their sessions can expire while
+    /// those servers are frozen (W-32). If disk corruption is enabled, a node may stay down permanently, so every
+    /// client knows all servers.
     void startClients() {
-        const auto nodes = m_simulator.membership().all().nodes();
+        const auto nodes = m_simulator.membership().allMembers().nodes();
         for (std::size_t i = 0; i < Clients; ++i) {
             std::string at;
             NodeSet servers;
@@ -152,29 +153,29 @@ private:
     /// Pipelines several requests.
     void submitBurst(ClientProgram& client) {
         for (std::int64_t more = m_rng.between(0, 3); more > 0; --more)
-            submit(client, client.draw(m_rng));
-        if (m_rng.chance(1, 4)) submit(client, client.sync());
+            submit(client, client.drawRequest(m_rng));
+        if (m_rng.chance(1, 4)) submit(client, client.syncRequest());
     }
 
     void generateLoad() {
         if (m_simulator.now() >= m_pauseFrom && m_simulator.now() < m_pauseUntil) return;
         for (ClientProgram& client : m_clients) {
-            if (client.pending() >= (m_misbehavingClients ? MaxPendingWhenMisbehaving : MaxPending) ||
+            if (client.pendingCount() >= (m_misbehavingClients ? MaxPendingWhenMisbehaving : MaxPending) ||
                 !m_rng.chance(1, RequestOneIn))
                 continue;
             if (m_misbehavingClients) submitBurst(client);
-            submit(client, client.draw(m_rng));
-            if (client.needsFollowUpRead()) submit(client, client.draw(m_rng));
+            submit(client, client.drawRequest(m_rng));
+            if (client.needsFollowUpRead()) submit(client, client.drawRequest(m_rng));
         }
     }
 
-    void onResponse(const client::NamedResponse& a) override {
+    void onResponse(const client::ResponseWithClientName& a) override {
         const auto client =
             std::find_if(m_clients.begin(), m_clients.end(), [&](const auto& c) { return c.name() == a.client; });
-        const std::uint64_t before = client->acknowledgedWrites();
+        const std::uint64_t before = client->acknowledgedWriteCount();
         const std::string inconsistency = client->onResponse(a, m_granted);
-        m_result.totals.acknowledged += client->acknowledgedWrites() - before;
-        if (a.connectionLoss) ++m_result.totals.lost;
+        m_result.totals.acknowledgedOperations += client->acknowledgedWriteCount() - before;
+        if (a.connectionLoss) ++m_result.totals.connectionLosses;
         if (const auto op = client->registerOp(a, m_simulator.now())) m_registers.add("/register", *op);
         if (!inconsistency.empty()) reportViolation("durability", inconsistency);
     }
@@ -182,11 +183,11 @@ private:
     // --- Faults ----------------------------------------------------------------------------------------------------
 
     bool leadersChanged() const {
-        const Totals& t = m_result.totals;
+        const FuzzTotals& t = m_result.totals;
         return t.epochs >= MinEpochs && (t.leaderChanges >= 1 || m_config.voters <= 2);
     }
 
-    bool hasEnoughActivity() const { return m_result.totals.acknowledged >= MinWrites && leadersChanged(); }
+    bool hasEnoughActivity() const { return m_result.totals.acknowledgedOperations >= MinWrites && leadersChanged(); }
 
     std::string drawAnyFault() {
         const Membership& membership = m_simulator.membership();
@@ -207,17 +208,17 @@ private:
     /// full ensemble has seen enough activity.
     void damageDisk() {
         if (!hasEnoughActivity()) return;
-        const auto commands = m_outOfModelFaults.draw(m_simulator.tables(), m_rng);
+        const auto commands = m_outOfModelFaults.drawCommands(m_simulator.tables(), m_rng);
         for (const std::string& command : commands)
             execute(command);
         if (!commands.empty()) ++m_result.totals.faults;
-        m_result.totals.outOfModelFaults = m_outOfModelFaults.outOfModelCount();
+        m_result.totals.outOfModelFaults = m_outOfModelFaults.outOfModelFaultCount();
     }
 
     void sendMalformedRequests() {
         m_lastMalformedConnection += 2;
         const std::string connection = "conn " + std::to_string(m_lastMalformedConnection);
-        const auto nodes = m_simulator.membership().all().nodes();
+        const auto nodes = m_simulator.membership().allMembers().nodes();
         if (!execute(connection + " open " + toString(nodes[m_rng.below(nodes.size())]))) return;
         for (const std::string& piece : drawMalformedRequests(m_rng)) {
             execute(connection + " send " + hex(piece));
@@ -275,8 +276,8 @@ private:
         }
     }
 
-    /// Heals all nodes, kills the leader and waits for a new one. Random faults, such as a bad disk, can keep one node
-    /// down for the whole run so that the same leader always wins.
+    /// Heals all nodes, kills the leader and waits for a new leader. Without this, a random fault such as a bad disk
+    /// can keep one node down for the whole run, so that the same leader is always elected.
     void forceLeaderChange() {
         clearFaults();
         execute("restart all");
@@ -291,13 +292,13 @@ private:
     /// Returns the nodes that can start. A replica with an unrecoverable disk stays down permanently.
     NodeSet startableNodes() const {
         NodeSet out;
-        for (const NodeId n : m_simulator.membership().all().nodes())
+        for (const NodeId n : m_simulator.membership().allMembers().nodes())
             if (m_simulator.canStart(n)) out.insert(n);
         return out;
     }
 
-    /// Chooses the core: the nodes that take part in the recovery phase. Half of the time, it contains every node that
-    /// can start. Otherwise it is a random subset that includes a quorum and a server for every client.
+    /// Chooses the core: the nodes that take part in the recovery phase. Half of the time, the core contains every node
+    /// that can start. Otherwise it is a random subset that includes a quorum and a server for every client.
     void drawCore() {
         const Membership& membership = m_simulator.membership();
         const auto suffices = [&](NodeSet core) {
@@ -316,8 +317,9 @@ private:
         }
     }
 
-    /// Isolates a node from the core and may kill it. No committed transaction is lost, because every quorum intersects
-    /// the core. In read-only mode the node is always killed, because a client could otherwise stay connected to it.
+    /// Isolates a node from the core and may kill the node. No committed transaction is lost, because every quorum
+    /// intersects the core. In read-only mode the node is always killed, because a client could otherwise stay
+    /// connected to it.
     void exclude(NodeId node) {
         const bool dies = m_rng.chance(1, 2) || m_config.readOnly;
         if (dies && m_simulator.alive(node)) execute("kill " + toString(node));
@@ -337,11 +339,11 @@ private:
         return true;
     }
 
-    /// The time allowed for the core to converge. It exceeds both time limits of Z-23, so that Z-23 reports first, and
-    /// gives clients time to find a server.
+    /// The time allowed for the core to converge. It gives clients time to find a server, and exceeds both time limits
+    /// of invariant Z-23 so that a Z-23 violation is reported first.
     VirtualTime recoveryTimeout() const {
         const TimeLimits limits = m_simulator.timeLimits();
-        return limits.electionBound() + limits.syncTimeout() + limits.initTimeout();
+        return limits.maxElectionTime() + limits.syncTimeout() + limits.initTimeout();
     }
 
     void awaitConvergence() {
@@ -350,7 +352,7 @@ private:
             advance(VirtualTime::ofMs(200));
         if (converged()) return;
         reportViolation("liveness",
-                        fmt::format("no convergence {} after the core was healed: {}; pending requests: {}",
+                        fmt::format("no convergence {} after the faults were cleared: {}; pending requests: {}",
                                     recoveryTimeout(), m_simulator.status(), m_simulator.pendingClientRequests()));
     }
 
@@ -371,7 +373,7 @@ private:
         if (hasFailed()) return;
         clearFaults();
         drawCore();
-        for (const NodeId n : m_simulator.membership().all().nodes()) {
+        for (const NodeId n : m_simulator.membership().allMembers().nodes()) {
             if (!m_core.contains(n)) {
                 exclude(n);
             } else if (!m_simulator.alive(n)) {
@@ -383,13 +385,13 @@ private:
         const VirtualTime deadline = m_simulator.now() + recoveryTimeout();
         while (!hasFailed() && !allWrote() && m_simulator.now() < deadline) {
             for (ClientProgram& client : m_clients) {
-                if (!client.finalWriteSucceeded()) submit(client, client.finalWrite());
+                if (!client.finalWriteSucceeded()) submit(client, client.finalWriteRequest());
             }
             awaitConvergence();
         }
         for (const ClientProgram& client : m_clients) {
             if (!client.finalWriteSucceeded())
-                reportViolation("liveness", "client " + client.name() + " cannot write after the core was healed");
+                reportViolation("liveness", "client " + client.name() + " cannot write after the faults were cleared");
         }
     }
 
@@ -397,7 +399,7 @@ private:
         for (const ClientProgram& client : m_clients) {
             const auto loss = client.findLostWrite(*m_simulator.treeOf(m_simulator.leader()));
             if (!loss) continue;
-            reportViolation("durability", loss->text);
+            reportViolation("durability", loss->description);
             m_lossStep =
                 scenario::ExpectZnode{loss->mustExist, loss->path, std::nullopt, "leader", VirtualTime::ofMs(1000)};
         }
@@ -405,14 +407,14 @@ private:
 
     void verifyRegisters() {
         const auto verdict = m_registers.verify();
-        m_result.totals.registers = verdict.checked;
-        m_result.totals.undecidedRegisters = verdict.undecided;
-        if (verdict.firstViolated.empty()) return;
-        reportViolation("linearizability", "the history of " + verdict.firstViolated + " is not linearizable");
+        m_result.totals.checkedRegisters = verdict.checkedCount;
+        m_result.totals.undecidedRegisters = verdict.undecidedCount;
+        if (verdict.firstViolatingRegister.empty()) return;
+        reportViolation("linearizability", "the history of " + verdict.firstViolatingRegister + " is not linearizable");
     }
 
     void addFinalSteps(scenario::Steps& steps) const override {
-        if (m_core == m_simulator.membership().all() && (!hasFailed() || m_lossStep))
+        if (m_core == m_simulator.membership().allMembers() && (!hasFailed() || m_lossStep))
             steps.add(scenario::ExpectConverged{recoveryTimeout()});
         else
             FuzzRun::addFinalSteps(steps);
@@ -437,17 +439,17 @@ private:
         1000001;  ///< Always odd, because simulated clients use even connection IDs.
     NodeId m_leader;
     NodeSet m_core;                  ///< The nodes that take part in the recovery phase.
-    std::vector<NodeSet> m_servers;  ///< servers that each client knows
+    std::vector<NodeSet> m_servers;  ///< The servers that each client knows.
     VirtualTime m_pauseFrom;
     VirtualTime m_pauseUntil;
 };
 
 }  // namespace
 
-SeedResult runSeed(const SeedOptions& options) {
-    if (options.protocol == Protocol::Paxos) return runPaxosSeed(options);
-    if (options.protocol == Protocol::Eventual) return runStoreSeed(options);
-    if (options.recipes) return runRecipeSeed(options);
+SeedResult fuzzWithSeed(const SeedOptions& options) {
+    if (options.protocol == Protocol::Paxos) return fuzzPaxosWithSeed(options);
+    if (options.protocol == Protocol::Eventual) return fuzzStoreWithSeed(options);
+    if (options.useRecipes) return fuzzRecipesWithSeed(options);
     return SeedRun(options).run();
 }
 

@@ -23,7 +23,8 @@ public:
         VirtualTime at;
         for (const scenario::Step& step : failing.steps) {
             if (const auto* delay = std::get_if<scenario::Delay>(&step.action)) at = delay->time;
-            if (const auto* command = std::get_if<scenario::Do>(&step.action)) m_items.push_back({at, command->text});
+            if (const auto* command = std::get_if<scenario::RunCommand>(&step.action))
+                m_items.push_back({at, command->text});
             m_until = std::max(m_until, at);
         }
     }
@@ -45,13 +46,13 @@ private:
         return false;
     }
 
-    /// Returns true if the commands violate the check with this seed, and then updates m_items, m_until and the seed of
-    /// m_scenario to describe this run. An assertion failure in the engine does not count as a violation.
+    /// Returns true if the commands violate the check with this seed. In that case, updates m_items, m_until and the
+    /// seed of m_scenario to describe this run. An assertion failure in the engine does not count as a violation.
     bool reproduces(const Items& items, std::uint64_t seed) try {
         sim::SimulatorConfig config = m_scenario.config;
         config.seed = seed;
         sim::Simulator simulator(config);
-        check::Suite suite(simulator.setting());
+        check::CheckerSuite suite(simulator.ensembleSettings());
         Items done;
         const auto runAndCheck = [&](VirtualTime until) {
             simulator.runUntil(until);
@@ -62,7 +63,7 @@ private:
                                        ? batch.violations.begin()
                                        : std::ranges::find(batch.violations, m_check, &trace::Violation::checkerId);
             if (violation == batch.violations.end()) return false;
-            const auto record = std::ranges::find(batch.records, violation->record, &trace::Record::seq);
+            const auto record = std::ranges::find(batch.records, violation->recordSeq, &trace::Record::seq);
             m_until = record == batch.records.end() ? until : record->at;
             m_items = done;
             m_scenario.config.seed = seed;
@@ -110,11 +111,11 @@ private:
         VirtualTime last;
         for (const Item& item : m_items) {
             if (item.at != last || out.steps.empty()) out.steps.add(scenario::Delay{true, item.at});
-            out.steps.add(scenario::Do{item.command, 1});
+            out.steps.add(scenario::RunCommand{item.command, 1});
             last = item.at;
         }
         out.steps.add(scenario::Delay{true, m_until});
-        out.steps.add(scenario::Verify{});
+        out.steps.add(scenario::VerifyInvariants{});
         return out;
     }
 

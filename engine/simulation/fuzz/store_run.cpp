@@ -14,15 +14,15 @@ sim::SimulatorConfig drawStoreConfig(const SeedOptions& options, Rng& rng) {
     c.voters = options.replicas;
     c.seed = options.seed;
     c.latency = VirtualTime::ofMs(Latencies[rng.below(4)]);
-    c.eventual.antiEntropy = VirtualTime::ofMs(rng.between(200, 1000));
-    c.eventual.handoff = rng.chance(3, 4);
+    c.eventualSettings.antiEntropyInterval = VirtualTime::ofMs(rng.between(200, 1000));
+    c.eventualSettings.hintedHandoff = rng.chance(3, 4);
     c.snapCount = static_cast<std::size_t>(rng.between(5, 100));
-    // Every third run involves several replicas in each request, up to a majority.
+    // In every third run, each request needs responses from several replicas, up to a majority.
     if (const auto variation = static_cast<int>(options.seed / 3 % 1000); options.seed % 3 == 0) {
         const int majority = c.voters / 2 + 1;
-        c.eventual.rules = {1 + variation % majority, 1 + variation / majority % majority};
+        c.eventualSettings.rules = {1 + variation % majority, 1 + variation / majority % majority};
     }
-    c.eventual.rules.keepsSiblings = options.seed % 7 == 0;
+    c.eventualSettings.rules.keepsSiblings = options.seed % 7 == 0;
     return c;
 }
 
@@ -43,7 +43,8 @@ public:
 private:
     void onRecord(const trace::Record& r) override {
         const auto* kept = trace::as<trace::VersionStored>(r);
-        if (kept && m_simulator.tables().zxid(kept->txn).epoch().value == r.node.value) ++m_result.totals.committed;
+        if (kept && m_simulator.tables().zxid(kept->txn).epoch().value == r.node.value)
+            ++m_result.totals.committedOperations;
     }
 
     // --- Clients ---------------------------------------------------------------------------------------------------
@@ -69,34 +70,35 @@ private:
         if (execute("client " + name + ": " + drawRequest())) ++m_result.totals.operations;
         if (m_rng.chance(1, 3) && execute("client " + name + ": get " + drawPath())) ++m_result.totals.operations;
     }
-    void onResponse(const client::NamedResponse& response) override {
-        ++(response.connectionLoss ? m_result.totals.lost : m_result.totals.acknowledged);
+    void onResponse(const client::ResponseWithClientName& response) override {
+        ++(response.connectionLoss ? m_result.totals.connectionLosses : m_result.totals.acknowledgedOperations);
     }
 
     // --- Phases ----------------------------------------------------------------------------------------------------
 
-    /// Clock skew can let an earlier write win, but it does not violate any invariant.
+    /// Returns a random fault. Clock skew can make an earlier write overwrite a later one, but this violates no
+    /// invariant.
     std::string drawFault() {
-        if (m_machineFaults && m_rng.chance(1, 10)) {
+        if (m_usesMachineFaults && m_rng.chance(1, 10)) {
             const std::string ahead = std::to_string(m_rng.between(0, 5000));
-            return "skew " + anyNode() + ' ' + ahead + "ms";
+            return "skew " + randomNode() + ' ' + ahead + "ms";
         }
-        if (m_rng.chance(1, 10)) return "cut " + anyNode() + "<->all";
+        if (m_rng.chance(1, 10)) return "cut " + randomNode() + "<->all";
         return drawRandomFault(StoreKinds);
     }
 
     /// A short fault phase is extended until the run has enough responses to be valid.
     void runFaultPhase() {
-        const VirtualTime end{m_rng.between(MaxFaultPhase.us / 8, MaxFaultPhase.us)};
-        const auto isShort = [this] { return m_result.totals.acknowledged < SeedResult::MinResponses; };
-        while (!hasFailed() && (m_simulator.now() < end || (isShort() && m_simulator.now() < MaxFaultPhase))) {
+        const VirtualTime end{m_rng.between(MaxFaultPhaseDuration.us / 8, MaxFaultPhaseDuration.us)};
+        const auto isShort = [this] { return m_result.totals.acknowledgedOperations < SeedResult::MinResponses; };
+        while (!hasFailed() && (m_simulator.now() < end || (isShort() && m_simulator.now() < MaxFaultPhaseDuration))) {
             if (m_rng.chance(1, 3)) submitRequest();
             if (m_rng.chance(1, 12) && execute(drawFault())) ++m_result.totals.faults;
             advance(StepDuration);
         }
     }
 
-    /// Waits longer than the limit of A-02, so that A-02 reports first.
+    /// Waits longer than the time limit of invariant A-02, so that an A-02 violation is reported first.
     void runRecoveryPhase() {
         if (hasFailed()) return;
         for (const char* text : {"heal all", "disk all ok", "slow all ok", "drift all 1000", "thaw all", "restart all"})
@@ -112,7 +114,7 @@ private:
 
 }  // namespace
 
-SeedResult runStoreSeed(const SeedOptions& options) {
+SeedResult fuzzStoreWithSeed(const SeedOptions& options) {
     return StoreRun(options).run();
 }
 

@@ -22,15 +22,15 @@ void GhostState::reportViolation(const char* check, std::string text) {
     if (!m_violation) m_violation = InvariantViolation{check, std::move(text)};
 }
 
-void GhostState::observe(NodeId node, const NodeOutput& what, const std::vector<const DurableLog*>& disks,
-                         const Membership& membership, const Histories& histories) {
+void GhostState::observe(NodeId node, const NodeOutput& output, const std::vector<const DurableLog*>& disks,
+                         const Membership& membership, const HistoryGraph& histories) {
     std::visit(overload{
                    [](const SentMessage&) {},
-                   [](const ClosedEnd&) {},
-                   [](const Dialed&) {},
+                   [](const ClosedConnection&) {},
+                   [](const DialedPeer&) {},
                    [&](const EpochStarted& e) {
                        onEpochStarted(node, e, histories);
-                       checkDurable(node, e.history, disks, membership, histories);
+                       checkDurable(node, e.historyHash, disks, membership, histories);
                    },
                    [&](const TxnCommitted& e) {
                        onCommitted(e.txn, histories);
@@ -39,27 +39,27 @@ void GhostState::observe(NodeId node, const NodeOutput& what, const std::vector<
                    [&](const StartedServing& e) { onServing(node, e, histories); },
                    [&](const TxnsDelivered& e) { onDelivered(node, e.txns); },
                    [&](const TruncationSent& e) { m_tailAtTruncation[e.learner] = m_tail; },
-                   [&](const RemovedFromDisk& e) { onRemoved(node, e.txn, disks, membership, histories); },
+                   [&](const TxnRemovedFromDisk& e) { onRemoved(node, e.txn, disks, membership, histories); },
                },
-               what);
+               output);
 }
 
-void GhostState::onEpochStarted(NodeId node, const EpochStarted& e, const Histories& histories) {
+void GhostState::onEpochStarted(NodeId node, const EpochStarted& e, const HistoryGraph& histories) {
     if (m_initial.contains(e.epoch))
         reportViolation("Z-01", "epoch " + toString(e.epoch) + " has a second leader: node " + toString(node));
     const auto later = m_initial.upper_bound(e.epoch);
-    if (later != m_initial.end()) checkLeaderCompleteness(e.history, later->first, later->second, histories);
+    if (later != m_initial.end()) checkLeaderCompleteness(e.historyHash, later->first, later->second, histories);
     const auto earlier = m_initial.lower_bound(e.epoch);
     if (earlier != m_initial.begin())
-        checkLeaderCompleteness(std::prev(earlier)->second, e.epoch, e.history, histories);
+        checkLeaderCompleteness(std::prev(earlier)->second, e.epoch, e.historyHash, histories);
     const auto committed = m_committed.lower_bound(e.epoch);
     if (committed != m_committed.begin())
-        checkLeaderCompleteness(std::prev(committed)->second, e.epoch, e.history, histories);
-    m_initial.try_emplace(e.epoch, e.history);
-    commit(e.history, histories);
+        checkLeaderCompleteness(std::prev(committed)->second, e.epoch, e.historyHash, histories);
+    m_initial.try_emplace(e.epoch, e.historyHash);
+    commit(e.historyHash, histories);
 }
 
-void GhostState::onCommitted(TxnHash txn, const Histories& histories) {
+void GhostState::onCommitted(TxnHash txn, const HistoryGraph& histories) {
     const Epoch epoch = histories.zxid(txn).epoch();
     const auto later = m_initial.upper_bound(epoch);
     if (later != m_initial.end()) checkLeaderCompleteness(txn, later->first, later->second, histories);
@@ -70,7 +70,7 @@ void GhostState::onCommitted(TxnHash txn, const Histories& histories) {
 /// A node may remove a committed transaction only if the leader requested the removal before the commit and a quorum of
 /// disks still has the transaction.
 void GhostState::onRemoved(NodeId node, TxnHash txn, const std::vector<const DurableLog*>& disks,
-                           const Membership& membership, const Histories& histories) {
+                           const Membership& membership, const HistoryGraph& histories) {
     if (!m_all.contains(txn)) return;
     const auto ordered = m_tailAtTruncation.find(node);
     const bool before = ordered != m_tailAtTruncation.end() && !histories.isPrefix(txn, ordered->second);
@@ -79,9 +79,9 @@ void GhostState::onRemoved(NodeId node, TxnHash txn, const std::vector<const Dur
                     fmt::format("node {} removed committed transaction {} from its disk", node, histories.zxid(txn)));
 }
 
-void GhostState::onServing(NodeId node, const StartedServing& e, const Histories& histories) {
+void GhostState::onServing(NodeId node, const StartedServing& e, const HistoryGraph& histories) {
     const auto initial = m_initial.find(e.epoch);
-    if (initial == m_initial.end() || histories.isPrefix(initial->second, e.history)) return;
+    if (initial == m_initial.end() || histories.isPrefix(initial->second, e.historyHash)) return;
     reportViolation(
         "Z-09", fmt::format("node {} started serving in epoch {} without the epoch's initial history", node, e.epoch));
 }
@@ -98,23 +98,25 @@ void GhostState::onDelivered(NodeId node, const std::vector<TxnHash>& txns) {
 }
 
 void GhostState::checkDurable(NodeId node, TxnHash txn, const std::vector<const DurableLog*>& disks,
-                              const Membership& membership, const Histories& histories) {
-    if (txn == 0) return;  // an empty history is durable everywhere
+                              const Membership& membership, const HistoryGraph& histories) {
+    if (txn == 0) return;  // An empty history is trivially durable.
     const NodeSet durable = holders(txn, disks);
     if (!membership.isQuorum(durable))
         reportViolation("Z-11", fmt::format("node {} committed {}, but only {} of {} disks have it", node,
                                             histories.zxid(txn), durable.size(), disks.size()));
 }
 
-void GhostState::checkLeaderCompleteness(TxnHash required, Epoch epoch, TxnHash initial, const Histories& histories) {
+void GhostState::checkLeaderCompleteness(TxnHash required, Epoch epoch, TxnHash initial,
+                                         const HistoryGraph& histories) {
     if (histories.isPrefix(required, initial)) return;
     reportViolation("Z-08", fmt::format("epoch {} started without previously committed transaction {}", epoch,
                                         histories.zxid(required)));
 }
 
-/// Extends the committed history to `end`. An `end` that does not extend it is ignored here and reported by Z-08.
-void GhostState::commit(TxnHash end, const Histories& histories) {
-    const std::vector<TxnHash> line = histories.upTo(end);
+/// Extends the committed history to `end`. If `end` does not extend the committed history, it is ignored here and
+/// reported as a Z-08 violation elsewhere.
+void GhostState::commit(TxnHash end, const HistoryGraph& histories) {
+    const std::vector<TxnHash> line = histories.historyUpTo(end);
     const auto at = std::find(line.begin(), line.end(), m_tail);
     if (m_tail != 0 && at == line.end()) return;
     m_all.insert(m_tail == 0 ? line.begin() : at, line.end());

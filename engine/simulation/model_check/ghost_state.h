@@ -24,31 +24,32 @@ namespace qs::explorer {
 class GhostState {
 public:
     /// Processes one output of `node`. `disks` holds the disks of all voters in ID order.
-    void observe(NodeId node, const NodeOutput& what, const std::vector<const DurableLog*>& disks,
-                 const Membership& membership, const Histories& histories);
+    void observe(NodeId node, const NodeOutput& output, const std::vector<const DurableLog*>& disks,
+                 const Membership& membership, const HistoryGraph& histories);
     /// Returns the first violation in this execution, if any.
     const std::optional<InvariantViolation>& violation() const { return m_violation; }
     void appendState(StateEncoding& out) const;
 
 private:
-    void onEpochStarted(NodeId node, const EpochStarted& e, const Histories& histories);
-    void onCommitted(TxnHash txn, const Histories& histories);
+    void onEpochStarted(NodeId node, const EpochStarted& e, const HistoryGraph& histories);
+    void onCommitted(TxnHash txn, const HistoryGraph& histories);
     void onRemoved(NodeId node, TxnHash txn, const std::vector<const DurableLog*>& disks, const Membership& membership,
-                   const Histories& histories);
-    void onServing(NodeId node, const StartedServing& e, const Histories& histories);
+                   const HistoryGraph& histories);
+    void onServing(NodeId node, const StartedServing& e, const HistoryGraph& histories);
     void onDelivered(NodeId node, const std::vector<TxnHash>& txns);
     void checkDurable(NodeId node, TxnHash txn, const std::vector<const DurableLog*>& disks,
-                      const Membership& membership, const Histories& histories);
-    void checkLeaderCompleteness(TxnHash required, Epoch epoch, TxnHash initial, const Histories& histories);
-    void commit(TxnHash end, const Histories& histories);
+                      const Membership& membership, const HistoryGraph& histories);
+    void checkLeaderCompleteness(TxnHash required, Epoch epoch, TxnHash initial, const HistoryGraph& histories);
+    void commit(TxnHash end, const HistoryGraph& histories);
     void reportViolation(const char* check, std::string text);
 
-    std::map<Epoch, TxnHash> m_initial;            ///< The initial history of each epoch.
-    std::map<Epoch, TxnHash> m_committed;          ///< last transaction that the leader of each epoch committed
-    TxnHash m_tail = 0;                            ///< end of the committed history
-    std::set<TxnHash> m_all;                       ///< all transactions of the committed history
-    std::map<NodeId, TxnHash> m_tailAtTruncation;  ///< m_tail when a leader last sent TRUNC or SNAP to each node.
-    std::vector<TxnHash> m_deliveryOrder;          ///< The longest sequence that any node has delivered.
+    std::map<Epoch, TxnHash> m_initial;    ///< The initial history of each epoch.
+    std::map<Epoch, TxnHash> m_committed;  ///< The last transaction committed by the leader of each epoch.
+    TxnHash m_tail = 0;                    ///< The last transaction of the committed history.
+    std::set<TxnHash> m_all;               ///< All transactions in the committed history.
+    /// For each node, the value of m_tail when a leader last sent it TRUNC or SNAP.
+    std::map<NodeId, TxnHash> m_tailAtTruncation;
+    std::vector<TxnHash> m_deliveryOrder;  ///< The longest sequence that any node has delivered.
     std::optional<InvariantViolation> m_violation;
 };
 

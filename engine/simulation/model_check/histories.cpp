@@ -4,7 +4,7 @@
 
 namespace qs::explorer {
 
-tree::TxnPtr Histories::propose(std::uint32_t number, Zxid zxid, const tree::TxnPtr& previous) {
+tree::TxnPtr HistoryGraph::propose(std::uint32_t number, Zxid zxid, const tree::TxnPtr& previous) {
     constexpr std::uint64_t Positive = INT64_MAX;
     tree::Txn txn;
     txn.session = SessionId{static_cast<std::int64_t>(number)};
@@ -16,17 +16,17 @@ tree::TxnPtr Histories::propose(std::uint32_t number, Zxid zxid, const tree::Txn
     return out;
 }
 
-TxnHash Histories::previous(TxnHash txn) const {
+TxnHash HistoryGraph::previous(TxnHash txn) const {
     const auto it = m_entries.find(txn);
     return it == m_entries.end() ? 0 : it->second.previous;
 }
 
-Zxid Histories::zxid(TxnHash txn) const {
+Zxid HistoryGraph::zxid(TxnHash txn) const {
     const auto it = m_entries.find(txn);
     return it == m_entries.end() ? Zxid{} : it->second.txn->zxid;
 }
 
-std::vector<TxnHash> Histories::upTo(TxnHash end) const {
+std::vector<TxnHash> HistoryGraph::historyUpTo(TxnHash end) const {
     std::vector<TxnHash> out;
     for (TxnHash at = end; at != 0; at = previous(at))
         out.push_back(at);
@@ -34,7 +34,7 @@ std::vector<TxnHash> Histories::upTo(TxnHash end) const {
     return out;
 }
 
-bool Histories::isPrefix(TxnHash a, TxnHash b) const {
+bool HistoryGraph::isPrefix(TxnHash a, TxnHash b) const {
     while (b != 0 && zxid(b) > zxid(a))
         b = previous(b);
     return a == b;

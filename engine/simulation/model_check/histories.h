@@ -12,7 +12,7 @@ namespace qs::explorer {
 /// The hash of a transaction's content, or 0 for the empty history.
 using TxnHash = std::uint64_t;
 
-class Histories {
+class HistoryGraph {
 public:
     /// Creates a createSession transaction. `number` is its sequence number within the execution. The time field holds
     /// a hash of `previous` and its history, so transactions with equal content have equal histories.
@@ -22,9 +22,9 @@ public:
     /// Returns the predecessor of `txn`, or 0 if `txn` is the first transaction or was never proposed.
     TxnHash previous(TxnHash txn) const;
     Zxid zxid(TxnHash txn) const;
-    /// All transactions from the first up to `end`.
-    std::vector<TxnHash> upTo(TxnHash end) const;
-    /// Whether the history that ends with `a` is a prefix of the one that ends with `b`, or equal to it.
+    /// Returns all transactions from the first up to and including `end`.
+    std::vector<TxnHash> historyUpTo(TxnHash end) const;
+    /// Returns true if the history that ends with `a` is a prefix of, or equal to, the history that ends with `b`.
     bool isPrefix(TxnHash a, TxnHash b) const;
     const tree::TxnPtr& txn(TxnHash name) const { return m_entries.at(name).txn; }
 

@@ -28,7 +28,7 @@ public:
         Fingerprint fingerprint;
     };
 
-    /// Returns the number of the value. Stores the value only if its fingerprint is new.
+    /// Returns the ID of the value. Stores the value only if its fingerprint is new.
     std::uint32_t intern(T value, const Fingerprint& fingerprint) {
         const auto [it, isNew] = m_numbers.try_emplace(fingerprint, static_cast<std::uint32_t>(m_entries.size()));
         if (isNew) m_entries.push_back({std::move(value), fingerprint});

@@ -17,7 +17,7 @@ std::string violatedChecks(const scenario::Scenario& schedule) {
     std::string out;
     try {
         for (const trace::CheckerStatus& check : scenario::run(schedule).checks)
-            if (check.violations > 0) out += (out.empty() ? "" : " ") + std::string(check.id);
+            if (check.violationCount > 0) out += (out.empty() ? "" : " ") + std::string(check.id);
     } catch (const CheckFailed&) {
         return "assertion";
     }
@@ -28,10 +28,10 @@ std::string violatedChecks(const scenario::Scenario& schedule) {
 template <class M>
 SearchResult<typename M::Event> runSearch(M& model, const ModelCheckOptions& options, ModelCheckResult& out) {
     const std::clock_t begin = std::clock();
-    SearchResult<typename M::Event> found = Search<M>(model, {options.depth, options.states}).run();
+    SearchResult<typename M::Event> found = Search<M>(model, {options.maxDepth, options.maxStates}).run();
     out.cpuSeconds = static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;
-    out.events = found.path.size();
-    out.search = found;
+    out.eventCount = found.path.size();
+    out.searchStats = found;
     return found;
 }
 
@@ -43,12 +43,12 @@ Result<ModelCheckResult> modelCheckZab(const scenario::Scenario& scenario, const
     const ZabModel::State start = model.initial();
     model.setInitialState(replayEvents(model, plan->events), plan->bounds);
     const std::vector<ModelEvent> path = runSearch(model, options, out).path;
-    if (!out.search.violation) return out;
+    if (!out.searchStats.violation) return out;
     std::vector<ModelEvent> events = plan->events;
     events.insert(events.end(), path.begin(), path.end());
     model.setInitialState(start, {});
     out.counterexample = buildReplayScenario(
-        model, events, out.search.violation->check + ", found by model checking " + scenario.name.text);
+        model, events, out.searchStats.violation->checkId + ", found by model checking " + scenario.name.text);
     out.simulatorViolations = violatedChecks(*out.counterexample);
     return out;
 }
@@ -60,13 +60,14 @@ Result<std::size_t> paxosValues(const scenario::Scenario& scenario) {
     const std::string text = param == scenario.parameters.end() ? "1" : param->value;
     const std::size_t values = scenario::parseNumber(text, 1, PaxosModel::Values.size()).value_or(0);
     if (values == 0) return Error{scenario.file, "param values: expected a number from 1 to 4, found " + text};
-    const PaxosRules& rules = scenario.config.paxos.rules;
+    const PaxosRules& rules = scenario.config.paxosSettings.rules;
     if (!rules.proposers.intersect(rules.acceptors).empty())
         return Error{scenario.file, "the model checker requires proposers and acceptors to be on separate nodes"};
-    if (!PaxosModel::fits(rules, values))
+    if (!PaxosModel::fitsStateLimits(rules, values))
         return Error{scenario.file, "too many acceptors, proposers or values for the model checker"};
-    if (!std::ranges::all_of(
-            scenario.steps, [](const scenario::Step& s) { return std::holds_alternative<scenario::Verify>(s.action); }))
+    if (!std::ranges::all_of(scenario.steps, [](const scenario::Step& s) {
+            return std::holds_alternative<scenario::VerifyInvariants>(s.action);
+        }))
         return Error{scenario.file,
                      "Paxos is model-checked from its initial state, so `verify` is the only step allowed"};
     return values;
@@ -82,28 +83,28 @@ scenario::Scenario paxosSchedule(const scenario::Scenario& explored, const std::
     scenario::Scenario out;
     out.name.text = name;
     out.config = explored.config;
-    out.config.latency = out.config.fsync = MinimalDelay;
-    out.config.paxos.retry = VeryLongTimeout;
-    out.config.paxos.backoff = Backoff::Fixed;
-    out.steps.add(scenario::Do{"hold all->all", 1});
+    out.config.latency = out.config.fsyncTime = MinimalDelay;
+    out.config.paxosSettings.retryInterval = VeryLongTimeout;
+    out.config.paxosSettings.backoff = Backoff::Fixed;
+    out.steps.add(scenario::RunCommand{"hold all->all", 1});
     for (const std::string& command : commands) {
-        out.steps.add(scenario::Do{command, 1});
+        out.steps.add(scenario::RunCommand{command, 1});
         out.steps.add(scenario::Delay{false, SettleTime});
     }
-    out.steps.add(scenario::Verify{});
+    out.steps.add(scenario::VerifyInvariants{});
     return out;
 }
 
 Result<ModelCheckResult> modelCheckPaxos(const scenario::Scenario& scenario, const ModelCheckOptions& options) {
     const auto values = paxosValues(scenario);
     if (!values) return values.error();
-    PaxosModel model(scenario.config.paxos.rules, *values);
+    PaxosModel model(scenario.config.paxosSettings.rules, *values);
     ModelCheckResult out;
     const std::vector<PaxosModel::Event> path = runSearch(model, options, out).path;
-    if (!out.search.violation) return out;
-    out.commands = model.commands(path);
-    out.counterexample = paxosSchedule(scenario, out.commands,
-                                       out.search.violation->check + ", found by model checking " + scenario.name.text);
+    if (!out.searchStats.violation) return out;
+    out.commands = model.commandsForPath(path);
+    out.counterexample = paxosSchedule(
+        scenario, out.commands, out.searchStats.violation->checkId + ", found by model checking " + scenario.name.text);
     out.simulatorViolations = violatedChecks(*out.counterexample);
     return out;
 }

@@ -9,20 +9,20 @@
 namespace qs::explorer {
 
 struct ModelCheckOptions {
-    std::uint32_t depth = 8;  ///< maximum number of events after the end of the scenario
-    std::uint32_t states = 50'000'000;
+    std::uint32_t maxDepth = 8;  ///< The maximum number of events to explore after the end of the scenario.
+    std::uint32_t maxStates = 50'000'000;
 };
 
 struct ModelCheckResult {
-    SearchCounts search;
+    SearchStats searchStats;
     double cpuSeconds = 0;
-    std::size_t events = 0;  ///< The number of events that lead to the violation.
+    std::size_t eventCount = 0;  ///< The number of events that lead to the violation.
     /// Paxos only: the commands that lead to the violation.
     std::vector<std::string> commands;
     /// A scenario that reproduces the violation in the simulator, or nullopt if none was found.
     std::optional<scenario::Scenario> counterexample;
-    /// The space-separated IDs of the checks that fail when the simulator runs the counterexample. It is "assertion" if
-    /// an engine assertion fails, and empty if the simulator finds no violation.
+    /// The space-separated IDs of the checks that fail when the simulator runs the counterexample. The value is
+    /// "assertion" if an engine assertion fails, and empty if the simulator finds no violation.
     std::string simulatorViolations;
 };
 

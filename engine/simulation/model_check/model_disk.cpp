@@ -37,7 +37,7 @@ void appendPersist(const zab::Persist& persist, std::uint64_t durable, StateEnco
     std::visit(overload{
                    [&](const zab::AppendTxn& op) { zab::appendState(op.txn, out); },
                    [&](const zab::TruncateLog& op) { out.add(op.zxid); },
-                   [&](const zab::SaveSnapshot& op) { zab::appendState(op.snapshot->last, out); },
+                   [&](const zab::SaveSnapshot& op) { zab::appendState(op.snapshot->lastTxn, out); },
                    [&](const zab::SaveAcceptedEpoch& op) { out.add(op.epoch); },
                    [&](const zab::SaveCurrentEpoch& op) { out.add(op.epoch); },
                    [](const zab::SaveEnsembleId&) {},  // Model replicas have no ensemble ID.
@@ -50,12 +50,12 @@ void appendPersist(const zab::Persist& persist, std::uint64_t durable, StateEnco
 // --- Durable content -----------------------------------------------------------------------------------------------
 
 bool DurableLog::contains(TxnHash txn) const {
-    const auto end = txns.begin() + static_cast<std::ptrdiff_t>(validPrefix);
+    const auto end = txns.begin() + static_cast<std::ptrdiff_t>(validPrefixLength);
     return std::find(txns.begin(), end, txn) != end;
 }
 
-TxnHash DurableLog::find(Zxid zxid, const Histories& histories) const {
-    for (std::size_t i = 0; i < validPrefix; ++i)
+TxnHash DurableLog::find(Zxid zxid, const HistoryGraph& histories) const {
+    for (std::size_t i = 0; i < validPrefixLength; ++i)
         if (histories.zxid(txns[i]) == zxid) return txns[i];
     return 0;
 }
@@ -82,7 +82,7 @@ void ModelDisk::appendDurableTxn(TxnHash txn) {
         reportViolation("Z-12", "a transaction from an earlier epoch was persisted after currentEpoch");
     auto& txns = m_durable.txns;
     const bool follows = m_histories->previous(txn) == (txns.empty() ? 0 : txns.back());
-    if (follows && m_durable.validPrefix == txns.size()) ++m_durable.validPrefix;
+    if (follows && m_durable.validPrefixLength == txns.size()) ++m_durable.validPrefixLength;
     txns.push_back(txn);
     checkEpochs(m_durable.acceptedEpoch, current);
 }
@@ -90,7 +90,7 @@ void ModelDisk::appendDurableTxn(TxnHash txn) {
 void ModelDisk::setDurableHistory(std::vector<TxnHash> txns) {
     for (const TxnHash txn : m_durable.txns)
         if (std::find(txns.begin(), txns.end(), txn) == txns.end()) m_removed.push_back(txn);
-    m_durable.validPrefix = std::min(m_durable.validPrefix, txns.size());
+    m_durable.validPrefixLength = std::min(m_durable.validPrefixLength, txns.size());
     m_durable.txns = std::move(txns);
     checkEpochs(m_durable.acceptedEpoch, m_durable.currentEpoch);
 }
@@ -103,7 +103,7 @@ void ModelDisk::setDurableEpochs(Epoch accepted, Epoch current) {
 
 void ModelDisk::markDurable(const zab::DurableOp& op) {
     std::visit(overload{
-                   [&](const zab::AppendTxn& o) { appendDurableTxn(Histories::hashOf(o.txn)); },
+                   [&](const zab::AppendTxn& o) { appendDurableTxn(HistoryGraph::hashOf(o.txn)); },
                    [&](const zab::TruncateLog& o) {
                        auto txns = m_durable.txns;
                        while (!txns.empty() && m_histories->zxid(txns.back()) > o.zxid)
@@ -111,8 +111,8 @@ void ModelDisk::markDurable(const zab::DurableOp& op) {
                        setDurableHistory(std::move(txns));
                    },
                    [&](const zab::SaveSnapshot& o) {
-                       setDurableHistory(m_histories->upTo(Histories::hashOf(o.snapshot->last)));
-                       m_durable.validPrefix = m_durable.txns.size();
+                       setDurableHistory(m_histories->historyUpTo(HistoryGraph::hashOf(o.snapshot->lastTxn)));
+                       m_durable.validPrefixLength = m_durable.txns.size();
                    },
                    [&](const zab::SaveAcceptedEpoch& o) { setDurableEpochs(o.epoch, m_durable.currentEpoch); },
                    [&](const zab::SaveCurrentEpoch& o) { setDurableEpochs(m_durable.acceptedEpoch, o.epoch); },
@@ -124,10 +124,10 @@ void ModelDisk::markDurable(const zab::DurableOp& op) {
 /// Updates the durable content to match the recovered state, in the order in which sim::Disk reports the differences.
 void ModelDisk::applyRecoveredState(const zab::DurableState& found) {
     setDurableEpochs(found.acceptedEpoch, m_durable.currentEpoch);
-    std::vector<TxnHash> read = m_histories->upTo(Histories::hashOf(found.history.base().last));
+    std::vector<TxnHash> read = m_histories->historyUpTo(HistoryGraph::hashOf(found.history.baseSnapshot().lastTxn));
     const std::size_t base = read.size();
     for (std::size_t i = 0; i < found.history.log().size(); ++i)
-        read.push_back(Histories::hashOf(found.history.log()[i]));
+        read.push_back(HistoryGraph::hashOf(found.history.log()[i]));
     auto& known = m_durable.txns;
     std::size_t common = 0;
     while (common < known.size() && common < read.size() && known[common] == read[common])
@@ -135,7 +135,7 @@ void ModelDisk::applyRecoveredState(const zab::DurableState& found) {
     if (common < known.size()) setDurableHistory({known.begin(), known.begin() + static_cast<std::ptrdiff_t>(common)});
     if (common < base) {
         setDurableHistory({read.begin(), read.begin() + static_cast<std::ptrdiff_t>(base)});
-        m_durable.validPrefix = base;
+        m_durable.validPrefixLength = base;
         common = base;
     }
     for (; common < read.size(); ++common)
@@ -151,7 +151,7 @@ std::optional<zab::DurableState> ModelDisk::start() {
         reportViolation("start", "a disk cannot be read: " + read.error().message());
         return std::nullopt;
     }
-    storage::Recovered found = std::move(read).value();
+    storage::RecoveryResult found = std::move(read).value();
     for (const storage::Step& step : found.repairs)
         m_files.execute(step.op);
     m_store.emplace(std::move(found.store));
@@ -195,9 +195,9 @@ std::uint64_t ModelDisk::finishSync() {
     m_steps.pop_front();
     m_files.execute(step.op);
     std::uint64_t durable = 0;
-    for (; !m_inFlight.empty() && m_inFlight.front().id <= step.durable; m_inFlight.pop_front()) {
+    for (; !m_inFlight.empty() && m_inFlight.front().id <= step.durablePersistId; m_inFlight.pop_front()) {
         markDurable(m_inFlight.front().op);
-        durable = step.durable;
+        durable = step.durablePersistId;
     }
     return durable;
 }
@@ -220,12 +220,12 @@ void ModelDisk::appendState(std::uint64_t durable, StateEncoding& out) const {
     out.add(m_steps.size());
     for (const storage::Step& step : m_steps) {
         appendOp(step.op, out);
-        out.add(step.durable > durable ? step.durable - durable : 0);
+        out.add(step.durablePersistId > durable ? step.durablePersistId - durable : 0);
     }
     out.add(m_syncing);
     for (const TxnHash txn : m_durable.txns)
         out.add(txn);
-    for (const std::size_t n : {m_durable.txns.size(), m_durable.validPrefix})
+    for (const std::size_t n : {m_durable.txns.size(), m_durable.validPrefixLength})
         out.add(n);
     out.add(m_durable.acceptedEpoch);
     out.add(m_durable.currentEpoch);

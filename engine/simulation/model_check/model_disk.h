@@ -16,19 +16,19 @@ namespace qs::explorer {
 
 /// The durable content of a disk, as check::DurableLogs derives it from a trace.
 struct DurableLog {
-    std::vector<TxnHash> txns;    ///< durable transactions, in zxid order
-    std::size_t validPrefix = 0;  ///< The length of the prefix of `txns` that forms a single history.
+    std::vector<TxnHash> txns;          ///< The durable transactions, in zxid order.
+    std::size_t validPrefixLength = 0;  ///< The length of the prefix of `txns` that forms a single history.
     Epoch acceptedEpoch;
     Epoch currentEpoch;
 
     bool contains(TxnHash txn) const;
     /// Returns the transaction with this zxid in the valid prefix, or 0 if there is none.
-    TxnHash find(Zxid zxid, const Histories& histories) const;
+    TxnHash find(Zxid zxid, const HistoryGraph& histories) const;
 };
 
 class ModelDisk {
 public:
-    explicit ModelDisk(const Histories& histories) : m_histories(&histories) {}
+    explicit ModelDisk(const HistoryGraph& histories) : m_histories(&histories) {}
 
     /// Starts a process on this disk and returns the recovered state. Returns nullopt if the files cannot be read;
     /// takeViolation() then gives the reason.
@@ -44,14 +44,14 @@ public:
     /// if none did.
     std::uint64_t finishSync();
 
-    const DurableLog& durable() const { return m_durable; }
+    const DurableLog& durableLog() const { return m_durable; }
     /// Returns and clears the first violation found on this disk.
     std::optional<InvariantViolation> takeViolation() { return std::exchange(m_violation, std::nullopt); }
     /// Returns the transactions that truncations, snapshots and restarts have removed since the last call.
-    std::vector<TxnHash> takeRemoved() { return std::exchange(m_removed, {}); }
+    std::vector<TxnHash> takeRemovedTxns() { return std::exchange(m_removed, {}); }
 
-    /// Appends the disk's state to `out`. It omits which bytes are synced, because the model has no power failures.
-    /// Persist IDs are written relative to `durable`, the ID of the last durable persist.
+    /// Appends the disk's state to `out`. The state does not include which bytes are synced, because the model has no
+    /// power failures. Persist IDs are written relative to `durable`, the ID of the last durable persist.
     void appendState(std::uint64_t durable, StateEncoding& out) const;
 
 private:
@@ -63,7 +63,7 @@ private:
     void checkEpochs(Epoch accepted, Epoch current);
     void reportViolation(const char* check, std::string text);
 
-    const Histories* m_histories;
+    const HistoryGraph* m_histories;
     storage::MemoryFiles m_files;
     std::optional<storage::Store> m_store;  ///< Empty while no process is running.
     std::vector<zab::Persist> m_waiting;    ///< Queued persists that have not been translated to file operations yet.

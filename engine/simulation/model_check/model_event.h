@@ -10,18 +10,18 @@ namespace qs::explorer {
 
 struct ModelEvent {
     enum class Kind : std::uint8_t {
-        DeliverVote,    ///< The in-flight vote from `a` reaches `b`.
-        DeliverPacket,  ///< The next packet, or the end of the connection, from `a` reaches `b`.
-        Sync,           ///< The fsync in progress on `a` completes.
-        Fire,           ///< `timer` fires on `a`.
-        Propose,        ///< a client opens a session at the leader `a`
-        Reset,          ///< the connection between `a` and `b` breaks
-        Kill,           ///< `a` crashes.
-        Restart,        ///< `a` restarts.
+        DeliverVote,    ///< The in-flight vote from `node` reaches `peer`.
+        DeliverPacket,  ///< The next packet (or the end of the stream) from `node` reaches `peer`.
+        Sync,           ///< The fsync in progress on `node` completes.
+        Fire,           ///< `timer` fires on `node`.
+        Propose,        ///< A client opens a session on `node`, which is the leader.
+        Reset,          ///< The connection between `node` and `peer` breaks.
+        Kill,           ///< `node` crashes.
+        Restart,        ///< `node` restarts.
     };
     Kind kind = Kind::DeliverVote;
-    NodeId a;
-    NodeId b;
+    NodeId node;
+    NodeId peer;
     TimerKind timer = TimerKind::Notification;
     bool operator==(const ModelEvent&) const = default;
 };
@@ -35,7 +35,7 @@ constexpr bool isTimeout(TimerKind timer) {
 struct ModelBounds {
     std::uint8_t crashes = 0;       ///< Process crashes. Restarts are not limited.
     std::uint8_t resets = 0;        ///< Connection resets.
-    std::uint8_t transactions = 0;  ///< transactions proposed
+    std::uint8_t transactions = 0;  ///< Proposed transactions.
     std::uint8_t timeouts = 0;      ///< Expirations of the initLimit, leaderTick, syncLimit and redial timers.
     std::uint8_t resends = 0;       ///< Votes resent by the notification timer.
     bool operator==(const ModelBounds&) const = default;

@@ -4,10 +4,10 @@
 
 namespace qs::explorer {
 
-ModelNode::ModelNode(const zab::Config& config, Histories& histories)
+ModelNode::ModelNode(const zab::Config& config, HistoryGraph& histories)
     : m_config(config), m_histories(&histories), m_disk(histories) {}
 
-NodeSet ModelNode::openEnds() const {
+NodeSet ModelNode::connectedPeers() const {
     NodeSet out;
     for (const auto& [peer, end] : m_ends)
         out.insert(peer);
@@ -29,8 +29,8 @@ void ModelNode::step(const NodeInput& input, NodeOutputs& out) {
         reportViolation({"assertion", failed.what()});
     }
     if (m_serving && m_deliveredMore) out.push_back(TxnsDelivered{m_applied});
-    for (const TxnHash txn : m_disk.takeRemoved())
-        out.push_back(RemovedFromDisk{txn});
+    for (const TxnHash txn : m_disk.takeRemovedTxns())
+        out.push_back(TxnRemovedFromDisk{txn});
     if (auto violation = m_disk.takeViolation()) reportViolation(std::move(*violation));
 }
 
@@ -56,7 +56,7 @@ void ModelNode::handle(const NodeInput& input, NodeOutputs& out) {
                    },
                    [&](const ConnectionOpened& i) {
                        // m_peer may still refer to the connection that this one replaces, so use a different number.
-                       End& end = m_ends[i.peer];
+                       ConnectionEnd& end = m_ends[i.peer];
                        end = {end.number == 1 ? 2U : 1U, {}};
                        feed(zab::ConnectionUp{i.peer, end.number}, out);
                    },
@@ -78,7 +78,7 @@ void ModelNode::handle(const NodeInput& input, NodeOutputs& out) {
                    [&](const ProposeTxn& i) {
                        const zab::Peer& leader = *m_peer;
                        feed(zab::Propose{m_histories->propose(i.number, leader.asLeader()->nextZxid(),
-                                                              leader.core().history().last())},
+                                                              leader.core().history().lastTxn())},
                             out);
                    },
                },
@@ -125,7 +125,7 @@ void ModelNode::execute(zab::Effects& effects, NodeOutputs& out) {
                        [&](zab::Persist& e) { m_disk.enqueue(e); },
                        [&](zab::SetTimer& e) { m_timers |= bit(e.timer); },
                        [&](zab::CancelTimer& e) { m_timers &= ~bit(e.timer); },
-                       [&](zab::Dial& e) { out.push_back(Dialed{e.peer}); },
+                       [&](zab::Dial& e) { out.push_back(DialedPeer{e.peer}); },
                        [&](zab::CloseConnection& e) {
                            const auto end = m_ends.find(e.peer);
                            if (end != m_ends.end() && end->second.number == e.connection) close(e.peer, false, out);
@@ -160,11 +160,11 @@ void ModelNode::send(zab::Send& send, NodeOutputs& out) {
     if (waiting.size() == 1) flush(out);
 }
 
-/// Sends the messages whose persist is durable, in order within each connection.
+/// Sends the messages that were waiting for a write that is now durable, preserving the order on each connection.
 void ModelNode::flush(NodeOutputs& out) {
     for (auto& [peer, end] : m_ends) {
         std::size_t ready = 0;
-        while (ready < end.waiting.size() && end.waiting[ready].afterPersist <= m_persisted)
+        while (ready < end.waiting.size() && end.waiting[ready].afterPersistId <= m_persisted)
             transmit(end.waiting[ready++], out);
         end.waiting.erase(end.waiting.begin(), end.waiting.begin() + static_cast<std::ptrdiff_t>(ready));
     }
@@ -179,20 +179,20 @@ void ModelNode::transmit(const zab::Send& send, NodeOutputs& out) {
 }
 
 void ModelNode::close(NodeId peer, bool silently, NodeOutputs& out) {
-    if (m_ends.erase(peer) > 0) out.push_back(ClosedEnd{peer, silently});
+    if (m_ends.erase(peer) > 0) out.push_back(ClosedConnection{peer, silently});
 }
 
 // --- Invariants ----------------------------------------------------------------------------------------------------
 
 void ModelNode::checkAck(Zxid zxid) {
     if (m_config.membership.observers.contains(m_config.self)) return;
-    const bool isDurable = zxid.counter() == 0 ? m_disk.durable().currentEpoch >= zxid.epoch()
-                                               : m_disk.durable().find(zxid, *m_histories) != 0;
+    const bool isDurable = zxid.counter() == 0 ? m_disk.durableLog().currentEpoch >= zxid.epoch()
+                                               : m_disk.durableLog().find(zxid, *m_histories) != 0;
     if (!isDurable) reportViolation({"Z-12", "a voter acknowledged " + toString(zxid) + " before persisting it"});
 }
 
 void ModelNode::observe(const trace::EmittedEvent& emitted, NodeOutputs& out) {
-    const TxnHash txn = Histories::hashOf(emitted.txn);
+    const TxnHash txn = HistoryGraph::hashOf(emitted.txn);
     if (const auto* began = std::get_if<trace::EpochEstablished>(&emitted.event)) {
         out.push_back(EpochStarted{began->epoch, txn});
     } else if (std::holds_alternative<trace::Committed>(emitted.event)) {
@@ -207,7 +207,7 @@ void ModelNode::observe(const trace::EmittedEvent& emitted, NodeOutputs& out) {
         m_applied.push_back(txn);
         m_deliveredMore = true;
     } else if (std::holds_alternative<trace::TreeReset>(emitted.event)) {
-        m_applied = m_histories->upTo(txn);
+        m_applied = m_histories->historyUpTo(txn);
     } else if (const auto* acked = std::get_if<trace::ProposalAcked>(&emitted.event)) {
         if (acked->by == m_config.self) checkAck(acked->zxid);
     }
@@ -224,7 +224,7 @@ void ModelNode::appendState(StateEncoding& out) const {
         out.add(peer);
         out.add(end.waiting.size());
         for (const zab::Send& send : end.waiting) {
-            out.add(send.afterPersist > m_persisted ? send.afterPersist - m_persisted : 0);
+            out.add(send.afterPersistId > m_persisted ? send.afterPersistId - m_persisted : 0);
             zab::appendState(send.message, out);
         }
     }

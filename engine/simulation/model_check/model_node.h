@@ -15,19 +15,20 @@ namespace qs::explorer {
 
 // --- Inputs --------------------------------------------------------------------------------------------------------
 
-/// The process must be down.
+/// Starts the process, which must be down.
 struct StartProcess {};
-/// The process must be running. The same applies to all inputs below except BreakConnection.
+/// Kills the process, which must be running. All inputs below except BreakConnection also require a running process.
 struct KillProcess {};
 struct ReceiveMessage {
     NodeId from;
     zab::PeerMessage message;
 };
-/// The peer has closed its end of the connection, and everything that it sent before has arrived.
+/// The peer has closed its end of the connection, and all of the peer's earlier messages have arrived.
 struct ReceiveClose {
     NodeId from;
 };
-/// The connection to the peer breaks. The peer gets the same input. A node without an open end ignores it.
+/// The connection to the peer breaks. The peer gets the same input. A node whose end is already closed ignores this
+/// input.
 struct BreakConnection {
     NodeId peer;
 };
@@ -38,11 +39,11 @@ struct ConnectionOpened {
 struct ConnectionRefused {
     NodeId peer;
 };
-/// Requires: hasTimer(timer).
+/// Fires a timer. Requires hasTimer(timer).
 struct FireTimer {
     TimerKind timer;
 };
-/// Requires: syncing().
+/// Completes the fsync in progress. Requires syncing().
 struct FinishSync {};
 /// Proposes transaction `number` of this execution. Requires canPropose().
 struct ProposeTxn {
@@ -57,26 +58,26 @@ struct SentMessage {
     NodeId to;
     zab::PeerMessage message;
 };
-/// The node closed its end of the connection. Unless `silently`, the peer learns of this after it has received all
-/// messages sent before.
-struct ClosedEnd {
+/// The node closed its end of the connection. Unless `silently` is set, the peer is notified after it has received all
+/// earlier messages.
+struct ClosedConnection {
     NodeId peer;
-    bool silently = false;
+    bool isSilentClose = false;
 };
-struct Dialed {
+struct DialedPeer {
     NodeId peer;
 };
 // The outputs below are for GhostState.
 struct EpochStarted {
     Epoch epoch;
-    TxnHash history = 0;
+    TxnHash historyHash = 0;
 };
 struct TxnCommitted {
     TxnHash txn = 0;
 };
 struct StartedServing {
     Epoch epoch;
-    TxnHash history = 0;
+    TxnHash historyHash = 0;
 };
 /// All transactions that the node has delivered, in order.
 struct TxnsDelivered {
@@ -86,17 +87,17 @@ struct TxnsDelivered {
 struct TruncationSent {
     NodeId learner;
 };
-struct RemovedFromDisk {
+struct TxnRemovedFromDisk {
     TxnHash txn = 0;
 };
-using NodeOutput = std::variant<SentMessage, ClosedEnd, Dialed, EpochStarted, TxnCommitted, StartedServing,
-                                TxnsDelivered, TruncationSent, RemovedFromDisk>;
+using NodeOutput = std::variant<SentMessage, ClosedConnection, DialedPeer, EpochStarted, TxnCommitted, StartedServing,
+                                TxnsDelivered, TruncationSent, TxnRemovedFromDisk>;
 using NodeOutputs = std::vector<NodeOutput>;
 
 class ModelNode {
 public:
     /// Creates a stopped node with an empty disk. `histories` must outlive the node and its copies.
-    ModelNode(const zab::Config& config, Histories& histories);
+    ModelNode(const zab::Config& config, HistoryGraph& histories);
 
     void step(const NodeInput& input, NodeOutputs& out);
 
@@ -105,14 +106,14 @@ public:
     const zab::Peer* peer() const { return m_peer ? &*m_peer : nullptr; }
     bool hasTimer(TimerKind timer) const { return (m_timers & bit(timer)) != 0; }
     /// Returns the armed timers as a bit mask indexed by TimerKind.
-    std::uint32_t timers() const { return m_timers; }
+    std::uint32_t armedTimerMask() const { return m_timers; }
     bool syncing() const { return alive() && m_disk.syncing(); }
     /// Returns true if the node is a serving leader.
     bool canPropose() const { return alive() && m_peer->leading() && m_peer->serving(); }
     bool acceptsLearners() const { return alive() && m_peer->acceptsLearners(); }
     /// Returns the peers to which this node's end of the connection is open.
-    NodeSet openEnds() const;
-    const DurableLog& durable() const { return m_disk.durable(); }
+    NodeSet connectedPeers() const;
+    const DurableLog& durableLog() const { return m_disk.durableLog(); }
     /// Returns the first node-local violation: Z-12, Z-13, a failed assertion or an unreadable disk.
     const std::optional<InvariantViolation>& violation() const { return m_violation; }
 
@@ -121,8 +122,8 @@ public:
     void appendState(StateEncoding& out) const;
 
 private:
-    struct End {
-        std::uint32_t number = 0;        ///< number of the connection in zab::Peer: 1 or 2
+    struct ConnectionEnd {
+        std::uint32_t number = 0;        ///< The connection number in zab::Peer: 1 or 2.
         std::vector<zab::Send> waiting;  ///< Messages waiting for a persist, and those queued behind them.
     };
 
@@ -141,13 +142,13 @@ private:
     void reportViolation(InvariantViolation violation);
 
     zab::Config m_config;
-    Histories* m_histories;
+    HistoryGraph* m_histories;
     std::optional<zab::Peer> m_peer;  ///< Empty while the process is down.
     ModelDisk m_disk;
     std::uint64_t m_persisted = 0;
-    std::uint32_t m_timers = 0;      ///< armed timers, see timers()
-    std::map<NodeId, End> m_ends;    ///< open ends by peer
-    std::vector<TxnHash> m_applied;  ///< applied transactions, in order
+    std::uint32_t m_timers = 0;              ///< A bit mask of the armed timers, indexed by TimerKind.
+    std::map<NodeId, ConnectionEnd> m_ends;  ///< The open connections, keyed by peer.
+    std::vector<TxnHash> m_applied;          ///< The applied transactions, in order.
     bool m_serving = false;
     bool m_deliveredMore = false;  ///< The current step applied transactions or started serving.
     std::optional<InvariantViolation> m_violation;

@@ -68,10 +68,11 @@ private:
     }
 
     void applyStep(const scenario::Action& action) {
-        if (const auto* step = std::get_if<scenario::Do>(&action)) return applyStep(*step);
+        if (const auto* step = std::get_if<scenario::RunCommand>(&action)) return applyStep(*step);
         if (const auto* step = std::get_if<scenario::ExpectLeader>(&action)) return runUntilLeader(*step);
         if (scenario::isOneOf<scenario::ExpectConverged>(action)) return runWithoutFaults([] { return false; });
-        if (!scenario::isOneOf<scenario::Delay, scenario::Say, scenario::By, scenario::Verify>(action))
+        if (!scenario::isOneOf<scenario::Delay, scenario::ShowCaption, scenario::SetCommandSource,
+                               scenario::VerifyInvariants>(action))
             failUnsupported();
     }
     void failUnsupported() {
@@ -80,10 +81,10 @@ private:
             "`expect leader` and `expect converged`");
     }
 
-    void applyStep(const scenario::Do& step) {
+    void applyStep(const scenario::RunCommand& step) {
         const auto parsed = command::parse(step.text, m_names);
         if (!parsed) return fail(parsed.error().message());
-        for (int i = 0; i < step.times && !m_error; ++i)
+        for (int i = 0; i < step.repeatCount && !m_error; ++i)
             perform(parsed.value());
     }
 
@@ -104,7 +105,7 @@ private:
             const NodeId a = singleNode(reset->from);
             const NodeId b = singleNode(reset->to);
             perform(ModelEvent{Kind::Reset, std::min(a, b), std::max(a, b)});
-        } else if (const auto* client = std::get_if<command::ClientStart>(&c)) {
+        } else if (const auto* client = std::get_if<command::StartClient>(&c)) {
             perform(ModelEvent{Kind::Propose, singleNode(client->nodes), {}});
         } else if (!std::holds_alternative<command::Hold>(c)) {
             failUnsupported();
@@ -119,19 +120,19 @@ private:
             return fail("expected deliver KIND A->B, with a message kind and one direction");
         const bool vote = *m.kind == trace::MessageKind::Notification;
         const ModelEvent event{vote ? Kind::DeliverVote : Kind::DeliverPacket, from, to};
-        if (!vote && isPossible(event) && m_model.firstKind(m_state, from, to) != *m.kind)
-            return fail(
-                fmt::format("the next message from {} to {} is {}", from, to, m_model.firstKind(m_state, from, to)));
+        if (!vote && isPossible(event) && m_model.nextMessageKind(m_state, from, to) != *m.kind)
+            return fail(fmt::format("the next message from {} to {} is {}", from, to,
+                                    m_model.nextMessageKind(m_state, from, to)));
         perform(event);
     }
 
-    void performOnEach(const command::Selection& nodes, Kind kind, TimerKind timer = ModelEvent().timer) {
+    void performOnEach(const command::NodeSelection& nodes, Kind kind, TimerKind timer = ModelEvent().timer) {
         for (const command::NodeSelector& s : nodes.set)
             perform(ModelEvent{kind, node(s), {}, timer});
-        if (nodes.any || !nodes.except.empty()) failUnsupported();
+        if (nodes.firstEligibleOnly || !nodes.excluded.empty()) failUnsupported();
     }
-    NodeId singleNode(const command::Selection& nodes) {
-        if (nodes.any || !nodes.except.empty() || nodes.set.size() != 1) failUnsupported();
+    NodeId singleNode(const command::NodeSelection& nodes) {
+        if (nodes.firstEligibleOnly || !nodes.excluded.empty() || nodes.set.size() != 1) failUnsupported();
         return nodes.set.empty() ? NodeId{} : node(nodes.set.front());
     }
     NodeId node(const command::NodeSelector& s) {
@@ -148,7 +149,7 @@ private:
 
     bool isPossible(const ModelEvent& event) const {
         std::vector<ModelEvent> all;
-        m_model.possible(m_state, all);
+        m_model.appendPossibleEvents(m_state, all);
         return std::ranges::find(all, event) != all.end();
     }
     void perform(const ModelEvent& event) {
@@ -158,7 +159,7 @@ private:
         m_state = m_model.apply(m_state, event);
         m_plan.events.push_back(event);
         if (const auto violation = m_model.violated(m_state))
-            fail(violation->check + " is violated before the search starts");
+            fail(violation->checkId + " is violated before the search starts");
     }
 
     /// Runs the ensemble without faults until `done` returns true. Messages go first, then fsyncs, finalizeWait and
@@ -167,7 +168,7 @@ private:
     void runWithoutFaults(Done&& done) {
         for (std::size_t i = 0; i < MaxFaultFreeEvents && !m_error && !done(); ++i) {
             std::vector<ModelEvent> all;
-            m_model.possible(m_state, all);
+            m_model.appendPossibleEvents(m_state, all);
             const auto rank = [](const ModelEvent& e) {
                 if (e.kind == Kind::DeliverVote || e.kind == Kind::DeliverPacket) return 0;
                 if (e.kind == Kind::Sync) return 1;
@@ -180,17 +181,17 @@ private:
         }
     }
     void runUntilLeader(const scenario::ExpectLeader& s) {
-        if (s.none || !s.except.empty()) return failUnsupported();
+        if (s.expectsNoLeader || !s.excludedNodes.empty()) return failUnsupported();
         runWithoutFaults([this] { return static_cast<bool>(leader()); });
         if (!leader()) fail("no leader was elected: " + m_model.status(m_state));
-        if (!s.as.empty()) m_names.insert_or_assign(s.as, leader());
+        if (!s.leaderBindingName.empty()) m_names.insert_or_assign(s.leaderBindingName, leader());
     }
 
     const scenario::Scenario& m_scenario;
     ZabModel m_model;
     ZabModel::State m_state;
     ModelCheckPlan m_plan;
-    command::Bindings m_names;
+    command::NodeBindings m_names;
     int m_line = 0;
     std::optional<Error> m_error;
 };
@@ -203,19 +204,19 @@ constexpr VirtualTime VeryLongTimeout = VirtualTime::ofMs(1000000);
 constexpr VirtualTime ClientConnectTime = VirtualTime::ofMs(4);  ///< Long enough to connect and request a session.
 
 std::string commandOf(const ZabModel& model, const ZabModel::State& state, const ModelEvent& e) {
-    const std::string a = toString(e.a);
-    const std::string link = a + "->" + toString(e.b);
+    const std::string a = toString(e.node);
+    const std::string link = a + "->" + toString(e.peer);
     switch (e.kind) {
         case Kind::DeliverVote:
             return "deliver NOTIFICATION " + link;
         case Kind::DeliverPacket:
-            return "deliver " + std::string(toString(model.firstKind(state, e.a, e.b))) + " " + link;
+            return "deliver " + std::string(toString(model.nextMessageKind(state, e.node, e.peer))) + " " + link;
         case Kind::Sync:
             return "disk " + a + " sync";
         case Kind::Fire:
             return "fire " + std::string(toString(e.timer)) + " " + a;
         case Kind::Propose:
-            return "client p" + std::to_string(state.used.transactions + 1) + " at " + a;
+            return "client p" + std::to_string(state.eventCounts.transactions + 1) + " at " + a;
         case Kind::Reset:
             return "reset " + link;
         case Kind::Kill:
@@ -249,17 +250,17 @@ scenario::Scenario buildReplayScenario(ZabModel& model, const std::vector<ModelE
     out.name.text = name;
     out.config.voters = model.membership().voters.size();
     out.config.latency = MinimalDelay;
-    out.config.fsync = MinimalDelay;
+    out.config.fsyncTime = MinimalDelay;
     out.config.tick = VeryLongTimeout;
     for (const char* text : {"hold all->all", "hold END all->all", "disk all hold"})
-        out.steps.add(scenario::Do{text, 1});
+        out.steps.add(scenario::RunCommand{text, 1});
     ZabModel::State state = model.initial();
     for (const ModelEvent& event : events) {
-        out.steps.add(scenario::Do{commandOf(model, state, event), 1});
+        out.steps.add(scenario::RunCommand{commandOf(model, state, event), 1});
         out.steps.add(scenario::Delay{false, event.kind == Kind::Propose ? ClientConnectTime : SettleTime});
         state = model.apply(state, event);
     }
-    out.steps.add(scenario::Verify{});
+    out.steps.add(scenario::VerifyInvariants{});
     return out;
 }
 

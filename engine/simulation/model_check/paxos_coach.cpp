@@ -10,9 +10,9 @@ constexpr std::uint32_t MaxGameStates = 100'000;
 
 }  // namespace
 
-void PaxosCoach::follow(const trace::Record& r, const trace::Tables& tables) {
+void PaxosCoach::onRecord(const trace::Record& r, const trace::Tables& tables) {
     // Learners are not modeled, but their messages to proposers and acceptors are.
-    const bool isRelevant = r.node && (m_game.has(r.node) || trace::as<trace::MessageSent>(r));
+    const bool isRelevant = r.node && (m_game.isMember(r.node) || trace::as<trace::MessageSent>(r));
     if (!isRelevant) return;
     std::visit(overload{
                    [&](const trace::NodeStarted&) {
@@ -21,13 +21,14 @@ void PaxosCoach::follow(const trace::Record& r, const trace::Tables& tables) {
                    [&](const trace::NodeKilled&) { m_game.stop(m_state, r.node); },
                    [&](const trace::VotesRead& e) { readVotes(r.node, e, tables); },
                    [&](const trace::ValueSubmitted& e) {
-                       m_state.offered.push_back(tables.text(e.value));
+                       m_state.submittedValues.push_back(tables.text(e.value));
                        m_game.step(m_state, r.node, paxos::Propose{tables.text(e.value)});
                    },
                    [&](const trace::TimerFired& e) { m_game.step(m_state, r.node, paxos::TimerFired{e.timer}); },
                    [&](const trace::MessageSent& e) {
                        const std::string& value = tables.text(std::get<trace::SentBallot>(e.content).value);
-                       if (m_game.has(e.to)) m_envelopes[r.seq] = {r.node, e.to, paxos::messageOf(e, value), r.seq};
+                       if (m_game.isMember(e.to))
+                           m_envelopes[r.seq] = {r.node, e.to, paxos::messageOf(e, value), r.seq};
                    },
                    [&](const trace::MessageReceived& e) {
                        const auto envelope = m_envelopes.extract(e.sent);
@@ -40,13 +41,13 @@ void PaxosCoach::follow(const trace::Record& r, const trace::Tables& tables) {
                r.event);
 }
 
-/// A restarting acceptor has read its disk, which may have lost some writes.
+/// Handles a restarted acceptor reading its disk. The disk may have lost some writes.
 void PaxosCoach::readVotes(NodeId node, const trace::VotesRead& e, const trace::Tables& tables) {
-    paxos::Durable disk = m_state.members[PaxosGame::indexOf(node)]->disk;
-    disk.promised = e.promised;
-    disk.accepted.reset();
-    if (e.accepted) disk.accepted = paxos::Proposal{e.accepted, tables.text(e.value)};
-    disk.isFaulty = e.isFaulty;
+    paxos::PaxosDurableState disk = m_state.members[PaxosGame::indexOf(node)]->disk;
+    disk.promisedBallot = e.promised;
+    disk.acceptedProposal.reset();
+    if (e.accepted) disk.acceptedProposal = paxos::Proposal{e.accepted, tables.text(e.value)};
+    disk.isAcceptedCorrupt = e.isFaulty;
     m_game.restart(m_state, node, disk);
 }
 
@@ -54,7 +55,7 @@ std::vector<PaxosMove> PaxosCoach::solve(const std::stop_token& stop) const {
     PaxosGame game = m_game;
     PaxosGame::State state = m_state;
     for (const auto& [sent, envelope] : m_envelopes)
-        state.envelopes.push_back(PaxosGame::fingerprinted(envelope));
+        state.envelopes.push_back(PaxosGame::withFingerprint(envelope));
     game.setInitialState(std::move(state));
     state = game.initial();
     SearchResult<PaxosGame::Event> found;
@@ -82,12 +83,12 @@ PaxosMove PaxosCoach::moveOf(const PaxosGame::State& state, const PaxosGame::Eve
         const trace::EmittedEvent emitted = describe(envelope.message);
         const auto& sent = std::get<trace::MessageSent>(emitted.event);
         out.from = envelope.from;
-        out.message = sent.kind;
+        out.messageKind = sent.kind;
         out.ballot = sent.ballot()->ballot;
-        out.sent = envelope.sent;
+        out.sentSeq = envelope.sentSeq;
         out.command =
             "deliver " + std::string(toString(sent.kind)) + " " + name(envelope.from) + "->" + name(envelope.to);
-        if (envelope.sent != 0) out.command += " sent=" + std::to_string(envelope.sent);
+        if (envelope.sentSeq != 0) out.command += " sent=" + std::to_string(envelope.sentSeq);
         return out;
     }
     const PaxosGame::Member& member = *state.members[event.index];
@@ -96,8 +97,8 @@ PaxosMove PaxosCoach::moveOf(const PaxosGame::State& state, const PaxosGame::Eve
     if (event.kind == PaxosGame::Event::Kind::Propose) {
         out.value = PaxosGame::nextValue(state);
         out.command = "propose " + name(out.node) + " " + out.value;
-    } else if (event.kind == PaxosGame::Event::Kind::Repeat) {
-        out.kind = PaxosMove::Kind::Repeat;
+    } else if (event.kind == PaxosGame::Event::Kind::Retransmit) {
+        out.kind = PaxosMove::Kind::Retransmit;
         out.command = "fire repeat " + name(out.node);
     } else {
         out.kind = member.isRunning ? PaxosMove::Kind::Crash : PaxosMove::Kind::Start;

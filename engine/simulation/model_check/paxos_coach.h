@@ -1,5 +1,5 @@
-// Provides hints for PaxosGame. It follows a run's trace and finds a shortest sequence of moves from the current state
-// to two chosen values.
+// Provides hints for PaxosGame. Follows a run's trace and finds a shortest sequence of moves that causes two different
+// values to be chosen.
 #pragma once
 
 #include <map>
@@ -12,33 +12,34 @@ namespace qs::explorer {
 /// One move by the player.
 struct PaxosMove {
     enum class Kind : std::uint8_t {
-        Propose,  ///< Submit `value` to the proposer `node`.
-        Deliver,  ///< Deliver the message to `node`.
-        Repeat,   ///< Fire the retransmission timer of the proposer `node`.
-        Crash,    ///< Crash `node` so that it can be restarted.
-        Start,    ///< Start `node`.
+        Propose,     ///< Submit `value` to the proposer `node`.
+        Deliver,     ///< Deliver the message to `node`.
+        Retransmit,  ///< Fire the retransmission timer of the proposer `node`.
+        Crash,       ///< Crash `node` so that it can be restarted.
+        Start,       ///< Start `node`.
     };
     Kind kind = Kind::Propose;
     NodeId node;
-    std::string value = {};    ///< For Propose.
-    NodeId from = {};          ///< For Deliver: the sender.
-    MessageKind message = {};  ///< For Deliver.
-    Ballot ballot = {};        ///< For Deliver: the message's ballot.
-    std::uint64_t sent = 0;    ///< For Deliver: the seq of the MessageSent record, or 0 if not sent yet.
+    std::string value = {};        ///< For Propose.
+    NodeId from = {};              ///< For Deliver: the sender.
+    MessageKind messageKind = {};  ///< For Deliver.
+    Ballot ballot = {};            ///< For Deliver: the message's ballot.
+    /// For Deliver: the sequence number of the MessageSent record, or 0 if the message has not been sent yet.
+    std::uint64_t sentSeq = 0;
     std::string command = {};  ///< The move as a simulator command.
 };
 
 class PaxosCoach {
 public:
     /// Each node must have a single role, and proposers must retry immediately after a rejection (backoff=none).
-    explicit PaxosCoach(const PaxosRules& rules) : m_game(rules), m_state(m_game.start()) {}
+    explicit PaxosCoach(const PaxosRules& rules) : m_game(rules), m_state(m_game.startState()) {}
 
     /// Processes the next trace record. Assumes that a node's writes are durable before its next event.
-    void follow(const trace::Record& r, const trace::Tables& tables);
+    void onRecord(const trace::Record& r, const trace::Tables& tables);
 
-    /// Returns a shortest sequence of moves from the current state to two chosen values. The result is empty if two
-    /// values are already chosen, if no solution is found within 100,000 states, or if `stop` cancels the search. The
-    /// search takes up to two seconds.
+    /// Returns a shortest sequence of moves from the current state that causes two different values to be chosen. The
+    /// result is empty if two values are already chosen, if no solution is found within 100,000 states, or if `stop`
+    /// cancels the search. The search takes up to two seconds.
     std::vector<PaxosMove> solve(const std::stop_token& stop = {}) const;
 
 private:

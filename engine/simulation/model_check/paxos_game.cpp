@@ -32,32 +32,32 @@ auto orderOf(const std::shared_ptr<const PaxosGame::Envelope>& envelope) {
 
 }  // namespace
 
-PaxosGame::PaxosGame(const PaxosRules& rules) : m_rules(rules), m_initial(start()) {
+PaxosGame::PaxosGame(const PaxosRules& rules) : m_rules(rules), m_initial(startState()) {
     QS_CHECK(rules.proposers.intersect(rules.acceptors).empty());
     m_quorum = static_cast<std::uint32_t>(minQuorumSize(rules));
 }
 
-std::shared_ptr<const PaxosGame::Member> PaxosGame::fingerprinted(Member member) {
+std::shared_ptr<const PaxosGame::Member> PaxosGame::withFingerprint(Member member) {
     StateEncoding words;
     words.add(member.isRunning);
     if (const auto& proposer = member.node.proposer()) proposer->appendState(words);
     if (const auto& acceptor = member.node.acceptor()) acceptor->appendState(words);
-    words.add(member.disk.promised);  // Lower than the in-memory promise if the acceptor is forgetful.
+    words.add(member.disk.promisedBallot);  // Lower than the in-memory promise if the acceptor is forgetful.
     member.fingerprint = fingerprintOf(words);
     words.add(member.node.config().self);
     if (const auto& proposer = member.node.proposer()) words.add(proposer->responders().bits());
-    member.identity = fingerprintOf(words);
+    member.fullFingerprint = fingerprintOf(words);
     return std::make_shared<const Member>(std::move(member));
 }
 
-std::shared_ptr<const PaxosGame::Envelope> PaxosGame::fingerprinted(Envelope envelope) {
+std::shared_ptr<const PaxosGame::Envelope> PaxosGame::withFingerprint(Envelope envelope) {
     StateEncoding words;
     appendState(envelope.message, words);
     envelope.fingerprint = fingerprintOf(words);
     return std::make_shared<const Envelope>(std::move(envelope));
 }
 
-PaxosGame::State PaxosGame::start() const {
+PaxosGame::State PaxosGame::startState() const {
     State out;
     for (const NodeId node : m_rules.proposers.unite(m_rules.acceptors).nodes()) {
         out.members.emplace_back();
@@ -76,15 +76,16 @@ PaxosGame::Outcome PaxosGame::outcomeOf(const Member& member, const paxos::Input
     const NodeId self = next.node.config().self;
     Outcome out;
     for (paxos::Send& send : stepAndPersist(next.node, next.disk, input))
-        if (has(send.to)) out.envelopes.push_back(fingerprinted(Envelope{self, send.to, std::move(send.message)}));
-    out.member = fingerprinted(std::move(next));
+        if (isMember(send.to))
+            out.envelopes.push_back(withFingerprint(Envelope{self, send.to, std::move(send.message)}));
+    out.member = withFingerprint(std::move(next));
     return out;
 }
 
-const PaxosGame::Outcome& PaxosGame::delivered(const Member& member, const Envelope& envelope) {
+const PaxosGame::Outcome& PaxosGame::deliveryOutcome(const Member& member, const Envelope& envelope) {
     StateEncoding key;
     key.add(envelope.from);
-    append(member.identity, key);
+    append(member.fullFingerprint, key);
     append(envelope.fingerprint, key);
     const auto [known, isNew] = m_outcomes.try_emplace(fingerprintOf(key));
     if (isNew) known->second = outcomeOf(member, paxos::Received{envelope.from, 0, envelope.message});
@@ -94,7 +95,7 @@ const PaxosGame::Outcome& PaxosGame::delivered(const Member& member, const Envel
 void PaxosGame::setMember(State& state, const std::shared_ptr<const Member>& member) const {
     const NodeId node = member->node.config().self;
     state.members[indexOf(node)] = member;
-    const auto& accepted = member->disk.accepted;
+    const auto& accepted = member->disk.acceptedProposal;
     if (!accepted) return;
     const auto ballot = [](const Vote& v) { return v.proposal.ballot; };
     auto vote = std::ranges::lower_bound(state.votes, accepted->ballot, {}, ballot);
@@ -107,24 +108,24 @@ void PaxosGame::step(State& state, NodeId node, const paxos::Input& input) const
     setMember(state, outcomeOf(*state.members[indexOf(node)], input).member);
 }
 
-void PaxosGame::restart(State& state, NodeId node, const paxos::Durable& disk) const {
+void PaxosGame::restart(State& state, NodeId node, const paxos::PaxosDurableState& disk) const {
     paxos::Config config;
     config.self = node;
     config.rules = m_rules;
     config.backoff = Backoff::None;
-    state.members[indexOf(node)] = fingerprinted({paxos::Node(config, disk), disk});
+    state.members[indexOf(node)] = withFingerprint({paxos::Node(config, disk), disk});
 }
 
 void PaxosGame::stop(State& state, NodeId node) const {
     Member next = *state.members[indexOf(node)];
     next.isRunning = false;
-    state.members[indexOf(node)] = fingerprinted(std::move(next));
+    state.members[indexOf(node)] = withFingerprint(std::move(next));
 }
 
 paxos::Value PaxosGame::nextValue(const State& state) {
     for (const std::string_view value : PaxosModel::Values)
-        if (std::ranges::find(state.offered, value) == state.offered.end()) return std::string(value);
-    return "value-" + std::to_string(state.offered.size() + 1);
+        if (std::ranges::find(state.submittedValues, value) == state.submittedValues.end()) return std::string(value);
+    return "value-" + std::to_string(state.submittedValues.size() + 1);
 }
 
 // --- Messages ------------------------------------------------------------------------------------------------------
@@ -135,7 +136,7 @@ const paxos::Proposer* PaxosGame::proposerOf(Ballot ballot, const State& state) 
 }
 
 /// Whether the message can still change what is chosen.
-bool PaxosGame::canMatter(const Envelope& envelope, const State& state) {
+bool PaxosGame::canAffectOutcome(const Envelope& envelope, const State& state) {
     const auto isIn = [&](Ballot ballot, PaxosPhase phase) {
         const paxos::Proposer* proposer = proposerOf(ballot, state);
         return proposer && proposer->phase() == phase;
@@ -149,9 +150,10 @@ bool PaxosGame::canMatter(const Envelope& envelope, const State& state) {
                           [&](const paxos::Accept& m) {
                               const Member& acceptor = *state.members[indexOf(envelope.to)];
                               const Ballot ballot = m.proposal.ballot;
-                              const bool isLate = acceptor.disk.accepted && acceptor.disk.accepted->ballot >= ballot;
-                              const bool canVote = !isLate && acceptor.disk.promised <= ballot;
-                              const bool isRejected = acceptor.node.acceptor()->promised() > ballot;
+                              const bool isLate =
+                                  acceptor.disk.acceptedProposal && acceptor.disk.acceptedProposal->ballot >= ballot;
+                              const bool canVote = !isLate && acceptor.disk.promisedBallot <= ballot;
+                              const bool isRejected = acceptor.node.acceptor()->promisedBallot() > ballot;
                               return canVote || (isRejected && isIn(ballot, PaxosPhase::Accept));
                           },
                           [](const auto&) { return false; },
@@ -161,11 +163,12 @@ bool PaxosGame::canMatter(const Envelope& envelope, const State& state) {
 
 /// Removes messages that can no longer have an effect and sorts the rest, so that equivalent states compare equal.
 void PaxosGame::normalize(State& state) {
-    std::erase_if(state.envelopes, [&](const auto& envelope) { return !canMatter(*envelope, state); });
+    std::erase_if(state.envelopes, [&](const auto& envelope) { return !canAffectOutcome(*envelope, state); });
     std::ranges::stable_sort(state.envelopes, {}, orderOf);
 }
 
-/// Returns true if all proposers are proposing the same value. Only a restart lets one of them take another.
+/// Returns true if all proposers are proposing the same value. A proposer can then switch to a different value only by
+/// restarting.
 bool PaxosGame::isStuck(const State& state) {
     std::optional<paxos::Value> aim;
     for (const auto& member : state.members) {
@@ -197,13 +200,13 @@ void PaxosGame::enabled(const State& state, std::vector<Event>& out) const {
         if (!member.isRunning) {
             add(Event::Kind::Restart, i);
         } else if (const auto& acceptor = member.node.acceptor()) {
-            // The restart loses its promise.
-            if (member.disk.promised < acceptor->promised()) add(Event::Kind::Restart, i);
+            // A restart would make the acceptor forget its promise.
+            if (member.disk.promisedBallot < acceptor->promisedBallot()) add(Event::Kind::Restart, i);
         } else if (member.node.proposer()->phase() == PaxosPhase::Idle) {
             add(Event::Kind::Propose, i);
         } else {
             if (isStuck(state)) add(Event::Kind::Restart, i);
-            if (!hasMessagesInFlight(member.node.config().self, state)) add(Event::Kind::Repeat, i);
+            if (!hasMessagesInFlight(member.node.config().self, state)) add(Event::Kind::Retransmit, i);
         }
     }
 }
@@ -217,16 +220,16 @@ PaxosGame::State PaxosGame::apply(const State& state, const Event& event) {
     if (event.kind == Event::Kind::Deliver) {
         const Envelope& envelope = *state.envelopes[event.index];
         out.envelopes.erase(out.envelopes.begin() + event.index);
-        follow(delivered(*state.members[indexOf(envelope.to)], envelope));
+        follow(deliveryOutcome(*state.members[indexOf(envelope.to)], envelope));
     } else {
         const Member& member = *state.members[event.index];
         if (event.kind == Event::Kind::Restart) {
             restart(out, member.node.config().self, member.disk);
-        } else if (event.kind == Event::Kind::Repeat) {
+        } else if (event.kind == Event::Kind::Retransmit) {
             follow(outcomeOf(member, paxos::TimerFired{TimerKind::Retransmit}));
         } else {
-            out.offered.push_back(nextValue(state));
-            follow(outcomeOf(member, paxos::Propose{out.offered.back()}));
+            out.submittedValues.push_back(nextValue(state));
+            follow(outcomeOf(member, paxos::Propose{out.submittedValues.back()}));
         }
     }
     normalize(out);
@@ -257,7 +260,7 @@ Fingerprint PaxosGame::fingerprint(const State& state) const {
         append(each, whole);
     for (const Vote& vote : state.votes)
         whole.add(vote.proposal.ballot);
-    whole.add(state.offered.size());
+    whole.add(state.submittedValues.size());
     return fingerprintOf(whole);
 }
 

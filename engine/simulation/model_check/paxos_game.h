@@ -24,15 +24,17 @@ public:
         NodeId from;
         NodeId to;
         paxos::Message message;
-        std::uint64_t sent = 0;        ///< The seq of the MessageSent record, or 0 if sent only within the search.
-        Fingerprint fingerprint = {};  ///< Covers the message. Set by fingerprinted().
+        /// The sequence number of the MessageSent record, or 0 if the message exists only in the search.
+        std::uint64_t sentSeq = 0;
+        Fingerprint fingerprint = {};  ///< A hash of the message. Set by withFingerprint().
     };
     struct Member {
         paxos::Node node;
-        paxos::Durable disk;
+        paxos::PaxosDurableState disk;
         bool isRunning = true;
-        Fingerprint fingerprint = {};  ///< Covers the fields above, except the node ID and Proposer::answered().
-        Fingerprint identity = {};     ///< Covers all fields above. fingerprinted() sets both.
+        /// A hash of the fields above, excluding the node ID and the proposer's responders.
+        Fingerprint fingerprint = {};
+        Fingerprint fullFingerprint = {};  ///< A hash of all fields above. withFingerprint() sets both hashes.
     };
     /// The acceptors that have ever persisted a vote in one ballot.
     struct Vote {
@@ -40,17 +42,18 @@ public:
         NodeSet acceptors;
     };
     struct State {
-        std::vector<std::shared_ptr<const Member>> members;      ///< the proposers, then the acceptors, by number
+        /// The proposers, then the acceptors, in node ID order.
+        std::vector<std::shared_ptr<const Member>> members;
         std::vector<std::shared_ptr<const Envelope>> envelopes;  ///< In-flight messages.
-        std::vector<Vote> votes;                                 ///< lowest ballot first
-        std::vector<paxos::Value> offered;                       ///< Values submitted to proposers.
+        std::vector<Vote> votes;                                 ///< Sorted by ballot, lowest first.
+        std::vector<paxos::Value> submittedValues;               ///< Values submitted to proposers.
     };
     struct Event {
         enum class Kind : std::uint8_t {
-            Deliver,  ///< Deliver the message at `index`.
-            Propose,  ///< Submit the next value to the member at `index`.
-            Repeat,   ///< A proposer retransmits its messages.
-            Restart,  ///< A member restarts from its disk.
+            Deliver,     ///< Deliver the message at `index`.
+            Propose,     ///< Submit the next value to the member at `index`.
+            Retransmit,  ///< A proposer retransmits its messages.
+            Restart,     ///< A member restarts from its disk.
         };
         Kind kind = Kind::Deliver;
         std::uint8_t index = 0;
@@ -61,7 +64,7 @@ public:
 
     const PaxosRules& rules() const { return m_rules; }
     /// Returns the state in which all nodes are running and nothing has happened.
-    State start() const;
+    State startState() const;
     void setInitialState(State state);
 
     State initial() const { return m_initial; }
@@ -69,46 +72,46 @@ public:
     State apply(const State& state, const Event& event);
     /// Acceptors are symmetric, so states that differ only by a permutation of acceptors have the same fingerprint.
     Fingerprint fingerprint(const State& state) const;
-    /// Returns a lower bound on the moves needed to choose two values: the deliveries that the closest ballots still
-    /// need.
+    /// Returns a lower bound on the number of moves needed to get two values chosen. The bound counts the deliveries
+    /// still required by the ballots that are closest to a quorum.
     std::uint32_t minStepsToViolation(const State& state) const;
     /// Checks P-01. The game ends when two values are chosen.
     std::optional<InvariantViolation> violated(const State& state) const;
 
     /// Whether the node is a proposer or an acceptor.
-    bool has(NodeId node) const { return m_rules.proposers.contains(node) || m_rules.acceptors.contains(node); }
+    bool isMember(NodeId node) const { return m_rules.proposers.contains(node) || m_rules.acceptors.contains(node); }
     static std::size_t indexOf(NodeId node) { return node.value - std::size_t{1}; }
     /// Passes the input to the node and discards the messages that it sends. Requires has(node).
     void step(State& state, NodeId node, const paxos::Input& input) const;
     /// Starts the node with this disk.
-    void restart(State& state, NodeId node, const paxos::Durable& disk) const;
+    void restart(State& state, NodeId node, const paxos::PaxosDurableState& disk) const;
     void stop(State& state, NodeId node) const;
-    /// Returns the value for the next proposal, which has not been submitted before.
+    /// Returns a value that has not been submitted before, for the next proposal.
     static paxos::Value nextValue(const State& state);
-    static std::shared_ptr<const Envelope> fingerprinted(Envelope envelope);
+    static std::shared_ptr<const Envelope> withFingerprint(Envelope envelope);
 
 private:
-    /// The member after an input, and what it sends to other members.
+    /// A member's state after an input, and the messages that it sends to other members.
     struct Outcome {
         std::shared_ptr<const Member> member;
         std::vector<std::shared_ptr<const Envelope>> envelopes;
     };
 
-    static std::shared_ptr<const Member> fingerprinted(Member member);
+    static std::shared_ptr<const Member> withFingerprint(Member member);
     Outcome outcomeOf(const Member& member, const paxos::Input& input) const;
-    const Outcome& delivered(const Member& member, const Envelope& envelope);
+    const Outcome& deliveryOutcome(const Member& member, const Envelope& envelope);
     void setMember(State& state, const std::shared_ptr<const Member>& member) const;
-    /// Returns the ballot's proposer, or null if it is down or has moved on to a later ballot.
+    /// Returns the ballot's proposer, or null if the proposer is down or has moved on to a later ballot.
     static const paxos::Proposer* proposerOf(Ballot ballot, const State& state);
-    static bool canMatter(const Envelope& envelope, const State& state);
+    static bool canAffectOutcome(const Envelope& envelope, const State& state);
     static bool isStuck(const State& state);
     static bool hasMessagesInFlight(NodeId proposer, const State& state);
     static void normalize(State& state);
 
     PaxosRules m_rules;
-    std::uint32_t m_quorum = 0;  ///< number of acceptors in a smallest quorum
+    std::uint32_t m_quorum = 0;  ///< The number of acceptors in the smallest quorum.
     State m_initial;
-    std::unordered_map<Fingerprint, Outcome, FingerprintHash> m_outcomes;  ///< results of delivered()
+    std::unordered_map<Fingerprint, Outcome, FingerprintHash> m_outcomes;  ///< Cached results of deliveryOutcome().
 };
 
 }  // namespace qs::explorer

@@ -10,25 +10,25 @@ namespace qs::explorer {
 
 using PaxosKind = PaxosModel::Event::Kind;
 
-bool PaxosModel::Messages::containsAll(const Messages& other) const {
+bool PaxosModel::MessageSet::containsAll(const MessageSet& other) const {
     for (std::size_t i = 0; i < words.size(); ++i)
         if ((other.words[i] & ~words[i]) != 0) return false;
     return true;
 }
 
-void PaxosModel::Messages::insertAll(const Messages& other) {
+void PaxosModel::MessageSet::insertAll(const MessageSet& other) {
     for (std::size_t i = 0; i < words.size(); ++i)
         words[i] |= other.words[i];
 }
 
-int PaxosModel::Messages::countCommon(const Messages& other) const {
+int PaxosModel::MessageSet::intersectionSize(const MessageSet& other) const {
     int out = 0;
     for (std::size_t i = 0; i < words.size(); ++i)
         out += std::popcount(words[i] & other.words[i]);
     return out;
 }
 
-std::vector<std::uint32_t> PaxosModel::Messages::common(const Messages& other) const {
+std::vector<std::uint32_t> PaxosModel::MessageSet::intersection(const MessageSet& other) const {
     std::vector<std::uint32_t> out;
     for (std::uint32_t i = 0; i < words.size(); ++i)
         for (std::uint64_t left = words[i] & other.words[i]; left != 0; left &= left - 1)
@@ -36,7 +36,7 @@ std::vector<std::uint32_t> PaxosModel::Messages::common(const Messages& other) c
     return out;
 }
 
-bool PaxosModel::fits(const PaxosRules& rules, std::size_t values) {
+bool PaxosModel::fitsStateLimits(const PaxosRules& rules, std::size_t values) {
     const auto acceptors = static_cast<std::size_t>(rules.acceptors.size());
     const auto ballots = static_cast<std::size_t>(rules.proposers.size());
     // A promise reports either no accepted value or a value from a lower ballot.
@@ -50,16 +50,16 @@ PaxosModel::PaxosModel(const PaxosRules& rules, std::size_t values)
       m_values(static_cast<std::uint8_t>(values)),
       m_quorum(minQuorumSize(rules)),
       m_acceptorIds(rules.acceptors.nodes()) {
-    QS_CHECK(fits(rules, values));
+    QS_CHECK(fitsStateLimits(rules, values));
     const std::vector<NodeId> ids = rules.proposers.nodes();
     std::vector<paxos::Message> prepares;
     for (const NodeId id : ids) {
-        paxos::Durable disk;
+        paxos::PaxosDurableState disk;
         // ASK makes a proposer start a ballot before it has a value.
         paxos::Node& proposer = m_proposers.emplace_back(configOf(id), disk);
         prepares.push_back(stepAndPersist(proposer, disk, paxos::Received{id, 0, paxos::Ask{true}}).at(0).message);
     }
-    m_promises.resize(proposers());
+    m_promises.resize(proposerCount());
     m_votes.resize(requestCount());
     for (std::size_t p = 0; p < ids.size(); ++p)
         intern({ids[p], prepares[p]});
@@ -96,7 +96,7 @@ std::uint32_t PaxosModel::intern(SentMessage message) {
     return out;
 }
 
-std::uint16_t PaxosModel::intern(paxos::Node node, const paxos::Durable& disk) {
+std::uint16_t PaxosModel::intern(paxos::Node node, const paxos::PaxosDurableState& disk) {
     paxos::Node restarted(node.config(), disk);
     StateEncoding words;
     words.add(node.config().self);
@@ -130,17 +130,17 @@ const PaxosModel::Reaction& PaxosModel::reaction(std::uint16_t acceptor, std::ui
 // --- Events --------------------------------------------------------------------------------------------------------
 
 void PaxosModel::enabled(const State& state, std::vector<Event>& out) {
-    for (std::uint8_t a = 0; a < acceptors(); ++a)
+    for (std::uint8_t a = 0; a < acceptorCount(); ++a)
         if (m_restarted[state.acceptors[a]] != state.acceptors[a]) out.push_back({PaxosKind::Restart, 0, a});
-    for (std::uint8_t p = 0; p < proposers(); ++p) {
-        if (!state.sent.contains(prepareOf(p))) {
+    for (std::uint8_t p = 0; p < proposerCount(); ++p) {
+        if (!state.sentMessages.contains(prepareOf(p))) {
             out.push_back({PaxosKind::Begin, p});
             continue;
         }
         addDelivery(state, prepareOf(p), {PaxosKind::Prepare, p}, out);
         bool hasProposed = false;
         for (std::uint8_t v = 0; v < m_values; ++v) {
-            if (!state.sent.contains(acceptOf(p, v))) continue;
+            if (!state.sentMessages.contains(acceptOf(p, v))) continue;
             hasProposed = true;
             addDelivery(state, acceptOf(p, v), {PaxosKind::Accept, p, 0, v}, out);
         }
@@ -150,29 +150,29 @@ void PaxosModel::enabled(const State& state, std::vector<Event>& out) {
 
 /// Appends `event` for each acceptor that changes state or sends a new reply when it receives the message.
 void PaxosModel::addDelivery(const State& state, std::uint32_t message, Event event, std::vector<Event>& out) {
-    for (std::uint8_t a = 0; a < acceptors(); ++a) {
+    for (std::uint8_t a = 0; a < acceptorCount(); ++a) {
         const Reaction& then = reaction(state.acceptors[a], message);
-        if (then.acceptor == state.acceptors[a] && state.sent.containsAll(then.responses)) continue;
+        if (then.acceptor == state.acceptors[a] && state.sentMessages.containsAll(then.responses)) continue;
         event.acceptor = a;
         out.push_back(event);
     }
 }
 
 void PaxosModel::addProposals(const State& state, std::size_t proposer, std::vector<Event>& out) {
-    const std::vector<std::uint32_t> promises = state.sent.common(m_promises[proposer]);
+    const std::vector<std::uint32_t> promises = state.sentMessages.intersection(m_promises[proposer]);
     QS_CHECK(promises.size() < 16);
-    Messages found;
+    MessageSet found;
     for (std::uint32_t some = 1; some < 1U << promises.size(); ++some) {
         if (std::popcount(some) != m_quorum) continue;
         Event event{PaxosKind::Propose, static_cast<std::uint8_t>(proposer)};
-        event.promises = static_cast<std::uint16_t>(some);
+        event.promiseMask = static_cast<std::uint16_t>(some);
         const std::vector<std::uint32_t> quorum = promisesIn(state, event);
         NodeSet acceptors;
         for (const std::uint32_t promise : quorum)
             acceptors.insert(m_messages[promise].value.from);
         if (acceptors.size() != m_quorum) continue;  // A forgetful acceptor can promise twice.
         const int orders = reportMultipleProposals(quorum) ? m_quorum : 1;
-        for (; event.ahead < orders; ++event.ahead) {
+        for (; event.promiseRotation < orders; ++event.promiseRotation) {
             for (event.value = 0; event.value < m_values; ++event.value) {
                 const std::uint32_t accept = proposedIn(state, event);
                 if (found.contains(accept)) continue;
@@ -183,11 +183,12 @@ void PaxosModel::addProposals(const State& state, std::size_t proposer, std::vec
     }
 }
 
-/// Whether the promises report more than one proposal. Only then may their order matter to a proposer.
+/// Returns true if the promises report more than one accepted proposal. The order of the promises matters only in that
+/// case.
 bool PaxosModel::reportMultipleProposals(const std::vector<std::uint32_t>& promises) const {
     Ballot reported;
     for (const std::uint32_t promise : promises) {
-        const auto& accepted = std::get<paxos::Promise>(m_messages[promise].value.message).accepted;
+        const auto& accepted = std::get<paxos::Promise>(m_messages[promise].value.message).acceptedProposal;
         if (!accepted) continue;
         if (reported && reported != accepted->ballot) return true;
         reported = accepted->ballot;
@@ -197,10 +198,10 @@ bool PaxosModel::reportMultipleProposals(const std::vector<std::uint32_t>& promi
 
 std::vector<std::uint32_t> PaxosModel::promisesIn(const State& state, const Event& event) const {
     std::vector<std::uint32_t> out;
-    const std::vector<std::uint32_t> all = state.sent.common(m_promises[event.proposer]);
+    const std::vector<std::uint32_t> all = state.sentMessages.intersection(m_promises[event.proposer]);
     for (std::size_t i = 0; i < all.size(); ++i)
-        if ((event.promises >> i & 1U) != 0) out.push_back(all[i]);
-    std::rotate(out.rbegin(), out.rbegin() + event.ahead, out.rend());
+        if ((event.promiseMask >> i & 1U) != 0) out.push_back(all[i]);
+    std::rotate(out.rbegin(), out.rbegin() + event.promiseRotation, out.rend());
     return out;
 }
 
@@ -213,9 +214,10 @@ std::uint32_t PaxosModel::proposedIn(const State& state, const Event& event) {
     const auto [known, isNew] = m_proposed.try_emplace(fingerprintOf(key));
     if (!isNew) return known->second;
     paxos::Node proposer = m_proposers[event.proposer];
-    paxos::Durable disk;
+    paxos::PaxosDurableState disk;
     std::vector<paxos::Send> sent =
-        stepAndPersist(proposer, disk, paxos::Propose{std::string(Values[event.value])});  // waits for the promises
+        // The proposer sends nothing until the promises arrive.
+        stepAndPersist(proposer, disk, paxos::Propose{std::string(Values[event.value])});
     for (const std::uint32_t promise : promises) {
         const SentMessage& m = m_messages[promise].value;
         sent = stepAndPersist(proposer, disk, paxos::Received{m.from, 0, m.message});
@@ -228,17 +230,17 @@ PaxosModel::State PaxosModel::apply(const State& state, const Event& event) {
     const auto deliver = [&](std::uint32_t message) {
         const Reaction& then = reaction(state.acceptors[event.acceptor], message);
         out.acceptors[event.acceptor] = then.acceptor;
-        out.sent.insertAll(then.responses);
+        out.sentMessages.insertAll(then.responses);
     };
     switch (event.kind) {
         case PaxosKind::Begin:
-            out.sent.insert(prepareOf(event.proposer));
+            out.sentMessages.insert(prepareOf(event.proposer));
             break;
         case PaxosKind::Prepare:
             deliver(prepareOf(event.proposer));
             break;
         case PaxosKind::Propose:
-            out.sent.insert(proposedIn(state, event));
+            out.sentMessages.insert(proposedIn(state, event));
             break;
         case PaxosKind::Accept:
             deliver(acceptOf(event.proposer, event.value));
@@ -253,7 +255,7 @@ PaxosModel::State PaxosModel::apply(const State& state, const Event& event) {
 Fingerprint PaxosModel::fingerprint(const State& state) const {
     std::array<std::uint64_t, MaxMessages / 64 + MaxAcceptors> words;
     std::size_t n = 0;
-    for (const std::uint64_t word : state.sent.words)
+    for (const std::uint64_t word : state.sentMessages.words)
         words[n++] = word;
     for (std::size_t a = 0; a < m_acceptorIds.size(); ++a)
         words[n++] = state.acceptors[a];
@@ -262,41 +264,42 @@ Fingerprint PaxosModel::fingerprint(const State& state) const {
 
 // --- Invariants ----------------------------------------------------------------------------------------------------
 
-std::set<paxos::Value> PaxosModel::chosen(const State& state) const {
+std::set<paxos::Value> PaxosModel::chosenValues(const State& state) const {
     std::set<paxos::Value> out;
-    for (std::uint8_t p = 0; p < proposers(); ++p)
+    for (std::uint8_t p = 0; p < proposerCount(); ++p)
         for (std::uint8_t v = 0; v < m_values; ++v)
-            if (state.sent.countCommon(m_votes[acceptOf(p, v)]) >= m_quorum) out.emplace(Values[v]);
+            if (state.sentMessages.intersectionSize(m_votes[acceptOf(p, v)]) >= m_quorum) out.emplace(Values[v]);
     return out;
 }
 
 std::optional<InvariantViolation> PaxosModel::violated(const State& state) const {
-    const std::set<paxos::Value> all = chosen(state);
+    const std::set<paxos::Value> all = chosenValues(state);
     if (all.size() < 2) return std::nullopt;
     return InvariantViolation{"P-01", *all.begin() + " and " + *all.rbegin() + " were both chosen"};
 }
 
-paxos::Candidates PaxosModel::canStillWin(const State& state) const {
+paxos::CandidateValueSet PaxosModel::candidateValues(const State& state) const {
     std::map<NodeId, paxos::AcceptorHistory> acceptors;
     std::map<Ballot, paxos::Value> proposed;
     for (std::size_t a = 0; a < m_acceptorIds.size(); ++a)
-        acceptors[m_acceptorIds[a]].promised = m_acceptors[state.acceptors[a]].value.node.acceptor()->promised();
+        acceptors[m_acceptorIds[a]].promisedBallot =
+            m_acceptors[state.acceptors[a]].value.node.acceptor()->promisedBallot();
     for (std::uint32_t n = 0; n < m_messages.size(); ++n) {
-        if (!state.sent.contains(n)) continue;
+        if (!state.sentMessages.contains(n)) continue;
         const auto& [from, message] = m_messages[n].value;
         if (const auto* accept = std::get_if<paxos::Accept>(&message))
             proposed.emplace(accept->proposal.ballot, accept->proposal.value);
         if (const auto* promise = std::get_if<paxos::Promise>(&message))
             acceptors[from].promises.insert(promise->ballot);
         if (const auto* accepted = std::get_if<paxos::Accepted>(&message))
-            acceptors[from].accepted.emplace(accepted->proposal->ballot, accepted->proposal->value);
+            acceptors[from].acceptedValues.emplace(accepted->proposal->ballot, accepted->proposal->value);
     }
     return paxos::candidateValues(m_rules, acceptors, proposed);
 }
 
 // --- Counterexamples -----------------------------------------------------------------------------------------------
 
-std::vector<std::string> PaxosModel::commands(const std::vector<Event>& path) {
+std::vector<std::string> PaxosModel::commandsForPath(const std::vector<Event>& path) {
     std::vector<std::string> out;
     State state = m_initial;
     for (auto event = path.begin(); event != path.end(); ++event) {

@@ -29,41 +29,44 @@ public:
     static constexpr std::size_t MaxMessages = 256;
 
     /// A set of messages, by their indices in m_messages.
-    struct Messages {
+    struct MessageSet {
         std::array<std::uint64_t, MaxMessages / 64> words{};
         bool contains(std::uint32_t n) const { return (words[n / 64] >> (n % 64) & 1U) != 0; }
         void insert(std::uint32_t n) { words[n / 64] |= std::uint64_t{1} << (n % 64); }
-        bool containsAll(const Messages& other) const;
-        void insertAll(const Messages& other);
-        int countCommon(const Messages& other) const;
-        std::vector<std::uint32_t> common(const Messages& other) const;
+        bool containsAll(const MessageSet& other) const;
+        void insertAll(const MessageSet& other);
+        int intersectionSize(const MessageSet& other) const;
+        std::vector<std::uint32_t> intersection(const MessageSet& other) const;
     };
     struct State {
-        std::array<std::uint16_t, MaxAcceptors> acceptors{};  ///< indices in m_acceptors
-        Messages sent;
+        std::array<std::uint16_t, MaxAcceptors> acceptors{};  ///< Indices into m_acceptors.
+        MessageSet sentMessages;
     };
     struct Event {
         enum class Kind : std::uint8_t {
-            Begin,    ///< the proposer sends PREPARE
-            Prepare,  ///< PREPARE of the proposer reaches the acceptor
-            Propose,  ///< `promises` reach the proposer, which sends ACCEPT. `value` is its own value.
-            Accept,   ///< ACCEPT of the proposer reaches the acceptor
+            Begin,    ///< The proposer sends PREPARE.
+            Prepare,  ///< The proposer's PREPARE reaches the acceptor.
+            /// The promises in `promiseMask` reach the proposer, which sends ACCEPT. `value` is the proposer's own
+            /// value.
+            Propose,
+            Accept,   ///< The proposer's ACCEPT reaches the acceptor.
             Restart,  ///< The acceptor restarts from its disk.
         };
         Kind kind = Kind::Begin;
-        std::uint8_t proposer = 0;   ///< Zero-based.
-        std::uint8_t acceptor = 0;   ///< Zero-based.
-        std::uint8_t value = 0;      ///< index in Values
-        std::uint16_t promises = 0;  ///< A bit mask over the promises sent to the proposer.
-        std::uint8_t ahead = 0;      ///< How many of these promises, counted from the end, arrive first.
+        std::uint8_t proposer = 0;      ///< Zero-based.
+        std::uint8_t acceptor = 0;      ///< Zero-based.
+        std::uint8_t value = 0;         ///< An index into Values.
+        std::uint16_t promiseMask = 0;  ///< A bit mask over the promises sent to the proposer.
+        /// The number of promises that move from the end of the delivery order to the front.
+        std::uint8_t promiseRotation = 0;
     };
 
     static constexpr std::array<std::string_view, 4> Values{"tea", "coffee", "cocoa", "milk"};
 
-    /// Proposers choose among the first `values` entries of Values. Requires fits().
+    /// Proposers choose among the first `values` entries of Values. Requires fitsStateLimits().
     PaxosModel(const PaxosRules& rules, std::size_t values);
     /// Returns true if the acceptors and all their messages fit in the model's fixed-size state.
-    static bool fits(const PaxosRules& rules, std::size_t values);
+    static bool fitsStateLimits(const PaxosRules& rules, std::size_t values);
 
     State initial() const { return m_initial; }
     /// Appends the events that change the state. If several quorums lead to the same proposal, only one is included.
@@ -74,11 +77,11 @@ public:
     std::optional<InvariantViolation> violated(const State& state) const;
 
     /// Returns the chosen values: those accepted by a quorum in a single ballot.
-    std::set<paxos::Value> chosen(const State& state) const;
-    /// Result of paxos::canStillWin() in this state.
-    paxos::Candidates canStillWin(const State& state) const;
+    std::set<paxos::Value> chosenValues(const State& state) const;
+    /// Returns the values that can still be chosen in this state. See paxos::candidateValues().
+    paxos::CandidateValueSet candidateValues(const State& state) const;
     /// Returns simulator commands that reproduce `path`, which must start at the initial state.
-    std::vector<std::string> commands(const std::vector<Event>& path);
+    std::vector<std::string> commandsForPath(const std::vector<Event>& path);
 
 private:
     struct SentMessage {
@@ -87,27 +90,27 @@ private:
     };
     struct Acceptor {
         paxos::Node node;
-        paxos::Durable disk;
+        paxos::PaxosDurableState disk;
     };
     struct Reaction {
         bool isKnown = false;
-        std::uint16_t acceptor = 0;  ///< index of the acceptor after the message
-        Messages responses;          ///< Excludes REJECT.
+        std::uint16_t acceptor = 0;  ///< The index of the acceptor's state after it handles the message.
+        MessageSet responses;        ///< Excludes REJECT.
     };
 
-    std::uint8_t proposers() const { return static_cast<std::uint8_t>(m_proposers.size()); }
-    std::uint8_t acceptors() const { return static_cast<std::uint8_t>(m_acceptorIds.size()); }
+    std::uint8_t proposerCount() const { return static_cast<std::uint8_t>(m_proposers.size()); }
+    std::uint8_t acceptorCount() const { return static_cast<std::uint8_t>(m_acceptorIds.size()); }
     /// Number of different messages that proposers can send.
-    std::size_t requestCount() const { return proposers() + std::size_t{proposers()} * m_values; }
+    std::size_t requestCount() const { return proposerCount() + std::size_t{proposerCount()} * m_values; }
     static std::size_t indexOf(Ballot ballot) { return ballot.proposer().value - std::size_t{1}; }
-    /// Index of the PREPARE of a proposer.
+    /// Returns the index of the proposer's PREPARE message.
     static std::uint32_t prepareOf(std::size_t proposer) { return static_cast<std::uint32_t>(proposer); }
-    /// Index of the ACCEPT of a proposer with that value.
+    /// Returns the index of the proposer's ACCEPT message for this value.
     std::uint32_t acceptOf(std::size_t proposer, std::size_t value) const {
-        return static_cast<std::uint32_t>(proposers() + proposer * m_values + value);
+        return static_cast<std::uint32_t>(proposerCount() + proposer * m_values + value);
     }
     std::uint32_t intern(SentMessage message);
-    std::uint16_t intern(paxos::Node node, const paxos::Durable& disk);
+    std::uint16_t intern(paxos::Node node, const paxos::PaxosDurableState& disk);
     paxos::Config configOf(NodeId self) const;
     const Reaction& reaction(std::uint16_t acceptor, std::uint32_t message);
     void addDelivery(const State& state, std::uint32_t message, Event event, std::vector<Event>& out);
@@ -120,17 +123,18 @@ private:
 
     PaxosRules m_rules;
     std::uint8_t m_values;
-    int m_quorum;  ///< number of acceptors in the smallest quorum
+    int m_quorum;  ///< The number of acceptors in the smallest quorum.
     std::vector<NodeId> m_acceptorIds;
-    std::vector<paxos::Node> m_proposers;  ///< the proposers, each after it has sent PREPARE
+    std::vector<paxos::Node> m_proposers;  ///< The state of each proposer after it has sent PREPARE.
     /// All PREPAREs, then all ACCEPTs, then the replies in order of discovery.
     InternTable<SentMessage> m_messages;
     InternTable<Acceptor> m_acceptors;
     std::vector<std::uint16_t> m_restarted;  ///< For each acceptor state, the index of its state after a restart.
-    std::vector<Messages> m_promises;        ///< the promises for each proposer
-    std::vector<Messages> m_votes;           ///< The ACCEPTED messages for each ACCEPT.
+    std::vector<MessageSet> m_promises;      ///< The PROMISE messages for each proposer.
+    std::vector<MessageSet> m_votes;         ///< The ACCEPTED messages for each ACCEPT.
     std::vector<Reaction> m_reactions;       ///< Indexed by acceptor state and proposer message.
-    std::unordered_map<Fingerprint, std::uint32_t, FingerprintHash> m_proposed;  ///< results of proposedIn()
+    /// Cached results of proposedIn().
+    std::unordered_map<Fingerprint, std::uint32_t, FingerprintHash> m_proposed;
     State m_initial;
 };
 

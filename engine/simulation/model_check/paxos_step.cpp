@@ -2,7 +2,7 @@
 
 namespace qs::explorer {
 
-std::vector<paxos::Send> stepAndPersist(paxos::Node& node, paxos::Durable& disk, const paxos::Input& input) {
+std::vector<paxos::Send> stepAndPersist(paxos::Node& node, paxos::PaxosDurableState& disk, const paxos::Input& input) {
     std::vector<paxos::Send> out;
     paxos::Effects effects;
     node.step(input, effects);

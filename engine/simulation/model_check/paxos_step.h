@@ -10,7 +10,7 @@ namespace qs::explorer {
 
 /// Passes the input to the node, applies its writes to `disk`, and returns the messages that it sends. The node must
 /// have a single role.
-std::vector<paxos::Send> stepAndPersist(paxos::Node& node, paxos::Durable& disk, const paxos::Input& input);
+std::vector<paxos::Send> stepAndPersist(paxos::Node& node, paxos::PaxosDurableState& disk, const paxos::Input& input);
 
 /// Returns the size of the smallest quorum of acceptors.
 int minQuorumSize(const PaxosRules& rules);

@@ -17,7 +17,7 @@ namespace qs::explorer {
 
 /// An invariant that a state violates.
 struct InvariantViolation {
-    std::string check;  ///< The check ID, such as Z-01, or "assertion" or "start" if a replica failed.
+    std::string checkId;  ///< The check ID, such as Z-01, or "assertion" or "start" if a replica failed.
     std::string text;
 };
 
@@ -35,30 +35,30 @@ concept Model = requires(M& model, const typename M::State& state, typename M::E
 
 /// A model that provides a lower bound on the distance to a violation.
 template <class M>
-concept Guided = Model<M> && requires(M& model, const typename M::State& state) {
-    /// A lower bound on the number of events from the state to a violation. One event reduces it by at most 1.
+concept GuidedModel = Model<M> && requires(M& model, const typename M::State& state) {
+    /// A lower bound on the number of events from the state to a violation. One event reduces the bound by at most 1.
     { model.minStepsToViolation(state) } -> std::same_as<std::uint32_t>;
 };
 
 struct SearchLimits {
     /// The maximum number of events from the initial state. For a guided model, states that cannot reach a violation
     /// within this depth are pruned.
-    std::uint32_t depth = UINT32_MAX;
-    std::uint32_t states = UINT32_MAX - 1;  ///< The search stops after this many distinct states.
-    std::stop_token stop = {};              ///< Cancels the search.
+    std::uint32_t maxDepth = UINT32_MAX;
+    std::uint32_t maxStates = UINT32_MAX - 1;  ///< The search stops after this many distinct states.
+    std::stop_token stopToken = {};            ///< Cancels the search.
 };
 
-struct SearchCounts {
+struct SearchStats {
     std::uint64_t states = 0;       ///< Distinct states, including the initial state.
     std::uint64_t transitions = 0;  ///< Events applied, including those that led to a known state.
-    std::uint32_t depth = 0;        ///< events from the initial state to the farthest state
-    bool complete = false;          ///< all reachable states were visited
+    std::uint32_t depth = 0;        ///< The number of events from the initial state to the deepest state.
+    bool complete = false;          ///< True if all reachable states were visited.
     std::optional<InvariantViolation> violation;
 };
 
 template <class Event>
-struct SearchResult : SearchCounts {
-    std::vector<Event> path;  ///< events from the initial state to the violation
+struct SearchResult : SearchStats {
+    std::vector<Event> path;  ///< The events that lead from the initial state to the violation.
 };
 
 /// A set of fingerprints, numbered in insertion order. It is an open-addressing hash table, at most half full.
@@ -107,12 +107,13 @@ public:
     SearchResult<Event> run() {
         std::vector<State> frontier;
         std::vector<State> next;
-        std::uint32_t number = 0;  // number of the frontier's first state; states are numbered as they are found
+        // The number of the frontier's first state. States are numbered in order of discovery.
+        std::uint32_t number = 0;
         visit(m_model.initial(), 0, Event{}, frontier);
         std::vector<Event> events;
         for (std::uint32_t depth = 0; !frontier.empty() && !m_result.violation; ++depth) {
             m_result.depth = depth;
-            if (depth == m_limits.depth) break;
+            if (depth == m_limits.maxDepth) break;
             next.clear();
             for (std::uint32_t i = 0; i < frontier.size() && !m_result.violation && !shouldStop(); ++i) {
                 events.clear();
@@ -145,11 +146,11 @@ private:
         Event event{};
     };
 
-    bool shouldStop() const { return m_seen.size() > m_limits.states || m_limits.stop.stop_requested(); }
+    bool shouldStop() const { return m_seen.size() > m_limits.maxStates || m_limits.stopToken.stop_requested(); }
 
     bool shouldPrune(const State& state, std::uint32_t depth) {
-        if constexpr (Guided<M>) {
-            if (m_limits.depth - depth >= m_model.minStepsToViolation(state)) return false;
+        if constexpr (GuidedModel<M>) {
+            if (m_limits.maxDepth - depth >= m_model.minStepsToViolation(state)) return false;
             m_hasPruned = true;
             return true;
         }
@@ -174,7 +175,7 @@ private:
     M& m_model;
     SearchLimits m_limits;
     FingerprintSet m_seen;
-    std::vector<Step> m_steps;  ///< step by which each state was first reached
+    std::vector<Step> m_steps;  ///< For each state, the step by which it was first reached.
     SearchResult<Event> m_result;
     bool m_hasPruned = false;
 };

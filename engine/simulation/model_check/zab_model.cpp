@@ -20,7 +20,7 @@ Fingerprint computeFingerprint(const T& value) {
 
 }  // namespace
 
-ZabModel::ZabModel(const zab::Config& config, int voters, Caching caching)
+ZabModel::ZabModel(const zab::Config& config, int voters, CachingMode caching)
     : m_membership(Membership::ofSize(voters, 0)), m_ids(m_membership.voters.nodes()), m_caching(caching) {
     QS_CHECK(voters >= 1 && voters <= static_cast<int>(MaxVoters));
     for (std::uint64_t i = 0; i <= EndOfConnection; ++i)
@@ -44,14 +44,14 @@ void ZabModel::setInitialState(const State& state, const ModelBounds& bounds) {
         return static_cast<std::uint8_t>(std::min(a + b, UINT8_MAX));
     };
     m_initial = state;
-    m_bounds = {sum(state.used.crashes, bounds.crashes), sum(state.used.resets, bounds.resets),
-                sum(state.used.transactions, bounds.transactions), sum(state.used.timeouts, bounds.timeouts),
-                sum(state.used.resends, bounds.resends)};
+    m_bounds = {sum(state.eventCounts.crashes, bounds.crashes), sum(state.eventCounts.resets, bounds.resets),
+                sum(state.eventCounts.transactions, bounds.transactions),
+                sum(state.eventCounts.timeouts, bounds.timeouts), sum(state.eventCounts.resends, bounds.resends)};
 }
 
 // --- Events --------------------------------------------------------------------------------------------------------
 
-void ZabModel::possible(const State& state, std::vector<Event>& out) const {
+void ZabModel::appendPossibleEvents(const State& state, std::vector<Event>& out) const {
     for (const NodeId to : m_ids) {
         for (const NodeId from : m_ids) {
             if (state.votes[linkOf(from, to)] != 0) out.push_back({Kind::DeliverVote, from, to});
@@ -76,7 +76,7 @@ void ZabModel::possible(const State& state, std::vector<Event>& out) const {
 }
 
 bool ZabModel::allows(const State& state, const Event& event) const {
-    const ModelBounds& used = state.used;
+    const ModelBounds& used = state.eventCounts;
     if (event.kind == Kind::Propose) return used.transactions < m_bounds.transactions;
     if (event.kind == Kind::Reset) return used.resets < m_bounds.resets;
     if (event.kind == Kind::Kill) return used.crashes < m_bounds.crashes;
@@ -87,7 +87,7 @@ bool ZabModel::allows(const State& state, const Event& event) const {
 
 void ZabModel::enabled(const State& state, std::vector<Event>& out) const {
     const std::size_t before = out.size();
-    possible(state, out);
+    appendPossibleEvents(state, out);
     out.erase(std::remove_if(out.begin() + static_cast<std::ptrdiff_t>(before), out.end(),
                              [&](const Event& e) { return !allows(state, e); }),
               out.end());
@@ -97,38 +97,38 @@ ZabModel::State ZabModel::apply(const State& before, Event event) {
     State state = before;
     switch (event.kind) {
         case Kind::DeliverVote: {
-            const std::uint32_t vote = std::exchange(state.votes[linkOf(event.a, event.b)], 0);
-            input(state, event.b, ReceiveMessage{event.a, m_messages[vote].value}, vote);
+            const std::uint32_t vote = std::exchange(state.votes[linkOf(event.node, event.peer)], 0);
+            input(state, event.peer, ReceiveMessage{event.node, m_messages[vote].value}, vote);
             break;
         }
         case Kind::DeliverPacket:
-            deliverPacket(state, event.a, event.b);
+            deliverPacket(state, event.node, event.peer);
             break;
         case Kind::Sync:
-            input(state, event.a, FinishSync{});
+            input(state, event.node, FinishSync{});
             break;
         case Kind::Fire:
-            if (event.timer == TimerKind::Notification) ++state.used.resends;
-            if (isTimeout(event.timer)) ++state.used.timeouts;
-            input(state, event.a, FireTimer{event.timer}, static_cast<std::uint32_t>(event.timer));
+            if (event.timer == TimerKind::Notification) ++state.eventCounts.resends;
+            if (isTimeout(event.timer)) ++state.eventCounts.timeouts;
+            input(state, event.node, FireTimer{event.timer}, static_cast<std::uint32_t>(event.timer));
             break;
         case Kind::Propose:
-            ++state.used.transactions;
-            input(state, event.a, ProposeTxn{state.used.transactions}, state.used.transactions);
+            ++state.eventCounts.transactions;
+            input(state, event.node, ProposeTxn{state.eventCounts.transactions}, state.eventCounts.transactions);
             break;
         case Kind::Reset:
-            ++state.used.resets;
-            input(state, event.a, BreakConnection{event.b}, event.b.value);
-            input(state, event.b, BreakConnection{event.a}, event.a.value);
+            ++state.eventCounts.resets;
+            input(state, event.node, BreakConnection{event.peer}, event.peer.value);
+            input(state, event.peer, BreakConnection{event.node}, event.node.value);
             break;
         case Kind::Kill:
-            ++state.used.crashes;
+            ++state.eventCounts.crashes;
             for (const NodeId from : m_ids)
-                state.votes[linkOf(from, event.a)] = 0;
-            input(state, event.a, KillProcess{});
+                state.votes[linkOf(from, event.node)] = 0;
+            input(state, event.node, KillProcess{});
             break;
         case Kind::Restart:
-            input(state, event.a, StartProcess{});
+            input(state, event.node, StartProcess{});
             break;
     }
     return state;
@@ -153,14 +153,14 @@ void ZabModel::input(State& state, NodeId id, const NodeInput& input, std::uint3
     {
         const Result& result = cachedStep(state.nodes[indexOf(id)], input, argument);
         state.nodes[indexOf(id)] = result.node;
-        if (state.violation == 0) state.violation = result.violation;
+        if (state.violationIndex == 0) state.violationIndex = result.violation;
         for (const Output& output : result.outputs)
             execute(state, id, output, dialed);
     }
     if (dialed) dial(state, id, dialed);
 }
 
-/// Returns the result of a step. With Caching::On, it is computed once per node state and input. `argument`
+/// Returns the result of a step. With CachingMode::On, the result is computed once per node state and input. `argument`
 /// distinguishes inputs of the same kind by message, node, timer or transaction number.
 const ZabModel::Result& ZabModel::cachedStep(std::uint32_t node, const NodeInput& input, std::uint32_t argument) {
     constexpr std::uint32_t MaxArguments = 1U << 24U;
@@ -168,7 +168,7 @@ const ZabModel::Result& ZabModel::cachedStep(std::uint32_t node, const NodeInput
     const std::uint64_t from = message ? message->from.value : 0;
     QS_CHECK(argument < MaxArguments && node < (1U << 28U));
     const std::uint64_t key = std::uint64_t{node} << 36U | from << 32U | input.index() << 24U | argument;
-    if (m_caching == Caching::Off) return m_last = computeStep(node, input);
+    if (m_caching == CachingMode::Off) return m_last = computeStep(node, input);
     const auto it = m_results.find(key);
     if (it != m_results.end()) return it->second;
     return m_results.emplace(key, computeStep(node, input)).first->second;
@@ -191,9 +191,9 @@ ZabModel::Output ZabModel::internOutput(const NodeOutput& output) {
         const bool vote = std::holds_alternative<zab::Notification>(sent->message);
         return {vote ? Output::Kind::Vote : Output::Kind::Packet, sent->to, intern(sent->message)};
     }
-    if (const auto* closed = std::get_if<ClosedEnd>(&output))
-        return {closed->silently ? Output::Kind::ClosedSilently : Output::Kind::Closed, closed->peer};
-    if (const auto* dialed = std::get_if<Dialed>(&output)) return {Output::Kind::Dialed, dialed->peer};
+    if (const auto* closed = std::get_if<ClosedConnection>(&output))
+        return {closed->isSilentClose ? Output::Kind::ClosedSilently : Output::Kind::Closed, closed->peer};
+    if (const auto* dialed = std::get_if<DialedPeer>(&output)) return {Output::Kind::Dialed, dialed->peer};
     m_ghostOutputs.push_back(output);
     return {Output::Kind::Ghost, {}, static_cast<std::uint32_t>(m_ghostOutputs.size() - 1)};
 }
@@ -222,8 +222,8 @@ void ZabModel::execute(State& state, NodeId id, const Output& output, NodeId& di
     }
 }
 
-/// Closes `id`'s end of its connection to `peer`. Messages in flight to `id` are lost. Messages in flight to `peer` are
-/// lost if `silently` is set; otherwise they arrive, followed by the end of the connection.
+/// Closes node `id`'s end of the connection to `peer`. Messages in flight to `id` are lost. Messages in flight to
+/// `peer` are lost if `silently` is set; otherwise they arrive, followed by the end of the stream.
 void ZabModel::close(State& state, NodeId id, NodeId peer, bool silently) {
     state.queues[linkOf(peer, id)] = 0;
     if (silently) {
@@ -251,16 +251,16 @@ void ZabModel::dial(State& state, NodeId from, NodeId to) {
 void ZabModel::updateGhost(State& state, NodeId id, const NodeOutput& what) {
     std::vector<const DurableLog*> disks;
     for (const NodeId n : m_ids)
-        disks.push_back(&node(state, n).durable());
-    GhostState ghost = m_ghosts[state.ghost].value;
+        disks.push_back(&node(state, n).durableLog());
+    GhostState ghost = m_ghosts[state.ghostStateIndex].value;
     ghost.observe(id, what, disks, m_membership, m_histories);
-    if (ghost.violation() && state.violation == 0) state.violation = intern(*ghost.violation());
+    if (ghost.violation() && state.violationIndex == 0) state.violationIndex = intern(*ghost.violation());
     const Fingerprint hash = computeFingerprint(ghost);
-    state.ghost = m_ghosts.intern(std::move(ghost), hash);
+    state.ghostStateIndex = m_ghosts.intern(std::move(ghost), hash);
 }
 
 std::optional<InvariantViolation> ZabModel::violated(const State& state) const {
-    return state.violation == 0 ? std::nullopt : std::optional(m_violations[state.violation]);
+    return state.violationIndex == 0 ? std::nullopt : std::optional(m_violations[state.violationIndex]);
 }
 
 // --- Interning -----------------------------------------------------------------------------------------------------
@@ -269,8 +269,8 @@ std::uint32_t ZabModel::intern(ModelNode node) {
     const Fingerprint hash = computeFingerprint(node);
     SharedNode shared{std::move(node)};
     const ModelNode& n = shared.node;
-    shared.openEnds = n.openEnds().bits();
-    shared.timers = n.timers();
+    shared.openEnds = n.connectedPeers().bits();
+    shared.timers = n.armedTimerMask();
     shared.alive = n.alive();
     shared.syncing = n.syncing();
     shared.canPropose = n.canPropose();
@@ -314,16 +314,16 @@ std::uint32_t ZabModel::withoutFirst(std::uint32_t queue) {
 // --- Fingerprints --------------------------------------------------------------------------------------------------
 
 Fingerprint ZabModel::fingerprintOfNode(std::uint32_t node) const {
-    return m_caching == Caching::On ? m_nodes[node].fingerprint : computeFingerprint(m_nodes[node].value.node);
+    return m_caching == CachingMode::On ? m_nodes[node].fingerprint : computeFingerprint(m_nodes[node].value.node);
 }
 
 Fingerprint ZabModel::fingerprintOfMessage(std::uint32_t message) const {
-    if (m_caching == Caching::On || message <= EndOfConnection) return m_messages[message].fingerprint;
+    if (m_caching == CachingMode::On || message <= EndOfConnection) return m_messages[message].fingerprint;
     return computeFingerprint(m_messages[message].value);
 }
 
 Fingerprint ZabModel::fingerprintOfQueue(std::uint32_t queue) const {
-    return m_caching == Caching::On ? m_queues[queue].fingerprint : fingerprintOfMessages(m_queues[queue].value);
+    return m_caching == CachingMode::On ? m_queues[queue].fingerprint : fingerprintOfMessages(m_queues[queue].value);
 }
 
 Fingerprint ZabModel::fingerprintOfMessages(const Queue& queue) const {
@@ -334,7 +334,7 @@ Fingerprint ZabModel::fingerprintOfMessages(const Queue& queue) const {
 }
 
 Fingerprint ZabModel::fingerprintOfGhost(std::uint32_t ghost) const {
-    return m_caching == Caching::On ? m_ghosts[ghost].fingerprint : computeFingerprint(m_ghosts[ghost].value);
+    return m_caching == CachingMode::On ? m_ghosts[ghost].fingerprint : computeFingerprint(m_ghosts[ghost].value);
 }
 
 Fingerprint ZabModel::fingerprint(const State& state) const {
@@ -354,18 +354,18 @@ Fingerprint ZabModel::fingerprint(const State& state) const {
             add(fingerprintOfQueue(state.queues[linkOf(from, to)]));
         }
     }
-    add(fingerprintOfGhost(state.ghost));
-    const ModelBounds& used = state.used;
+    add(fingerprintOfGhost(state.ghostStateIndex));
+    const ModelBounds& used = state.eventCounts;
     words[n++] = std::uint64_t{used.crashes} | std::uint64_t{used.resets} << 8U |
                  std::uint64_t{used.transactions} << 16U | std::uint64_t{used.timeouts} << 24U |
                  std::uint64_t{used.resends} << 32U;
-    words[n++] = state.violation != 0 ? 1 : 0;
+    words[n++] = state.violationIndex != 0 ? 1 : 0;
     return fingerprintOf(std::span(words.data(), n));
 }
 
 // --- Descriptions --------------------------------------------------------------------------------------------------
 
-trace::MessageKind ZabModel::firstKind(const State& state, NodeId from, NodeId to) const {
+trace::MessageKind ZabModel::nextMessageKind(const State& state, NodeId from, NodeId to) const {
     const std::uint32_t message = m_queues[state.queues[linkOf(from, to)]].value.front();
     return message == EndOfConnection ? trace::MessageKind::End : zab::kindOf(m_messages[message].value);
 }

@@ -7,8 +7,8 @@
 // - A leader's tick never times out a learner, because there is no time. A broken connection has the same effect.
 // - A crash preserves the page cache. There are no power failures.
 //
-// A state is an array of indices into intern tables (see InternTable). With Caching::Off, which is for tests, the model
-// recomputes every step and fingerprint and reaches the same states.
+// A state is an array of indices into intern tables (see InternTable). With CachingMode::Off, which is for tests, the
+// model recomputes every step and fingerprint and reaches the same states.
 
 #pragma once
 
@@ -23,33 +23,33 @@
 
 namespace qs::explorer {
 
-enum class Caching : std::uint8_t { On, Off };
+enum class CachingMode : std::uint8_t { On, Off };
 
 class ZabModel {
 public:
     static constexpr std::size_t MaxVoters = 5;
 
     struct State {
-        std::array<std::uint32_t, MaxVoters> nodes{};  ///< indices in m_nodes
+        std::array<std::uint32_t, MaxVoters> nodes{};  ///< Indices into m_nodes.
         /// In-flight votes as indices into m_messages, or 0 for none. Indexed by linkOf().
         std::array<std::uint32_t, MaxVoters * MaxVoters> votes{};
         /// In-flight messages on quorum connections, as indices into m_queues. Indexed by linkOf().
         std::array<std::uint32_t, MaxVoters * MaxVoters> queues{};
-        std::uint32_t ghost = 0;      ///< index in m_ghosts
-        std::uint32_t violation = 0;  ///< Index into m_violations, or 0 if all invariants hold.
-        ModelBounds used;
+        std::uint32_t ghostStateIndex = 0;  ///< An index into m_ghosts.
+        std::uint32_t violationIndex = 0;   ///< Index into m_violations, or 0 if all invariants hold.
+        ModelBounds eventCounts;
     };
     using Event = ModelEvent;
 
     /// Starts all processes on empty disks. `voters` must be between 1 and MaxVoters.
-    ZabModel(const zab::Config& config, int voters, Caching caching = Caching::On);
+    ZabModel(const zab::Config& config, int voters, CachingMode caching = CachingMode::On);
     ZabModel(const ZabModel&) = delete;
     ZabModel& operator=(const ZabModel&) = delete;
 
     /// Sets the initial state of the search and the event limits from that state on.
     void setInitialState(const State& state, const ModelBounds& bounds);
     /// Appends all events that are possible in the state, ignoring the limits.
-    void possible(const State& state, std::vector<Event>& out) const;
+    void appendPossibleEvents(const State& state, std::vector<Event>& out) const;
 
     State initial() { return m_initial; }
     /// Appends the possible events that the limits allow.
@@ -63,7 +63,7 @@ public:
     const ModelNode& node(const State& state, NodeId id) const { return m_nodes[state.nodes[indexOf(id)]].value.node; }
     /// Returns the kind of the first in-flight message on the quorum connection from `from` to `to`, or
     /// MessageKind::End if the connection closes next. The queue must not be empty.
-    trace::MessageKind firstKind(const State& state, NodeId from, NodeId to) const;
+    trace::MessageKind nextMessageKind(const State& state, NodeId from, NodeId to) const;
     /// Describes all nodes in the format of the simulator's status().
     std::string status(const State& state) const;
 
@@ -71,7 +71,7 @@ private:
     /// Index in m_messages that marks the end of a connection.
     static constexpr std::uint32_t EndOfConnection = 1;
 
-    /// A node, with the properties that possible() and apply() need precomputed.
+    /// A node with precomputed properties, for use in appendPossibleEvents() and apply().
     struct SharedNode {
         ModelNode node;
         std::uint64_t openEnds = 0;
@@ -81,19 +81,19 @@ private:
         bool canPropose = false;
         bool acceptsLearners = false;
     };
-    /// An output of a node. A message is an index in m_messages.
+    /// An output of a node. Messages are represented by their indices in m_messages.
     struct Output {
         enum class Kind : std::uint8_t { Vote, Packet, Closed, ClosedSilently, Dialed, Ghost };
         Kind kind = Kind::Ghost;
         NodeId peer;
-        std::uint32_t index = 0;  ///< index in m_messages or m_ghostOutputs
+        std::uint32_t index = 0;  ///< An index into m_messages or m_ghostOutputs.
     };
     struct Result {
-        std::uint32_t node = 0;  ///< index in m_nodes
+        std::uint32_t node = 0;  ///< An index into m_nodes.
         std::uint32_t violation = 0;
         std::vector<Output> outputs;
     };
-    using Queue = std::vector<std::uint32_t>;  ///< indices in m_messages
+    using Queue = std::vector<std::uint32_t>;  ///< Indices into m_messages.
 
     static std::size_t indexOf(NodeId id) { return id.value - std::size_t{1}; }
     static std::size_t linkOf(NodeId from, NodeId to) { return indexOf(from) * MaxVoters + indexOf(to); }
@@ -129,18 +129,18 @@ private:
 
     Membership m_membership;
     std::vector<NodeId> m_ids;
-    Caching m_caching;
-    Histories m_histories;
+    CachingMode m_caching;
+    HistoryGraph m_histories;
     InternTable<SharedNode> m_nodes;
-    InternTable<zab::PeerMessage> m_messages;  ///< [0]: no message, [1]: EndOfConnection
-    InternTable<Queue> m_queues;               ///< [0]: the empty queue
+    InternTable<zab::PeerMessage> m_messages;  ///< Index 0 means no message, and index 1 is EndOfConnection.
+    InternTable<Queue> m_queues;               ///< Index 0 is the empty queue.
     InternTable<GhostState> m_ghosts;
     std::vector<NodeOutput> m_ghostOutputs;
     std::vector<InvariantViolation> m_violations;         ///< Index 0 means no violation.
-    std::unordered_map<std::uint64_t, Result> m_results;  ///< results of steps, by node and input
+    std::unordered_map<std::uint64_t, Result> m_results;  ///< Cached step results, keyed by node and input.
     std::unordered_map<std::uint64_t, std::uint32_t> m_withAppended;
     std::unordered_map<std::uint32_t, std::uint32_t> m_withoutFirst;
-    Result m_last;  ///< result of the last step, with Caching::Off
+    Result m_last;  ///< The result of the last step. Used only with CachingMode::Off.
     State m_initial;
     ModelBounds m_bounds;
 };

@@ -17,7 +17,7 @@ FileServer::Settings randomSettings(Rng& rng) {
     const std::int64_t members = rng.chance(2, 3) ? 3 : rng.between(2, ServerCount);
     for (std::uint8_t id = 1; id <= members; ++id)
         settings.members.insert(NodeId{id});
-    settings.window = static_cast<std::size_t>(rng.between(8, 60));
+    settings.commitLogCount = static_cast<std::size_t>(rng.between(8, 60));
     settings.snapCount = static_cast<std::size_t>(rng.between(15, 120));
     return settings;
 }
@@ -60,19 +60,19 @@ NodeId Cluster::randomServer() {
     return NodeId{static_cast<std::uint8_t>(m_rng.between(1, ServerCount))};
 }
 
-void Cluster::after(std::int64_t minMs, std::int64_t maxMs, std::function<void()> task) {
-    m_scheduler.later(VirtualTime{m_rng.between(minMs * 1000, maxMs * 1000)}, std::move(task));
+void Cluster::scheduleAfterRandomDelay(std::int64_t minMs, std::int64_t maxMs, std::function<void()> task) {
+    m_scheduler.scheduleAfter(VirtualTime{m_rng.between(minMs * 1000, maxMs * 1000)}, std::move(task));
 }
 
-void Cluster::startSoon(NodeId id, std::int64_t maxMs) {
-    after(0, maxMs, [this, id] {
+void Cluster::startAfterRandomDelay(NodeId id, std::int64_t maxMs) {
+    scheduleAfterRandomDelay(0, maxMs, [this, id] {
         if (!at(id).isRunning() && !m_reserved.contains(id)) at(id).start();
     });
 }
 
 void Cluster::startAll(std::int64_t maxMs) {
     for (const auto& [id, s] : m_servers)
-        if (!s.isRunning()) startSoon(id, maxMs);
+        if (!s.isRunning()) startAfterRandomDelay(id, maxMs);
 }
 
 void Cluster::isolate(NodeId id) {
@@ -81,12 +81,12 @@ void Cluster::isolate(NodeId id) {
 }
 
 void Cluster::losePower() {
-    record(OperatorEvent::PowerFailed, "power failed on all servers");
+    recordEvent(OperatorEvent::PowerFailed, "power failed on all servers");
     for (auto& [id, s] : m_servers)
         s.losePower();
 }
 
-void Cluster::write(NodeId id, const std::string& prefix) {
+void Cluster::createZnode(NodeId id, const std::string& prefix) {
     const std::string path = uniquePath(prefix);
     at(id).send(tree::CreateRequest{path, tree::Data(prefix), *tree::openAcl()}, path);
 }
@@ -95,7 +95,7 @@ void Cluster::log(const std::string& text) {
     if (m_keepLog) m_result.log.push_back(toString(m_scheduler.now()) + "  " + text);
 }
 
-void Cluster::record(OperatorEvent event, const std::string& text) {
+void Cluster::recordEvent(OperatorEvent event, const std::string& text) {
     ++m_result.eventCounts[static_cast<std::size_t>(event)];
     log(text);
 }

@@ -21,8 +21,8 @@ private:
 
 class Cluster {
 public:
-    /// Draws the settings from `rng`, which also makes all later random choices. All servers are down at first.
-    /// Actions are counted in `result`, and logged there if `keepLog` is set.
+    /// Generates random settings with `rng`, which is also used for all later random choices. All servers are initially
+    /// down. Actions are counted in `result`, and are also logged there if `keepLog` is set.
     Cluster(Rng& rng, FileServer::Observer& observer, OperatorSeedResult& result, bool keepLog);
 
     Scheduler& scheduler() { return m_scheduler; }
@@ -35,22 +35,22 @@ public:
     NodeId randomServer();
 
     /// Schedules a task after a random delay.
-    void after(std::int64_t minMs, std::int64_t maxMs, std::function<void()> task);
+    void scheduleAfterRandomDelay(std::int64_t minMs, std::int64_t maxMs, std::function<void()> task);
     /// Starts a server after a random delay, unless it is running or reserved by then.
-    void startSoon(NodeId id, std::int64_t maxMs);
+    void startAfterRandomDelay(NodeId id, std::int64_t maxMs);
     void startAll(std::int64_t maxMs);
     /// The servers that only the current operator action may start or crash.
-    NodeSet& reserved() { return m_reserved; }
+    NodeSet& reservedServers() { return m_reserved; }
     void isolate(NodeId id);
     void losePower();
     std::string uniquePath(const std::string& prefix) { return "/" + prefix + std::to_string(++m_paths); }
     /// Sends a request to create a new persistent znode.
-    void write(NodeId id, const std::string& prefix);
+    void createZnode(NodeId id, const std::string& prefix);
 
     void log(const std::string& text);
     /// Counts and logs an action.
-    void record(OperatorEvent event, const std::string& text);
-    /// Removes the name of the temporary directory, which differs between runs, from a message.
+    void recordEvent(OperatorEvent event, const std::string& text);
+    /// Removes the temporary directory's path from a message, because the path differs between runs.
     std::string withRelativePaths(std::string text) const;
 
 private:

@@ -21,10 +21,10 @@ namespace fs = std::filesystem;
 
 namespace {
 
-constexpr std::int64_t WallMs = 1'700'000'000'000;  ///< the wall clock at virtual time 0
+constexpr std::int64_t WallMs = 1'700'000'000'000;  ///< The wall-clock time at virtual time 0.
 /// The maximum interval between the votes of a LOOKING server. ZooKeeper's default is longer than a whole run.
 constexpr VirtualTime VoteInterval = VirtualTime::ofMs(1000);
-constexpr std::int32_t SessionMs = 600'000;  ///< long enough that no session expires during a run
+constexpr std::int32_t SessionTimeoutMs = 600'000;  ///< Long enough that no session expires during a run.
 constexpr std::int64_t MaxWriteMs = 15;
 
 /// Records which directories are synced.
@@ -41,11 +41,12 @@ struct RecordingFileSystem : host::FileSystem {
 struct FileServer::Process {
     /// The connection of the server's only client.
     struct Client {
-        ConnectionId connection;  ///< unset while disconnected
+        ConnectionId connection;  ///< Unset while the client is disconnected.
         codec::FrameReader replies;
         bool hasConnectResponse = false;
         std::int32_t lastXid = 0;
-        std::map<std::int32_t, std::string> createdPaths;  ///< by xid, for pending requests
+        /// The paths that pending requests create, keyed by xid.
+        std::map<std::int32_t, std::string> createdPaths;
     };
     /// The election connections, and the objects that they refer to.
     struct Election {
@@ -63,7 +64,7 @@ struct FileServer::Process {
             QS_CHECK(problem.empty());
         }
     }
-    storage::Steps snapshotSteps() { return store.roll(*replica.peer().core().snapshotNow()); }
+    storage::Steps snapshotSteps() { return store.snapshotAndRollLog(*replica.peer().core().takeSnapshot()); }
 
     Mode mode;
     config::ZooConfig config;
@@ -72,7 +73,7 @@ struct FileServer::Process {
     std::size_t sinceSnapshot = 0;
     node::Replica replica;
     host::ReplicaTimers timers;
-    bool isExiting = false;  ///< the replica receives no more inputs
+    bool isExiting = false;  ///< If true, the replica receives no more inputs.
     std::vector<zab::Persist> pendingWrites = {};
     bool isWriteScheduled = false;
     machine::Outbox<zab::PeerMessage> outbox = {};
@@ -120,7 +121,7 @@ bool FileServer::hasPendingWrites() const {
 
 // --- Configuration -------------------------------------------------------------------------------------------------
 
-config::ServerLine FileServer::lineOf(NodeId id, bool observer) {
+config::ServerLine FileServer::serverLineFor(NodeId id, bool observer) {
     const auto port = static_cast<std::uint16_t>(100 * id.value);
     return {id, {"h", port}, {"h", static_cast<std::uint16_t>(port + 1)}, observer, {}};
 }
@@ -129,7 +130,7 @@ std::string FileServer::configText(Mode mode) const {
     std::string out = fmt::format(
         "tickTime=100\ninitLimit=20\nsyncLimit=4\nmaxSessionTimeout={}\nclientPort=2181\n"
         "forceSync=no\npreAllocSize=0\nsnapCount={}\nskipACL=yes\njute.maxbuffer={}\ndataDir={}\n",
-        SessionMs, m_settings.snapCount, PeerNetwork::MaxTxnBytes / 2, (m_folder / "data").string());
+        SessionTimeoutMs, m_settings.snapCount, PeerNetwork::MaxTxnBytes / 2, (m_folder / "data").string());
     if (mode == Mode::Standalone) return out;
     out += "reconfigEnabled=true\nstandaloneEnabled=false\n";
     NodeSet known = m_settings.members;
@@ -139,7 +140,7 @@ std::string FileServer::configText(Mode mode) const {
     return out;
 }
 
-/// A directory with the name of the temporary file makes host::replaceFile() fail, even for root.
+/// Creating a directory in place of the temporary file makes host::replaceFile() fail, even for root.
 void FileServer::makeConfigReadOnly() {
     fs::create_directory(m_folder / "zoo.cfg.tmp");
 }
@@ -147,18 +148,19 @@ void FileServer::makeConfigReadOnly() {
 void FileServer::setFallbackConfigReadOnly(bool readOnly) {
     m_fallbackConfigIsReadOnly = readOnly;
     std::error_code ignored;
-    if (!readOnly) fs::remove(disk() / "zoo.cfg.kept.tmp", ignored);
-    if (readOnly && m_process) fs::create_directory(disk() / "zoo.cfg.kept.tmp");
+    if (!readOnly) fs::remove(dataDirectory() / "zoo.cfg.kept.tmp", ignored);
+    if (readOnly && m_process) fs::create_directory(dataDirectory() / "zoo.cfg.kept.tmp");
 }
 
 void FileServer::saveConfiguration(const zab::EnsembleChanged& ensemble) {
     Process& p = *m_process;
-    p.election->members.update(ensemble.active->list, ensemble.proposed ? &ensemble.proposed->list : nullptr);
-    p.election->links->updateEnsemble(ensemble.active);
-    m_observer.onConfiguration(*ensemble.active);
-    if (ensemble.proposed) m_observer.onConfiguration(*ensemble.proposed);
+    p.election->members.update(ensemble.activeEnsemble->serverList,
+                               ensemble.proposedEnsemble ? &ensemble.proposedEnsemble->serverList : nullptr);
+    p.election->links->updateEnsemble(ensemble.activeEnsemble);
+    m_observer.onConfiguration(*ensemble.activeEnsemble);
+    if (ensemble.proposedEnsemble) m_observer.onConfiguration(*ensemble.proposedEnsemble);
     if (host::saveEnsemble(p.config, m_id, ensemble).empty()) return;
-    if (!host::saveEnsembleFallback(p.config, *ensemble.active).empty()) return exitAfterStep(std::nullopt);
+    if (!host::saveEnsembleFallback(p.config, *ensemble.activeEnsemble).empty()) return exitAfterStep(std::nullopt);
     m_observer.onConfigSavedInDataDir(*this);
 }
 
@@ -172,32 +174,32 @@ void FileServer::start(Mode mode) {
     const auto readText = [](const std::string& path) -> Result<std::string> { return host::readFileOrEmpty(path); };
     const auto config = config::parseZooConfig(host::readFileOrEmpty(file), file, readText);
     if (!config) return m_observer.onStartFailed(*this, config.error().message());
-    if (!fs::exists(disk())) m_diskEntryIsSynced = false;
+    if (!fs::exists(dataDirectory())) m_diskEntryIsSynced = false;
     RecordingFileSystem fileSystem;
-    auto opened = host::openDirectory(*config, {}, fileSystem);
+    auto opened = host::openDataDirectory(*config, {}, fileSystem);
     if (fileSystem.synced.contains(fs::absolute(m_folder / "data"))) m_diskEntryIsSynced = true;
     if (!opened) return m_observer.onStartFailed(*this, opened.error().message());
-    if (m_fallbackConfigIsReadOnly) fs::create_directory(disk() / "zoo.cfg.kept.tmp");
+    if (m_fallbackConfigIsReadOnly) fs::create_directory(dataDirectory() / "zoo.cfg.kept.tmp");
 
-    node::ReplicaConfig replica = host::replicaConfig(*config, standalone ? NodeId{1} : m_id, WallMs);
-    replica.zab.commitLogCount = m_settings.window;
+    node::ReplicaConfig replica = host::makeReplicaConfig(*config, standalone ? NodeId{1} : m_id, WallMs);
+    replica.zab.commitLogCount = m_settings.commitLogCount;
     replica.zab.maxNotificationInterval = VoteInterval;
     if (!standalone) replica.zab.newEnsembleId = m_scheduler.rng().next() | 1U;
     const storage::HistoryLimit keep =
-        mode == Mode::WholeLog ? storage::HistoryLimit{} : storage::HistoryLimit{m_settings.window};
+        mode == Mode::WholeLog ? storage::HistoryLimit{} : storage::HistoryLimit{m_settings.commitLogCount};
     host::DataDirectory files = std::move(opened).value();
-    auto recovered = host::readDisk(*config, files, keep);
+    auto recovered = host::recoverStateFromDisk(*config, files, keep);
     if (!recovered) return m_observer.onStartFailed(*this, recovered.error().message());
-    storage::Recovered found = std::move(recovered).value();
-    const std::string problem = host::prepareDisk(*config, files, found);
+    storage::RecoveryResult found = std::move(recovered).value();
+    const std::string problem = host::prepareDiskForWriting(*config, files, found);
     if (!problem.empty()) return m_observer.onStartFailed(*this, problem);
 
     const auto wakeAt = [this](TimerKind kind, VirtualTime time) {
-        later(time - m_scheduler.now(), [this, kind] {
+        scheduleAfter(time - m_scheduler.now(), [this, kind] {
             if (m_process->timers.expire(kind, m_scheduler.now())) feed(zab::Input{zab::TimerFired{kind}});
         });
     };
-    m_process.reset(new Process{mode, *config, std::move(files), std::move(found.store), found.sinceSnapshot,
+    m_process.reset(new Process{mode, *config, std::move(files), std::move(found.store), found.txnsSinceSnapshot,
                                 node::Replica(replica, found.state, m_scheduler.now()), host::ReplicaTimers(wakeAt)});
     if (!standalone) openElectionPort(replica.zab.ensemble);
     node::Effects effects;
@@ -206,30 +208,30 @@ void FileServer::start(Mode mode) {
 }
 
 void FileServer::openElectionPort(const zab::EnsemblePtr& ensemble) {
-    // An operator who starts a server that was removed from the ensemble adds the server to its zoo.cfg.
+    // To start a server that was removed from the ensemble, an operator must first add it to its own zoo.cfg.
     config::ServerList list = m_process->config.ensemble;
-    list.servers.emplace(m_id, lineOf(m_id, false));
+    list.servers.emplace(m_id, serverLineFor(m_id, false));
     m_process->election =
-        Process::Election{{m_id, ensemble->text}, host::Members(m_id, list), m_network.electionPort(m_id)};
+        Process::Election{{m_id, ensemble->text}, host::Members(m_id, list), m_network.createElectionTransport(m_id)};
     Process::Election& e = *m_process->election;
     const zab::EnsemblePtr& proposed = peer().core().proposedEnsemble();
-    e.members.update(peer().core().ensemble()->list, proposed ? &proposed->list : nullptr);
+    e.members.update(peer().core().ensemble()->serverList, proposed ? &proposed->serverList : nullptr);
     host::ElectionConnectionManager::Callbacks reports;
-    reports.received = [this](NodeId from, const codec::ElectionNotification& n) {
+    reports.onVoteReceived = [this](NodeId from, const codec::ElectionNotification& n) {
         if (const auto vote = wire::decodeVote(n)) feed(zab::Input{zab::Received{from, 0, *vote}});
     };
-    reports.unreachable = [this](NodeId other) { feed(zab::Input{zab::Unreachable{other}}); };
-    reports.connected = [](NodeId, auto) {};
-    reports.sent = [](NodeId, const zab::Notification&, bool) { return std::uint64_t{0}; };
-    reports.released = [](std::uint64_t) {};
-    reports.dropped = [](std::uint64_t, trace::DropReason) {};
+    reports.onPeerUnreachable = [this](NodeId other) { feed(zab::Input{zab::PeerUnreachable{other}}); };
+    reports.onConnected = [](NodeId, auto) {};
+    reports.onVoteSent = [](NodeId, const zab::Notification&, bool) { return std::uint64_t{0}; };
+    reports.onVoteReleased = [](std::uint64_t) {};
+    reports.onVoteDropped = [](std::uint64_t, trace::DropReason) {};
     e.links = std::make_unique<host::ElectionConnectionManager>(*e.port, m_process->config, e.speaker, e.members,
                                                                 e.faults, reports);
     QS_CHECK(e.links->listen().empty());
 }
 
-void FileServer::later(VirtualTime delay, std::function<void()> task) {
-    m_scheduler.later(delay, [this, starts = m_starts, task = std::move(task)] {
+void FileServer::scheduleAfter(VirtualTime delay, std::function<void()> task) {
+    m_scheduler.scheduleAfter(delay, [this, starts = m_starts, task = std::move(task)] {
         if (m_process && m_starts == starts) task();
     });
 }
@@ -252,7 +254,7 @@ void FileServer::execute(node::Effects& effects) {
         [&](const zab::SetTimer& e) { p.timers.set(e.timer, m_scheduler.now() + e.delay); },
         [&](const zab::CancelTimer& e) { p.timers.cancel(e.timer); },
         [&](const zab::Dial& e) {
-            later(m_scheduler.networkLatency(), [this, e] { m_network.connect(m_id, e.peer); });
+            scheduleAfter(m_scheduler.networkLatency(), [this, e] { m_network.connect(m_id, e.peer); });
         },
         [&](const zab::CloseConnection& e) {
             p.outbox.onClosed(e.peer, e.connection);
@@ -279,7 +281,7 @@ void FileServer::transmit(const zab::Send& message) {
 /// Ends the process after the current step. If `restart` is set, starts a new process with that history.
 void FileServer::exitAfterStep(std::optional<zab::RestartReplica::Source> restart) {
     if (std::exchange(m_process->isExiting, true)) return;
-    later({}, [this, restart] {
+    scheduleAfter({}, [this, restart] {
         const config::ZooConfig config = m_process->config;
         crash();
         m_observer.onExited(*this, restart);
@@ -302,7 +304,7 @@ void FileServer::terminate() {
 void FileServer::scheduleWrite() {
     Process& p = *m_process;
     if (p.pendingWrites.empty() || std::exchange(p.isWriteScheduled, true)) return;
-    later(m_scheduler.randomDelay(MaxWriteMs), [this, &p] {
+    scheduleAfter(m_scheduler.randomDelay(MaxWriteMs), [this, &p] {
         if (p.isExiting) return;
         p.isWriteScheduled = false;
         const std::vector<zab::Persist> batch = std::exchange(p.pendingWrites, {});
@@ -339,8 +341,8 @@ void FileServer::crash() {
 
 void FileServer::losePower() {
     if (m_process) losePendingSteps();
-    if (m_diskEntryIsSynced || !fs::exists(disk()) || m_scheduler.rng().chance(1, 2)) return;
-    fs::remove_all(disk());
+    if (m_diskEntryIsSynced || !fs::exists(dataDirectory()) || m_scheduler.rng().chance(1, 2)) return;
+    fs::remove_all(dataDirectory());
     m_observer.onUnsyncedDataLost(*this);
 }
 
@@ -349,10 +351,10 @@ void FileServer::losePendingSteps() {
     const storage::Steps steps = pendingSteps();
     const std::size_t done = m_scheduler.rng().below(steps.size() + 1);
     storage::MemoryFiles model;
-    const std::vector<std::string> names = m_process->files.names().value();
+    const std::vector<std::string> names = m_process->files.fileNames().value();
     for (const std::string& name : names) {
         model.execute(storage::Create{name});
-        model.overwrite(name, host::readFileOrEmpty(disk() / name));
+        model.overwrite(name, host::readFileOrEmpty(dataDirectory() / name));
     }
     model.execute(storage::SyncDirectory{});
     for (std::size_t i = 0; i < done; ++i)
@@ -364,9 +366,9 @@ void FileServer::losePendingSteps() {
     terminate();
     if (remaining == written) return;
     for (const auto& [name, bytes] : written)
-        if (!remaining.contains(name)) fs::remove(disk() / name);
+        if (!remaining.contains(name)) fs::remove(dataDirectory() / name);
     for (const auto& [name, bytes] : remaining)
-        std::ofstream(disk() / name, std::ios::binary) << bytes;
+        std::ofstream(dataDirectory() / name, std::ios::binary) << bytes;
     m_observer.onUnsyncedDataLost(*this);
 }
 
@@ -379,7 +381,7 @@ void FileServer::send(const codec::Request& request, const std::string& createdP
         client.connection = ConnectionId{++m_lastClient};
         feed(node::ClientOpened{client.connection});
         codec::ConnectRequest hello;
-        hello.timeoutMs = SessionMs;
+        hello.timeoutMs = SessionTimeoutMs;
         feed(node::ClientReceived{client.connection, codec::encodeConnectRequest(hello)});
     }
     if (!client.connection) return;  // The server is not serving and has closed the connection.

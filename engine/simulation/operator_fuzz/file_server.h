@@ -21,8 +21,9 @@ public:
     /// WholeLog is the same as Member, except that the server reads its whole log into memory.
     enum class Mode : std::uint8_t { Member, WholeLog, Standalone };
     struct Settings {
-        NodeSet members;         ///< the initial voters; any other server adds itself to its own zoo.cfg
-        std::size_t window = 0;  ///< Config::committedWindow, and the number of log entries read at startup.
+        NodeSet members;  ///< The initial voters. Any other server adds itself to its own zoo.cfg.
+        /// The size of the in-memory commit log, and the number of log entries read at startup.
+        std::size_t commitLogCount = 0;
         std::size_t snapCount = 0;
     };
     class Observer {
@@ -32,7 +33,8 @@ public:
         /// The server's client received a successful reply to the creation of `path`.
         virtual void onAcknowledged(const FileServer& server, const std::string& path, Zxid zxid) = 0;
         virtual void onStartFailed(const FileServer& server, const std::string& error) = 0;
-        /// The process exited to restart with another history, or (nullopt) because it cannot save its configuration.
+        /// The process exited. `restart` specifies the history to restart with, or is nullopt if the process exited
+        /// because it could not save its configuration.
         virtual void onExited(const FileServer& server, std::optional<zab::RestartReplica::Source> restart) = 0;
         virtual void onConfiguration(const zab::Ensemble& ensemble) = 0;
         /// The server saved its configuration in the data directory, because zoo.cfg is read-only.
@@ -41,7 +43,7 @@ public:
     };
 
     /// Returns a server's entry in the server list.
-    static config::ServerLine lineOf(NodeId id, bool observer);
+    static config::ServerLine serverLineFor(NodeId id, bool observer);
 
     /// Creates `folder` with the configuration files. The server is down at first.
     FileServer(NodeId id, std::filesystem::path folder, const Settings& settings, Scheduler& scheduler,
@@ -50,14 +52,14 @@ public:
 
     NodeId id() const { return m_id; }
     const std::filesystem::path& folder() const { return m_folder; }
-    std::filesystem::path disk() const { return m_folder / "data" / "version-2"; }
-    std::uint32_t starts() const { return m_starts; }
+    std::filesystem::path dataDirectory() const { return m_folder / "data" / "version-2"; }
+    std::uint32_t startCount() const { return m_starts; }
     bool isRunning() const { return m_process != nullptr; }
     bool isStandalone() const;
     /// Returns true if the server is serving as a member of the ensemble.
     bool isServing() const;
     bool acceptsLearners() const;
-    // These two require a running server.
+    // peer() and hasPendingWrites() require a running server.
     const zab::Peer& peer() const;
     bool hasPendingWrites() const;
 
@@ -82,7 +84,7 @@ private:
 
     std::string configText(Mode mode) const;
     /// Schedules a task that is dropped if the current process ends first.
-    void later(VirtualTime delay, std::function<void()> task);
+    void scheduleAfter(VirtualTime delay, std::function<void()> task);
     void openElectionPort(const zab::EnsemblePtr& ensemble);
     void execute(node::Effects& effects);
     void transmit(const zab::Send& message);
@@ -101,10 +103,11 @@ private:
     PeerNetwork& m_network;
     Observer& m_observer;
     bool m_fallbackConfigIsReadOnly = false;
-    bool m_diskEntryIsSynced = false;  ///< the directory entry of disk() survives a power failure
+    /// True if the directory entry of dataDirectory() would survive a power failure.
+    bool m_diskEntryIsSynced = false;
     std::uint32_t m_starts = 0;
     std::uint32_t m_lastClient = 0;
-    std::unique_ptr<Process> m_process;  ///< null while the server is down
+    std::unique_ptr<Process> m_process;  ///< Null while the server is down.
 };
 
 }  // namespace qs::campaign

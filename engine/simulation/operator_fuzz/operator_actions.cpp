@@ -18,8 +18,8 @@ void OperatorActions::startRandomAction() {
     if (std::exchange(m_busy, true)) return;
     const std::uint64_t roll = m_rng.below(12);
     if (roll < 2) return runStandalone();
-    // A disk without an ensemble id, such as Apache ZooKeeper's, is recognized only by its later epochs. It is safe
-    // only while a quorum of the other servers keeps serving.
+    // A foreign disk without an ensemble ID, such as one from Apache ZooKeeper, can be recognized only by its later
+    // epochs. Inserting such a disk is safe only while a quorum of the other servers keeps serving.
     if (roll < 3) return m_rng.chance(2, 3) ? insertForeignDisk(true) : whenIdle([this] { insertForeignDisk(false); });
     if (roll < 4) return exchangeDisks();
     if (roll < 6) return restoreBackup();
@@ -32,7 +32,7 @@ void OperatorActions::startRandomAction() {
 void OperatorActions::finish() {
     m_busy = false;
     m_suppressesFaults = false;
-    m_cluster.reserved() = {};
+    m_cluster.reservedServers() = {};
 }
 
 /// Returns true if all servers follow one leader, have the same history on disk and have no pending work.
@@ -50,42 +50,42 @@ bool OperatorActions::isIdle() {
     });
 }
 
-void OperatorActions::await(std::function<bool()> ready, std::function<void()> then) {
+void OperatorActions::await(std::function<bool()> ready, std::function<void()> onDone) {
     const VirtualTime until = m_cluster.scheduler().now() + VirtualTime::ofMs(5000);
     const auto poll = std::make_shared<std::function<void()>>();
-    *poll = [this, until, ready = std::move(ready), then = std::move(then), again = std::weak_ptr(poll)] {
-        if (ready()) return then();
+    *poll = [this, until, ready = std::move(ready), onDone = std::move(onDone), again = std::weak_ptr(poll)] {
+        if (ready()) return onDone();
         if (m_cluster.scheduler().now() > until) return finish();
-        m_cluster.scheduler().later(VirtualTime::ofMs(3), [poll = again.lock()] { (*poll)(); });
+        m_cluster.scheduler().scheduleAfter(VirtualTime::ofMs(3), [poll = again.lock()] { (*poll)(); });
     };
-    m_cluster.scheduler().later({}, [poll] { (*poll)(); });
+    m_cluster.scheduler().scheduleAfter({}, [poll] { (*poll)(); });
 }
 
-void OperatorActions::whenIdle(std::function<void()> then) {
+void OperatorActions::whenIdle(std::function<void()> onDone) {
     m_suppressesFaults = true;
     m_cluster.network().heal();
     m_cluster.startAll(100);
-    await([this] { return isIdle(); }, std::move(then));
+    await([this] { return isIdle(); }, std::move(onDone));
 }
 
-void OperatorActions::onConfiguration(const Membership& membership) {
+void OperatorActions::onMembershipChanged(const Membership& membership) {
     if (std::ranges::find(m_configurations, membership) == m_configurations.end())
         m_configurations.push_back(membership);
 }
 
 // --- Standalone servers --------------------------------------------------------------------------------------------
 
-void OperatorActions::startStandalone(NodeId id, int times, std::function<void()> then) {
+void OperatorActions::startStandalone(NodeId id, int times, std::function<void()> onDone) {
     m_cluster.at(id).start(FileServer::Mode::Standalone);
     const std::int64_t writes = m_rng.chance(1, 3) ? 0 : m_rng.between(1, 12);
     for (std::int64_t i = 0; i < writes; ++i)
-        m_cluster.after(70, 300, [this, id] {
-            if (m_cluster.at(id).isStandalone()) m_cluster.write(id, "alone");
+        m_cluster.scheduleAfterRandomDelay(70, 300, [this, id] {
+            if (m_cluster.at(id).isStandalone()) m_cluster.createZnode(id, "alone");
         });
-    m_cluster.after(50, 400, [this, id, times, then = std::move(then)] {
+    m_cluster.scheduleAfterRandomDelay(50, 400, [this, id, times, onDone = std::move(onDone)] {
         m_cluster.at(id).crash();
-        if (times <= 1) return then();
-        startStandalone(id, times - 1, then);
+        if (times <= 1) return onDone();
+        startStandalone(id, times - 1, onDone);
     });
 }
 
@@ -96,27 +96,28 @@ void OperatorActions::runStandalone() {
         m_cluster.losePower();
         m_suppressesFaults = true;
         for (const auto& [other, s] : m_cluster.servers())
-            m_cluster.reserved().insert(other);
+            m_cluster.reservedServers().insert(other);
     }
-    m_cluster.reserved().insert(id);
+    m_cluster.reservedServers().insert(id);
     m_cluster.at(id).crash();
     m_cluster.log(fmt::format("server {} started standalone", id));
     startStandalone(id, static_cast<int>(m_rng.between(1, 3)), [this, id, ensembleDown] {
-        m_cluster.record(ensembleDown ? OperatorEvent::RanStandaloneDuringOutage : OperatorEvent::RanStandalone,
-                         fmt::format("server {} rejoined the ensemble", id));
+        m_cluster.recordEvent(ensembleDown ? OperatorEvent::RanStandaloneDuringOutage : OperatorEvent::RanStandalone,
+                              fmt::format("server {} rejoined the ensemble", id));
         finish();
         if (ensembleDown) return m_cluster.startAll(m_rng.chance(1, 2) ? 10 : 2000);
-        m_cluster.startSoon(id, 500);
+        m_cluster.startAfterRandomDelay(id, 500);
     });
 }
 
 // --- Moving disks --------------------------------------------------------------------------------------------------
 
-/// Returns true if the disks of all other servers have an agreed ensemble id. A server without one could elect a leader
-/// together with a foreign disk.
+/// Returns true if the disks of all other servers have an agreed ensemble ID. A server without an ID could elect a
+/// leader together with the server that has the foreign disk.
 bool OperatorActions::othersHaveEnsembleId(NodeId id) {
     return std::ranges::all_of(m_cluster.servers(), [id](const auto& each) {
-        return each.first == id || host::readFileOrEmpty(each.second.disk() / storage::EnsembleIdName).ends_with(" 1");
+        return each.first == id ||
+               host::readFileOrEmpty(each.second.dataDirectory() / storage::EnsembleIdName).ends_with(" 1");
     });
 }
 
@@ -131,33 +132,34 @@ bool OperatorActions::othersAreServing(NodeId id) {
 
 void OperatorActions::insertForeignDisk(bool hasEnsembleId) {
     const NodeId id = m_cluster.randomServer();
-    if (isQuorumAlone(id) || !(hasEnsembleId ? othersHaveEnsembleId(id) : othersAreServing(id))) return finish();
+    if (isQuorumByItself(id) || !(hasEnsembleId ? othersHaveEnsembleId(id) : othersAreServing(id))) return finish();
     const FileServer* leader = m_cluster.leader();
     const std::uint32_t now = leader ? leader->peer().epoch().value : 3;
     SyntheticDataDir other;
-    other.name = "other" + std::to_string(++m_foreignDisks) + "-";
-    other.epochs = static_cast<int>(m_rng.between(1, 3));
+    other.znodePrefix = "other" + std::to_string(++m_foreignDisks) + "-";
+    other.epochCount = static_cast<int>(m_rng.between(1, 3));
     other.txnsPerEpoch = static_cast<int>(m_rng.between(4, 60));
-    if (hasEnsembleId) other.ensemble = m_rng.next() | 1U;
+    if (hasEnsembleId) other.ensembleId = m_rng.next() | 1U;
     const bool earlier = hasEnsembleId && m_rng.chance(1, 2);
     other.firstEpoch = Epoch{earlier ? 1 : now + static_cast<std::uint32_t>(m_rng.between(1, 4))};
-    const fs::path disk = m_cluster.at(id).disk();
+    const fs::path disk = m_cluster.at(id).dataDirectory();
     const fs::path own = disk.parent_path() / "own";
-    m_cluster.reserved().insert(id);
+    m_cluster.reservedServers().insert(id);
     m_cluster.at(id).crash();
     fs::rename(disk, own);
     writeSyntheticDataDir(disk, other);
-    m_cluster.record(
+    m_cluster.recordEvent(
         OperatorEvent::ForeignDiskInserted,
         fmt::format("server {} got a disk from another ensemble, starting at epoch {}", id, other.firstEpoch));
     m_cluster.at(id).start();
-    m_cluster.after(100, 4000, [this, id, disk, own] {
+    m_cluster.scheduleAfterRandomDelay(100, 4000, [this, id, disk, own] {
         m_cluster.at(id).crash();
         fs::remove_all(disk);
         fs::rename(own, disk);
-        m_cluster.record(OperatorEvent::OriginalDiskRestored, fmt::format("server {} got its original disk back", id));
+        m_cluster.recordEvent(OperatorEvent::OriginalDiskRestored,
+                              fmt::format("server {} got its original disk back", id));
         finish();
-        m_cluster.startSoon(id, 500);
+        m_cluster.startAfterRandomDelay(id, 500);
     });
 }
 
@@ -170,28 +172,29 @@ bool OperatorActions::areInterchangeable(NodeId a, NodeId b) const {
            });
 }
 
-/// Stops all servers first. A leader that kept running would count the acks of one disk twice.
+/// Swaps the disks of two servers. All servers are stopped first, because a running leader would count one disk's ACKs
+/// twice.
 void OperatorActions::exchangeDisks() {
     const NodeId a = m_cluster.randomServer();
     const NodeId b = m_cluster.randomServer();
     if (a == b || !areInterchangeable(a, b)) return finish();
     m_cluster.losePower();
-    const fs::path first = m_cluster.at(a).disk();
-    const fs::path second = m_cluster.at(b).disk();
+    const fs::path first = m_cluster.at(a).dataDirectory();
+    const fs::path second = m_cluster.at(b).dataDirectory();
     if (fs::exists(first) && fs::exists(second)) {
         const fs::path between = first.string() + ".between";
         fs::rename(first, between);
         fs::rename(second, first);
         fs::rename(between, second);
-        m_cluster.record(OperatorEvent::DisksSwapped,
-                         "servers " + toString(a) + " and " + toString(b) + " swapped disks");
+        m_cluster.recordEvent(OperatorEvent::DisksSwapped,
+                              "servers " + toString(a) + " and " + toString(b) + " swapped disks");
     }
     finish();
     m_cluster.startAll(2000);
 }
 
 /// Returns true if the server is a quorum by itself in any configuration that a backup could contain.
-bool OperatorActions::isQuorumAlone(NodeId id) const {
+bool OperatorActions::isQuorumByItself(NodeId id) const {
     NodeSet only;
     only.insert(id);
     return std::ranges::any_of(m_configurations, [&](const Membership& each) { return each.isQuorum(only); });
@@ -202,7 +205,7 @@ bool OperatorActions::isQuorumAlone(NodeId id) const {
 void OperatorActions::restoreBackup() {
     const NodeId id = m_cluster.randomServer();
     const fs::path copy = m_cluster.at(id).folder() / "copy";
-    const fs::path disk = m_cluster.at(id).disk();
+    const fs::path disk = m_cluster.at(id).dataDirectory();
     if (!m_backups.contains(id)) {
         m_cluster.at(id).crash();
         if (fs::exists(disk)) {
@@ -211,17 +214,17 @@ void OperatorActions::restoreBackup() {
             m_cluster.log(fmt::format("server {} was backed up", id));
         }
         finish();
-        return m_cluster.startSoon(id, 500);
+        return m_cluster.startAfterRandomDelay(id, 500);
     }
     whenIdle([this, id, copy, disk] {
-        if (isQuorumAlone(id)) return finish();
+        if (isQuorumByItself(id)) return finish();
         m_cluster.at(id).crash();
         fs::remove_all(disk);
         fs::rename(copy, disk);
         m_backups.erase(id);
-        m_cluster.record(OperatorEvent::BackupRestored, fmt::format("server {} was restored from a backup", id));
+        m_cluster.recordEvent(OperatorEvent::BackupRestored, fmt::format("server {} was restored from a backup", id));
         finish();
-        m_cluster.startSoon(id, 500);
+        m_cluster.startAfterRandomDelay(id, 500);
     });
 }
 
@@ -243,13 +246,13 @@ Result<HistoryEnd> endOf(const fs::path& disk, const std::string& without, const
     fs::create_directory(scratch);
     fs::copy(disk, host::versionDirectory(config.dataDir), fs::copy_options::recursive);
     if (!without.empty()) fs::remove(host::versionDirectory(config.dataDir) / without);
-    auto files = host::openDirectory(config, {});
+    auto files = host::openDataDirectory(config, {});
     if (!files) return files.error();
     host::DataDirectory directory = std::move(files).value();
-    const auto found = host::readDisk(config, directory, {});
+    const auto found = host::recoverStateFromDisk(config, directory, {});
     if (!found) return found.error();
     const zab::History& history = found->state.history;
-    tree::Tree tree = history.base().tree;
+    tree::Tree tree = history.baseSnapshot().tree;
     for (std::size_t i = 0; i < history.log().size(); ++i)
         tree.apply(*history.log()[i]);
     return HistoryEnd{history.lastZxid(), tree.digest()};
@@ -272,7 +275,7 @@ void OperatorActions::removeLog() {
     s.crash();
     const fs::path copy = s.folder() / "without";
     std::vector<std::pair<Zxid, std::string>> logs;
-    for (const auto& entry : fs::directory_iterator(s.disk())) {
+    for (const auto& entry : fs::directory_iterator(s.dataDirectory())) {
         const std::string name = entry.path().filename().string();
         const auto first = storage::zxidFromName(name, storage::LogPrefix);
         if (first && namesPreviousTxn(entry.path())) logs.emplace_back(*first, name);
@@ -280,17 +283,18 @@ void OperatorActions::removeLog() {
     std::ranges::sort(logs);
     if (logs.size() > 1) {
         const std::string& gone = logs[m_rng.below(logs.size() - 1)].second;
-        const auto rest = endOf(s.disk(), gone, copy);
+        const auto rest = endOf(s.dataDirectory(), gone, copy);
         const std::string outcome =
             rest ? "recovered up to " + toString(rest->last) : m_cluster.withRelativePaths(rest.error().message());
-        m_cluster.record(OperatorEvent::LogRemoved, fmt::format("server {} is missing {}: {}", s.id(), gone, outcome));
+        m_cluster.recordEvent(OperatorEvent::LogRemoved,
+                              fmt::format("server {} is missing {}: {}", s.id(), gone, outcome));
         m_history.markExercised(OperatorInvariant::MissingLogDetection);
-        if (rest && !(endOf(s.disk(), {}, copy).value() == *rest))
+        if (rest && !(endOf(s.dataDirectory(), {}, copy).value() == *rest))
             m_history.reportViolation(OperatorInvariant::MissingLogDetection,
                                       fmt::format("without {}, server {} recovered a different history", gone, s.id()));
     }
     finish();
-    m_cluster.startSoon(s.id(), 500);
+    m_cluster.startAfterRandomDelay(s.id(), 500);
 }
 
 // --- Configurations ------------------------------------------------------------------------------------------------
@@ -313,8 +317,8 @@ void OperatorActions::requestMembership(const Membership& members) {
     FileServer* leader = m_cluster.leader();
     if (!leader) return;
     config::ServerList list;
-    for (const NodeId n : members.all().nodes())
-        list.servers[n] = FileServer::lineOf(n, members.observers.contains(n));
+    for (const NodeId n : members.allMembers().nodes())
+        list.servers[n] = FileServer::serverLineFor(n, members.observers.contains(n));
     tree::ReconfigRequest request;
     request.newMembers = tree::Data(list.text());
     leader->send(request);
@@ -322,11 +326,11 @@ void OperatorActions::requestMembership(const Membership& members) {
 
 void OperatorActions::reconfigure() {
     requestMembership(randomMembership());
-    m_cluster.after(20, 300, [this] { finish(); });
+    m_cluster.scheduleAfterRandomDelay(20, 300, [this] { finish(); });
 }
 
-/// Moves the ensemble to other servers and back. Power fails while the second reconfiguration is uncommitted, and
-/// perhaps logged only by the original servers. Some servers cannot save any configuration.
+/// Moves the ensemble to other servers and back. Power fails while the second reconfiguration is uncommitted and may
+/// have been logged only by the original servers. Some servers cannot save their configuration at all.
 void OperatorActions::reconfigureAndRevert() {
     whenIdle([this] {
         const NodeId pivot = m_cluster.leader()->id();
@@ -354,7 +358,7 @@ void OperatorActions::reconfigureAndRevert() {
             return leader && leader->peer().core().proposedEnsemble();
         };
         const auto fail = [this, original, interim] {
-            m_cluster.record(OperatorEvent::RevertInterrupted, "reverting to an earlier configuration");
+            m_cluster.recordEvent(OperatorEvent::RevertInterrupted, "reverting to an earlier configuration");
             m_cluster.losePower();
             m_cluster.network().heal();
             restartSeparately(original.voters.intersect(interim.voters));
@@ -366,7 +370,7 @@ void OperatorActions::reconfigureAndRevert() {
                     for (const NodeId id : interim.voters.without(original.voters).nodes())
                         m_cluster.network().cut(pivot, id);
                 }
-                m_cluster.after(1, 40, fail);
+                m_cluster.scheduleAfterRandomDelay(1, 40, fail);
             });
         });
     });
@@ -378,10 +382,10 @@ void OperatorActions::restartSeparately(const NodeSet& shared) {
     m_suppressesFaults = false;
     const bool late = m_rng.chance(2, 3);
     for (const auto& [id, s] : m_cluster.servers()) {
-        if (late && shared.contains(id)) m_cluster.reserved().insert(id);
-        m_cluster.startSoon(id, 500);
+        if (late && shared.contains(id)) m_cluster.reservedServers().insert(id);
+        m_cluster.startAfterRandomDelay(id, 500);
     }
-    m_cluster.after(1000, 4000, [this] {
+    m_cluster.scheduleAfterRandomDelay(1000, 4000, [this] {
         for (auto& [id, s] : m_cluster.servers())
             s.setFallbackConfigReadOnly(false);
         finish();
@@ -403,7 +407,7 @@ void OperatorActions::sendOversizedTxn() {
             m_cluster.at(id).send(request);
         }
         m_cluster.at(id).send(tree::CloseSessionRequest{});
-        m_cluster.record(OperatorEvent::OversizedTxn, "closed a session with many ephemeral znodes");
+        m_cluster.recordEvent(OperatorEvent::OversizedTxn, "closed a session with many ephemeral znodes");
     } else {
         for (int i = 0; i < 10; ++i)
             m_cluster.at(id).send(codec::AuthRequest{0, "digest", tree::Data("user" + std::to_string(i) + ":secret")});
@@ -411,9 +415,9 @@ void OperatorActions::sendOversizedTxn() {
         for (int i = 0; i < 10; ++i)
             request.parts.push_back(tree::CreateRequest{m_cluster.uniquePath("m"), {}, {{tree::AllPerms, "auth", ""}}});
         m_cluster.at(id).send(request);
-        m_cluster.record(OperatorEvent::OversizedTxn, "sent a multi that expands to large ACLs");
+        m_cluster.recordEvent(OperatorEvent::OversizedTxn, "sent a multi that expands to large ACLs");
     }
-    m_cluster.after(20, 300, [this] { finish(); });
+    m_cluster.scheduleAfterRandomDelay(20, 300, [this] { finish(); });
 }
 
 void OperatorActions::isolateNextLeader() {
@@ -422,25 +426,25 @@ void OperatorActions::isolateNextLeader() {
         const NodeId id = m_cluster.leader()->id();
         m_cluster.isolate(id);
         for (int i = 0; i < 150; ++i)
-            m_cluster.write(id, "solo");
+            m_cluster.createZnode(id, "solo");
         m_cluster.log(fmt::format("server {} logged writes that no other server has", id));
-        m_cluster.after(50, 100, [this, id] {
+        m_cluster.scheduleAfterRandomDelay(50, 100, [this, id] {
             for (auto& [other, s] : m_cluster.servers())
                 s.crash();
             m_cluster.network().heal();
             m_leaderToIsolate = id;
             m_cluster.startAll(10);
-            m_cluster.after(2000, 4000, [this] { finish(); });
+            m_cluster.scheduleAfterRandomDelay(2000, 4000, [this] { finish(); });
         });
     });
 }
 
-void OperatorActions::onSynchronizing(NodeId leader) {
+void OperatorActions::onLeaderSynchronizing(NodeId leader) {
     if (leader != m_leaderToIsolate) return;
     cancelIsolation();
-    m_cluster.scheduler().later({}, [this, leader] {
-        m_cluster.record(OperatorEvent::LeaderIsolatedDuringSync,
-                         fmt::format("server {} was isolated while syncing its learners", leader));
+    m_cluster.scheduler().scheduleAfter({}, [this, leader] {
+        m_cluster.recordEvent(OperatorEvent::LeaderIsolatedDuringSync,
+                              fmt::format("server {} was isolated while syncing its learners", leader));
         m_cluster.isolate(leader);
     });
 }

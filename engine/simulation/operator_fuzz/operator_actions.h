@@ -8,7 +8,7 @@ namespace qs::campaign {
 
 class OperatorActions {
 public:
-    OperatorActions(Cluster& cluster, Rng& rng, ServedHistory& history)
+    OperatorActions(Cluster& cluster, Rng& rng, ClientVisibleHistory& history)
         : m_cluster(cluster), m_rng(rng), m_history(history) {}
 
     bool isBusy() const { return m_busy; }
@@ -17,15 +17,15 @@ public:
 
     /// Starts a random action, unless an action is in progress.
     void startRandomAction();
-    /// Runs a reserved server standalone `times` times, with or without writes. Then calls `then`.
-    void startStandalone(NodeId id, int times, std::function<void()> then);
-    /// Makes the leader log many writes that no other server receives. It wins the next election with them, and is
-    /// isolated before it can serve.
+    /// Runs a reserved server in standalone mode `times` times, with or without writes, and then calls `onDone`.
+    void startStandalone(NodeId id, int times, std::function<void()> onDone);
+    /// Makes the leader log many writes that no other server receives. These writes make it win the next election,
+    /// after which it is isolated before it can serve.
     void isolateNextLeader();
     void cancelIsolation() { m_leaderToIsolate = {}; }
 
-    void onSynchronizing(NodeId leader);
-    void onConfiguration(const Membership& membership);
+    void onLeaderSynchronizing(NodeId leader);
+    void onMembershipChanged(const Membership& membership);
 
 private:
     // Each of these actions ends with finish().
@@ -40,24 +40,25 @@ private:
     void sendOversizedTxn();
     void finish();
 
-    /// Calls `then` as soon as `ready` returns true. Ends the action instead after 5 s of virtual time.
-    void await(std::function<bool()> ready, std::function<void()> then);
-    /// Clears and suppresses all faults, then calls `then` as soon as the cluster is idle.
-    void whenIdle(std::function<void()> then);
+    /// Calls `onDone` as soon as `ready` returns true. If that takes more than 5 s of virtual time, ends the action
+    /// instead.
+    void await(std::function<bool()> ready, std::function<void()> onDone);
+    /// Clears and suppresses all faults, then calls `onDone` as soon as the cluster is idle.
+    void whenIdle(std::function<void()> onDone);
     bool isIdle();
     bool othersHaveEnsembleId(NodeId id);
     bool othersAreServing(NodeId id);
     bool areInterchangeable(NodeId a, NodeId b) const;
-    bool isQuorumAlone(NodeId id) const;
+    bool isQuorumByItself(NodeId id) const;
     void requestMembership(const Membership& members);
     Membership randomMembership();
 
     Cluster& m_cluster;
     Rng& m_rng;
-    ServedHistory& m_history;
-    std::vector<Membership> m_configurations;  ///< every configuration that any server has seen
-    NodeSet m_backups;                         ///< the servers that have a backup
-    NodeId m_leaderToIsolate;                  ///< Isolated as soon as it starts to sync its learners.
+    ClientVisibleHistory& m_history;
+    std::vector<Membership> m_configurations;  ///< Every configuration that any server has seen.
+    NodeSet m_backups;                         ///< The servers that have a backup.
+    NodeId m_leaderToIsolate;                  ///< The leader to isolate as soon as it starts to sync its learners.
     bool m_busy = false;
     bool m_suppressesFaults = false;
     int m_foreignDisks = 0;

@@ -9,29 +9,29 @@ namespace {
 void add(OperatorSeedResult& sum, const OperatorSeedResult& one) {
     for (std::size_t i = 0; i < sum.eventCounts.size(); ++i)
         sum.eventCounts[i] += one.eventCounts[i];
-    for (std::size_t i = 0; i < sum.exercised.size(); ++i)
-        sum.exercised[i] += one.exercised[i];
-    sum.committed += one.committed;
-    sum.starts += one.starts;
-    sum.simulated = sum.simulated + one.simulated;
+    for (std::size_t i = 0; i < sum.exercisedCounts.size(); ++i)
+        sum.exercisedCounts[i] += one.exercisedCounts[i];
+    sum.committedTxnCount += one.committedTxnCount;
+    sum.startCount += one.startCount;
+    sum.simulatedTime = sum.simulatedTime + one.simulatedTime;
 }
 
 }  // namespace
 
 OperatorFuzzResult runOperatorFuzz(const OperatorFuzzOptions& options) {
     OperatorFuzzResult out;
-    for (std::uint64_t seed = options.first; seed <= options.last; ++seed) {
-        OperatorSeedResult one = runOperatorSeed(seed, options);
-        ++out.seeds;
+    for (std::uint64_t seed = options.firstSeed; seed <= options.lastSeed; ++seed) {
+        OperatorSeedResult one = fuzzOperatorActionsWithSeed(seed, options);
+        ++out.seedCount;
         add(out.totals, one);
         out.log.insert(out.log.end(), one.log.begin(), one.log.end());
-        if ((seed - options.first) % DeterminismCheckInterval == 0 && options.stopAt.empty() && one.violated.empty() &&
-            runOperatorSeed(seed, {}).hash != one.hash) {
-            one.violated = "repeats";
-            one.text = "two runs of the same seed produced different results";
+        if ((seed - options.firstSeed) % DeterminismCheckInterval == 0 && options.targetCheckId.empty() &&
+            one.violatedCheckId.empty() && fuzzOperatorActionsWithSeed(seed, {}).hash != one.hash) {
+            one.violatedCheckId = "repeats";
+            one.violationText = "two runs of the same seed produced different results";
         }
-        if (!one.violated.empty()) out.failures.push_back(std::move(one));
-        if (seed == UINT64_MAX || (!options.stopAt.empty() && !out.failures.empty())) break;
+        if (!one.violatedCheckId.empty()) out.failures.push_back(std::move(one));
+        if (seed == UINT64_MAX || (!options.targetCheckId.empty() && !out.failures.empty())) break;
     }
     return out;
 }

@@ -48,7 +48,7 @@ inline constexpr std::array<const char*, 19> OperatorEventDescriptions{
     "a server could not update zoo.cfg and used its data directory instead",
     "a server could not save its configuration anywhere",
     "an older log file was missing at startup",
-    "a request expanded to a transaction too large for learners",
+    "a request expanded into a transaction that was too large for learners",
     "a leader with many unreplicated writes was isolated before it could serve",
     "power failed on all servers",
     "a server lost unsynced writes in a power failure",
@@ -60,27 +60,27 @@ using OperatorEventCounts = std::array<std::uint64_t, OperatorEventDescriptions.
 struct OperatorSeedResult {
     std::uint64_t seed = 1;
     OperatorEventCounts eventCounts{};
-    ServedHistory::Counts exercised{};
-    std::uint64_t committed = 0;
-    std::uint64_t starts = 0;
-    VirtualTime simulated;
-    std::uint64_t hash = 0;  ///< A hash of every transaction that the servers applied.
-    std::string violated;    ///< The ID of the first violated invariant, or "internal". Empty if there was none.
-    std::string text;
+    ClientVisibleHistory::Counts exercisedCounts{};
+    std::uint64_t committedTxnCount = 0;
+    std::uint64_t startCount = 0;
+    VirtualTime simulatedTime;
+    std::uint64_t hash = 0;       ///< A hash of every transaction that the servers applied.
+    std::string violatedCheckId;  ///< The ID of the first violated invariant, or "internal". Empty if there was none.
+    std::string violationText;
     std::vector<std::string> log;  ///< Timestamped events. Empty unless logging was requested.
 };
 
 struct OperatorFuzzOptions {
-    std::uint64_t first = 1;
-    std::uint64_t last = 20;
-    bool log = false;    ///< fill OperatorSeedResult::log
-    std::string stopAt;  ///< If set, only this invariant is checked, and its first violation ends the campaign.
+    std::uint64_t firstSeed = 1;
+    std::uint64_t lastSeed = 20;
+    bool keepLog = false;       ///< If true, events are recorded in OperatorSeedResult::log.
+    std::string targetCheckId;  ///< If set, only this invariant is checked, and its first violation ends the campaign.
 };
 
-OperatorSeedResult runOperatorSeed(std::uint64_t seed, const OperatorFuzzOptions& options);
+OperatorSeedResult fuzzOperatorActionsWithSeed(std::uint64_t seed, const OperatorFuzzOptions& options);
 
 struct OperatorFuzzResult {
-    std::uint64_t seeds = 0;
+    std::uint64_t seedCount = 0;
     OperatorSeedResult totals;  ///< Totals over all seeds.
     std::vector<OperatorSeedResult> failures;
     std::vector<std::string> log;

@@ -20,7 +20,9 @@ constexpr VirtualTime PollInterval = VirtualTime::ofMs(50);
 class OperatorFuzzRun : FileServer::Observer {
 public:
     OperatorFuzzRun(std::uint64_t seed, const OperatorFuzzOptions& options)
-        : m_rng(seed ^ 0x09e7a70full), m_history(options.stopAt), m_cluster(m_rng, *this, m_result, options.log) {
+        : m_rng(seed ^ 0x09e7a70full),
+          m_history(options.targetCheckId),
+          m_cluster(m_rng, *this, m_result, options.keepLog) {
         m_result.seed = seed;
     }
     OperatorSeedResult run();
@@ -35,17 +37,17 @@ private:
         m_history.reportViolation(OperatorInvariant::Startup, fmt::format("server {} failed to start: {}", s.id(),
                                                                           m_cluster.withRelativePaths(error)));
     }
-    void onConfiguration(const zab::Ensemble& ensemble) override { m_actions.onConfiguration(ensemble.membership); }
+    void onConfiguration(const zab::Ensemble& ensemble) override { m_actions.onMembershipChanged(ensemble.membership); }
     void onConfigSavedInDataDir(const FileServer& s) override {
-        m_cluster.record(OperatorEvent::ConfigSavedInDataDir,
-                         fmt::format("server {} saved its configuration in the data directory", s.id()));
+        m_cluster.recordEvent(OperatorEvent::ConfigSavedInDataDir,
+                              fmt::format("server {} saved its configuration in the data directory", s.id()));
     }
     void onUnsyncedDataLost(const FileServer& s) override {
-        m_cluster.record(OperatorEvent::UnsyncedDataLost, fmt::format("server {} lost unsynced data", s.id()));
+        m_cluster.recordEvent(OperatorEvent::UnsyncedDataLost, fmt::format("server {} lost unsynced data", s.id()));
     }
 
     void setUp();
-    // These three reschedule themselves until the fault phase ends.
+    // The next three methods reschedule themselves until the fault phase ends.
     void write();
     void injectFault();
     void operate();
@@ -54,10 +56,10 @@ private:
     bool allServing();
     void checkFinalState();
     void logStates();
-    bool isOver() const { return m_history.violated().has_value(); }
+    bool isOver() const { return m_history.violatedInvariant().has_value(); }
 
     Rng m_rng;
-    ServedHistory m_history;
+    ClientVisibleHistory m_history;
     OperatorSeedResult m_result;
     Cluster m_cluster;
     Scheduler& m_scheduler = m_cluster.scheduler();
@@ -75,25 +77,26 @@ void OperatorFuzzRun::onEvent(const FileServer& s, const trace::EmittedEvent& em
                             s.isStandalone() ? "is serving standalone" : "is leading epoch " + toString(role->epoch),
                             role->lastZxid));
         if (role->role == trace::Role::Leading && role->phase == trace::Phase::Synchronization)
-            m_actions.onSynchronizing(s.id());
+            m_actions.onLeaderSynchronizing(s.id());
     }
     const bool commits = std::holds_alternative<trace::Committed>(emitted.event) && !s.isStandalone();
     if (commits && std::holds_alternative<tree::ReconfigTxn>(emitted.txn->body))
-        m_cluster.record(OperatorEvent::Reconfigured,
-                         "configuration " + toString(emitted.txn->zxid) + " was committed");
+        m_cluster.recordEvent(OperatorEvent::Reconfigured,
+                              "configuration " + toString(emitted.txn->zxid) + " was committed");
     if (!s.isStandalone()) m_history.observe(s, emitted);
 }
 
 void OperatorFuzzRun::onExited(const FileServer& s, std::optional<zab::RestartReplica::Source> restart) {
     const std::string name = "server " + toString(s.id());
     if (!restart) {
-        m_cluster.record(OperatorEvent::ConfigSaveFailed, name + " exited because it could not save its configuration");
-        m_cluster.startSoon(s.id(), 2000);
+        m_cluster.recordEvent(OperatorEvent::ConfigSaveFailed,
+                              name + " exited because it could not save its configuration");
+        m_cluster.startAfterRandomDelay(s.id(), 2000);
     } else if (*restart == zab::RestartReplica::Source::WholeHistory) {
-        m_cluster.record(OperatorEvent::LogReloaded, name + " restarted with its full log");
+        m_cluster.recordEvent(OperatorEvent::LogReloaded, name + " restarted with its full log");
     } else {
-        m_cluster.record(OperatorEvent::PreStandaloneDataRestored,
-                         name + " restored its data from before it ran standalone");
+        m_cluster.recordEvent(OperatorEvent::PreStandaloneDataRestored,
+                              name + " restored its data from before it ran standalone");
     }
 }
 
@@ -102,46 +105,47 @@ void OperatorFuzzRun::onExited(const FileServer& s, std::optional<zab::RestartRe
 void OperatorFuzzRun::setUp() {
     if (m_rng.chance(1, 6)) {
         SyntheticDataDir left;
-        left.epochs = static_cast<int>(m_rng.between(1, 4));
-        left.name = "left";
+        left.epochCount = static_cast<int>(m_rng.between(1, 4));
+        left.znodePrefix = "left";
         left.zooKeeperFormat = true;
         for (const NodeId id : m_cluster.initialMembers().nodes())
-            writeSyntheticDataDir(m_cluster.at(id).disk(), left);
-        m_cluster.record(OperatorEvent::MigratedFromZooKeeper, "the initial members have ZooKeeper data directories");
+            writeSyntheticDataDir(m_cluster.at(id).dataDirectory(), left);
+        m_cluster.recordEvent(OperatorEvent::MigratedFromZooKeeper,
+                              "the initial members have ZooKeeper data directories");
     }
     const std::uint64_t fixed = m_rng.below(4);
     for (auto& [id, s] : m_cluster.servers()) {
         const bool draw = m_rng.chance(1, 2);
         if (fixed == 0 || (fixed == 1 && m_cluster.initialMembers().contains(id)) || (fixed == 2 && draw))
             s.makeConfigReadOnly();
-        const bool isNew = !fs::exists(s.disk());
+        const bool isNew = !fs::exists(s.dataDirectory());
         if (isNew && m_rng.chance(1, 4)) {
-            m_cluster.reserved().insert(id);
+            m_cluster.reservedServers().insert(id);
             m_actions.startStandalone(id, static_cast<int>(m_rng.between(1, 3)), [this, id = id] {
-                m_cluster.reserved().erase(id);
-                m_cluster.record(OperatorEvent::StandaloneServerJoined,
-                                 fmt::format("server {} previously ran standalone", id));
-                m_cluster.startSoon(id, 2000);
+                m_cluster.reservedServers().erase(id);
+                m_cluster.recordEvent(OperatorEvent::StandaloneServerJoined,
+                                      fmt::format("server {} previously ran standalone", id));
+                m_cluster.startAfterRandomDelay(id, 2000);
             });
         } else {
-            m_cluster.startSoon(id, 300);
+            m_cluster.startAfterRandomDelay(id, 300);
         }
     }
 }
 
 void OperatorFuzzRun::write() {
     if (!m_inFaultPhase) return;
-    m_cluster.after(1, 120, [this] { write(); });
+    m_cluster.scheduleAfterRandomDelay(1, 120, [this] { write(); });
     const NodeId id = m_cluster.randomServer();
-    if (m_cluster.at(id).isServing()) m_cluster.write(id, "w");
+    if (m_cluster.at(id).isServing()) m_cluster.createZnode(id, "w");
 }
 
 /// Cuts the power while the servers log a burst of transactions.
 void OperatorFuzzRun::losePowerUnderLoad(NodeId id) {
     const std::int64_t writes = m_cluster.at(id).isServing() ? m_rng.between(1, 40) : 0;
     for (std::int64_t i = 0; i < writes; ++i)
-        m_cluster.write(id, "much");
-    m_cluster.after(0, 25, [this] {
+        m_cluster.createZnode(id, "much");
+    m_cluster.scheduleAfterRandomDelay(0, 25, [this] {
         if (!m_inFaultPhase || m_actions.suppressesFaults()) return;
         m_cluster.losePower();
         m_cluster.startAll(2000);
@@ -150,7 +154,7 @@ void OperatorFuzzRun::losePowerUnderLoad(NodeId id) {
 
 void OperatorFuzzRun::injectFault() {
     if (!m_inFaultPhase) return;
-    m_cluster.after(100, 1500, [this] { injectFault(); });
+    m_cluster.scheduleAfterRandomDelay(100, 1500, [this] { injectFault(); });
     const NodeId id = m_cluster.randomServer();
     const NodeId other = m_cluster.randomServer();
     const std::uint64_t what = m_rng.below(12);
@@ -160,8 +164,8 @@ void OperatorFuzzRun::injectFault() {
     } else if (what < 5) {
         m_cluster.network().heal();
     } else if (!m_cluster.at(id).isRunning()) {
-        if (!m_cluster.reserved().contains(id)) m_cluster.at(id).start();
-    } else if (m_cluster.reserved().contains(id)) {
+        if (!m_cluster.reservedServers().contains(id)) m_cluster.at(id).start();
+    } else if (m_cluster.reservedServers().contains(id)) {
         return;
     } else if (what < 9) {
         m_cluster.log(fmt::format("server {} crashed", id));
@@ -173,7 +177,7 @@ void OperatorFuzzRun::injectFault() {
 
 void OperatorFuzzRun::operate() {
     if (!m_inFaultPhase) return;
-    m_cluster.after(200, 1500, [this] { operate(); });
+    m_cluster.scheduleAfterRandomDelay(200, 1500, [this] { operate(); });
     m_actions.startRandomAction();
 }
 
@@ -183,7 +187,7 @@ void OperatorFuzzRun::operate() {
 bool OperatorFuzzRun::allServing() {
     const FileServer* leader = m_cluster.leader();
     if (!leader || leader->peer().core().proposedEnsemble()) return false;
-    return std::ranges::all_of(leader->peer().core().membership().all().nodes(), [&](NodeId id) {
+    return std::ranges::all_of(leader->peer().core().membership().allMembers().nodes(), [&](NodeId id) {
         const FileServer& s = m_cluster.at(id);
         return s.isServing() && s.peer().leader() == leader->id();
     });
@@ -207,11 +211,11 @@ void OperatorFuzzRun::recover() {
     m_history.markExercised(OperatorInvariant::Liveness);
     if (!allServing()) return checkFinalState();
     m_cluster.log("all members are serving");
-    const std::size_t before = m_history.committed();
-    m_cluster.write(m_cluster.leader()->id(), "last");
+    const std::size_t before = m_history.committedTxnCount();
+    m_cluster.createZnode(m_cluster.leader()->id(), "last");
     m_scheduler.runUntil(m_scheduler.now() + VirtualTime::ofMs(500), over);
     if (isOver()) return;
-    if (m_history.committed() == before)
+    if (m_history.committedTxnCount() == before)
         m_history.reportViolation(OperatorInvariant::Liveness, "the final write was not committed");
     checkFinalState();
 }
@@ -245,7 +249,7 @@ void OperatorFuzzRun::checkFinalState() {
             leader ? "a member is not serving under leader " + toString(leader->id()) : "there is no leader";
         return m_history.reportViolation(OperatorInvariant::Liveness, what + " after recovery; servers:" + who);
     }
-    for (const NodeId id : m_cluster.leader()->peer().core().membership().all().nodes())
+    for (const NodeId id : m_cluster.leader()->peer().core().membership().allMembers().nodes())
         if (!m_history.checkHasAllWrites(m_cluster.at(id), OperatorInvariant::Convergence)) return;
 }
 
@@ -254,34 +258,34 @@ OperatorSeedResult OperatorFuzzRun::run() {
     try {
         setUp();
         m_inFaultPhase = true;
-        m_cluster.after(300, 800, [this] { write(); });
-        m_cluster.after(1000, 2000, [this] { injectFault(); });
-        m_cluster.after(500, 2500, [this] { operate(); });
+        m_cluster.scheduleAfterRandomDelay(300, 800, [this] { write(); });
+        m_cluster.scheduleAfterRandomDelay(1000, 2000, [this] { injectFault(); });
+        m_cluster.scheduleAfterRandomDelay(500, 2500, [this] { operate(); });
         m_scheduler.runUntil(FaultPhase, over);
         m_inFaultPhase = false;
         m_scheduler.runUntil(FaultPhase + MaxActionTime, [this] { return isOver() || !m_actions.isBusy(); });
         if (!isOver()) recover();
     } catch (const CheckFailed& failed) {
-        m_result.violated = "internal";
-        m_result.text = failed.what();
+        m_result.violatedCheckId = "internal";
+        m_result.violationText = failed.what();
     }
-    if (const auto& violated = m_history.violated()) {
-        m_result.violated = OperatorInvariants[static_cast<std::size_t>(*violated)].id;
-        m_result.text = m_history.violationMessage() + ", at " + toString(m_scheduler.now());
+    if (const auto& violated = m_history.violatedInvariant()) {
+        m_result.violatedCheckId = OperatorInvariants[static_cast<std::size_t>(*violated)].id;
+        m_result.violationText = m_history.violationMessage() + ", at " + toString(m_scheduler.now());
     }
     for (const auto& [id, s] : m_cluster.servers())
-        m_result.starts += s.starts();
-    m_result.exercised = m_history.exercisedCounts();
-    m_result.exercised[static_cast<std::size_t>(OperatorInvariant::Startup)] = m_result.starts;
-    m_result.committed = m_history.committed();
-    m_result.simulated = m_scheduler.now();
+        m_result.startCount += s.startCount();
+    m_result.exercisedCounts = m_history.exercisedCounts();
+    m_result.exercisedCounts[static_cast<std::size_t>(OperatorInvariant::Startup)] = m_result.startCount;
+    m_result.committedTxnCount = m_history.committedTxnCount();
+    m_result.simulatedTime = m_scheduler.now();
     m_result.hash = m_history.hash();
     return std::move(m_result);
 }
 
 }  // namespace
 
-OperatorSeedResult runOperatorSeed(std::uint64_t seed, const OperatorFuzzOptions& options) {
+OperatorSeedResult fuzzOperatorActionsWithSeed(std::uint64_t seed, const OperatorFuzzOptions& options) {
     return OperatorFuzzRun(seed, options).run();
 }
 

@@ -22,7 +22,7 @@ bool isTooLong(const zab::PeerMessage& message) {
 
 }  // namespace
 
-PeerNetwork::PeerNetwork(Scheduler& scheduler, Servers servers)
+PeerNetwork::PeerNetwork(Scheduler& scheduler, ServerCallbacks servers)
     : m_scheduler(scheduler),
       m_servers(std::move(servers)),
       m_votes(scheduler, [this](NodeId a, NodeId b) { return isCut(a, b); }) {}
@@ -45,7 +45,7 @@ void PeerNetwork::send(NodeId from, const zab::Send& send) {
     if (!isOpen(send.connection, from)) return;
     VirtualTime& arrival = m_connections.at(send.connection).lastArrival[send.to];
     arrival = std::max(arrival, m_scheduler.now() + m_scheduler.networkLatency());
-    m_scheduler.later(arrival - m_scheduler.now(), [this, from, send] {
+    m_scheduler.scheduleAfter(arrival - m_scheduler.now(), [this, from, send] {
         if (!isOpen(send.connection, send.to)) return;
         if (isTooLong(send.message)) return reset(send.connection);
         m_servers.deliver(send.to, zab::Received{from, send.connection, send.message});
@@ -58,7 +58,7 @@ void PeerNetwork::close(std::uint32_t connection, NodeId by) {
     c.open.erase(by);
     if (c.open.empty()) return reset(connection);
     const VirtualTime arrival = std::max(c.lastArrival[c.peerOf(by)], m_scheduler.now() + m_scheduler.networkLatency());
-    m_scheduler.later(arrival - m_scheduler.now(), [this, connection] { reset(connection); });
+    m_scheduler.scheduleAfter(arrival - m_scheduler.now(), [this, connection] { reset(connection); });
 }
 
 void PeerNetwork::reset(std::uint32_t connection) {

@@ -14,14 +14,14 @@ public:
     /// The size of the largest transaction that learners accept.
     static constexpr std::size_t MaxTxnBytes = 2048;
 
-    struct Servers {
+    struct ServerCallbacks {
         std::function<void(NodeId, zab::Input)> deliver;
         std::function<bool(NodeId)> acceptsLearners;
     };
-    PeerNetwork(Scheduler& scheduler, Servers servers);
+    PeerNetwork(Scheduler& scheduler, ServerCallbacks servers);
 
     /// Returns the election port for a new process. The server's previous process must be disconnected.
-    std::unique_ptr<host::Transport> electionPort(NodeId server) { return m_votes.portOf(server); }
+    std::unique_ptr<host::Transport> createElectionTransport(NodeId server) { return m_votes.createTransport(server); }
     /// Opens a quorum connection, or reports ConnectionDown to `from`.
     void connect(NodeId from, NodeId to);
     void send(NodeId from, const zab::Send& send);
@@ -37,8 +37,8 @@ private:
     struct Connection {
         NodeId dialer;
         NodeId acceptor;
-        NodeSet open = {};                               ///< the ends that are still open
-        std::map<NodeId, VirtualTime> lastArrival = {};  ///< by receiver
+        NodeSet open = {};                               ///< The ends that are still open.
+        std::map<NodeId, VirtualTime> lastArrival = {};  ///< Keyed by receiver.
         NodeId peerOf(NodeId end) const { return end == dialer ? acceptor : dialer; }
     };
 
@@ -48,7 +48,7 @@ private:
     void reset(std::uint32_t connection);
 
     Scheduler& m_scheduler;
-    const Servers m_servers;
+    const ServerCallbacks m_servers;
     std::map<std::uint32_t, Connection> m_connections;
     std::uint32_t m_lastConnection = 0;
     std::set<std::pair<NodeId, NodeId>> m_cuts;

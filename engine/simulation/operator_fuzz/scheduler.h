@@ -1,4 +1,5 @@
-// The event loop of the operator fuzzer. It runs in virtual time and owns the randomness of disks and the network.
+// The event loop of the operator fuzzer. It runs in virtual time and owns the random number generator for disks and the
+// network.
 #pragma once
 
 #include <functional>
@@ -17,8 +18,10 @@ public:
     Rng& rng() { return m_rng; }
     VirtualTime randomDelay(std::int64_t maxMs) { return VirtualTime{m_rng.between(100, maxMs * 1000)}; }
     VirtualTime networkLatency() { return randomDelay(10); }
-    /// Schedules a task. Tasks that are due at the same time run in the order of the calls.
-    void later(VirtualTime delay, std::function<void()> task) { m_tasks.emplace(m_now + delay, std::move(task)); }
+    /// Schedules a task. Tasks that are due at the same time run in the order in which they were scheduled.
+    void scheduleAfter(VirtualTime delay, std::function<void()> task) {
+        m_tasks.emplace(m_now + delay, std::move(task));
+    }
     /// Runs tasks until `end`, or until `stop` returns true.
     void runUntil(VirtualTime end, const std::function<bool()>& stop) {
         while (!m_tasks.empty() && m_tasks.begin()->first <= end && !stop()) {

@@ -6,7 +6,7 @@
 
 namespace qs::campaign {
 
-void ServedHistory::reportViolation(OperatorInvariant invariant, const std::string& message) {
+void ClientVisibleHistory::reportViolation(OperatorInvariant invariant, const std::string& message) {
     if (m_violated ||
         (!m_onlyInvariant.empty() && m_onlyInvariant != OperatorInvariants[static_cast<std::size_t>(invariant)].id))
         return;
@@ -14,19 +14,19 @@ void ServedHistory::reportViolation(OperatorInvariant invariant, const std::stri
     m_violationMessage = message;
 }
 
-void ServedHistory::checkAgreement(Zxid zxid, const AppliedTxn& txn) {
+void ClientVisibleHistory::checkAgreement(Zxid zxid, const AppliedTxn& txn) {
     const auto [it, isNew] = m_txn.emplace(zxid, txn);
     if (isNew) return;
-    if (it->second.by != txn.by) markExercised(OperatorInvariant::Agreement);
+    if (it->second.firstAppliedBy != txn.firstAppliedBy) markExercised(OperatorInvariant::Agreement);
     if (it->second == txn) return;
     const bool sameTxn = it->second.content == txn.content;
     reportViolation(
         OperatorInvariant::Agreement,
         fmt::format("{} {} on servers {} and {}", sameTxn ? "different trees after" : "different transactions at", zxid,
-                    it->second.by, txn.by));
+                    it->second.firstAppliedBy, txn.firstAppliedBy));
 }
 
-void ServedHistory::recordCommitted(const tree::Txn& txn) {
+void ClientVisibleHistory::recordCommitted(const tree::Txn& txn) {
     const auto create = [&](const tree::CreateTxn& body) {
         if (body.kind == tree::ZnodeKind::Persistent) m_committedPaths.emplace(body.path, txn.zxid);
     };
@@ -38,14 +38,14 @@ void ServedHistory::recordCommitted(const tree::Txn& txn) {
 }
 
 /// Everything that a leader has when its epoch is established counts as committed.
-void ServedHistory::recordAllCommitted(const tree::Tree& tree) {
+void ClientVisibleHistory::recordAllCommitted(const tree::Tree& tree) {
     tree.forEach([&](std::string_view path, const tree::Znode& znode) {
         if (znode.kind == tree::ZnodeKind::Persistent && !path.starts_with("/zookeeper") && path != "/")
             m_committedPaths.emplace(path, znode.czxid);
     });
 }
 
-bool ServedHistory::checkHasAllWrites(const FileServer& s, OperatorInvariant invariant) {
+bool ClientVisibleHistory::checkHasAllWrites(const FileServer& s, OperatorInvariant invariant) {
     const tree::Tree& tree = s.peer().core().tree();
     if (!m_committedPaths.empty()) markExercised(invariant);
     std::size_t lost = 0;
@@ -61,7 +61,7 @@ bool ServedHistory::checkHasAllWrites(const FileServer& s, OperatorInvariant inv
     return false;
 }
 
-void ServedHistory::observe(const FileServer& s, const trace::EmittedEvent& emitted) {
+void ClientVisibleHistory::observe(const FileServer& s, const trace::EmittedEvent& emitted) {
     const trace::Event& event = emitted.event;
     Member& member = m_members[s.id()];
     if (const auto* applied = std::get_if<trace::Applied>(&event)) {

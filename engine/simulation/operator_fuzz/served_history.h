@@ -26,17 +26,17 @@ inline constexpr std::array<InvariantInfo, 6> OperatorInvariants{{
     {"O-01", "every new leader has all committed writes"},
     {"O-02", "all serving servers have the same transaction and tree at each zxid"},
     {"O-03", "every member eventually has all committed writes"},
-    {"O-04", "after the faults end, the election completes, all members serve and a write succeeds"},
+    {"O-04", "after the faults are cleared, a leader is elected, all members serve and a write succeeds"},
     {"O-05", "every server can start from its own disk"},
     {"O-06", "if an older log is missing, the server fails to start or recovers the same history"},
 }};
 
-class ServedHistory {
+class ClientVisibleHistory {
 public:
     using Counts = std::array<std::uint64_t, OperatorInvariants.size()>;
 
     /// If `onlyInvariant` is not empty, violations of all other invariants are ignored.
-    explicit ServedHistory(std::string onlyInvariant) : m_onlyInvariant(std::move(onlyInvariant)) {}
+    explicit ClientVisibleHistory(std::string onlyInvariant) : m_onlyInvariant(std::move(onlyInvariant)) {}
 
     /// Processes an event from an ensemble member.
     void observe(const FileServer& s, const trace::EmittedEvent& emitted);
@@ -47,24 +47,24 @@ public:
     void markExercised(OperatorInvariant invariant) { ++m_exercised[static_cast<std::size_t>(invariant)]; }
 
     /// Returns the first violated invariant, if any.
-    const std::optional<OperatorInvariant>& violated() const { return m_violated; }
+    const std::optional<OperatorInvariant>& violatedInvariant() const { return m_violated; }
     const std::string& violationMessage() const { return m_violationMessage; }
     /// Returns how often each invariant was exercised.
     const Counts& exercisedCounts() const { return m_exercised; }
-    std::size_t committed() const { return m_committed; }
+    std::size_t committedTxnCount() const { return m_committed; }
     /// Returns a hash of everything observed, for comparing two runs of one seed.
     std::uint64_t hash() const { return m_hash; }
 
 private:
     struct AppliedTxn {
-        std::uint64_t content = 0;  ///< hash of the transaction
-        std::uint64_t digest = 0;   ///< digest of the tree after it
-        NodeId by;                  ///< The first server that applied it.
+        std::uint64_t content = 0;  ///< The hash of the transaction.
+        std::uint64_t digest = 0;   ///< The digest of the tree after the transaction.
+        NodeId firstAppliedBy;      ///< The first server that applied the transaction.
         bool operator==(const AppliedTxn& o) const { return content == o.content && digest == o.digest; }
     };
     struct Member {
         bool serves = false;
-        /// Buffered from the last reset until the server starts serving.
+        /// Transactions applied since the last tree reset, buffered until the server starts serving.
         std::vector<std::pair<Zxid, AppliedTxn>> applied;
     };
     const std::string m_onlyInvariant;

@@ -16,22 +16,22 @@ void writeSyntheticDataDir(const std::filesystem::path& directory, const Synthet
     tree::Tree tree;
     std::int32_t created = 0;
     Zxid last;
-    const auto header = [&] { return disk.zooKeeperFormat ? codec::logHeader() : codec::logHeader(last); };
+    const auto header = [&] { return disk.zooKeeperFormat ? codec::encodeLogHeader() : codec::encodeLogHeader(last); };
     const auto createZnode = [&](Zxid zxid) {
         tree::Txn txn;
         txn.zxid = last = zxid;
         txn.timeMs = 1;
-        const std::string path = fmt::format("/{}{}-{}", disk.name, zxid.epoch().value, zxid.counter());
-        txn.body =
-            tree::CreateTxn{path, tree::Data(disk.name), tree::openAcl(), tree::ZnodeKind::Persistent, ++created};
+        const std::string path = fmt::format("/{}{}-{}", disk.znodePrefix, zxid.epoch().value, zxid.counter());
+        txn.body = tree::CreateTxn{path, tree::Data(disk.znodePrefix), tree::openAcl(), tree::ZnodeKind::Persistent,
+                                   ++created};
         tree.apply(txn);
         txn.treeDigest = tree.digest();
-        return codec::logRecord(txn);
+        return codec::encodeLogRecord(txn);
     };
 
     std::filesystem::create_directories(directory);
     write(storage::makeFileName(storage::SnapshotPrefix, {}), codec::encodeSnapshot(tree));
-    for (int e = 0; e < disk.epochs; ++e) {
+    for (int e = 0; e < disk.epochCount; ++e) {
         const Epoch epoch{disk.firstEpoch.value + static_cast<std::uint32_t>(e)};
         Zxid first = Zxid::of(epoch, 1);
         std::string log = header();
@@ -52,7 +52,7 @@ void writeSyntheticDataDir(const std::filesystem::path& directory, const Synthet
     const std::string lastEpoch = std::to_string(last.epoch().value);
     write(storage::AcceptedEpochName, lastEpoch);
     write(storage::CurrentEpochName, lastEpoch);
-    if (disk.ensemble != 0) write(storage::EnsembleIdName, fmt::format("{} {} 1", disk.ensemble, lastEpoch));
+    if (disk.ensembleId != 0) write(storage::EnsembleIdName, fmt::format("{} {} 1", disk.ensembleId, lastEpoch));
 }
 
 }  // namespace qs::campaign

@@ -26,10 +26,10 @@ public:
         if (m_finishing) return close();
         if (m_onWritten) m_onWritten();
     }
-    std::size_t unsent() const override { return m_buffer.size(); }
-    /// The simulated network injects its own faults, so hold() and delay() do nothing.
-    void hold(bool) override {}
-    void delay(std::chrono::microseconds) override {}
+    std::size_t unsentBytes() const override { return m_buffer.size(); }
+    /// The simulated network injects its own faults, so setReadPaused() and delay() do nothing.
+    void setReadPaused(bool) override {}
+    void setReadDelay(std::chrono::microseconds) override {}
     void close() override {
         if (std::exchange(m_closed, true)) return;
         const auto keepAlive = shared_from_this();  // The callbacks cleared below may own this object.
@@ -38,7 +38,7 @@ public:
         m_onEnd = nullptr;
         m_onWritten = nullptr;
     }
-    void finish() override {
+    void closeGracefully() override {
         m_finishing = true;
         m_onBytes = nullptr;
         m_onEnd = nullptr;
@@ -51,8 +51,8 @@ public:
         if (onEnd) onEnd("the connection is broken");
     }
 
-    const std::string& address() const override { return m_address; }
-    std::uint16_t port() const override { return m_port; }
+    const std::string& peerAddress() const override { return m_address; }
+    std::uint16_t peerPort() const override { return m_port; }
     std::uint16_t localPort() const override { return m_ownPort; }
 
     const NodeId self;
@@ -62,14 +62,14 @@ private:
     /// An empty string signals the end of the connection.
     void send(std::string bytes) {
         m_lastArrival = std::max(m_lastArrival, m_scheduler.now() + m_scheduler.networkLatency());
-        m_scheduler.later(m_lastArrival - m_scheduler.now(), [to = m_other, bytes = std::move(bytes)] {
+        m_scheduler.scheduleAfter(m_lastArrival - m_scheduler.now(), [to = m_other, bytes = std::move(bytes)] {
             if (const auto end = to.lock()) end->receive(bytes);
         });
     }
     void receive(const std::string& bytes) {
         if (m_closed) return;
         if (bytes.empty()) return abort();
-        const OnBytes onBytes = m_onBytes;  // a copy: the call may replace m_onBytes
+        const OnBytes onBytes = m_onBytes;  // Copied because the call may replace m_onBytes.
         if (onBytes) onBytes(bytes);
     }
 
@@ -96,19 +96,19 @@ public:
         m_network.m_listening[at.port] = {m_self, std::move(onAccept)};
         return at.host + ':' + std::to_string(at.port);
     }
-    Pending dial(const config::HostPort& to, OnConnection onDone) override {
+    OperationHandle dial(const config::HostPort& to, OnConnection onDone) override {
         return soon(m_network.m_scheduler.networkLatency(),
                     [this, port = to.port, onDone = std::move(onDone)] { m_network.connect(m_self, port, onDone); });
     }
-    Pending after(std::chrono::milliseconds pause, std::function<void()> then) override {
+    OperationHandle startTimer(std::chrono::milliseconds pause, std::function<void()> then) override {
         return soon(VirtualTime::ofMs(pause.count()), std::move(then));
     }
     std::chrono::microseconds now() const override { return std::chrono::microseconds(m_network.m_scheduler.now().us); }
 
 private:
-    Pending soon(VirtualTime delay, std::function<void()> then) {
+    OperationHandle soon(VirtualTime delay, std::function<void()> then) {
         auto pending = std::make_shared<std::function<void()>>(std::move(then));
-        m_network.m_scheduler.later(delay, [waits = std::weak_ptr(pending)] {
+        m_network.m_scheduler.scheduleAfter(delay, [waits = std::weak_ptr(pending)] {
             if (const auto left = waits.lock()) (*left)();
         });
         return pending;
@@ -118,14 +118,14 @@ private:
     const NodeId m_self;
 };
 
-std::unique_ptr<Transport> VoteNetwork::portOf(NodeId server) {
+std::unique_ptr<Transport> VoteNetwork::createTransport(NodeId server) {
     return std::make_unique<Port>(*this, server);
 }
 
 void VoteNetwork::connect(NodeId from, std::uint16_t port, const Transport::OnConnection& onDone) {
     const auto it = m_listening.find(port);
     if (it == m_listening.end() || m_isCut(from, it->second.server)) return onDone(nullptr);
-    const Listening to = it->second;
+    const ListeningPort to = it->second;
     const std::uint16_t own = ++m_lastPort;
     const auto dialed = std::make_shared<End>(m_scheduler, from, to.server, own, port);
     const auto accepted = std::make_shared<End>(m_scheduler, to.server, from, port, own);

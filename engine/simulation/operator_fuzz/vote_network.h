@@ -18,7 +18,7 @@ public:
         : m_scheduler(scheduler), m_isCut(std::move(isCut)) {}
 
     /// Returns the transport for a new process. The server's previous process must have ended.
-    std::unique_ptr<host::Transport> portOf(NodeId server);
+    std::unique_ptr<host::Transport> createTransport(NodeId server);
     /// Closes a process's port and connections. Call this before destroying its ElectionConnectionManager.
     void closeAll(NodeId server);
     /// Breaks the connections between two servers and notifies both ends immediately.
@@ -27,7 +27,7 @@ public:
 private:
     class End;
     class Port;
-    struct Listening {
+    struct ListeningPort {
         NodeId server;
         host::Transport::OnConnection onAccept;
     };
@@ -35,7 +35,7 @@ private:
 
     Scheduler& m_scheduler;
     const std::function<bool(NodeId, NodeId)> m_isCut;
-    std::map<std::uint16_t, Listening> m_listening;  ///< by port, because all servers have the same host
+    std::map<std::uint16_t, ListeningPort> m_listening;  ///< Keyed by port, because all servers share one host name.
     std::vector<std::weak_ptr<End>> m_ends;
     std::uint16_t m_lastPort = 0;
 };

@@ -14,11 +14,11 @@ namespace {
 namespace bounds = sim::bounds;
 
 std::optional<NodeId> nodeOf(std::string_view text) {
-    const auto n = parseNumber(text, 1, NodeId::MaxTraced);
+    const auto n = parseNumber(text, 1, NodeId::MaxTraceableId);
     return n ? std::optional(NodeId{static_cast<std::uint8_t>(*n)}) : std::nullopt;
 }
 
-/// Calls `visit` for each part of a list such as "a,b,c". Stops and returns false as soon as `visit` does.
+/// Calls `visit` for each part of a list such as "a,b,c". Stops and returns false as soon as `visit` returns false.
 template <class Visitor>
 bool forEachPart(std::string_view text, char separator, Visitor visit) {
     for (;;) {
@@ -45,7 +45,7 @@ private:
         while (!m_in.atEnd()) {
             m_token = m_in.next("a setting");
             const bool known = number("seed", m_config.seed, sim::Bounds<std::uint64_t>{0, UINT64_MAX}) ||
-                               time("latency", m_config.latency) || time("fsync", m_config.fsync);
+                               time("latency", m_config.latency) || time("fsync", m_config.fsyncTime);
             if (!known) return true;
         }
         return false;
@@ -54,18 +54,19 @@ private:
     void readZab() {
         auto& c = m_config;
         while (nextSetting()) {
-            const bool known =
-                number("replicas", c.voters, bounds::Voters) || number("observers", c.observers, bounds::Observers) ||
-                number("initLimit", c.initLimit, bounds::Limit) || number("syncLimit", c.syncLimit, bounds::Limit) ||
-                number("snapCount", c.snapCount, bounds::Transactions) ||
-                number("commitLogCount", c.committedWindow, bounds::Transactions) ||
-                number("startCounter", c.startCounter, bounds::StartCounter) ||
-                number("firstSequence", c.firstSequence, bounds::FirstSequence) ||
-                boundedDuration("tick", c.tick, bounds::Tick) ||
-                boundedDuration("finalizeWait", c.finalizeWait, bounds::FinalizeWait) ||
-                flag("readonly", "on", "off", c.readOnly) || zabVariant() ||
-                list("weights", "weights=1:2,3:0", parseWeights, c.weights) ||
-                list("groups", "groups=1,2|3,4,5", parseGroups, c.groups);
+            const bool known = number("replicas", c.voters, bounds::Voters) ||
+                               number("observers", c.observers, bounds::Observers) ||
+                               number("initLimit", c.initLimit, bounds::InitAndSyncLimitTicks) ||
+                               number("syncLimit", c.syncLimit, bounds::InitAndSyncLimitTicks) ||
+                               number("snapCount", c.snapCount, bounds::TxnCount) ||
+                               number("commitLogCount", c.commitLogCount, bounds::TxnCount) ||
+                               number("startCounter", c.zxidCounterAtEpochStart, bounds::InitialZxidCounterRange) ||
+                               number("firstSequence", c.initialSequenceNumber, bounds::InitialSequenceNumberRange) ||
+                               boundedDuration("tick", c.tick, bounds::Tick) ||
+                               boundedDuration("finalizeWait", c.finalizeWait, bounds::FinalizeWait) ||
+                               flag("readonly", "on", "off", c.readOnly) || zabVariant() ||
+                               list("weights", "weights=1:2,3:0", parseWeights, c.weights) ||
+                               list("groups", "groups=1,2|3,4,5", parseGroups, c.groups);
             if (known) continue;
             m_in.failExpected(m_token,
                               "replicas=, observers=, seed=, latency=, fsync=, tick=, initLimit=, syncLimit=, "
@@ -73,7 +74,7 @@ private:
                               "variant=, weights= or groups=");
         }
         const std::string problem = c.membership().validate().english;
-        if (!problem.empty()) m_in.failHere("invalid weights or groups: " + problem);
+        if (!problem.empty()) m_in.failAtNextToken("invalid weights or groups: " + problem);
     }
 
     void readPaxos() {
@@ -84,44 +85,45 @@ private:
         int replicas = 0;
         while (nextSetting()) {
             const bool known =
-                number("proposers", proposers, bounds::Roles) || number("acceptors", acceptors, bounds::Roles) ||
+                number("proposers", proposers, bounds::PaxosRoleCount) ||
+                number("acceptors", acceptors, bounds::PaxosRoleCount) ||
                 number("learners", learners, bounds::Learners) || number("replicas", replicas, bounds::Voters) ||
-                boundedDuration("retry", c.paxos.retry, bounds::Period) ||
-                word("backoff", "none, fixed or random", parseBackoff, c.paxos.backoff) ||
-                word("variant", "none, ignore-accepted, forgetful or half", parseVariant, c.variant);
+                boundedDuration("retry", c.paxosSettings.retryInterval, bounds::Period) ||
+                word("backoff", "none, fixed or random", parseBackoff, c.paxosSettings.backoff) ||
+                word("variant", "none, ignore-accepted, forgetful or half", parseProtocolVariant, c.variant);
             if (known) continue;
             m_in.failExpected(m_token,
                               "proposers=, acceptors=, learners=, replicas=, backoff=, retry=, variant=, seed=, "
                               "latency= or fsync=");
         }
-        if (!hasVariant(Protocol::Paxos, c.variant))
-            return m_in.failHere(fmt::format("paxos does not support variant {}", c.variant));
+        if (!supportsVariant(Protocol::Paxos, c.variant))
+            return m_in.failAtNextToken(fmt::format("paxos does not support variant {}", c.variant));
         if (replicas > 0 && (proposers > 0 || acceptors > 0 || learners >= 0))
-            return m_in.failHere(
+            return m_in.failAtNextToken(
                 "replicas= gives each node every role and cannot be combined with proposers=, acceptors= or learners=");
         const int defaultAcceptors = c.variant == ProtocolVariant::HalfQuorum ? 4 : 3;
-        c.paxos.rules = replicas > 0 ? PaxosRules::withCombinedRoles(replicas)
-                                     : PaxosRules::withSeparateRoles(proposers > 0 ? proposers : 2,
-                                                                     acceptors > 0 ? acceptors : defaultAcceptors,
-                                                                     learners >= 0 ? learners : 1);
-        c.paxos.rules.variant = c.variant;
-        if (c.variant == ProtocolVariant::HalfQuorum && c.paxos.rules.acceptors.size() % 2 != 0)
-            m_in.failHere("variant=half needs an even number of acceptors");
+        c.paxosSettings.rules = replicas > 0
+                                    ? PaxosRules::withCombinedRoles(replicas)
+                                    : PaxosRules::withSeparateRoles(proposers > 0 ? proposers : 2,
+                                                                    acceptors > 0 ? acceptors : defaultAcceptors,
+                                                                    learners >= 0 ? learners : 1);
+        c.paxosSettings.rules.variant = c.variant;
+        if (c.variant == ProtocolVariant::HalfQuorum && c.paxosSettings.rules.acceptors.size() % 2 != 0)
+            m_in.failAtNextToken("variant=half needs an even number of acceptors");
     }
 
     void readEventual() {
         auto& c = m_config;
-        StoreRules& rules = c.eventual.rules;
+        StoreRules& rules = c.eventualSettings.rules;
         bool keepsNewest = !rules.keepsSiblings;
         while (nextSetting()) {
-            const bool known = number("replicas", c.voters, bounds::Voters) ||
-                               number("r", rules.readQuorum, bounds::Voters) ||
-                               number("w", rules.writeQuorum, bounds::Voters) ||
-                               number("snapCount", c.snapCount, bounds::Transactions) ||
-                               boundedDuration("antiEntropy", c.eventual.antiEntropy, bounds::Period) ||
-                               boundedDuration("grace", c.eventual.grace, bounds::Grace) ||
-                               flag("handoff", "on", "off", c.eventual.handoff) ||
-                               flag("conflicts", "newest", "siblings", keepsNewest);
+            const bool known =
+                number("replicas", c.voters, bounds::Voters) || number("r", rules.readQuorum, bounds::Voters) ||
+                number("w", rules.writeQuorum, bounds::Voters) || number("snapCount", c.snapCount, bounds::TxnCount) ||
+                boundedDuration("antiEntropy", c.eventualSettings.antiEntropyInterval, bounds::Period) ||
+                boundedDuration("grace", c.eventualSettings.tombstoneGracePeriod, bounds::TombstoneGracePeriod) ||
+                flag("handoff", "on", "off", c.eventualSettings.hintedHandoff) ||
+                flag("conflicts", "newest", "siblings", keepsNewest);
             if (known) continue;
             m_in.failExpected(
                 m_token,
@@ -129,7 +131,7 @@ private:
         }
         rules.keepsSiblings = !keepsNewest;
         if (std::max(rules.readQuorum, rules.writeQuorum) > c.voters)
-            m_in.failHere("r and w cannot exceed the number of replicas");
+            m_in.failAtNextToken("r and w cannot exceed the number of replicas");
     }
 
     std::string value(std::string_view key) const { return m_token.text.substr(key.size() + 1); }
@@ -138,34 +140,35 @@ private:
     bool number(std::string_view key, T& out, const sim::Bounds<B>& range) {
         if (!LineReader::hasKey(m_token, key)) return false;
         const auto min = static_cast<std::uint64_t>(range.min);
-        out = static_cast<T>(m_in.numberIn(m_token, key, min, static_cast<std::uint64_t>(range.max)));
+        out = static_cast<T>(m_in.parseNumberValue(m_token, key, min, static_cast<std::uint64_t>(range.max)));
         return true;
     }
     bool time(std::string_view key, VirtualTime& out) {
         if (!LineReader::hasKey(m_token, key)) return false;
-        out = m_in.durationIn(m_token, key);
+        out = m_in.parseDurationValue(m_token, key);
         return true;
     }
     bool boundedDuration(std::string_view key, VirtualTime& out, const sim::Bounds<VirtualTime>& range) {
         if (!LineReader::hasKey(m_token, key)) return false;
         const auto found = parseDuration(value(key));
         if (!found || !range.contains(*found))
-            m_in.failValue(m_token, key,
-                           "a duration from " + formatDuration(range.min) + " to " + formatDuration(range.max));
+            m_in.failInvalidValue(m_token, key,
+                                  "a duration from " + formatDuration(range.min) + " to " + formatDuration(range.max));
         out = found.value_or(range.min);
         return true;
     }
     bool zabVariant() {
         if (!LineReader::hasKey(m_token, "variant")) return false;
-        const auto found = parseVariant(value("variant"));
-        if (!found || !hasVariant(m_config.protocol, *found)) m_in.failValue(m_token, "variant", "none or early-ack");
+        const auto found = parseProtocolVariant(value("variant"));
+        if (!found || !supportsVariant(m_config.protocol, *found))
+            m_in.failInvalidValue(m_token, "variant", "none or early-ack");
         m_config.variant = found.value_or(ProtocolVariant::None);
         return true;
     }
     bool flag(std::string_view key, std::string_view yes, std::string_view no, bool& out) {
         if (!LineReader::hasKey(m_token, key)) return false;
         out = value(key) == yes;
-        if (!out && value(key) != no) m_in.failValue(m_token, key, fmt::format("{} or {}", yes, no));
+        if (!out && value(key) != no) m_in.failInvalidValue(m_token, key, fmt::format("{} or {}", yes, no));
         return true;
     }
     template <class T>
@@ -173,7 +176,7 @@ private:
         if (!LineReader::hasKey(m_token, key)) return false;
         const auto found = read(value(key));
         out = found.value_or(out);
-        if (!found) m_in.failValue(m_token, key, choices);
+        if (!found) m_in.failInvalidValue(m_token, key, choices);
         return true;
     }
     template <class T>
@@ -240,11 +243,11 @@ void readEnsemble(LineReader& in, sim::SimulatorConfig& config) {
 }
 
 Result<sim::SimulatorConfig> parseEnsembleLine(std::string_view line) {
-    const command::Bindings noNames;
+    const command::NodeBindings noNames;
     const std::vector<Parameter> noParameters;
     LineReader in(line, 1, noNames, noParameters);
     sim::SimulatorConfig out;
-    if (!in.consume("ensemble")) in.failHere("expected ensemble");
+    if (!in.consume("ensemble")) in.failAtNextToken("expected ensemble");
     readEnsemble(in, out);
     if (in.error()) return *in.error();
     return out;
@@ -253,23 +256,26 @@ Result<sim::SimulatorConfig> parseEnsembleLine(std::string_view line) {
 std::string formatEnsembleLine(const sim::SimulatorConfig& c) {
     static const sim::SimulatorConfig defaults;
     const std::string shared =
-        fmt::format("seed={} latency={} fsync={}", c.seed, formatDuration(c.latency), formatDuration(c.fsync));
+        fmt::format("seed={} latency={} fsync={}", c.seed, formatDuration(c.latency), formatDuration(c.fsyncTime));
     std::string out = fmt::format("ensemble {} ", c.protocol);
     if (c.protocol == Protocol::Paxos) {
-        const PaxosRules& rules = c.paxos.rules;
+        const PaxosRules& rules = c.paxosSettings.rules;
         out += rules.proposers == rules.acceptors
                    ? fmt::format("replicas={}", rules.acceptors.size())
                    : fmt::format("proposers={} acceptors={} learners={}", rules.proposers.size(),
                                  rules.acceptors.size(), rules.learners.size());
-        out += fmt::format(" {} retry={} backoff={}", shared, formatDuration(c.paxos.retry), c.paxos.backoff);
+        out += fmt::format(" {} retry={} backoff={}", shared, formatDuration(c.paxosSettings.retryInterval),
+                           c.paxosSettings.backoff);
         if (rules.variant != ProtocolVariant::None) out += fmt::format(" variant={}", rules.variant);
         return out;
     }
     if (c.protocol == Protocol::Eventual) {
-        const StoreRules& rules = c.eventual.rules;
-        out += fmt::format("replicas={} {} antiEntropy={}", c.voters, shared, formatDuration(c.eventual.antiEntropy));
-        if (c.eventual.grace.us > 0) out += " grace=" + formatDuration(c.eventual.grace);
-        if (!c.eventual.handoff) out += " handoff=off";
+        const StoreRules& rules = c.eventualSettings.rules;
+        out += fmt::format("replicas={} {} antiEntropy={}", c.voters, shared,
+                           formatDuration(c.eventualSettings.antiEntropyInterval));
+        if (c.eventualSettings.tombstoneGracePeriod.us > 0)
+            out += " grace=" + formatDuration(c.eventualSettings.tombstoneGracePeriod);
+        if (!c.eventualSettings.hintedHandoff) out += " handoff=off";
         if (rules.keepsSiblings) out += " conflicts=siblings";
         if (!rules.isAlwaysAvailable()) out += fmt::format(" r={} w={}", rules.readQuorum, rules.writeQuorum);
         if (c.snapCount != defaults.snapCount) out += fmt::format(" snapCount={}", c.snapCount);
@@ -277,9 +283,11 @@ std::string formatEnsembleLine(const sim::SimulatorConfig& c) {
     }
     out += fmt::format("replicas={} observers={} {} tick={} initLimit={} syncLimit={} snapCount={}", c.voters,
                        c.observers, shared, formatDuration(c.tick), c.initLimit, c.syncLimit, c.snapCount);
-    if (c.committedWindow != defaults.committedWindow) out += fmt::format(" commitLogCount={}", c.committedWindow);
-    if (c.startCounter != defaults.startCounter) out += fmt::format(" startCounter={}", c.startCounter);
-    if (c.firstSequence != defaults.firstSequence) out += fmt::format(" firstSequence={}", c.firstSequence);
+    if (c.commitLogCount != defaults.commitLogCount) out += fmt::format(" commitLogCount={}", c.commitLogCount);
+    if (c.zxidCounterAtEpochStart != defaults.zxidCounterAtEpochStart)
+        out += fmt::format(" startCounter={}", c.zxidCounterAtEpochStart);
+    if (c.initialSequenceNumber != defaults.initialSequenceNumber)
+        out += fmt::format(" firstSequence={}", c.initialSequenceNumber);
     if (c.finalizeWait != defaults.finalizeWait) out += " finalizeWait=" + formatDuration(c.finalizeWait);
     if (c.readOnly) out += " readonly=on";
     if (c.variant != defaults.variant) out += fmt::format(" variant={}", c.variant);

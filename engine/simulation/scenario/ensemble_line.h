@@ -15,8 +15,8 @@ namespace qs::scenario {
 using Weights = std::map<NodeId, std::uint32_t>;
 using Groups = std::vector<NodeSet>;
 
-/// Parse and format weights ("1:2,3:0", as node:weight) and groups ("1,2|3,4,5"). Membership::problem() validates them
-/// against the voters.
+/// These functions parse and format weights ("1:2,3:0", as node:weight) and groups ("1,2|3,4,5").
+/// Membership::validate() checks the result against the voters.
 std::optional<Weights> parseWeights(std::string_view text);
 std::string formatWeights(const Weights& weights);
 std::optional<Groups> parseGroups(std::string_view text);
@@ -24,7 +24,7 @@ std::string formatGroups(const Groups& groups);
 
 /// Reads the protocol and the settings after `ensemble`, up to the end of the line.
 void readEnsemble(LineReader& in, sim::SimulatorConfig& config);
-/// Parses a complete `ensemble` line. Errors are located as "line:column" and say what was expected.
+/// Parses a complete `ensemble` line. An error has a "line:column" location and states what was expected.
 Result<sim::SimulatorConfig> parseEnsembleLine(std::string_view line);
 /// Formats a complete `ensemble` line without a newline. Uncommon settings appear only if they differ from the default.
 std::string formatEnsembleLine(const sim::SimulatorConfig& config);

@@ -15,8 +15,8 @@ class EnsembleProbe {
 public:
     virtual ~EnsembleProbe() = default;
     virtual const trace::Tables& tables() const = 0;
-    /// Returns the nodes that the selection currently matches. Ignores Selection::any.
-    virtual std::vector<NodeId> nodes(const command::Selection& selection) const = 0;
+    /// Returns the nodes that the selection currently matches. Ignores NodeSelection::any.
+    virtual std::vector<NodeId> nodes(const command::NodeSelection& selection) const = 0;
     /// Returns the serving leader, or an invalid ID if there is none.
     virtual NodeId leader() const = 0;
     virtual trace::Role role(NodeId node) const = 0;  ///< Down if the node is not running.
@@ -26,9 +26,9 @@ public:
     virtual bool converged() const = 0;
     /// Returns true if a built-in or external client with this name is connected and has a session.
     virtual bool hasClient(const std::string& name) const = 0;
-    /// Returns the names of all such clients, for failure messages.
-    virtual std::vector<std::string> clients() const = 0;
-    virtual const PaxosRules& paxos() const = 0;
+    /// Returns the names of all connected clients that have a session, for failure messages.
+    virtual std::vector<std::string> clientNames() const = 0;
+    virtual const PaxosRules& paxosRules() const = 0;
     /// Describes the state of every node, for failure messages.
     virtual std::string status() const = 0;
 };
@@ -39,8 +39,8 @@ public:
     /// `simulator` must outlive this object.
     explicit SimulatorProbe(const sim::Simulator& simulator) : m_simulator(simulator) {}
     const trace::Tables& tables() const override { return m_simulator.tables(); }
-    std::vector<NodeId> nodes(const command::Selection& selection) const override {
-        return m_simulator.nodes(selection);
+    std::vector<NodeId> nodes(const command::NodeSelection& selection) const override {
+        return m_simulator.selectNodes(selection);
     }
     NodeId leader() const override { return m_simulator.leader(); }
     trace::Role role(NodeId node) const override { return m_simulator.role(node); }
@@ -48,8 +48,8 @@ public:
     const tree::Tree* treeOf(NodeId node) const override { return m_simulator.treeOf(node); }
     bool converged() const override { return m_simulator.converged(); }
     bool hasClient(const std::string& name) const override { return m_simulator.hasClient(name); }
-    std::vector<std::string> clients() const override { return m_simulator.clients(); }
-    const PaxosRules& paxos() const override { return m_simulator.config().paxos.rules; }
+    std::vector<std::string> clientNames() const override { return m_simulator.clientNames(); }
+    const PaxosRules& paxosRules() const override { return m_simulator.config().paxosSettings.rules; }
     std::string status() const override { return m_simulator.status(); }
 
 private:

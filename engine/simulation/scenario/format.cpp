@@ -32,28 +32,30 @@ std::string data(const std::optional<std::string>& d) {
     return d ? option("data", *d) : "";
 }
 
-std::string text(const On& s) {
-    const std::string kind = s.kind ? fmt::format(" {}", *s.kind) : "";
-    const std::string peer = s.peer.empty() ? "" : (s.what == On::What::Sent ? " to " : " from ") + s.peer;
-    return "on " + s.node + " " + keywordFor(EventKeywords, s.what) + kind + peer + path(s.path) +
-           (s.zxid ? option("zxid", toString(*s.zxid)) : "") + within(s.within);
+std::string text(const WaitForEvent& s) {
+    const std::string kind = s.messageKind ? fmt::format(" {}", *s.messageKind) : "";
+    const std::string peer =
+        s.peer.empty() ? "" : (s.eventKind == WaitForEvent::EventKind::Sent ? " to " : " from ") + s.peer;
+    return "on " + s.node + " " + keywordFor(EventKeywords, s.eventKind) + kind + peer + path(s.path) +
+           (s.zxid ? option("zxid", toString(*s.zxid)) : "") + within(s.timeout);
 }
 
 std::string text(const ExpectLeader& s) {
-    return std::string(s.none ? "expect no leader" : "expect leader") + (s.except.empty() ? "" : " not " + s.except) +
-           within(s.within) + (s.as.empty() ? "" : " as " + s.as);
+    return std::string(s.expectsNoLeader ? "expect no leader" : "expect leader") +
+           (s.excludedNodes.empty() ? "" : " not " + s.excludedNodes) + within(s.timeout) +
+           (s.leaderBindingName.empty() ? "" : " as " + s.leaderBindingName);
 }
 
-std::string lines(const Ask& s, const std::string& indent) {
+std::string lines(const AskQuestion& s, const std::string& indent) {
     std::string out = "ask " + quoted(s.question);
-    for (const Choice& each : s.choices) {
+    for (const LessonChoice& each : s.choices) {
         out += "\n" + indent + (each.isCorrect() ? "right " : "wrong ") + quoted(each.label);
         if (!each.isCorrect()) out += " because " + quoted(each.feedback);
     }
     return out;
 }
 
-std::string lines(const Task& s, const std::string& indent) {
+std::string lines(const AssignTask& s, const std::string& indent) {
     std::string out = "task " + quoted(s.text);
     for (const std::string& each : s.commands)
         out += fmt::format("\n{}{}", indent, each);
@@ -64,51 +66,57 @@ std::string lines(const Task& s, const std::string& indent) {
 std::string text(const Action& action, const std::string& indent) {
     return std::visit(
         overload{
-            [](const Delay& s) { return (s.absolute ? "at " : "wait ") + formatDuration(s.time); },
-            [](const Do& s) { return (s.times > 1 ? "repeat " + std::to_string(s.times) + " " : "") + s.text; },
+            [](const Delay& s) { return (s.isAbsolute ? "at " : "wait ") + formatDuration(s.time); },
+            [](const RunCommand& s) {
+                return (s.repeatCount > 1 ? "repeat " + std::to_string(s.repeatCount) + " " : "") + s.text;
+            },
             [](const HandleEvents& s) {
-                if (s.events == 0) return std::string("settle");
-                return s.events == 1 ? std::string("step") : "step " + std::to_string(s.events);
+                if (s.eventCount == 0) return std::string("settle");
+                return s.eventCount == 1 ? std::string("step") : "step " + std::to_string(s.eventCount);
             },
-            [](const By& s) { return std::string("by ") + keywordFor(SourceKeywords, s.source); },
-            [](const Say& s) { return "say " + quoted(s.text); },
-            [&](const Ask& s) { return lines(s, indent); },
-            [&](const Task& s) { return lines(s, indent); },
-            [](const Explain& s) { return "explain " + quoted(s.text); },
-            [](const On& s) { return text(s); },
+            [](const SetCommandSource& s) { return std::string("by ") + keywordFor(SourceKeywords, s.source); },
+            [](const ShowCaption& s) { return "say " + quoted(s.text); },
+            [&](const AskQuestion& s) { return lines(s, indent); },
+            [&](const AssignTask& s) { return lines(s, indent); },
+            [](const ShowExplanation& s) { return "explain " + quoted(s.text); },
+            [](const WaitForEvent& s) { return text(s); },
             [](const ExpectLeader& s) { return text(s); },
-            [](const ExpectCommitted& s) { return "expect committed" + path(s.path) + within(s.within); },
+            [](const ExpectCommitted& s) { return "expect committed" + path(s.path) + within(s.timeout); },
             [](const ExpectResponse& s) {
-                return "expect response " + s.client + " " + s.result + data(s.data) + path(s.path) + within(s.within);
+                return "expect response " + s.client + " " + s.result + data(s.data) + path(s.path) + within(s.timeout);
             },
-            [](const ExpectResponses& s) { return "expect responses " + s.client + " " + s.result + within(s.within); },
+            [](const ExpectResponses& s) {
+                return "expect responses " + s.client + " " + s.result + within(s.timeout);
+            },
             [](const ExpectRole& s) {
-                return "expect role " + s.node + " " + keywordFor(RoleKeywords, s.role) + within(s.within);
+                return "expect role " + s.node + " " + keywordFor(RoleKeywords, s.role) + within(s.timeout);
             },
             [](const ExpectZnode& s) {
-                return std::string(s.present ? "expect present" : "expect absent") + path(s.path) + data(s.data) +
-                       " on " + s.node + within(s.within);
+                return std::string(s.mustExist ? "expect present" : "expect absent") + path(s.path) + data(s.data) +
+                       " on " + s.node + within(s.timeout);
             },
             [](const ExpectSync& s) {
-                return "expect sync " + s.node + " " + keywordFor(SyncKeywords, s.mode) + within(s.within);
+                return "expect sync " + s.node + " " + keywordFor(SyncKeywords, s.mode) + within(s.timeout);
             },
-            [](const ExpectFired& s) {
-                return fmt::format("expect fired{} {}{}", path(s.path), s.times, within(s.within));
+            [](const ExpectWatchFired& s) {
+                return fmt::format("expect fired{} {}{}", path(s.path), s.count, within(s.timeout));
             },
-            [](const ExpectConverged& s) { return "expect converged" + within(s.within); },
-            [](const ExpectEpoch& s) { return "expect epoch " + std::to_string(s.epoch) + within(s.within); },
+            [](const ExpectConverged& s) { return "expect converged" + within(s.timeout); },
+            [](const ExpectEpoch& s) { return "expect epoch " + std::to_string(s.epoch) + within(s.timeout); },
             [](const ExpectChosen& s) {
                 return s.value.empty() ? "expect nothing chosen"
-                                       : "expect chosen " + quoteText(s.value) + within(s.within);
+                                       : "expect chosen " + quoteText(s.value) + within(s.timeout);
             },
             [](const ExpectLearned& s) {
-                return "expect learned " + quoteText(s.value) + " on " + s.node + within(s.within);
+                return "expect learned " + quoteText(s.value) + " on " + s.node + within(s.timeout);
             },
-            [](const ExpectBallots& s) { return "expect ballots >= " + std::to_string(s.min) + within(s.within); },
-            [](const ExpectViolation& s) { return "expect violation " + s.check + within(s.within); },
-            [](const WaitClient& s) { return "wait client " + s.client + within(s.within); },
-            [](const Verify& s) {
-                return fmt::format("verify{}{}", s.checks.empty() ? "" : " ", fmt::join(s.checks, " "));
+            [](const ExpectBallots& s) {
+                return "expect ballots >= " + std::to_string(s.minCount) + within(s.timeout);
+            },
+            [](const ExpectViolation& s) { return "expect violation " + s.checkId + within(s.timeout); },
+            [](const WaitForClient& s) { return "wait client " + s.client + within(s.timeout); },
+            [](const VerifyInvariants& s) {
+                return fmt::format("verify{}{}", s.checkIds.empty() ? "" : " ", fmt::join(s.checkIds, " "));
             },
         },
         action);

@@ -14,23 +14,24 @@ namespace qs::scenario {
 template <class T, std::size_t N>
 using KeywordTable = std::array<std::pair<std::string_view, T>, N>;
 
-inline constexpr KeywordTable<On::What, 17> EventKeywords{{{"proposed", On::What::Proposed},
-                                                           {"logged", On::What::Logged},
-                                                           {"durable", On::What::Durable},
-                                                           {"acked", On::What::Acked},
-                                                           {"committed", On::What::Committed},
-                                                           {"applied", On::What::Applied},
-                                                           {"sent", On::What::Sent},
-                                                           {"received", On::What::Received},
-                                                           {"looking", On::What::Looking},
-                                                           {"established", On::What::Established},
-                                                           {"serving", On::What::Serving},
-                                                           {"died", On::What::Died},
-                                                           {"snapshot", On::What::Snapshot},
-                                                           {"promised", On::What::Promised},
-                                                           {"accepted", On::What::Accepted},
-                                                           {"chosen", On::What::Chosen},
-                                                           {"learned", On::What::Learned}}};
+inline constexpr KeywordTable<WaitForEvent::EventKind, 17> EventKeywords{
+    {{"proposed", WaitForEvent::EventKind::Proposed},
+     {"logged", WaitForEvent::EventKind::Logged},
+     {"durable", WaitForEvent::EventKind::Durable},
+     {"acked", WaitForEvent::EventKind::Acked},
+     {"committed", WaitForEvent::EventKind::Committed},
+     {"applied", WaitForEvent::EventKind::Applied},
+     {"sent", WaitForEvent::EventKind::Sent},
+     {"received", WaitForEvent::EventKind::Received},
+     {"looking", WaitForEvent::EventKind::Looking},
+     {"established", WaitForEvent::EventKind::Established},
+     {"serving", WaitForEvent::EventKind::Serving},
+     {"died", WaitForEvent::EventKind::Died},
+     {"snapshot", WaitForEvent::EventKind::Snapshot},
+     {"promised", WaitForEvent::EventKind::Promised},
+     {"accepted", WaitForEvent::EventKind::Accepted},
+     {"chosen", WaitForEvent::EventKind::Chosen},
+     {"learned", WaitForEvent::EventKind::Learned}}};
 inline constexpr KeywordTable<trace::Role, 5> RoleKeywords{{{"down", trace::Role::Down},
                                                             {"looking", trace::Role::Looking},
                                                             {"following", trace::Role::Following},
@@ -44,7 +45,7 @@ inline constexpr KeywordTable<trace::CommandSource, 4> SourceKeywords{
 inline constexpr KeywordTable<trace::SyncMode, 3> SyncKeywords{
     {{"diff", trace::SyncMode::Diff}, {"trunc", trace::SyncMode::Trunc}, {"snap", trace::SyncMode::Snap}}};
 
-/// `keywords` must contain the value.
+/// Returns the keyword for `value`, which must be in the table.
 template <class T, std::size_t N>
 std::string keywordFor(const KeywordTable<T, N>& keywords, T value) {
     const auto it = std::find_if(keywords.begin(), keywords.end(), [&](const auto& w) { return w.second == value; });
@@ -54,7 +55,7 @@ std::string keywordFor(const KeywordTable<T, N>& keywords, T value) {
 
 /// Lists the keywords for an error message, as in "a, b or c".
 template <class T, std::size_t N>
-std::string choices(const KeywordTable<T, N>& keywords) {
+std::string formatChoices(const KeywordTable<T, N>& keywords) {
     std::string out;
     for (std::size_t i = 0; i < N; ++i)
         out += (i == 0 ? "" : i + 1 == N ? " or " : ", ") + std::string(keywords[i].first);

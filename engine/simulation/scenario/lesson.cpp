@@ -12,7 +12,7 @@ constexpr std::size_t MaxChoices = 4;
 /// Returns true if the step is an `expect`.
 bool isExpectation(const Action& action) {
     return isOneOf<ExpectLeader, ExpectCommitted, ExpectResponse, ExpectResponses, ExpectRole, ExpectZnode, ExpectSync,
-                   ExpectFired, ExpectConverged, ExpectEpoch, ExpectChosen, ExpectLearned, ExpectBallots,
+                   ExpectWatchFired, ExpectConverged, ExpectEpoch, ExpectChosen, ExpectLearned, ExpectBallots,
                    ExpectViolation>(action);
 }
 
@@ -20,14 +20,14 @@ bool isExpectation(const Action& action) {
 class LessonValidator {
 public:
     const char* problem(const Action& action) {
-        if (const auto* ask = std::get_if<Ask>(&action)) return onAsk(*ask);
-        if (const auto* task = std::get_if<Task>(&action)) {
+        if (const auto* ask = std::get_if<AskQuestion>(&action)) return onAsk(*ask);
+        if (const auto* task = std::get_if<AssignTask>(&action)) {
             if (!m_open || std::exchange(m_hasTask, true))
                 return "a page can have only one `task`, which must follow its `ask`";
             return task->commands.empty() ? "expected the task's commands, indented below it" : nullptr;
         }
         m_hasExpectation = m_hasExpectation || isExpectation(action);
-        if (!isOneOf<Explain>(action)) return nullptr;
+        if (!isOneOf<ShowExplanation>(action)) return nullptr;
         if (!std::exchange(m_open, false)) return "`explain` must follow an `ask`";
         return m_hasExpectation ? nullptr
                                 : "expected an `expect` between `ask` and `explain` to demonstrate the answer";
@@ -35,12 +35,12 @@ public:
     bool isOpen() const { return m_open; }
 
 private:
-    const char* onAsk(const Ask& ask) {
+    const char* onAsk(const AskQuestion& ask) {
         if (m_open) return "the previous question has no `explain`";
         m_open = true;
         m_hasTask = false;
         m_hasExpectation = false;
-        const auto right = std::ranges::count_if(ask.choices, &Choice::isCorrect);
+        const auto right = std::ranges::count_if(ask.choices, &LessonChoice::isCorrect);
         const bool good = right == 1 && ask.choices.size() >= 2 && ask.choices.size() <= MaxChoices;
         return good ? nullptr : "expected 2 to 4 choices indented below the question, exactly one of them `right`";
     }
@@ -58,7 +58,7 @@ std::optional<Error> validateLesson(const Scenario& scenario) {
     const Step* last = nullptr;
     for (const Step& step : scenario.steps) {
         if (const char* problem = validator.problem(step.action)) return at(step, problem);
-        if (!isOneOf<Ask>(step.action)) continue;
+        if (!isOneOf<AskQuestion>(step.action)) continue;
         last = &step;
         if (!scenario.branches.empty()) return at(step, "a lesson cannot have branches");
     }
@@ -69,11 +69,11 @@ std::optional<Error> validateLesson(const Scenario& scenario) {
 std::vector<LessonPage> lessonPages(const Scenario& scenario) {
     std::vector<LessonPage> pages;
     for (const Step& step : scenario.steps) {
-        if (const auto* ask = std::get_if<Ask>(&step.action)) {
+        if (const auto* ask = std::get_if<AskQuestion>(&step.action)) {
             pages.push_back({ask->question, ask->choices, {}, {}});
-        } else if (const auto* task = std::get_if<Task>(&step.action)) {
+        } else if (const auto* task = std::get_if<AssignTask>(&step.action)) {
             pages.back().task = task->text;
-        } else if (const auto* explain = std::get_if<Explain>(&step.action)) {
+        } else if (const auto* explain = std::get_if<ShowExplanation>(&step.action)) {
             pages.back().explanation = explain->text;
         }
     }

@@ -14,33 +14,36 @@ class LessonProgress {
 public:
     using Stage = LessonPosition::Stage;
     /// The current step and all later steps.
-    using Remaining = std::span<const Step>;
+    using RemainingSteps = std::span<const Step>;
 
-    /// The student follows the lesson from this page on.
+    /// Sets the first page on which the lesson waits for the student.
     void setFirstPage(std::size_t page) { m_firstPage = page; }
-    bool hasStudent() const { return m_firstPage != 0 && m_position.page >= m_firstPage; }
+    bool hasStudent() const { return m_firstPage != 0 && m_position.pageNumber >= m_firstPage; }
     const LessonPosition& lessonPosition() const { return m_position; }
 
     void beginPage();
-    /// Resolves the task's commands with resolveSelectors(), once per page. Fails if a name in them is not bound yet.
-    std::optional<Error> resolveTask(const Task& task, const command::Bindings& names, const sim::Simulator& simulator);
+    /// Resolves the task's commands with resolveSelectors(), once per page. Fails if a command uses a name that is not
+    /// bound yet.
+    std::optional<Error> resolveTask(const AssignTask& task, const command::NodeBindings& names,
+                                     const sim::Simulator& simulator);
     /// Returns the commands of the task that are not done yet.
     std::vector<command::Command> remainingCommands(const sim::Simulator& simulator) const {
-        return m_taskTracker.remaining(m_task, simulator);
+        return m_taskTracker.remainingCommands(m_task, simulator);
     }
-    /// Enters the stage and returns true if there is a student.
-    bool waitAt(Stage stage);
-    /// Like waitAt(Stage::Task), but returns false if the task is done.
+    /// If there is a student, enters the stage and returns true. Otherwise returns false.
+    bool waitForStudentAt(Stage stage);
+    /// Like waitForStudentAt(Stage::Task), but returns false if the task is done.
     bool waitForTask(const sim::Simulator& simulator);
-    void resume() { m_position = {m_position.page}; }
+    void resume() { m_position = {m_position.pageNumber}; }
 
     /// Call this for every executed command, with its selectors resolved before execution.
     void onCommand(const command::Command& command);
     /// Returns false if the student's command is a fault that would invalidate the explanation of this page.
-    bool allows(const command::Command& command, Remaining steps);
-    /// Returns false, and moves to the next page, if a fault after the explanation has invalidated that page.
-    bool leavePage(Remaining steps);
-    void onFailure(Remaining steps);
+    bool allowsCommand(const command::Command& command, RemainingSteps steps);
+    /// Leaves the current page. If a fault injected after the explanation has invalidated the next page, advances to
+    /// that page and returns false.
+    bool leavePage(RemainingSteps steps);
+    void onFailure(RemainingSteps steps);
 
 private:
     std::size_t m_firstPage = 0;  ///< 0 if there is no student.

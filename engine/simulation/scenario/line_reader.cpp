@@ -33,14 +33,14 @@ bool isNameChar(char c) {
 
 /// Returns an error message if the selection names a node or role that the ensemble can never have, or an empty string
 /// otherwise.
-std::string missingNode(const sim::SimulatorConfig& ensemble, const command::Selection& nodes) {
+std::string missingNode(const sim::SimulatorConfig& ensemble, const command::NodeSelection& nodes) {
     command::NodeRoles whole{ensemble.membership(), {}, {}, {}};
     const NodeSet& voters = whole.membership.voters;
     whole.leader = voters.nodes().front();
-    whole.following = voters;
-    if (ensemble.protocol == Protocol::Paxos) whole.paxos = ensemble.paxos.rules;
-    command::Selection named = nodes;
-    named.except.clear();  // A name that is bound later may refer to any node.
+    whole.followers = voters;
+    if (ensemble.protocol == Protocol::Paxos) whole.paxos = ensemble.paxosSettings.rules;
+    command::NodeSelection named = nodes;
+    named.excluded.clear();  // A name that is bound later may refer to any node.
     const auto found = command::select(whole, named);
     return found ? std::string() : found.error().text.english;
 }
@@ -58,7 +58,7 @@ bool isParameterChar(char c) {
     return isLetter(c) || (c >= '0' && c <= '9');
 }
 
-LineReader::LineReader(std::string_view line, int number, const command::Bindings& names,
+LineReader::LineReader(std::string_view line, int number, const command::NodeBindings& names,
                        const std::vector<Parameter>& parameters, const sim::SimulatorConfig* ensemble,
                        std::size_t expansion)
     : m_number(number),
@@ -91,7 +91,7 @@ void LineReader::replaceParameters(Token& token, const std::vector<Parameter>& p
             ++end;
         const auto known = std::ranges::find(parameters, text.substr(at + 1, end - at - 1), &Parameter::name);
         if (known == parameters.end()) continue;
-        if (!expand(token, known->value.size())) return;
+        if (!chargeExpansionBytes(token, known->value.size())) return;
         out.append(text.substr(copied, at - copied)).append(known->value);
         copied = end;
     }
@@ -100,7 +100,7 @@ void LineReader::replaceParameters(Token& token, const std::vector<Parameter>& p
     if (token.text.empty() || token.text.find_first_of(" \t") != std::string::npos) token.quoted = true;
 }
 
-bool LineReader::expand(const Token& at, std::uint64_t bytes) {
+bool LineReader::chargeExpansionBytes(const Token& at, std::uint64_t bytes) {
     if (bytes > MaxExpansionBytes - m_expansion) {
         fail(at, fmt::format("param, repeat and branch expand the file by more than the limit of {} MiB",
                              MaxExpansionBytes >> 20U));
@@ -124,22 +124,22 @@ void LineReader::failExpected(const Token& found, std::string_view what) {
     fail(found, fmt::format("expected {}, found {}", what, command::quote(found.text)));
 }
 
-void LineReader::failValue(const Token& found, std::string_view key, std::string_view what) {
+void LineReader::failInvalidValue(const Token& found, std::string_view key, std::string_view what) {
     fail(found, fmt::format("{} must be {}, found {}", key, what, command::quote(found.text.substr(key.size() + 1))));
 }
 
-void LineReader::failHere(const std::string& text) {
+void LineReader::failAtNextToken(const std::string& text) {
     if (atEnd()) return failAt(m_endColumn, text + ", found the end of the line");
     fail(m_tokens[m_at], text + ", found " + command::quote(m_tokens[m_at].text));
 }
 
 void LineReader::expectEnd() {
-    if (!atEnd()) failHere("expected the end of the line");
+    if (!atEnd()) failAtNextToken("expected the end of the line");
 }
 
 Token LineReader::next(const std::string& expected) {
     if (!atEnd()) return m_tokens[m_at++];
-    failHere("expected " + expected);
+    failAtNextToken("expected " + expected);
     return peek();
 }
 
@@ -153,7 +153,7 @@ bool LineReader::consume(std::string_view word) {
     return true;
 }
 
-std::optional<Token> LineReader::extract(std::string_view key) {
+std::optional<Token> LineReader::extractKeyValueToken(std::string_view key) {
     if (atEnd()) return std::nullopt;
     const auto rest = m_tokens.begin() + static_cast<std::ptrdiff_t>(m_at);
     const auto found = std::find_if(rest, m_tokens.end(), [&](const Token& t) { return hasKey(t, key); });
@@ -163,14 +163,14 @@ std::optional<Token> LineReader::extract(std::string_view key) {
     return out;
 }
 
-VirtualTime LineReader::duration() {
+VirtualTime LineReader::readDuration() {
     const Token t = next("a duration such as 500ms or 3s");
     const auto d = parseDuration(t.text);
     if (!d) failExpected(t, "a duration such as 500ms or 3s, at most 1000 days");
     return d.value_or(VirtualTime{});
 }
 
-std::uint64_t LineReader::number(const std::string& expected, std::uint64_t low, std::uint64_t high) {
+std::uint64_t LineReader::readNumber(const std::string& expected, std::uint64_t low, std::uint64_t high) {
     const Token t = next(expected);
     const auto n = parseNumber(t.text, low, high);
     if (!n) failExpected(t, fmt::format("{} from {} to {}", expected, low, high));
@@ -194,7 +194,7 @@ void LineReader::expectSupported(const std::optional<command::UnsupportedKeyword
     fail(at == m_tokens.end() ? *begin : *at, foreign->error.english);
 }
 
-std::string LineReader::nodes() {
+std::string LineReader::readNodes() {
     const Token first = peek();
     const std::size_t from = m_at;
     std::string selector;
@@ -220,7 +220,7 @@ std::string LineReader::nodes() {
     return selector;
 }
 
-MessageKind LineReader::messageKind() {
+MessageKind LineReader::readMessageKind() {
     const Token t = next("a message type such as PROPOSAL");
     const auto kind = parseMessageKind(t.text);
     if (!kind || *kind == MessageKind::End) failExpected(t, "a message type such as PROPOSAL");
@@ -228,7 +228,7 @@ MessageKind LineReader::messageKind() {
     return kind.value_or(MessageKind::Proposal);
 }
 
-std::string LineReader::name() {
+std::string LineReader::readName() {
     const Token t = next("a name");
     const bool good = !t.text.empty() && isLetter(t.text.front()) && t.text != "any" && t.text != "not" &&
                       !command::isRoleKeyword(t.text) && std::all_of(t.text.begin(), t.text.end(), isNameChar);
@@ -236,22 +236,22 @@ std::string LineReader::name() {
     return t.text;
 }
 
-std::string LineReader::client() {
+std::string LineReader::readClientName() {
     const Token t = next("a client name");
-    if (!command::isClientName(t.text)) failExpected(t, "a client name containing only letters, digits, _ and -");
+    if (!command::isValidClientName(t.text)) failExpected(t, "a client name containing only letters, digits, _ and -");
     return t.text;
 }
 
-std::string LineReader::result() {
+std::string LineReader::readExpectedResult() {
     constexpr const char* Expected = "ok, ConnectionLoss, refused or an error name such as NoNode";
     const Token t = next(Expected);
     if (t.text != "ConnectionLoss" && t.text != "refused" && !tree::parseErrorCode(t.text)) failExpected(t, Expected);
     return t.text;
 }
 
-std::string LineReader::commandText() {
+std::string LineReader::readCommandText() {
     std::string text;
-    std::vector<int> starts;  // column in `text` of each word of the command
+    std::vector<int> starts;  // The column in `text` at which each word of the command starts.
     const std::size_t first = m_at;
     for (; !atEnd(); ++m_at) {
         const Token& t = m_tokens[m_at];
@@ -260,7 +260,7 @@ std::string LineReader::commandText() {
         text += t.quoted ? command::quote(t.text) : t.text;
     }
     if (starts.empty()) {
-        failHere("expected a command");
+        failAtNextToken("expected a command");
         return text;
     }
     const auto parsed = command::parse(text, m_names);
@@ -281,7 +281,7 @@ bool LineReader::hasKey(const Token& t, std::string_view key) {
     return t.text.size() > key.size() && t.text.starts_with(key) && t.text[key.size()] == '=';
 }
 
-std::string LineReader::valueOf(std::string_view key) {
+std::string LineReader::readValue(std::string_view key) {
     const std::string expected = std::string(key) + (key == "path" ? "=/..." : "=...");
     const Token t = next(expected);
     if (!hasKey(t, key)) {
@@ -296,16 +296,17 @@ std::string LineReader::valueOf(std::string_view key) {
     return value;
 }
 
-std::uint64_t LineReader::numberIn(const Token& t, std::string_view key, std::uint64_t low, std::uint64_t high) {
+std::uint64_t LineReader::parseNumberValue(const Token& t, std::string_view key, std::uint64_t low,
+                                           std::uint64_t high) {
     const auto n = parseNumber(t.text.substr(key.size() + 1), low, high);
-    if (!n) failValue(t, key, fmt::format("a number from {} to {}", low, high));
+    if (!n) failInvalidValue(t, key, fmt::format("a number from {} to {}", low, high));
     return n.value_or(low);
 }
 
-VirtualTime LineReader::durationIn(const Token& t, std::string_view key) {
+VirtualTime LineReader::parseDurationValue(const Token& t, std::string_view key) {
     const auto d = parseDuration(t.text.substr(key.size() + 1));
     if (d && d->us > 0) return *d;
-    failValue(t, key, "a duration such as 10ms");
+    failInvalidValue(t, key, "a duration such as 10ms");
     return VirtualTime{1};
 }
 

@@ -1,5 +1,5 @@
-// Reads one scenario line token by token. It keeps the first error, located as "line:column". After an error, every
-// function returns a placeholder value so that the caller can continue.
+// Reads one scenario line token by token. Only the first error is kept, with a "line:column" location. After an error,
+// every function returns a placeholder value so that the caller can continue.
 #pragma once
 
 #include <optional>
@@ -19,22 +19,23 @@ bool isParameterChar(char c);
 /// Parses a decimal number. Returns nullopt if the text contains anything else or the number is out of range.
 std::optional<std::uint64_t> parseNumber(std::string_view text, std::uint64_t min = 0, std::uint64_t max = UINT64_MAX);
 
-/// The limit for the text that parameters, `repeat` and branches together add to one file.
+/// The maximum amount of text that parameters, `repeat` and branches may add to one file.
 inline constexpr std::size_t MaxExpansionBytes = std::size_t{16} << 20U;
 
 class LineReader {
 public:
     /// `names` holds the node names bound so far and must outlive the reader. $NAME is replaced by the value of
-    /// parameter NAME. Keywords and nodes that `ensemble` does not have are rejected; pass null to accept those of any
-    /// ensemble. `expansion` is the expansion() of the previous line.
-    LineReader(std::string_view line, int number, const command::Bindings& names,
+    /// parameter NAME. Keywords and nodes that are not valid for `ensemble` are rejected; pass null to skip this check.
+    /// `expansion` is the result of expansionBytes() for the previous line.
+    LineReader(std::string_view line, int number, const command::NodeBindings& names,
                const std::vector<Parameter>& parameters, const sim::SimulatorConfig* ensemble = nullptr,
                std::size_t expansion = 0);
 
-    /// Adds `bytes` to expansion(). Fails at `at` and returns false if that would exceed MaxExpansionBytes.
-    bool expand(const command::Token& at, std::uint64_t bytes);
+    /// Adds `bytes` to expansionBytes(). If that would exceed MaxExpansionBytes, reports an error at token `at` and
+    /// returns false.
+    bool chargeExpansionBytes(const command::Token& at, std::uint64_t bytes);
     /// The number of bytes by which the file has expanded, up to and including this line.
-    std::size_t expansion() const { return m_expansion; }
+    std::size_t expansionBytes() const { return m_expansion; }
 
     const std::optional<Error>& error() const { return m_error; }
     bool atEnd() const { return m_error || m_at >= m_tokens.size(); }
@@ -45,43 +46,44 @@ public:
     /// Fails with the message "expected `what`, found TOKEN".
     void failExpected(const command::Token& found, std::string_view what);
     /// Fails at a KEY=VALUE token with the message "KEY must be `what`, found VALUE".
-    void failValue(const command::Token& found, std::string_view key, std::string_view what);
+    void failInvalidValue(const command::Token& found, std::string_view key, std::string_view what);
     /// Fails at the next token, or at the end of the line, and appends what was found to the message.
-    void failHere(const std::string& text);
+    void failAtNextToken(const std::string& text);
     void expectEnd();
 
     command::Token next(const std::string& expected);
     command::Token peek() const;
-    void back() { --m_at; }
+    void unread() { --m_at; }
     /// Consumes the next token if it is the unquoted keyword `word`.
     bool consume(std::string_view word);
     /// Removes and returns the KEY=VALUE token from anywhere in the rest of the line, or returns nullopt if there is
     /// none.
-    std::optional<command::Token> extract(std::string_view key);
+    std::optional<command::Token> extractKeyValueToken(std::string_view key);
 
-    VirtualTime duration();
-    std::uint64_t number(const std::string& expected, std::uint64_t low, std::uint64_t high);
+    VirtualTime readDuration();
+    std::uint64_t readNumber(const std::string& expected, std::uint64_t low, std::uint64_t high);
     /// Reads a selection of nodes; `any` alone means all nodes.
-    std::string nodes();
-    MessageKind messageKind();
+    std::string readNodes();
+    MessageKind readMessageKind();
     bool nextIsMessageKind() const { return !atEnd() && parseMessageKind(m_tokens[m_at].text).has_value(); }
     /// Reads a name that can be bound to a node: a letter, then letters, digits, _ and -.
-    std::string name();
-    std::string client();
+    std::string readName();
+    std::string readClientName();
     /// Reads an expected client result: ok, ConnectionLoss, refused or an error name.
-    std::string result();
+    std::string readExpectedResult();
     /// Validates the rest of the line as a command and returns it. Bound names are left unresolved, because their nodes
     /// are known only at run time.
-    std::string commandText();
-    /// Fails at `word` if the protocol does not support it. For KEY=VALUE, only the key is checked.
+    std::string readCommandText();
+    /// Reports an error at `word` if the protocol does not support that keyword. For KEY=VALUE, only the key is
+    /// checked.
     void expectSupported(command::KeywordKind kind, const command::Token& word);
     template <class T, std::size_t N>
-    T keyword(const KeywordTable<T, N>& keywords) {
-        const command::Token t = next(choices(keywords));
+    T readKeyword(const KeywordTable<T, N>& keywords) {
+        const command::Token t = next(formatChoices(keywords));
         for (const auto& [text, value] : keywords) {
             if (t.text == text) return value;
         }
-        failExpected(t, choices(keywords));
+        failExpected(t, formatChoices(keywords));
         return keywords.front().second;
     }
 
@@ -89,10 +91,11 @@ public:
     static bool hasKey(const command::Token& t, std::string_view key);
     bool nextHasKey(std::string_view key) const { return !atEnd() && hasKey(m_tokens[m_at], key); }
     /// Reads the next token, which must be KEY=VALUE, and returns VALUE. A path must start with a slash.
-    std::string valueOf(std::string_view key);
-    std::uint64_t numberIn(const command::Token& t, std::string_view key, std::uint64_t low, std::uint64_t high);
-    /// Returns the duration in a KEY=VALUE token. It must be positive.
-    VirtualTime durationIn(const command::Token& t, std::string_view key);
+    std::string readValue(std::string_view key);
+    std::uint64_t parseNumberValue(const command::Token& t, std::string_view key, std::uint64_t low,
+                                   std::uint64_t high);
+    /// Returns the duration in a KEY=VALUE token. The duration must be positive.
+    VirtualTime parseDurationValue(const command::Token& t, std::string_view key);
 
 private:
     void replaceParameters(command::Token& token, const std::vector<Parameter>& parameters);
@@ -100,7 +103,7 @@ private:
     void expectSupported(const std::optional<command::UnsupportedKeyword>& foreign, std::size_t from);
 
     int m_number;
-    const command::Bindings& m_names;
+    const command::NodeBindings& m_names;
     const sim::SimulatorConfig* m_ensemble;
     std::vector<command::Token> m_tokens;
     std::size_t m_at = 0;

@@ -26,7 +26,7 @@ constexpr std::string_view ByteOrderMark = "\xef\xbb\xbf";
 
 class IncrementalParser::Parser {
 public:
-    Parser(std::string_view text, std::string file, Settings settings, bool anyProtocol)
+    Parser(std::string_view text, std::string file, ParameterOverrides settings, bool anyProtocol)
         : m_text(text), m_settings(std::move(settings)), m_anyProtocol(anyProtocol) {
         m_out.file = std::move(file);
         if (text.size() > MaxScenarioBytes) {
@@ -45,11 +45,11 @@ public:
                             m_expansion);
             m_text.remove_prefix(end == std::string_view::npos ? m_text.size() : end + 1);
             // expandBranches() copies the whole scenario once per branch.
-            const std::size_t size = text.size() + (line.expansion() - m_expansion);
+            const std::size_t size = text.size() + (line.expansionBytes() - m_expansion);
             m_size += size;
-            line.expand(line.peek(), size * m_out.branches.size());
+            line.chargeExpansionBytes(line.peek(), size * m_out.branches.size());
             parseLine(line);
-            m_expansion = line.expansion();
+            m_expansion = line.expansionBytes();
             if (line.error()) m_error = inFile(*line.error());
         }
         return !m_error && !m_text.empty();
@@ -79,7 +79,7 @@ private:
             m_blocks.pop_back();
         if (m_blocks.empty()) {
             m_branch = 0;
-            if (m_indent > 1) return in.failHere("an indented line must be inside an `on` or `branch` block");
+            if (m_indent > 1) return in.failAtNextToken("an indented line must be inside an `on` or `branch` block");
         }
         if (!parseLessonLine(in)) statement(in, in.next("a step"));
         in.expectEnd();
@@ -87,7 +87,7 @@ private:
 
     void statement(LineReader& in, Token verb) {
         for (; !verb.quoted && (verb.text == "at" || verb.text == "after"); verb = in.next("a step")) {
-            add(in, Delay{verb.text == "at", in.duration()});
+            add(in, Delay{verb.text == "at", in.readDuration()});
             if (in.atEnd()) return;
         }
         if (verb.quoted) return addCommand(in);  // A quoted token is never a keyword.
@@ -96,23 +96,23 @@ private:
         if (verb.text == "ensemble") return ensemble(in, verb);
         if (verb.text == "param") return parameter(in);
         if (verb.text == "branch") return branch(in, verb);
-        if (verb.text == "wait" && in.consume("client")) return add(in, WaitClient{in.client(), within(in)});
-        if (verb.text == "wait") return add(in, Delay{false, in.duration()});
-        if (verb.text == "say") return add(in, Say{nonEmptyText(in, "quoted text")});
+        if (verb.text == "wait" && in.consume("client")) return add(in, WaitForClient{in.readClientName(), within(in)});
+        if (verb.text == "wait") return add(in, Delay{false, in.readDuration()});
+        if (verb.text == "say") return add(in, ShowCaption{nonEmptyText(in, "quoted text")});
         if (verb.text == "ask" || verb.text == "task") return beginLessonBlock(in, verb.text == "ask");
-        if (verb.text == "explain") return add(in, Explain{nonEmptyText(in, "quoted text")});
+        if (verb.text == "explain") return add(in, ShowExplanation{nonEmptyText(in, "quoted text")});
         if (verb.text == "step") {
-            return add(in, HandleEvents{in.atEnd() ? 1 : in.number("a number of events", 1, MaxEvents)});
+            return add(in, HandleEvents{in.atEnd() ? 1 : in.readNumber("a number of events", 1, MaxEvents)});
         }
         if (verb.text == "settle") return add(in, HandleEvents{0});
-        if (verb.text == "by") return add(in, By{in.keyword(SourceKeywords)});
+        if (verb.text == "by") return add(in, SetCommandSource{in.readKeyword(SourceKeywords)});
         if (verb.text == "verify") return verify(in);
         if (verb.text == "expect") return expect(in);
         if (verb.text == "on") return on(in);
         if (verb.text == "repeat") {
-            const auto times = static_cast<int>(in.number("a repeat count", 1, MaxRepeats));
-            Do repeated{in.commandText(), times};
-            in.expand(verb, repeated.text.size() * static_cast<std::uint64_t>(times - 1));
+            const auto times = static_cast<int>(in.readNumber("a repeat count", 1, MaxRepeats));
+            RunCommand repeated{in.readCommandText(), times};
+            in.chargeExpansionBytes(verb, repeated.text.size() * static_cast<std::uint64_t>(times - 1));
             return add(in, std::move(repeated));
         }
         addCommand(in);
@@ -120,8 +120,8 @@ private:
 
     /// Reads a command whose first token has already been consumed.
     void addCommand(LineReader& in) {
-        in.back();
-        add(in, Do{in.commandText(), 1});
+        in.unread();
+        add(in, RunCommand{in.readCommandText(), 1});
     }
 
     /// Reads a choice inside an `ask` block or a command inside a `task` block. Returns false if the line is in
@@ -129,19 +129,19 @@ private:
     bool parseLessonLine(LineReader& in) {
         if (m_out.steps.empty() || static_cast<int>(m_blocks.size()) <= m_out.steps.back().depth) return false;
         Action& owner = m_out.steps.detach().back().action;
-        if (auto* task = std::get_if<Task>(&owner)) {
-            task->commands.push_back(in.commandText());
+        if (auto* task = std::get_if<AssignTask>(&owner)) {
+            task->commands.push_back(in.readCommandText());
             return true;
         }
-        auto* ask = std::get_if<Ask>(&owner);
+        auto* ask = std::get_if<AskQuestion>(&owner);
         if (!ask) return false;
         const bool right = in.consume("right");
         if (!right && !in.consume("wrong")) {
-            in.failHere("expected a choice: right TEXT, or wrong TEXT because TEXT");
+            in.failAtNextToken("expected a choice: right TEXT, or wrong TEXT because TEXT");
             return true;
         }
-        Choice choice{nonEmptyText(in, "an answer in quotes")};
-        if (!right && !in.consume("because")) in.failHere("expected `because` and an explanation");
+        LessonChoice choice{nonEmptyText(in, "an answer in quotes")};
+        if (!right && !in.consume("because")) in.failAtNextToken("expected `because` and an explanation");
         if (!right) choice.feedback = nonEmptyText(in, "a reason in quotes");
         ask->choices.push_back(std::move(choice));
         return true;
@@ -154,7 +154,7 @@ private:
 
     void beginLessonBlock(LineReader& in, bool isQuestion) {
         const BilingualText text = nonEmptyText(in, isQuestion ? "a question in quotes" : "a task in quotes");
-        add(in, isQuestion ? Action(Ask{text, {}}) : Action(Task{text, {}}));
+        add(in, isQuestion ? Action(AskQuestion{text, {}}) : Action(AssignTask{text, {}}));
         m_blocks.push_back(m_indent);
     }
 
@@ -219,7 +219,7 @@ private:
             return in.fail(first, "branch " + command::quote(name.text) + " is already defined");
         if (m_out.branches.size() == MaxBranches)
             return in.fail(verb, fmt::format("a scenario can have at most {} branches", MaxBranches));
-        in.expand(verb, m_size);
+        in.chargeExpansionBytes(verb, m_size);
         m_out.branches.push_back(name);
         m_branch = m_out.branches.size();
         m_blocks.push_back(m_indent);
@@ -227,34 +227,34 @@ private:
 
     // --- Steps that wait -------------------------------------------------------------------------------------------
 
-    static VirtualTime within(LineReader& in) { return in.consume("within") ? in.duration() : DefaultTimeout; }
+    static VirtualTime within(LineReader& in) { return in.consume("within") ? in.readDuration() : DefaultTimeout; }
 
     void on(LineReader& in) {
-        On out;
-        out.node = in.nodes();
+        WaitForEvent out;
+        out.node = in.readNodes();
         in.expectSupported(command::KeywordKind::Event, in.peek());
-        out.what = in.keyword(EventKeywords);
-        const bool sent = out.what == On::What::Sent;
-        if (sent || out.what == On::What::Received) {
-            if (in.nextIsMessageKind()) out.kind = in.messageKind();
-            if (in.consume(sent ? "to" : "from")) out.peer = in.nodes();
+        out.eventKind = in.readKeyword(EventKeywords);
+        const bool sent = out.eventKind == WaitForEvent::EventKind::Sent;
+        if (sent || out.eventKind == WaitForEvent::EventKind::Received) {
+            if (in.nextIsMessageKind()) out.messageKind = in.readMessageKind();
+            if (in.consume(sent ? "to" : "from")) out.peer = in.readNodes();
         }
         const Token detail = in.peek();
-        if (out.what <= On::What::Sent) parseTxnFilter(in, out);
-        if (sent && out.kind && !out.path.empty() && !refersToTxn(*out.kind))
-            in.fail(detail, fmt::format("{} messages cannot be matched by path", *out.kind));
-        out.within = within(in);
+        if (out.eventKind <= WaitForEvent::EventKind::Sent) parseTxnFilter(in, out);
+        if (sent && out.messageKind && !out.path.empty() && !refersToTxn(*out.messageKind))
+            in.fail(detail, fmt::format("{} messages cannot be matched by path", *out.messageKind));
+        out.timeout = within(in);
         add(in, out);
         m_blocks.push_back(m_indent);
     }
 
-    static void parseTxnFilter(LineReader& in, On& out) {
+    static void parseTxnFilter(LineReader& in, WaitForEvent& out) {
         if (in.nextHasKey("path") || in.nextHasKey("zxid"))
-            in.expectSupported(command::KeywordKind::Content, in.peek());
-        if (in.nextHasKey("path")) out.path = in.valueOf("path");
+            in.expectSupported(command::KeywordKind::MessageFilter, in.peek());
+        if (in.nextHasKey("path")) out.path = in.readValue("path");
         if (in.nextHasKey("zxid")) {
             const Token t = in.peek();
-            out.zxid = parseZxid(in.valueOf("zxid"));
+            out.zxid = parseZxid(in.readValue("zxid"));
             if (!out.zxid) in.failExpected(t, "zxid=EPOCH:COUNTER");
         }
     }
@@ -281,9 +281,9 @@ private:
     }
 
     void verify(LineReader& in) {
-        Verify out;
+        VerifyInvariants out;
         while (!in.atEnd())
-            out.checks.push_back(checkId(in));
+            out.checkIds.push_back(checkId(in));
         add(in, out);
     }
 
@@ -297,19 +297,21 @@ private:
         if (what.text == "present" || what.text == "absent") return expectZnode(in, what.text == "present");
         if (what.text == "response") return expectResponse(in);
         // The arguments of a braced initializer are evaluated from left to right.
-        if (what.text == "committed") return add(in, ExpectCommitted{in.valueOf("path"), within(in)});
-        if (what.text == "responses") return add(in, ExpectResponses{in.client(), in.result(), within(in)});
-        if (what.text == "sync") return add(in, ExpectSync{in.nodes(), in.keyword(SyncKeywords), within(in)});
+        if (what.text == "committed") return add(in, ExpectCommitted{in.readValue("path"), within(in)});
+        if (what.text == "responses")
+            return add(in, ExpectResponses{in.readClientName(), in.readExpectedResult(), within(in)});
+        if (what.text == "sync") return add(in, ExpectSync{in.readNodes(), in.readKeyword(SyncKeywords), within(in)});
         if (what.text == "converged") return add(in, ExpectConverged{within(in)});
         if (what.text == "violation") return add(in, ExpectViolation{checkId(in), within(in)});
         if (what.text == "role") {
-            const std::string node = in.nodes();
+            const std::string node = in.readNodes();
             in.expectSupported(command::KeywordKind::Role, in.peek());
-            add(in, ExpectRole{node, in.keyword(RoleKeywords), within(in)});
+            add(in, ExpectRole{node, in.readKeyword(RoleKeywords), within(in)});
         } else if (what.text == "fired") {
-            add(in, ExpectFired{in.valueOf("path"), static_cast<int>(in.number("a count", 0, MaxRepeats)), within(in)});
+            add(in, ExpectWatchFired{in.readValue("path"), static_cast<int>(in.readNumber("a count", 0, MaxRepeats)),
+                                     within(in)});
         } else if (what.text == "epoch") {
-            add(in, ExpectEpoch{static_cast<std::uint32_t>(in.number("an epoch", 1, UINT32_MAX)), within(in)});
+            add(in, ExpectEpoch{static_cast<std::uint32_t>(in.readNumber("an epoch", 1, UINT32_MAX)), within(in)});
         } else {
             in.failExpected(what,
                             "leader, no leader, committed, response, responses, role, present, absent, sync, fired, "
@@ -319,69 +321,70 @@ private:
 
     void expectPaxos(LineReader& in, const std::string& what) {
         if (what == "nothing") {
-            if (!in.consume("chosen")) return in.failHere("expected chosen");
+            if (!in.consume("chosen")) return in.failAtNextToken("expected chosen");
             add(in, ExpectChosen{});  // Checked immediately, so it has no timeout.
         } else if (what == "ballots") {
-            if (!in.consume(">=")) return in.failHere("expected >=");
-            add(in, ExpectBallots{in.number("a number of ballots", 1, MaxEvents), within(in)});
+            if (!in.consume(">=")) return in.failAtNextToken("expected >=");
+            add(in, ExpectBallots{in.readNumber("a number of ballots", 1, MaxEvents), within(in)});
         } else {
             const std::string value = in.next("a value").text;
             if (what == "chosen") return add(in, ExpectChosen{value, within(in)});
-            if (!in.consume("on")) return in.failHere("expected on NODE");
-            add(in, ExpectLearned{value, in.nodes(), within(in)});
+            if (!in.consume("on")) return in.failAtNextToken("expected on NODE");
+            add(in, ExpectLearned{value, in.readNodes(), within(in)});
         }
     }
 
     void expectLeader(LineReader& in, bool none) {
         ExpectLeader e;
-        e.none = none;
-        if (none && !in.consume("leader")) return in.failHere("expected leader");
-        if (!none && in.consume("not")) e.except = in.nodes();
-        e.within = within(in);
+        e.expectsNoLeader = none;
+        if (none && !in.consume("leader")) return in.failAtNextToken("expected leader");
+        if (!none && in.consume("not")) e.excludedNodes = in.readNodes();
+        e.timeout = within(in);
         if (!none && in.consume("as")) {
-            e.as = in.name();
-            m_names.insert_or_assign(e.as, NodeId{1});
+            e.leaderBindingName = in.readName();
+            m_names.insert_or_assign(e.leaderBindingName, NodeId{1});
         }
         add(in, e);
     }
 
     void expectResponse(LineReader& in) {
         ExpectResponse e;
-        e.client = in.client();
-        e.result = in.result();
-        if (in.nextHasKey("data")) e.data = in.valueOf("data");
-        if (in.nextHasKey("path")) e.path = in.valueOf("path");
-        e.within = within(in);
+        e.client = in.readClientName();
+        e.result = in.readExpectedResult();
+        if (in.nextHasKey("data")) e.data = in.readValue("data");
+        if (in.nextHasKey("path")) e.path = in.readValue("path");
+        e.timeout = within(in);
         add(in, e);
     }
 
     void expectZnode(LineReader& in, bool present) {
         ExpectZnode e;
-        e.present = present;
-        e.path = in.valueOf("path");
-        if (present && in.nextHasKey("data")) e.data = in.valueOf("data");
-        if (!in.consume("on")) return in.failHere("expected on NODE");
-        e.node = in.nodes();
-        e.within = within(in);
+        e.mustExist = present;
+        e.path = in.readValue("path");
+        if (present && in.nextHasKey("data")) e.data = in.readValue("data");
+        if (!in.consume("on")) return in.failAtNextToken("expected on NODE");
+        e.node = in.readNodes();
+        e.timeout = within(in);
         add(in, e);
     }
 
     std::string_view m_text;  ///< The remaining input.
-    const Settings m_settings;
+    const ParameterOverrides m_settings;
     const bool m_anyProtocol;
     std::optional<Error> m_error;
-    int m_line = 0;               ///< number of the last line that was read
+    int m_line = 0;               ///< The number of the last line read.
     std::size_t m_size = 0;       ///< Bytes read so far, including the values of parameters.
-    std::size_t m_expansion = 0;  ///< LineReader::expansion() of the previous line.
+    std::size_t m_expansion = 0;  ///< LineReader::expansionBytes() for the previous line.
     int m_indent = 1;
-    std::vector<int> m_blocks;  ///< indents of the lines that opened the current blocks
+    std::vector<int> m_blocks;  ///< The indentation of each line that opened a current block.
     std::size_t m_branch = 0;
     bool m_ensemble = false;
-    command::Bindings m_names;  ///< The names bound so far. Their nodes are known only at run time.
+    command::NodeBindings m_names;  ///< The names bound so far. Their nodes are known only at run time.
     Scenario m_out;
 };
 
-IncrementalParser::IncrementalParser(std::string_view text, std::string file, Settings settings, bool anyProtocol)
+IncrementalParser::IncrementalParser(std::string_view text, std::string file, ParameterOverrides settings,
+                                     bool anyProtocol)
     : m_parser(std::make_unique<Parser>(text, std::move(file), std::move(settings), anyProtocol)) {}
 IncrementalParser::~IncrementalParser() = default;
 bool IncrementalParser::parseMore(std::size_t bytes) {
@@ -391,7 +394,8 @@ Result<Scenario> IncrementalParser::finish() {
     return m_parser->finish();
 }
 
-Result<Scenario> parse(std::string_view text, const std::string& file, const Settings& settings, bool anyProtocol) {
+Result<Scenario> parse(std::string_view text, const std::string& file, const ParameterOverrides& settings,
+                       bool anyProtocol) {
     IncrementalParser incremental(text, file, settings, anyProtocol);
     incremental.parseMore(text.size());
     return incremental.finish();
@@ -403,7 +407,7 @@ std::vector<Scenario> expandBranches(const Scenario& scenario) {
     for (std::size_t i = 0; i < scenario.branches.size(); ++i) {
         Scenario& one = out.emplace_back(scenario);
         const BilingualText& branch = scenario.branches[i];
-        if (!one.name.chinese.empty()) one.name.chinese += "：" + branch.chineseOrDefault();
+        if (!one.name.chinese.empty()) one.name.chinese += "：" + branch.chineseOrEnglish();
         one.name.text += (one.name.text.empty() ? "" : ": ") + branch.text;
         one.branches.clear();
         std::erase_if(one.steps.detach(), [&](const Step& s) { return s.branch != 0 && s.branch != i + 1; });

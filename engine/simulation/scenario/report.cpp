@@ -11,7 +11,7 @@ namespace {
 /// Escapes `text` for use as the value of an XML attribute.
 std::string escaped(const std::string& text) {
     std::string out;
-    for (const char c : printable(text)) {
+    for (const char c : toPrintable(text)) {
         if (c == '&') {
             out += "&amp;";
         } else if (c == '<') {
@@ -44,20 +44,21 @@ std::string junitSuite(const Scenario& scenario, const Report& report) {
     };
     for (std::size_t i = 0; i < scenario.steps.size(); ++i) {
         const Action& action = scenario.steps[i].action;
-        if (i == report.done && report.failure) {
-            const auto* commandStep = std::get_if<Do>(&action);
-            fail(format(commandStep ? Do{withoutPassword(commandStep->text), commandStep->times} : action),
-                 report.failure->message());
+        if (i == report.completedSteps && report.failure) {
+            const auto* commandStep = std::get_if<RunCommand>(&action);
+            fail(
+                format(commandStep ? RunCommand{withoutPassword(commandStep->text), commandStep->repeatCount} : action),
+                report.failure->message());
         } else if (StepEvaluator::canEvaluate(action)) {
-            if (i >= report.done) ++skipped;
-            add(format(action), i >= report.done ? "<skipped/>" : "");
+            if (i >= report.completedSteps) ++skipped;
+            add(format(action), i >= report.completedSteps ? "<skipped/>" : "");
         }
     }
     for (const trace::CheckerStatus& check : report.checks)
-        if (check.violations > 0 && report.violations > 0)
-            fail(fmt::format("{} {}", check.id, check.name), fmt::format("{} violations", check.violations));
+        if (check.violationCount > 0 && report.unexpectedViolations > 0)
+            fail(fmt::format("{} {}", check.id, check.name), fmt::format("{} violations", check.violationCount));
     return fmt::format(R"(<testsuite name="{}" tests="{}" failures="{}" skipped="{}" errors="0" time="{}">)", suite,
-                       tests, failures, skipped, std::to_string(static_cast<double>(report.end.us) / 1e6)) +
+                       tests, failures, skipped, std::to_string(static_cast<double>(report.endTime.us) / 1e6)) +
            "\n" + cases + "</testsuite>\n";
 }
 
@@ -70,22 +71,22 @@ std::string withoutPassword(const std::string& command) {
 }
 
 std::string statusText(const trace::CheckerStatus& c) {
-    return c.violations > 0 ? "VIOLATED" : c.premiseTrue == 0 ? "not exercised" : "holds";
+    return c.violationCount > 0 ? "VIOLATED" : c.exercisedCount == 0 ? "not exercised" : "holds";
 }
 
 std::string formatCheckStatus(const trace::CheckerStatus& c) {
-    return fmt::format("{} {}: {} (premise true {})", c.id, c.name, statusText(c), c.premiseTrue);
+    return fmt::format("{} {}: {} (premise true {})", c.id, c.name, statusText(c), c.exercisedCount);
 }
 
 std::string toText(const Scenario& scenario, const Report& report) {
     std::string out;
     // Put the reason first, because test runners show only the first line of the output.
-    if (report.failure) out += printable(report.failure->message()) + "\n";
+    if (report.failure) out += toPrintable(report.failure->message()) + "\n";
     for (const trace::CheckerStatus& check : report.checks)
-        if (!report.failure || check.violations > 0) out += formatCheckStatus(check) + "\n";
-    const std::string name = printable(scenario.name.text);
-    const char* verdict = report.exitCode() == 0 ? "ok" : report.violations > 0 ? "violated" : "failed";
-    return fmt::format("{}{}: {}{}{}{}\n", out, verdict, name, name.empty() ? "" : ", ", report.end,
+        if (!report.failure || check.violationCount > 0) out += formatCheckStatus(check) + "\n";
+    const std::string name = toPrintable(scenario.name.text);
+    const char* verdict = report.exitCode() == 0 ? "ok" : report.unexpectedViolations > 0 ? "violated" : "failed";
+    return fmt::format("{}{}: {}{}{}{}\n", out, verdict, name, name.empty() ? "" : ", ", report.endTime,
                        report.isRealTime ? "" : " of virtual time");
 }
 

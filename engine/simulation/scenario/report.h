@@ -11,19 +11,19 @@
 namespace qs::scenario {
 
 struct Report {
-    std::size_t done = 0;          ///< The number of completed steps.
+    std::size_t completedSteps = 0;
     std::optional<Error> failure;  ///< Why the next step failed, if it did.
     std::vector<trace::CheckerStatus> checks;
-    std::uint64_t violations = 0;  ///< number of violations that the scenario did not expect
-    VirtualTime end;
+    std::uint64_t unexpectedViolations = 0;  ///< The number of violations that the scenario did not expect.
+    VirtualTime endTime;
     bool isRealTime = false;  ///< The scenario ran on a local cluster.
     /// Returns 0 on success, 1 if a step failed, or 3 if there was an unexpected violation.
-    int exitCode() const { return violations > 0 ? 3 : failure ? 1 : 0; }
+    int exitCode() const { return unexpectedViolations > 0 ? 3 : failure ? 1 : 0; }
 };
 
 /// Returns the command as written, but with any password replaced by its hash.
 std::string withoutPassword(const std::string& command);
-/// "holds", "VIOLATED" or "not exercised".
+/// Returns "holds", "VIOLATED" or "not exercised".
 std::string statusText(const trace::CheckerStatus& check);
 /// Formats a check as one line, such as "Z-03 Agreement: holds (premise true 12)".
 std::string formatCheckStatus(const trace::CheckerStatus& check);

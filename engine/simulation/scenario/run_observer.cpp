@@ -21,7 +21,8 @@ void RunObserver::observe(const std::vector<trace::Record>& records, const trace
         for (const trace::TxnRef txn : m_order.advance(r, tables))
             recordCommitted(txn, tables);
         if (const auto* decided = trace::as<trace::Committed>(r)) {
-            recordCommitted(decided->txn, tables);  // Outside the fault model, it may not extend the committed order.
+            // After a fault outside the fault model, this transaction may not extend the committed order.
+            recordCommitted(decided->txn, tables);
         } else if (const auto* proposed = trace::as<trace::Proposed>(r)) {
             m_proposed.insert_or_assign(proposed->zxid, proposed->txn);
         } else if (const auto* sent = trace::as<trace::MessageSent>(r)) {
@@ -47,19 +48,19 @@ void RunObserver::observe(const std::vector<trace::Record>& records, const trace
     }
 }
 
-void RunObserver::observe(std::vector<client::NamedResponse> responses) {
+void RunObserver::observe(std::vector<client::ResponseWithClientName> responses) {
     if (responses.empty()) return;
-    const auto count = [this](const client::NamedResponse& response) {
+    const auto count = [this](const client::ResponseWithClientName& response) {
         m_responseBytes += client::payloadBytes(response);
     };
-    for (client::NamedResponse& a : responses) {
+    for (client::ResponseWithClientName& a : responses) {
         auto& of = m_responses[a.client];
         --m_pending[a.client];
         --m_totalPending;
-        if (m_ignored.erase({a.client, a.request}) > 0) continue;
+        if (m_ignored.erase({a.client, a.requestNumber}) > 0) continue;
         count(of.emplace_back(std::move(a)));
     }
-    if (!holdsTooMuchData()) return;
+    if (!exceedsResponseLimit()) return;
     m_responseBytes = 0;  // Steps have removed responses since the last count.
     for (const auto& [client, kept] : m_responses)
         std::ranges::for_each(kept, count);
@@ -67,15 +68,15 @@ void RunObserver::observe(std::vector<client::NamedResponse> responses) {
 
 void RunObserver::onClientKilled(const std::string& client) {
     int& abandoned = m_abandoned[client];
-    m_totalPending -= pending(client) - abandoned;
-    abandoned = pending(client);
+    m_totalPending -= pendingRequestCount(client) - abandoned;
+    abandoned = pendingRequestCount(client);
 }
 
-bool RunObserver::committed(std::string_view pattern) const {
+bool RunObserver::hasCommittedPath(std::string_view pattern) const {
     return std::ranges::any_of(m_committed, [&](const auto& path) { return tree::matchesPattern(path, pattern); });
 }
 
-std::optional<trace::SyncMode> RunObserver::sync(NodeId node) const {
+std::optional<trace::SyncMode> RunObserver::lastSyncMode(NodeId node) const {
     const auto it = m_sync.find(node);
     return it == m_sync.end() ? std::nullopt : std::optional(it->second);
 }

@@ -16,7 +16,7 @@ namespace qs::scenario {
 class RunObserver {
 public:
     void observe(const std::vector<trace::Record>& records, const trace::Tables& tables);
-    void observe(std::vector<client::NamedResponse> responses);
+    void observe(std::vector<client::ResponseWithClientName> responses);
     void onRequestSent(const std::string& client) {
         ++m_pending[client];
         ++m_requestCounts[client];
@@ -24,33 +24,33 @@ public:
     }
     /// Records that the client was killed, so its pending requests will never receive a response.
     void onClientKilled(const std::string& client);
-    /// The number of requests of running clients that have no response yet.
+    /// Returns the number of pending requests from running clients.
     std::int64_t totalPending() const { return m_totalPending; }
-    /// Returns true if the data in the responses that no step has examined exceeds MaxResponseBytes.
-    bool holdsTooMuchData() const { return m_responseBytes > MaxResponseBytes; }
+    /// Returns true if the responses that no step has examined yet hold more than MaxResponseBytes of data.
+    bool exceedsResponseLimit() const { return m_responseBytes > MaxResponseBytes; }
     static constexpr std::size_t MaxResponseBytes = std::size_t{256} << 20U;
     /// Excludes the response to the client's last request from all steps.
     void ignoreLastRequest(const std::string& client) { m_ignored.emplace(client, m_requestCounts[client]); }
 
     /// Returns true if a committed transaction affects a znode that matches the pattern (see tree::matchesPattern()).
     /// This includes transactions that a new leader committed by establishing its epoch.
-    bool committed(std::string_view pattern) const;
+    bool hasCommittedPath(std::string_view pattern) const;
     /// Returns the number of watch events for the path that servers have sent so far.
-    int fired(const std::string& path) const { return valueOrDefault(m_fired, path); }
+    int firedWatchCount(const std::string& path) const { return valueOrDefault(m_fired, path); }
     /// Returns the mode of the node's last sync, or nullopt if it has not synced since its last crash.
-    std::optional<trace::SyncMode> sync(NodeId node) const;
+    std::optional<trace::SyncMode> lastSyncMode(NodeId node) const;
     /// Returns the epoch in which the node last started serving, or 0 if it never has.
-    Epoch epoch(NodeId node) const { return valueOrDefault(m_epochs, node); }
+    Epoch servingEpoch(NodeId node) const { return valueOrDefault(m_epochs, node); }
     /// Returns the client's unexamined responses, oldest first. Steps remove the ones that they examine.
-    std::deque<client::NamedResponse>& responses(const std::string& client) { return m_responses[client]; }
+    std::deque<client::ResponseWithClientName>& responses(const std::string& client) { return m_responses[client]; }
     /// Returns the number of the client's pending requests.
-    int pending(const std::string& client) const { return valueOrDefault(m_pending, client); }
+    int pendingRequestCount(const std::string& client) const { return valueOrDefault(m_pending, client); }
     bool hasSentRequests(const std::string& client) const { return m_pending.contains(client); }
-    /// The transaction last proposed with this zxid; 0 if there is none.
-    trace::TxnRef proposed(Zxid zxid) const { return valueOrDefault(m_proposed, zxid); }
-    /// Returns the zxid of the ACK with this MessageSent seq, or 0 if the message is not an ACK. The entry is dropped
-    /// at the first observe() call after the ACK was received.
-    Zxid ack(std::uint64_t sent) const { return valueOrDefault(m_acks, sent); }
+    /// Returns the transaction last proposed with this zxid, or 0 if there is none.
+    trace::TxnRef proposedTxn(Zxid zxid) const { return valueOrDefault(m_proposed, zxid); }
+    /// Returns the zxid acknowledged by the message with sequence number `sent`, or 0 if the message is not an ACK. The
+    /// entry is dropped at the first observe() call after the ACK is received.
+    Zxid ackedZxid(std::uint64_t sent) const { return valueOrDefault(m_acks, sent); }
     /// Returns true if a quorum of acceptors has accepted the value.
     bool isChosen(const std::string& value) const { return m_chosen.contains(value); }
     bool isAnyChosen() const { return !m_chosen.empty(); }
@@ -61,7 +61,7 @@ public:
     }
     /// Returns the number of distinct Paxos ballots started. A ballot can start twice if its proposer crashed before
     /// persisting the round.
-    std::uint64_t ballots() const { return m_ballots.size(); }
+    std::uint64_t ballotCount() const { return m_ballots.size(); }
 
 private:
     template <class Key, class Value>
@@ -72,17 +72,20 @@ private:
     void recordCommitted(trace::TxnRef txn, const trace::Tables& tables);
 
     check::CommittedOrder m_order;
-    std::set<std::string, std::less<>> m_committed;  ///< paths
+    std::set<std::string, std::less<>> m_committed;  ///< The paths affected by committed transactions.
     std::map<std::string, int> m_fired;
     std::map<NodeId, trace::SyncMode> m_sync;
     std::map<NodeId, Epoch> m_epochs;
     std::map<Zxid, trace::TxnRef> m_proposed;
-    std::map<std::uint64_t, Zxid> m_acks;       ///< Keyed by the seq of the MessageSent record. See ack().
+    /// Keyed by the sequence number of the MessageSent record. See ackedZxid().
+    std::map<std::uint64_t, Zxid> m_acks;
     std::vector<std::uint64_t> m_receivedAcks;  ///< Keys to remove from m_acks.
-    std::map<std::string, std::deque<client::NamedResponse>> m_responses;
-    std::size_t m_responseBytes = 0;  ///< An upper bound for the data in m_responses. Exact if it exceeds the limit.
+    std::map<std::string, std::deque<client::ResponseWithClientName>> m_responses;
+    /// An upper bound on the data size of m_responses. The value is exact whenever it exceeds the limit.
+    std::size_t m_responseBytes = 0;
     std::map<std::string, int> m_pending;
-    std::map<std::string, int> m_abandoned;  ///< The part of m_pending that was pending when the client was killed.
+    /// For each killed client, the number of requests that were pending when it was killed.
+    std::map<std::string, int> m_abandoned;
     std::int64_t m_totalPending = 0;
     std::map<std::string, std::uint64_t> m_requestCounts;  ///< Keyed by client.
     std::set<std::pair<std::string, std::uint64_t>> m_ignored;

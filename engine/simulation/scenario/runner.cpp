@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::size_t MaxResponseBytes = std::size_t{16} << 20U;
 
-client::NamedResponse withoutPayload(client::NamedResponse response) {
+client::ResponseWithClientName withoutPayload(client::ResponseWithClientName response) {
     // Assigning to the members would keep their buffers allocated.
     if (!response.data.empty()) std::string("...").swap(response.data);
     if (!response.children.empty()) std::vector<std::string>{"..."}.swap(response.children);
@@ -31,29 +31,30 @@ ExecutedCommand makeExecutedCommand(const sim::Simulator& simulator, const comma
 Runner::Runner(Scenario scenario, TranscriptMode transcriptMode)
     : m_scenario(std::move(scenario)),
       m_simulator(m_scenario.config),
-      m_suite(m_simulator.setting()),
+      m_suite(m_simulator.ensembleSettings()),
       m_transcriptMode(transcriptMode) {
-    collect();
+    collectTrace();
 }
 
 Report Runner::report() const {
-    return {m_next, m_failure, m_suite.statuses(), m_evaluator.violations(m_suite.statuses()), m_simulator.now()};
+    return {m_next, m_failure, m_suite.statuses(), m_evaluator.unexpectedViolationCount(m_suite.statuses()),
+            m_simulator.now()};
 }
 
 trace::Batch Runner::takeBatch() {
     m_pending.endTime = m_simulator.now();
-    m_pending.checkers = m_suite.statuses();
+    m_pending.checkerStatuses = m_suite.statuses();
     return std::exchange(m_pending, {});
 }
 
 /// Passes the trace records of the last event or command to the checkers and the step evaluator, and stores them for
 /// takeBatch().
-void Runner::collect() {
+void Runner::collectTrace() {
     trace::Batch batch = m_simulator.takeBatch();
     m_suite.observe(batch, m_simulator.tables());
     m_evaluator.observe(batch.records, m_simulator.tables());
     auto responses = m_simulator.takeClientResponses();
-    for (const client::NamedResponse& response : responses) {
+    for (const client::ResponseWithClientName& response : responses) {
         m_responseBytes += client::payloadBytes(response);
         m_responses.push_back(m_responseBytes > MaxResponseBytes ? withoutPayload(response) : response);
     }
@@ -75,7 +76,7 @@ void Runner::collect() {
     }
 }
 
-std::vector<client::NamedResponse> Runner::takeResponses() {
+std::vector<client::ResponseWithClientName> Runner::takeResponses() {
     m_responseBytes = 0;
     return std::exchange(m_responses, {});
 }
@@ -93,9 +94,9 @@ std::optional<std::string> Runner::exceededLimit() const {
     if (m_simulator.messagesInFlight() > sim::bounds::MaxMessagesInFlight)
         return message(sim::bounds::MaxMessagesInFlight, "messages in flight");
     constexpr std::int64_t MaxPendingRequests = 100'000;
-    if (m_evaluator.observed().totalPending() > MaxPendingRequests)
+    if (m_evaluator.observer().totalPending() > MaxPendingRequests)
         return message(MaxPendingRequests, "pending requests");
-    if (m_evaluator.observed().holdsTooMuchData())
+    if (m_evaluator.observer().exceedsResponseLimit())
         return message(RunObserver::MaxResponseBytes >> 20U, "MiB in responses that no step has checked");
     return std::nullopt;
 }
@@ -103,7 +104,7 @@ std::optional<std::string> Runner::exceededLimit() const {
 void Runner::stepSimulator() {
     resolveNodesBefore();
     m_simulator.step();
-    collect();
+    collectTrace();
 }
 
 void Runner::runUntil(VirtualTime until) {
@@ -123,7 +124,7 @@ void Runner::setPauseOnNarration(bool on) {
 }
 
 const BilingualText* Runner::unreadNarration() const {
-    return m_unreadNarration ? &std::get<Say>(m_scenario.steps[*m_unreadNarration].action).text : nullptr;
+    return m_unreadNarration ? &std::get<ShowCaption>(m_scenario.steps[*m_unreadNarration].action).text : nullptr;
 }
 
 bool Runner::isPaused() const {
@@ -131,7 +132,7 @@ bool Runner::isPaused() const {
     if (lessonPosition().stage != LessonPosition::Stage::Playing) return true;
     if (!m_unreadNarration) return false;
     const Action& next = m_scenario.steps[m_next].action;
-    return std::holds_alternative<Say>(next) || std::holds_alternative<Do>(next);
+    return std::holds_alternative<ShowCaption>(next) || std::holds_alternative<RunCommand>(next);
 }
 
 /// Runs steps until one has to wait.
@@ -144,17 +145,17 @@ void Runner::runSteps() {
         }
         m_started = true;
         if (std::visit([this](const auto& s) { return attempt(s); }, action) == Progress::Waiting || m_failure) return;
-        if (m_pauseOnNarration && std::holds_alternative<Say>(action)) m_unreadNarration = m_next;
+        if (m_pauseOnNarration && std::holds_alternative<ShowCaption>(action)) m_unreadNarration = m_next;
         finishStep();
     }
-    if (remaining().empty()) m_lesson.waitAt(LessonPosition::Stage::Finished);
+    if (remaining().empty()) m_lesson.waitForStudentAt(LessonPosition::Stage::Finished);
 }
 
 void Runner::finishStep() {
     m_lesson.resume();
     ++m_next;
     m_started = false;
-    m_transcript.stepDone();
+    m_transcript.endStep();
 }
 
 bool Runner::step() {
@@ -173,7 +174,7 @@ bool Runner::step() {
     return true;
 }
 
-std::optional<VirtualTime> Runner::nextAt() const {
+std::optional<VirtualTime> Runner::nextStepTime() const {
     if (isPaused()) return std::nullopt;
     const auto next = m_simulator.nextEventAt();
     if (finished()) return next;
@@ -182,8 +183,9 @@ std::optional<VirtualTime> Runner::nextAt() const {
     return next && *next <= deadline ? *next : deadline;
 }
 
-/// Handles the next event, or advances the clock to `deadline` if no event comes before it; the current step then
-/// fails, unless it is a Delay. Does nothing and returns false if the earlier of the two is after `until`.
+/// Handles the next event. If no event occurs before `deadline`, advances the clock to `deadline` instead, which fails
+/// the current step unless that step is a Delay. Does nothing and returns false if this would advance the clock past
+/// `until`.
 bool Runner::waitForEvent(VirtualTime deadline, VirtualTime until) {
     const auto next = m_simulator.nextEventAt();
     const bool eventFirst = next && *next <= deadline;
@@ -201,7 +203,7 @@ bool Runner::waitForEvent(VirtualTime deadline, VirtualTime until) {
 /// Returns the time at which the step times out, or at which a delay ends.
 VirtualTime Runner::deadlineOf(const Action& action) const {
     return std::visit(overload{
-                          [this](const Delay& s) { return s.absolute ? s.time : m_stepStart + s.time; },
+                          [this](const Delay& s) { return s.isAbsolute ? s.time : m_stepStart + s.time; },
                           [](const HandleEvents&) { return VirtualTime::never(); },
                           [&](const auto&) { return m_stepStart + timeoutOf(action); },
                       },
@@ -214,9 +216,9 @@ Runner::Progress Runner::fail(std::string text) {
                                                          : m_scenario.file + ":" + std::to_string(step.line);
     m_failure = Error{location, std::move(text)};
     m_lesson.onFailure(remaining());
-    m_transcript.stepDone();
+    m_transcript.endStep();
     narrate({m_failure->message()});
-    m_transcript.line(m_simulator.now(), "FAILED: " + m_failure->text.english);
+    m_transcript.addLine(m_simulator.now(), "FAILED: " + m_failure->text.english);
     return Progress::Done;
 }
 
@@ -230,31 +232,32 @@ void Runner::narrate(const BilingualText& text) {
 // --- Steps ---------------------------------------------------------------------------------------------------------
 
 Runner::Progress Runner::attempt(const Delay& s) {
-    const VirtualTime due = s.absolute ? s.time : m_stepStart + s.time;
+    const VirtualTime due = s.isAbsolute ? s.time : m_stepStart + s.time;
     if (due > sim::bounds::MaxRunDuration)
         return fail("a run cannot be longer than " + formatDuration(sim::bounds::MaxRunDuration));
-    if (s.absolute && m_stepStart > due) return fail("at " + formatDuration(due) + " is in the past");
-    // Events due at the end of the delay come first: a replay of the recorded commands must find the same order.
+    if (s.isAbsolute && m_stepStart > due) return fail("at " + formatDuration(due) + " is in the past");
+    // Events that are due at the end of the delay run first, so that replaying the recorded commands produces the same
+    // order.
     const auto next = m_simulator.nextEventAt();
     return m_simulator.now() >= due && !(next && *next <= due) ? Progress::Done : Progress::Waiting;
 }
 
-Runner::Progress Runner::attempt(const Do& s) {
-    for (int i = 0; i < s.times && execute(s.text); ++i) {
+Runner::Progress Runner::attempt(const RunCommand& s) {
+    for (int i = 0; i < s.repeatCount && execute(s.text); ++i) {
     }
     return Progress::Done;
 }
 
 /// Executes a command as it is written in the scenario. Returns false if the run has failed.
 bool Runner::execute(const std::string& text) {
-    const auto command = command::parse(text, m_evaluator.names());
+    const auto command = command::parse(text, m_evaluator.bindings());
     if (!command) fail(text + ": " + command.error().message());
     if (!command) return false;
     m_commands.push_back(makeExecutedCommand(m_simulator, *command, m_source));
     resolveNodesBefore();
     const command::Command resolved = resolveSelectors(*command, m_simulator);
     const auto response = m_simulator.execute(*command, m_source);
-    collect();
+    collectTrace();
     if (!response) {
         m_commands.pop_back();
         fail(withoutPassword(text) + ": " + response.error().message());
@@ -265,26 +268,26 @@ bool Runner::execute(const std::string& text) {
 }
 
 Runner::Progress Runner::attempt(const HandleEvents& s) {
-    if (s.events == 0) {
+    if (s.eventCount == 0) {
         resolveNodesBefore();
         m_commands.push_back(makeExecutedCommand(m_simulator, command::HealAll{}, m_source));
-        m_commands.back().settles = true;
+        m_commands.back().isSettle = true;
         if (!m_simulator.settle()) m_commands.pop_back();
-        collect();
+        collectTrace();
         return Progress::Done;
     }
-    if (m_simulator.eventsHandled() - m_stepStartEvents >= s.events) return Progress::Done;
+    if (m_simulator.eventsHandled() - m_stepStartEvents >= s.eventCount) return Progress::Done;
     return m_simulator.nextEventAt() ? Progress::Waiting : fail("no events are pending");
 }
 
-Runner::Progress Runner::attempt(const By& s) {
+Runner::Progress Runner::attempt(const SetCommandSource& s) {
     m_source = s.source;
     return Progress::Done;
 }
 
-Runner::Progress Runner::attempt(const Say& s) {
+Runner::Progress Runner::attempt(const ShowCaption& s) {
     narrate(s.text);
-    m_transcript.line(m_simulator.now(), "narration: " + s.text.text);
+    m_transcript.addLine(m_simulator.now(), "narration: " + s.text.text);
     return Progress::Done;
 }
 
@@ -298,13 +301,15 @@ Runner::Progress Runner::attempt(const S&) {
 
 /// Must be called before each event and each command. Finds the first `on` step that the event or command can complete.
 void Runner::resolveNodesBefore() {
-    const On* on = nullptr;
+    const WaitForEvent* on = nullptr;
     for (std::size_t i = m_next; i < m_scenario.steps.size() && !on; ++i) {
         const Action& action = m_scenario.steps[i].action;
-        on = std::get_if<On>(&action);
-        if (i != m_next && !std::holds_alternative<By>(action) && !std::holds_alternative<Say>(action)) break;
+        on = std::get_if<WaitForEvent>(&action);
+        if (i != m_next && !std::holds_alternative<SetCommandSource>(action) &&
+            !std::holds_alternative<ShowCaption>(action))
+            break;
     }
-    m_evaluator.resolveNodesBefore(on, SimulatorProbe(m_simulator));
+    m_evaluator.resolveNodesBeforeEvent(on, SimulatorProbe(m_simulator));
 }
 
 /// Records what later steps need to know about an executed command.
@@ -317,29 +322,30 @@ void Runner::onCommandExecuted(const command::Command& done) {
 
 // --- Lessons -------------------------------------------------------------------------------------------------------
 
-Runner::Progress Runner::attempt(const Ask& s) {
+Runner::Progress Runner::attempt(const AskQuestion& s) {
     m_lesson.beginPage();
     // Resolve the task now. It often refers to the leader, which the student may crash before answering.
-    if (const auto* task = remaining().size() > 1 ? std::get_if<Task>(&remaining()[1].action) : nullptr)
-        m_lesson.resolveTask(*task, m_evaluator.names(), m_simulator);
-    m_transcript.line(m_simulator.now(), "question: " + s.question.text);
-    m_transcript.line(m_simulator.now(), "answer: " + std::ranges::find_if(s.choices, &Choice::isCorrect)->label.text);
-    return m_lesson.waitAt(LessonPosition::Stage::Question) ? Progress::Waiting : Progress::Done;
+    if (const auto* task = remaining().size() > 1 ? std::get_if<AssignTask>(&remaining()[1].action) : nullptr)
+        m_lesson.resolveTask(*task, m_evaluator.bindings(), m_simulator);
+    m_transcript.addLine(m_simulator.now(), "question: " + s.question.text);
+    m_transcript.addLine(m_simulator.now(),
+                         "answer: " + std::ranges::find_if(s.choices, &LessonChoice::isCorrect)->label.text);
+    return m_lesson.waitForStudentAt(LessonPosition::Stage::Question) ? Progress::Waiting : Progress::Done;
 }
 
-Runner::Progress Runner::attempt(const Task& s) {
-    m_transcript.line(m_simulator.now(), "task: " + s.text.text);
-    if (const auto error = m_lesson.resolveTask(s, m_evaluator.names(), m_simulator)) return fail(error->message());
+Runner::Progress Runner::attempt(const AssignTask& s) {
+    m_transcript.addLine(m_simulator.now(), "task: " + s.text.text);
+    if (const auto error = m_lesson.resolveTask(s, m_evaluator.bindings(), m_simulator)) return fail(error->message());
     if (m_lesson.hasStudent()) return m_lesson.waitForTask(m_simulator) ? Progress::Waiting : Progress::Done;
     const bool done = std::ranges::all_of(s.commands, [this](const std::string& text) { return execute(text); });
     if (done && !m_lesson.remainingCommands(m_simulator).empty())
-        return fail("the task's own commands do not complete it");
+        return fail("running the task's commands did not complete the task");
     return Progress::Done;
 }
 
-Runner::Progress Runner::attempt(const Explain& s) {
-    m_transcript.line(m_simulator.now(), "explanation: " + s.text.text);
-    return m_lesson.waitAt(LessonPosition::Stage::Explanation) ? Progress::Waiting : Progress::Done;
+Runner::Progress Runner::attempt(const ShowExplanation& s) {
+    m_transcript.addLine(m_simulator.now(), "explanation: " + s.text.text);
+    return m_lesson.waitForStudentAt(LessonPosition::Stage::Explanation) ? Progress::Waiting : Progress::Done;
 }
 
 void Runner::startLesson(std::size_t page) {
@@ -347,7 +353,8 @@ void Runner::startLesson(std::size_t page) {
     skipToQuestion();
 }
 
-/// Runs to the next question or to the end. The trace is limited because the caller cannot take it in between.
+/// Runs to the next question or to the end. The trace size is limited because the caller cannot drain the trace in the
+/// meantime.
 void Runner::skipToQuestion() {
     constexpr std::uint64_t MaxRecords = 200'000;
     TraceLimit outer = m_traceLimit;
@@ -365,9 +372,9 @@ void Runner::continueLesson() {
     fail("a fault injected after the explanation left the ensemble in the wrong state for the next page");
 }
 
-void Runner::doTask() {
+void Runner::completeTaskForStudent() {
     if (lessonPosition().stage != LessonPosition::Stage::Task) return;
-    const std::vector<std::string> commands = lessonPosition().task;
+    const std::vector<std::string> commands = lessonPosition().taskCommands;
     if (std::ranges::all_of(commands, [this](const std::string& text) { return execute(text); })) finishStep();
 }
 
@@ -378,23 +385,23 @@ void Runner::onUserCommand(const command::Command& command) {
     const auto* request = std::get_if<command::ClientRequest>(&command);
     if (request && m_lesson.remainingCommands(m_simulator).size() == missingBefore)
         m_evaluator.ignoreLastRequest(request->client);
-    if (!m_lesson.allows(command, remaining())) {
+    if (!m_lesson.allowsCommand(command, remaining())) {
         fail(command::format(command) + ": this command is not part of the current task");
     } else if (lessonPosition().stage == LessonPosition::Stage::Task && !m_lesson.waitForTask(m_simulator)) {
         finishStep();
     }
 }
 
-Outcome run(const Scenario& scenario) {
+ScenarioOutcome run(const Scenario& scenario) {
     Runner runner(scenario);
     runner.run();
-    Outcome out;
+    ScenarioOutcome out;
     out.exitCode = runner.report().exitCode();
     out.transcript = runner.transcript();
-    trace::StreamWriter(out.trace, runner.simulator().setting()).write(runner.takeBatch());
+    trace::StreamWriter(out.trace, runner.simulator().ensembleSettings()).write(runner.takeBatch());
     out.failure = runner.failure();
     out.checks = runner.report().checks;
-    out.end = runner.simulator().now();
+    out.endTime = runner.simulator().now();
     return out;
 }
 

@@ -1,6 +1,6 @@
-// Runs a scenario in the simulator while the checkers observe its trace. The GUI runs it step by step, and the command
-// line and tests run it in one go. A step is attempted when it starts and again after every simulator event, until it
-// succeeds or times out.
+// Runs a scenario in the simulator while the checkers observe the trace. The GUI runs a scenario step by step, whereas
+// the command line and tests run it to completion. A step is attempted when it starts and again after every simulator
+// event, until it succeeds or times out.
 #pragma once
 
 #include <functional>
@@ -21,11 +21,11 @@ namespace qs::scenario {
 /// the run.
 struct ExecutedCommand {
     VirtualTime at;
-    std::uint64_t events = 0;            ///< events handled before the command
+    std::uint64_t eventsHandled = 0;     ///< The number of events handled before the command.
     bool hasSimultaneousEvents = false;  ///< Other events due at `at` had not been handled yet.
     trace::CommandSource source = trace::CommandSource::Scenario;
     command::Command command;
-    bool settles = false;          ///< This entry is a call to settle(), and `command` is unused.
+    bool isSettle = false;         ///< This entry is a call to settle(), and `command` is unused.
     BilingualText narration = {};  ///< If not empty, this entry is a narration, and `command` is unused.
 };
 /// Creates the ExecutedCommand for a command that is about to be executed.
@@ -40,8 +40,8 @@ public:
 
     explicit Runner(Scenario scenario, TranscriptMode transcriptMode = TranscriptMode::Full);
 
-    /// Fails the current step as soon as the trace has grown by more than `records` from now on. Callers that keep the
-    /// whole trace in memory need this. `purpose` completes the error message, for example "for a screenshot".
+    /// Makes the current step fail once the trace has grown by more than `records` records after this call. Use this if
+    /// the whole trace is kept in memory. `purpose` completes the error message, for example "for a screenshot".
     void limitTrace(std::uint64_t records, std::string purpose);
     /// Describes the exceeded limit on trace records, messages in flight or pending requests. Returns nullopt if the
     /// run is within all limits.
@@ -54,19 +54,19 @@ public:
     void runUntil(VirtualTime until);
     /// Whether all steps are done, or one has failed.
     bool finished() const { return m_next >= m_scenario.steps.size() || m_failure.has_value(); }
-    /// Handles one event, then takes all steps that are possible. If no event comes before the time limit of the
-    /// current step, the clock advances to that limit instead. The first call only takes steps. Returns false if there
-    /// is nothing to do.
+    /// Handles one event, then runs all steps that can proceed. If no event occurs before the current step's deadline,
+    /// the clock advances to that deadline instead. The first call only runs steps. Returns false if there is nothing
+    /// to do.
     bool step();
     /// Returns the time of the next step(), or nullopt if there is nothing left to do.
-    std::optional<VirtualTime> nextAt() const;
-    /// If enabled, the simulation pauses after each narration, before the next narration or command, until markRead()
-    /// is called. Disabled by default.
+    std::optional<VirtualTime> nextStepTime() const;
+    /// If enabled, the simulation pauses after each narration, before the next narration or command, until
+    /// markNarrationRead() is called. Disabled by default.
     void setPauseOnNarration(bool on);
     /// Returns the narration that the runner is or will be paused on, or null if there is none.
     const BilingualText* unreadNarration() const;
-    void markRead() { m_unreadNarration.reset(); }
-    /// Returns true if the runner is waiting for the user. While it is, nextAt() returns nullopt.
+    void markNarrationRead() { m_unreadNarration.reset(); }
+    /// Returns true if the runner is waiting for the user. While the runner is paused, nextStepTime() returns nullopt.
     bool isPaused() const;
     /// Starts the lesson for a student. Runs up to the question on `page`, then pauses the simulation at each question,
     /// task and explanation. The run must not have started, and `page` must be between 1 and the number of pages.
@@ -76,7 +76,7 @@ public:
     /// up to the next question run immediately.
     void continueLesson();
     /// Completes the task for the student. The lesson fails if a command is rejected.
-    void doTask();
+    void completeTaskForStudent();
     /// Call this after each command executed directly on the simulator, with its selectors resolved before execution.
     /// The command may complete the task. A fault that is not part of the task ends the lesson, because the explanation
     /// might no longer be true.
@@ -92,15 +92,15 @@ public:
     sim::Simulator& simulator() { return m_simulator; }
     /// Releases the simulator and its checkers so that they can continue without the scenario. The runner must not be
     /// used afterward.
-    std::pair<sim::Simulator, check::Suite> release() && { return {std::move(m_simulator), std::move(m_suite)}; }
+    std::pair<sim::Simulator, check::CheckerSuite> release() && { return {std::move(m_simulator), std::move(m_suite)}; }
     const Scenario& scenario() const { return m_scenario; }
     /// Returns the commands and narrations since the last call. A failure message counts as a narration.
     std::vector<ExecutedCommand> takeCommands() { return std::exchange(m_commands, {}); }
-    /// Returns the responses to simulated clients since the last call, for display. After the first 16 MiB, an ellipsis
-    /// replaces the data and the child names, so memory stays bounded when the caller cannot take them in between.
-    std::vector<client::NamedResponse> takeResponses();
+    /// Returns the responses to simulated clients since the last call, for display. To bound memory use between calls,
+    /// the data and child names of responses beyond the first 16 MiB are replaced by an ellipsis.
+    std::vector<client::ResponseWithClientName> takeResponses();
     /// Processes the trace records of commands that were executed on simulator() directly.
-    void collect();
+    void collectTrace();
     /// Returns the trace records, violations and narrations since the last call, and the status of all checks.
     trace::Batch takeBatch();
     /// The whole transcript since the start of the run.
@@ -116,7 +116,7 @@ private:
         std::string purpose = {};
     };
 
-    LessonProgress::Remaining remaining() const {
+    LessonProgress::RemainingSteps remaining() const {
         return {m_scenario.steps.begin() + static_cast<std::ptrdiff_t>(m_next), m_scenario.steps.end()};
     }
     void skipToQuestion();
@@ -133,32 +133,33 @@ private:
     void resolveNodesBefore();
 
     Progress attempt(const Delay& s);
-    Progress attempt(const Do& s);
+    Progress attempt(const RunCommand& s);
     Progress attempt(const HandleEvents& s);
-    Progress attempt(const By& s);
-    Progress attempt(const Say& s);
-    Progress attempt(const Ask& s);
-    Progress attempt(const Task& s);
-    Progress attempt(const Explain& s);
+    Progress attempt(const SetCommandSource& s);
+    Progress attempt(const ShowCaption& s);
+    Progress attempt(const AskQuestion& s);
+    Progress attempt(const AssignTask& s);
+    Progress attempt(const ShowExplanation& s);
     /// Handles the steps that wait for a condition, which m_evaluator evaluates.
     template <class S>
     Progress attempt(const S&);
 
     Scenario m_scenario;
     sim::Simulator m_simulator;
-    check::Suite m_suite;
+    check::CheckerSuite m_suite;
     StepEvaluator m_evaluator;
     TranscriptMode m_transcriptMode;
     Transcript m_transcript;
     std::size_t m_next = 0;
     bool m_pauseOnNarration = false;
     std::optional<std::size_t> m_unreadNarration;  ///< The index of the unread Say step.
-    VirtualTime m_stepStart;                       ///< time at which the current step was first tried
-    std::uint64_t m_stepStartEvents = 0;           ///< events handled before the current step was first tried
-    bool m_started = false;                        ///< the current step was tried at least once
+    VirtualTime m_stepStart;                       ///< The time at which the current step was first attempted.
+    /// The number of events handled before the current step was first attempted.
+    std::uint64_t m_stepStartEvents = 0;
+    bool m_started = false;  ///< True if the current step has been attempted at least once.
     trace::CommandSource m_source = trace::CommandSource::Scenario;
     std::vector<ExecutedCommand> m_commands;
-    std::vector<client::NamedResponse> m_responses;
+    std::vector<client::ResponseWithClientName> m_responses;
     std::size_t m_responseBytes = 0;  ///< The payload of all responses since the last takeResponses().
     std::uint64_t m_lastSeq = 0;
     TraceLimit m_traceLimit;
@@ -169,14 +170,14 @@ private:
 };
 
 /// Result of a whole run of a scenario without branches.
-struct Outcome {
+struct ScenarioOutcome {
     int exitCode = 0;
     std::string transcript;
-    std::string trace;  ///< the trace in the format of engine/trace/stream/stream_writer.h
+    std::string trace;  ///< The trace, in the format described in engine/trace/stream/stream_writer.h.
     std::optional<Error> failure;
     std::vector<trace::CheckerStatus> checks;
-    VirtualTime end;
+    VirtualTime endTime;
 };
-Outcome run(const Scenario& scenario);
+ScenarioOutcome run(const Scenario& scenario);
 
 }  // namespace qs::scenario

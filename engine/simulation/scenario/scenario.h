@@ -1,6 +1,5 @@
 // The data model of a scenario: an ensemble and the steps to run on it. resources/scenarios/GRAMMAR.md describes the
-// text format. Formatting and parsing a scenario preserves everything except file names and line numbers. In each
-// waiting step, `within` is the timeout.
+// text format. Formatting and parsing a scenario preserves everything except file names and line numbers.
 #pragma once
 
 #include <map>
@@ -19,59 +18,60 @@
 
 namespace qs::scenario {
 
-/// `at 3s`, `after 200ms`, `wait 500ms`: waits until a time.
+/// Waits until an absolute time (`at 3s`) or for a duration (`after 200ms`, `wait 500ms`).
 struct Delay {
-    bool absolute = false;  ///< Measure from the start of the run instead of from the previous step.
+    bool isAbsolute = false;  ///< Measure from the start of the run instead of from the previous step.
     VirtualTime time;
     bool operator==(const Delay&) const = default;
 };
 /// Executes a command. Bound node names are resolved when the step runs.
-struct Do {
-    std::string text;  ///< the command as written, with bound names
-    int times = 1;     ///< `repeat N COMMAND`, all at the same instant
-    bool operator==(const Do&) const = default;
+struct RunCommand {
+    std::string text;     ///< The command as written. Bound names are not resolved yet.
+    int repeatCount = 1;  ///< Set by `repeat N COMMAND`. All repetitions run at the same instant.
+    bool operator==(const RunCommand&) const = default;
 };
 /// `step N` processes the next N events, whenever they are due. For `settle`, see the simulator's settle().
 struct HandleEvents {
-    std::uint64_t events = 1;  ///< 0: `settle`
+    std::uint64_t eventCount = 1;  ///< 0 means `settle`.
     bool operator==(const HandleEvents&) const = default;
 };
 /// `by user` sets the source that the trace records for the following commands.
-struct By {
+struct SetCommandSource {
     trace::CommandSource source = trace::CommandSource::Scenario;
-    bool operator==(const By&) const = default;
+    bool operator==(const SetCommandSource&) const = default;
 };
-struct Say {
+struct ShowCaption {
     BilingualText text;
-    bool operator==(const Say&) const = default;
+    bool operator==(const ShowCaption&) const = default;
 };
 /// `ask TEXT`: a lesson question. It starts a page, which ends with the next Explain. If there is a student, the run
 /// waits for an answer.
-struct Ask {
+struct AskQuestion {
     BilingualText question;
-    std::vector<Choice> choices;
-    bool operator==(const Ask&) const = default;
+    std::vector<LessonChoice> choices;
+    bool operator==(const AskQuestion&) const = default;
 };
-/// `task TEXT` executes the commands. If there is a student, the run waits until the student has done the equivalent.
-struct Task {
+/// `task TEXT` executes the commands. If there is a student, the run instead waits until the student has performed
+/// equivalent actions.
+struct AssignTask {
     BilingualText text;
-    std::vector<std::string> commands;  ///< as written, with bound names
-    bool operator==(const Task&) const = default;
+    std::vector<std::string> commands;  ///< The commands as written. Bound names are not resolved yet.
+    bool operator==(const AssignTask&) const = default;
 };
 /// `explain TEXT` ends a page. If there is a student, the run waits until the text has been read.
-struct Explain {
+struct ShowExplanation {
     BilingualText text;
-    bool operator==(const Explain&) const = default;
+    bool operator==(const ShowExplanation&) const = default;
 };
 /// Returns true if `on NODES sent` can match this message kind by path, because it carries a transaction or its zxid.
 constexpr bool refersToTxn(MessageKind kind) {
     return carriesPath(kind) || kind == MessageKind::Ack || kind == MessageKind::Commit;
 }
 /// `on NODES EVENT`: waits until the event happens at one of these nodes.
-struct On {
+struct WaitForEvent {
     /// Proposed through Applied are transaction events, Sent and Received are message events, and the rest are node
     /// events. Promised through Learned apply only to Paxos.
-    enum class What : std::uint8_t {
+    enum class EventKind : std::uint8_t {
         Proposed,
         Logged,
         Durable,
@@ -91,25 +91,25 @@ struct On {
         Learned,
     };
     std::string node;  ///< A node selection. `any` matches all nodes.
-    What what = What::Logged;
-    std::optional<MessageKind> kind;  ///< For Sent and Received: the message kind, or nullopt for any.
-    std::string peer;                 ///< For Sent and Received: the nodes at the other end, or empty for any.
-    std::string path;                 ///< The transaction's path, or empty for any.
-    std::optional<Zxid> zxid;         ///< The zxid of the transaction or message, or nullopt for any.
-    VirtualTime within;
-    bool operator==(const On&) const = default;
+    EventKind eventKind = EventKind::Logged;
+    std::optional<MessageKind> messageKind;  ///< For Sent and Received: the message kind, or nullopt for any.
+    std::string peer;                        ///< For Sent and Received: the nodes at the other end, or empty for any.
+    std::string path;                        ///< The transaction's path, or empty for any.
+    std::optional<Zxid> zxid;                ///< The zxid of the transaction or message, or nullopt for any.
+    VirtualTime timeout;
+    bool operator==(const WaitForEvent&) const = default;
 };
 struct ExpectLeader {
-    bool none = false;   ///< `expect no leader`: no node is serving as leader.
-    std::string except;  ///< `not A`: the nodes that must not be the leader. May be empty.
-    VirtualTime within;
-    std::string as;  ///< The name to bind to the leader. May be empty.
+    bool expectsNoLeader = false;  ///< `expect no leader`: no node is serving as leader.
+    std::string excludedNodes;     ///< `not A`: the nodes that must not be the leader. May be empty.
+    VirtualTime timeout;
+    std::string leaderBindingName;  ///< The name to bind to the leader. May be empty.
     bool operator==(const ExpectLeader&) const = default;
 };
 /// Waits until a transaction that affects the path (see tree::affectsPath()) has been committed.
 struct ExpectCommitted {
     std::string path;
-    VirtualTime within;
+    VirtualTime timeout;
     bool operator==(const ExpectCommitted&) const = default;
 };
 /// Waits for the client's oldest unexamined response and checks it.
@@ -118,102 +118,103 @@ struct ExpectResponse {
     std::string result;               ///< "ok", "ConnectionLoss", "refused" or an error name such as "NoNode".
     std::optional<std::string> data;  ///< The expected data of a get, or nullopt for any.
     std::string path;                 ///< The expected path of a created znode, or empty for any.
-    VirtualTime within;
+    VirtualTime timeout;
     bool operator==(const ExpectResponse&) const = default;
 };
 /// Waits until all of the client's requests have completed. Every unexamined response must match `result`.
 struct ExpectResponses {
     std::string client;
     std::string result;
-    VirtualTime within;
+    VirtualTime timeout;
     bool operator==(const ExpectResponses&) const = default;
 };
-/// Waits until each of these nodes has the role. For roles other than Looking and Down, it must also be serving.
+/// Waits until each selected node has the role. For roles other than Looking and Down, the node must also be serving.
 struct ExpectRole {
     std::string node;
     trace::Role role = trace::Role::Following;
-    VirtualTime within;
+    VirtualTime timeout;
     bool operator==(const ExpectRole&) const = default;
 };
 /// `expect present path=/x data=v on A` and `expect absent path=/x on A` wait until node A is serving a tree with or
 /// without this znode.
 struct ExpectZnode {
-    bool present = true;
+    bool mustExist = true;
     std::string path;
     std::optional<std::string> data;
     std::string node;
-    VirtualTime within;
+    VirtualTime timeout;
     bool operator==(const ExpectZnode&) const = default;
 };
 /// Waits until a leader syncs the node in this mode. Only the latest sync since the node's last crash counts.
 struct ExpectSync {
     std::string node;
     trace::SyncMode mode = trace::SyncMode::Diff;
-    VirtualTime within;
+    VirtualTime timeout;
     bool operator==(const ExpectSync&) const = default;
 };
 /// Waits until exactly this many watch events for the path have been sent since the start of the run.
-struct ExpectFired {
+struct ExpectWatchFired {
     std::string path;
-    int times = 1;
-    VirtualTime within;
-    bool operator==(const ExpectFired&) const = default;
+    int count = 1;
+    VirtualTime timeout;
+    bool operator==(const ExpectWatchFired&) const = default;
 };
 /// Waits until there is a leader and all running nodes are serving identical trees.
 struct ExpectConverged {
-    VirtualTime within;
+    VirtualTime timeout;
     bool operator==(const ExpectConverged&) const = default;
 };
 /// Waits until the leader of this epoch is serving.
 struct ExpectEpoch {
     std::uint32_t epoch = 0;
-    VirtualTime within;
+    VirtualTime timeout;
     bool operator==(const ExpectEpoch&) const = default;
 };
 /// `expect chosen VALUE` waits until a quorum of acceptors has accepted the value. `expect nothing chosen` fails if any
 /// value has been chosen.
 struct ExpectChosen {
     std::string value;  ///< Empty for `expect nothing chosen`.
-    VirtualTime within;
+    VirtualTime timeout;
     bool operator==(const ExpectChosen&) const = default;
 };
 /// Waits until each of these nodes has learned the value.
 struct ExpectLearned {
     std::string value;
     std::string node;
-    VirtualTime within;
+    VirtualTime timeout;
     bool operator==(const ExpectLearned&) const = default;
 };
 /// Waits until the proposers have started at least this many ballots.
 struct ExpectBallots {
-    std::uint64_t min = 1;
-    VirtualTime within;
+    std::uint64_t minCount = 1;
+    VirtualTime timeout;
     bool operator==(const ExpectBallots&) const = default;
 };
 /// Waits until the check reports a violation. Scenarios outside the fault model use this to demonstrate a violation on
 /// purpose, so violations of this check do not fail the run.
 struct ExpectViolation {
-    std::string check;
-    VirtualTime within;
+    std::string checkId;
+    VirtualTime timeout;
     bool operator==(const ExpectViolation&) const = default;
 };
 /// Fails if any of the checks has reported a violation that no ExpectViolation step expected.
-struct Verify {
-    std::vector<std::string> checks;  ///< Check IDs such as Z-01, or empty for all checks.
-    bool operator==(const Verify&) const = default;
+struct VerifyInvariants {
+    std::vector<std::string> checkIds;  ///< Check IDs such as Z-01, or empty for all checks.
+    bool operator==(const VerifyInvariants&) const = default;
 };
 
 /// `wait client NAME` waits until a client with this name, typically an external one, has connected.
-struct WaitClient {
+struct WaitForClient {
     std::string client;
-    VirtualTime within;
-    bool operator==(const WaitClient&) const = default;
+    VirtualTime timeout;
+    bool operator==(const WaitForClient&) const = default;
 };
 
 using Action =
-    std::variant<Delay, Do, HandleEvents, By, Say, Ask, Task, Explain, On, ExpectLeader, ExpectCommitted,
-                 ExpectResponse, ExpectResponses, ExpectRole, ExpectZnode, ExpectSync, ExpectFired, ExpectConverged,
-                 ExpectEpoch, ExpectChosen, ExpectLearned, ExpectBallots, ExpectViolation, Verify, WaitClient>;
+    std::variant<Delay, RunCommand, HandleEvents, SetCommandSource, ShowCaption, AskQuestion, AssignTask,
+                 ShowExplanation, WaitForEvent, ExpectLeader, ExpectCommitted, ExpectResponse, ExpectResponses,
+                 ExpectRole, ExpectZnode, ExpectSync, ExpectWatchFired, ExpectConverged, ExpectEpoch, ExpectChosen,
+                 ExpectLearned, ExpectBallots, ExpectViolation, VerifyInvariants, WaitForClient>;
 template <class... Kinds>
 bool isOneOf(const Action& action) {
     return (std::holds_alternative<Kinds>(action) || ...);
@@ -221,7 +222,7 @@ bool isOneOf(const Action& action) {
 
 struct Step {
     int line = 0;   ///< The 1-based line number, or 0 for a generated step.
-    int depth = 0;  ///< number of `on` and `branch` blocks around the step
+    int depth = 0;  ///< The number of `on` and `branch` blocks that enclose the step.
     Action action;
     /// 0 if the step belongs to every branch. Otherwise it belongs only to branches[branch - 1].
     std::size_t branch = 0;
@@ -260,12 +261,12 @@ struct Parameter {
     bool operator==(const Parameter&) const = default;
 };
 /// Parameter overrides, keyed by name.
-using Settings = std::map<std::string, std::string, std::less<>>;
+using ParameterOverrides = std::map<std::string, std::string, std::less<>>;
 
 struct Scenario {
-    std::string file;  ///< name of the file, for error messages; may be empty
+    std::string file;  ///< The file name, for error messages. May be empty.
     BilingualText name;
-    BilingualText question;             ///< question that the run answers; may be empty
+    BilingualText question;             ///< The question that the run answers. May be empty.
     std::vector<Parameter> parameters;  ///< With overrides applied.
     sim::SimulatorConfig config;
     std::vector<BilingualText> branches;  ///< The branch names. The English names are unique.
@@ -273,19 +274,20 @@ struct Scenario {
 };
 
 /// The maximum size of a scenario file, for both reading and writing. A saved run contains everything that external
-/// clients sent. The limit allows a day at 15 writes per second.
+/// clients sent. The limit is enough for one day at 15 writes per second.
 inline constexpr std::size_t MaxScenarioBytes = std::size_t{1} << 28U;
 
-/// Parses a scenario. Errors say what was expected and are located as "file:line:column", or as "file" if no single
-/// line is responsible. `anyProtocol` accepts the keywords of every protocol (command/protocol_words.h), for text that
-/// is shared by several ensembles.
-Result<Scenario> parse(std::string_view text, const std::string& file, const Settings& settings = {},
+/// Parses a scenario. An error states what was expected. Its location is "file:line:column", or "file" if no single
+/// line is responsible. If `anyProtocol` is set, the keywords of every protocol are accepted, which is useful for text
+/// that several ensembles share.
+Result<Scenario> parse(std::string_view text, const std::string& file, const ParameterOverrides& settings = {},
                        bool anyProtocol = false);
 /// An incremental version of parse(), for callers that show progress or may cancel.
 class IncrementalParser {
 public:
     /// Requires: `text` outlives this object.
-    IncrementalParser(std::string_view text, std::string file, Settings settings = {}, bool anyProtocol = false);
+    IncrementalParser(std::string_view text, std::string file, ParameterOverrides settings = {},
+                      bool anyProtocol = false);
     ~IncrementalParser();
     /// Parses about `bytes` of input, in whole lines. Returns true if more input remains.
     bool parseMore(std::size_t bytes);
@@ -302,8 +304,8 @@ std::string format(const Scenario& scenario);
 std::string format(const Action& action);
 /// Returns the pages of a lesson, or an empty list if the scenario is not a lesson.
 std::vector<LessonPage> lessonPages(const Scenario& scenario);
-/// Returns the first error in the structure of a lesson's questions, tasks and explanations, located as "line:column",
-/// or nullopt if there is none.
+/// Validates the structure of a lesson's questions, tasks and explanations. Returns the first error, with a
+/// "line:column" location, or nullopt if there is none.
 std::optional<Error> validateLesson(const Scenario& scenario);
 /// Formats a TEXT token of the grammar: a quoted string and its optional translation.
 std::string quoted(const BilingualText& bilingual);

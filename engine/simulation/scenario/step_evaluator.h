@@ -17,16 +17,16 @@ class StepEvaluator {
 public:
     /// Processes the records of the last event or command. An `on` step looks for its event among them.
     void observe(const std::vector<trace::Record>& records, const trace::Tables& tables);
-    void onClientKilled(const std::string& client) { m_observed.onClientKilled(client); }
-    const RunObserver& observed() const { return m_observed; }
-    void observe(std::vector<client::NamedResponse> responses) { m_observed.observe(std::move(responses)); }
+    void onClientKilled(const std::string& client) { m_observer.onClientKilled(client); }
+    const RunObserver& observer() const { return m_observer; }
+    void observe(std::vector<client::ResponseWithClientName> responses) { m_observer.observe(std::move(responses)); }
     /// Records that the scenario sent a request from this client.
-    void onRequestSent(const std::string& client) { m_observed.onRequestSent(client); }
+    void onRequestSent(const std::string& client) { m_observer.onRequestSent(client); }
     /// Marks this client's last request as the student's, so that no step examines its response.
-    void ignoreLastRequest(const std::string& client) { m_observed.ignoreLastRequest(client); }
-    /// Call this before each event and command, so that selectors such as `leader` resolve to the state before it. `on`
-    /// is the first `on` step that the event could complete, or null if there is none.
-    void resolveNodesBefore(const On* on, const EnsembleProbe& probe);
+    void ignoreLastRequest(const std::string& client) { m_observer.ignoreLastRequest(client); }
+    /// Call this before each event and command, so that selectors such as `leader` resolve against the preceding state.
+    /// `on` is the first `on` step that the event could complete, or null if there is none.
+    void resolveNodesBeforeEvent(const WaitForEvent* on, const EnsembleProbe& probe);
 
     /// Returns whether the step is complete, or an error if it failed. Requires canEvaluate(action).
     Result<bool> isDone(const Action& action, const EnsembleProbe& probe,
@@ -35,19 +35,20 @@ public:
     /// Describes a step that timed out: what it was waiting for, and the state of all nodes.
     std::string timeoutMessage(const Action& action, const EnsembleProbe& probe) const;
 
-    /// Nodes that the scenario has bound to names.
-    const command::Bindings& names() const { return m_names; }
-    /// Number of violations that the scenario did not expect.
-    std::uint64_t violations(const std::vector<trace::CheckerStatus>& checks) const;
+    /// Returns the node names that the scenario has bound so far.
+    const command::NodeBindings& bindings() const { return m_names; }
+    /// Returns the number of violations that the scenario did not expect.
+    std::uint64_t unexpectedViolationCount(const std::vector<trace::CheckerStatus>& checks) const;
 
 private:
     class Evaluation;
     std::vector<NodeId> nodesOf(const std::string& selector, const EnsembleProbe& probe) const;
 
-    RunObserver m_observed;
-    command::Bindings m_names;
-    std::vector<trace::Record> m_latestRecords;  ///< records of the last event or command, for On steps
-    std::vector<NodeId> m_nodesBefore;  ///< The nodes that the next On step selected before that event or command.
+    RunObserver m_observer;
+    command::NodeBindings m_names;
+    std::vector<trace::Record> m_latestRecords;  ///< The records of the last event or command, for `on` steps.
+    /// The nodes that the next `on` step selected before the last event or command.
+    std::vector<NodeId> m_nodesBefore;
     std::set<std::string, std::less<>> m_expected;  ///< Checks whose violation the scenario expected.
 };
 

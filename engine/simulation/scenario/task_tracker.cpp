@@ -10,19 +10,19 @@ namespace qs::scenario {
 
 namespace {
 
-command::Selection resolve(const command::Selection& nodes, const sim::Simulator& simulator) {
-    command::Selection out;
-    for (const NodeId node : simulator.nodes(nodes))
+command::NodeSelection resolve(const command::NodeSelection& nodes, const sim::Simulator& simulator) {
+    command::NodeSelection out;
+    for (const NodeId node : simulator.selectNodes(nodes))
         out.set.push_back(command::NodeSelector::of(node));
-    out.any = nodes.any;
+    out.firstEligibleOnly = nodes.firstEligibleOnly;
     return out;
 }
 
 /// Returns true if the predicate holds for every selected node, or for at least one if the selection is `any`.
 template <class Predicate>
-bool holdsForSelection(const command::Selection& nodes, const sim::Simulator& simulator, Predicate predicate) {
-    const std::vector<NodeId> found = simulator.nodes(nodes);
-    return nodes.any ? std::ranges::any_of(found, predicate) : std::ranges::all_of(found, predicate);
+bool holdsForSelection(const command::NodeSelection& nodes, const sim::Simulator& simulator, Predicate predicate) {
+    const std::vector<NodeId> found = simulator.selectNodes(nodes);
+    return nodes.firstEligibleOnly ? std::ranges::any_of(found, predicate) : std::ranges::all_of(found, predicate);
 }
 
 /// Returns true if every link in the command is cut (if `cut` is set) or intact (otherwise).
@@ -31,7 +31,7 @@ bool areCut(const Links& links, const sim::Simulator& simulator, bool cut) {
     return holdsForSelection(links.from, simulator, [&](NodeId a) {
         return holdsForSelection(links.to, simulator, [&](NodeId b) {
             return a == b ||
-                   (simulator.linkCut(a, b) == cut && (!links.bidirectional || simulator.linkCut(b, a) == cut));
+                   (simulator.isLinkCut(a, b) == cut && (!links.bidirectional || simulator.isLinkCut(b, a) == cut));
         });
     });
 }
@@ -61,7 +61,7 @@ command::Command remainingPart(command::Command wanted, const sim::Simulator& si
     std::visit(
         [&](auto& c) {
             if constexpr (requires { c.nodes.set; }) {
-                if (c.nodes.any) return;
+                if (c.nodes.firstEligibleOnly) return;
                 std::erase_if(c.nodes.set, [&, one = c](const command::NodeSelector& node) mutable {
                     one.nodes = {node};
                     return isInEffect(one, simulator).value_or(false);
@@ -77,7 +77,7 @@ using Change = std::tuple<std::size_t, NodeId, NodeId>;
 
 std::set<Change> changesOf(const command::Command& command) {
     std::set<Change> out;
-    const auto nodes = [&out](std::size_t kind, const command::Selection& of) {
+    const auto nodes = [&out](std::size_t kind, const command::NodeSelection& of) {
         for (const command::NodeSelector& each : of.set)
             out.emplace(kind, each.node, NodeId());
     };
@@ -134,15 +134,15 @@ bool isUnrelatedFault(const command::Command& executed, const std::vector<comman
 
 void TaskTracker::add(const command::Command& executed) {
     m_executed.push_back(executed);
-    if (const auto* start = std::get_if<command::ClientStart>(&m_executed.back()))
+    if (const auto* start = std::get_if<command::StartClient>(&m_executed.back()))
         m_servers.insert_or_assign(start->name, start->nodes);
 }
 
-std::vector<command::Command> TaskTracker::remaining(const std::vector<command::Command>& task,
-                                                     const sim::Simulator& simulator) const {
-    Servers servers = m_servers;
+std::vector<command::Command> TaskTracker::remainingCommands(const std::vector<command::Command>& task,
+                                                             const sim::Simulator& simulator) const {
+    ServersByClient servers = m_servers;
     for (const command::Command& each : task)
-        if (const auto* start = std::get_if<command::ClientStart>(&each))
+        if (const auto* start = std::get_if<command::StartClient>(&each))
             servers.insert_or_assign(start->name, start->nodes);
     const auto isRequest = [](const auto& each) { return std::holds_alternative<command::ClientRequest>(each); };
     const auto isDone = [&](const auto& each) {
@@ -153,21 +153,21 @@ std::vector<command::Command> TaskTracker::remaining(const std::vector<command::
         std::ranges::all_of(task, [&](const auto& each) { return !isRequest(each) || isDone(each); });
     std::vector<command::Command> out;
     for (const command::Command& each : task) {
-        const bool isImpliedByRequest = hasRequests && std::holds_alternative<command::ClientStart>(each);
+        const bool isImpliedByRequest = hasRequests && std::holds_alternative<command::StartClient>(each);
         if (!(isImpliedByRequest ? requestsDone : isDone(each))) out.push_back(remainingPart(each, simulator));
     }
     return out;
 }
 
-bool TaskTracker::wasExecuted(const command::Command& wanted, const Servers& servers) const {
-    const auto at = [&](const Servers& of, const std::string& client) {
+bool TaskTracker::wasExecuted(const command::Command& wanted, const ServersByClient& servers) const {
+    const auto at = [&](const ServersByClient& of, const std::string& client) {
         const auto found = of.find(client);
         return found == of.end() ? std::vector<command::NodeSelector>() : found->second.set;
     };
     return std::ranges::any_of(m_executed, [&](const command::Command& executed) {
         if (executed.index() != wanted.index()) return false;
-        if (const auto* start = std::get_if<command::ClientStart>(&wanted))
-            return std::get<command::ClientStart>(executed).nodes == start->nodes;
+        if (const auto* start = std::get_if<command::StartClient>(&wanted))
+            return std::get<command::StartClient>(executed).nodes == start->nodes;
         if (const auto* propose = std::get_if<command::Propose>(&wanted))
             return std::get<command::Propose>(executed).nodes == propose->nodes;
         const auto* request = std::get_if<command::ClientRequest>(&wanted);

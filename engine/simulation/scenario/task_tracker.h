@@ -1,5 +1,6 @@
-// Detects when a lesson task is complete, however the student does it. A fault counts once the ensemble is in the state
-// that the task's commands would produce. A request counts regardless of the client's name or the value written.
+// Detects when a lesson task is complete, regardless of how the student performs it. A fault counts once the ensemble
+// is in the state that the task's commands would produce. A request counts regardless of the client's name or the value
+// written.
 #pragma once
 
 #include <map>
@@ -15,25 +16,27 @@ namespace qs::scenario {
 command::Command resolveSelectors(command::Command command, const sim::Simulator& simulator);
 /// Returns true if the command crashes, freezes or isolates nodes, or undoes such a fault.
 bool isFault(const command::Command& command);
-/// Returns true if the command is such a fault and is not part of the task. All commands must already be resolved.
+/// Returns true if the command is a fault (see isFault()) that is not part of the task. All commands must already be
+/// resolved.
 bool isUnrelatedFault(const command::Command& executed, const std::vector<command::Command>& task);
 
 class TaskTracker {
 public:
     /// Forgets all commands so far. Call this at the start of each lesson page.
     void clear() { m_executed.clear(); }
-    /// Records a command that the simulator executed. It must have been resolved before execution.
+    /// Records a command that the simulator executed. The command's selectors must have been resolved before execution.
     void add(const command::Command& executed);
     /// Returns the commands of `task` that remain to be done. The commands must already be resolved.
-    std::vector<command::Command> remaining(const std::vector<command::Command>& task,
-                                            const sim::Simulator& simulator) const;
+    std::vector<command::Command> remainingCommands(const std::vector<command::Command>& task,
+                                                    const sim::Simulator& simulator) const;
 
 private:
-    using Servers = std::map<std::string, command::Selection>;  ///< The servers that each client connects to.
+    using ServersByClient =
+        std::map<std::string, command::NodeSelection>;  ///< The servers that each client connects to.
 
-    bool wasExecuted(const command::Command& wanted, const Servers& servers) const;
+    bool wasExecuted(const command::Command& wanted, const ServersByClient& servers) const;
 
-    Servers m_servers;
+    ServersByClient m_servers;
     std::vector<command::Command> m_executed;  ///< With selectors resolved.
 };
 

@@ -12,15 +12,15 @@ namespace qs::scenario {
 class Transcript {
 public:
     void add(const trace::Batch& batch, const trace::Tables& tables);
-    /// Adds a line of the scenario itself: the text of a `say` step, or a failure.
-    void line(VirtualTime at, const std::string& text);
+    /// Adds a line that comes from the scenario rather than the trace, such as the text of a `say` step or a failure.
+    void addLine(VirtualTime at, const std::string& text);
     /// Ends a step. Writes the number of omitted records and resets the counts.
-    void stepDone();
+    void endStep();
     const std::string& text() const { return m_text; }
 
 private:
     std::string m_text;
-    std::map<std::size_t, int> m_lines;  ///< number of records in this step, by index of their event type
+    std::map<std::size_t, int> m_lines;  ///< The number of records in this step, keyed by event type index.
     int m_omitted = 0;
 };
 

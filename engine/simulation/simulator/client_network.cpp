@@ -12,13 +12,13 @@ namespace {
 
 /// Returns the client connection that carries the event, if any.
 ConnectionId connectionOf(const ScheduledEvent& event) {
-    if (const auto* request = std::get_if<ClientReachesNode>(&event)) return request->connection;
-    const auto* response = std::get_if<NodeReachesClient>(&event);
+    if (const auto* request = std::get_if<ClientToNodeDelivery>(&event)) return request->connection;
+    const auto* response = std::get_if<NodeToClientDelivery>(&event);
     return response ? response->connection : ConnectionId{};
 }
 
-/// Whether the bytes start with a request or a response. The xid follows the frame length. It is negative for pings and
-/// other special packets, and a connect request has zero in that position.
+/// Returns true if the bytes start with an ordinary request or response. The xid, which follows the frame length, is
+/// negative for pings and other special packets. A connect request has zero in that position.
 bool isRequest(const std::string& bytes) {
     constexpr std::size_t LengthBytes = 4;
     constexpr std::size_t XidBytes = 4;
@@ -40,14 +40,14 @@ bool exceedsTransitLimit(const std::map<ConnectionId, ClientLink>& links, std::s
 
 /// Returns the prefix of `bytes` that fits into the link's byte budget. The link breaks when the budget is exhausted.
 std::string spendBudget(ClientLink& link, const std::string& bytes) {
-    if (!link.bytesLeft) return bytes;
-    const auto passing = std::min<std::size_t>(*link.bytesLeft, bytes.size());
-    *link.bytesLeft -= static_cast<std::uint32_t>(passing);
-    link.broken = *link.bytesLeft == 0;
+    if (!link.bytesUntilReset) return bytes;
+    const auto passing = std::min<std::size_t>(*link.bytesUntilReset, bytes.size());
+    *link.bytesUntilReset -= static_cast<std::uint32_t>(passing);
+    link.broken = *link.bytesUntilReset == 0;
     return bytes.substr(0, passing);
 }
 
-/// Returns the session that the bytes resume if they start with a connect request.
+/// If the bytes start with a connect request, returns the session that the request resumes.
 SessionId resumedSession(const std::string& bytes) {
     codec::FrameReader frames;
     frames.feed(bytes);
@@ -69,12 +69,13 @@ const ClientLink* ClientNetwork::find(ConnectionId connection) const {
 
 // --- Sending -------------------------------------------------------------------------------------------------------
 
-/// Also removes ended connections. Those that ended at this instant remain, because their clients may have sent more
-/// bytes before noticing.
+/// Also removes connections that have ended. Connections that ended at the current instant are kept, because their
+/// clients may have sent more bytes before noticing.
 void ClientNetwork::open(ConnectionId connection, NodeId node) {
-    std::erase_if(m_links, [this](const auto& l) { return l.second.endedAt < m_journal->now() && !l.second.nodeOpen; });
+    std::erase_if(m_links,
+                  [this](const auto& l) { return l.second.endedAt < m_journal->now() && !l.second.isOpenAtNode; });
     m_links[connection] = ClientLink{node};
-    toNode(connection, ToNode::Opened);
+    sendToNode(connection, ToNodeKind::Opened);
 }
 
 ConnectionId ClientNetwork::dial(const std::string& client, NodeId node, VirtualTime responseLatency,
@@ -86,125 +87,128 @@ ConnectionId ClientNetwork::dial(const std::string& client, NodeId node, Virtual
     while (m_links.contains(ConnectionId{m_lastConnection}));
     const ConnectionId connection{m_lastConnection};
     m_links[connection] = ClientLink{node, false, client, responseLatency, misbehaving};
-    toNode(connection, ToNode::Opened);
+    sendToNode(connection, ToNodeKind::Opened);
     return connection;
 }
 
-/// Returns when data that is sent now would arrive on an idle connection.
+/// Returns the time at which data sent now would arrive on an idle connection.
 VirtualTime ClientNetwork::earliestArrival(const ClientLink& link, bool atNode) const {
     const VirtualTime latency = atNode && !link.external ? ClientLatency : link.responseLatency;
-    return m_journal->now() + latency + faultOf(link.client).delay;
+    return m_journal->now() + latency + faultOf(link.clientName).delay;
 }
 
-/// Returns when data that is sent now arrives. It never overtakes earlier data, even after a delay was removed.
+/// Returns the arrival time of data sent now. The data never overtakes earlier data, even after a delay has been
+/// removed.
 VirtualTime ClientNetwork::nextArrival(ClientLink& link, bool atNode) const {
-    VirtualTime& last = atNode ? link.lastToNode : link.lastToClient;
+    VirtualTime& last = atNode ? link.lastArrivalAtNode : link.lastArrivalAtClient;
     return last = std::max(last, earliestArrival(link, atNode));
 }
 
-void ClientNetwork::toNode(ConnectionId connection, ToNode what, const std::string& bytes) {
+void ClientNetwork::sendToNode(ConnectionId connection, ToNodeKind what, const std::string& bytes) {
     ClientLink& link = m_links.at(connection);
-    const bool isBytes = what == ToNode::Bytes;
+    const bool isBytes = what == ToNodeKind::Bytes;
     if (link.external) {
-        if (what == ToNode::Closed) link.left = true;
-        // A resumed session passes its name on, so that the client's fault also applies to the new connection.
+        if (what == ToNodeKind::Closed) link.closedByClient = true;
+        // The new connection inherits the name of the resumed session, so that the client's fault still applies.
         if (isBytes && !link.session)
-            if (std::string name = nameOf(resumedSession(bytes)); !name.empty()) link.client = std::move(name);
-        ScheduledEvent arrival = ClientReachesNode{connection, what, bytes, m_journal->cause()};
+            if (std::string name = nameOf(resumedSession(bytes)); !name.empty()) link.clientName = std::move(name);
+        ScheduledEvent arrival = ClientToNodeDelivery{connection, what, bytes, m_journal->cause()};
         const VirtualTime due = nextArrival(link, true);
-        return due == m_journal->now() ? m_scheduler->deliver(arrival) : m_scheduler->at(due, std::move(arrival));
+        return due == m_journal->now() ? m_scheduler->deliver(arrival)
+                                       : m_scheduler->scheduleAt(due, std::move(arrival));
     }
-    ClientReachesNode arrival{connection, what, isBytes ? spendBudget(link, bytes) : bytes, m_journal->cause()};
-    arrival.counted = isRequest(arrival.bytes);
-    if (arrival.counted) ++m_traffic;
-    if (!isBytes || !arrival.bytes.empty()) m_scheduler->at(nextArrival(link, true), std::move(arrival));
+    ClientToNodeDelivery arrival{connection, what, isBytes ? spendBudget(link, bytes) : bytes, m_journal->cause()};
+    arrival.countsAsTraffic = isRequest(arrival.bytes);
+    if (arrival.countsAsTraffic) ++m_traffic;
+    if (!isBytes || !arrival.bytes.empty()) m_scheduler->scheduleAt(nextArrival(link, true), std::move(arrival));
     if (isBytes && link.broken) breakLink(connection);
 }
 
-void ClientNetwork::toClient(ConnectionId connection, ToClient what, const std::string& bytes) {
+void ClientNetwork::sendToClient(ConnectionId connection, ToClientKind what, const std::string& bytes) {
     ClientLink& link = m_links.at(connection);
     if (link.external) {
-        if (what == ToClient::Opened) return;
-        ScheduledEvent arrival = NodeReachesClient{connection, what, bytes, m_journal->cause()};
+        if (what == ToClientKind::Opened) return;
+        ScheduledEvent arrival = NodeToClientDelivery{connection, what, bytes, m_journal->cause()};
         const VirtualTime due = nextArrival(link, false);
-        if (due > m_journal->now()) return m_scheduler->at(due, std::move(arrival));
+        if (due > m_journal->now()) return m_scheduler->scheduleAt(due, std::move(arrival));
         if (!intercept(arrival)) m_scheduler->dispatch(arrival);
         return;
     }
-    const bool isBytes = what == ToClient::Bytes;
-    if (exceedsTransitLimit(m_links, bytes.size())) link.bytesLeft = 0;
-    NodeReachesClient arrival{connection, what, isBytes ? spendBudget(link, bytes) : bytes, m_journal->cause()};
+    const bool isBytes = what == ToClientKind::Bytes;
+    if (exceedsTransitLimit(m_links, bytes.size())) link.bytesUntilReset = 0;
+    NodeToClientDelivery arrival{connection, what, isBytes ? spendBudget(link, bytes) : bytes, m_journal->cause()};
     link.bytesInTransit += arrival.bytes.size();
-    arrival.counted = isRequest(arrival.bytes);
-    if (arrival.counted) ++m_traffic;
+    arrival.countsAsTraffic = isRequest(arrival.bytes);
+    if (arrival.countsAsTraffic) ++m_traffic;
     const VirtualTime due = nextArrival(link, false);
-    if (!isBytes || !arrival.bytes.empty()) m_scheduler->at(due, std::move(arrival));
+    if (!isBytes || !arrival.bytes.empty()) m_scheduler->scheduleAt(due, std::move(arrival));
     if (link.broken) breakLink(connection);
 }
 
 // --- Receiving -----------------------------------------------------------------------------------------------------
 
 bool ClientNetwork::intercept(const ScheduledEvent& event) {
-    const auto* request = std::get_if<ClientReachesNode>(&event);
-    const auto* response = std::get_if<NodeReachesClient>(&event);
+    const auto* request = std::get_if<ClientToNodeDelivery>(&event);
+    const auto* response = std::get_if<NodeToClientDelivery>(&event);
     if (!request && !response) return false;
-    if (request ? request->counted : response->counted) --m_traffic;
+    if (request ? request->countsAsTraffic : response->countsAsTraffic) --m_traffic;
     if (!isCutOff(connectionOf(event))) return false;
-    ScheduledEvent& parked = m_links.at(connectionOf(event)).parked.emplace_back(event);
-    (request ? std::get<ClientReachesNode>(parked).counted : std::get<NodeReachesClient>(parked).counted) = false;
+    ScheduledEvent& parked = m_links.at(connectionOf(event)).parkedEvents.emplace_back(event);
+    (request ? std::get<ClientToNodeDelivery>(parked).countsAsTraffic
+             : std::get<NodeToClientDelivery>(parked).countsAsTraffic) = false;
     return true;
 }
 
-void ClientNetwork::handle(const ClientReachesNode& event) {
+void ClientNetwork::handle(const ClientToNodeDelivery& event) {
     const auto it = m_links.find(event.connection);
     if (it == m_links.end()) return;
     ClientLink& link = it->second;
-    m_journal->setCause(event.cause);
+    m_journal->setCause(event.causeSeq);
     const SimNode& node = (*m_nodes)[link.node];
-    const bool isOpen = link.nodeOpen && node.process && node.incarnation == link.incarnation;
-    if (event.what == ToNode::Opened) {
+    const bool isOpen = link.isOpenAtNode && node.process && node.incarnation == link.incarnation;
+    if (event.kind == ToNodeKind::Opened) {
         link.incarnation = node.incarnation;
-        link.nodeOpen = node.process.has_value();
+        link.isOpenAtNode = node.process.has_value();
         if (node.poweredOff) return;
-        toClient(event.connection, link.nodeOpen ? ToClient::Opened : ToClient::Refused);
-        if (link.nodeOpen) m_nodes->feed(link.node, machine::ClientOpened{event.connection, link.external});
-    } else if (isOpen && event.what == ToNode::Bytes) {
+        sendToClient(event.connection, link.isOpenAtNode ? ToClientKind::Opened : ToClientKind::Refused);
+        if (link.isOpenAtNode) m_nodes->feed(link.node, machine::ClientOpened{event.connection, link.external});
+    } else if (isOpen && event.kind == ToNodeKind::Bytes) {
         m_nodes->feed(link.node, machine::ClientReceived{event.connection, event.bytes});
     } else if (isOpen) {
-        link.nodeOpen = false;
+        link.isOpenAtNode = false;
         m_nodes->feed(link.node, machine::ClientClosed{event.connection});
-    } else if (link.silent && !node.poweredOff) {
-        link.silent = false;
-        toClient(event.connection, ToClient::Closed);
+    } else if (link.closedSilently && !node.poweredOff) {
+        link.closedSilently = false;
+        sendToClient(event.connection, ToClientKind::Closed);
     }
-    if (event.what == ToNode::Closed) forgetClosed(event.connection);
+    if (event.kind == ToNodeKind::Closed) forgetClosed(event.connection);
 }
 
-void ClientNetwork::handle(const NodeReachesClient& event) {
+void ClientNetwork::handle(const NodeToClientDelivery& event) {
     const auto it = m_links.find(event.connection);
     if (it == m_links.end()) return;
-    if (!it->second.external) return m_clients->receive(it->second.client, event);
-    const bool isClosed = event.what != ToClient::Bytes;
+    if (!it->second.external) return m_clients->receive(it->second.clientName, event);
+    const bool isClosed = event.kind != ToClientKind::Bytes;
     m_output.push_back({event.connection, event.bytes, isClosed});
     if (isClosed) it->second.endedAt = m_journal->now();
 }
 
-void ClientNetwork::markRead(const NodeReachesClient& event, bool done) {
+void ClientNetwork::markReadByClient(const NodeToClientDelivery& event, bool done) {
     ClientLink& link = m_links.at(event.connection);
     link.bytesInTransit -= event.bytes.size();
-    if (done && !link.nodeOpen) m_links.erase(event.connection);
+    if (done && !link.isOpenAtNode) m_links.erase(event.connection);
 }
 
 // --- Closing -------------------------------------------------------------------------------------------------------
 
 void ClientNetwork::closeAtNode(ConnectionId connection) {
-    toClient(connection, ToClient::Closed);
-    m_links.at(connection).nodeOpen = false;
+    sendToClient(connection, ToClientKind::Closed);
+    m_links.at(connection).isOpenAtNode = false;
 }
 
 void ClientNetwork::reset(ConnectionId connection, std::uint32_t afterBytes) {
     ClientLink& link = m_links.at(connection);
-    link.bytesLeft = afterBytes;
+    link.bytesUntilReset = afterBytes;
     link.broken = link.external || afterBytes == 0;
     if (link.broken) breakLink(connection);
 }
@@ -213,36 +217,38 @@ void ClientNetwork::reset(ConnectionId connection, std::uint32_t afterBytes) {
 /// client is notified immediately.
 void ClientNetwork::breakLink(ConnectionId connection) {
     ClientLink& link = m_links.at(connection);
-    link.parked.clear();
+    link.parkedEvents.clear();
     if (link.external) {
         m_output.push_back({connection, {}, true});
-        return toNode(connection, ToNode::Closed);
+        return sendToNode(connection, ToNodeKind::Closed);
     }
-    if (!link.misbehaving) toNode(connection, ToNode::Closed);
-    m_scheduler->at(nextArrival(link, false), NodeReachesClient{connection, ToClient::Closed, {}, m_journal->cause()});
+    if (!link.misbehaving) sendToNode(connection, ToNodeKind::Closed);
+    m_scheduler->scheduleAt(nextArrival(link, false),
+                            NodeToClientDelivery{connection, ToClientKind::Closed, {}, m_journal->cause()});
 }
 
 /// Erases a connection whose client end has closed, unless a built-in client still has to be notified of the close.
 void ClientNetwork::forgetClosed(ConnectionId connection) {
     const ClientLink* link = find(connection);
-    if (link && (link->external || m_clients->find(link->client)->connection != connection)) m_links.erase(connection);
+    if (link && (link->external || m_clients->find(link->clientName)->connection != connection))
+        m_links.erase(connection);
 }
 
 void ClientNetwork::onNodeDown(NodeId id, bool powerFailure, const std::list<ScheduledEvent>& backlog) {
     for (auto& [connection, link] : m_links) {
         if (link.node != id || link.incarnation != (*m_nodes)[id].incarnation) continue;
-        if (link.nodeOpen && !powerFailure) toClient(connection, ToClient::Closed);
-        link.silent = link.nodeOpen && powerFailure;
-        link.nodeOpen = false;
+        if (link.isOpenAtNode && !powerFailure) sendToClient(connection, ToClientKind::Closed);
+        link.closedSilently = link.isOpenAtNode && powerFailure;
+        link.isOpenAtNode = false;
     }
     for (const ScheduledEvent& event : backlog) {
-        const auto* unread = std::get_if<ClientReachesNode>(&event);
+        const auto* unread = std::get_if<ClientToNodeDelivery>(&event);
         if (!unread || !find(unread->connection)) continue;
-        if (unread->what == ToNode::Closed) forgetClosed(unread->connection);
-        if (unread->what != ToNode::Opened) continue;
+        if (unread->kind == ToNodeKind::Closed) forgetClosed(unread->connection);
+        if (unread->kind != ToNodeKind::Opened) continue;
         // The operating system had accepted this connection on behalf of the process.
-        m_links.at(unread->connection).silent = powerFailure;
-        if (!powerFailure) toClient(unread->connection, ToClient::Refused);
+        m_links.at(unread->connection).closedSilently = powerFailure;
+        if (!powerFailure) sendToClient(unread->connection, ToClientKind::Refused);
     }
 }
 
@@ -250,18 +256,18 @@ void ClientNetwork::onNodeDown(NodeId id, bool powerFailure, const std::list<Sch
 
 void ClientNetwork::setName(ConnectionId connection, const std::string& name) {
     ClientLink& link = m_links.at(connection);
-    const std::string before = std::exchange(link.client, name);
+    const std::string before = std::exchange(link.clientName, name);
     if (before.empty()) {
         if (link.session) m_names[link.session] = name;
         return;
     }
     for (auto& [id, other] : m_links)
-        if (other.external && other.client == before) other.client = name;
+        if (other.external && other.clientName == before) other.clientName = name;
     for (auto* bySession : {&m_names, &m_formerNames})
         for (auto& [session, each] : *bySession)
             if (each == before) each = name;
     const command::ClientFault fault = faultOf(before);
-    if (!fault.any() || name == before) return;
+    if (!fault.isActive() || name == before) return;
     setFault(name, fault);
     setFault(before, {});
 }
@@ -278,11 +284,11 @@ void ClientNetwork::trackSessions(const trace::EmittedEvent& emitted) {
     ClientLink& link = it->second;
     link.session = opened->session;
     if (const auto known = m_names.find(link.session); known != m_names.end()) {
-        link.client = known->second;
-    } else if (!link.client.empty() && link.isOpenExternally()) {
-        retire(sessionOf(link.client));
+        link.clientName = known->second;
+    } else if (!link.clientName.empty() && link.isOpenExternally()) {
+        retire(sessionOf(link.clientName));
         m_formerNames.erase(link.session);
-        m_names.emplace(link.session, link.client);
+        m_names.emplace(link.session, link.clientName);
     }
 }
 
@@ -297,14 +303,14 @@ void ClientNetwork::retire(SessionId session) {
 
 void ClientNetwork::forgetFormerSessions(const std::string& client) {
     for (auto& [connection, link] : m_links)
-        if (link.external && link.client == client && m_formerNames.contains(link.session)) link.client.clear();
+        if (link.external && link.clientName == client && m_formerNames.contains(link.session)) link.clientName.clear();
     std::erase_if(m_formerNames, [&](const auto& former) { return former.second == client; });
 }
 
 /// Looks the session up in the trees, because not every session end is reported and the AP store has no sessions.
 bool ClientNetwork::isExternal(const std::string& name) const {
     if (name.empty() || m_clients->find(name)) return false;
-    const auto hasName = [&](const auto& l) { return l.second.client == name && l.second.isOpenExternally(); };
+    const auto hasName = [&](const auto& l) { return l.second.clientName == name && l.second.isOpenExternally(); };
     const auto hasSession = [session = sessionOf(name)](const auto& each) {
         const tree::Tree* tree = each.second.process ? each.second.process->tree() : nullptr;
         return session && tree && tree->sessions().find(session);
@@ -314,13 +320,13 @@ bool ClientNetwork::isExternal(const std::string& name) const {
 
 ConnectionId ClientNetwork::externalConnection(const std::string& name) const {
     const auto it = std::find_if(m_links.rbegin(), m_links.rend(), [&](const auto& l) {
-        return l.second.isOpenExternally() && l.second.nodeOpen && l.second.client == name;
+        return l.second.isOpenExternally() && l.second.isOpenAtNode && l.second.clientName == name;
     });
     return it == m_links.rend() ? ConnectionId{} : it->first;
 }
 
 SessionId ClientNetwork::sessionOf(const std::string& name) const {
-    if (const SimClient* builtIn = m_clients->find(name)) return builtIn->machine.session();
+    if (const SimClient* builtIn = m_clients->find(name)) return builtIn->stateMachine.session();
     const auto it = std::ranges::find_if(m_names, [&](const auto& named) { return named.second == name; });
     return it == m_names.end() ? SessionId{} : it->first;
 }
@@ -347,11 +353,11 @@ bool ClientNetwork::isCutOff(ConnectionId connection) const {
 void ClientNetwork::setFault(const std::string& client, const command::ClientFault& fault) {
     const bool isShorter = fault.delay < faultOf(client).delay;
     m_faults.insert_or_assign(client, fault);
-    if (!fault.any()) m_faults.erase(client);
-    const trace::ClientLinkChanged changed{m_journal->text(client), fault.cutFrom.bits(), fault.delay};
+    if (!fault.isActive()) m_faults.erase(client);
+    const trace::ClientLinkChanged changed{m_journal->internText(client), fault.unreachableNodes.bits(), fault.delay};
     m_journal->write({}, changed);
     if (isShorter) shortenDelay(client);
-    if (!fault.any()) forgetFormerSessions(client);
+    if (!fault.isActive()) forgetFormerSessions(client);
     releaseParked();
 }
 
@@ -367,21 +373,21 @@ void ClientNetwork::healAll() {
 /// immediately are parked, and the caller must release them.
 void ClientNetwork::shortenDelay(const std::string& client) {
     for (auto& [connection, link] : m_links) {
-        if (link.client != client) continue;
-        link.lastToNode = std::min(link.lastToNode, earliestArrival(link, true));
-        link.lastToClient = std::min(link.lastToClient, earliestArrival(link, false));
+        if (link.clientName != client) continue;
+        link.lastArrivalAtNode = std::min(link.lastArrivalAtNode, earliestArrival(link, true));
+        link.lastArrivalAtClient = std::min(link.lastArrivalAtClient, earliestArrival(link, false));
     }
     const auto isOfClient = [&](const ScheduledEvent& event) {
         const ClientLink* link = find(connectionOf(event));
-        return link && link->client == client;
+        return link && link->clientName == client;
     };
     for (auto& [at, event] : m_scheduler->cancel(isOfClient)) {
         ClientLink& link = m_links.at(connectionOf(event));
-        const VirtualTime bound = earliestArrival(link, std::holds_alternative<ClientReachesNode>(event));
+        const VirtualTime bound = earliestArrival(link, std::holds_alternative<ClientToNodeDelivery>(event));
         if (bound == m_journal->now()) {
-            link.parked.push_back(std::move(event));
+            link.parkedEvents.push_back(std::move(event));
         } else {
-            m_scheduler->at(std::min(at, bound), std::move(event));
+            m_scheduler->scheduleAt(std::min(at, bound), std::move(event));
         }
     }
 }
@@ -391,11 +397,11 @@ void ClientNetwork::shortenDelay(const std::string& client) {
 void ClientNetwork::releaseParked() {
     std::vector<ScheduledEvent> released;
     for (auto& [connection, link] : m_links) {
-        if (link.parked.empty() || isCutOff(link)) continue;
-        std::ranges::move(std::exchange(link.parked, {}), std::back_inserter(released));
+        if (link.parkedEvents.empty() || isCutOff(link)) continue;
+        std::ranges::move(std::exchange(link.parkedEvents, {}), std::back_inserter(released));
     }
     std::stable_partition(released.begin(), released.end(),
-                          [](const ScheduledEvent& e) { return std::holds_alternative<NodeReachesClient>(e); });
+                          [](const ScheduledEvent& e) { return std::holds_alternative<NodeToClientDelivery>(e); });
     for (const ScheduledEvent& event : released)
         m_scheduler->deliver(event);
 }

@@ -11,8 +11,8 @@
 
 namespace qs::sim {
 
-using ToNode = ClientReachesNode::What;
-using ToClient = NodeReachesClient::What;
+using ToNodeKind = ClientToNodeDelivery::Kind;
+using ToClientKind = NodeToClientDelivery::Kind;
 
 /// The one-way latency between a built-in client and any node. External clients have no latency.
 inline constexpr VirtualTime ClientLatency = VirtualTime::ofMs(1);
@@ -20,25 +20,25 @@ inline constexpr VirtualTime ClientLatency = VirtualTime::ofMs(1);
 struct ClientLink {
     NodeId node;
     bool external = true;
-    std::string client = {};           ///< The client's name. An external client may have none.
+    std::string clientName = {};       ///< The client's name. An external client may have none.
     VirtualTime responseLatency = {};  ///< The time until the client reads what the node has sent.
     bool misbehaving = false;          ///< The node is not notified when the client disconnects.
     std::uint32_t incarnation = 0;
-    bool nodeOpen = false;                        ///< The node has accepted the connection and has not closed it.
-    bool silent = false;                          ///< The node lost power without closing the connection.
-    std::optional<std::uint32_t> bytesLeft = {};  ///< If set, the connection breaks after this many bytes.
+    bool isOpenAtNode = false;                          ///< The node has accepted the connection and has not closed it.
+    bool closedSilently = false;                        ///< The node lost power without closing the connection.
+    std::optional<std::uint32_t> bytesUntilReset = {};  ///< If set, the connection breaks after this many bytes.
     bool broken = false;
     SessionId session = {};  ///< The session of an external client, once the handshake is complete.
-    std::vector<ScheduledEvent> parked =
-        {};                          ///< Events that arrived at either end while the client was cut off, in order.
-    VirtualTime lastToNode = {};     ///< The latest scheduled arrival at the node.
-    VirtualTime lastToClient = {};   ///< The latest scheduled arrival at the client.
-    std::size_t bytesInTransit = 0;  ///< Response bytes that a built-in client has not read yet.
+    std::vector<ScheduledEvent> parkedEvents =
+        {};                              ///< Events that arrived at either end while the client was cut off, in order.
+    VirtualTime lastArrivalAtNode = {};  ///< The latest scheduled arrival at the node.
+    VirtualTime lastArrivalAtClient = {};        ///< The latest scheduled arrival at the client.
+    std::size_t bytesInTransit = 0;              ///< Response bytes that a built-in client has not read yet.
     VirtualTime endedAt = VirtualTime::never();  ///< When an external client was notified of the close.
-    bool left = false;                           ///< An external client has closed its end.
+    bool closedByClient = false;                 ///< An external client has closed its end.
 
     /// Whether this is a connection that an external client still considers open.
-    bool isOpenExternally() const { return external && !left && endedAt.isNever(); }
+    bool isOpenExternally() const { return external && !closedByClient && endedAt.isNever(); }
 };
 
 class ClientNetwork {
@@ -51,23 +51,23 @@ public:
     void open(ConnectionId connection, NodeId node);
     /// Opens a connection for a built-in client.
     ConnectionId dial(const std::string& client, NodeId node, VirtualTime responseLatency, bool misbehaving);
-    void toNode(ConnectionId connection, ToNode what, const std::string& bytes = {});
-    void toClient(ConnectionId connection, ToClient what, const std::string& bytes = {});
+    void sendToNode(ConnectionId connection, ToNodeKind what, const std::string& bytes = {});
+    void sendToClient(ConnectionId connection, ToClientKind what, const std::string& bytes = {});
     void closeAtNode(ConnectionId connection);
     /// Closes both ends after `afterBytes` more bytes. An external connection always closes immediately.
     void reset(ConnectionId connection, std::uint32_t afterBytes);
     /// Records that a built-in client has read the event. If `done` is set, the client no longer needs the connection.
-    void markRead(const NodeReachesClient& event, bool done);
+    void markReadByClient(const NodeToClientDelivery& event, bool done);
     /// Closes the connections of a process that has died. `backlog` holds the events that the process never handled.
     void onNodeDown(NodeId id, bool powerFailure, const std::list<ScheduledEvent>& backlog);
 
     /// Must be called for every due event. Returns true if the event was parked because its client is cut off.
     bool intercept(const ScheduledEvent& event);
-    void handle(const ClientReachesNode& event);
-    void handle(const NodeReachesClient& event);
-    /// The number of requests and responses in flight for built-in clients. Pings and handshakes are excluded, because
-    /// a client without a server repeats them forever.
-    int traffic() const { return m_traffic; }
+    void handle(const ClientToNodeDelivery& event);
+    void handle(const NodeToClientDelivery& event);
+    /// Returns the number of requests and responses in flight for built-in clients. Pings and handshakes are excluded,
+    /// because a client that cannot reach a server repeats them forever.
+    int inFlightCount() const { return m_traffic; }
     std::vector<ClientOutput> takeOutput() { return std::exchange(m_output, {}); }
 
     /// Names or renames the external client of a connection.
@@ -82,19 +82,19 @@ public:
     SessionId sessionOf(const std::string& name) const;
     /// Returns the name of the external client that has or had the session, or an empty string.
     std::string nameOf(SessionId session) const;
-    /// The names of external clients by open session. The names are unique.
-    const std::map<SessionId, std::string>& names() const { return m_names; }
+    /// Returns the names of external clients, keyed by open session. The names are unique.
+    const std::map<SessionId, std::string>& sessionNames() const { return m_names; }
 
     const command::ClientFault& faultOf(const std::string& client) const;
-    /// Replaces the client's fault. Parked events arrive immediately if their cut is healed, and events in flight take
-    /// no longer than the new delay.
+    /// Replaces the client's fault. Parked events are delivered immediately if their link is no longer cut. Events in
+    /// flight arrive within the new delay.
     void setFault(const std::string& client, const command::ClientFault& fault);
     void healAll();
     bool isCutOff(ConnectionId connection) const;
 
 private:
     bool isCutOff(const ClientLink& link) const {
-        return !link.broken && faultOf(link.client).cutFrom.contains(link.node);
+        return !link.broken && faultOf(link.clientName).unreachableNodes.contains(link.node);
     }
     VirtualTime earliestArrival(const ClientLink& link, bool atNode) const;
     VirtualTime nextArrival(ClientLink& link, bool atNode) const;
@@ -114,8 +114,8 @@ private:
     int m_traffic = 0;
     std::vector<ClientOutput> m_output;
     std::map<SessionId, std::string> m_names;
-    /// Sessions that ended or lost their name while their client had a fault. The client may try to resume them. Every
-    /// name is also in m_faults.
+    /// The former names of sessions that ended or were renamed while their client had a fault. The client may try to
+    /// resume these sessions. Every name is also in m_faults.
     std::map<SessionId, std::string> m_formerNames;
     std::map<std::string, command::ClientFault> m_faults;  ///< Active faults by client name.
 };

@@ -32,8 +32,8 @@ std::vector<std::pair<Zxid, RecordLocation>> records(const storage::Files& files
         if (!log) continue;
         std::size_t begin = codec::LogHeaderBytes;
         for (const codec::LogRecord& record : log->records) {
-            out.push_back({record.txn->zxid, {name, begin, record.end}});
-            begin = record.end;
+            out.push_back({record.txn->zxid, {name, begin, record.endOffset}});
+            begin = record.endOffset;
         }
     }
     std::ranges::stable_sort(out, {}, [](const auto& record) { return record.first; });
@@ -43,7 +43,7 @@ std::vector<std::pair<Zxid, RecordLocation>> records(const storage::Files& files
 std::vector<std::string> namesOf(const storage::Files& files, bool logsOnly) {
     std::vector<std::string> out;
     for (const auto& [name, bytes] : files) {
-        const bool log = isLog(name);
+        const bool log = isLogFile(name);
         if (!bytes.empty() && (log || (!logsOnly && storage::zxidFromName(name, storage::SnapshotPrefix))))
             out.push_back(name);
     }
@@ -59,12 +59,12 @@ const T& anyOf(const std::vector<T>& all, Rng& rng) {
 
 // --- Process lifecycle ---------------------------------------------------------------------------------------------
 
-std::optional<Durable> Disk::start(NodeId node, const tree::Tree& fresh, Journal& journal) {
+std::optional<StartupState> Disk::start(NodeId node, const tree::Tree& fresh, Journal& journal) {
     m_failure = {};
     const auto repairs = m_storage->read(m_files.read(), fresh);
     if (!repairs) {
         m_failure.text = makeText<Phrase::DiskUnreadable>();
-        m_failure.unreadable = true;
+        m_failure.isUnreadable = true;
         return std::nullopt;
     }
     for (const storage::Step& step : *repairs)
@@ -72,11 +72,11 @@ std::optional<Durable> Disk::start(NodeId node, const tree::Tree& fresh, Journal
     return m_storage->open(node, std::exchange(m_damaged, false), journal);
 }
 
-std::string Disk::problem() const {
+std::string Disk::startupError() const {
     return m_damaged ? m_storage->validate(m_files.read()) : std::string();
 }
 
-std::uint64_t Disk::bytes() const {
+std::uint64_t Disk::sizeBytes() const {
     std::uint64_t out = 0;
     for (const auto& [name, bytes] : m_files.read())
         out += bytes.size();
@@ -99,26 +99,26 @@ void Disk::losePower(Rng& rng) {
 
 // --- File operations -----------------------------------------------------------------------------------------------
 
-bool Disk::busyWithMoreThanSessions() const {
+bool Disk::isSyncingNonSessionData() const {
     return m_syncing && !m_storage->isWritingOnlySessions();
 }
 
-Disk::Work Disk::advance(const Journal& journal) {
-    if (m_syncing || !m_storage->isOpen()) return Work::None;
+Disk::WorkStatus Disk::advance(const Journal& journal) {
+    if (m_syncing || !m_storage->isOpen()) return WorkStatus::None;
     for (;;) {
-        if (const auto cause = m_storage->firstWaitingCause(); cause && m_steps.empty()) {
+        if (const auto cause = m_storage->firstUnwrittenCauseSeq(); cause && m_steps.empty()) {
             m_workCause = *cause;
             for (storage::Step& step : m_storage->write(journal))
                 m_steps.push_back(std::move(step));
         }
-        if (m_steps.empty()) return Work::None;
+        if (m_steps.empty()) return WorkStatus::None;
         if (isSync(m_steps.front().op)) {
             m_syncing = true;
-            return Work::Started;
+            return WorkStatus::Started;
         }
-        QS_CHECK(m_steps.front().durable == 0);
-        if (m_faults.has(trace::DiskState::Short) && !writeHalf()) return Work::Failed;
-        if (!performOp(m_steps.front().op)) return Work::Failed;
+        QS_CHECK(m_steps.front().durablePersistId == 0);
+        if (m_faults.has(trace::DiskState::Short) && !writeHalf()) return WorkStatus::Failed;
+        if (!performOp(m_steps.front().op)) return WorkStatus::Failed;
         m_steps.pop_front();
     }
 }
@@ -133,13 +133,13 @@ bool Disk::writeHalf() {
     return performOp(half);
 }
 
-bool Disk::finish(NodeId node, Journal& journal, std::uint64_t& durable) {
+bool Disk::finishFsync(NodeId node, Journal& journal, std::uint64_t& durable) {
     QS_CHECK(m_syncing);
     m_syncing = false;
     const storage::Step step = std::move(m_steps.front());
     m_steps.pop_front();
     if (!performOp(step.op)) return false;
-    durable = m_storage->finish(node, step.durable, journal);
+    durable = m_storage->finish(node, step.durablePersistId, journal);
     return true;
 }
 
@@ -160,7 +160,7 @@ bool Disk::failWithDiskError(Text text) {
     return false;
 }
 
-std::uint64_t Disk::dropQueued(bool reopen) {
+std::uint64_t Disk::dropQueuedPersists(bool reopen) {
     const std::uint64_t lost = m_storage->lastQueuedId();
     m_storage->close();
     m_steps.clear();
@@ -196,20 +196,20 @@ bool Disk::performOp(const storage::FileOp& op) {
     return true;
 }
 
-void Disk::change(trace::DiskChanged what) {
+void Disk::applyFault(trace::DiskChanged what) {
     m_faults.apply(what);
-    if (!m_faults.any()) m_scheduledCrash.reset();
+    if (!m_faults.hasAnyFault()) m_scheduledCrash.reset();
 }
 
 // --- Offline corruption ---------------------------------------------------------------------------------------------
 
-Text Disk::damageProblem(const command::DiskFault& damage) const {
+Text Disk::damageRejectionReason(const command::DiskFault& damage) const {
     const storage::Files files = m_files.read();
     if (damage.kind == FaultKind::Wipe) return {};
-    if (damage.kind == FaultKind::Vanish) return files.empty() ? makeText<Phrase::HasNoFileToRemove>() : Text();
+    if (damage.kind == FaultKind::MissingFile) return files.empty() ? makeText<Phrase::HasNoFileToRemove>() : Text();
     if (damage.kind == FaultKind::Garbage || damage.kind == FaultKind::Misdirected)
         return namesOf(files, false).empty() ? makeText<Phrase::HasNoFileToCorrupt>() : Text();
-    if (damage.kind == FaultKind::Rot && !damage.zxid)
+    if (damage.kind == FaultKind::BitRot && !damage.zxid)
         return namesOf(files, true).empty() ? makeText<Phrase::HasNoLogToCorrupt>() : Text();
     const auto all = records(files);
     if (damage.kind == FaultKind::Tail) return all.empty() ? makeText<Phrase::HasNoRecordToTruncate>() : Text();
@@ -224,7 +224,7 @@ Text Disk::applyDamage(const command::DiskFault& damage, Rng& rng) {
             m_files = {};
             m_skippedFsync = false;
             return makeText<Phrase::DiskWiped>();
-        case FaultKind::Vanish: {
+        case FaultKind::MissingFile: {
             const storage::Files files = m_files.read();
             const auto file = std::next(files.begin(), static_cast<std::ptrdiff_t>(rng.below(files.size())));
             m_files.loseFile(file->first);

@@ -15,9 +15,9 @@ namespace qs::sim {
 
 class Disk {
 public:
-    enum class Work : std::uint8_t {
+    enum class WorkStatus : std::uint8_t {
         None,     ///< Nothing is queued, or an fsync is already in progress.
-        Started,  ///< An fsync has started. Call finish() when it is due.
+        Started,  ///< An fsync has started. Call finishFsync() when it is due.
         Failed,   ///< The process must exit. See failure().
     };
 
@@ -26,10 +26,10 @@ public:
     /// Starts a process on this disk by reading and repairing the directory. Traces any difference between the durable
     /// state and what the trace has recorded so far. `fresh` is the initial tree of a new disk. Returns nullopt on
     /// failure; see failure().
-    std::optional<Durable> start(NodeId node, const tree::Tree& fresh, Journal& journal);
+    std::optional<StartupState> start(NodeId node, const tree::Tree& fresh, Journal& journal);
     /// Returns why a process cannot start from the damaged files, or an empty string if it can. Ignores the faults set
-    /// by change().
-    std::string problem() const;
+    /// by applyFault().
+    std::string startupError() const;
 
     /// Returns the transaction that will end the log once all queued operations complete.
     trace::TxnRef lastQueuedTxn() const { return m_storage->lastQueuedTxn(); }
@@ -39,19 +39,19 @@ public:
         m_storage.queuePersist(node, persist, journal);
     }
     /// Executes file operations until an fsync starts or the queue is empty.
-    Work advance(const Journal& journal);
-    /// Completes the fsync in progress. If it made any persists durable, sets `durable` to the ID of the last one.
-    /// Returns false if the fsync failed and the process must exit. Requires busy().
-    bool finish(NodeId node, Journal& journal, std::uint64_t& durable);
-    bool busy() const { return m_syncing; }
+    WorkStatus advance(const Journal& journal);
+    /// Completes the fsync in progress. If the fsync made any persists durable, sets `durable` to the ID of the last
+    /// one. Returns false if the fsync failed and the process must exit. Requires isSyncing().
+    bool finishFsync(NodeId node, Journal& journal, std::uint64_t& durable);
+    bool isSyncing() const { return m_syncing; }
     /// Returns true if the fsync in progress covers anything other than session creations.
-    bool busyWithMoreThanSessions() const;
+    bool isSyncingNonSessionData() const;
 
     /// Total size of the files in bytes, unsynced writes included.
-    std::uint64_t bytes() const;
-    /// Returns the seq of the trace record that caused the current file operations. If several persists share them,
-    /// this is the cause of the first.
-    std::uint64_t workCause() const { return m_workCause; }
+    std::uint64_t sizeBytes() const;
+    /// Returns the sequence number of the trace record that caused the current file operations. If the operations serve
+    /// several persists, returns the cause of the first persist.
+    std::uint64_t currentWorkCauseSeq() const { return m_workCause; }
     /// If a snapshot is due and the disk is idle, queues the file operations that save it. advance() executes them. See
     /// Storage::snapshotIfDue().
     void snapshotIfDue(NodeId node, const Process& process, std::size_t snapCount, Journal& journal);
@@ -63,7 +63,7 @@ public:
     void losePower(Rng& rng);
 
     /// Adds a fault to this disk.
-    /// - Ok: clears all faults and cancels dieAfter().
+    /// - Ok: clears all faults and cancels crashAfter().
     /// - Full: no file can be created, and an append writes half of its bytes and then fails (ENOSPC).
     /// - NoFiles: no file can be created (EMFILE).
     /// - Failing: every fsync fails (EIO).
@@ -71,34 +71,34 @@ public:
     /// - Lying: fsync reports success but does nothing. This is outside the fault model (verification.md 3).
     /// - Slow: each fsync takes `factor` times as long.
     /// - Held: each fsync blocks until a command completes it.
-    void change(trace::DiskChanged what);
-    /// Returns true if change(Ok) would clear anything.
-    bool isFaulty() const { return m_faults.any() || m_scheduledCrash; }
-    bool held() const { return m_faults.has(trace::DiskState::Held); }
-    std::int64_t slow() const { return m_faults.factor(); }
-    /// Crashes the process after `operations` more file operations. If `power` is set, the machine also loses power. An
-    /// earlier exit of the process cancels this.
-    void dieAfter(std::uint64_t operations, bool power) { m_scheduledCrash = {operations, power}; }
+    void applyFault(trace::DiskChanged what);
+    /// Returns true if the disk has an active fault or a scheduled crash.
+    bool isFaulty() const { return m_faults.hasAnyFault() || m_scheduledCrash; }
+    bool isHeld() const { return m_faults.has(trace::DiskState::Held); }
+    std::int64_t slowdownFactor() const { return m_faults.slowdownFactor(); }
+    /// Crashes the process after `operations` more file operations. If `power` is set, the machine also loses power.
+    /// The crash is canceled if the process exits first.
+    void crashAfter(std::uint64_t operations, bool power) { m_scheduledCrash = {operations, power}; }
 
     /// Returns why the damage cannot be applied, or an empty text if it can.
-    Text damageProblem(const command::DiskFault& damage) const;
-    /// Damages the files and returns a description for the trace. The process must be down, and damageProblem() must be
-    /// empty.
+    Text damageRejectionReason(const command::DiskFault& damage) const;
+    /// Damages the files and returns a description for the trace. The process must be down, and damageRejectionReason()
+    /// must be empty.
     Text applyDamage(const command::DiskFault& damage, Rng& rng);
     /// Swaps the files of the two disks. Both processes must be down.
     void swapWith(Disk& other);
 
     struct Failure {
         Text text;
-        bool power = false;
-        bool unreadable = false;   ///< start() could not read the disk
-        bool isDiskError = false;  ///< The disk itself failed, rather than the process or the machine.
+        bool isPowerFailure = false;
+        bool isUnreadable = false;  ///< True if start() could not read the disk.
+        bool isDiskError = false;   ///< The disk itself failed, rather than the process or the machine.
     };
     const Failure& failure() const { return m_failure; }
     /// Drops all queued operations, for mutants (base/mutant.h) that survive a disk failure. Later operations work
     /// again if `reopen` is set and are ignored otherwise. Returns the ID of the last dropped persist, or 0 if there
     /// was none.
-    std::uint64_t dropQueued(bool reopen);
+    std::uint64_t dropQueuedPersists(bool reopen);
 
 private:
     struct ScheduledCrash {
@@ -117,7 +117,7 @@ private:
     storage::MemoryFiles m_files;
     AnyStorage m_storage;
     std::deque<storage::Step> m_steps;  ///< Pending file operations.
-    std::uint64_t m_workCause = 0;      ///< see workCause()
+    std::uint64_t m_workCause = 0;      ///< See currentWorkCauseSeq().
     bool m_syncing = false;
 
     trace::DiskFaults m_faults;

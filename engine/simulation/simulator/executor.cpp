@@ -24,7 +24,7 @@ public:
     explicit SimTarget(Simulation& simulation) : m_sim(simulation) {}
 
     std::uint64_t record(const std::string& command, trace::CommandSource source) override {
-        return m_sim.journal.write({}, trace::CommandIssued{source, m_sim.journal.text(command)});
+        return m_sim.journal.write({}, trace::CommandIssued{source, m_sim.journal.internText(command)});
     }
     void setCause(std::uint64_t cause) override { m_sim.journal.setCause(cause); }
 
@@ -46,29 +46,29 @@ public:
         m_sim.nodes.damageDisk(id, damage);
         return {};
     }
-    bool inspectsDisks() const override { return true; }
-    Text startProblem(NodeId id) const override { return m_sim.nodes[id].disk.problem(); }
-    Text damageProblem(NodeId id, const command::DiskFault& damage) const override {
-        return m_sim.nodes[id].disk.damageProblem(damage);
+    bool supportsDiskInspection() const override { return true; }
+    Text startBlockedReason(NodeId id) const override { return m_sim.nodes[id].disk.startupError(); }
+    Text damageRejectionReason(NodeId id, const command::DiskFault& damage) const override {
+        return m_sim.nodes[id].disk.damageRejectionReason(damage);
     }
 
     const std::set<Link>& cuts() const override { return m_sim.network.cuts(); }
     bool isDelayed(Link link) const override { return m_sim.network.delays().contains(link); }
-    bool mayBeConnected(Link link) const override { return m_sim.peers.connected(link.first, link.second); }
+    bool mayBeConnected(Link link) const override { return m_sim.peers.areConnected(link.first, link.second); }
     void setCut(Link link, bool cut) override {
         m_sim.network.setCut(link.first, link.second, cut);
         m_sim.peers.resumeDials(link.first, link.second);
     }
     void setDelay(Link link, VirtualTime delay, command::LatencyDistribution spread) override {
-        m_sim.network.delay(link.first, link.second, {delay, spread});
+        m_sim.network.setDelay(link.first, link.second, {delay, spread});
     }
     void resetLink(Link link, std::uint32_t after) override { m_sim.peers.reset(link.first, link.second, after); }
     bool healOtherFaults() override {
         const std::size_t recordsBefore = m_sim.journal.pendingRecords().size();
         releaseAllHolds(m_sim.network, m_sim.nodes);
         for (const auto& [link, extra] : std::map(m_sim.network.delays()))
-            m_sim.network.delay(link.first, link.second, {});
-        for (const auto& [from, to] : m_sim.network.clogs(m_sim.journal.now()))
+            m_sim.network.setDelay(link.first, link.second, {});
+        for (const auto& [from, to] : m_sim.network.cloggedLinks(m_sim.journal.now()))
             m_sim.network.unclog(from, to);
         m_sim.clientNetwork.healAll();
         return m_sim.journal.pendingRecords().size() > recordsBefore;
@@ -77,11 +77,11 @@ public:
     executor::ClientInfo client(const std::string& name) const override {
         executor::ClientInfo info;
         if (const SimClient* builtIn = m_sim.clients.find(name)) {
-            info.builtIn = &builtIn->start;
-            info.process = {builtIn->state, builtIn->machine.closed()};
-            info.closing = builtIn->closing != 0;
+            info.startCommand = &builtIn->startCommand;
+            info.process = {builtIn->state, builtIn->stateMachine.closed()};
+            info.isClosing = builtIn->closeRequestNumber != 0;
         }
-        info.external = m_sim.clientNetwork.isExternal(name);
+        info.isExternal = m_sim.clientNetwork.isExternal(name);
         info.connected = static_cast<bool>(connectionOf(name));
         info.session = m_sim.clientNetwork.sessionOf(name);
         info.fault = m_sim.clientNetwork.faultOf(name);
@@ -100,16 +100,16 @@ public:
         const bool mayInherit = source == trace::CommandSource::ExternalClient;
         return m_sim.clients.find(name) || (!mayInherit && m_sim.clientNetwork.isExternal(name));
     }
-    void startClient(const command::ClientStart& start, std::vector<NodeId> servers) override {
+    void startClient(const command::StartClient& start, std::vector<NodeId> servers) override {
         m_sim.clients.start(start, std::move(servers));
     }
     void submit(const command::ClientRequest& request) override { m_sim.clients.submit(request); }
     Text runRecipe(const command::RunRecipe& recipe) override { return m_sim.clients.runRecipe(recipe); }
     void actOnClient(const std::string& name, command::ClientAction::Kind act) override {
-        m_sim.clients.act(name, act);
+        m_sim.clients.applyAction(name, act);
     }
     void resetClient(const command::ResetClient& reset) override {
-        m_sim.clientNetwork.reset(connectionOf(reset.client), reset.after);
+        m_sim.clientNetwork.reset(connectionOf(reset.client), reset.afterBytes);
     }
     void setClientFault(const std::string& name, const command::ClientFault& fault) override {
         m_sim.clientNetwork.setFault(name, fault);
@@ -142,42 +142,43 @@ public:
     // --- Nodes -----------------------------------------------------------------------------------------------------
 
     Response run(const command::PowerOff& c) {
-        return forEach(c.nodes, alive(), Phrase::IsAlreadyDown, Phrase::PoweredOff,
-                       [&](NodeId n) { m_nodes.kill(n, true); });
+        return forEachNode(c.nodes, alivePredicate(), Phrase::IsAlreadyDown, Phrase::PoweredOff,
+                           [&](NodeId n) { m_nodes.kill(n, true); });
     }
     Response run(const command::Slow& c) {
-        const bool ends = c.cost.us == 0;
-        const auto isEligible = [&](NodeId n) { return !ends || m_nodes[n].cost.us != 0 || isFuzzing(); };
-        return forEach(c.nodes, isEligible, Phrase::IsNotSlow, ends ? Phrase::NoLongerSlow : Phrase::Slowed,
-                       [&](NodeId n) { m_nodes.slow(n, c.cost); });
+        const bool ends = c.timePerEvent.us == 0;
+        const auto isEligible = [&](NodeId n) { return !ends || m_nodes[n].processingTime.us != 0 || isFuzzing(); };
+        return forEachNode(c.nodes, isEligible, Phrase::IsNotSlow, ends ? Phrase::NoLongerSlow : Phrase::Slowed,
+                           [&](NodeId n) { m_nodes.setProcessingTime(n, c.timePerEvent); });
     }
     Response run(const command::Skew& c) { return setClocks(c.nodes, c.offset, std::nullopt); }
-    Response run(const command::Drift& c) { return setClocks(c.nodes, std::nullopt, c.perMille); }
+    Response run(const command::Drift& c) { return setClocks(c.nodes, std::nullopt, c.ratePerMille); }
     Response run(const command::FireTimer& c) {
         const auto armed = [&](NodeId n) {
             return m_nodes[n].timers.contains(c.timer) && !m_nodes[n].mustQueue(m_now);
         };
-        return forEach(c.nodes, armed, Phrase::HasNoSuchTimer, Phrase::TimerFiredOn,
-                       [&](NodeId n) { m_nodes.fireTimer(n, c.timer); });
+        return forEachNode(c.nodes, armed, Phrase::HasNoSuchTimer, Phrase::TimerFiredOn,
+                           [&](NodeId n) { m_nodes.fireTimer(n, c.timer); });
     }
     Response run(const command::HoldTimers& c) { return holdTimers(c.nodes, true); }
     Response run(const command::ReleaseTimers& c) { return holdTimers(c.nodes, false); }
     Response run(const command::Propose& c) {
-        const NodeSet proposers = m_nodes.config().paxos.rules.proposers;
+        const NodeSet proposers = m_nodes.config().paxosSettings.rules.proposers;
         const auto isEligible = [&](NodeId n) { return proposers.contains(n) && m_nodes[n].isRunning(); };
-        return forEach(c.nodes, isEligible, Phrase::CannotPropose, Phrase::ValueSubmitted,
-                       [&](NodeId n) { m_nodes.feed(n, Propose{c.value}); });
+        return forEachNode(c.nodes, isEligible, Phrase::CannotPropose, Phrase::ValueSubmitted,
+                           [&](NodeId n) { m_nodes.feed(n, Propose{c.value}); });
     }
     Response run(const command::DiskFault& c) {
         using What = command::DiskFault::Kind;
         if (c.kind == What::Swap) return swapDisks(c);
         if (c.kind == What::Crash || c.kind == What::PowerOff)
-            return forEach(c.nodes, alive(), Phrase::IsDown, Phrase::WillCrashDuringIo,
-                           [&](NodeId n) { m_nodes.dieAfter(n, c.number, c.kind == What::PowerOff); });
+            return forEachNode(c.nodes, alivePredicate(), Phrase::IsDown, Phrase::WillCrashDuringIo, [&](NodeId n) {
+                m_nodes.crashAfterDiskOperations(n, c.numericArgument, c.kind == What::PowerOff);
+            });
         if (c.kind != What::Sync) return Executor::run(c);
-        const auto waits = [&](NodeId n) { return m_nodes[n].syncWaits; };
-        return forEach(c.nodes, waits, Phrase::HasNoHeldSync, Phrase::DiskSynced,
-                       [&](NodeId n) { m_nodes.finishSync(n); });
+        const auto waits = [&](NodeId n) { return m_nodes[n].hasHeldSync; };
+        return forEachNode(c.nodes, waits, Phrase::HasNoHeldSync, Phrase::DiskSynced,
+                           [&](NodeId n) { m_nodes.finishSync(n); });
     }
 
     // --- Messages --------------------------------------------------------------------------------------------------
@@ -201,7 +202,7 @@ public:
         return makeText<Phrase::Released>();
     }
     Response run(const command::Deliver& c) {
-        return forEachPattern(c.messages, std::bind_front(&Network::deliverable, &m_network), Phrase::NotAtQueueHead,
+        return forEachPattern(c.messages, std::bind_front(&Network::canDeliver, &m_network), Phrase::NotAtQueueHead,
                               &Network::deliver, Phrase::DeliveredOne, Phrase::DeliveredMany);
     }
     Response run(const command::Drop& c) {
@@ -209,69 +210,69 @@ public:
                               Phrase::NotInFlight, &Network::drop, Phrase::DroppedOne, Phrase::DroppedMany);
     }
     Response run(const command::Duplicate& c) {
-        if (Text reason = m_network.duplicateRefusal(); !reason.empty()) return reject(std::move(reason));
+        if (Text reason = m_network.duplicateRejectionReason(); !reason.empty()) return reject(std::move(reason));
         return forEachPattern(c.messages, std::bind_front(&Network::hasMatchingMessage, &m_network),
                               Phrase::NotInFlight, &Network::duplicate, Phrase::DuplicatedOne, Phrase::DuplicatedMany);
     }
     Response run(const command::Clog& c) {
         const auto selected = links(c);
         if (!selected) return selected.error();
-        const bool ends = c.time.us == 0;
-        if (ends && std::ranges::find_first_of(*selected, m_network.clogs(m_now)) == selected->end())
+        const bool ends = c.duration.us == 0;
+        if (ends && std::ranges::find_first_of(*selected, m_network.cloggedLinks(m_now)) == selected->end())
             return reject(makeText<Phrase::NotClogged>());
         accept();
         for (const auto& [from, to] : *selected)
-            ends ? m_network.unclog(from, to) : m_network.clog(from, to, c.time);
+            ends ? m_network.unclog(from, to) : m_network.clog(from, to, c.duration);
         return ends ? makeText<Phrase::NoLongerClogged>() : makeText<Phrase::LinkClogged>();
     }
 
     // --- External clients ------------------------------------------------------------------------------------------
 
-    Response run(const command::ConnectionOpen& c) {
-        if (!m_nodes.membership().all().contains(c.node)) return reject(makeText<Phrase::NoSuchNode>(c.node));
+    Response run(const command::OpenClientConnection& c) {
+        if (!m_nodes.membership().allMembers().contains(c.node)) return reject(makeText<Phrase::NoSuchNode>(c.node));
         if (!m_nodes[c.node].process) return reject(makeText<Phrase::NodeIsDown>(c.node));
         if (m_clientNetwork.find(c.connection)) return reject(makeText<Phrase::ConnectionNumberInUse>());
         accept();
         m_clientNetwork.open(c.connection, c.node);
         return makeText<Phrase::ConnectionOpened>();
     }
-    Response run(const command::ConnectionSend& c) {
-        return sendExternal(c.connection, ToNode::Bytes, c.bytes, Phrase::BytesSent);
+    Response run(const command::SendClientBytes& c) {
+        return sendExternal(c.connection, ToNodeKind::Bytes, c.bytes, Phrase::BytesSent);
     }
-    Response run(const command::ConnectionClose& c) {
-        return sendExternal(c.connection, ToNode::Closed, {}, Phrase::ConnectionClosed);
+    Response run(const command::CloseClientConnection& c) {
+        return sendExternal(c.connection, ToNodeKind::Closed, {}, Phrase::ConnectionClosed);
     }
     Response run(const command::ResetClient& c) {
-        if (c.after != 0 && m_clientNetwork.externalConnection(c.client))
+        if (c.afterBytes != 0 && m_clientNetwork.externalConnection(c.client))
             return reject(makeText<Phrase::ExternalResetIsImmediate>());
         return Executor::run(c);
     }
 
 private:
-    /// A setting without a value remains unchanged.
-    Response setClocks(const command::Selection& selection, std::optional<VirtualTime> ahead,
+    /// Leaves a setting unchanged if its argument is nullopt.
+    Response setClocks(const command::NodeSelection& selection, std::optional<VirtualTime> ahead,
                        std::optional<std::int64_t> perMille) {
         const auto nodes = select(selection);
         if (!nodes) return nodes.error();
         const auto isSet = [&](NodeId n) {
-            return ahead == m_nodes[n].wallClockOffset || perMille == m_nodes[n].clockPerMille;
+            return ahead == m_nodes[n].wallClockOffset || perMille == m_nodes[n].clockRatePerMille;
         };
         if (!isFuzzing() && std::ranges::all_of(*nodes, isSet)) return reject(makeText<Phrase::AlreadyInEffect>());
-        return forEach(selection, anyNode, Phrase::None, Phrase::ClockSet, [&](NodeId n) {
+        return forEachNode(selection, anyNode, Phrase::None, Phrase::ClockSet, [&](NodeId n) {
             m_nodes.setClock(n, ahead.value_or(m_nodes[n].wallClockOffset),
-                             perMille.value_or(m_nodes[n].clockPerMille));
+                             perMille.value_or(m_nodes[n].clockRatePerMille));
         });
     }
-    Response holdTimers(const command::Selection& selection, bool on) {
+    Response holdTimers(const command::NodeSelection& selection, bool on) {
         const auto changes = [&](NodeId n) { return m_nodes[n].timersHeld != on; };
-        return forEach(selection, changes, on ? Phrase::HasTimersHeld : Phrase::HasNoTimersHeld,
-                       on ? Phrase::HoldingTimers : Phrase::ReleasedTimers,
-                       [&](NodeId n) { m_nodes.holdTimers(n, on); });
+        return forEachNode(selection, changes, on ? Phrase::HasTimersHeld : Phrase::HasNoTimersHeld,
+                           on ? Phrase::HoldingTimers : Phrase::ReleasedTimers,
+                           [&](NodeId n) { m_nodes.holdTimers(n, on); });
     }
     Response swapDisks(const command::DiskFault& c) {
         const auto one = select(c.nodes);
         if (!one) return one.error();
-        const auto other = select(c.other);
+        const auto other = select(c.swapTarget);
         if (!other) return other.error();
         if (one->size() != 1 || other->size() != 1 || *one == *other)
             return reject(makeText<Phrase::SwapNeedsTwoNodes>());
@@ -284,8 +285,9 @@ private:
     }
 
     bool isHeld(const MessagePattern& pattern) const { return std::ranges::count(m_network.holds(), pattern) > 0; }
-    /// Calls `action` with one pattern for each selected direction, or responds with `rejection` if no pattern
-    /// `applies`. Responds with `done`, or with `doneMany` and the sum of the actions' results if that sum is not 1.
+    /// Calls `action` with one pattern for each selected direction. Fails with `rejection` if `applies` is false for
+    /// every pattern. Otherwise sums the actions' results, and returns `done` if the sum is 1, or `doneMany` with the
+    /// sum.
     template <class Count>
     Response forEachPattern(const command::MessageSelector& s,
                             const std::function<bool(const MessagePattern&)>& applies, Phrase rejection,
@@ -304,11 +306,11 @@ private:
         return count == 1 || doneMany == Phrase::None ? Text(done, {}) : Text(doneMany, {std::to_string(count)});
     }
 
-    Response sendExternal(ConnectionId connection, ToNode what, const std::string& bytes, Phrase done) {
+    Response sendExternal(ConnectionId connection, ToNodeKind what, const std::string& bytes, Phrase done) {
         const ClientLink* link = m_clientNetwork.find(connection);
         if (!link || !link->external) return reject(makeText<Phrase::NoSuchConnection>());
         accept();
-        m_clientNetwork.toNode(connection, what, bytes);
+        m_clientNetwork.sendToNode(connection, what, bytes);
         return Text(done, {});
     }
 
@@ -325,7 +327,7 @@ Result<Text> executeCommand(Simulation& simulation, const command::Command& comm
         return Error{{}, foreign->error};
     // A saved run contains no passwords. Clients always send the hash, so that a replay produces the same trace.
     const auto* request = std::get_if<command::ClientRequest>(&command);
-    if (request && request->verb == command::ClientVerb::Auth && !request->hashed)
+    if (request && request->verb == command::ClientVerb::Auth && !request->isPasswordHashed)
         return executeCommand(simulation, withoutPassword(*request), source);
     SimTarget target(simulation);
     SimExecutor simExecutor(target, simulation, command, source);

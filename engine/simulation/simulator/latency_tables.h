@@ -10,7 +10,7 @@
 namespace qs::sim {
 
 /// Exponential distribution: quantile function -ln(1 - u).
-inline constexpr std::array<std::int64_t, 64> Exponential{
+inline constexpr std::array<std::int64_t, 64> ExponentialQuantiles{
     8,    24,   41,   58,   75,   93,   110,  128,  147,  165,  184,  204,  224,  244,  265,  286,
     307,  329,  351,  374,  398,  421,  446,  471,  497,  523,  550,  578,  607,  636,  666,  698,
     730,  763,  797,  833,  870,  908,  947,  989,  1032, 1076, 1123, 1172, 1224, 1278, 1335, 1396,
@@ -18,7 +18,7 @@ inline constexpr std::array<std::int64_t, 64> Exponential{
 };
 /// Pareto distribution with shape 3/2: quantile function (1 - u)^(-2/3). Its variance is infinite, and the last entry
 /// truncates the tail.
-inline constexpr std::array<std::int64_t, 64> Pareto{
+inline constexpr std::array<std::int64_t, 64> ParetoQuantiles{
     390, 394,  398,  403,  407,  412,  416,  421,  426,  432,  437,  443,  448,  454,  460,  467,
     473, 480,  487,  494,  502,  509,  518,  526,  535,  544,  554,  564,  574,  585,  597,  609,
     622, 636,  650,  665,  681,  698,  716,  736,  756,  779,  802,  828,  856,  887,  921,  957,
@@ -26,7 +26,7 @@ inline constexpr std::array<std::int64_t, 64> Pareto{
 };
 
 /// Scales a table entry to a distribution with the given mean.
-constexpr VirtualTime scaled(VirtualTime mean, std::int64_t quantile) {
+constexpr VirtualTime scaleQuantile(VirtualTime mean, std::int64_t quantile) {
     return VirtualTime{mean.us / 1024 * quantile + mean.us % 1024 * quantile / 1024};
 }
 

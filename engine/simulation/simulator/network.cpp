@@ -25,12 +25,12 @@ bool matches(const MessagePattern& p, const InFlightMessage& f) {
                           (p.kind == trace::MessageKind::End && std::holds_alternative<Fin>(f.payload));
     return concerns && f.from == p.from && f.to == p.to && (!p.kind || *p.kind == f.kind) &&
            (!p.zxid || *p.zxid == f.zxid) && (p.path.empty() || carriesTxnAbout(f.payload, p.path)) &&
-           (p.sent == 0 || p.sent == f.sent);
+           (p.sentSeq == 0 || p.sentSeq == f.sentSeq);
 }
 
 /// A message that is not held is delivered only if the pattern names it explicitly.
 bool mayDeliver(const MessagePattern& messages, const InFlightMessage& flight) {
-    return (flight.held || messages.sent != 0) && matches(messages, flight);
+    return (flight.held || messages.sentSeq != 0) && matches(messages, flight);
 }
 
 }  // namespace
@@ -44,8 +44,8 @@ VirtualTime Network::drawLatency() {
 /// quorum connection or election channel. Each datagram has its own lane.
 VirtualTime Network::arrivalOf(const InFlightMessage& flight) {
     VirtualTime alone;
-    VirtualTime& last = flight.datagram != 0 ? alone : m_lastArrival[laneOf(flight)];
-    const VirtualTime due = m_journal->now() + drawLatency() + extra(flight.from, flight.to);
+    VirtualTime& last = flight.datagramId != 0 ? alone : m_lastArrival[laneOf(flight)];
+    const VirtualTime due = m_journal->now() + drawLatency() + drawExtraLatency(flight.from, flight.to);
     last = QS_MUTANT(OvertakesInConnection) ? due : std::max(due, last);
     const auto clogged = m_clogs.find({flight.from, flight.to});
     if (clogged != m_clogs.end()) last = std::max(last, clogged->second);
@@ -53,35 +53,37 @@ VirtualTime Network::arrivalOf(const InFlightMessage& flight) {
 }
 
 /// Updates traffic() after the message's state has changed.
-void Network::count(InFlightMessage& flight) {
-    const bool idle = flight.sent == 0 || flight.held || flight.arrived || flight.isRetransmission;
-    count(flight, !idle && !flight.routine);
+void Network::updateTrafficCount(InFlightMessage& flight) {
+    const bool idle = flight.sentSeq == 0 || flight.held || flight.arrived || flight.isRetransmission;
+    updateTrafficCount(flight, !idle && !flight.isBackgroundTraffic);
 }
 
-void Network::count(InFlightMessage& flight, bool busy) {
-    if (busy == flight.counted) return;
-    (isElectionMessage(flight.kind) ? m_traffic.electing : m_traffic.writing) += busy ? 1 : -1;
-    ++m_traffic.changes;
-    flight.counted = busy;
+void Network::updateTrafficCount(InFlightMessage& flight, bool busy) {
+    if (busy == flight.countsAsTraffic) return;
+    (isElectionMessage(flight.kind) ? m_traffic.electionMessages : m_traffic.replicationMessages) += busy ? 1 : -1;
+    ++m_traffic.changeCount;
+    flight.countsAsTraffic = busy;
 }
 
-/// Schedules the arrival of the most recently added message. Returns its time, or never() if the message is held.
+/// Schedules the arrival of the most recently added message. Returns the arrival time, or never() if the message is
+/// held.
 VirtualTime Network::schedule(InFlightMessage& flight) {
-    if (flight.channel == trace::Channel::Datagram) flight.datagram = m_lastFlight;
+    if (flight.channel == trace::Channel::Datagram) flight.datagramId = m_lastFlight;
     flight.held = mustWait(flight);
     if (flight.held) return VirtualTime::never();
     const VirtualTime due = arrivalOf(flight);
-    m_scheduler->at(due, MessageArrives{m_lastFlight, flight.attempt});
+    m_scheduler->scheduleAt(due, MessageArrival{m_lastFlight, flight.attempt});
     return due;
 }
 
-/// Adds a message without scheduling it. It stays in place until it arrives, because messages are expensive to move.
+/// Adds a message without scheduling it. The message stays in place until it arrives, because messages are expensive to
+/// move.
 InFlightMessage& Network::add(InFlightMessage&& flight) {
     return m_flights.emplace_hint(m_flights.end(), ++m_lastFlight, std::move(flight))->second;
 }
 
 void Network::send(NodeId from, Send&& send, std::uint32_t receiverIncarnation) {
-    trace::MessageSent& record = send.message.record;
+    trace::MessageSent& record = send.message.sentEvent;
     record.to = send.to;
     record.connection = send.connection;
     if (record.channel == trace::Channel::Election) supersedeHeldVote(from, send.to);
@@ -96,7 +98,7 @@ void Network::send(NodeId from, Send&& send, std::uint32_t receiverIncarnation) 
     flight.zxid = record.zxid();
     flight.isRetransmission = m_retransmitting;
     record.opensSession = opensSession(send.message, m_journal->tables());
-    flight.routine = trace::isHeartbeat(record.kind) || record.opensSession;
+    flight.isBackgroundTraffic = trace::isHeartbeat(record.kind) || record.opensSession;
     flight.payload.emplace<Message>(std::move(send.message));
     dispatch(flight);
 }
@@ -105,24 +107,24 @@ void Network::send(NodeId from, Send&& send, std::uint32_t receiverIncarnation) 
 std::uint64_t Network::dispatch(InFlightMessage& flight) {
     const VirtualTime due = schedule(flight);
     auto& message = std::get<Message>(flight.payload);
-    message.record.expectedAt = due;
-    flight.sent = m_journal->write(flight.from, trace::EmittedEvent{message.record, message.txn, message.text});
-    count(flight);
-    return flight.sent;
+    message.sentEvent.expectedAt = due;
+    flight.sentSeq = m_journal->write(flight.from, trace::EmittedEvent{message.sentEvent, message.txn, message.text});
+    updateTrafficCount(flight);
+    return flight.sentSeq;
 }
 
 void Network::sendControl(InFlightMessage flight) {
     flight.channel = trace::Channel::Quorum;
     InFlightMessage& added = add(std::move(flight));
     schedule(added);
-    count(added);
+    updateTrafficCount(added);
 }
 
 void Network::supersedeHeldVote(NodeId from, NodeId to) {
     for (auto it = m_flights.begin(); it != m_flights.end();) {
         const InFlightMessage& f = it->second;
         if (f.held && f.from == from && f.to == to && f.channel == trace::Channel::Election) {
-            m_journal->write(from, trace::MessageDropped{f.sent, trace::DropReason::Superseded, f.channel});
+            m_journal->write(from, trace::MessageDropped{f.sentSeq, trace::DropReason::Superseded, f.channel});
             it = m_flights.erase(it);
         } else {
             ++it;
@@ -130,37 +132,37 @@ void Network::supersedeHeldVote(NodeId from, NodeId to) {
     }
 }
 
-NodeId Network::receiver(const MessageArrives& due) const {
-    const auto it = m_flights.find(due.flight);
+NodeId Network::receiver(const MessageArrival& due) const {
+    const auto it = m_flights.find(due.messageId);
     if (it == m_flights.end() || it->second.held || it->second.attempt != due.attempt) return {};
     return it->second.to;
 }
 
-bool Network::isRoutine(const MessageArrives& due, VirtualTime now) const {
+bool Network::isDeliverableBackgroundTraffic(const MessageArrival& due, VirtualTime now) const {
     if (!receiver(due)) return false;
-    const auto it = m_flights.find(due.flight);
-    if (it->second.sent != 0 && !it->second.routine) return false;
+    const auto it = m_flights.find(due.messageId);
+    if (it->second.sentSeq != 0 && !it->second.isBackgroundTraffic) return false;
     const auto clog = m_clogs.find({it->second.from, it->second.to});
     if (clog != m_clogs.end() && clog->second > now) return false;
     const Lane lane = laneOf(it->second);
     return std::none_of(m_flights.begin(), it, [&](const auto& f) { return laneOf(f.second) == lane; });
 }
 
-void Network::waitAtReceiver(const MessageArrives& due) {
-    InFlightMessage& flight = m_flights.at(due.flight);
+void Network::queueAtReceiver(const MessageArrival& due) {
+    InFlightMessage& flight = m_flights.at(due.messageId);
     flight.arrived = true;
-    count(flight);
+    updateTrafficCount(flight);
 }
 
-Network::Arrived Network::arrive(const MessageArrives& due) {
-    const auto it = m_flights.find(due.flight);
+Network::ArrivedMessage Network::takeArrivedMessage(const MessageArrival& due) {
+    const auto it = m_flights.find(due.messageId);
     if (it == m_flights.end() || it->second.held || it->second.attempt != due.attempt) return {};
     it->second.arrived = true;
-    count(it->second);
+    updateTrafficCount(it->second);
     return m_flights.extract(it);
 }
 
-void Network::forget(std::uint32_t connection) {
+void Network::forgetConnection(std::uint32_t connection) {
     std::erase_if(m_lastArrival, [&](const auto& lane) {
         return std::get<2>(lane.first) == trace::Channel::Quorum && std::get<3>(lane.first) == connection;
     });
@@ -171,7 +173,7 @@ bool Network::mustWait(const InFlightMessage& flight) const {
     if (isCut(flight.from, flight.to)) return true;
     if (m_holds.empty()) return false;
     const auto concerns = [&](const MessagePattern& p) { return matches(p, flight); };
-    if (!flight.forced && std::any_of(m_holds.begin(), m_holds.end(), concerns)) return true;
+    if (!flight.isDeliveryForced && std::any_of(m_holds.begin(), m_holds.end(), concerns)) return true;
     const Lane lane = laneOf(flight);
     return std::any_of(m_flights.begin(), m_flights.end(),
                        [&](const auto& f) { return f.second.held && laneOf(f.second) == lane; });
@@ -185,20 +187,20 @@ void Network::updateHolds(NodeId from, NodeId to) {
         if (flight.from != from || flight.to != to || flight.arrived) continue;
         const auto concerns = [&f = flight](const MessagePattern& p) { return matches(p, f); };
         const bool hold = isCut(from, to) || blocked.contains(laneOf(flight)) ||
-                          (!flight.forced && std::any_of(m_holds.begin(), m_holds.end(), concerns));
+                          (!flight.isDeliveryForced && std::any_of(m_holds.begin(), m_holds.end(), concerns));
         if (hold) blocked.insert(laneOf(flight));
         if (hold == flight.held) continue;
         flight.held = hold;
         if (hold) {
-            count(flight);
+            updateTrafficCount(flight);
             ++flight.attempt;
-            if (flight.sent != 0) m_journal->write(from, trace::MessageHeld{flight.sent});
+            if (flight.sentSeq != 0) m_journal->write(from, trace::MessageHeld{flight.sentSeq});
             continue;
         }
         const VirtualTime due = arrivalOf(flight);
-        count(flight);
-        m_scheduler->at(due, MessageArrives{id, flight.attempt});
-        if (flight.sent != 0) m_journal->write(from, trace::MessageReleased{flight.sent, due});
+        updateTrafficCount(flight);
+        m_scheduler->scheduleAt(due, MessageArrival{id, flight.attempt});
+        if (flight.sentSeq != 0) m_journal->write(from, trace::MessageReleased{flight.sentSeq, due});
     }
 }
 
@@ -215,7 +217,8 @@ void Network::setCut(NodeId from, NodeId to, bool cut) {
 bool Network::hold(const MessagePattern& messages) {
     if (std::find(m_holds.begin(), m_holds.end(), messages) != m_holds.end()) return false;
     m_holds.push_back(messages);
-    const trace::TextRef path = m_heldPaths.try_emplace(messages.path, m_journal->text(messages.path)).first->second;
+    const trace::TextRef path =
+        m_heldPaths.try_emplace(messages.path, m_journal->internText(messages.path)).first->second;
     m_journal->write({}, toTraceEvent(messages, true, path));
     updateHolds(messages.from, messages.to);
     return true;
@@ -241,18 +244,19 @@ int Network::deliver(const MessagePattern& messages) {
         if (!head || !mayDeliver(messages, flight)) continue;
         if (!flight.held) ++flight.attempt;  // Cancel the scheduled arrival.
         flight.held = false;
-        flight.forced = true;
-        count(flight);
-        if (flight.datagram == 0) m_lastArrival[laneOf(flight)] = m_journal->now();
-        m_scheduler->at(m_journal->now(), MessageArrives{id, flight.attempt});
-        if (flight.sent != 0) m_journal->write(flight.from, trace::MessageReleased{flight.sent, m_journal->now()});
+        flight.isDeliveryForced = true;
+        updateTrafficCount(flight);
+        if (flight.datagramId == 0) m_lastArrival[laneOf(flight)] = m_journal->now();
+        m_scheduler->scheduleAt(m_journal->now(), MessageArrival{id, flight.attempt});
+        if (flight.sentSeq != 0)
+            m_journal->write(flight.from, trace::MessageReleased{flight.sentSeq, m_journal->now()});
         ++delivered;
     }
     if (delivered > 0) updateHolds(messages.from, messages.to);
     return delivered;
 }
 
-bool Network::deliverable(const MessagePattern& messages) const {
+bool Network::canDeliver(const MessagePattern& messages) const {
     if (isCut(messages.from, messages.to)) return false;
     std::set<Lane> seen;
     for (const auto& [id, flight] : m_flights) {
@@ -275,8 +279,9 @@ int Network::drop(const MessagePattern& messages) {
             ++it;
             continue;
         }
-        m_journal->write(flight.from, trace::MessageDropped{flight.sent, trace::DropReason::Lost, flight.channel});
-        count(flight, false);
+        m_journal->write(flight.from,
+                         trace::MessageDropped{flight.sentSeq, trace::DropReason::DroppedByCommand, flight.channel});
+        updateTrafficCount(flight, false);
         it = m_flights.erase(it);
         ++lost;
     }
@@ -284,9 +289,9 @@ int Network::drop(const MessagePattern& messages) {
     return lost;
 }
 
-Text Network::duplicateRefusal() const {
+Text Network::duplicateRejectionReason() const {
     constexpr std::size_t MaxInFlight = 10'000;  // Each call of duplicate() can double the number.
-    if (inFlight() <= MaxInFlight) return {};
+    if (inFlightCount() <= MaxInFlight) return {};
     return "cannot duplicate while more than " + std::to_string(MaxInFlight) + " messages are in flight";
 }
 
@@ -297,12 +302,12 @@ int Network::duplicate(const MessagePattern& messages) {
     }
     for (InFlightMessage& copy : copies) {
         copy.held = false;
-        copy.forced = false;
-        copy.counted = false;
+        copy.isDeliveryForced = false;
+        copy.countsAsTraffic = false;
         copy.attempt = 0;
         const NodeId from = copy.from;
         const trace::Channel channel = copy.channel;
-        const std::uint64_t original = copy.sent;
+        const std::uint64_t original = copy.sentSeq;
         const std::uint64_t repeated = dispatch(add(std::move(copy)));
         m_journal->write(from, trace::MessageDuplicated{original, repeated, channel});
     }
@@ -311,16 +316,17 @@ int Network::duplicate(const MessagePattern& messages) {
 
 // --- Latency -------------------------------------------------------------------------------------------------------
 
-VirtualTime Network::extra(NodeId from, NodeId to) {
+VirtualTime Network::drawExtraLatency(NodeId from, NodeId to) {
     const auto it = m_delays.find({from, to});
     if (it == m_delays.end()) return {};
     const ExtraLatency& e = it->second;
-    if (e.spread == command::LatencyDistribution::None) return e.mean;
-    const auto& quantiles = e.spread == command::LatencyDistribution::Pareto ? Pareto : Exponential;
-    return scaled(e.mean, quantiles[m_faultRng.below(quantiles.size())]);
+    if (e.distribution == command::LatencyDistribution::None) return e.mean;
+    const auto& quantiles =
+        e.distribution == command::LatencyDistribution::Pareto ? ParetoQuantiles : ExponentialQuantiles;
+    return scaleQuantile(e.mean, quantiles[m_faultRng.below(quantiles.size())]);
 }
 
-void Network::delay(NodeId from, NodeId to, ExtraLatency added) {
+void Network::setDelay(NodeId from, NodeId to, ExtraLatency added) {
     const auto before = m_delays.find({from, to});
     const bool isShorter = before != m_delays.end() && added.mean < before->second.mean;
     if (added.mean.us == 0) {
@@ -328,7 +334,7 @@ void Network::delay(NodeId from, NodeId to, ExtraLatency added) {
     } else {
         m_delays.insert_or_assign({from, to}, added);
     }
-    m_journal->write({}, trace::LinkDelayed{from, to, added.mean, added.spread});
+    m_journal->write({}, trace::LinkDelayed{from, to, added.mean, added.distribution});
     if (isShorter) reschedule(from, to);
 }
 
@@ -340,8 +346,8 @@ void Network::reschedule(NodeId from, NodeId to) {
     for (auto& [id, flight] : m_flights) {
         if (flight.from != from || flight.to != to || flight.arrived || flight.held) continue;
         const VirtualTime due = arrivalOf(flight);
-        m_scheduler->at(due, MessageArrives{id, ++flight.attempt});
-        if (flight.sent != 0) m_journal->write(from, trace::MessageReleased{flight.sent, due});
+        m_scheduler->scheduleAt(due, MessageArrival{id, ++flight.attempt});
+        if (flight.sentSeq != 0) m_journal->write(from, trace::MessageReleased{flight.sentSeq, due});
     }
 }
 
@@ -357,7 +363,7 @@ void Network::unclog(NodeId from, NodeId to) {
     reschedule(from, to);
 }
 
-std::vector<std::pair<NodeId, NodeId>> Network::clogs(VirtualTime now) const {
+std::vector<std::pair<NodeId, NodeId>> Network::cloggedLinks(VirtualTime now) const {
     std::vector<std::pair<NodeId, NodeId>> out;
     for (const auto& [link, until] : m_clogs) {
         if (until > now) out.push_back(link);

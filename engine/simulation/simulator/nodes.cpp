@@ -16,8 +16,8 @@ Nodes::Nodes(const SimulatorConfig& config)
       m_chosenValueDetector(config),
       m_rng(config.seed ^ 0x5eedULL),
       m_diskRng(config.seed ^ 0xd15cULL) {
-    m_nodes.reserve(static_cast<std::size_t>(m_membership.all().size()));
-    for (const NodeId id : m_membership.all().nodes())
+    m_nodes.reserve(static_cast<std::size_t>(m_membership.allMembers().size()));
+    for (const NodeId id : m_membership.allMembers().nodes())
         m_nodes.emplace_back(id, SimNode(config.protocol));
 }
 
@@ -37,7 +37,7 @@ NodeId Nodes::leader() const {
     NodeId best;
     Epoch epoch;
     for (const auto& [id, node] : m_nodes) {
-        const Status status = node.process ? node.process->status() : Status{};
+        const ProcessStatus status = node.process ? node.process->status() : ProcessStatus{};
         // A deposed leader may still be serving, but its epoch is lower.
         if (!status.serving || status.role != trace::Role::Leading || (best && status.epoch <= epoch)) continue;
         best = id;
@@ -48,13 +48,13 @@ NodeId Nodes::leader() const {
 
 command::NodeRoles Nodes::selectionContext() const {
     command::NodeRoles out{m_membership, leader(), {}, {}};
-    if (m_config.protocol == Protocol::Paxos) out.paxos = m_config.paxos.rules;
+    if (m_config.protocol == Protocol::Paxos) out.paxos = m_config.paxosSettings.rules;
     for (const auto& [id, node] : m_nodes)
-        if (node.process && node.process->status().role == trace::Role::Following) out.following.insert(id);
-    if (m_config.protocol != Protocol::Eventual || out.following.empty()) return out;
-    // This protocol has no leader, so "leader" selects the live node with the highest id.
-    out.leader = out.following.nodes().back();
-    out.following.erase(out.leader);
+        if (node.process && node.process->status().role == trace::Role::Following) out.followers.insert(id);
+    if (m_config.protocol != Protocol::Eventual || out.followers.empty()) return out;
+    // This protocol has no leader, so "leader" selects the live node with the highest ID.
+    out.leader = out.followers.nodes().back();
+    out.followers.erase(out.leader);
     return out;
 }
 
@@ -68,7 +68,7 @@ void Nodes::start(NodeId id) {
     node.busyUntil = {};
     m_journal->setCause(m_journal->write(id, trace::NodeStarted{node.incarnation}));
     const std::size_t before = m_journal->pendingRecords().size();
-    const auto durable = node.disk.start(id, tree::Tree(m_config.firstSequence), *m_journal);
+    const auto durable = node.disk.start(id, tree::Tree(m_config.initialSequenceNumber), *m_journal);
     m_chosenValueDetector.observe(before, *m_journal);
     if (!durable) return onDiskFailure(id);
     node.process.emplace(m_config, id, node.wallClockOffset, *durable, node.clock(m_journal->now()));
@@ -85,7 +85,7 @@ void Nodes::kill(NodeId id, bool powerFailure) {
     node.poweredOff = powerFailure;
     node.timers.clear();
     node.outbox = {};
-    node.syncWaits = false;
+    node.hasHeldSync = false;
     node.disk.crash();
     m_peers->onNodeDown(id, powerFailure);
     m_clientNetwork->onNodeDown(id, powerFailure, std::exchange(node.backlog, {}));
@@ -101,7 +101,7 @@ void Nodes::thaw(NodeId id) {
     SimNode& node = mutableNode(id);
     node.frozen = false;
     const std::uint64_t thawed = m_journal->write(id, trace::NodeThawed{});
-    if (node.cost.us > 0) return scheduleReady(id);
+    if (node.processingTime.us > 0) return scheduleReady(id);
     while (!node.backlog.empty() && node.isRunning()) {
         const ScheduledEvent event = std::move(node.backlog.front());
         node.backlog.pop_front();
@@ -110,9 +110,9 @@ void Nodes::thaw(NodeId id) {
     }
 }
 
-void Nodes::slow(NodeId id, VirtualTime cost) {
+void Nodes::setProcessingTime(NodeId id, VirtualTime cost) {
     SimNode& node = mutableNode(id);
-    node.cost = cost;
+    node.processingTime = cost;
     node.busyUntil = std::min(node.busyUntil, m_journal->now() + cost);
     m_journal->write(id, trace::NodeSlowed{cost});
     if (!node.frozen && !node.backlog.empty()) scheduleReady(id);
@@ -121,31 +121,31 @@ void Nodes::slow(NodeId id, VirtualTime cost) {
 void Nodes::receive(NodeId id, const ScheduledEvent& event) {
     SimNode& node = mutableNode(id);
     if (node.mustQueue(m_journal->now())) {
-        if (const auto* flight = std::get_if<MessageArrives>(&event)) m_network->waitAtReceiver(*flight);
+        if (const auto* flight = std::get_if<MessageArrival>(&event)) m_network->queueAtReceiver(*flight);
         node.backlog.push_back(event);
         if (!node.frozen) scheduleReady(id);
         return;
     }
     m_scheduler->dispatch(event);
-    if (node.cost.us > 0) chargeEvent(id);
+    if (node.processingTime.us > 0) chargeEvent(id);
 }
 
 /// Keeps the node busy for the cost of one event, and schedules the next event in its backlog.
 void Nodes::chargeEvent(NodeId id) {
     SimNode& node = mutableNode(id);
-    node.busyUntil = m_journal->now() + node.cost;
+    node.busyUntil = m_journal->now() + node.processingTime;
     if (!node.backlog.empty()) scheduleReady(id);
 }
 
 void Nodes::scheduleReady(NodeId id) {
     SimNode& node = mutableNode(id);
-    if (std::exchange(node.readyScheduled, true)) return;
-    m_scheduler->at(std::max(m_journal->now(), node.busyUntil), NodeReady{id});
+    if (std::exchange(node.isReadyEventScheduled, true)) return;
+    m_scheduler->scheduleAt(std::max(m_journal->now(), node.busyUntil), NodeReady{id});
 }
 
 void Nodes::handle(const NodeReady& ready) {
     SimNode& node = mutableNode(ready.node);
-    node.readyScheduled = false;
+    node.isReadyEventScheduled = false;
     if (node.frozen || node.backlog.empty()) return;
     const ScheduledEvent event = std::move(node.backlog.front());
     node.backlog.pop_front();
@@ -165,11 +165,11 @@ void Nodes::apply(NodeId id, SimNode& node, Effects& effects) {
             m_clientNetwork->trackSessions(e.event);
             m_journal->write(id, e.event, node.disk.lastQueuedTxn());
         },
-        [&](machine::ClientSend& e) { m_clientNetwork->toClient(e.connection, ToClient::Bytes, e.bytes); },
+        [&](machine::ClientSend& e) { m_clientNetwork->sendToClient(e.connection, ToClientKind::Bytes, e.bytes); },
         [&](machine::ClientClose& e) { m_clientNetwork->closeAtNode(e.connection); },
         [&](EnvironmentRequest& e) {
-            const std::string text = node.process->describe(e, node.disk.bytes());
-            if (!text.empty()) m_clientNetwork->toClient(e.connection, ToClient::Bytes, text);
+            const std::string text = node.process->describe(e, node.disk.sizeBytes());
+            if (!text.empty()) m_clientNetwork->sendToClient(e.connection, ToClientKind::Bytes, text);
         },
     });
     advanceDisk(id, node);
@@ -179,9 +179,9 @@ void Nodes::apply(NodeId id, SimNode& node, Effects& effects) {
 
 void Nodes::setClock(NodeId id, VirtualTime wallClockOffset, std::int64_t perMille) {
     SimNode& node = mutableNode(id);
-    node.clockBase = node.clock(m_journal->now());
-    node.clockSince = m_journal->now();
-    node.clockPerMille = perMille;
+    node.clockReadingAtRebase = node.clock(m_journal->now());
+    node.clockRebasedAt = m_journal->now();
+    node.clockRatePerMille = perMille;
     node.wallClockOffset = wallClockOffset;
     if (node.process) node.process->setClock(m_config, wallClockOffset);
     m_journal->write(id, trace::ClockChanged{wallClockOffset, static_cast<std::uint32_t>(perMille)});
@@ -191,12 +191,12 @@ void Nodes::armTimer(NodeId id, const machine::SetTimer& timer) {
     SimNode& node = mutableNode(id);
     // Round up, so that the timer does not expire early according to the node's clock.
     const VirtualTime due =
-        m_journal->now() + VirtualTime{(timer.delay.us * 1000 + node.clockPerMille - 1) / node.clockPerMille};
+        m_journal->now() + VirtualTime{(timer.delay.us * 1000 + node.clockRatePerMille - 1) / node.clockRatePerMille};
     const auto [it, isNew] = node.timers.try_emplace(timer.timer);
     it->second.generation = ++m_timerGeneration;
     it->second.overdue = false;
-    if (isNew) it->second.setBy = m_journal->write(id, trace::TimerSet{timer.timer, due});
-    m_scheduler->at(due, TimerDue{id, timer.timer, it->second.generation});
+    if (isNew) it->second.timerSetSeq = m_journal->write(id, trace::TimerSet{timer.timer, due});
+    m_scheduler->scheduleAt(due, TimerDue{id, timer.timer, it->second.generation});
 }
 
 void Nodes::handle(const TimerDue& due) {
@@ -205,7 +205,7 @@ void Nodes::handle(const TimerDue& due) {
     if (!node.process || it == node.timers.end() || it->second.generation != due.generation) return;
     it->second.overdue = node.timersHeld;
     if (node.timersHeld) return;
-    m_journal->setCause(it->second.setBy);
+    m_journal->setCause(it->second.timerSetSeq);
     m_network->setRetransmitting(isRetransmitTimer(due.timer));
     fireTimer(due.node, due.timer);
     m_network->setRetransmitting(false);
@@ -223,31 +223,31 @@ void Nodes::holdTimers(NodeId id, bool on) {
     m_journal->write(id, trace::TimersHeld{on});
     if (on) return;
     for (const auto& [kind, timer] : node.timers)
-        if (timer.overdue) m_scheduler->at(m_journal->now(), TimerDue{id, kind, timer.generation});
+        if (timer.overdue) m_scheduler->scheduleAt(m_journal->now(), TimerDue{id, kind, timer.generation});
 }
 
 // --- Disks ---------------------------------------------------------------------------------------------------------
 
 void Nodes::advanceDisk(NodeId id, SimNode& node) {
     if (!node.process) return;
-    const Disk::Work work = node.disk.advance(*m_journal);
-    if (work == Disk::Work::None) return;
-    if (work == Disk::Work::Failed) return onDiskFailure(id);
-    node.syncWaits = node.disk.held();
-    if (node.syncWaits) return;
-    const std::int64_t percent = m_rng.between(80, 120) * node.disk.slow();
+    const Disk::WorkStatus work = node.disk.advance(*m_journal);
+    if (work == Disk::WorkStatus::None) return;
+    if (work == Disk::WorkStatus::Failed) return onDiskFailure(id);
+    node.hasHeldSync = node.disk.isHeld();
+    if (node.hasHeldSync) return;
+    const std::int64_t percent = m_rng.between(80, 120) * node.disk.slowdownFactor();
     // This is fsync * percent / 100, but the product could overflow.
-    const std::int64_t duration = m_config.fsync.us / 100 * percent + m_config.fsync.us % 100 * percent / 100;
-    m_scheduler->at(m_journal->now() + VirtualTime{duration}, DiskDone{id, node.incarnation});
+    const std::int64_t duration = m_config.fsyncTime.us / 100 * percent + m_config.fsyncTime.us % 100 * percent / 100;
+    m_scheduler->scheduleAt(m_journal->now() + VirtualTime{duration}, DiskSyncCompleted{id, node.incarnation});
 }
 
-void Nodes::handle(const DiskDone& done) {
+void Nodes::handle(const DiskSyncCompleted& done) {
     SimNode& node = mutableNode(done.node);
     if (!node.process || node.incarnation != done.incarnation) return;
-    m_journal->setCause(node.disk.workCause());
+    m_journal->setCause(node.disk.currentWorkCauseSeq());
     std::uint64_t durable = 0;
     const std::size_t before = m_journal->pendingRecords().size();
-    if (!node.disk.finish(done.node, *m_journal, durable)) return onDiskFailure(done.node);
+    if (!node.disk.finishFsync(done.node, *m_journal, durable)) return onDiskFailure(done.node);
     m_chosenValueDetector.observe(before, *m_journal);
     if (durable != 0) onPersisted(done.node, durable);
     if (node.process) node.disk.snapshotIfDue(done.node, *node.process, m_config.snapCount, *m_journal);
@@ -267,33 +267,33 @@ void Nodes::onDiskFailure(NodeId id) {
     const Disk::Failure failure = node.disk.failure();
     const bool forgets = QS_MUTANT(RejoinsFromMemory);
     if (node.process && failure.isDiskError && (forgets || QS_MUTANT(LivesOnWithoutLog))) {
-        const std::uint64_t lost = node.disk.dropQueued(forgets);
-        if (forgets && lost > node.outbox.persisted()) onPersisted(id, lost);
+        const std::uint64_t lost = node.disk.dropQueuedPersists(forgets);
+        if (forgets && lost > node.outbox.lastDurableId()) onPersisted(id, lost);
         return;
     }
-    const trace::DiskFailed failed{m_journal->text(failure.text), failure.unreadable};
+    const trace::DiskFailed failed{m_journal->internText(failure.text), failure.isUnreadable};
     m_journal->setCause(m_journal->write(id, failed));
-    kill(id, failure.power);
+    kill(id, failure.isPowerFailure);
 }
 
 void Nodes::changeDisk(NodeId id, trace::DiskChanged what) {
-    mutableNode(id).disk.change(what);
+    mutableNode(id).disk.applyFault(what);
     m_journal->write(id, what);
-    if (mutableNode(id).syncWaits && !mutableNode(id).disk.held()) finishSync(id);
+    if (mutableNode(id).hasHeldSync && !mutableNode(id).disk.isHeld()) finishSync(id);
 }
 
 void Nodes::finishSync(NodeId id) {
     SimNode& node = mutableNode(id);
-    QS_CHECK(node.syncWaits);
-    node.syncWaits = false;
-    m_scheduler->at(m_journal->now(), DiskDone{id, node.incarnation});
+    QS_CHECK(node.hasHeldSync);
+    node.hasHeldSync = false;
+    m_scheduler->scheduleAt(m_journal->now(), DiskSyncCompleted{id, node.incarnation});
 }
 
-void Nodes::dieAfter(NodeId id, std::uint32_t operations, bool powerFailure) {
+void Nodes::crashAfterDiskOperations(NodeId id, std::uint32_t operations, bool powerFailure) {
     const Text note =
         powerFailure ? makeText<Phrase::WillLosePowerAfter>(operations) : makeText<Phrase::WillCrashAfter>(operations);
-    m_journal->write(id, trace::Notice{m_journal->text(note)});
-    mutableNode(id).disk.dieAfter(operations, powerFailure);
+    m_journal->write(id, trace::Notice{m_journal->internText(note)});
+    mutableNode(id).disk.crashAfter(operations, powerFailure);
 }
 
 void Nodes::damageDisk(NodeId id, const command::DiskFault& damage) {
@@ -307,7 +307,7 @@ void Nodes::swapDisks(NodeId a, NodeId b) {
 }
 
 void Nodes::recordDamage(NodeId id, const Text& what) {
-    m_journal->write(id, trace::DiskDamaged{m_journal->text(what), mutableNode(id).disk.problem().empty()});
+    m_journal->write(id, trace::DiskDamaged{m_journal->internText(what), mutableNode(id).disk.startupError().empty()});
 }
 
 }  // namespace qs::sim

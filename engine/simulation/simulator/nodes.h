@@ -21,31 +21,34 @@ struct SimNode {
     std::uint32_t incarnation = 0;   ///< The number of the current or last process, starting at 1.
     bool frozen = false;
     Disk disk;
-    bool syncWaits = false;  ///< A sync on a held disk is waiting for Nodes::finishSync().
+    bool hasHeldSync = false;  ///< A sync on a held disk is waiting for Nodes::finishSync().
     struct Timer {
         std::uint64_t generation = 0;
-        std::uint64_t setBy = 0;  ///< The seq of the TimerSet record.
-        bool overdue = false;     ///< The timer expired while timers were held.
+        std::uint64_t timerSetSeq = 0;  ///< The seq of the TimerSet record.
+        bool overdue = false;           ///< The timer expired while timers were held.
     };
     std::map<trace::TimerKind, Timer> timers;
-    bool timersHeld = false;  ///< Expired timers wait for Nodes::fireTimer() or for the end of the hold.
+    /// If true, expired timers do not fire until Nodes::fireTimer() is called or the hold ends.
+    bool timersHeld = false;
     machine::Outbox<Message> outbox;
     std::list<ScheduledEvent> backlog;  ///< Events that arrived while the process was frozen or busy.
-    bool poweredOff = false;            ///< No operating system responds on behalf of the dead process.
+    /// If true, the machine is off, so no operating system responds on behalf of the dead process.
+    bool poweredOff = false;
 
-    VirtualTime cost;       ///< The virtual time that each event takes.
-    VirtualTime busyUntil;  ///< The time when the node finishes its latest event.
-    bool readyScheduled = false;
+    VirtualTime processingTime;  ///< The virtual time that each event takes.
+    VirtualTime busyUntil;       ///< The time when the node finishes its latest event.
+    bool isReadyEventScheduled = false;
     bool isRunning() const { return process && !frozen; }
     bool mustQueue(VirtualTime now) const { return frozen || !backlog.empty() || now < busyUntil; }
 
     VirtualTime wallClockOffset;
-    /// The monotonic clock read clockBase at virtual time clockSince, and runs at clockPerMille / 1000 of true speed.
-    std::int64_t clockPerMille = 1000;
-    VirtualTime clockBase;
-    VirtualTime clockSince;
+    /// The monotonic clock showed clockReadingAtRebase at virtual time clockRebasedAt, and runs at clockRatePerMille /
+    /// 1000 times the true speed.
+    std::int64_t clockRatePerMille = 1000;
+    VirtualTime clockReadingAtRebase;
+    VirtualTime clockRebasedAt;
     VirtualTime clock(VirtualTime now) const {
-        return clockBase + VirtualTime{(now - clockSince).us * clockPerMille / 1000};
+        return clockReadingAtRebase + VirtualTime{(now - clockRebasedAt).us * clockRatePerMille / 1000};
     }
 };
 
@@ -57,7 +60,7 @@ public:
 
     const SimulatorConfig& config() const { return m_config; }
     const Membership& membership() const { return m_membership; }
-    /// All nodes, sorted by id.
+    /// Returns all nodes, sorted by ID.
     const std::vector<std::pair<NodeId, SimNode>>& all() const { return m_nodes; }
     /// Throws std::out_of_range if the node does not exist.
     const SimNode& operator[](NodeId id) const;
@@ -66,34 +69,34 @@ public:
     /// The current roles, which commands use to select nodes.
     command::NodeRoles selectionContext() const;
 
-    /// The node must be dead.
+    /// Starts a process on the node, which must be down.
     void start(NodeId id);
     /// After a `powerFailure`, peers and clients are not notified and unsynced writes may be lost.
     void kill(NodeId id, bool powerFailure = false);
     void freeze(NodeId id);
     void thaw(NodeId id);
-    void slow(NodeId id, VirtualTime cost);
+    void setProcessingTime(NodeId id, VirtualTime cost);
     /// Sets the wall clock offset and the speed of both clocks. Armed timers keep their due time.
     void setClock(NodeId id, VirtualTime wallClockOffset, std::int64_t perMille);
-    /// The timer must be armed.
+    /// Fires the timer, which must be armed.
     void fireTimer(NodeId id, trace::TimerKind timer);
     void holdTimers(NodeId id, bool on);
 
-    /// See Disk::change().
+    /// See Disk::applyFault().
     void changeDisk(NodeId id, trace::DiskChanged what);
-    /// See Disk::dieAfter().
-    void dieAfter(NodeId id, std::uint32_t operations, bool powerFailure);
-    /// The node must be dead, and Disk::refusal() must be empty.
+    /// See Disk::crashAfterDiskOperations().
+    void crashAfterDiskOperations(NodeId id, std::uint32_t operations, bool powerFailure);
+    /// Damages the node's files. The node must be down, and Disk::damageRejectionReason() must be empty.
     void damageDisk(NodeId id, const command::DiskFault& damage);
-    /// Both nodes must be dead.
+    /// Swaps the disks of two nodes, which must both be down.
     void swapDisks(NodeId a, NodeId b);
-    /// Requires SimNode::syncWaits.
+    /// Completes a held fsync. Requires SimNode::hasHeldSync.
     void finishSync(NodeId id);
 
     /// Dispatches an event for this node, or adds it to the backlog if the node is frozen or busy.
     void receive(NodeId id, const ScheduledEvent& event);
     void handle(const TimerDue& due);
-    void handle(const DiskDone& done);
+    void handle(const DiskSyncCompleted& done);
     void handle(const NodeReady& ready);
     /// Passes an input to the process, if it is alive, and applies the effects.
     template <class Input>

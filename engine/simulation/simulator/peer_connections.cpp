@@ -18,25 +18,25 @@ PeerConnections::Connection* PeerConnections::find(std::uint32_t connection) {
 
 bool PeerConnections::isOpen(std::uint32_t connection, NodeId end) {
     Connection* c = find(connection);
-    return c && c->open(end);
+    return c && c->isOpenAt(end);
 }
 
 std::vector<std::uint32_t> PeerConnections::openAt(NodeId id) {
     std::vector<std::uint32_t> out;
     for (auto& [connection, c] : m_connections)
-        if ((c.dialer == id || c.acceptor == id) && c.open(id)) out.push_back(connection);
+        if ((c.dialer == id || c.acceptor == id) && c.isOpenAt(id)) out.push_back(connection);
     return out;
 }
 
-bool PeerConnections::connected(NodeId a, NodeId b) const {
-    return std::ranges::any_of(m_connections, [&](const auto& c) { return c.second.joins(a, b); });
+bool PeerConnections::areConnected(NodeId a, NodeId b) const {
+    return std::ranges::any_of(m_connections, [&](const auto& c) { return c.second.connects(a, b); });
 }
 
 // --- Opening -------------------------------------------------------------------------------------------------------
 
 void PeerConnections::dial(NodeId from, NodeId to) {
     m_dials.emplace(++m_lastDial, Dial{from, to, (*m_nodes)[from].incarnation, m_journal->cause()});
-    m_scheduler->at(m_journal->now() + m_network->drawLatency(), DialArrives{m_lastDial});
+    m_scheduler->scheduleAt(m_journal->now() + m_network->drawLatency(), DialArrival{m_lastDial});
 }
 
 bool PeerConnections::isBlocked(const Dial& dial) const {
@@ -47,17 +47,17 @@ void PeerConnections::resumeDials(NodeId a, NodeId b) {
     for (auto& [id, dial] : m_dials) {
         if (!dial.parked || std::minmax(dial.from, dial.to) != std::minmax(a, b) || isBlocked(dial)) continue;
         dial.parked = false;
-        m_scheduler->at(m_journal->now() + m_network->drawLatency(), DialArrives{id});
+        m_scheduler->scheduleAt(m_journal->now() + m_network->drawLatency(), DialArrival{id});
     }
 }
 
-NodeId PeerConnections::receiver(const DialArrives& due) const {
-    const auto it = m_dials.find(due.dial);
+NodeId PeerConnections::receiver(const DialArrival& due) const {
+    const auto it = m_dials.find(due.dialId);
     return it == m_dials.end() ? NodeId{} : it->second.to;
 }
 
-void PeerConnections::handle(const DialArrives& due) {
-    const auto it = m_dials.find(due.dial);
+void PeerConnections::handle(const DialArrival& due) {
+    const auto it = m_dials.find(due.dialId);
     if (it == m_dials.end()) return;
     if (isBlocked(it->second)) {
         it->second.parked = true;
@@ -69,12 +69,12 @@ void PeerConnections::handle(const DialArrives& due) {
     if ((*m_nodes)[dial.from].incarnation != dial.incarnation || target.poweredOff) return;
     m_journal->setCause(dial.cause);
     if (!target.process || !target.process->isListening())
-        return sendControl(dial.to, dial.from, 0, dial.cause, Refused{});
+        return sendControl(dial.to, dial.from, 0, dial.cause, DialRefused{});
     const std::uint32_t connection = ++m_lastConnection;
     m_connections.emplace(connection, Connection{dial.from, dial.to});
     const trace::ConnectionOpened opened{dial.from, Channel::Quorum, connection};
     m_journal->setCause(m_journal->write(dial.to, opened));
-    sendControl(dial.to, dial.from, connection, m_journal->cause(), Accepted{});
+    sendControl(dial.to, dial.from, connection, m_journal->cause(), DialAccepted{});
     m_nodes->feed(dial.to, machine::ConnectionUp{dial.from, connection});
 }
 
@@ -93,32 +93,32 @@ void PeerConnections::sendControl(NodeId from, NodeId to, std::uint32_t connecti
     flight.to = to;
     flight.connection = connection;
     flight.receiverIncarnation = (*m_nodes)[to].incarnation;
-    flight.cause = cause;
+    flight.causeSeq = cause;
     flight.payload = std::move(payload);
     m_network->sendControl(std::move(flight));
 }
 
-void PeerConnections::handle(const MessageArrives& due) {
-    const Network::Arrived arrived = m_network->arrive(due);
+void PeerConnections::handle(const MessageArrival& due) {
+    const Network::ArrivedMessage arrived = m_network->takeArrivedMessage(due);
     if (!arrived) return;
     InFlightMessage& flight = arrived.mapped();
     std::visit(overload{
                    [&](Message& message) { receive(flight, message); },
-                   [&](const Accepted&) {
+                   [&](const DialAccepted&) {
                        if (!isOpen(flight.connection, flight.to)) return;
                        const trace::ConnectionOpened opened{flight.from, Channel::Quorum, flight.connection};
-                       m_journal->setCause(flight.cause);
+                       m_journal->setCause(flight.causeSeq);
                        m_journal->setCause(m_journal->write(flight.to, opened));
                        m_nodes->feed(flight.to, machine::ConnectionUp{flight.from, flight.connection});
                    },
-                   [&](const Refused&) {
+                   [&](const DialRefused&) {
                        if ((*m_nodes)[flight.to].incarnation != flight.receiverIncarnation) return;
-                       m_journal->setCause(flight.cause);
+                       m_journal->setCause(flight.causeSeq);
                        m_nodes->feed(flight.to, machine::ConnectionDown{flight.from, 0});
                    },
                    [&](const Fin&) {
                        if (!isOpen(flight.connection, flight.to)) return;
-                       m_journal->setCause(flight.cause);
+                       m_journal->setCause(flight.causeSeq);
                        m_journal->setCause(closeEnd(flight.to, flight.connection));
                        m_nodes->feed(flight.to, machine::ConnectionDown{flight.from, flight.connection});
                    },
@@ -127,23 +127,23 @@ void PeerConnections::handle(const MessageArrives& due) {
 }
 
 void PeerConnections::receive(InFlightMessage& flight, Message& message) {
-    m_journal->setCause(flight.sent);
+    m_journal->setCause(flight.sentSeq);
     const SimNode& node = (*m_nodes)[flight.to];
     // A datagram is addressed to the node, not to one of its processes.
     const bool isDown =
         !node.process || (flight.channel != Channel::Datagram && node.incarnation != flight.receiverIncarnation);
     if (isDown || (flight.channel == Channel::Quorum && !isOpen(flight.connection, flight.to))) {
         const auto reason = isDown ? trace::DropReason::ReceiverDown : trace::DropReason::ConnectionBroken;
-        m_journal->write(flight.to, trace::MessageDropped{flight.sent, reason, flight.channel});
+        m_journal->write(flight.to, trace::MessageDropped{flight.sentSeq, reason, flight.channel});
         // A machine that has restarted after a power failure resets the connections that it no longer knows.
         Connection* c = find(flight.connection);
         if (c && !node.poweredOff && std::exchange(c->silent, false))
             sendControl(flight.to, flight.from, flight.connection, m_journal->cause(), Fin{});
         return;
     }
-    const trace::MessageReceived received{flight.sent, flight.from, flight.kind, flight.channel};
+    const trace::MessageReceived received{flight.sentSeq, flight.from, flight.kind, flight.channel};
     m_journal->setCause(m_journal->write(flight.to, received));
-    if (!flight.routine) ++m_delivered;
+    if (!flight.isBackgroundTraffic) ++m_delivered;
     m_nodes->feed(flight.to, machine::Received<Message>{flight.from, flight.connection, std::move(message)});
     Connection* c = find(flight.connection);
     if (!c) return;
@@ -172,11 +172,11 @@ void PeerConnections::onNodeDown(NodeId id, bool powerFailure) {
 void PeerConnections::reset(NodeId from, NodeId to, std::uint32_t afterMessages) {
     if (afterMessages > 0) {
         for (auto& [connection, c] : m_connections)
-            if (c.joins(from, to)) c.messagesLeft[from] = afterMessages;
+            if (c.connects(from, to)) c.messagesLeft[from] = afterMessages;
         return;
     }
     for (const std::uint32_t connection : openAt(from)) {
-        if (const Connection* c = find(connection); !c || c->other(from) != to) continue;
+        if (const Connection* c = find(connection); !c || c->otherEnd(from) != to) continue;
         for (const NodeId end : {from, to}) {
             if (!isOpen(connection, end)) continue;
             closeEnd(end, connection, true);
@@ -189,16 +189,16 @@ void PeerConnections::reset(NodeId from, NodeId to, std::uint32_t afterMessages)
 /// messages. Returns the seq of the ConnectionClosed record, or 0 if this end was already closed.
 std::uint64_t PeerConnections::closeEnd(NodeId id, std::uint32_t connection, bool silently) {
     Connection* c = find(connection);
-    if (!c || !std::exchange(c->open(id), false)) return 0;
-    const NodeId other = c->other(id);
+    if (!c || !std::exchange(c->isOpenAt(id), false)) return 0;
+    const NodeId other = c->otherEnd(id);
     m_nodes->discardOutbox(id, other, connection);
     const std::uint64_t closed = m_journal->write(id, trace::ConnectionClosed{other, Channel::Quorum, connection});
-    if (c->open(other)) {
+    if (c->isOpenAt(other)) {
         c->silent = silently;
         if (!silently) sendControl(id, other, connection, closed, Fin{});
     } else {
         m_connections.erase(connection);
-        m_network->forget(connection);
+        m_network->forgetConnection(connection);
     }
     return closed;
 }

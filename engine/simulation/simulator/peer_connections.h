@@ -10,24 +10,24 @@ class PeerConnections {
 public:
     void attach(Journal& journal, Scheduler& scheduler, Network& network, Nodes& nodes);
 
-    /// Sends the message, unless the sender has closed its connection.
+    /// Sends the message, unless the sender has closed the connection.
     void send(NodeId from, Send& send);
     void dial(NodeId from, NodeId to);
     void close(NodeId id, const machine::CloseConnection& effect);
     /// Closes the node's connections. After a `powerFailure`, its peers are not notified.
     void onNodeDown(NodeId id, bool powerFailure);
-    /// Retries the dials between the two nodes if neither direction is cut any longer.
+    /// Retries pending connection attempts between the two nodes if the link is no longer cut in either direction.
     void resumeDials(NodeId a, NodeId b);
     /// Breaks the connections between the two nodes after `afterMessages` more messages from `from` have arrived.
     void reset(NodeId from, NodeId to, std::uint32_t afterMessages = 0);
-    bool connected(NodeId a, NodeId b) const;
+    bool areConnected(NodeId a, NodeId b) const;
 
     /// Returns the node that is being dialed, or no node if the dial was abandoned.
-    NodeId receiver(const DialArrives& due) const;
-    void handle(const DialArrives& due);
-    void handle(const MessageArrives& due);
+    NodeId receiver(const DialArrival& due) const;
+    void handle(const DialArrival& due);
+    void handle(const MessageArrival& due);
     /// The number of messages that nodes have received, excluding routine messages.
-    std::uint64_t delivered() const { return m_delivered; }
+    std::uint64_t deliveredCount() const { return m_delivered; }
 
 private:
     struct Dial {
@@ -46,9 +46,9 @@ private:
         bool silent = false;  ///< One end closed without notifying the other end.
         /// The number of messages from each sender that may arrive before the connection breaks.
         std::map<NodeId, std::uint32_t> messagesLeft = {};
-        bool& open(NodeId end) { return end == dialer ? dialerOpen : acceptorOpen; }
-        NodeId other(NodeId end) const { return end == dialer ? acceptor : dialer; }
-        bool joins(NodeId a, NodeId b) const { return (dialer == a || acceptor == a) && other(a) == b; }
+        bool& isOpenAt(NodeId end) { return end == dialer ? dialerOpen : acceptorOpen; }
+        NodeId otherEnd(NodeId end) const { return end == dialer ? acceptor : dialer; }
+        bool connects(NodeId a, NodeId b) const { return (dialer == a || acceptor == a) && otherEnd(a) == b; }
     };
 
     Connection* find(std::uint32_t connection);

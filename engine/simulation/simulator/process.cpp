@@ -18,9 +18,9 @@ node::ReplicaConfig configOf(const SimulatorConfig& config, NodeId self, Virtual
     out.zab.initLimit = config.initLimit;
     out.zab.syncLimit = config.syncLimit;
     out.zab.finalizeWait = config.finalizeWait;
-    out.zab.commitLogCount = config.committedWindow;
-    out.zab.startCounter = config.startCounter;
-    if (config.variant == ProtocolVariant::EarlyAck) out.zab.acksEarly = true;
+    out.zab.commitLogCount = config.commitLogCount;
+    out.zab.zxidCounterAtEpochStart = config.zxidCounterAtEpochStart;
+    if (config.variant == ProtocolVariant::EarlyAck) out.zab.acksBeforeFsync = true;
     out.readOnlyMode = config.readOnly;
     out.acceptsHashedAuth = true;
     out.clockOriginMs = clockOrigin(config, wallClockOffset);
@@ -30,21 +30,22 @@ node::ReplicaConfig configOf(const SimulatorConfig& config, NodeId self, Virtual
 eventual::Config storeConfigOf(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset) {
     eventual::Config out;
     out.self = self;
-    out.servers = config.membership().all();
+    out.servers = config.membership().allMembers();
     out.clockOriginMs = clockOrigin(config, wallClockOffset);
-    out.antiEntropyInterval = config.eventual.antiEntropy;
-    out.tombstoneGrace = config.eventual.grace;
-    out.hintedHandoff = config.eventual.handoff;
-    out.rules = config.eventual.rules;
+    out.antiEntropyInterval = config.eventualSettings.antiEntropyInterval;
+    out.tombstoneGrace = config.eventualSettings.tombstoneGracePeriod;
+    out.hintedHandoff = config.eventualSettings.hintedHandoff;
+    out.rules = config.eventualSettings.rules;
     out.tick = config.tick;
     return out;
 }
 
 StateMachine makeMachine(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset,
-                         const Durable& durable, VirtualTime now) {
+                         const StartupState& durable, VirtualTime now) {
     if (config.protocol == Protocol::Paxos) {
-        const paxos::Config own{self, config.paxos.rules, config.paxos.backoff, config.paxos.retry, config.seed};
-        return paxos::Node(own, std::get<paxos::Durable>(durable));
+        const paxos::Config own{self, config.paxosSettings.rules, config.paxosSettings.backoff,
+                                config.paxosSettings.retryInterval, config.seed};
+        return paxos::Node(own, std::get<paxos::PaxosDurableState>(durable));
     }
     if (config.protocol == Protocol::Eventual)
         return eventual::Store(storeConfigOf(config, self, wallClockOffset), std::get<eventual::Durable>(durable), now);
@@ -59,10 +60,11 @@ std::string describePaxos(const paxos::Node& node) {
     std::string out = node.config().rules.nameOf(node.config().self);
     if (const auto& proposer = node.proposer()) out += " ballot " + toString(proposer->ballot());
     if (const auto& acceptor = node.acceptor()) {
-        out += " promised " + toString(acceptor->promised()) + " accepted " + quotedValue(acceptor->accepted());
-        if (acceptor->accepted()) out += " in " + toString(acceptor->accepted()->ballot);
+        out += " promised " + toString(acceptor->promisedBallot()) + " accepted " +
+               quotedValue(acceptor->acceptedProposal());
+        if (acceptor->acceptedProposal()) out += " in " + toString(acceptor->acceptedProposal()->ballot);
     }
-    if (const auto& learner = node.learner()) out += " learned " + quotedValue(learner->learned());
+    if (const auto& learner = node.learner()) out += " learned " + quotedValue(learner->learnedProposal());
     return out;
 }
 
@@ -70,25 +72,25 @@ std::string describePaxos(const paxos::Node& node) {
 
 Send Effects::wrap(zab::Send& send) {
     trace::EmittedEvent record = zab::describe(send.message);
-    return {send.to, send.connection, send.afterPersist,
+    return {send.to, send.connection, send.afterPersistId,
             Message{std::get<trace::MessageSent>(record.event), std::move(record.txn), {}, std::move(send.message)}};
 }
 
 Send Effects::wrap(paxos::Send& send) {
     trace::EmittedEvent record = paxos::describe(send.message);
     return {
-        send.to, send.connection, send.afterPersist,
+        send.to, send.connection, send.afterPersistId,
         Message{std::get<trace::MessageSent>(record.event), nullptr, std::move(record.text), std::move(send.message)}};
 }
 
 Send Effects::wrap(eventual::Send& send) {
     trace::EmittedEvent record = eventual::describe(send.message);
-    return {send.to, send.connection, send.afterPersist,
+    return {send.to, send.connection, send.afterPersistId,
             Message{std::get<trace::MessageSent>(record.event), std::move(record.txn), std::move(record.text),
                     std::move(send.message)}};
 }
 
-Process::Process(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset, const Durable& durable,
+Process::Process(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset, const StartupState& durable,
                  VirtualTime now)
     : m_machine(makeMachine(config, self, wallClockOffset, durable, now)), m_isRestart(now.us > 0) {}
 
@@ -123,7 +125,7 @@ void Process::setClock(const SimulatorConfig& config, VirtualTime wallClockOffse
 
 /// Only ZAB has roles. Every server of the AP store counts as a follower. A Paxos node counts as an observer, so that
 /// neither `leader` nor `followers` selects it.
-Status Process::status() const {
+ProcessStatus Process::status() const {
     if (!replica()) return {store() ? trace::Role::Following : trace::Role::Observing, {}, {}, true};
     const zab::Peer& peer = replica()->peer();
     return {peer.role(), peer.epoch(), peer.core().history().lastZxid(), serving()};
@@ -134,7 +136,7 @@ std::string Process::describe(bool frozen) const {
     if (store())
         return fmt::format("{} serving {} versions{}", store()->config().self, store()->versions().size(), suffix);
     if (!replica()) return describePaxos(std::get<paxos::Node>(m_machine)) + suffix;
-    const Status s = status();
+    const ProcessStatus s = status();
     return trace::formatNodeStatus(replica()->peer().core().config.self, s.role, s.epoch, s.lastZxid, s.serving,
                                    frozen);
 }
@@ -144,20 +146,20 @@ const tree::Tree* Process::tree() const {
 }
 
 DataFingerprint Process::dataFingerprint() const {
-    if (store()) return {store()->versions().digestWithoutTombstones(eventual::Timestamp::last()), {}};
+    if (store()) return {store()->versions().digestWithoutTombstones(eventual::Timestamp::farFuture()), {}};
     return replica() ? DataFingerprint{tree()->digest(), tree()->lastZxid()} : DataFingerprint{};
 }
 
 std::string Process::describe(const EnvironmentRequest& request, std::uint64_t diskBytes) const {
     node::ProcessEnvironment environment;
     environment.dataBytes = environment.logBytes = diskBytes;
-    return replica() ? replica()->describe(request.word, environment) : std::string();
+    return replica() ? replica()->formatAdminResponse(request.word, environment) : std::string();
 }
 
 /// The snapshot contains only applied transactions. They are committed, so no leader will ask to truncate them.
 zab::SnapshotPtr Process::snapshotUpTo(Zxid zxid) const {
     const zab::Core& core = replica()->peer().core();
-    return serving() && core.appliedZxid() <= zxid ? core.snapshotNow() : nullptr;
+    return serving() && core.appliedZxid() <= zxid ? core.takeSnapshot() : nullptr;
 }
 
 // --- Protocol properties -------------------------------------------------------------------------------------------
@@ -171,9 +173,10 @@ bool opensSession(const Message& message, const trace::Interner& known) {
 TimeLimits timeLimitsOf(const SimulatorConfig& config) {
     TimeLimits out;
     if (config.protocol == Protocol::Paxos || config.protocol == Protocol::Eventual) {
-        out.tick = config.protocol == Protocol::Paxos ? config.paxos.retry : config.eventual.antiEntropy;
+        out.tick = config.protocol == Protocol::Paxos ? config.paxosSettings.retryInterval
+                                                      : config.eventualSettings.antiEntropyInterval;
         // One round trip at up to 120% of the latency each way, plus up to 8 fsyncs.
-        out.connectTimeout = VirtualTime{(config.latency.us * 240 + config.fsync.us * 960) / 100};
+        out.connectTimeout = VirtualTime{(config.latency.us * 240 + config.fsyncTime.us * 960) / 100};
         return out;
     }
     out.tick = config.tick;
@@ -183,8 +186,10 @@ TimeLimits timeLimitsOf(const SimulatorConfig& config) {
     out.maxNotificationInterval = zab::Config{}.maxNotificationInterval;
     // A connection attempt and its reply each take up to 120% of the latency.
     const VirtualTime dial = zab::Learner::RedialDelay + VirtualTime{config.latency.us * 240 / 100};
-    constexpr std::int64_t Syncs = 10;  // More than a leader and its followers need in sequence.
-    out.connectTimeout = VirtualTime{std::max(zab::Learner::MaxDials * dial.us, Syncs * config.fsync.us * 120 / 100)};
+    // An upper bound on the consecutive fsyncs that a leader and its followers need.
+    constexpr std::int64_t Syncs = 10;
+    out.connectTimeout =
+        VirtualTime{std::max(zab::Learner::MaxDialAttempts * dial.us, Syncs * config.fsyncTime.us * 120 / 100)};
     return out;
 }
 

@@ -15,17 +15,17 @@
 
 namespace qs::sim {
 
-/// Content is a protocol-specific message. Durable is the state that a process starts with, as recovered by its
-/// protocol's storage (storage.h).
-using Content = std::variant<zab::PeerMessage, paxos::Message, eventual::Message>;
-using Durable = std::variant<zab::DurableState, paxos::Durable, eventual::Durable>;
+/// MessageContent is a protocol-specific message. StartupState is the state that a process starts with, as recovered by
+/// the protocol's storage (storage.h).
+using MessageContent = std::variant<zab::PeerMessage, paxos::Message, eventual::Message>;
+using StartupState = std::variant<zab::DurableState, paxos::PaxosDurableState, eventual::Durable>;
 
 /// A message between replicas. The network and the trace never look at `content`.
 struct Message {
-    trace::MessageSent record;  ///< The network fills in the receiver, connection and arrival time.
-    tree::TxnPtr txn;           ///< May be null.
-    std::optional<Text> text;   ///< For example, a Paxos value.
-    Content content;
+    trace::MessageSent sentEvent;  ///< The network fills in the receiver, connection and arrival time.
+    tree::TxnPtr txn;              ///< May be null.
+    std::optional<Text> text;      ///< For example, a Paxos value.
+    MessageContent content;
 };
 using Send = machine::Send<Message>;
 using node::EnvironmentRequest;
@@ -35,8 +35,9 @@ using paxos::Propose;
 /// The effects of one step, in order.
 class Effects {
 public:
-    /// Calls `handler` with each effect, which it may move from. An effect is a Send, an EnvironmentRequest, or a type
-    /// from engine/protocols/common/step.h. A Persist carries the protocol's own operation type.
+    /// Calls `handler` with each effect. The handler may move from the effect. An effect is a Send, an
+    /// EnvironmentRequest, or a type from engine/protocols/common/step.h. A Persist carries the protocol's own
+    /// operation type.
     template <class Handler>
     void forEach(const Handler& handler) {
         const auto pass = [&](auto& e) { handler(e); };
@@ -47,7 +48,7 @@ public:
         for (node::Effect& effect : m_replicaEffects) {
             std::visit(overload{
                            [&](zab::Send& e) { send(e); },
-                           [](zab::EnsembleChanged&) {},  // simulated ensembles are never reconfigured
+                           [](zab::EnsembleChanged&) {},  // Simulated ensembles are never reconfigured.
                            // Never sent, because a simulated replica starts with its full history.
                            [](zab::RestartReplica&) {},
                            pass,
@@ -76,10 +77,10 @@ private:
 };
 
 /// The state of a process, as reported to commands and expectations.
-struct Status {
+struct ProcessStatus {
     trace::Role role = trace::Role::Down;
     Epoch epoch;
-    Zxid lastZxid;  ///< zxid of the last logged transaction
+    Zxid lastZxid;  ///< The zxid of the last logged transaction.
     bool serving = false;
 };
 
@@ -95,8 +96,9 @@ using StateMachine = std::variant<node::Replica, paxos::Node, eventual::Store>;
 /// The process of one node, for any protocol. Copying it creates a checkpoint.
 class Process {
 public:
-    /// `wallClockOffset` is how far the node's wall clock is ahead of true time. `now` is by the node's own clock.
-    Process(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset, const Durable& durable,
+    /// `wallClockOffset` is how far the node's wall clock is ahead of true time. `now` is measured on the node's own
+    /// clock.
+    Process(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset, const StartupState& durable,
             VirtualTime now);
 
     void start(Effects& out);
@@ -121,7 +123,7 @@ public:
     /// Sets the wall clock offset. See the constructor.
     void setClock(const SimulatorConfig& config, VirtualTime wallClockOffset);
 
-    Status status() const;
+    ProcessStatus status() const;
     /// Describes the process for the `status` command.
     std::string describe(bool frozen) const;
     bool serving() const { return !replica() || replica()->serving(); }

@@ -16,7 +16,7 @@ void Scheduler::attach(Journal& journal, const Network& network, PeerConnections
 
 bool Scheduler::step() {
     if (m_queue.empty()) return false;
-    m_journal->setTime(std::max(m_journal->now(), m_queue.nextAt()));
+    m_journal->setTime(std::max(m_journal->now(), m_queue.nextEventTime()));
     ++m_handled;
     deliver(m_queue.pop());
     return true;
@@ -26,7 +26,7 @@ bool Scheduler::settle() {
     constexpr int MaxEvents = 10'000;  // Events could cause each other forever.
     int done = 0;
     for (; done < MaxEvents; ++done) {
-        const auto next = m_queue.popFirst([this](const ScheduledEvent& event) { return needsNoTime(event); });
+        const auto next = m_queue.takeFirstMatching([this](const ScheduledEvent& event) { return needsNoTime(event); });
         if (!next) break;
         deliver(*next);
     }
@@ -42,15 +42,15 @@ void Scheduler::deliver(const ScheduledEvent& event) {
 
 void Scheduler::dispatch(const ScheduledEvent& event) {
     std::visit(overload{
-                   [&](const MessageArrives& e) { m_peers->handle(e); },
-                   [&](const DialArrives& e) { m_peers->handle(e); },
+                   [&](const MessageArrival& e) { m_peers->handle(e); },
+                   [&](const DialArrival& e) { m_peers->handle(e); },
                    [&](const TimerDue& e) { m_nodes->handle(e); },
-                   [&](const DiskDone& e) { m_nodes->handle(e); },
+                   [&](const DiskSyncCompleted& e) { m_nodes->handle(e); },
                    [&](const NodeReady& e) { m_nodes->handle(e); },
-                   [&](const ClientReachesNode& e) { m_clientNetwork->handle(e); },
-                   [&](const NodeReachesClient& e) { m_clientNetwork->handle(e); },
+                   [&](const ClientToNodeDelivery& e) { m_clientNetwork->handle(e); },
+                   [&](const NodeToClientDelivery& e) { m_clientNetwork->handle(e); },
                    [&](const ClientTimerDue& e) { m_clients->handle(e); },
-                   [&](const WorkDue& e) { m_clients->handle(e); },
+                   [&](const LockWriteDue& e) { m_clients->handle(e); },
                },
                event);
 }
@@ -58,27 +58,27 @@ void Scheduler::dispatch(const ScheduledEvent& event) {
 /// Returns the node whose process handles the event, if any. NodeReady has no receiver because it must not be queued.
 NodeId Scheduler::receiverOf(const ScheduledEvent& event) const {
     return std::visit(overload{
-                          [&](const MessageArrives& e) { return m_network->receiver(e); },
-                          [&](const DialArrives& e) { return m_peers->receiver(e); },
+                          [&](const MessageArrival& e) { return m_network->receiver(e); },
+                          [&](const DialArrival& e) { return m_peers->receiver(e); },
                           [](const TimerDue& e) { return e.node; },
-                          [](const DiskDone& e) { return e.node; },
-                          [&](const ClientReachesNode& e) {
+                          [](const DiskSyncCompleted& e) { return e.node; },
+                          [&](const ClientToNodeDelivery& e) {
                               const ClientLink* link = m_clientNetwork->find(e.connection);
                               return link ? link->node : NodeId{};
                           },
-                          [](const NodeReachesClient&) { return NodeId{}; },
+                          [](const NodeToClientDelivery&) { return NodeId{}; },
                           [](const ClientTimerDue&) { return NodeId{}; },
-                          [](const WorkDue&) { return NodeId{}; },
+                          [](const LockWriteDue&) { return NodeId{}; },
                           [](const NodeReady&) { return NodeId{}; },
                       },
                       event);
 }
 
 bool Scheduler::needsNoTime(const ScheduledEvent& event) const {
-    if (const auto* flight = std::get_if<MessageArrives>(&event))
-        return m_network->isRoutine(*flight, m_journal->now());
+    if (const auto* flight = std::get_if<MessageArrival>(&event))
+        return m_network->isDeliverableBackgroundTraffic(*flight, m_journal->now());
     return !std::holds_alternative<TimerDue>(event) && !std::holds_alternative<ClientTimerDue>(event) &&
-           !std::holds_alternative<WorkDue>(event);
+           !std::holds_alternative<LockWriteDue>(event);
 }
 
 }  // namespace qs::sim

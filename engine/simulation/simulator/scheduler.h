@@ -1,4 +1,4 @@
-// The event loop of a simulation. Advances virtual time and passes each event to the part that handles it.
+// The event loop of a simulation. Advances virtual time and passes each event to the component that handles it.
 #pragma once
 
 #include <tuple>
@@ -20,24 +20,25 @@ public:
     void attach(Journal& journal, const Network& network, PeerConnections& peers, Nodes& nodes,
                 ClientNetwork& clientNetwork, SimClients& clients);
 
-    void at(VirtualTime when, ScheduledEvent&& event) { m_queue.at(when, std::move(event)); }
+    void scheduleAt(VirtualTime when, ScheduledEvent&& event) { m_queue.scheduleAt(when, std::move(event)); }
     /// Removes and returns the events that match, in order.
     template <class Predicate>
-    std::vector<Schedule::Due> cancel(const Predicate& matches) {
-        return m_queue.popAll(matches);
+    std::vector<Schedule::TimedEvent> cancel(const Predicate& matches) {
+        return m_queue.takeAllMatching(matches);
     }
-    std::optional<VirtualTime> nextAt() const {
-        return m_queue.empty() ? std::nullopt : std::optional(m_queue.nextAt());
+    std::optional<VirtualTime> nextEventTime() const {
+        return m_queue.empty() ? std::nullopt : std::optional(m_queue.nextEventTime());
     }
     /// The number of events that step() has handled.
-    std::uint64_t handled() const { return m_handled; }
+    std::uint64_t handledEventCount() const { return m_handled; }
 
     /// Advances the clock to the next event and delivers it. Returns false if no event is scheduled.
     bool step();
     /// Delivers all events except timers and non-routine peer messages (InFlightMessage::routine), without advancing
     /// the clock. Returns false if there were none.
     bool settle();
-    /// Dispatches the event, unless a partitioned client or a frozen or busy node has to queue it.
+    /// Dispatches the event. If its receiver is a partitioned client or a frozen or busy node, queues the event
+    /// instead.
     void deliver(const ScheduledEvent& event);
     /// Calls the handler of the event.
     void dispatch(const ScheduledEvent& event);

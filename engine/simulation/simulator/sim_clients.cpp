@@ -32,21 +32,21 @@ const SimClient* SimClients::find(const std::string& name) const {
 
 // --- Commands ------------------------------------------------------------------------------------------------------
 
-void SimClients::start(const command::ClientStart& start, std::vector<NodeId> servers) {
+void SimClients::start(const command::StartClient& start, std::vector<NodeId> servers) {
     auto config = client::configOf(start, servers, static_cast<std::int32_t>(m_nodes->config().tick.ms() * 8));
-    if (start.misbehaving) config.backoff = MisbehavingBackoff;
+    if (start.misbehaving) config.reconnectBackoff = MisbehavingBackoff;
     const auto [it, isNew] =
         m_clients.emplace(start.name, SimClient{client::Client(config), start, std::move(servers)});
     QS_CHECK(isNew);
     client::Effects effects;
-    it->second.machine.start(m_journal->now(), effects);
+    it->second.stateMachine.start(m_journal->now(), effects);
     apply(start.name, effects);
 }
 
 void SimClients::submit(const command::ClientRequest& request) {
     SimClient& c = m_clients.at(request.client);
-    ++c.requests;
-    if (request.verb == command::ClientVerb::Close && c.closing == 0) c.closing = c.requests;
+    ++c.requestCount;
+    if (request.verb == command::ClientVerb::Close && c.closeRequestNumber == 0) c.closeRequestNumber = c.requestCount;
     step(request.client, client::Submit{client::requestOf(request)});
 }
 
@@ -58,11 +58,11 @@ Text SimClients::runRecipe(const command::RunRecipe& recipe) {
     return response;
 }
 
-void SimClients::act(const std::string& name, command::ClientAction::Kind action) {
+void SimClients::applyAction(const std::string& name, command::ClientAction::Kind action) {
     SimClient& c = m_clients.at(name);
     const auto setState = [&](trace::ClientProcessState state) {
         c.state = state;
-        m_journal->setCause(m_journal->write({}, trace::ClientChanged{m_journal->text(name), state}));
+        m_journal->setCause(m_journal->write({}, trace::ClientChanged{m_journal->internText(name), state}));
     };
     recipe::RecipeClients::Effects effects;
     switch (action) {
@@ -82,7 +82,7 @@ void SimClients::act(const std::string& name, command::ClientAction::Kind action
             return m_recipes.freeze(name);
         case command::ClientAction::Kind::Thaw:
             setState(trace::ClientProcessState::Running);
-            m_recipes.thaw(name, c.machine.established(), effects);
+            m_recipes.thaw(name, c.stateMachine.established(), effects);
             apply(std::exchange(effects, {}));
             for (const ScheduledEvent& event : std::exchange(c.backlog, {}))
                 m_scheduler->dispatch(event);
@@ -93,16 +93,16 @@ void SimClients::act(const std::string& name, command::ClientAction::Kind action
 
 // --- Events --------------------------------------------------------------------------------------------------------
 
-// NOLINTNEXTLINE(performance-unnecessary-value-param): markRead() can destroy the caller's string.
-void SimClients::receive(std::string name, const NodeReachesClient& event) {
+// NOLINTNEXTLINE(performance-unnecessary-value-param): markReadByClient() can destroy the caller's string.
+void SimClients::receive(std::string name, const NodeToClientDelivery& event) {
     SimClient& c = m_clients.at(name);
     if (c.state == trace::ClientProcessState::Frozen) return c.backlog.push_back(event);
-    if (c.connection != event.connection) return m_clientNetwork->markRead(event, c.start.misbehaving);
-    const bool isClosed = event.what == ToClient::Refused || event.what == ToClient::Closed;
-    m_clientNetwork->markRead(event, isClosed);
-    m_journal->setCause(event.cause);
-    if (event.what == ToClient::Opened) return step(name, client::Connected{});
-    if (event.what == ToClient::Bytes) return step(name, client::BytesReceived{event.bytes});
+    if (c.connection != event.connection) return m_clientNetwork->markReadByClient(event, c.startCommand.misbehaving);
+    const bool isClosed = event.kind == ToClientKind::Refused || event.kind == ToClientKind::Closed;
+    m_clientNetwork->markReadByClient(event, isClosed);
+    m_journal->setCause(event.causeSeq);
+    if (event.kind == ToClientKind::Opened) return step(name, client::Connected{});
+    if (event.kind == ToClientKind::Bytes) return step(name, client::BytesReceived{event.bytes});
     c.connection = {};
     step(name, client::Disconnected{});
 }
@@ -111,14 +111,14 @@ void SimClients::handle(const ClientTimerDue& due) {
     SimClient& c = m_clients.at(due.client);
     if (c.timerGeneration != due.generation) return;
     if (c.state == trace::ClientProcessState::Frozen) return c.backlog.push_back(due);
-    m_journal->setCause(due.cause);
+    m_journal->setCause(due.causeSeq);
     step(due.client, client::TimerFired{});
 }
 
-void SimClients::handle(const WorkDue& due) {
-    m_journal->setCause(due.cause);
+void SimClients::handle(const LockWriteDue& due) {
+    m_journal->setCause(due.causeSeq);
     recipe::RecipeClients::Effects effects;
-    m_recipes.work(due.client, due.token, m_clients.at(due.client).machine.established(), effects);
+    m_recipes.doWork(due.client, due.token, m_clients.at(due.client).stateMachine.established(), effects);
     apply(effects);
 }
 
@@ -126,7 +126,7 @@ void SimClients::handle(const WorkDue& due) {
 
 void SimClients::step(const std::string& name, const client::Input& input) {
     client::Effects effects;
-    m_clients.at(name).machine.step(input, m_journal->now(), effects);
+    m_clients.at(name).stateMachine.step(input, m_journal->now(), effects);
     apply(name, effects);
 }
 
@@ -134,26 +134,27 @@ void SimClients::apply(const std::string& name, const client::Effects& effects) 
     SimClient& c = m_clients.at(name);
     recipe::RecipeClients::Effects recipeEffects;
     for (const client::Effect& effect : effects) {
-        std::visit(overload{
-                       [&](const client::Dial& e) { dial(c, e.server); },
-                       [&](const client::SendBytes& e) { send(c, e.bytes); },
-                       [&](const client::Close&) {
-                           if (!c.start.misbehaving) m_clientNetwork->toNode(c.connection, ToNode::Closed);
-                           c.connection = {};
-                       },
-                       [&](const client::SetTimer& e) {
-                           m_scheduler->at(e.due, ClientTimerDue{name, ++c.timerGeneration, m_journal->cause()});
-                       },
-                       [&](const client::Response& e) { onResponse(c, e); },
-                       [](const client::WatchEvent&) {},
-                       [](const client::SessionEstablished&) {},
-                       [](const client::SessionExpired&) {},
-                   },
-                   effect);
+        std::visit(
+            overload{
+                [&](const client::Dial& e) { dial(c, e.server); },
+                [&](const client::SendBytes& e) { send(c, e.bytes); },
+                [&](const client::Close&) {
+                    if (!c.startCommand.misbehaving) m_clientNetwork->sendToNode(c.connection, ToNodeKind::Closed);
+                    c.connection = {};
+                },
+                [&](const client::SetTimer& e) {
+                    m_scheduler->scheduleAt(e.due, ClientTimerDue{name, ++c.timerGeneration, m_journal->cause()});
+                },
+                [&](const client::Response& e) { onResponse(c, e); },
+                [](const client::WatchEvent&) {},
+                [](const client::SessionEstablished&) {},
+                [](const client::SessionExpired&) {},
+            },
+            effect);
         m_recipes.step(name, effect, recipeEffects);
     }
     apply(recipeEffects);
-    if (!c.machine.closed()) return;
+    if (!c.stateMachine.closed()) return;
     recipeEffects.clear();
     m_recipes.remove(name, recipeEffects);
     apply(recipeEffects);
@@ -164,19 +165,21 @@ void SimClients::apply(const recipe::RecipeClients::Effects& effects) {
     for (const recipe::RecipeClients::Effect& effect : effects) {
         std::visit(
             overload{
-                [&](const recipe::RecipeClients::Start& e) {
-                    start({e.client, {{command::NodeSelector::all()}}}, m_nodes->membership().all().nodes());
+                [&](const recipe::RecipeClients::StartRecipeClient& e) {
+                    start({e.client, {{command::NodeSelector::all()}}}, m_nodes->membership().allMembers().nodes());
                 },
-                [&](const recipe::RecipeClients::Submit& e) { step(e.client, client::Submit{e.request}); },
+                [&](const recipe::RecipeClients::SubmitClientRequest& e) { step(e.client, client::Submit{e.request}); },
                 [&](const recipe::RecipeClients::ScheduleWork& e) {
-                    m_scheduler->at(m_journal->now() + recipe::Lock::WriteInterval, WorkDue{e.client, e.token, cause});
+                    m_scheduler->scheduleAt(m_journal->now() + recipe::Lock::WriteInterval,
+                                            LockWriteDue{e.client, e.token, cause});
                 },
-                [&](const recipe::RecipeClients::Kill& e) {
-                    act(e.client, command::ClientAction::Kind::Kill);
+                [&](const recipe::RecipeClients::KillRecipeClient& e) {
+                    applyAction(e.client, command::ClientAction::Kind::Kill);
                     m_journal->setCause(cause);
                 },
                 [&](const recipe::RecipeClients::RecordEvent& e) {
-                    m_journal->write({}, trace::withTexts(e.event, m_journal->text(e.text), m_journal->text(e.detail)));
+                    m_journal->write(
+                        {}, trace::withTexts(e.event, m_journal->internText(e.text), m_journal->internText(e.detail)));
                 },
             },
             effect);
@@ -186,41 +189,44 @@ void SimClients::apply(const recipe::RecipeClients::Effects& effects) {
 /// A misbehaving client sometimes resumes its session on two connections at once, to the same or different servers.
 void SimClients::dial(SimClient& c, NodeId server) {
     const auto open = [&](NodeId node) {
-        const bool readsLate = c.start.misbehaving && ++c.dials % 3 == 0;
-        return m_clientNetwork->dial(c.start.name, node, readsLate ? MisbehavingReadDelay : ClientLatency,
-                                     c.start.misbehaving);
+        const bool readsLate = c.startCommand.misbehaving && ++c.dialCount % 3 == 0;
+        return m_clientNetwork->dial(c.startCommand.name, node, readsLate ? MisbehavingReadDelay : ClientLatency,
+                                     c.startCommand.misbehaving);
     };
-    c.twin = {};
-    if (c.start.misbehaving && c.machine.session() && c.dials % 4 >= 2)
-        c.twin = open(c.dials % 4 == 2 ? server : c.servers[c.dials % c.servers.size()]);
+    c.duplicateConnection = {};
+    if (c.startCommand.misbehaving && c.stateMachine.session() && c.dialCount % 4 >= 2)
+        c.duplicateConnection = open(c.dialCount % 4 == 2 ? server : c.servers[c.dialCount % c.servers.size()]);
     c.connection = open(server);
 }
 
-/// If the client has a twin connection, the bytes are a connect request. The twin receives that request first, followed
-/// by a write, and is then abandoned.
+/// If the client has a duplicate connection, the bytes are a connect request. That request is first sent on the
+/// duplicate connection, followed by a write, and the duplicate is then abandoned.
 void SimClients::send(SimClient& c, const std::string& bytes) {
-    if (const ConnectionId twin = std::exchange(c.twin, {})) {
-        const tree::CreateRequest write{"/" + c.start.name + "-twin", tree::Data("x"), *tree::openAcl()};
-        m_scheduler->at(
+    if (const ConnectionId twin = std::exchange(c.duplicateConnection, {})) {
+        const tree::CreateRequest write{"/" + c.startCommand.name + "-twin", tree::Data("x"), *tree::openAcl()};
+        m_scheduler->scheduleAt(
             m_journal->now() + ClientLatency,
-            ClientReachesNode{twin, ToNode::Bytes, bytes + codec::encodeRequest(1, write), m_journal->cause()});
+            ClientToNodeDelivery{twin, ToNodeKind::Bytes, bytes + codec::encodeRequest(1, write), m_journal->cause()});
     }
-    m_clientNetwork->toNode(c.connection, ToNode::Bytes, bytes);
+    m_clientNetwork->sendToNode(c.connection, ToNodeKind::Bytes, bytes);
 }
 
 void SimClients::onResponse(SimClient& c, const client::Response& response) {
-    if (response.withdrawn && response.request == c.closing) c.closing = 0;
+    if (response.withdrawn && response.requestNumber == c.closeRequestNumber) c.closeRequestNumber = 0;
     if (response.zxid != Zxid{})
-        m_journal->write({}, trace::ResponseReceived{c.machine.session(), response.error, response.zxid});
-    if (m_recipes.has(c.start.name)) return;  // No command is waiting for this response.
-    const client::NamedResponse& named = m_responses.emplace_back(client::withClientName(c.start.name, response));
+        m_journal->write({}, trace::ResponseReceived{c.stateMachine.session(), response.error, response.zxid});
+    if (m_recipes.contains(c.startCommand.name)) return;  // No command is waiting for this response.
+    const client::ResponseWithClientName& named =
+        m_responses.emplace_back(client::withClientName(c.startCommand.name, response));
     if (!response.connectionLoss && !response.withdrawn) return;
-    // A server of the AP store needs no quorum, so an unsent request means that the client found no server.
+    // An AP store server needs no quorum, so an unsent request means that the client could not reach any server.
     NodeSet running;
     for (const auto& [id, node] : m_nodes->all())
         if (node.isRunning() && m_nodes->config().protocol != Protocol::Eventual) running.insert(id);
-    const trace::AbandonReason outcome = client::outcomeOf(named, m_nodes->membership(), running, m_network->cuts());
-    m_journal->write(named.server, trace::RequestAbandoned{m_journal->text(named.client), named.request, outcome});
+    const trace::AbandonReason outcome =
+        client::abandonReasonOf(named, m_nodes->membership(), running, m_network->cuts());
+    m_journal->write(named.server,
+                     trace::RequestAbandoned{m_journal->internText(named.client), named.requestNumber, outcome});
 }
 
 }  // namespace qs::sim

@@ -13,16 +13,18 @@
 namespace qs::sim {
 
 struct SimClient {
-    client::Client machine;
-    command::ClientStart start;    ///< The command that started the client.
-    std::vector<NodeId> servers;   ///< The servers that the client dials.
-    ConnectionId connection = {};  ///< The connection that is open or being opened, if any.
+    client::Client stateMachine;
+    command::StartClient startCommand;  ///< The command that started the client.
+    std::vector<NodeId> servers;        ///< The servers that the client dials.
+    ConnectionId connection = {};       ///< The connection that is open or being opened, if any.
     std::uint64_t timerGeneration = 0;
-    std::uint32_t dials = 0;  ///< The number of connections that a misbehaving client has opened.
-    ConnectionId twin = {};   ///< A second connection on which a misbehaving client is about to resume its session.
+    std::uint32_t dialCount = 0;  ///< The number of connections that a misbehaving client has opened.
+    ConnectionId duplicateConnection =
+        {};  ///< A second connection on which a misbehaving client is about to resume its session.
     trace::ClientProcessState state = trace::ClientProcessState::Running;
-    std::uint64_t requests = 0;  ///< The number of requests that commands have submitted.
-    std::uint64_t closing = 0;   ///< The number of the close request, or 0 if there is none or it was withdrawn.
+    std::uint64_t requestCount = 0;  ///< The number of requests that commands have submitted.
+    /// The request number of the close request, or 0 if there is none or it was withdrawn.
+    std::uint64_t closeRequestNumber = 0;
     std::deque<ScheduledEvent> backlog = {};  ///< Events that arrived while the process was frozen.
 };
 
@@ -35,18 +37,18 @@ public:
     /// Returns null if no built-in client has this name.
     const SimClient* find(const std::string& name) const;
     const recipe::RecipeClients& recipes() const { return m_recipes; }
-    std::vector<client::NamedResponse> takeResponses() { return std::exchange(m_responses, {}); }
+    std::vector<client::ResponseWithClientName> takeResponses() { return std::exchange(m_responses, {}); }
 
     /// The next four functions require a command that the executor has validated.
-    void start(const command::ClientStart& start, std::vector<NodeId> servers);
+    void start(const command::StartClient& start, std::vector<NodeId> servers);
     void submit(const command::ClientRequest& request);
     Text runRecipe(const command::RunRecipe& recipe);
-    void act(const std::string& name, command::ClientAction::Kind action);
+    void applyAction(const std::string& name, command::ClientAction::Kind action);
 
     /// Takes `name` by value because the connection that stores it may be erased.
-    void receive(std::string name, const NodeReachesClient& event);
+    void receive(std::string name, const NodeToClientDelivery& event);
     void handle(const ClientTimerDue& due);
-    void handle(const WorkDue& due);
+    void handle(const LockWriteDue& due);
 
 private:
     void step(const std::string& name, const client::Input& input);
@@ -63,7 +65,7 @@ private:
     ClientNetwork* m_clientNetwork = nullptr;
     std::map<std::string, SimClient> m_clients;
     recipe::RecipeClients m_recipes;
-    std::vector<client::NamedResponse> m_responses;
+    std::vector<client::ResponseWithClientName> m_responses;
 };
 
 }  // namespace qs::sim

@@ -1,5 +1,5 @@
-// The parts of a simulation. The protocol state machines return effects; the parts apply those effects to the simulated
-// networks, disks and clocks, and write the trace.
+// The components of a simulation. The protocol state machines return effects. The components apply those effects to the
+// simulated networks, disks and clocks, and write the trace.
 #pragma once
 
 #include "engine/simulation/simulator/client_network.h"
@@ -9,12 +9,12 @@
 
 namespace qs::sim {
 
-/// Owns the parts and connects them. A copy is an independent checkpoint: each part is copied as a value, and then its
-/// pointers to the other parts are set again.
+/// Owns and connects the components. A copy is an independent checkpoint: each component is copied by value, and its
+/// pointers to the other components are then updated.
 struct Simulation {
     explicit Simulation(const SimulatorConfig& config)
         : network(Rng(config.seed), Rng(config.seed ^ 0xfa17ULL), config.latency), nodes(config) {
-        if (config.protocol == Protocol::Paxos) journal.setRoles(config.paxos.rules);
+        if (config.protocol == Protocol::Paxos) journal.setPaxosRoles(config.paxosSettings.rules);
         attachParts();
     }
     Simulation(const Simulation& other)

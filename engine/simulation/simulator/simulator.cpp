@@ -9,7 +9,10 @@ namespace qs::sim {
 
 Membership SimulatorConfig::membership() const {
     if (protocol == Protocol::Paxos)
-        return {paxos.rules.acceptors, paxos.rules.all().without(paxos.rules.acceptors), {}, {}};
+        return {paxosSettings.rules.acceptors,
+                paxosSettings.rules.allNodes().without(paxosSettings.rules.acceptors),
+                {},
+                {}};
     Membership out = Membership::ofSize(voters, observers);
     out.weights = weights;
     out.groups = groups;
@@ -19,8 +22,8 @@ Membership SimulatorConfig::membership() const {
 Simulator::Simulator(const SimulatorConfig& config) : m_simulation(std::make_unique<Simulation>(config)) {
     QS_CHECK(config.voters >= 1 && config.voters <= 9 && config.observers >= 0 && config.observers <= 9);
     QS_CHECK(config.membership().validate().empty());
-    QS_CHECK(config.protocol != Protocol::Paxos || config.paxos.rules.variant == config.variant);
-    for (const NodeId id : m_simulation->nodes.membership().all().nodes())
+    QS_CHECK(config.protocol != Protocol::Paxos || config.paxosSettings.rules.variant == config.variant);
+    for (const NodeId id : m_simulation->nodes.membership().allMembers().nodes())
         m_simulation->nodes.start(id);
 }
 Simulator::Simulator(const Simulator& other) : m_simulation(std::make_unique<Simulation>(*other.m_simulation)) {}
@@ -41,11 +44,12 @@ const Membership& Simulator::membership() const {
 TimeLimits Simulator::timeLimits() const {
     return timeLimitsOf(config());
 }
-trace::EnsembleSettings Simulator::setting() const {
-    trace::EnsembleSettings out{membership(),           timeLimits(),      config().startCounter,
-                                config().firstSequence, config().protocol, config().variant};
-    if (out.protocol == Protocol::Paxos) out.paxos = config().paxos.rules;
-    if (out.protocol == Protocol::Eventual) out.store = config().eventual.rules;
+trace::EnsembleSettings Simulator::ensembleSettings() const {
+    trace::EnsembleSettings out{
+        membership(),      timeLimits(),    config().zxidCounterAtEpochStart, config().initialSequenceNumber,
+        config().protocol, config().variant};
+    if (out.protocol == Protocol::Paxos) out.paxosRules = config().paxosSettings.rules;
+    if (out.protocol == Protocol::Eventual) out.storeRules = config().eventualSettings.rules;
     return out;
 }
 VirtualTime Simulator::now() const {
@@ -61,29 +65,29 @@ trace::Batch Simulator::takeBatch() {
 std::vector<ClientOutput> Simulator::takeClientOutput() {
     return m_simulation->clientNetwork.takeOutput();
 }
-std::vector<client::NamedResponse> Simulator::takeClientResponses() {
+std::vector<client::ResponseWithClientName> Simulator::takeClientResponses() {
     return m_simulation->clients.takeResponses();
 }
 
 int Simulator::pendingClientRequests() const {
     int out = 0;
     for (const auto& [name, c] : m_simulation->clients.all())
-        if (c.state != trace::ClientProcessState::Dead) out += c.machine.pending();
+        if (c.state != trace::ClientProcessState::Dead) out += c.stateMachine.pendingCount();
     return out;
 }
 
 // --- Time ----------------------------------------------------------------------------------------------------------
 
 std::optional<VirtualTime> Simulator::nextEventAt() const {
-    return m_simulation->scheduler.nextAt();
+    return m_simulation->scheduler.nextEventTime();
 }
 
 std::uint64_t Simulator::eventsHandled() const {
-    return m_simulation->scheduler.handled();
+    return m_simulation->scheduler.handledEventCount();
 }
 
 std::size_t Simulator::messagesInFlight() const {
-    return m_simulation->network.inFlight();
+    return m_simulation->network.inFlightCount();
 }
 
 bool Simulator::step() {
@@ -118,7 +122,7 @@ bool Simulator::poweredOff(NodeId node) const {
 }
 bool Simulator::canStart(NodeId node) const {
     const SimNode& state = m_simulation->nodes[node];
-    return state.process || state.disk.problem().empty();
+    return state.process || state.disk.startupError().empty();
 }
 bool Simulator::converged() const {
     if (config().protocol != Protocol::Eventual && !leader()) return false;
@@ -131,25 +135,25 @@ bool Simulator::converged() const {
     }
     return common.has_value();
 }
-bool Simulator::linkCut(NodeId from, NodeId to) const {
+bool Simulator::isLinkCut(NodeId from, NodeId to) const {
     return m_simulation->network.isCut(from, to);
 }
 bool Simulator::isCutOff(ConnectionId connection) const {
     return m_simulation->clientNetwork.isCutOff(connection);
 }
-Activity Simulator::activity() const {
-    using enum Activity::Kind;
-    const Traffic& traffic = m_simulation->network.traffic();
+SimulatorActivity Simulator::activity() const {
+    using enum SimulatorActivity::Kind;
+    const TrafficCounts& traffic = m_simulation->network.traffic();
     const auto isStoring = [](const auto& n) {
-        return n.second.isRunning() && n.second.disk.busyWithMoreThanSessions();
+        return n.second.isRunning() && n.second.disk.isSyncingNonSessionData();
     };
     const auto kind = [&] {
-        if (traffic.electing > 0) return Electing;
-        if (traffic.writing > 0) return Writing;
-        if (std::ranges::any_of(m_simulation->nodes.all(), isStoring)) return Storing;
-        return m_simulation->clientNetwork.traffic() > 0 ? ClientRequests : None;
+        if (traffic.electionMessages > 0) return Electing;
+        if (traffic.replicationMessages > 0) return Replicating;
+        if (std::ranges::any_of(m_simulation->nodes.all(), isStoring)) return Persisting;
+        return m_simulation->clientNetwork.inFlightCount() > 0 ? ClientRequests : None;
     };
-    return {kind(), traffic.changes, m_simulation->peers.delivered()};
+    return {kind(), traffic.changeCount, m_simulation->peers.deliveredCount()};
 }
 
 bool Simulator::serving(NodeId node) const {
@@ -166,7 +170,7 @@ const tree::Tree* Simulator::treeOf(NodeId node) const {
     return state.process ? state.process->tree() : nullptr;
 }
 
-std::vector<NodeId> Simulator::nodes(const command::Selection& selection) const {
+std::vector<NodeId> Simulator::selectNodes(const command::NodeSelection& selection) const {
     const auto found = command::select(m_simulation->nodes.selectionContext(), selection);
     return found ? *found : std::vector<NodeId>();
 }
@@ -175,24 +179,24 @@ bool Simulator::hasClient(const std::string& name) const {
     if (const ConnectionId external = m_simulation->clientNetwork.externalConnection(name))
         return static_cast<bool>(m_simulation->clientNetwork.find(external)->session);
     const SimClient* builtIn = m_simulation->clients.find(name);
-    return builtIn && builtIn->connection && builtIn->machine.session();
+    return builtIn && builtIn->connection && builtIn->stateMachine.session();
 }
 
-std::vector<std::string> Simulator::clients() const {
+std::vector<std::string> Simulator::clientNames() const {
     std::vector<std::string> out;
     for (const auto& [name, client] : m_simulation->clients.all())
         if (hasClient(name)) out.push_back(name);
-    for (const auto& [session, name] : m_simulation->clientNetwork.names())
+    for (const auto& [session, name] : m_simulation->clientNetwork.sessionNames())
         if (hasClient(name)) out.push_back(name);
     return out;
 }
 
-command::ClientNameStatus Simulator::nameUsage(const std::string& name) const {
+command::ClientNameStatus Simulator::clientNameStatus(const std::string& name) const {
     const ClientNetwork& network = m_simulation->clientNetwork;
     return {m_simulation->clients.find(name) != nullptr, network.isExternal(name), network.faultOf(name)};
 }
 
-bool Simulator::isSessionNamed(SessionId session) const {
+bool Simulator::hasSessionName(SessionId session) const {
     return !m_simulation->clientNetwork.nameOf(session).empty();
 }
 

@@ -22,12 +22,12 @@ std::string ReplicaStorage::validate(const storage::Files& files) const {
     return recovered ? std::string() : recovered.error().message();
 }
 
-Durable ReplicaStorage::open(NodeId node, bool damaged, Journal& journal) {
+StartupState ReplicaStorage::open(NodeId node, bool damaged, Journal& journal) {
     reopen();
-    storage::Recovered recovered = *std::exchange(m_recovered, std::nullopt);
-    const Zxid snapshot = recovered.state.history.base().zxid();
-    journal.write(node, trace::DiskRead{snapshot, recovered.state.history.lastZxid(), recovered.logs, recovered.torn,
-                                        recovered.unfinished});
+    storage::RecoveryResult recovered = *std::exchange(m_recovered, std::nullopt);
+    const Zxid snapshot = recovered.state.history.baseSnapshot().zxid();
+    journal.write(node, trace::DiskRead{snapshot, recovered.state.history.lastZxid(), recovered.logFileCount,
+                                        recovered.hadTornTail, recovered.hadUnfinishedOperation});
     m_persistTrace.recordRecovery(node, recovered.state, damaged, journal);
     m_lastWrittenZxid = journal.tables().zxid(lastQueuedTxn());
     m_sinceSnapshot = recovered.state.history.log().size();
@@ -82,7 +82,7 @@ std::uint64_t ReplicaStorage::snapshotIfDue(NodeId node, const Process& process,
     if (m_sinceSnapshot < snapCount) return 0;
     const zab::SnapshotPtr snapshot = process.snapshotUpTo(m_lastWrittenZxid);
     if (!snapshot) return 0;
-    for (storage::Step& step : m_store->roll(*snapshot))
+    for (storage::Step& step : m_store->snapshotAndRollLog(*snapshot))
         out.push_back(std::move(step));
     m_sinceSnapshot = 0;
     return journal.write(node, trace::SnapshotStarted{snapshot->zxid()});
@@ -94,7 +94,7 @@ std::uint64_t ReplicaStorage::snapshotIfDue(NodeId node, const Process& process,
 /// bring back the old file. Sync the directory before the node acts on what it has read.
 Result<storage::Steps> PaxosStorage::read(const storage::Files& files, const tree::Tree&) {
     m_state = {};
-    const auto file = files.find(paxos::StateFile);
+    const auto file = files.find(paxos::StateFileName);
     if (file == files.end()) return storage::Steps();
     auto recovered = paxos::decodeState(file->second);
     if (!recovered) return recovered.error();
@@ -104,37 +104,38 @@ Result<storage::Steps> PaxosStorage::read(const storage::Files& files, const tre
 }
 
 std::string PaxosStorage::validate(const storage::Files& files) const {
-    const auto file = files.find(paxos::StateFile);
+    const auto file = files.find(paxos::StateFileName);
     if (file == files.end()) return {};
     const auto recovered = paxos::decodeState(file->second);
     return recovered ? std::string() : recovered.error().message();
 }
 
 /// The disk may be ahead of the trace, because a crash can occur after a write but before it is reported.
-Durable PaxosStorage::open(NodeId node, bool damaged, Journal& journal) {
+StartupState PaxosStorage::open(NodeId node, bool damaged, Journal& journal) {
     reopen();
     const auto ballotOf = [](const std::optional<paxos::Proposal>& p) { return p ? p->ballot : Ballot{}; };
-    const Ballot accepted = ballotOf(m_state.accepted);
-    const Ballot knownAccepted = ballotOf(m_known.accepted);
-    const bool lacks = m_state.promised < m_known.promised || m_state.round < m_known.round ||
-                       (!m_state.isFaulty && accepted < knownAccepted);
+    const Ballot accepted = ballotOf(m_state.acceptedProposal);
+    const Ballot knownAccepted = ballotOf(m_known.acceptedProposal);
+    const bool lacks = m_state.promisedBallot < m_known.promisedBallot || m_state.round < m_known.round ||
+                       (!m_state.isAcceptedCorrupt && accepted < knownAccepted);
     if (damaged && lacks)
         journal.write(node, trace::EmittedEvent{trace::DiskLost{}, nullptr, makeText<Phrase::DiskLostVotes>()});
-    const Text value = m_state.accepted ? Text(m_state.accepted->value) : Text();
+    const Text value = m_state.acceptedProposal ? Text(m_state.acceptedProposal->value) : Text();
     if (accepted > knownAccepted)
         journal.write(node, trace::EmittedEvent{trace::ValueAccepted{accepted, {}}, nullptr, value});
-    if (m_state.promised > std::max(m_known.promised, accepted))
-        journal.write(node, trace::BallotPromised{m_state.promised});
+    if (m_state.promisedBallot > std::max(m_known.promisedBallot, accepted))
+        journal.write(node, trace::BallotPromised{m_state.promisedBallot});
     m_known = m_state;
-    journal.write(
-        node, trace::EmittedEvent{trace::VotesRead{m_state.promised, accepted, {}, m_state.isFaulty}, nullptr, value});
+    journal.write(node,
+                  trace::EmittedEvent{trace::VotesRead{m_state.promisedBallot, accepted, {}, m_state.isAcceptedCorrupt},
+                                      nullptr, value});
     return m_state;
 }
 
 storage::Steps PaxosStorage::write(const Journal&) {
     writeWaiting([this](const paxos::Persist& persist) { paxos::apply(persist.op, m_state); });
     storage::Steps out;
-    storage::replaceFile(paxos::StateFile, paxos::encodeState(m_state), lastQueuedId(), out);
+    storage::replaceFile(paxos::StateFileName, paxos::encodeState(m_state), lastQueuedId(), out);
     return out;
 }
 
@@ -170,42 +171,42 @@ void ChosenValueDetector::observe(std::size_t first, Journal& journal) {
 
 /// The previous process may have crashed before part of its log or the file's directory entry was synced. Sync both
 /// before the server acts on what it has read.
-Result<storage::Steps> StoreStorage::read(const storage::Files& files, const tree::Tree&) {
-    const auto file = files.find(eventual::StoreFile);
+Result<storage::Steps> EventualStorage::read(const storage::Files& files, const tree::Tree&) {
+    const auto file = files.find(eventual::StoreFileName);
     m_recovered = {};
     m_recordsSinceCompaction = 0;
     if (file == files.end()) {
         storage::Steps steps;
-        storage::replaceFile(eventual::StoreFile, eventual::encodeState({}), 0, steps);
+        storage::replaceFile(eventual::StoreFileName, eventual::encodeState({}), 0, steps);
         return steps;
     }
     auto recovered = eventual::decodeLog(file->second);
     if (!recovered) return recovered.error();
     m_recovered = recovered->state;
     storage::Steps repairs;
-    if (recovered->size < file->second.size())
-        repairs.push_back({storage::Truncate{eventual::StoreFile, recovered->size}});
-    repairs.push_back({storage::Fsync{eventual::StoreFile}});
+    if (recovered->validBytes < file->second.size())
+        repairs.push_back({storage::Truncate{eventual::StoreFileName, recovered->validBytes}});
+    repairs.push_back({storage::Fsync{eventual::StoreFileName}});
     repairs.push_back({storage::SyncDirectory{}});
     return repairs;
 }
 
-std::string StoreStorage::validate(const storage::Files& files) const {
-    const auto file = files.find(eventual::StoreFile);
+std::string EventualStorage::validate(const storage::Files& files) const {
+    const auto file = files.find(eventual::StoreFileName);
     if (file == files.end()) return {};
     const auto recovered = eventual::decodeLog(file->second);
     return recovered ? std::string() : recovered.error().message();
 }
 
 /// The disk may be ahead of the trace, because a crash can occur after a write but before it is reported.
-Durable StoreStorage::open(NodeId node, bool damaged, Journal& journal) {
+StartupState EventualStorage::open(NodeId node, bool damaged, Journal& journal) {
     reopen();
     bool lacks = false;
     std::vector<tree::TxnPtr> forgotten;  // An intact log omits only tombstones that it has garbage-collected.
     m_known.versions.forEach([&](const eventual::VersionSet& known) {
         const eventual::VersionSet* recovered = m_recovered.versions.find(tree::pathOf(known.newest()->body));
         const eventual::Revision mark = recovered ? eventual::revisionOf(*recovered) : eventual::Revision{};
-        if (mark == eventual::revisionOf(known) || (!recovered && !known.newestLive()))
+        if (mark == eventual::revisionOf(known) || (!recovered && !known.newestLiveVersion()))
             std::ranges::copy_if(known.versions, std::back_inserter(forgotten), [&](const tree::TxnPtr& version) {
                 return !recovered || !eventual::contains(recovered->versions, *version);
             });
@@ -228,19 +229,19 @@ Durable StoreStorage::open(NodeId node, bool damaged, Journal& journal) {
     return m_recovered;
 }
 
-storage::Steps StoreStorage::write(const Journal&) {
+storage::Steps EventualStorage::write(const Journal&) {
     std::string records;
     writeWaiting([&](const eventual::Persist& persist) {
         records += eventual::encodeRecord(persist.op);
         ++m_recordsSinceCompaction;
     });
-    return {{storage::Append{eventual::StoreFile, eventual::encodeWrite(records)}},
-            {storage::Fsync{eventual::StoreFile}, lastQueuedId()}};
+    return {{storage::Append{eventual::StoreFileName, eventual::encodeRecordBatch(records)}},
+            {storage::Fsync{eventual::StoreFileName}, lastQueuedId()}};
 }
 
 /// Traces the operation as durable and applies it to the traced state. If several siblings arrive together, the newest
 /// is recorded as replacing all the removed versions.
-void StoreStorage::recordDurable(NodeId node, const eventual::DurableOp& op, Journal& journal) {
+void EventualStorage::recordDurable(NodeId node, const eventual::DurableOp& op, Journal& journal) {
     const auto* kept = std::get_if<eventual::SaveVersions>(&op);
     const auto versions = [&] {
         const eventual::VersionSet* known = m_known.versions.find(tree::pathOf(kept->versionSet.newest()->body));
@@ -266,31 +267,31 @@ void StoreStorage::recordDurable(NodeId node, const eventual::DurableOp& op, Jou
         journal.write(node, trace::EmittedEvent{trace::VersionStored{{}, gone[i]->zxid}, fresh.back()});
 }
 
-std::uint64_t StoreStorage::finish(NodeId node, std::uint64_t step, Journal& journal) {
+std::uint64_t EventualStorage::finish(NodeId node, std::uint64_t step, Journal& journal) {
     if (step == 0) return 0;
     return finishUpTo(step, journal, [&](const eventual::DurableOp& op) { recordDurable(node, op, journal); });
 }
 
-std::uint64_t StoreStorage::snapshotIfDue(NodeId node, const Process&, std::size_t snapCount, Journal& journal,
-                                          std::deque<storage::Step>& out) {
+std::uint64_t EventualStorage::snapshotIfDue(NodeId node, const Process&, std::size_t snapCount, Journal& journal,
+                                             std::deque<storage::Step>& out) {
     if (m_recordsSinceCompaction < std::max(snapCount, m_known.versions.size()) || m_inFlight > 0) return 0;
     m_recordsSinceCompaction = 0;
     storage::Steps steps;
-    storage::replaceFile(eventual::StoreFile, eventual::encodeState(m_known), 0, steps);
+    storage::replaceFile(eventual::StoreFileName, eventual::encodeState(m_known), 0, steps);
     out.insert(out.end(), steps.begin(), steps.end());
-    return journal.write(node, trace::SnapshotStarted{eventual::zxidOf(m_known.newest)});
+    return journal.write(node, trace::SnapshotStarted{eventual::zxidOf(m_known.newestTimestamp)});
 }
 
 // --- All protocols -------------------------------------------------------------------------------------------------
 
-bool isLog(const std::string& name) {
-    return storage::zxidFromName(name, storage::LogPrefix).has_value() || name == paxos::StateFile ||
-           name == eventual::StoreFile;
+bool isLogFile(const std::string& name) {
+    return storage::zxidFromName(name, storage::LogPrefix).has_value() || name == paxos::StateFileName ||
+           name == eventual::StoreFileName;
 }
 
 AnyStorage::AnyStorage(Protocol protocol) {
     if (protocol == Protocol::Paxos) m_storage.emplace<PaxosStorage>();
-    if (protocol == Protocol::Eventual) m_storage.emplace<StoreStorage>();
+    if (protocol == Protocol::Eventual) m_storage.emplace<EventualStorage>();
 }
 
 }  // namespace qs::sim

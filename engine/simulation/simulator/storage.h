@@ -1,6 +1,6 @@
 // The storage layer of one simulated node, which maps a protocol's durable state to files. It translates persists to
-// file operations and traces what is queued and what is durable. It belongs to the disk and outlives the process. It is
-// copied as part of a checkpoint.
+// file operations and traces what is queued and what is durable. The storage belongs to the disk, outlives the process,
+// and is copied as part of a checkpoint.
 #pragma once
 
 #include <deque>
@@ -34,7 +34,7 @@ public:
     virtual std::string validate(const storage::Files& files) const = 0;
     /// Opens the state that read() recovered and traces how it differs from what was recorded so far. For `damaged`,
     /// see trace::DurableStateTracker::learn.
-    virtual Durable open(NodeId node, bool damaged, Journal& journal) = 0;
+    virtual StartupState open(NodeId node, bool damaged, Journal& journal) = 0;
     /// Opens the state that read() recovered, without tracing anything.
     virtual void reopen() = 0;
     virtual bool isOpen() const = 0;
@@ -47,13 +47,13 @@ public:
     /// Returns the ID of the last queued persist that is not yet durable, or 0 if there is none.
     virtual std::uint64_t lastQueuedId() const = 0;
     /// Returns the seq of the trace record that caused the first unwritten persist, or nullopt if there is none.
-    virtual std::optional<std::uint64_t> firstWaitingCause() const = 0;
+    virtual std::optional<std::uint64_t> firstUnwrittenCauseSeq() const = 0;
     /// Returns true if there are persists in flight and all of them are session creations.
     virtual bool isWritingOnlySessions() const { return false; }
     /// Returns the file operations for all waiting persists. Adjacent transactions share a sync.
     virtual storage::Steps write(const Journal& journal) = 0;
     /// Call this when a file operation with Step::durable == `step` completes. Returns the ID of the last persist that
-    /// it made durable, or 0 if there is none.
+    /// the operation made durable, or 0 if there is none.
     virtual std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal) = 0;
     /// Starts a snapshot or log compaction if one is due (see SimulatorConfig::snapCount). Appends its file operations
     /// to `out` and returns the seq of the trace record that caused them, or 0 if nothing is due. `process` must belong
@@ -64,7 +64,7 @@ public:
     }
 };
 
-/// The queue of persists that are not durable yet, which all protocols share.
+/// The queue of persists that are not durable yet. All protocols use this class.
 template <class Persist>
 class PersistQueue : public Storage {
 public:
@@ -77,7 +77,7 @@ public:
     }
     void enqueue(const Persist& persist, Journal& journal) { m_waiting.push_back({persist, journal.cause()}); }
     std::uint64_t lastQueuedId() const override { return m_waiting.empty() ? 0 : m_waiting.back().persist.id; }
-    std::optional<std::uint64_t> firstWaitingCause() const override {
+    std::optional<std::uint64_t> firstUnwrittenCauseSeq() const override {
         return m_inFlight == m_waiting.size() ? std::nullopt : std::optional(m_waiting[m_inFlight].cause);
     }
 
@@ -88,13 +88,13 @@ protected:
         for (; m_inFlight < m_waiting.size(); ++m_inFlight)
             write(m_waiting[m_inFlight].persist);
     }
-    /// Calls `onDurable` with the operation of each persist up to ID `step`, with the journal's cause set to that
-    /// persist's. Returns `step`.
+    /// Calls `onDurable` with the operation of each persist up to ID `step`. During each call, the journal's cause is
+    /// set to the cause of that persist. Returns `step`.
     template <class OnDurable>
     std::uint64_t finishUpTo(std::uint64_t step, Journal& journal, const OnDurable& onDurable) {
         const std::uint64_t cause = journal.cause();
         for (; m_inFlight > 0 && m_waiting.front().persist.id <= step; --m_inFlight) {
-            const Waiting done = std::move(m_waiting.front());
+            const PendingPersist done = std::move(m_waiting.front());
             m_waiting.pop_front();
             journal.setCause(done.cause);
             onDurable(done.persist.op);
@@ -102,14 +102,14 @@ protected:
         journal.setCause(cause);
         return step;
     }
-    struct Waiting {
+    struct PendingPersist {
         Persist persist;
         std::uint64_t cause = 0;
     };
 
     bool m_isOpen = false;
-    std::deque<Waiting> m_waiting;  ///< persists that are not durable
-    std::size_t m_inFlight = 0;     ///< How many of them are written but not yet synced.
+    std::deque<PendingPersist> m_waiting;  ///< The persists that are not durable yet.
+    std::size_t m_inFlight = 0;            ///< The number of entries in m_waiting that are written but not yet synced.
 };
 
 /// Keeps ZAB's log, snapshots and epochs in ZooKeeper's formats.
@@ -117,12 +117,12 @@ class ReplicaStorage : public PersistQueue<zab::Persist> {
 public:
     Result<storage::Steps> read(const storage::Files& files, const tree::Tree& fresh) override;
     std::string validate(const storage::Files& files) const override;
-    Durable open(NodeId node, bool damaged, Journal& journal) override;
+    StartupState open(NodeId node, bool damaged, Journal& journal) override;
     void reopen() override;
     void close() override;
 
     void queuePersist(NodeId node, const zab::Persist& persist, Journal& journal);
-    trace::TxnRef lastQueuedTxn() const override { return m_persistTrace.lastSubmitted(); }
+    trace::TxnRef lastQueuedTxn() const override { return m_persistTrace.lastSubmittedTxn(); }
     bool isWritingOnlySessions() const override;
     storage::Steps write(const Journal& journal) override;
     std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal) override;
@@ -131,11 +131,11 @@ public:
                                 std::deque<storage::Step>& out) override;
 
 private:
-    std::optional<storage::Recovered> m_recovered;  ///< The result of read(), until open() or reopen().
-    std::optional<storage::Store> m_store;          ///< Empty while no process is running.
+    std::optional<storage::RecoveryResult> m_recovered;  ///< The result of read(), until open() or reopen().
+    std::optional<storage::Store> m_store;               ///< Empty while no process is running.
     zab::PersistTrace m_persistTrace;
     Zxid m_lastWrittenZxid;           ///< The last zxid in the log once the current file operations complete.
-    std::size_t m_sinceSnapshot = 0;  ///< number of transactions in the log since the last snapshot
+    std::size_t m_sinceSnapshot = 0;  ///< The number of transactions logged since the last snapshot.
 };
 
 /// Keeps the votes of a Paxos node in one small file.
@@ -143,27 +143,27 @@ class PaxosStorage : public PersistQueue<paxos::Persist> {
 public:
     Result<storage::Steps> read(const storage::Files& files, const tree::Tree& fresh) override;
     std::string validate(const storage::Files& files) const override;
-    Durable open(NodeId node, bool damaged, Journal& journal) override;
+    StartupState open(NodeId node, bool damaged, Journal& journal) override;
 
     /// One write of the file makes all waiting persists durable.
     storage::Steps write(const Journal& journal) override;
     std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal) override;
 
 private:
-    paxos::Durable m_state;  ///< The state after all persists that write() has handled.
-    paxos::Durable m_known;  ///< The durable state according to the trace.
+    paxos::PaxosDurableState m_state;  ///< The state after all persists that write() has handled.
+    paxos::PaxosDurableState m_known;  ///< The durable state according to the trace.
 };
 
-/// Stores an AP store server's versions in a log that is compacted periodically.
-class StoreStorage : public PersistQueue<eventual::Persist> {
+/// Stores the versions of an AP store server in a log that is compacted periodically.
+class EventualStorage : public PersistQueue<eventual::Persist> {
 public:
     Result<storage::Steps> read(const storage::Files& files, const tree::Tree& fresh) override;
     std::string validate(const storage::Files& files) const override;
-    Durable open(NodeId node, bool damaged, Journal& journal) override;
+    StartupState open(NodeId node, bool damaged, Journal& journal) override;
 
     storage::Steps write(const Journal& journal) override;
     std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal) override;
-    /// Compacts the log once it has grown by at least `snapCount` records and at least the number of stored versions.
+    /// Compacts the log once the number of new records reaches both `snapCount` and the number of stored versions.
     std::uint64_t snapshotIfDue(NodeId node, const Process& process, std::size_t snapCount, Journal& journal,
                                 std::deque<storage::Step>& out) override;
 
@@ -194,23 +194,23 @@ public:
         std::get<PaxosStorage>(m_storage).enqueue(persist, journal);
     }
     void queuePersist(NodeId, const eventual::Persist& persist, Journal& journal) {
-        std::get<StoreStorage>(m_storage).enqueue(persist, journal);
+        std::get<EventualStorage>(m_storage).enqueue(persist, journal);
     }
 
 private:
-    std::variant<ReplicaStorage, PaxosStorage, StoreStorage> m_storage;
+    std::variant<ReplicaStorage, PaxosStorage, EventualStorage> m_storage;
 };
 
 /// Returns true if the file holds a node's votes or log. The `rot` fault targets these files.
-bool isLog(const std::string& name);
+bool isLogFile(const std::string& name);
 
-/// Traces conclusions that depend on the disks of several nodes. In Paxos, a value is chosen as soon as a quorum has
-/// durably accepted it in one ballot, even if no node knows that yet.
+/// Detects when a Paxos value is chosen and writes this to the trace. A value is chosen as soon as a quorum has durably
+/// accepted it in one ballot, even if no node knows that yet.
 class ChosenValueDetector {
 public:
-    explicit ChosenValueDetector(const SimulatorConfig& config) : m_rules(config.paxos.rules) {}
+    explicit ChosenValueDetector(const SimulatorConfig& config) : m_rules(config.paxosSettings.rules) {}
 
-    /// Processes the records in Journal::fresh(), starting at index `first`.
+    /// Processes the records in Journal::pendingRecords(), starting at index `first`.
     void observe(std::size_t first, Journal& journal);
 
 private:

@@ -6,13 +6,14 @@
 namespace qs::command {
 
 struct ClientFault {
-    NodeSet cutFrom;    ///< Nodes that the client cannot reach. Data is buffered in order until the link is healed.
-    VirtualTime delay;  ///< Extra latency in each direction.
-    bool any() const { return !cutFrom.empty() || delay.us != 0; }
+    NodeSet
+        unreachableNodes;  ///< Nodes that the client cannot reach. Data is buffered in order until the link is healed.
+    VirtualTime delay;     ///< Extra latency in each direction.
+    bool isActive() const { return !unreachableNodes.empty() || delay.us != 0; }
     bool operator==(const ClientFault&) const = default;
 };
 
-/// The current use of a client name in an ensemble.
+/// Describes which clients, if any, currently use a given client name.
 struct ClientNameStatus {
     bool isBuiltIn = false;   ///< A built-in client has this name.
     bool isExternal = false;  ///< An external client has a session or connection with this name.

@@ -154,7 +154,8 @@ struct NodeSelector {
         Learner,
     };
     Kind kind = Kind::All;
-    /// For Kind::Node, the node ID. For a Paxos role, the number within that role (2 in A2), or None for all of them.
+    /// For Kind::Node, the node ID. For a Paxos role, the node's number within that role (2 in "A2"), or None to select
+    /// every node with the role.
     NodeId node;
     static NodeSelector of(NodeId n) { return {Kind::Node, n}; }
     static NodeSelector leader() { return {Kind::Leader, {}}; }
@@ -163,47 +164,47 @@ struct NodeSelector {
 };
 std::string toString(const NodeSelector& s);  ///< "3", "leader", "A2", "acceptors" ...
 /// A selection of nodes, written as `[any] SET [not SET]`.
-struct Selection {
-    Selection() = default;
-    Selection(std::initializer_list<NodeSelector> nodes) : set(nodes) {}
+struct NodeSelection {
+    NodeSelection() = default;
+    NodeSelection(std::initializer_list<NodeSelector> nodes) : set(nodes) {}
     std::vector<NodeSelector> set;
-    std::vector<NodeSelector> except;
-    bool any = false;
-    bool operator==(const Selection&) const = default;
+    std::vector<NodeSelector> excluded;
+    bool firstEligibleOnly = false;
+    bool operator==(const NodeSelection&) const = default;
     /// Whether the selection is a group, meaning that it uses `any`, `not` or a collective keyword such as followers. A
-    /// command skips group members to which it does not apply, but fails on an explicitly listed node.
+    /// command skips ineligible members of a group, but fails if an explicitly listed node is ineligible.
     bool isGroup() const;
 };
 /// Returns a selection of one node.
-inline Selection selectNode(NodeId node) {
+inline NodeSelection selectNode(NodeId node) {
     return {NodeSelector::of(node)};
 }
 
 struct Kill {
-    Selection nodes;
+    NodeSelection nodes;
     bool operator==(const Kill&) const = default;
 };
 struct Restart {
-    Selection nodes;
+    NodeSelection nodes;
     bool operator==(const Restart&) const = default;
 };
 struct Freeze {
-    Selection nodes;
+    NodeSelection nodes;
     bool operator==(const Freeze&) const = default;
 };
 struct Thaw {
-    Selection nodes;
+    NodeSelection nodes;
     bool operator==(const Thaw&) const = default;
 };
 struct Cut {
-    Selection from;
-    Selection to;
+    NodeSelection from;
+    NodeSelection to;
     bool bidirectional = false;
     bool operator==(const Cut&) const = default;
 };
 struct Heal {
-    Selection from;
-    Selection to;
+    NodeSelection from;
+    NodeSelection to;
     bool bidirectional = false;
     bool operator==(const Heal&) const = default;
 };
@@ -214,39 +215,40 @@ struct HealAll {
 struct DiskFault {
     enum class Kind : std::uint8_t {
         Full,
-        NoFiles,
+        NoFileDescriptors,
         Failing,
-        Short,
-        Lying,
+        ShortWrites,
+        IgnoresFsync,
         Ok,
         Slow,
         Hold,
         Sync,
         Crash,
         PowerOff,
-        Rot,
+        BitRot,
         Garbage,
         Misdirected,
-        Vanish,
+        MissingFile,
         Tail,
         Wipe,
         Swap,
     };
-    Selection nodes;
+    NodeSelection nodes;
     Kind kind = Kind::Ok;
-    /// Slow: the factor, from 2 to 1000. Crash, PowerOff: the remaining file operations.
-    std::uint32_t number = 0;
-    std::optional<Zxid> zxid;  ///< Rot: the log record to corrupt, or nullopt for a random position.
-    Selection other = {};      ///< Swap: the other node.
+    /// For Slow, the slowdown factor from 2 to 1000. For Crash and PowerOff, the number of file operations before the
+    /// failure.
+    std::uint32_t numericArgument = 0;
+    std::optional<Zxid> zxid;       ///< Rot: the log record to corrupt, or nullopt for a random position.
+    NodeSelection swapTarget = {};  ///< Swap: the other node.
     bool operator==(const DiskFault&) const = default;
-    bool hasNumber() const { return kind == Kind::Slow || kind == Kind::Crash || kind == Kind::PowerOff; }
+    bool hasNumericArgument() const { return kind == Kind::Slow || kind == Kind::Crash || kind == Kind::PowerOff; }
 };
 std::string_view toString(DiskFault::Kind kind);
 
 /// Selects the messages that a command applies to.
 struct MessageSelector {
-    Selection from;
-    Selection to;
+    NodeSelection from;
+    NodeSelection to;
     bool bidirectional = false;
     std::optional<MessageKind> kind;
     std::optional<Zxid> zxid;   ///< The packet's zxid, or nullopt to match any.
@@ -278,41 +280,42 @@ struct Duplicate {
     bool operator==(const Duplicate&) const = default;
 };
 struct Delay {
-    Selection from;
-    Selection to;
+    NodeSelection from;
+    NodeSelection to;
     bool bidirectional = false;
     VirtualTime latency;  ///< Extra latency per message. 0 clears the delay.
     LatencyDistribution distribution = LatencyDistribution::None;
     bool operator==(const Delay&) const = default;
 };
 struct Clog {
-    Selection from;
-    Selection to;
+    NodeSelection from;
+    NodeSelection to;
     bool bidirectional = false;
-    VirtualTime time;
+    VirtualTime duration;
     bool operator==(const Clog&) const = default;
 };
 struct Reset {
-    Selection from;
-    Selection to;
-    bool bidirectional = false;  ///< Affects only `after`, because a reset always closes both directions.
-    std::uint32_t after = 0;     ///< The number of messages from `from` to `to` that arrive before the reset.
+    NodeSelection from;
+    NodeSelection to;
+    /// Affects only which messages count toward afterMessages, because a reset always closes both directions.
+    bool bidirectional = false;
+    std::uint32_t afterMessages = 0;  ///< The number of messages from `from` to `to` that arrive before the reset.
     bool operator==(const Reset&) const = default;
 };
 struct ResetClient {
     std::string client;
-    std::uint32_t after = 0;  ///< The number of bytes, in both directions combined, transferred before the reset.
+    std::uint32_t afterBytes = 0;  ///< The number of bytes, in both directions combined, transferred before the reset.
     bool operator==(const ResetClient&) const = default;
 };
 /// Applies to both built-in and external clients, which are identified by name.
 struct CutClient {
     std::string client;
-    Selection nodes;  ///< The nodes to cut the client off from. Empty means all nodes.
+    NodeSelection nodes;  ///< The nodes to cut the client off from. Empty means all nodes.
     bool operator==(const CutClient&) const = default;
 };
 struct HealClient {
     std::string client;
-    Selection nodes;  ///< Empty means all nodes.
+    NodeSelection nodes;  ///< Empty means all nodes.
     bool operator==(const HealClient&) const = default;
 };
 struct DelayClient {
@@ -327,60 +330,60 @@ struct ExpireSession {
     bool operator==(const ExpireSession&) const = default;
 };
 struct PowerOff {
-    Selection nodes;
+    NodeSelection nodes;
     bool operator==(const PowerOff&) const = default;
 };
 struct Slow {
-    Selection nodes;
-    VirtualTime cost;  ///< The virtual time that each event takes. 0 clears the fault.
+    NodeSelection nodes;
+    VirtualTime timePerEvent;  ///< The virtual time that each event takes. 0 clears the fault.
     bool operator==(const Slow&) const = default;
 };
 struct Skew {
-    Selection nodes;
+    NodeSelection nodes;
     VirtualTime offset;  ///< The offset of the wall clock from true time. May be negative.
     bool operator==(const Skew&) const = default;
 };
 struct Drift {
-    Selection nodes;
-    std::uint32_t perMille = 1000;  ///< The clock rate, from 500 to 2000.
+    NodeSelection nodes;
+    std::uint32_t ratePerMille = 1000;  ///< The clock rate, from 500 to 2000.
     bool operator==(const Drift&) const = default;
 };
 
 struct FireTimer {
     TimerKind timer = TimerKind::Notification;
-    Selection nodes;
+    NodeSelection nodes;
     bool operator==(const FireTimer&) const = default;
 };
 
 /// Submits a client value to Paxos proposers.
 struct Propose {
-    Selection nodes;
+    NodeSelection nodes;
     std::string value;
     bool operator==(const Propose&) const = default;
 };
 
 struct HoldTimers {
-    Selection nodes;
+    NodeSelection nodes;
     bool operator==(const HoldTimers&) const = default;
 };
 struct ReleaseTimers {
-    Selection nodes;
+    NodeSelection nodes;
     bool operator==(const ReleaseTimers&) const = default;
 };
 
-struct ConnectionOpen {
+struct OpenClientConnection {
     ConnectionId connection;
     NodeId node;
-    bool operator==(const ConnectionOpen&) const = default;
+    bool operator==(const OpenClientConnection&) const = default;
 };
-struct ConnectionSend {
+struct SendClientBytes {
     ConnectionId connection;
     std::string bytes;
-    bool operator==(const ConnectionSend&) const = default;
+    bool operator==(const SendClientBytes&) const = default;
 };
-struct ConnectionClose {
+struct CloseClientConnection {
     ConnectionId connection;
-    bool operator==(const ConnectionClose&) const = default;
+    bool operator==(const CloseClientConnection&) const = default;
 };
 
 /// Names the external client on an open connection. The name stays with the client's session.
@@ -390,14 +393,14 @@ struct NameClient {
     bool operator==(const NameClient&) const = default;
 };
 
-struct ClientStart {
+struct StartClient {
     std::string name;
-    Selection nodes;
+    NodeSelection nodes;
     std::string chroot = {};       ///< A prefix for all of this client's paths. May be empty.
-    bool readOnly = false;         ///< Whether the client may connect to a read-only server.
+    bool allowReadOnly = false;    ///< Whether the client may connect to a read-only server.
     bool misbehaving = false;      ///< See client::ClientConfig.
     VirtualTime sendTimeout = {};  ///< An unsent request is canceled after this time. 0 disables the timeout.
-    bool operator==(const ClientStart&) const = default;
+    bool operator==(const StartClient&) const = default;
 };
 /// One operation of a multi.
 struct MultiOperation {
@@ -413,8 +416,8 @@ struct ClientRequest {
     std::string client;
     ClientVerb verb = ClientVerb::Get;
     std::string path;
-    std::string data;     ///< Auth: "user:password"
-    bool hashed = false;  ///< Auth: `data` is "user:hash", as in an ACL. Only simulated servers accept this.
+    std::string data;               ///< Auth: "user:password"
+    bool isPasswordHashed = false;  ///< Auth: `data` is "user:hash", as in an ACL. Only simulated servers accept this.
     std::int32_t version = -1;
     bool ephemeral = false;
     bool sequential = false;
@@ -430,14 +433,14 @@ struct ClientRequest {
 /// Starts a recipe on built-in clients or changes its settings. Settings that are nullopt remain unchanged.
 struct RunRecipe {
     static constexpr std::uint32_t MaxClients = 100;
-    static constexpr std::uint32_t MaxNames = 100;
+    static constexpr std::uint32_t MaxNamesPerClient = 100;
     Recipe recipe = Recipe::Lock;
     std::string path;  ///< Config: the znode that stores the value. Other recipes: the parent znode.
-    std::optional<std::uint32_t> clients = {};  ///< From 1 to MaxClients.
-    std::optional<bool> wakesAll = {};          ///< Lock, Election: a release wakes all waiters. Initially false.
-    std::optional<bool> usesFencing = {};       ///< Lock: the shared resource rejects stale tokens. Initially true.
-    std::optional<std::string> value = {};      ///< Config: the value to publish, 1 to 100 bytes. Initially none.
-    std::optional<std::uint32_t> namesPerClient = {};  ///< Names: from 1 to MaxNames. Initially 1.
+    std::optional<std::uint32_t> clientCount = {};  ///< From 1 to MaxClients.
+    std::optional<bool> wakesAllWaiters = {};       ///< Lock, Election: a release wakes all waiters. Initially false.
+    std::optional<bool> usesFencing = {};           ///< Lock: the shared resource rejects stale tokens. Initially true.
+    std::optional<std::string> value = {};          ///< Config: the value to publish, 1 to 100 bytes. Initially none.
+    std::optional<std::uint32_t> namesPerClient = {};  ///< Names: from 1 to MaxNamesPerClient. Initially 1.
     bool operator==(const RunRecipe&) const = default;
 };
 /// An action on the process of a built-in client.
@@ -449,11 +452,11 @@ struct ClientAction {
     bool operator==(const ClientAction&) const = default;
 };
 
-using CommandVariant =
-    std::variant<Kill, Restart, Freeze, Thaw, Cut, Heal, HealAll, ConnectionOpen, ConnectionSend, ConnectionClose,
-                 ClientStart, ClientRequest, DiskFault, Hold, Release, ReleaseAll, Deliver, Drop, Delay, Clog, Reset,
-                 ResetClient, ExpireSession, PowerOff, Slow, Skew, Drift, FireTimer, HoldTimers, ReleaseTimers,
-                 Duplicate, NameClient, Propose, RunRecipe, ClientAction, CutClient, HealClient, DelayClient>;
+using CommandVariant = std::variant<Kill, Restart, Freeze, Thaw, Cut, Heal, HealAll, OpenClientConnection,
+                                    SendClientBytes, CloseClientConnection, StartClient, ClientRequest, DiskFault, Hold,
+                                    Release, ReleaseAll, Deliver, Drop, Delay, Clog, Reset, ResetClient, ExpireSession,
+                                    PowerOff, Slow, Skew, Drift, FireTimer, HoldTimers, ReleaseTimers, Duplicate,
+                                    NameClient, Propose, RunRecipe, ClientAction, CutClient, HealClient, DelayClient>;
 
 template <class T, class Variant>
 inline constexpr bool IsAlternative = false;
@@ -473,14 +476,16 @@ struct Command : CommandVariant {
     Command& operator=(Command&& other) noexcept;
     ~Command();
     bool operator==(const Command& other) const;
-    bool operator<(const Command&) const = delete;  ///< QMetaType would otherwise instantiate the variant's.
+    /// Deleted so that QMetaType does not instantiate the variant's operator<.
+    bool operator<(const Command&) const = delete;
 };
 
 /// Nodes that a scenario has bound to names (`expect leader as A`).
-using Bindings = std::map<std::string, NodeId, std::less<>>;
+using NodeBindings = std::map<std::string, NodeId, std::less<>>;
 
-/// Parses one command. An error has the location "column N" and names the expected and the actual token.
-Result<Command> parse(std::string_view text, const Bindings& bindings = {});
+/// Parses one command. On failure, the error's location is "column N", and its text names the expected and the actual
+/// token.
+Result<Command> parse(std::string_view text, const NodeBindings& bindings = {});
 /// Returns the canonical text of a command, such that parse(format(c)) == c.
 std::string format(const Command& command);
 /// Like format(), but replaces a password with its hash. Use this for traces, logs and files.
@@ -488,10 +493,10 @@ std::string formatRedacted(const Command& command);
 /// Returns the request with its password, if any, replaced by the hash.
 ClientRequest withoutPassword(ClientRequest request);
 /// Parses a standalone node selection, as used in scenario steps.
-Result<Selection> parseSelection(std::string_view text, const Bindings& bindings = {});
+Result<NodeSelection> parseSelection(std::string_view text, const NodeBindings& bindings = {});
 /// Whether `word` is a role keyword such as "leader" or "followers". These cannot be bound to a node.
 bool isRoleKeyword(std::string_view word);
 /// Whether `word` is a valid client name: one or more letters, digits, underscores or hyphens.
-bool isClientName(std::string_view word);
+bool isValidClientName(std::string_view word);
 
 }  // namespace qs::command

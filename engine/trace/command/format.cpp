@@ -10,9 +10,9 @@ namespace qs::command {
 
 namespace {
 
-std::string text(const Selection& s) {
-    std::string out = fmt::format("{}{}", s.any ? "any " : "", fmt::join(s.set, ","));
-    if (!s.except.empty()) out += fmt::format(" not {}", fmt::join(s.except, ","));
+std::string text(const NodeSelection& s) {
+    std::string out = fmt::format("{}{}", s.firstEligibleOnly ? "any " : "", fmt::join(s.set, ","));
+    if (!s.excluded.empty()) out += fmt::format(" not {}", fmt::join(s.excluded, ","));
     return out;
 }
 
@@ -67,7 +67,7 @@ std::string requestText(const ClientRequest& r) {
     std::string out = fmt::format("client {}: {}", r.client, verbKeyword(r.verb));
     if (r.verb == ClientVerb::Close) return out;
     if (r.verb == ClientVerb::Multi) return out + partsText(r);
-    if (r.verb == ClientVerb::Auth) return out + (r.hashed ? " hashed " : " digest ") + quote(r.data);
+    if (r.verb == ClientVerb::Auth) return out + (r.isPasswordHashed ? " hashed " : " digest ") + quote(r.data);
     if (r.ephemeral) out += " -e";
     if (r.sequential) out += " -s";
     if (r.container) out += " -c";
@@ -113,22 +113,22 @@ std::string afterText(std::uint32_t after) {
 }
 
 /// Returns an empty string for an empty selection, which means all nodes.
-std::string atText(const Selection& nodes) {
+std::string atText(const NodeSelection& nodes) {
     return nodes.set.empty() ? std::string() : " at " + text(nodes);
 }
 
 std::string diskText(const DiskFault& d) {
     std::string out = fmt::format("disk {} {}", text(d.nodes), d.kind);
-    if (d.hasNumber()) out += fmt::format(" {}", d.number);
+    if (d.hasNumericArgument()) out += fmt::format(" {}", d.numericArgument);
     if (d.zxid) out += " zxid=" + toString(*d.zxid);
-    if (d.kind == DiskFault::Kind::Swap) out += ' ' + text(d.other);
+    if (d.kind == DiskFault::Kind::Swap) out += ' ' + text(d.swapTarget);
     return out;
 }
 
-std::string startText(const ClientStart& s) {
+std::string startText(const StartClient& s) {
     std::string out = fmt::format("client {} at {}", s.name, text(s.nodes));
     if (!s.chroot.empty()) out += " chroot " + quoteIfNeeded(s.chroot);
-    if (s.readOnly) out += " readonly";
+    if (s.allowReadOnly) out += " readonly";
     if (s.misbehaving) out += " misbehaving";
     if (s.sendTimeout.us != 0) out += " send-timeout " + formatDuration(s.sendTimeout);
     return out;
@@ -136,10 +136,10 @@ std::string startText(const ClientStart& s) {
 
 std::string recipeText(const RunRecipe& s) {
     std::string out = fmt::format("recipe {} {}", s.recipe, quoteIfNeeded(s.path));
-    if (s.clients) out += fmt::format(" clients={}", *s.clients);
+    if (s.clientCount) out += fmt::format(" clients={}", *s.clientCount);
     if (s.namesPerClient) out += fmt::format(" each={}", *s.namesPerClient);
     if (s.value) out += ' ' + quoteIfNeeded("value=" + *s.value);
-    if (s.wakesAll) out += *s.wakesAll ? " wake=all" : " wake=next";
+    if (s.wakesAllWaiters) out += *s.wakesAllWaiters ? " wake=all" : " wake=next";
     if (s.usesFencing) out += *s.usesFencing ? " fence=on" : " fence=off";
     return out;
 }
@@ -178,11 +178,11 @@ std::string format(const Command& command) {
             [](const Cut& c) { return "cut " + linkText(c); },
             [](const Heal& c) { return "heal " + linkText(c); },
             [](const HealAll&) { return std::string("heal all"); },
-            [](const ConnectionOpen& c) { return fmt::format("conn {} open {}", c.connection.value, c.node); },
-            [](const ConnectionSend& c) { return fmt::format("conn {} send {}", c.connection.value, hex(c.bytes)); },
-            [](const ConnectionClose& c) { return fmt::format("conn {} close", c.connection.value); },
+            [](const OpenClientConnection& c) { return fmt::format("conn {} open {}", c.connection.value, c.node); },
+            [](const SendClientBytes& c) { return fmt::format("conn {} send {}", c.connection.value, hex(c.bytes)); },
+            [](const CloseClientConnection& c) { return fmt::format("conn {} close", c.connection.value); },
             [](const NameClient& c) { return fmt::format("name conn {} {}", c.connection.value, c.name); },
-            [](const ClientStart& c) { return startText(c); },
+            [](const StartClient& c) { return startText(c); },
             [](const ClientRequest& c) { return requestText(c); },
             [](const Hold& c) { return "hold " + messageText(c.messages); },
             [](const Release& c) { return "release " + messageText(c.messages); },
@@ -193,9 +193,9 @@ std::string format(const Command& command) {
             [](const ReleaseTimers& c) { return "release timers " + text(c.nodes); },
             [](const Drop& c) { return "drop " + messageText(c.messages); },
             [](const Delay& c) { return delayText(c); },
-            [](const Clog& c) { return fmt::format("clog {} {}", linkText(c), formatDuration(c.time)); },
-            [](const Reset& c) { return "reset " + linkText(c) + afterText(c.after); },
-            [](const ResetClient& c) { return "reset client " + c.client + afterText(c.after); },
+            [](const Clog& c) { return fmt::format("clog {} {}", linkText(c), formatDuration(c.duration)); },
+            [](const Reset& c) { return "reset " + linkText(c) + afterText(c.afterMessages); },
+            [](const ResetClient& c) { return "reset client " + c.client + afterText(c.afterBytes); },
             [](const CutClient& c) { return "cut client " + c.client + atText(c.nodes); },
             [](const HealClient& c) { return "heal client " + c.client + atText(c.nodes); },
             [](const DelayClient& c) { return fmt::format("delay client {} {}", c.client, durationOrOk(c.latency)); },
@@ -203,9 +203,9 @@ std::string format(const Command& command) {
                 return "expire " + (c.client.empty() ? "session " + qs::toString(c.session) : "client " + c.client);
             },
             [](const PowerOff& c) { return "poweroff " + text(c.nodes); },
-            [](const Slow& c) { return fmt::format("slow {} {}", text(c.nodes), durationOrOk(c.cost)); },
+            [](const Slow& c) { return fmt::format("slow {} {}", text(c.nodes), durationOrOk(c.timePerEvent)); },
             [](const Skew& c) { return skewText(c); },
-            [](const Drift& c) { return fmt::format("drift {} {}", text(c.nodes), c.perMille); },
+            [](const Drift& c) { return fmt::format("drift {} {}", text(c.nodes), c.ratePerMille); },
             [](const FireTimer& c) { return fmt::format("fire {} {}", c.timer, text(c.nodes)); },
             [](const DiskFault& c) { return diskText(c); },
             [](const Propose& c) {
@@ -219,9 +219,9 @@ std::string format(const Command& command) {
 }
 
 ClientRequest withoutPassword(ClientRequest request) {
-    if (request.verb != ClientVerb::Auth || request.hashed) return request;
+    if (request.verb != ClientVerb::Auth || request.isPasswordHashed) return request;
     request.data = tree::digestIdentity(request.data);
-    request.hashed = true;
+    request.isPasswordHashed = true;
     return request;
 }
 
@@ -239,8 +239,8 @@ std::string toString(const NodeSelector& s) {
     return "?";
 }
 
-bool Selection::isGroup() const {
-    if (any || !except.empty() || set.size() != 1) return any || !except.empty();
+bool NodeSelection::isGroup() const {
+    if (firstEligibleOnly || !excluded.empty() || set.size() != 1) return firstEligibleOnly || !excluded.empty();
     using enum NodeSelector::Kind;
     const auto kind = set.front().kind;
     const bool isRole = kind == Proposer || kind == Acceptor || kind == Learner;

@@ -15,7 +15,7 @@ bool Parser::consume(std::string_view word) {
 void Parser::failAt(int column, Text text) {
     if (m_failed) return;
     m_failed = true;
-    m_error = errorAt(column, std::move(text));
+    m_error = errorAtColumn(column, std::move(text));
 }
 
 Result<Command> Parser::parseCommand() {
@@ -23,7 +23,7 @@ Result<Command> Parser::parseCommand() {
     return finish(dispatch(verb));
 }
 
-Result<Selection> Parser::parseNodes() {
+Result<NodeSelection> Parser::parseNodes() {
     return finish(nodes());
 }
 
@@ -65,10 +65,10 @@ Command Parser::dispatch(const Token& verb) {
     return HealAll{};
 }
 
-Selection Parser::nodes() {
-    Selection out;
-    out.any = consume("any");
-    if (out.any && (atEnd() || nextIs("not"))) {
+NodeSelection Parser::nodes() {
+    NodeSelection out;
+    out.firstEligibleOnly = consume("any");
+    if (out.firstEligibleOnly && (atEnd() || nextIs("not"))) {
         out.set = {NodeSelector::all()};
     } else {
         const Token t = next(Phrase::ExpectNodeOrRole);
@@ -76,7 +76,7 @@ Selection Parser::nodes() {
     }
     if (consume("not")) {
         const Token t = next(Phrase::ExpectExcludedNodes);
-        out.except = set(t.text, t);
+        out.excluded = set(t.text, t);
     }
     return out;
 }
@@ -103,7 +103,7 @@ NodeSelector Parser::selector(std::string_view word, const Token& token) {
         std::ranges::find(RoleLetters, word.empty() ? '?' : word.front(), &std::pair<char, NodeSelector::Kind>::first);
     const bool hasRole = role != RoleLetters.end();
     std::uint32_t id = 0;
-    if (!number(word.substr(hasRole ? 1 : 0), id) || id < 1 || id > NodeId::MaxTraced)
+    if (!number(word.substr(hasRole ? 1 : 0), id) || id < 1 || id > NodeId::MaxTraceableId)
         fail(token, Phrase::ExpectKnownNode);
     return {hasRole ? role->second : NodeSelector::Kind::Node, NodeId{static_cast<std::uint8_t>(id)}};
 }
@@ -118,12 +118,13 @@ Command Parser::disk() {
         return out;
     }
     out.kind = *known;
-    if (out.kind == DiskFault::Kind::Rot && !atEnd()) out.zxid = zxidOption(next("zxid="));
-    if (out.kind == DiskFault::Kind::Swap) out.other = nodes();
-    if (!out.hasNumber()) return out;
+    if (out.kind == DiskFault::Kind::BitRot && !atEnd()) out.zxid = zxidOption(next("zxid="));
+    if (out.kind == DiskFault::Kind::Swap) out.swapTarget = nodes();
+    if (!out.hasNumericArgument()) return out;
     const Token n = next(Phrase::ExpectNumber);
     const bool isFactor = out.kind == DiskFault::Kind::Slow;
-    if (!number(n.text, out.number) || out.number > (isFactor ? 1000 : 1000000) || (isFactor && out.number < 2))
+    if (!number(n.text, out.numericArgument) || out.numericArgument > (isFactor ? 1000 : 1000000) ||
+        (isFactor && out.numericArgument < 2))
         fail(n, isFactor ? Phrase::ExpectFactor : Phrase::ExpectOperationCount);
     return out;
 }
@@ -160,11 +161,11 @@ Command Parser::connection() {
         const Token node = next(Phrase::ExpectNode);
         const NodeSelector s = selector(node.text, node);
         if (s.kind != NodeSelector::Kind::Node) fail(node, Phrase::ExpectNodeNumber);
-        return ConnectionOpen{id, s.node};
+        return OpenClientConnection{id, s.node};
     }
-    if (what.text == "send") return ConnectionSend{id, hexBytes(next(Phrase::ExpectHexBytes))};
+    if (what.text == "send") return SendClientBytes{id, hexBytes(next(Phrase::ExpectHexBytes))};
     if (what.text != "close") fail(what, Phrase::ExpectConnectionAction);
-    return ConnectionClose{id};
+    return CloseClientConnection{id};
 }
 
 Command Parser::nameClient() {
@@ -178,8 +179,8 @@ std::string Parser::hexBytes(const Token& token) {
     std::string out;
     out.reserve(token.text.size() / 2);
     for (std::size_t i = 0; i + 1 < token.text.size(); i += 2) {
-        const int high = hexDigit(token.text[i]);
-        const int low = hexDigit(token.text[i + 1]);
+        const int high = hexDigitValue(token.text[i]);
+        const int low = hexDigitValue(token.text[i + 1]);
         if (high < 0 || low < 0) break;
         out += static_cast<char>(high * 16 + low);
     }
@@ -187,7 +188,7 @@ std::string Parser::hexBytes(const Token& token) {
     return out;
 }
 
-Result<Command> parse(std::string_view text, const Bindings& bindings) {
+Result<Command> parse(std::string_view text, const NodeBindings& bindings) {
     auto tokens = tokenize(text);
     if (!tokens) return tokens.error();
     return Parser(std::move(tokens).value(), static_cast<int>(text.size()) + 1, bindings).parseCommand();
@@ -197,7 +198,7 @@ bool isRoleKeyword(std::string_view word) {
     return std::any_of(RoleKeywords.begin(), RoleKeywords.end(), [&](const auto& w) { return w.first == word; });
 }
 
-Result<Selection> parseSelection(std::string_view text, const Bindings& bindings) {
+Result<NodeSelection> parseSelection(std::string_view text, const NodeBindings& bindings) {
     auto tokens = tokenize(text);
     if (!tokens) return tokens.error();
     return Parser(std::move(tokens).value(), static_cast<int>(text.size()) + 1, bindings).parseNodes();

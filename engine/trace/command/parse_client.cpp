@@ -25,7 +25,7 @@ bool isAllowedInMulti(ClientVerb verb) {
 
 }  // namespace
 
-bool isClientName(std::string_view word) {
+bool isValidClientName(std::string_view word) {
     return !word.empty() && std::all_of(word.begin(), word.end(), [](char c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' || c == '-';
     });
@@ -37,13 +37,13 @@ Command Parser::client() {
     checkName(name, name.text);
     const Token at = keyword("at");
     if (at.text != "at") fail(at, "at");
-    ClientStart out{name.text, nodes()};
+    StartClient out{name.text, nodes()};
     if (consume("chroot")) {
         const Token chroot = next(Phrase::ExpectPath);
         if (tree::validatePath(chroot.text) || chroot.text == "/") fail(chroot, Phrase::ExpectNonRootPath);
         out.chroot = chroot.text;
     }
-    out.readOnly = consume("readonly");
+    out.allowReadOnly = consume("readonly");
     out.misbehaving = consume("misbehaving");
     if (consume("send-timeout")) out.sendTimeout = duration();
     for (const auto& [before, now] : {std::pair{"rude", "misbehaving"}, {"patience", "send-timeout"}})  // terms: allow
@@ -52,7 +52,7 @@ Command Parser::client() {
 }
 
 void Parser::checkName(const Token& token, std::string_view name) {
-    if (!isClientName(name)) fail(token, Phrase::ExpectValidClientName);
+    if (!isValidClientName(name)) fail(token, Phrase::ExpectValidClientName);
 }
 
 Command Parser::request(const Token& name) {
@@ -71,11 +71,11 @@ Command Parser::request(const Token& name) {
         multi(out);
     } else if (out.verb == ClientVerb::Auth) {
         const Token scheme = keyword("digest");
-        out.hashed = scheme.text == "hashed";
-        if (!out.hashed && scheme.text != "digest") fail(scheme, "digest");
-        const Token credentials = next(out.hashed ? "user:hash" : "user:password");
+        out.isPasswordHashed = scheme.text == "hashed";
+        if (!out.isPasswordHashed && scheme.text != "digest") fail(scheme, "digest");
+        const Token credentials = next(out.isPasswordHashed ? "user:hash" : "user:password");
         std::size_t budget = credentials.text.size() + 100;
-        if (out.hashed && !tree::resolveAcl({{0, "digest", credentials.text}}, {}, budget))
+        if (out.isPasswordHashed && !tree::resolveAcl({{0, "digest", credentials.text}}, {}, budget))
             fail(credentials, "user:hash");
         out.data = credentials.text;
     } else {

@@ -32,8 +32,9 @@ std::uint32_t Parser::after(Phrase what) {
     return out;
 }
 
-/// Parses the message selector after `verb`. hold and release do not accept sent=, because future messages have no
-/// record yet. deliver accepts only sent=, because it always delivers the first message of a connection.
+/// Parses the message selector that follows `verb`. The hold and release commands do not accept sent=, because future
+/// messages have no record yet. The deliver command accepts only sent=, because it always delivers the first message of
+/// a connection.
 MessageSelector Parser::messages(std::string_view verb) {
     const bool byContent = verb != "deliver";
     const bool byRecord = verb != "hold" && verb != "release";
@@ -100,7 +101,7 @@ Command Parser::delay() {
 
 Command Parser::clog() {
     auto out = link<Clog>(keyword(Phrase::ExpectLink));
-    out.time = duration();
+    out.duration = duration();
     return out;
 }
 
@@ -108,7 +109,7 @@ Command Parser::reset() {
     const Token t = keyword(Phrase::ExpectLinkOrClient);
     if (t.text != "client") {
         auto out = link<Reset>(t);
-        out.after = after(Phrase::ExpectMessageCount);
+        out.afterMessages = after(Phrase::ExpectMessageCount);
         return out;
     }
     const std::string name = clientName();
@@ -126,14 +127,14 @@ Command Parser::expire() {
     if (what.text == "client") return ExpireSession{clientName(), {}};
     if (what.text != "session") fail(what, Phrase::ExpectClientOrSession);
     const Token id = next(Phrase::ExpectSessionId);
-    const auto session = parseSession(id.text);
+    const auto session = parseSessionId(id.text);
     if (!session) fail(id, Phrase::ExpectSessionId);
     return ExpireSession{{}, session.value_or(SessionId{})};
 }
 
 Command Parser::slow() {
     Slow out{nodes(), {}};
-    if (!consume("ok")) out.cost = duration();
+    if (!consume("ok")) out.timePerEvent = duration();
     return out;
 }
 
@@ -153,7 +154,7 @@ Command Parser::skew() {
 Command Parser::drift() {
     Drift out{nodes(), 1000};
     const Token t = next(Phrase::ExpectClockRate);
-    if (!number(t.text, out.perMille) || out.perMille < 500 || out.perMille > 2000)
+    if (!number(t.text, out.ratePerMille) || out.ratePerMille < 500 || out.ratePerMille > 2000)
         fail(t, Phrase::ExpectClockRateInRange);
     return out;
 }

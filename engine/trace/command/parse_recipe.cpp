@@ -33,7 +33,7 @@ Command Parser::recipe() {
         return HealAll{};
     }
     const Token path = next(Phrase::ExpectPath);
-    // The naming recipe may use the root, whose first sequence number a scenario can set.
+    // Only the naming recipe may use the root znode, because a scenario can set the root's first sequence number.
     const bool isRoot = path.text == "/" && *known != Recipe::Names;
     if (tree::validatePath(path.text) || isRoot) fail(path, Phrase::ExpectNonRootPath);
     RunRecipe out{*known, path.text};
@@ -54,10 +54,10 @@ void Parser::recipeSetting(RunRecipe& out) {
         if (count >= 1 && count <= limit) setting = count;
         return setting.has_value();
     };
-    if (parseSetting("clients=", out.clients, RunRecipe::MaxClients)) return;
-    if (out.recipe == Recipe::Names && parseSetting("each=", out.namesPerClient, RunRecipe::MaxNames)) return;
-    if (isQueue && !out.wakesAll && (text == "wake=next" || text == "wake=all")) {
-        out.wakesAll = text == "wake=all";
+    if (parseSetting("clients=", out.clientCount, RunRecipe::MaxClients)) return;
+    if (out.recipe == Recipe::Names && parseSetting("each=", out.namesPerClient, RunRecipe::MaxNamesPerClient)) return;
+    if (isQueue && !out.wakesAllWaiters && (text == "wake=next" || text == "wake=all")) {
+        out.wakesAllWaiters = text == "wake=all";
     } else if (out.recipe == Recipe::Lock && !out.usesFencing && (text == "fence=on" || text == "fence=off")) {
         out.usesFencing = text == "fence=on";
     } else if (out.recipe == Recipe::Config && !out.value && text.starts_with("value=") && text.size() > 6 &&
@@ -68,8 +68,8 @@ void Parser::recipeSetting(RunRecipe& out) {
     }
 }
 
-/// Parses a client action such as `kill holder` or `freeze client ada`. Returns nullopt for other commands, including
-/// when a scenario has bound `holder` or `client` to a node.
+/// Parses a client action such as `kill holder` or `freeze client ada`. Returns nullopt for any other command. If a
+/// scenario has bound the word `holder` or `client` to a node, the command is not a client action.
 std::optional<Command> Parser::clientAction(std::string_view verb) {
     using enum ClientAction::Kind;
     if (verb == "release" && consume("lock")) return ClientAction{Release, {}};

@@ -12,11 +12,11 @@ namespace qs::command {
 
 class Parser {
 public:
-    Parser(std::vector<Token> tokens, int endColumn, const Bindings& bindings)
+    Parser(std::vector<Token> tokens, int endColumn, const NodeBindings& bindings)
         : m_tokens(std::move(tokens)), m_endColumn(endColumn), m_bindings(bindings) {}
 
     Result<Command> parseCommand();
-    Result<Selection> parseNodes();
+    Result<NodeSelection> parseNodes();
 
 private:
     static constexpr std::size_t MaxValueBytes = 100;  ///< The limit for a proposed or published value.
@@ -67,7 +67,8 @@ private:
         if (m_failed) return m_error;
         return out;
     }
-    /// Returns the next token. At the end of the input, records an error that names `expected`, a phrase or a keyword.
+    /// Returns the next token. At the end of the input, records an error stating that `expected` (a phrase or a
+    /// keyword) is missing.
     template <class E>
     Token next(E expected) {
         if (m_position < m_tokens.size()) return m_tokens[m_position++];
@@ -96,7 +97,7 @@ private:
     static Text textOf(Phrase phrase) { return {phrase, {}}; }
     static Text textOf(const char* word) { return word; }
 
-    Selection nodes();
+    NodeSelection nodes();
     std::vector<NodeSelector> set(std::string_view list, const Token& token);
     NodeSelector selector(std::string_view word, const Token& token);
     ConnectionId connectionId();
@@ -129,7 +130,7 @@ private:
 
     std::vector<Token> m_tokens;
     int m_endColumn;
-    const Bindings& m_bindings;
+    const NodeBindings& m_bindings;
     std::size_t m_position = 0;
     bool m_failed = false;
     Error m_error;

@@ -20,12 +20,12 @@ struct Row {
 };
 
 constexpr Row Table[] = {
-    {Zab, KeywordKind::Verb, "recipe lock holder reset expire"},
-    {Zab | Store, KeywordKind::Verb, "client conn name skew"},
-    {Paxos, KeywordKind::Verb, "propose"},
-    {Zab, KeywordKind::Nodes, "observers"},
-    {Zab | Store, KeywordKind::Nodes, "leader follower followers"},
-    {Paxos, KeywordKind::Nodes, "proposers acceptors learners"},
+    {Zab, KeywordKind::CommandVerb, "recipe lock holder reset expire"},
+    {Zab | Store, KeywordKind::CommandVerb, "client conn name skew"},
+    {Paxos, KeywordKind::CommandVerb, "propose"},
+    {Zab, KeywordKind::NodeRoleSelector, "observers"},
+    {Zab | Store, KeywordKind::NodeRoleSelector, "leader follower followers"},
+    {Paxos, KeywordKind::NodeRoleSelector, "proposers acceptors learners"},
     {Zab, KeywordKind::Message,
      "NOTIFICATION FOLLOWERINFO OBSERVERINFO LEADERINFO ACKEPOCH DIFF TRUNC SNAP SNAPDATA NEWLEADER ACK UPTODATE "
      "PROPOSAL COMMIT INFORM REQUEST PING REVALIDATE SYNC END"},
@@ -36,7 +36,7 @@ constexpr Row Table[] = {
     {Paxos, KeywordKind::Timer, "backoff ask"},
     {Paxos | Store, KeywordKind::Timer, "repeat"},
     {Store, KeywordKind::Timer, "compare"},
-    {Zab | Store, KeywordKind::Content, "zxid path"},
+    {Zab | Store, KeywordKind::MessageFilter, "zxid path"},
     {Zab, KeywordKind::Event, "proposed logged durable acked committed applied looking established"},
     {Zab | Store, KeywordKind::Event, "serving snapshot"},
     {Paxos, KeywordKind::Event, "promised accepted chosen learned"},
@@ -105,25 +105,25 @@ public:
                 [](const ClientAction& c) {
                     return c.kind == ClientAction::Kind::Release ? "lock" : c.client.empty() ? "holder" : "client";
                 },
-                [](const ClientStart&) { return "client"; }, [](const ClientRequest&) { return "client"; },
+                [](const StartClient&) { return "client"; }, [](const ClientRequest&) { return "client"; },
                 [](const ResetClient&) { return "client"; }, [](const NameClient&) { return "name"; },
                 [](const CutClient&) { return "client"; }, [](const HealClient&) { return "client"; },
-                [](const DelayClient&) { return "client"; }, [](const ConnectionOpen&) { return "conn"; },
-                [](const ConnectionSend&) { return "conn"; }, [](const ConnectionClose&) { return "conn"; },
+                [](const DelayClient&) { return "client"; }, [](const OpenClientConnection&) { return "conn"; },
+                [](const SendClientBytes&) { return "conn"; }, [](const CloseClientConnection&) { return "conn"; },
                 [](const auto&) { return ""; },  // all protocols have machines, disks, links and messages
             },
             command);
-        check(KeywordKind::Verb, keyword, keyword);
+        check(KeywordKind::CommandVerb, keyword, keyword);
     }
-    void nodes(const Selection& selection) {
-        for (const auto* set : {&selection.set, &selection.except})
+    void nodes(const NodeSelection& selection) {
+        for (const auto* set : {&selection.set, &selection.excluded})
             for (const NodeSelector& each : *set)
-                check(KeywordKind::Nodes, toString(NodeSelector{each.kind, {}}), toString(each));
+                check(KeywordKind::NodeRoleSelector, toString(NodeSelector{each.kind, {}}), toString(each));
     }
     void messages(const MessageSelector& selected) {
         if (selected.kind) check(KeywordKind::Message, toString(*selected.kind), toString(*selected.kind));
-        if (selected.zxid) check(KeywordKind::Content, "zxid", "zxid");
-        if (!selected.path.empty()) check(KeywordKind::Content, "path", "path");
+        if (selected.zxid) check(KeywordKind::MessageFilter, "zxid", "zxid");
+        if (!selected.path.empty()) check(KeywordKind::MessageFilter, "path", "path");
         nodes(selected.from);
         nodes(selected.to);
     }
@@ -168,7 +168,7 @@ std::optional<UnsupportedKeyword> findUnsupportedKeyword(Protocol protocol, cons
     return scanner.found();
 }
 
-std::optional<UnsupportedKeyword> findUnsupportedKeyword(Protocol protocol, const Selection& nodes) {
+std::optional<UnsupportedKeyword> findUnsupportedKeyword(Protocol protocol, const NodeSelection& nodes) {
     KeywordScanner scanner(protocol);
     scanner.nodes(nodes);
     return scanner.found();

@@ -14,14 +14,14 @@
 namespace qs::command {
 
 enum class KeywordKind : std::uint8_t {
-    Verb,         ///< the first word of a command
-    Nodes,        ///< a role that selects nodes
-    Message,      ///< a message type
-    Timer,        ///< a timer name
-    Content,      ///< a message filter: zxid or path
-    Event,        ///< scenario: `on NODES EVENT`
-    Expectation,  ///< scenario: `expect WHAT`
-    Role,         ///< scenario: `expect role NODE ROLE`
+    CommandVerb,       ///< the first word of a command
+    NodeRoleSelector,  ///< a role that selects nodes
+    Message,           ///< a message type
+    Timer,             ///< a timer name
+    MessageFilter,     ///< a message filter: zxid or path
+    Event,             ///< scenario: `on NODES EVENT`
+    Expectation,       ///< scenario: `expect WHAT`
+    Role,              ///< scenario: `expect role NODE ROLE`
 };
 
 /// Whether `protocol` supports the keyword. Keywords that are not in the table apply to all protocols.
@@ -37,6 +37,6 @@ std::optional<UnsupportedKeyword> findUnsupportedKeyword(Protocol protocol, Keyw
                                                          const std::string& keyword);
 /// Returns the first unsupported keyword in the command or selection, or nullopt if there is none.
 std::optional<UnsupportedKeyword> findUnsupportedKeyword(Protocol protocol, const Command& command);
-std::optional<UnsupportedKeyword> findUnsupportedKeyword(Protocol protocol, const Selection& nodes);
+std::optional<UnsupportedKeyword> findUnsupportedKeyword(Protocol protocol, const NodeSelection& nodes);
 
 }  // namespace qs::command

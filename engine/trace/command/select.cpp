@@ -29,19 +29,19 @@ private:
             case Kind::Leader:
                 return leader();
             case Kind::Follower:
-                return first(m_roles.following, Phrase::NoFollowers);
+                return first(m_roles.followers, Phrase::NoFollowers);
             case Kind::Followers:
-                return requireNonEmpty(m_roles.following, Phrase::NoFollowers);
+                return requireNonEmpty(m_roles.followers, Phrase::NoFollowers);
             case Kind::Observers:
-                // Proposers and learners of Paxos do not vote, but they do not observe, either.
-                return requireNonEmpty(m_roles.paxos.all().empty() ? m_roles.membership.observers : NodeSet(),
+                // Paxos proposers and learners are non-voters, but the `observers` selector does not match them.
+                return requireNonEmpty(m_roles.paxos.allNodes().empty() ? m_roles.membership.observers : NodeSet(),
                                        Phrase::NoObservers);
             case Kind::Minority:
                 return minority();
             case Kind::Majority:
                 return m_roles.membership.voters.without(minority());
             case Kind::All:
-                return m_roles.membership.all();
+                return m_roles.membership.allMembers();
             case Kind::Proposer:
                 return withRole(m_roles.paxos.proposers, s);
             case Kind::Acceptor:
@@ -53,7 +53,8 @@ private:
     }
 
     NodeSet member(NodeId node) {
-        return m_roles.membership.all().contains(node) ? NodeSet::of(node) : fail(makeText<Phrase::NoSuchNode>(node));
+        return m_roles.membership.allMembers().contains(node) ? NodeSet::of(node)
+                                                              : fail(makeText<Phrase::NoSuchNode>(node));
     }
     /// Returns the node with number s.node within the role, or all nodes with the role if no number is given.
     NodeSet withRole(const NodeSet& role, const NodeSelector& s) {
@@ -67,8 +68,8 @@ private:
     NodeSet first(NodeSet set, Phrase emptyError) {
         return set.empty() ? fail({emptyError, {}}) : NodeSet::of(set.nodes().front());
     }
-    /// Returns a set of voters that is not a quorum and whose complement is a quorum. Adds the leader first, if any,
-    /// and then other voters in ID order.
+    /// Returns a set of voters that does not form a quorum, while the remaining voters do. The set includes the leader,
+    /// if there is one, followed by other voters in ID order.
     NodeSet minority() const {
         const Membership& membership = m_roles.membership;
         NodeSet out;
@@ -94,17 +95,17 @@ private:
 
 }  // namespace
 
-Result<std::vector<NodeId>> select(const NodeRoles& roles, const Selection& selection) {
+Result<std::vector<NodeId>> select(const NodeRoles& roles, const NodeSelection& selection) {
     Selector selector(roles);
     const NodeSet set = selector.resolve(selection.set);
-    const NodeSet except = selector.resolve(selection.except);
+    const NodeSet except = selector.resolve(selection.excluded);
     if (!selector.error().empty()) return Error{{}, selector.error()};
     const NodeSet left = set.without(except);
     if (left.empty()) return Error{{}, makeText<Phrase::EmptySelection>()};
     return left.nodes();
 }
 
-Result<std::vector<NodeId>> selectEligible(const NodeRoles& roles, const Selection& selection,
+Result<std::vector<NodeId>> selectEligible(const NodeRoles& roles, const NodeSelection& selection,
                                            const std::function<bool(NodeId)>& isEligible, Phrase reason) {
     const auto nodes = select(roles, selection);
     if (!nodes) return nodes.error();
@@ -117,12 +118,12 @@ Result<std::vector<NodeId>> selectEligible(const NodeRoles& roles, const Selecti
         }
     }
     if (chosen.empty()) return Error{{}, makeText<Phrase::NoEligibleNode>(Text(reason, {}))};
-    if (selection.any) chosen.resize(1);
+    if (selection.firstEligibleOnly) chosen.resize(1);
     return chosen;
 }
 
-Result<std::vector<std::pair<NodeId, NodeId>>> selectLinks(const NodeRoles& roles, const Selection& from,
-                                                           const Selection& to, bool bidirectional) {
+Result<std::vector<std::pair<NodeId, NodeId>>> selectLinks(const NodeRoles& roles, const NodeSelection& from,
+                                                           const NodeSelection& to, bool bidirectional) {
     const auto senders = select(roles, from);
     if (!senders) return senders.error();
     const auto receivers = select(roles, to);

@@ -5,7 +5,7 @@
 
 namespace qs::command {
 
-int hexDigit(char c) {
+int hexDigitValue(char c) {
     if (c >= '0' && c <= '9') return c - '0';
     if (c >= 'a' && c <= 'f') return c - 'a' + 10;
     if (c >= 'A' && c <= 'F') return c - 'A' + 10;
@@ -34,8 +34,8 @@ bool readEscape(std::string_view line, std::size_t& i, std::string& out) {
             out += '\t';
             return true;
         case 'x': {
-            const int high = i < line.size() ? hexDigit(line[i]) : -1;
-            const int low = i + 1 < line.size() ? hexDigit(line[i + 1]) : -1;
+            const int high = i < line.size() ? hexDigitValue(line[i]) : -1;
+            const int low = i + 1 < line.size() ? hexDigitValue(line[i + 1]) : -1;
             if (high < 0 || low < 0) return false;
             out += static_cast<char>(high * 16 + low);
             i += 2;
@@ -60,10 +60,10 @@ Result<Token> readQuoted(std::string_view line, std::size_t& i) {
         }
         const std::size_t at = i - 1;
         if (!readEscape(line, i, token.text)) {
-            return errorAt(columnOf(at), makeText<Phrase::ExpectedEscape>("\\\" \\\\ \\n \\t \\xHH"));
+            return errorAtColumn(columnOf(at), makeText<Phrase::ExpectedEscape>("\\\" \\\\ \\n \\t \\xHH"));
         }
     }
-    return errorAt(token.column, makeText<Phrase::QuoteNotClosed>());
+    return errorAtColumn(token.column, makeText<Phrase::QuoteNotClosed>());
 }
 
 /// Returns the UTF-8 length of the first character if it is an accented Latin, Greek, Cyrillic or Chinese letter.
@@ -80,17 +80,17 @@ std::size_t letterLength(std::string_view text) {
 
 }  // namespace
 
-Error errorAt(int column, Text text) {
+Error errorAtColumn(int column, Text text) {
     return {makeText<Phrase::Column>(column), std::move(text)};
 }
 
-Result<std::vector<Token>> tokenize(std::string_view line, bool comments) {
+Result<std::vector<Token>> tokenize(std::string_view line, bool allowComments) {
     std::vector<Token> out;
     for (std::size_t i = 0; i < line.size();) {
         const char c = line[i];
         if (c == ' ' || c == '\t' || c == '\r') {
             ++i;
-        } else if (comments && c == '#') {
+        } else if (allowComments && c == '#') {
             break;
         } else if (c == '"') {
             auto token = readQuoted(line, i);

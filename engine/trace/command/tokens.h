@@ -16,9 +16,9 @@ struct Token {
     bool quoted = false;
 };
 
-/// Splits `line` into tokens. If `comments` is true, a token that starts with # begins a comment. Fails with the
+/// Splits `line` into tokens. If `allowComments` is true, a token that starts with # begins a comment. Fails with the
 /// location "column N" on an unterminated quote or an unknown escape.
-Result<std::vector<Token>> tokenize(std::string_view line, bool comments = false);
+Result<std::vector<Token>> tokenize(std::string_view line, bool allowComments = false);
 
 /// Returns `text` in a form that tokenize() reads as one token. Quotes it if it is empty, starts with -, or contains a
 /// space, a quote, a backslash, # or a byte that is not printable ASCII.
@@ -27,9 +27,9 @@ std::string quoteIfNeeded(std::string_view text);
 std::string quote(std::string_view text);
 
 /// Returns the value of a hexadecimal digit, or -1 for any other character.
-int hexDigit(char c);
+int hexDigitValue(char c);
 
 /// Returns an error with the location "column N".
-Error errorAt(int column, Text text);
+Error errorAtColumn(int column, Text text);
 
 }  // namespace qs::command

@@ -14,26 +14,28 @@ namespace qs::trace {
 
 /// An invariant violation reported by a checker.
 struct Violation {
-    std::string checkerId;  ///< For example, "Z-03".
-    std::uint64_t record;   ///< The seq of the violating record.
-    Text text;              ///< One sentence that describes the violation.
+    std::string checkerId;    ///< For example, "Z-03".
+    std::uint64_t recordSeq;  ///< The seq of the violating record.
+    Text text;                ///< One sentence that describes the violation.
 };
 
 /// A message that a running scenario shows to the user: the text of a `say` step or a failure reason.
 struct Narration {
     VirtualTime at;
-    std::uint64_t after = 0;  ///< The seq of the preceding record, or 0 if there is none.
+    std::uint64_t precedingSeq = 0;  ///< The seq of the preceding record, or 0 if there is none.
     BilingualText message;
 };
 
 /// The cumulative result of one checker, shown in the Invariants panel.
 struct CheckerStatus {
-    std::string_view id;            ///< For example, "Z-03". All three views point to string literals.
-    std::string_view name;          ///< For example, "Agreement".
-    std::string_view description;   ///< The invariant in one sentence.
-    std::uint64_t evaluated = 0;    ///< The number of evaluations.
-    std::uint64_t premiseTrue = 0;  ///< Evaluations whose premise was true. 0 means "not exercised", not "holds".
-    std::uint64_t violations = 0;
+    std::string_view id;    ///< For example, "Z-03". `id`, `name` and `description` all point to string literals.
+    std::string_view name;  ///< For example, "Agreement".
+    std::string_view description;       ///< The invariant in one sentence.
+    std::uint64_t evaluationCount = 0;  ///< The number of evaluations.
+    /// The number of evaluations in which the invariant's premise was true. If it is 0, the invariant was never
+    /// exercised.
+    std::uint64_t exercisedCount = 0;
+    std::uint64_t violationCount = 0;
 };
 
 struct Batch {
@@ -44,7 +46,7 @@ struct Batch {
     std::vector<Violation> violations;
     std::vector<Narration> narrations;
     /// The status of every checker at the end of the batch, or empty if unchanged.
-    std::vector<CheckerStatus> checkers;
+    std::vector<CheckerStatus> checkerStatuses;
 };
 using BatchPtr = std::shared_ptr<const Batch>;
 

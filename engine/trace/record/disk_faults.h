@@ -16,12 +16,12 @@ public:
         if (event.state == DiskState::Slow) m_factor = event.factor;
         if (!has(DiskState::Slow)) m_factor = 1;
     }
-    constexpr bool any() const { return m_faults != 0; }
+    constexpr bool hasAnyFault() const { return m_faults != 0; }
     constexpr bool has(DiskState fault) const { return (m_faults & bit(fault)) != 0; }
     /// Returns the sync slowdown factor, or 1 if the disk is not slow.
-    constexpr std::uint32_t factor() const { return m_factor; }
+    constexpr std::uint32_t slowdownFactor() const { return m_factor; }
     /// Returns the events that reproduce these faults on a healthy disk.
-    std::vector<DiskChanged> changes() const {
+    std::vector<DiskChanged> toEvents() const {
         using enum DiskState;
         std::vector<DiskChanged> out;
         for (const DiskState fault : {Full, Failing, Lying, Slow, Held, NoFiles, Short})

@@ -7,8 +7,8 @@
 namespace qs::trace {
 
 void DurableStateTracker::apply(const Persisted& record) {
-    if (record.what == DurableKind::AcceptedEpoch) m_acceptedEpoch = record.epoch;
-    if (record.what == DurableKind::CurrentEpoch) m_currentEpoch = record.epoch;
+    if (record.what == PersistedKind::AcceptedEpoch) m_acceptedEpoch = record.epoch;
+    if (record.what == PersistedKind::CurrentEpoch) m_currentEpoch = record.epoch;
     m_txn = record.txn;
 }
 
@@ -27,25 +27,25 @@ void DurableStateTracker::reconcile(NodeId node, const RecoveredState& found, bo
     const bool lostState =
         commonAncestor(m_txn) != m_txn || found.acceptedEpoch < m_acceptedEpoch || found.currentEpoch < m_currentEpoch;
     if (damaged && lostState) {
-        const auto text = journal.text(makeText<Phrase::DiskLostSynced>());
+        const auto text = journal.internText(makeText<Phrase::DiskLostSynced>());
         journal.write(node, Event{DiskLost{text}});
         *this = {};
     }
-    reconcileEpoch(node, DurableKind::AcceptedEpoch, found.acceptedEpoch, m_acceptedEpoch, journal);
-    const auto writePersisted = [&](DurableKind what, TxnRef txn) {
+    reconcileEpoch(node, PersistedKind::AcceptedEpoch, found.acceptedEpoch, m_acceptedEpoch, journal);
+    const auto writePersisted = [&](PersistedKind what, TxnRef txn) {
         m_txn = txn;
         journal.write(node, Event{Persisted{what, {}, txn, zxid(txn)}});
     };
     const TxnRef common = commonAncestor(m_txn);
-    if (common != m_txn) writePersisted(DurableKind::Truncation, common);
-    if (zxid(m_txn) < zxid(found.snapshotTxn)) writePersisted(DurableKind::Snapshot, found.snapshotTxn);
+    if (common != m_txn) writePersisted(PersistedKind::Truncation, common);
+    if (zxid(m_txn) < zxid(found.snapshotTxn)) writePersisted(PersistedKind::Snapshot, found.snapshotTxn);
     for (const TxnRef txn : found.logTxns)
-        if (zxid(m_txn) <= zxid(txn) && txn != m_txn) writePersisted(DurableKind::Txn, txn);
+        if (zxid(m_txn) <= zxid(txn) && txn != m_txn) writePersisted(PersistedKind::Txn, txn);
     // The records follow the order of the writes: acceptedEpoch, the history, then currentEpoch (verification.md Z-12).
-    reconcileEpoch(node, DurableKind::CurrentEpoch, found.currentEpoch, m_currentEpoch, journal);
+    reconcileEpoch(node, PersistedKind::CurrentEpoch, found.currentEpoch, m_currentEpoch, journal);
 }
 
-void DurableStateTracker::reconcileEpoch(NodeId node, DurableKind kind, Epoch found, Epoch& known, Journal& journal) {
+void DurableStateTracker::reconcileEpoch(NodeId node, PersistedKind kind, Epoch found, Epoch& known, Journal& journal) {
     if (found == known) return;
     known = found;
     journal.write(node, Event{Persisted{kind, found, m_txn, journal.tables().zxid(m_txn)}});

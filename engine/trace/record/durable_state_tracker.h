@@ -19,15 +19,15 @@ struct RecoveredState {
 class DurableStateTracker {
 public:
     /// Returns the last durable transaction.
-    TxnRef txn() const { return m_txn; }
+    TxnRef lastDurableTxn() const { return m_txn; }
     void apply(const Persisted& record);
-    /// Writes a Persisted record for each difference between the tracked state and `found`. If the disk was `damaged`
-    /// since the last startup and has lost part of the tracked state, first writes a DiskLost record and resets the
-    /// tracked state.
+    /// Writes a Persisted record for each difference between the tracked state and `found`, the state read from disk.
+    /// `damaged` indicates that the disk was corrupted since the last startup. If the corruption lost tracked data, the
+    /// function first writes a DiskLost record and resets the tracked state.
     void reconcile(NodeId node, const RecoveredState& found, bool damaged, Journal& journal);
 
 private:
-    void reconcileEpoch(NodeId node, DurableKind kind, Epoch found, Epoch& known, Journal& journal);
+    void reconcileEpoch(NodeId node, PersistedKind kind, Epoch found, Epoch& known, Journal& journal);
 
     TxnRef m_txn;
     Epoch m_acceptedEpoch;

@@ -9,7 +9,8 @@
 
 namespace qs::trace {
 
-/// `text` becomes the TextRef field of `event`, and `txn` its TxnRef field, if it has such fields.
+/// On interning, `text` is stored in the TextRef field of `event` and `txn` in its TxnRef field, if the event has such
+/// fields.
 struct EmittedEvent {
     Event event;
     tree::TxnPtr txn = nullptr;

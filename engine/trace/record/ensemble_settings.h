@@ -13,15 +13,15 @@ namespace qs::trace {
 
 struct EnsembleSettings {
     Membership membership;
-    TimeLimits limits = {};
-    std::uint32_t startCounter = 0;  ///< The first transaction of each epoch has counter startCounter + 1.
-    std::int32_t firstSequence = 0;  ///< The sequence number of the first sequential znode under "/".
+    TimeLimits timeLimits = {};
+    std::uint32_t initialZxidCounter = 0;  ///< The first transaction of each epoch has this zxid counter plus 1.
+    std::int32_t firstSequenceNumber = 0;  ///< The sequence number of the first sequential znode under "/".
     Protocol protocol = Protocol::Zab;
     ProtocolVariant variant = ProtocolVariant::None;
     /// The node roles for Protocol::Paxos. In `membership`, acceptors are voters and all other nodes are observers.
-    /// `limits.tick` is the retransmission interval, and `limits.connectTimeout` is the maximum response time.
-    PaxosRules paxos = {};
-    StoreRules store = {};  ///< Protocol::Eventual
+    /// `timeLimits.tick` is the retransmission interval, and `timeLimits.connectTimeout` is the maximum response time.
+    PaxosRules paxosRules = {};
+    StoreRules storeRules = {};  ///< Used only by Protocol::Eventual.
 };
 
 }  // namespace qs::trace

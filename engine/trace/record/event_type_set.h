@@ -22,7 +22,7 @@ public:
         return out;
     }
 
-    static constexpr std::size_t Count = std::variant_size_v<Event>;
+    static constexpr std::size_t EventTypeCount = std::variant_size_v<Event>;
     /// `kind` is the index of the event type in the Event variant.
     bool contains(std::size_t kind) const { return m_bits.test(kind); }
     EventTypeSet operator|(const EventTypeSet& other) const {
@@ -32,7 +32,7 @@ public:
     }
 
 private:
-    std::bitset<Count> m_bits;
+    std::bitset<EventTypeCount> m_bits;
 };
 
 }  // namespace qs::trace

@@ -16,7 +16,7 @@ public:
     std::uint32_t size() const { return m_size; }
     /// Appends a transaction with index size() + 1. `isKnown` is false for a placeholder transaction.
     void add(Zxid zxid, TxnRef previous, bool isKnown);
-    /// Both functions require 1 <= ref.index <= size().
+    /// zxid() and previous() require 1 <= ref.index <= size().
     Zxid zxid(TxnRef ref) const;
     TxnRef previous(TxnRef ref) const;
     /// Returns the newest non-placeholder transaction with this zxid, or 0 if there is none.

@@ -5,7 +5,7 @@
 
 namespace qs::trace {
 
-Event resolve(const EmittedEvent& emitted, Interner& tables, TxnRef previous) {
+Event internEvent(const EmittedEvent& emitted, Interner& tables, TxnRef previous) {
     Event out = emitted.event;
     const auto fill = [&](const char*, auto& field) {
         using Field = std::remove_reference_t<decltype(field)>;
@@ -28,7 +28,7 @@ Event withTexts(Event event, TextRef first, TextRef second) {
     return event;
 }
 
-void setContentFor(MessageSent& message) {
+void ensureContentMatchesKind(MessageSent& message) {
     const auto ensureContent = [&]<class Content>(Content) {
         if (!std::holds_alternative<Content>(message.content)) message.content = Content{};
     };

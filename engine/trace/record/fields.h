@@ -6,14 +6,15 @@
 
 namespace qs::trace {
 
-/// Calls visit("name", field) for each field of the event, in stream order. The visitor may modify the fields. The
-/// content of a MessageSent is flattened; its type is determined by the kind, which is visited first.
+/// Calls visit("name", field) for each field of the event, in stream order. The visitor may modify the fields. For a
+/// MessageSent, the fields of `content` are visited in place of `content` itself. `kind` is visited first, because it
+/// determines the type of `content`.
 template <class Visit>
 void visitFields(Event& event, Visit&& visit) {
     const auto visitMessage = [&](MessageSent& message) {
         auto flatten = overload{
             [&](const char*, decltype(message.content)& content) {
-                setContentFor(message);
+                ensureContentMatchesKind(message);
                 std::visit([&](auto& each) { fields(visit, each); }, content);
             },
             [&](const char* name, auto& field) { visit(name, field); },
@@ -25,7 +26,7 @@ void visitFields(Event& event, Visit&& visit) {
 
 /// Returns the event with `emitted.text` and `emitted.txn` interned into its TextRef and TxnRef fields. `previous` is
 /// the predecessor of `emitted.txn`, and is used only if the transaction is not yet in `tables`.
-Event resolve(const EmittedEvent& emitted, Interner& tables, TxnRef previous);
+Event internEvent(const EmittedEvent& emitted, Interner& tables, TxnRef previous);
 /// Returns the event with its TextRef fields, if any, set to `first` and `second`.
 Event withTexts(Event event, TextRef first, TextRef second);
 

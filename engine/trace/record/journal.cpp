@@ -10,7 +10,7 @@ std::uint64_t Journal::write(NodeId node, const Event& event) {
 }
 
 std::uint64_t Journal::write(NodeId node, const EmittedEvent& emitted, TxnRef previous) {
-    return write(node, resolve(emitted, m_tables, previous));
+    return write(node, internEvent(emitted, m_tables, previous));
 }
 
 Batch Journal::takeBatch() {
@@ -23,7 +23,7 @@ Batch Journal::takeBatch() {
     }
     for (; m_txnsTaken < m_tables.txnCount(); ++m_txnsTaken) {
         const TxnRef ref{static_cast<std::uint32_t>(m_txnsTaken)};
-        batch.txns.push_back({m_tables.txn(ref), m_tables.previous(ref), m_tables.state(ref)});
+        batch.txns.push_back({m_tables.txn(ref), m_tables.previous(ref), m_tables.treeAfter(ref)});
     }
     return batch;
 }

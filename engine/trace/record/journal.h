@@ -20,16 +20,16 @@ public:
     std::uint64_t write(NodeId node, const EmittedEvent& emitted, TxnRef previous = {});
     /// Returns the records written since the last takeBatch().
     const std::vector<Record>& pendingRecords() const { return m_records; }
-    void setRoles(const PaxosRules& roles) { m_tables.setRoles(roles); }
-    TextRef text(const Text& text) { return m_tables.intern(text); }
-    TxnRef txn(const tree::TxnPtr& txn, TxnRef previous, const TreePtr& state = nullptr) {
+    void setPaxosRoles(const PaxosRules& roles) { m_tables.setPaxosRoles(roles); }
+    TextRef internText(const Text& text) { return m_tables.intern(text); }
+    TxnRef internTxn(const tree::TxnPtr& txn, TxnRef previous, const TreePtr& state = nullptr) {
         return m_tables.intern(txn, previous, state);
     }
     const Interner& tables() const { return m_tables; }
     /// Removes and returns the records and table entries added since the last call.
     Batch takeBatch();
-    /// Evicts old table entries to bound memory use (Interner::evict()). Call this before each takeBatch(). Requires:
-    /// the previous batch is no longer read through tables(), and no references to texts are held.
+    /// Evicts old table entries to bound memory use (see Interner::evict()). Call this before each takeBatch(). The
+    /// caller must have finished reading the previous batch through tables() and must hold no references to texts.
     void evict() { m_tables.evict(); }
 
 private:

@@ -5,7 +5,7 @@
 
 namespace qs::trace {
 
-enum class Level : std::uint8_t {
+enum class TraceLevel : std::uint8_t {
     Off,
     Protocol,  ///< Everything except client reads that do not set a watch.
     Full,

@@ -29,7 +29,7 @@ std::string_view toString(Phase v) {
     return enumName(v, Names);
 }
 
-std::string_view toString(DurableKind v) {
+std::string_view toString(PersistedKind v) {
     static constexpr std::string_view Names[] = {"txn", "truncation", "snapshot", "acceptedEpoch", "currentEpoch"};
     return enumName(v, Names);
 }

@@ -28,7 +28,7 @@ struct RecipeChanged {
     std::uint32_t namesPerClient;  ///< Used only by the Names recipe.
 };
 QS_FIELDS(RecipeChanged, recipe, path, clients, wakesAll, usesFencing, namesPerClient);
-/// The client's own view of whether it holds the lock or is the leader changed. The ensemble may disagree.
+/// The client now believes that it has gained or lost the lock or the leadership. The ensemble may disagree.
 struct ClientLockChanged {
     TextRef client;
     command::Recipe recipe;  ///< Lock or Election

@@ -39,7 +39,7 @@ enum class Role : std::uint8_t { Down, Looking, Following, Leading, Observing };
 enum class Phase : std::uint8_t { None, Election, Discovery, Synchronization, Broadcast };
 using qs::MessageKind;
 using qs::TimerKind;
-enum class DurableKind : std::uint8_t { Txn, Truncation, Snapshot, AcceptedEpoch, CurrentEpoch };
+enum class PersistedKind : std::uint8_t { Txn, Truncation, Snapshot, AcceptedEpoch, CurrentEpoch };
 /// A disk fault, or Ok for none.
 /// Full: writes fail with ENOSPC. Failing: syncs fail with EIO. Lying: syncs have no effect.
 /// Slow: syncs take longer by a factor. Held: syncs block until a command releases them.
@@ -47,7 +47,7 @@ enum class DurableKind : std::uint8_t { Txn, Truncation, Snapshot, AcceptedEpoch
 enum class DiskState : std::uint8_t { Ok, Full, Failing, Lying, Slow, Held, NoFiles, Short };
 enum class SyncMode : std::uint8_t { Diff, Trunc, Snap };
 enum class CommandSource : std::uint8_t { User, Scenario, ExternalClient, Campaign };
-enum class DropReason : std::uint8_t { ConnectionBroken, ReceiverDown, Superseded, Lost };
+enum class DropReason : std::uint8_t { ConnectionBroken, ReceiverDown, Superseded, DroppedByCommand };
 using command::LatencyDistribution;
 enum class LinkState : std::uint8_t { Up, Cut };
 /// Why a replica rejected a message.
@@ -59,13 +59,13 @@ enum class RejectReason : std::uint8_t {
     NonVoter,      ///< Notification: the sender or the candidate is not a voter.
     NotLooking,    ///< Notification: neither the sender nor the receiver is LOOKING.
 };
-/// Why a built-in client abandoned a request. Except for Unknown, the request was never sent and will not take effect,
-/// and the value indicates why the node was unavailable.
+/// Why a built-in client abandoned a request. For every value except OutcomeUnknown, the request was never sent and
+/// cannot take effect, and the value indicates why the node was unavailable.
 enum class AbandonReason : std::uint8_t {
-    Unknown,   ///< The connection was lost after the request was sent, so the outcome is unknown.
-    NoServer,  ///< The node is down or frozen.
-    NoQuorum,  ///< The node cannot reach a quorum.
-    NoLeader,  ///< The node can reach a quorum but has no leader yet.
+    OutcomeUnknown,      ///< The connection was lost after the request was sent, so the outcome is unknown.
+    ServerUnresponsive,  ///< The node is down or frozen.
+    NoQuorum,            ///< The node cannot reach a quorum.
+    NoLeader,            ///< The node can reach a quorum but has no leader yet.
 };
 
 // --- Events written by the driver ----------------------------------------------------------------------------------
@@ -118,7 +118,8 @@ QS_FIELDS(SentPacket, zxid, epoch, touches, txn);
 /// The content of a Paxos message.
 struct SentBallot {
     Ballot ballot;  ///< Unset for ASK, and for ACCEPTED from an acceptor that has accepted nothing.
-    /// PROMISE: the ballot of the previously accepted proposal, if any. REJECT: the promised ballot.
+    /// For PROMISE, the ballot of the previously accepted proposal, if any. For REJECT, the ballot that the acceptor
+    /// has promised.
     Ballot other;
     TextRef value;        ///< The proposed value, or for PROMISE the previously accepted value. 0 if there is none.
     bool isFaulty;        ///< PROMISE: the acceptor's accepted value is unreadable, so the promise does not count.
@@ -131,10 +132,10 @@ struct MessageSent {
     MessageKind kind;
     bool opensSession;  ///< The message requests a new session, or proposes, acknowledges or commits its creation.
     std::uint32_t connection;  ///< The quorum connection number, or 0 for a Notification.
-    /// The arrival time, unless a later MessageHeld or MessageReleased changes it. It is never() if a cut or hold
-    /// blocks the message, or if a vote is waiting for a connection.
+    /// The expected arrival time, which a later MessageHeld or MessageReleased record can change. Equals never() if a
+    /// cut or hold blocks the message, or if the message is a vote that is waiting for a connection.
     VirtualTime expectedAt;
-    /// Always holds the alternative that setContentFor() selects for `kind`.
+    /// Always holds the alternative that ensureContentMatchesKind() selects for `kind`.
     std::variant<SentVote, SentPacket, SentBallot, SentVersion> content;
 
     const SentVote* vote() const { return std::get_if<SentVote>(&content); }
@@ -150,7 +151,7 @@ struct MessageSent {
 };
 QS_FIELDS(MessageSent, to, channel, kind, opensSession, connection, expectedAt, content);
 /// Resets the content to an empty value of the type that matches the message's kind, unless it already has that type.
-void setContentFor(MessageSent& message);
+void ensureContentMatchesKind(MessageSent& message);
 /// A cut or hold blocked an in-flight message. It stays blocked until a MessageReleased or MessageDropped.
 struct MessageHeld {
     std::uint64_t sent;
@@ -206,10 +207,13 @@ struct TxnLogged {
     Zxid zxid;
 };
 QS_FIELDS(TxnLogged, txn, zxid);
-/// Data became durable. Txn: `txn` and all earlier transactions. Truncation: the log, truncated to `txn`. Snapshot: the
-/// state after `txn`. AcceptedEpoch and CurrentEpoch: `epoch`. In all cases, `txn` is the last durable transaction.
+/// Data became durable. In all cases, `txn` is the last durable transaction. `what` specifies the data:
+/// - Txn: `txn` and all earlier transactions.
+/// - Truncation: the log, truncated to `txn`.
+/// - Snapshot: the state after `txn`.
+/// - AcceptedEpoch, CurrentEpoch: `epoch`.
 struct Persisted {
-    DurableKind what;
+    PersistedKind what;
     Epoch epoch;
     TxnRef txn;
     Zxid zxid;
@@ -418,8 +422,8 @@ struct SnapshotStarted {
     Zxid zxid;
 };
 QS_FIELDS(SnapshotStarted, zxid);
-/// A hold on messages from `from` to `to` was added (`on`) or removed. It matches messages of `kind`, or of every kind
-/// except END if `anyKind` is set. A nonzero `zxid` or nonempty `path` narrows the match.
+/// A hold on messages from `from` to `to` was added (if `on` is true) or removed. The hold matches messages of `kind`,
+/// or of every kind except END if `anyKind` is set. A nonzero `zxid` or nonempty `path` narrows the match.
 struct HoldChanged {
     NodeId from;
     NodeId to;
@@ -430,7 +434,8 @@ struct HoldChanged {
     TextRef path;
 };
 QS_FIELDS(HoldChanged, from, to, on, anyKind, kind, zxid, path);
-/// Messages from `from` to `to` are delayed by `by`, which is the mean if the delay is random. 0 clears the delay.
+/// Messages from `from` to `to` are now delayed. `by` is the delay, or its mean if the delay is random. A value of 0
+/// clears the delay.
 struct LinkDelayed {
     NodeId from;
     NodeId to;
@@ -525,8 +530,9 @@ struct BallotStarted {
     Ballot ballot;
 };
 QS_FIELDS(BallotStarted, ballot);
-/// A proposer received promises from a quorum and proposed `value`. `reporter` is the acceptor that forced this value
-/// by reporting that it had accepted it in ballot `from`, or None if the proposer was free to choose.
+/// A proposer received promises from a quorum and proposed `value`. If an acceptor had already accepted this value in
+/// an earlier ballot, `reporter` is that acceptor and `from` is that ballot. `reporter` is None if the proposer was
+/// free to choose.
 struct ValueProposed {
     Ballot ballot;
     TextRef value;
@@ -552,8 +558,9 @@ struct ValueAccepted {
     TextRef value;
 };
 QS_FIELDS(ValueAccepted, ballot, value);
-/// A quorum has persisted the proposal, although no node may know this yet. Recorded once per value, at the acceptor
-/// that completes the quorum. `acceptors` holds the nodes that accepted this ballot as NodeSet bits.
+/// A quorum of acceptors has persisted the proposal, although no node may know this yet. The event is recorded once per
+/// value, at the acceptor that completes the quorum. `acceptors` is the NodeSet bit mask of the nodes that accepted
+/// this ballot.
 struct ValueChosen {
     Ballot ballot;
     TextRef value;
@@ -578,48 +585,48 @@ QS_FIELDS(VotesRead, promised, accepted, value, isFaulty);
 
 /// A family of events, as a list of types.
 template <class... Events>
-struct Family {
+struct EventFamily {
     template <class E>
-    static constexpr bool Has = (std::is_same_v<E, Events> || ...);
+    static constexpr bool Contains = (std::is_same_v<E, Events> || ...);
 };
 
 /// Commands, processes, machines, links, messages and timers.
 using DriverEvents =
-    Family<CommandIssued, NodeStarted, NodeKilled, NodeFrozen, NodeThawed, NodeSlowed, ClockChanged, LinkChanged,
-           HoldChanged, LinkDelayed, LinkClogged, MessageSent, MessageHeld, MessageReleased, MessageReceived,
-           MessageDropped, MessageDuplicated, ConnectionOpened, ConnectionClosed, TimerSet, TimerFired, TimersHeld,
-           DiskRead, DiskFailed, DiskLost, DiskChanged, DiskDamaged, Notice>;
+    EventFamily<CommandIssued, NodeStarted, NodeKilled, NodeFrozen, NodeThawed, NodeSlowed, ClockChanged, LinkChanged,
+                HoldChanged, LinkDelayed, LinkClogged, MessageSent, MessageHeld, MessageReleased, MessageReceived,
+                MessageDropped, MessageDuplicated, ConnectionOpened, ConnectionClosed, TimerSet, TimerFired, TimersHeld,
+                DiskRead, DiskFailed, DiskLost, DiskChanged, DiskDamaged, Notice>;
 /// The replicated log, its persistence and the resulting tree. Any protocol that replicates a transaction log emits
 /// these events.
-using LogEvents = Family<TxnLogged, Persisted, SnapshotStarted, Proposed, Committed, Applied, TreeReset, ServingStarted,
-                         ServingStopped>;
+using LogEvents = EventFamily<TxnLogged, Persisted, SnapshotStarted, Proposed, Committed, Applied, TreeReset,
+                              ServingStarted, ServingStopped>;
 /// Clients, sessions and watches.
-using ClientEvents =
-    Family<ClientConnected, ClientDisconnected, ClientCall, ClientReturn, UnsupportedOpcode, Authenticated, WatchSet,
-           WatchFired, WatchRemoved, WatchRestored, SessionOpened, SessionExpired, ResponseReceived, RequestAbandoned>;
+using ClientEvents = EventFamily<ClientConnected, ClientDisconnected, ClientCall, ClientReturn, UnsupportedOpcode,
+                                 Authenticated, WatchSet, WatchFired, WatchRemoved, WatchRestored, SessionOpened,
+                                 SessionExpired, ResponseReceived, RequestAbandoned>;
 /// ZAB leader election, discovery and synchronization.
-using ZabEvents = Family<RoleChanged, VoteChanged, EpochProposed, EpochEstablished, SyncChosen, ProposalAcked,
-                         PacketRejected, ReadOnlyChanged>;
-using PaxosEvents = Family<ValueSubmitted, BallotStarted, ValueProposed, BallotAbandoned, BallotPromised, ValueAccepted,
-                           ValueChosen, ValueLearned, VotesRead>;
+using ZabEvents = EventFamily<RoleChanged, VoteChanged, EpochProposed, EpochEstablished, SyncChosen, ProposalAcked,
+                              PacketRejected, ReadOnlyChanged>;
+using PaxosEvents = EventFamily<ValueSubmitted, BallotStarted, ValueProposed, BallotAbandoned, BallotPromised,
+                                ValueAccepted, ValueChosen, ValueLearned, VotesRead>;
 using RecipeEvents =
-    Family<SessionNamed, RecipeChanged, ClientLockChanged, ClientLearned, ResourceWritten, ClientChanged>;
-using StoreEvents = Family<VersionStored, TombstonePurged, VersionsRead, HandoffChanged, RequestDeclined>;
-/// Client network faults. These come last so that older trace files remain readable.
-using ClientFaultEvents = Family<ClientLinkChanged>;
+    EventFamily<SessionNamed, RecipeChanged, ClientLockChanged, ClientLearned, ResourceWritten, ClientChanged>;
+using StoreEvents = EventFamily<VersionStored, TombstonePurged, VersionsRead, HandoffChanged, RequestDeclined>;
+/// Client network faults. This family comes last so that older trace files remain readable.
+using ClientFaultEvents = EventFamily<ClientLinkChanged>;
 
 template <class... A, class... B>
-Family<A..., B...> operator+(Family<A...>, Family<B...>);
+EventFamily<A..., B...> operator+(EventFamily<A...>, EventFamily<B...>);
 template <class... E>
-std::variant<E...> anyOf(Family<E...>);
+std::variant<E...> variantOf(EventFamily<E...>);
 /// Any event. To add a protocol, append its family.
-using Event = decltype(anyOf(DriverEvents() + LogEvents() + ClientEvents() + ZabEvents() + PaxosEvents() +
-                             RecipeEvents() + StoreEvents() + ClientFaultEvents()));
+using Event = decltype(variantOf(DriverEvents() + LogEvents() + ClientEvents() + ZabEvents() + PaxosEvents() +
+                                 RecipeEvents() + StoreEvents() + ClientFaultEvents()));
 
 /// Matches any event in family F. In a visitor, an overload that takes `const InFamily<F> auto&` handles every event of
 /// that family without a more specific overload. An unhandled event is a compile error.
 template <class E, class F>
-concept InFamily = F::template Has<E>;
+concept InFamily = F::template Contains<E>;
 
 struct Record {
     std::uint64_t seq = 0;    ///< The sequence number. Starts at 1 and has no gaps.
@@ -641,7 +648,7 @@ std::string_view toString(Channel v);
 std::string_view toString(Role v);  ///< "LOOKING", "FOLLOWING", "LEADING", "OBSERVING", "DOWN"
 std::string_view toString(Phase v);
 using qs::toString;  // for IDs, MessageKind and TimerKind
-std::string_view toString(DurableKind v);
+std::string_view toString(PersistedKind v);
 std::string_view toString(DiskState v);  ///< "ok", "full", "failing", "lying", "slow", "held", "nofiles", "short"
 std::string_view toString(SyncMode v);
 std::string_view toString(CommandSource v);

@@ -34,7 +34,8 @@ struct VersionsRead {
     std::uint64_t digest;  ///< The sum of tree::contentHash() over their versions.
 };
 QS_FIELDS(VersionsRead, count, digest);
-/// Hinted handoff: the server started storing writes for an `unreachable` peer, or is replaying them.
+/// Hinted handoff changed state. If `unreachable` is true, the server started storing writes for `peer`. Otherwise, it
+/// is replaying them to `peer`.
 struct HandoffChanged {
     NodeId peer;
     bool unreachable;

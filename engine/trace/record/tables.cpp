@@ -44,7 +44,7 @@ TextRef Interner::intern(const Text& text) {
 }
 
 void Interner::retireTexts() {
-    if (!m_roles.all().empty()) return;
+    if (!m_roles.allNodes().empty()) return;
     const auto newest = static_cast<std::uint32_t>(textCount() - 1);
     const auto isFull = [this] { return m_textIndex.size() > MaxTexts / 2 || m_textBytes > MaxTextBytes / 2; };
     while (isFull() && m_textsRetired + 1 < newest) {

@@ -27,9 +27,9 @@ using TreePtr = std::shared_ptr<const tree::Tree>;
 struct TxnEntry {
     tree::TxnPtr txn;
     TxnRef previous;
-    /// The tree after `txn`. Set only if tracing started after the ensemble did, so that earlier transactions are
-    /// unknown. In that case, `previous` is 0.
-    TreePtr state = nullptr;
+    /// The tree after `txn`. Set only if tracing started after the ensemble did, in which case earlier transactions are
+    /// unknown and `previous` is 0.
+    TreePtr treeAfterTxn = nullptr;
 };
 
 /// Read access to the tables.
@@ -44,7 +44,7 @@ public:
     }
     /// Returns the transaction, or null if `ref` is 0 or the transaction was evicted.
     const tree::TxnPtr& txn(TxnRef ref) const { return entry(ref).txn; }
-    const TreePtr& state(TxnRef ref) const { return entry(ref).state; }
+    const TreePtr& treeAfter(TxnRef ref) const { return entry(ref).treeAfterTxn; }
     // The predecessor and zxid remain available after a transaction is evicted.
     TxnRef previous(TxnRef ref) const {
         return ref.index > m_evicted.size() ? m_txns.at(ref.index - m_evicted.size()).previous : evictedPrevious(ref);
@@ -54,8 +54,8 @@ public:
     }
     /// Returns a node's display name: its ID, or "P1", "A2" or "L1" in a Paxos ensemble with separate roles.
     std::string nameOf(NodeId node) const { return m_roles.nameOf(node); }
-    void setRoles(const PaxosRules& roles) { m_roles = roles; }
-    /// These counts include evicted entries and entry 0.
+    void setPaxosRoles(const PaxosRules& roles) { m_roles = roles; }
+    /// textCount() and txnCount() include evicted entries and entry 0.
     std::size_t textCount() const { return 1 + m_evictedTextCount + m_texts.size(); }
     std::size_t txnCount() const { return m_evicted.size() + m_txns.size(); }
     void append(const std::vector<Text>& texts, const std::vector<TxnEntry>& txns);
@@ -67,7 +67,8 @@ protected:
     EvictedTxns m_evicted;
     /// An evicted transaction that was interned again.
     struct RestoredEntry : TxnEntry {
-        bool isUnreferenced = false;  ///< There were no outside references at the last eviction.
+        /// Nothing outside the table referenced the transaction at the last eviction.
+        bool isUnreferenced = false;
     };
     std::map<std::uint32_t, RestoredEntry> m_restored;  ///< Keyed by index.
     PaxosRules m_roles;                                 ///< Empty except for Paxos.
@@ -85,16 +86,20 @@ private:
 /// Write access to the tables. Looks up entries and adds those that are missing.
 class Interner : public Tables {
 public:
-    static constexpr std::size_t MaxTexts = 32'768;                     ///< maximum number of indexed texts
-    static constexpr std::size_t MaxTextBytes = std::size_t{8} << 20U;  ///< their maximum total length
-    static constexpr std::uint32_t MinRetainedTxns = 8'192;             ///< newest transactions, never evicted
+    static constexpr std::size_t MaxTexts = 32'768;  ///< maximum number of indexed texts
+    /// Maximum total length of the indexed texts.
+    static constexpr std::size_t MaxTextBytes = std::size_t{8} << 20U;
+    /// Number of newest transactions that are never evicted.
+    static constexpr std::uint32_t MinRetainedTxns = 8'192;
 
-    /// When MaxTexts or MaxTextBytes is exceeded, the older half of the texts is removed from the index, and interning
-    /// one of them again creates a new entry. This depends only on the texts, so references are deterministic. Paxos
-    /// texts always stay indexed, because checkers compare values by reference.
+    /// Returns a reference to `text`, adding an entry if necessary. When MaxTexts or MaxTextBytes is exceeded, the
+    /// older half of the texts is removed from the index. Interning one of those texts again creates a new entry.
+    /// Removal depends only on the sequence of texts, so references are deterministic. Paxos texts are never removed,
+    /// because checkers compare values by reference.
     TextRef intern(const Text& text);
-    /// `previous` and `state` are used only for a new entry. If `txn` is a placeholder that has only a zxid, returns
-    /// the real transaction with that zxid if the table has one. Evicted transactions are matched by zxid.
+    /// Returns a reference to `txn`, adding an entry if necessary. `previous` and `state` are used only for a new
+    /// entry. If `txn` is a placeholder, returns the real transaction with the same zxid if the table has one. Evicted
+    /// transactions are matched by zxid.
     TxnRef intern(const tree::TxnPtr& txn, TxnRef previous, const TreePtr& state = nullptr);
     /// Returns a non-placeholder transaction with this zxid, or 0 if there is none.
     TxnRef find(Zxid zxid) const;
@@ -121,7 +126,7 @@ private:
     std::uint32_t m_textsRetired = 0;   ///< Texts up to this index have been removed from m_textIndex.
     std::uint32_t m_retiredBefore = 0;  ///< The value of m_textsRetired at the last evict().
     PersistentMap<TxnKey, std::uint32_t> m_txnIndex;
-    /// Transactions up to this index were unreferenced at the last evict() and have not been interned since.
+    /// Transactions up to this index were unreferenced at the last evict() and have not been interned again since then.
     std::uint32_t m_unreferencedUpTo = 0;
 };
 

@@ -40,7 +40,7 @@ public:
     }
     std::string_view text() {
         const auto length = integer<std::uint32_t>();
-        if (ok() && length > m_bytes.size() - m_at) fail("length exceeds the remaining stream");
+        if (ok() && length > m_bytes.size() - m_at) fail("length extends past the end of the stream");
         return ok() ? take(length) : std::string_view();
     }
 
@@ -121,7 +121,7 @@ public:
         }
     }
 
-    bool isMember(NodeId n) const { return n.canBeTraced() && m_membership.all().contains(n); }
+    bool isMember(NodeId n) const { return n.canBeTraced() && m_membership.allMembers().contains(n); }
 
 private:
     std::uint32_t index(std::uint32_t count, const char* what) {
@@ -152,7 +152,7 @@ bool emplaceByIndex(std::size_t index, Event& event) {
 bool mayOmitNode(const Record& r) {
     return as<CommandIssued>(r) || as<LinkChanged>(r) || as<HoldChanged>(r) || as<LinkDelayed>(r) ||
            as<LinkClogged>(r) || as<ResponseReceived>(r) || as<ClientLinkChanged>(r) ||
-           std::visit([]<class E>(const E&) { return RecipeEvents::Has<E>; }, r.event);
+           std::visit([]<class E>(const E&) { return RecipeEvents::Contains<E>; }, r.event);
 }
 
 /// Whether the event requires a transaction but has none.
@@ -162,7 +162,7 @@ bool lacksTxn(const Event& event) {
                           [](const Proposed& e) { return !e.txn; },
                           [](const Committed& e) { return !e.txn; },
                           [](const Applied& e) { return !e.txn; },
-                          [](const Persisted& e) { return e.what == DurableKind::Txn && !e.txn; },
+                          [](const Persisted& e) { return e.what == PersistedKind::Txn && !e.txn; },
                           [](const TreeReset&) { return false; },
                           [](const SnapshotStarted&) { return false; },
                           [](const ServingStarted&) { return false; },
@@ -225,7 +225,7 @@ Record readRecord(Cursor& c, FieldReader fieldReader, const Record& before) {
     r.seq = c.integer<std::uint64_t>();
     if (r.seq != before.seq + 1) c.fail("record numbers are not consecutive");
     r.at.us = c.integer<std::int64_t>();
-    if (r.at < before.at || r.at.isNever()) c.fail("timestamp is invalid or earlier than the previous record");
+    if (r.at < before.at || r.at.isNever()) c.fail("timestamp is invalid or earlier than that of the previous record");
     r.cause = c.integer<std::uint64_t>();
     if (r.cause >= r.seq) c.fail("cause does not precede its effect");
     const std::size_t nodeAt = c.at();
@@ -285,25 +285,26 @@ void readLimits(Cursor& c, TimeLimits& limits) {
 }
 
 void readRoles(Cursor& c, EnsembleSettings& settings) {
-    settings.paxos.proposers = NodeSet{c.integer<std::uint64_t>()};
-    settings.paxos.learners = NodeSet{c.integer<std::uint64_t>()};
+    settings.paxosRules.proposers = NodeSet{c.integer<std::uint64_t>()};
+    settings.paxosRules.learners = NodeSet{c.integer<std::uint64_t>()};
     const bool isPaxos = settings.protocol == Protocol::Paxos;
-    const NodeSet members = isPaxos ? settings.membership.all() : NodeSet();
-    if (!settings.paxos.all().without(members).empty()) c.fail("role assigned to a node that is not a member");
+    const NodeSet members = isPaxos ? settings.membership.allMembers() : NodeSet();
+    if (!settings.paxosRules.allNodes().without(members).empty())
+        c.fail("role assigned to a node that is not a member");
     if (!isPaxos) return;
-    settings.paxos.acceptors = settings.membership.voters;
-    settings.paxos.variant = settings.variant;
+    settings.paxosRules.acceptors = settings.membership.voters;
+    settings.paxosRules.variant = settings.variant;
 }
 
 void readStoreRules(Cursor& c, EnsembleSettings& settings) {
-    for (int* servers : {&settings.store.readQuorum, &settings.store.writeQuorum}) {
+    for (int* servers : {&settings.storeRules.readQuorum, &settings.storeRules.writeQuorum}) {
         *servers = c.integer<std::uint8_t>();
         if (*servers < 1 || *servers > settings.membership.voters.size())
             c.fail("read or write quorum size out of range");
     }
     const auto siblings = c.integer<std::uint8_t>();
     if (siblings > 1) c.fail("invalid siblings flag");
-    settings.store.keepsSiblings = siblings == 1;
+    settings.storeRules.keepsSiblings = siblings == 1;
 }
 
 }  // namespace
@@ -316,10 +317,10 @@ Result<StreamReader> StreamReader::open(std::string_view bytes) {
     Cursor c(bytes, StreamMagic.size());
     EnsembleSettings settings;
     readMembership(c, settings.membership);
-    readLimits(c, settings.limits);
-    settings.startCounter = c.integer<std::uint32_t>();
-    settings.firstSequence = c.integer<std::int32_t>();
-    if (settings.firstSequence < 0) c.fail("negative initial sequence number");
+    readLimits(c, settings.timeLimits);
+    settings.initialZxidCounter = c.integer<std::uint32_t>();
+    settings.firstSequenceNumber = c.integer<std::int32_t>();
+    if (settings.firstSequenceNumber < 0) c.fail("negative initial sequence number");
     settings.protocol = static_cast<Protocol>(c.integer<std::uint8_t>());
     if (!isKnown(settings.protocol)) c.fail("unknown protocol");
     settings.variant = static_cast<ProtocolVariant>(c.integer<std::uint8_t>());
@@ -353,11 +354,11 @@ Result<Batch> StreamReader::next(std::size_t limit) {
             if (c.ok()) batch.txns.push_back(std::move(entry));
             m_txns += c.ok() ? 1 : 0;
         } else if (kind == 'S') {
-            const bool fits = !batch.txns.empty() && !batch.txns.back().previous && !batch.txns.back().state;
+            const bool fits = !batch.txns.empty() && !batch.txns.back().previous && !batch.txns.back().treeAfterTxn;
             if (!fits) c.fail("state section does not follow an initial transaction");
             TreePtr state = readState(c, fits ? batch.txns.back().txn->zxid : Zxid{});
             c.verifyChecksum(m_at);
-            if (c.ok()) batch.txns.back().state = std::move(state);
+            if (c.ok()) batch.txns.back().treeAfterTxn = std::move(state);
         } else if (kind == 'R') {
             const Record r = readRecord(c, FieldReader(c, m_settings.membership, m_texts, m_txns), m_last);
             c.verifyChecksum(m_at);

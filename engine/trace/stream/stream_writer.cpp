@@ -32,7 +32,7 @@ public:
         if constexpr (std::is_same_v<T, bool>) {
             integer(static_cast<std::uint8_t>(v ? 1 : 0));
         } else if constexpr (std::is_same_v<T, NodeId>) {
-            integer(v.byte());
+            integer(v.toByte());
         } else if constexpr (std::is_enum_v<T>) {
             integer(static_cast<std::underlying_type_t<T>>(v));
         } else if constexpr (std::is_integral_v<T>) {
@@ -68,7 +68,7 @@ void writeRecord(const Record& record, LittleEndian& le) {
     le.integer(record.seq);
     le.integer(record.at.us);
     le.integer(record.cause);
-    le.integer(record.node.byte());
+    le.integer(record.node.toByte());
     le.integer(static_cast<std::uint8_t>(record.event.index()));
     Event event = record.event;
     visitFields(event, [&le](const char*, const auto& field) { le.field(field); });
@@ -102,21 +102,21 @@ StreamWriter::StreamWriter(std::string& out, const EnsembleSettings& settings) :
         le.integer(static_cast<std::uint32_t>(settings.membership.groups.size()));
         for (const NodeSet group : settings.membership.groups)
             le.integer(group.bits());
-        const TimeLimits& limits = settings.limits;
+        const TimeLimits& limits = settings.timeLimits;
         le.field(limits.tick);
         le.integer(static_cast<std::uint32_t>(limits.initLimit));
         le.integer(static_cast<std::uint32_t>(limits.syncLimit));
         for (const VirtualTime t : {limits.finalizeWait, limits.maxNotificationInterval, limits.connectTimeout})
             le.field(t);
-        le.integer(settings.startCounter);
-        le.integer(settings.firstSequence);
+        le.integer(settings.initialZxidCounter);
+        le.integer(settings.firstSequenceNumber);
         le.field(settings.protocol);
         le.field(settings.variant);
-        le.integer(settings.paxos.proposers.bits());
-        le.integer(settings.paxos.learners.bits());
-        for (const int servers : {settings.store.readQuorum, settings.store.writeQuorum})
+        le.integer(settings.paxosRules.proposers.bits());
+        le.integer(settings.paxosRules.learners.bits());
+        for (const int servers : {settings.storeRules.readQuorum, settings.storeRules.writeQuorum})
             le.integer(static_cast<std::uint8_t>(servers));
-        le.field(settings.store.keepsSiblings);
+        le.field(settings.storeRules.keepsSiblings);
     });
 }
 
@@ -128,10 +128,10 @@ void StreamWriter::write(const Batch& batch) {
             m_out += 'X';
             writeTxn(entry, le);
         });
-        if (!entry.state) continue;
+        if (!entry.treeAfterTxn) continue;
         writeSection(m_out, [&](LittleEndian& le) {
             m_out += 'S';
-            le.text(codec::encodeSnapshot(*entry.state));
+            le.text(codec::encodeSnapshot(*entry.treeAfterTxn));
         });
     }
     for (const Record& record : batch.records) {

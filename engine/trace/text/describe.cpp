@@ -24,7 +24,7 @@ struct TxnDescriber {
         return tr("create %1 (%2)", txn.path, size(txn.data));
     }
     Description operator()(const tree::DeleteTxn& txn) const {
-        return txn.container ? tr("clean up %1", txn.path) : tr("delete %1", txn.path);
+        return txn.isAutomaticCleanup ? tr("clean up %1", txn.path) : tr("delete %1", txn.path);
     }
     Description operator()(const tree::SetDataTxn& txn) const {
         return tr("set %1 (%2, version %3)", txn.path, size(txn.data), txn.version);
@@ -45,24 +45,25 @@ struct TxnDescriber {
         return tr("create session (%1 ms)", txn.timeoutMs);
     }
     Description operator()(const tree::CloseSessionTxn& txn) const {
-        return txn.paths.empty() ? tr("close session") : trPlural("close session (%n ephemeral(s))", txn.paths.size());
+        return txn.paths.empty() ? tr("close session")
+                                 : trPlural("close session (%n ephemeral znode(s))", txn.paths.size());
     }
     Description operator()(const tree::ErrorTxn& txn) const { return tr("error: %1", txn.code); }
     Description operator()(const tree::ReconfigTxn& txn) const {
-        return tr("reconfigure the ensemble (%1)", size(txn.text));
+        return tr("reconfigure the ensemble (%1)", size(txn.configText));
     }
 };
 
 /// Describes each kind of event. There is no catch-all, so an event without a description does not compile.
 class EventDescriber {
 public:
-    EventDescriber(const Tables& tables, const Presentation& presentation)
+    EventDescriber(const Tables& tables, const DescriptionContext& presentation)
         : m_tables(tables), m_presentation(presentation) {}
 
     // --- Commands, processes and clocks ----------------------------------------------------------------------------
 
     Description operator()(const CommandIssued& e) const {
-        const std::string command = m_presentation.command(text(e.text));
+        const std::string command = m_presentation.commandDisplayText(text(e.text));
         switch (e.source) {
             case CommandSource::User:
                 return tr("command (user): %1", command);
@@ -119,7 +120,7 @@ public:
         return tr("link %1->%2 delayed by %3 on average (%4)", name(e.from), name(e.to), delay, e.distribution);
     }
     Description operator()(const LinkClogged& e) const {
-        return tr("link %1->%2 clogged until %3", name(e.from), name(e.to), e.until);
+        return tr("link %1->%2 stalled until %3", name(e.from), name(e.to), e.until);
     }
     Description operator()(const ConnectionOpened& e) const { return tr("connected to %1", e.peer); }
     Description operator()(const ConnectionClosed& e) const { return tr("connection to %1 closed", e.peer); }
@@ -154,7 +155,7 @@ public:
         const Description head = concat(kind, " ", b.ballot);
         if (b.isFaulty) return tr("%1, accepted value unreadable", head);
         if (b.other && b.value.index == 0) return tr("%1, already promised %2", head, b.other);
-        if (b.other) return tr("%1, previously accepted \"%2\" in %3", head, text(b.value), b.other);
+        if (b.other) return tr("%1, previously accepted \"%2\" in ballot %3", head, text(b.value), b.other);
         return b.value.index == 0 ? head : concat(head, " \"", text(b.value), "\"");
     }
 
@@ -169,7 +170,7 @@ public:
                 return tr("message #%1 lost: receiver down", e.sent);
             case DropReason::Superseded:
                 return tr("message #%1 lost: superseded", e.sent);
-            case DropReason::Lost:
+            case DropReason::DroppedByCommand:
                 return tr("message #%1 lost: dropped by a command", e.sent);
         }
         return {};
@@ -183,20 +184,20 @@ public:
     Description operator()(const TxnLogged& e) const { return tr("logged %1", txn(e.txn)); }
     Description operator()(const Persisted& e) const {
         switch (e.what) {
-            case DurableKind::Txn:
+            case PersistedKind::Txn:
                 return tr("persisted %1", txn(e.txn));
-            case DurableKind::Truncation:
-                return tr("truncated its log to %1", e.zxid);
-            case DurableKind::Snapshot:
-                return tr("persisted a snapshot at %1", e.zxid);
-            case DurableKind::AcceptedEpoch:
+            case PersistedKind::Truncation:
+                return tr("truncated its log to zxid %1", e.zxid);
+            case PersistedKind::Snapshot:
+                return tr("persisted a snapshot at zxid %1", e.zxid);
+            case PersistedKind::AcceptedEpoch:
                 return tr("persisted acceptedEpoch %1", e.epoch);
-            case DurableKind::CurrentEpoch:
+            case PersistedKind::CurrentEpoch:
                 return tr("persisted currentEpoch %1", e.epoch);
         }
         return {};
     }
-    Description operator()(const SnapshotStarted& e) const { return tr("started a snapshot at %1", e.zxid); }
+    Description operator()(const SnapshotStarted& e) const { return tr("started a snapshot at zxid %1", e.zxid); }
     Description operator()(const DiskRead& e) const {
         if (e.last == Zxid{} && !e.torn && !e.unfinished) return tr("found an empty disk");
         Description out = tr("recovered its log up to %1", e.last);
@@ -207,7 +208,7 @@ public:
     Description operator()(const DiskFailed& e) const { return phrase(e.reason); }
     Description operator()(const DiskLost& e) const { return phrase(e.reason); }
     Description operator()(const DiskChanged& e) const {
-        const bool explain = m_presentation.explainsKeywords();
+        const bool explain = m_presentation.explainsDiskFaultKeywords();
         switch (e.state) {
             case DiskState::Ok:
                 return tr("disk faults cleared");
@@ -224,7 +225,7 @@ public:
             case DiskState::NoFiles:
                 return explain ? tr("is out of file descriptors") : concat("disk fault: nofiles");
             case DiskState::Short:
-                return explain ? tr("disk is making partial writes") : concat("disk fault: short");
+                return explain ? tr("disk is performing partial writes") : concat("disk fault: short");
         }
         return {};
     }
@@ -279,8 +280,8 @@ public:
         return tr("committed %1 with acks from %2", txnWithClient(e.txn), names(e.acks, ","));
     }
     Description operator()(const Applied& e) const { return tr("applied %1", txn(e.txn)); }
-    Description operator()(const TreeReset& e) const { return tr("reset its tree to %1", e.zxid); }
-    Description operator()(const ServingStarted& e) const { return tr("started serving clients at %1", e.zxid); }
+    Description operator()(const TreeReset& e) const { return tr("reset its tree to zxid %1", e.zxid); }
+    Description operator()(const ServingStarted& e) const { return tr("started serving clients at zxid %1", e.zxid); }
     Description operator()(const ServingStopped&) const { return tr("stopped serving clients"); }
     Description operator()(const ReadOnlyChanged& e) const {
         return e.on ? tr("has no leader and entered read-only mode at %1", e.zxid) : tr("left read-only mode");
@@ -293,7 +294,7 @@ public:
     Description operator()(const ValueProposed& e) const {
         if (!e.reporter)
             return tr("proposed \"%1\" in ballot %2; no promise reported an accepted value", text(e.value), e.ballot);
-        return tr("proposed \"%1\" in ballot %2 because %3 accepted it in ballot %4", text(e.value), e.ballot,
+        return tr("proposed \"%1\" in ballot %2 because %3 accepted that value in ballot %4", text(e.value), e.ballot,
                   name(e.reporter), e.from);
     }
     Description operator()(const BallotAbandoned& e) const {
@@ -304,7 +305,7 @@ public:
         return tr("accepted \"%1\" in ballot %2", text(e.value), e.ballot);
     }
     Description operator()(const ValueChosen& e) const {
-        return tr("completed a quorum: \"%1\" is chosen, accepted in ballot %2 by %3", text(e.value), e.ballot,
+        return tr("completed a quorum: \"%1\" is chosen (accepted in ballot %2 by %3)", text(e.value), e.ballot,
                   names(e.acceptors, ", "));
     }
     Description operator()(const ValueLearned& e) const { return tr("learned that \"%1\" is chosen", text(e.value)); }
@@ -338,7 +339,7 @@ public:
                           : tr("%1 connected", client(e.connection));
     }
     Description operator()(const ClientDisconnected& e) const {
-        const std::string known = m_presentation.clientOf(e.session);
+        const std::string known = m_presentation.clientNameOf(e.session);
         if (known.empty()) return tr("client connection %1 closed: %2", e.connection.value, phrase(e.reason));
         return tr("%1 disconnected: %2", known, phrase(e.reason));
     }
@@ -347,7 +348,7 @@ public:
         return tr("%1 requested %2 %3", client(e.connection), opcodeName(e.opcode), text(e.path));
     }
     Description operator()(const ClientReturn& e) const {
-        return tr("%1 got %2 for %3 at %4", client(e.connection), e.error, opcodeName(e.opcode), e.zxid);
+        return tr("%1 got %2 for %3 (zxid %4)", client(e.connection), e.error, opcodeName(e.opcode), e.zxid);
     }
     Description operator()(const UnsupportedOpcode& e) const {
         return tr("%1 requested %2, which is not implemented (error -6)", client(e.connection), opcodeName(e.opcode));
@@ -357,7 +358,7 @@ public:
         return tr("%1 authenticated", client(e.connection));
     }
     Description operator()(const ResponseReceived& e) const {
-        return tr("%1 received a response: %2 at %3", session(e.session), e.error, e.zxid);
+        return tr("%1 received a response: %2 (zxid %3)", session(e.session), e.error, e.zxid);
     }
     Description operator()(const RequestAbandoned& e) const {
         const std::string& clientName = text(e.client);
@@ -365,9 +366,9 @@ public:
             return tr("client %1 canceled unsent request %2: %3", clientName, e.request, reason);
         };
         switch (e.outcome) {
-            case AbandonReason::Unknown:
+            case AbandonReason::OutcomeUnknown:
                 return tr("client %1 got no response to request %2; the outcome is unknown", clientName, e.request);
-            case AbandonReason::NoServer:
+            case AbandonReason::ServerUnresponsive:
                 return withdrawn(tr("the node is not responding"));
             case AbandonReason::NoQuorum:
                 return withdrawn(tr("the node has no quorum"));
@@ -394,7 +395,7 @@ public:
         return tr("%1 restored its watch on %2 (last seen zxid %3)", session(e.session), text(e.path), e.zxid);
     }
     Description operator()(const ClientLinkChanged& e) const {
-        const std::string clientName = m_presentation.currentName(text(e.client));
+        const std::string clientName = m_presentation.currentClientName(text(e.client));
         const std::string nodes = names(e.cutFrom, ", ");
         if (nodes.empty() && e.delay.us == 0) return tr("client %1 is no longer cut off or delayed", clientName);
         if (nodes.empty()) return tr("client %1 is delayed by %2", clientName, formatDuration(e.delay));
@@ -419,14 +420,14 @@ public:
                           e.namesPerClient);
             case command::Recipe::Election:
                 if (e.wakesAll)
-                    return tr("election at %1 (candidates: %2), resigning wakes all candidates", path, e.clients);
-                return tr("election at %1 (candidates: %2), resigning wakes the next candidate", path, e.clients);
+                    return tr("election at %1 (candidates: %2); resigning wakes all candidates", path, e.clients);
+                return tr("election at %1 (candidates: %2); resigning wakes the next candidate", path, e.clients);
             case command::Recipe::Lock:
                 break;
         }
         const Description lock = e.wakesAll
-                                     ? tr("lock at %1 (clients: %2), releasing wakes all waiters", path, e.clients)
-                                     : tr("lock at %1 (clients: %2), releasing wakes the next waiter", path, e.clients);
+                                     ? tr("lock at %1 (clients: %2); releasing wakes all waiters", path, e.clients)
+                                     : tr("lock at %1 (clients: %2); releasing wakes the next waiter", path, e.clients);
         return e.usesFencing ? lock : tr("%1, fencing disabled", lock);
     }
     Description operator()(const ClientLockChanged& e) const {
@@ -454,7 +455,7 @@ public:
         if (e.refused) return tr("client %1 was fenced off: token %2 is older than %3", clientName, e.token, e.highest);
         if (e.token >= e.highest)
             return tr("client %1 wrote to the shared resource with token %2", clientName, e.token);
-        return tr("client %1 wrote to the shared resource with stale token %2, overwriting the write with token %3",
+        return tr("client %1 wrote to the shared resource with stale token %2, overwriting data written with token %3",
                   clientName, e.token, e.highest);
     }
     Description operator()(const ClientChanged& e) const {
@@ -489,30 +490,30 @@ private:
     }
     Description txnWithClient(TxnRef ref) const {
         const tree::TxnPtr& content = m_tables.txn(ref);
-        const std::string known = content ? m_presentation.clientOf(content->session) : "";
+        const std::string known = content ? m_presentation.clientNameOf(content->session) : "";
         //: %1 is a transaction, and %2 is a client.
         return known.empty() ? txn(ref) : tr("%1, for %2", txn(ref), known);
     }
     Description client(ConnectionId connection) const {
-        const std::string known = m_presentation.clientOf(m_presentation.sessionOf(connection));
+        const std::string known = m_presentation.clientNameOf(m_presentation.sessionOf(connection));
         return known.empty() ? tr("client connection %1", connection.value) : Description(known);
     }
     Description session(SessionId id) const {
-        const std::string known = m_presentation.clientOf(id);
+        const std::string known = m_presentation.clientNameOf(id);
         return known.empty() ? tr("session %1", id) : tr("session of %1", known);
     }
 
     const Tables& m_tables;
-    const Presentation& m_presentation;
+    const DescriptionContext& m_presentation;
 };
 
 }  // namespace
 
-Description describe(const Record& record, const Tables& tables, const Presentation& presentation) {
+Description describe(const Record& record, const Tables& tables, const DescriptionContext& presentation) {
     return std::visit(EventDescriber(tables, presentation), record.event);
 }
 
-Description describeLine(const Record& record, const Tables& tables, const Presentation& presentation) {
+Description describeLine(const Record& record, const Tables& tables, const DescriptionContext& presentation) {
     Description event = describe(record, tables, presentation);
     const std::string node = record.node ? tables.nameOf(record.node) : "-";
     const bool isNumber = record.node && node == toString(record.node);  // Paxos nodes have names such as "A2"

@@ -8,28 +8,29 @@
 
 namespace qs::trace {
 
-/// Adapts descriptions to their reader. The defaults suit transcripts, which show only what is in the record. The GUI
-/// overrides them, because it knows the clients of the whole run.
-class Presentation {
+/// Supplies context for descriptions, such as client names. The default implementation suits transcripts, which show
+/// only what is in the record. The GUI overrides the methods, because it knows all clients of the run.
+class DescriptionContext {
 public:
-    virtual ~Presentation() = default;
+    virtual ~DescriptionContext() = default;
     /// Returns the display name of the session's client, such as "client ada", or an empty string if it is unknown.
-    virtual std::string clientOf(SessionId) const { return {}; }
+    virtual std::string clientNameOf(SessionId) const { return {}; }
     /// Returns the session of a connection, or no session if it is unknown.
     virtual SessionId sessionOf(ConnectionId) const { return {}; }
     /// Returns the current name of a client that may have been renamed since the record.
-    virtual std::string currentName(const std::string& client) const { return client; }
+    virtual std::string currentClientName(const std::string& client) const { return client; }
     /// Returns the text to show for a command.
-    virtual std::string command(const std::string& text) const { return text; }
-    /// Returns true to explain the disk states "nofiles" and "short" instead of printing these keywords.
-    virtual bool explainsKeywords() const { return false; }
+    virtual std::string commandDisplayText(const std::string& text) const { return text; }
+    /// Returns true if the disk faults "nofiles" and "short" should be described in plain language instead of by their
+    /// keywords.
+    virtual bool explainsDiskFaultKeywords() const { return false; }
 };
 
 /// Describes a record's event, such as "PROPOSAL 1:5 create /x (3 bytes) -> 2" or "is leading epoch 2".
-Description describe(const Record& record, const Tables& tables, const Presentation& presentation = {});
+Description describe(const Record& record, const Tables& tables, const DescriptionContext& presentation = {});
 /// Describes a record with its time and node, such as "12.345 s  node 3  is leading epoch 2". The node is "-" if there
 /// is none.
-Description describeLine(const Record& record, const Tables& tables, const Presentation& presentation = {});
+Description describeLine(const Record& record, const Tables& tables, const DescriptionContext& presentation = {});
 /// Describes a transaction, such as "create /a (3 bytes, ephemeral)" or "error: NoNode".
 Description describeTxn(const tree::TxnBody& body);
 

@@ -17,11 +17,11 @@ void appendEnglish(std::string& out, const Description& description) {
     for (const char* c = description.pattern; *c != 0; ++c) {
         if (*c == '%' && c[1] >= '1' && c[1] <= '9') {
             appendEnglish(out, description.arguments[static_cast<std::size_t>(*++c - '1')]);
-        } else if (description.count && std::string_view(c).starts_with("%n")) {
-            out += std::to_string(*description.count);
+        } else if (description.pluralCount && std::string_view(c).starts_with("%n")) {
+            out += std::to_string(*description.pluralCount);
             ++c;
-        } else if (description.count && std::string_view(c).starts_with("(s)")) {
-            if (*description.count != 1) out += 's';
+        } else if (description.pluralCount && std::string_view(c).starts_with("(s)")) {
+            if (*description.pluralCount != 1) out += 's';
             c += 2;
         } else {
             const std::size_t rest = std::strcspn(c + 1, "%(");

@@ -18,11 +18,12 @@
 
 namespace qs::trace {
 
-/// Either a pattern with its arguments or, if there is no pattern, `text` followed by all arguments.
+/// A translatable description. If `pattern` is set, the description is that pattern with `arguments` substituted.
+/// Otherwise, it is `text` followed by all `arguments`.
 struct Description {
     Text text;
-    const char* pattern = nullptr;     ///< a string literal in which %1 to %9 refer to `arguments`
-    std::optional<std::size_t> count;  ///< the value of %n, which also selects the plural form
+    const char* pattern = nullptr;           ///< a string literal in which %1 to %9 refer to `arguments`
+    std::optional<std::size_t> pluralCount;  ///< the value of %n, which also selects the plural form
     std::vector<Description> arguments;
 
     Description() = default;
@@ -31,10 +32,11 @@ struct Description {
     std::string english() const;
 };
 
-/// A string literal that is checked at compile time: it must use each of its arguments, and %n only if it has a count.
+/// A string literal whose placeholders are checked at compile time. The literal must use every argument, and must
+/// contain %n exactly if `HasCount` is true.
 template <std::size_t Arguments, bool HasCount>
-struct Pattern {
-    consteval Pattern(const char* literal) : english(literal) {
+struct TranslationPattern {
+    consteval TranslationPattern(const char* literal) : english(literal) {
         unsigned used = 0;  // bit 0 for %n, bit i for %i
         for (const char* c = literal; *c != 0; ++c) {
             if (*c == '%' && c[1] == 'n') used |= 1U;
@@ -63,7 +65,7 @@ Description concat(Args&&... args) {
 
 /// Returns a translatable pattern with its arguments, which have the types that concat() accepts.
 template <class... Args>
-Description tr(Pattern<sizeof...(Args), false> pattern, Args&&... args) {
+Description tr(TranslationPattern<sizeof...(Args), false> pattern, Args&&... args) {
     Description out = concat(std::forward<Args>(args)...);
     out.pattern = pattern.english;
     return out;
@@ -71,10 +73,10 @@ Description tr(Pattern<sizeof...(Args), false> pattern, Args&&... args) {
 
 /// Like tr(), for a pattern such as "%n byte(s)". In English, "(s)" is omitted if `count` is 1 and is "s" otherwise.
 template <class... Args>
-Description trPlural(Pattern<sizeof...(Args), true> pattern, std::size_t count, Args&&... args) {
+Description trPlural(TranslationPattern<sizeof...(Args), true> pattern, std::size_t count, Args&&... args) {
     Description out = concat(std::forward<Args>(args)...);
     out.pattern = pattern.english;
-    out.count = count;
+    out.pluralCount = count;
     return out;
 }
 

@@ -9,18 +9,18 @@ std::string transcriptLine(const Record& record, const Tables& tables) {
     return describeLine(record, tables).english();
 }
 
-bool isNotable(const Record& record) {
+bool isShownByDefault(const Record& record) {
     using Always =
-        Family<NodeStarted, NodeKilled, NodeFrozen, NodeThawed, LinkChanged, RoleChanged, VoteChanged, EpochProposed,
-               EpochEstablished, SyncChosen, Proposed, Committed, ClientDisconnected, ClientCall, ClientReturn,
-               UnsupportedOpcode, WatchSet, WatchFired, WatchRemoved, SessionOpened, SessionExpired, Notice, DiskFailed,
-               DiskLost, DiskChanged, SnapshotStarted, HoldChanged, LinkDelayed, LinkClogged, NodeSlowed, ClockChanged,
-               ReadOnlyChanged, DiskDamaged, TimersHeld, MessageDuplicated, RequestAbandoned, ClientLockChanged,
-               ClientLearned, ClientChanged, ClientLinkChanged>;
-    using Never = Family<MessageSent, MessageHeld, MessageReleased, MessageReceived, MessageDropped, ConnectionOpened,
-                         ConnectionClosed, TimerSet, TimerFired, TxnLogged, ProposalAcked, Applied, TreeReset,
-                         ServingStarted, ServingStopped, ClientConnected, ResponseReceived, Authenticated,
-                         WatchRestored, SessionNamed, RecipeChanged>;
+        EventFamily<NodeStarted, NodeKilled, NodeFrozen, NodeThawed, LinkChanged, RoleChanged, VoteChanged,
+                    EpochProposed, EpochEstablished, SyncChosen, Proposed, Committed, ClientDisconnected, ClientCall,
+                    ClientReturn, UnsupportedOpcode, WatchSet, WatchFired, WatchRemoved, SessionOpened, SessionExpired,
+                    Notice, DiskFailed, DiskLost, DiskChanged, SnapshotStarted, HoldChanged, LinkDelayed, LinkClogged,
+                    NodeSlowed, ClockChanged, ReadOnlyChanged, DiskDamaged, TimersHeld, MessageDuplicated,
+                    RequestAbandoned, ClientLockChanged, ClientLearned, ClientChanged, ClientLinkChanged>;
+    using Never = EventFamily<MessageSent, MessageHeld, MessageReleased, MessageReceived, MessageDropped,
+                              ConnectionOpened, ConnectionClosed, TimerSet, TimerFired, TxnLogged, ProposalAcked,
+                              Applied, TreeReset, ServingStarted, ServingStopped, ClientConnected, ResponseReceived,
+                              Authenticated, WatchRestored, SessionNamed, RecipeChanged>;
     return std::visit(
         overload{
             [](const InFamily<Always> auto&) { return true; },
@@ -28,7 +28,7 @@ bool isNotable(const Record& record) {
             [](const InFamily<StoreEvents> auto&) { return true; },
             [](const InFamily<Never> auto&) { return false; },
             [](const CommandIssued& e) { return e.source != CommandSource::ExternalClient; },
-            [](const Persisted& e) { return e.what == DurableKind::Truncation || e.what == DurableKind::Snapshot; },
+            [](const Persisted& e) { return e.what == PersistedKind::Truncation || e.what == PersistedKind::Snapshot; },
             // The first start of a replica finds an empty disk, which is not notable.
             [](const DiskRead& e) { return e.last != Zxid{} || e.torn || e.unfinished; },
             [](const PacketRejected& e) { return e.kind != MessageKind::Notification; },

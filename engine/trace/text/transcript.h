@@ -11,6 +11,6 @@ namespace qs::trace {
 std::string transcriptLine(const Record& record, const Tables& tables);
 /// Whether transcripts and event lists show the record by default. Timers, heartbeats and individual messages are
 /// hidden.
-bool isNotable(const Record& record);
+bool isShownByDefault(const Record& record);
 
 }  // namespace qs::trace

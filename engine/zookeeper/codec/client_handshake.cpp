@@ -10,8 +10,8 @@ namespace {
 constexpr std::size_t PasswordSize = 16;
 
 std::string keyedPassword(SessionId session, std::string_view secret) {
-    Writer id;
-    id.i64(session.value);
+    JuteWriter id;
+    id.writeInt64(session.value);
     std::string out(SHA256_DIGEST_SIZE, '\0');
     hmac_sha256_ctx hmac{};
     hmac_sha256_set_key(&hmac, secret.size(), reinterpret_cast<const std::uint8_t*>(secret.data()));
@@ -23,51 +23,51 @@ std::string keyedPassword(SessionId session, std::string_view secret) {
 }  // namespace
 
 Result<ConnectRequest> decodeConnectRequest(std::string_view payload) {
-    Reader r(payload);
+    JuteReader r(payload);
     ConnectRequest out;
-    r.i32();
-    out.lastZxidSeen = r.zxid();
-    out.timeoutMs = r.i32();
-    out.session = SessionId{r.i64()};
-    out.password = *r.buffer();
+    r.readInt32();
+    out.lastZxidSeen = r.readZxid();
+    out.timeoutMs = r.readInt32();
+    out.session = SessionId{r.readInt64()};
+    out.password = *r.readBuffer();
     out.hasReadOnlyByte = r.remaining() > 0;
-    if (out.hasReadOnlyByte) out.readOnly = r.boolean();
+    if (out.hasReadOnlyByte) out.readOnly = r.readBool();
     if (!r.ok()) return r.error("connect request");
     return out;
 }
 
 Result<ConnectResponse> decodeConnectResponse(std::string_view payload) {
-    Reader r(payload);
+    JuteReader r(payload);
     ConnectResponse out;
-    r.i32();
-    out.timeoutMs = r.i32();
-    out.session = SessionId{r.i64()};
-    out.password = *r.buffer();
+    r.readInt32();
+    out.timeoutMs = r.readInt32();
+    out.session = SessionId{r.readInt64()};
+    out.password = *r.readBuffer();
     out.hasReadOnlyByte = r.remaining() > 0;
-    if (out.hasReadOnlyByte) out.readOnly = r.boolean();
+    if (out.hasReadOnlyByte) out.readOnly = r.readBool();
     if (!r.ok()) return r.error("connect response");
     return out;
 }
 
 std::string encodeConnectRequest(const ConnectRequest& request) {
-    Writer w;
-    w.i32(0);
-    w.zxid(request.lastZxidSeen);
-    w.i32(request.timeoutMs);
-    w.i64(request.session.value);
-    w.string(request.password.empty() ? std::string(PasswordSize, '\0') : request.password);
-    if (request.hasReadOnlyByte) w.boolean(request.readOnly);
-    return w.frame();
+    JuteWriter w;
+    w.writeInt32(0);
+    w.writeZxid(request.lastZxidSeen);
+    w.writeInt32(request.timeoutMs);
+    w.writeInt64(request.session.value);
+    w.writeString(request.password.empty() ? std::string(PasswordSize, '\0') : request.password);
+    if (request.hasReadOnlyByte) w.writeBool(request.readOnly);
+    return w.takeFrame();
 }
 
 std::string encodeConnectResponse(const ConnectResponse& response) {
-    Writer w;
-    w.i32(0);
-    w.i32(response.timeoutMs);
-    w.i64(response.session.value);
-    w.string(response.password.empty() ? std::string(PasswordSize, '\0') : response.password);
-    if (response.hasReadOnlyByte) w.boolean(response.readOnly);
-    return w.frame();
+    JuteWriter w;
+    w.writeInt32(0);
+    w.writeInt32(response.timeoutMs);
+    w.writeInt64(response.session.value);
+    w.writeString(response.password.empty() ? std::string(PasswordSize, '\0') : response.password);
+    if (response.hasReadOnlyByte) w.writeBool(response.readOnly);
+    return w.takeFrame();
 }
 
 std::string sessionPassword(SessionId session, std::string_view secret) {

@@ -114,7 +114,7 @@ struct ConnectRequest {
     bool hasReadOnlyByte = true;  ///< False for clients older than 3.4. Their response also omits the byte.
 };
 struct ConnectResponse {
-    /// The negotiated timeout. Both it and `session` are 0 if the session cannot be resumed.
+    /// The negotiated timeout. `timeoutMs` and `session` are both 0 if the session cannot be resumed.
     std::int32_t timeoutMs = 0;
     SessionId session;
     std::string password;
@@ -124,13 +124,14 @@ struct ConnectResponse {
 /// Fails if the record is truncated or the password length is invalid. Ignores trailing bytes.
 Result<ConnectRequest> decodeConnectRequest(std::string_view payload);
 Result<ConnectResponse> decodeConnectResponse(std::string_view payload);
-/// These return complete frames. An empty password is sent as 16 zero bytes.
+/// encodeConnectRequest() and encodeConnectResponse() return complete frames. An empty password is sent as 16 zero
+/// bytes.
 std::string encodeConnectRequest(const ConnectRequest& request);
 std::string encodeConnectResponse(const ConnectResponse& response);
-/// Returns the 16-byte password of a session. It depends only on the session ID and `secret`, so all servers compute
-/// the same value (zookeeper-protocol.md 2.1). Without a secret, anyone can compute it. With a secret, it is a prefix
-/// of HMAC-SHA256(secret, id), which Apache ZooKeeper servers reject. Session 0 requests a new session and can never be
-/// resumed.
+/// Returns the 16-byte password of a session. The password depends only on the session ID and `secret`, so all servers
+/// compute the same value (zookeeper-protocol.md 2.1). Without a secret, anyone can compute the password. With a
+/// secret, the password is a prefix of HMAC-SHA256(secret, id), which Apache ZooKeeper servers reject. Session 0
+/// requests a new session and can never be resumed.
 std::string sessionPassword(SessionId session, std::string_view secret = {});
 
 // --- Requests ------------------------------------------------------------------------------------------------------
@@ -157,11 +158,11 @@ struct SyncRequest {
 struct PingRequest {};
 struct SetWatchesRequest {
     Zxid relativeZxid;
-    std::vector<std::string> data;
-    std::vector<std::string> exist;
-    std::vector<std::string> child;
-    std::vector<std::string> persistent{};
-    std::vector<std::string> persistentRecursive{};
+    std::vector<std::string> dataWatches;
+    std::vector<std::string> existWatches;
+    std::vector<std::string> childWatches;
+    std::vector<std::string> persistentWatches{};
+    std::vector<std::string> persistentRecursiveWatches{};
     bool isSetWatches2 = false;  ///< The request also contains the two persistent lists.
 };
 struct AddWatchRequest {
@@ -190,7 +191,7 @@ struct MultiReadRequest {
 struct AuthRequest {
     std::int32_t type = 0;
     std::string scheme;
-    tree::Data auth;
+    tree::Data credentials;
 };
 /// A SASL step, which clients with a login configuration send automatically. The server responds with a null token to
 /// indicate that it does not support SASL.
@@ -220,7 +221,8 @@ std::string encodeRequest(std::int32_t xid, const Request& request);
 /// Returns the opcode that encodeRequest() writes, or 0 if the request cannot be encoded.
 std::int32_t opcodeOf(const Request& request);
 std::int32_t opcodeOf(const tree::MultiRequest::Part& part);
-/// Returns the opcode that precedes the operation's result. It is create2 for every create that returns a Stat.
+/// Returns the opcode that precedes the operation's result in a multi reply. This is create2 for every create that
+/// returns a Stat.
 std::int32_t resultOpcodeOf(const tree::MultiRequest::Part& part);
 /// Whether the request changes the client's server-side state, namely its watches or identities.
 bool changesClientState(const Request& request);
@@ -242,15 +244,16 @@ struct ReplyBody {
     std::vector<std::string> children;
     std::vector<tree::Acl> acl;
     tree::Stat stat;
-    std::int32_t number = 0;      ///< result of getAllChildrenNumber
-    tree::Identities identities;  ///< result of whoAmI
+    std::int32_t descendantCount = 0;  ///< result of getAllChildrenNumber
+    tree::Identities identities;       ///< result of whoAmI
     struct Part;
     std::vector<Part> parts;  ///< results of a multi or multiRead
 };
 struct ReplyBody::Part {
     std::int32_t opcode = 0;
     tree::ErrorCode error = tree::ErrorCode::Ok;
-    /// Whether the result is encoded as an error. For operations before the one that failed, `error` is Ok.
+    /// Whether the result is encoded as an error. In a failed multi, this is also true for the operations before the
+    /// failing one, whose `error` is Ok.
     bool failed = false;
     ReplyBody body;
 };

@@ -5,7 +5,7 @@ namespace qs::codec {
 
 namespace {
 
-/// The main field of a reply's record. Zero is an i32 that is always 0.
+/// The main field of a reply record. Field::Zero is an i32 that is always 0.
 enum class Field : std::uint8_t { None, Path, Data, Acl, Children, Number, Zero, Identities, Parts };
 
 /// The record of a reply consists of one field, optionally followed by a Stat.
@@ -67,79 +67,80 @@ void addNames(tree::ContentHash& h, const std::vector<std::string>& names) {
     std::uint64_t sum = 0;
     for (const std::string& name : names)
         sum += tree::nameHash(name);
-    h.names(sum, names.size());
+    h.addChildNames(sum, names.size());
 }
 
 void addParts(tree::ContentHash& h, const std::vector<ReplyBody::Part>& parts) {
     for (const ReplyBody::Part& p : parts) {
         const auto opcode = static_cast<Opcode>(p.opcode);
         const bool creates = opcode == Opcode::Create || opcode == Opcode::Create2;
-        h.part(p.error, p.failed, creates ? std::string_view(p.body.path) : std::string_view(),
-               opcode == Opcode::SetData ? &p.body.stat : nullptr);
+        h.addMultiResult(p.error, p.failed, creates ? std::string_view(p.body.path) : std::string_view(),
+                         opcode == Opcode::SetData ? &p.body.stat : nullptr);
     }
 }
 
-void writeHeader(Writer& w, const ReplyHeader& header) {
-    w.i32(header.xid);
-    w.zxid(header.zxid);
-    w.i32(static_cast<std::int32_t>(header.error));
+void writeHeader(JuteWriter& w, const ReplyHeader& header) {
+    w.writeInt32(header.xid);
+    w.writeZxid(header.zxid);
+    w.writeInt32(static_cast<std::int32_t>(header.error));
 }
 
-ReplyHeader readHeader(Reader& r) {
-    return {.xid = r.i32(), .zxid = r.zxid(), .error = static_cast<tree::ErrorCode>(r.i32())};
+ReplyHeader readHeader(JuteReader& r) {
+    return {.xid = r.readInt32(), .zxid = r.readZxid(), .error = static_cast<tree::ErrorCode>(r.readInt32())};
 }
 
 }  // namespace
 
-void writeFrameHead(Writer& w, std::size_t length, const ReplyHeader& header) {
-    w.i32(static_cast<std::int32_t>(length));
+void writeReplyPrefix(JuteWriter& w, std::size_t length, const ReplyHeader& header) {
+    w.writeInt32(static_cast<std::int32_t>(length));
     writeHeader(w, header);
 }
 
-void writeReplyBody(Writer& w, std::int32_t opcode, const ReplyBody& body) {
+void writeReplyBody(JuteWriter& w, std::int32_t opcode, const ReplyBody& body) {
     const auto [field, hasStat] = layoutOf(opcode);
-    if (field == Field::Path) w.string(body.path);
-    if (field == Field::Data) w.buffer(body.data);
-    if (field == Field::Acl) w.acl(body.acl);
-    if (field == Field::Children) w.strings(body.children);
-    if (field == Field::Number) w.i32(body.number);
-    if (field == Field::Zero) w.i32(0);
-    if (field == Field::Identities) w.identities(body.identities);
+    if (field == Field::Path) w.writeString(body.path);
+    if (field == Field::Data) w.writeBuffer(body.data);
+    if (field == Field::Acl) w.writeAcl(body.acl);
+    if (field == Field::Children) w.writeStrings(body.children);
+    if (field == Field::Number) w.writeInt32(body.descendantCount);
+    if (field == Field::Zero) w.writeInt32(0);
+    if (field == Field::Identities) w.writeIdentities(body.identities);
     if (field == Field::Parts) writeResults(w, body.parts);
-    if (hasStat) w.stat(body.stat);
+    if (hasStat) w.writeStat(body.stat);
 }
 
 std::string encodeReply(const ReplyHeader& header, std::int32_t opcode, const ReplyBody& body) {
     constexpr std::size_t FrameAndStat = 4 + 16 + 4 + 68;
-    Writer w;
+    JuteWriter w;
     w.reserve(FrameAndStat + body.path.size() + body.data.size());
-    writeFrameHead(w, 0, header);  // frame() would have to move a large response
+    // Reserve the length prefix now, because takeFrame() would have to move a large response.
+    writeReplyPrefix(w, 0, header);
     if (header.error == tree::ErrorCode::Ok) writeReplyBody(w, opcode, body);
-    Writer length;
-    length.i32(static_cast<std::int32_t>(w.bytes().size() - LengthSize));
+    JuteWriter length;
+    length.writeInt32(static_cast<std::int32_t>(w.bytes().size() - LengthPrefixBytes));
     w.overwrite(0, length);
     return w.take();
 }
 
 Result<ReplyHeader> decodeReplyHeader(std::string_view payload) {
-    Reader r(payload);
+    JuteReader r(payload);
     const ReplyHeader out = readHeader(r);
     if (!r.ok()) return r.error("reply header");
     return out;
 }
 
-ReplyBody readReplyBody(Reader& r, std::int32_t opcode) {
+ReplyBody readReplyBody(JuteReader& r, std::int32_t opcode) {
     const auto [field, hasStat] = layoutOf(opcode);
     ReplyBody out;
-    if (field == Field::Path) out.path = r.string();
-    if (field == Field::Data) out.data = r.buffer();
-    if (field == Field::Acl) out.acl = r.acl();
-    if (field == Field::Children) out.children = r.strings();
-    if (field == Field::Number) out.number = r.i32();
-    if (field == Field::Zero) r.i32();
-    if (field == Field::Identities) out.identities = r.identities();
+    if (field == Field::Path) out.path = r.readString();
+    if (field == Field::Data) out.data = r.readBuffer();
+    if (field == Field::Acl) out.acl = r.readAcl();
+    if (field == Field::Children) out.children = r.readStrings();
+    if (field == Field::Number) out.descendantCount = r.readInt32();
+    if (field == Field::Zero) r.readInt32();
+    if (field == Field::Identities) out.identities = r.readIdentities();
     if (field == Field::Parts) out.parts = readResults(r);
-    if (hasStat) out.stat = r.stat();
+    if (hasStat) out.stat = r.readStat();
     return out;
 }
 
@@ -148,18 +149,18 @@ std::uint64_t contentHash(std::int32_t opcode, const ReplyBody& body) {
     for (const Opcode omitted : {Opcode::Sync, Opcode::Sasl, Opcode::GetEphemerals, Opcode::MultiRead})
         if (static_cast<Opcode>(opcode) == omitted) return h.value();
     const auto [field, hasStat] = layoutOf(opcode);
-    if (field == Field::Path) h.text(body.path);
-    if (field == Field::Data) h.data(body.data);
-    if (field == Field::Acl) h.acl(body.acl);
+    if (field == Field::Path) h.addText(body.path);
+    if (field == Field::Data) h.addData(body.data);
+    if (field == Field::Acl) h.addAcl(body.acl);
     if (field == Field::Children) addNames(h, body.children);
-    if (field == Field::Number) h.number(body.number);
+    if (field == Field::Number) h.addNumber(body.descendantCount);
     if (field == Field::Parts) addParts(h, body.parts);
-    if (hasStat) h.stat(body.stat);
+    if (hasStat) h.addStat(body.stat);
     return h.value();
 }
 
 Result<ReplyBody> decodeReplyBody(std::string_view payload, std::int32_t opcode) {
-    Reader r(payload);
+    JuteReader r(payload);
     readHeader(r);
     ReplyBody out = readReplyBody(r, opcode);
     if (!r.ok()) return r.error("reply");
@@ -168,21 +169,21 @@ Result<ReplyBody> decodeReplyBody(std::string_view payload, std::int32_t opcode)
 
 std::string encodeWatcherEvent(const WatcherEvent& event) {
     constexpr std::int32_t SyncConnected = 3;
-    Writer w;
+    JuteWriter w;
     writeHeader(w, {XidNotification, Zxid{UINT64_MAX}, tree::ErrorCode::Ok});
-    w.i32(static_cast<std::int32_t>(event.type));
-    w.i32(SyncConnected);
-    w.string(event.path);
-    return w.frame();
+    w.writeInt32(static_cast<std::int32_t>(event.type));
+    w.writeInt32(SyncConnected);
+    w.writeString(event.path);
+    return w.takeFrame();
 }
 
 Result<WatcherEvent> decodeWatcherEvent(std::string_view payload) {
-    Reader r(payload);
+    JuteReader r(payload);
     readHeader(r);
     WatcherEvent out;
-    out.type = static_cast<tree::WatchEventType>(r.i32());
-    r.i32();
-    out.path = r.string();
+    out.type = static_cast<tree::WatchEventType>(r.readInt32());
+    r.readInt32();
+    out.path = r.readString();
     if (!r.ok()) return r.error("watch event");
     return out;
 }

@@ -12,7 +12,7 @@ constexpr std::array<std::int32_t, 32> KnownOpcodes{-11, -10, 0,   1,   2,   3, 
                                                     9,   11,  12,  13,  14,  15,  16,  17,  18,  19, 20,
                                                     21,  22,  100, 101, 102, 103, 104, 105, 106, 107};
 
-Request readBody(Reader& r, Opcode opcode) {
+Request readBody(JuteReader& r, Opcode opcode) {
     switch (opcode) {
         case Opcode::Create:
         case Opcode::Create2:
@@ -20,123 +20,127 @@ Request readBody(Reader& r, Opcode opcode) {
         case Opcode::CreateTtl:
             return readCreate(r, opcode);
         case Opcode::DeleteContainer:
-            return tree::DeleteContainerRequest{r.rest()};
+            return tree::DeleteContainerRequest{r.readRemaining()};
         case Opcode::Delete:
             return readDelete(r);
         case Opcode::SetData:
             return readSetData(r);
         case Opcode::SetAcl:
-            return tree::SetAclRequest{.path = r.string(), .acl = r.acl(), .version = r.i32()};
+            return tree::SetAclRequest{.path = r.readString(), .acl = r.readAcl(), .version = r.readInt32()};
         case Opcode::Multi:
             return readMulti(r);
         case Opcode::MultiRead:
             return readMultiRead(r);
         case Opcode::Exists:
-            return ExistsRequest{.path = r.string(), .watch = r.boolean()};
+            return ExistsRequest{.path = r.readString(), .watch = r.readBool()};
         case Opcode::GetData:
-            return GetDataRequest{.path = r.string(), .watch = r.boolean()};
+            return GetDataRequest{.path = r.readString(), .watch = r.readBool()};
         case Opcode::GetAcl:
-            return GetAclRequest{r.string()};
+            return GetAclRequest{r.readString()};
         case Opcode::GetChildren:
         case Opcode::GetChildren2:
             return GetChildrenRequest{
-                .path = r.string(), .watch = r.boolean(), .withStat = opcode == Opcode::GetChildren2};
+                .path = r.readString(), .watch = r.readBool(), .withStat = opcode == Opcode::GetChildren2};
         case Opcode::Sync:
-            return SyncRequest{r.stringOrNull()};  // sync accepts any path, even null
+            return SyncRequest{r.readNullableString()};  // sync accepts any path, even null
         case Opcode::Ping:
             return PingRequest{};
         case Opcode::CloseSession:
             return tree::CloseSessionRequest{};
         case Opcode::Auth:  // A null scheme becomes "", which matches no scheme.
-            return AuthRequest{.type = r.i32(), .scheme = r.stringOrNull(), .auth = r.buffer()};
+            return AuthRequest{.type = r.readInt32(), .scheme = r.readNullableString(), .credentials = r.readBuffer()};
         case Opcode::SetWatches:
         case Opcode::SetWatches2: {
-            SetWatchesRequest out{
-                .relativeZxid = r.zxid(), .data = r.strings(), .exist = r.strings(), .child = r.strings()};
+            SetWatchesRequest out{.relativeZxid = r.readZxid(),
+                                  .dataWatches = r.readStrings(),
+                                  .existWatches = r.readStrings(),
+                                  .childWatches = r.readStrings()};
             out.isSetWatches2 = opcode == Opcode::SetWatches2;
             if (!out.isSetWatches2) return out;
-            out.persistent = r.strings();
-            out.persistentRecursive = r.strings();
+            out.persistentWatches = r.readStrings();
+            out.persistentRecursiveWatches = r.readStrings();
             return out;
         }
         case Opcode::AddWatch:
-            return AddWatchRequest{.path = r.string(), .mode = r.i32()};
+            return AddWatchRequest{.path = r.readString(), .mode = r.readInt32()};
         case Opcode::CheckWatches:
-            return CheckWatchesRequest{.path = r.string(), .type = r.i32()};
+            return CheckWatchesRequest{.path = r.readString(), .type = r.readInt32()};
         case Opcode::RemoveWatches:
-            return RemoveWatchesRequest{.path = r.string(), .type = r.i32()};
+            return RemoveWatchesRequest{.path = r.readString(), .type = r.readInt32()};
         case Opcode::GetEphemerals:
-            return GetEphemeralsRequest{r.stringOrNull()};
+            return GetEphemeralsRequest{r.readNullableString()};
         case Opcode::GetAllChildrenNumber:
-            return GetAllChildrenNumberRequest{r.string()};
+            return GetAllChildrenNumberRequest{r.readString()};
         case Opcode::WhoAmI:
             return WhoAmIRequest{};
         case Opcode::Sasl:
-            r.buffer();
+            r.readBuffer();
             return SaslRequest{};
         case Opcode::Reconfig:
-            return tree::ReconfigRequest{
-                .joining = r.buffer(), .leaving = r.buffer(), .newMembers = r.buffer(), .fromVersion = r.i64()};
+            return tree::ReconfigRequest{.joining = r.readBuffer(),
+                                         .leaving = r.readBuffer(),
+                                         .newMembers = r.readBuffer(),
+                                         .fromVersion = r.readInt64()};
         case Opcode::Check:
             return UnsupportedRequest{};
     }
     return UnsupportedRequest{};
 }
 
-void writeBody(Writer& w, const Request& request) {
+void writeBody(JuteWriter& w, const Request& request) {
     const auto pathAndFlag = [&w](const std::string& path, bool flag) {
-        w.string(path);
-        w.boolean(flag);
+        w.writeString(path);
+        w.writeBool(flag);
     };
     const auto pathAndNumber = [&w](const std::string& path, std::int32_t number) {
-        w.string(path);
-        w.i32(number);
+        w.writeString(path);
+        w.writeInt32(number);
     };
     std::visit(overload{
                    [&](const tree::CreateRequest& r) { write(w, r); },
                    [&](const tree::DeleteRequest& r) { write(w, r); },
                    [&](const tree::SetDataRequest& r) { write(w, r); },
                    [&](const tree::SetAclRequest& r) {
-                       w.string(r.path);
-                       w.acl(r.acl);
-                       w.i32(r.version);
+                       w.writeString(r.path);
+                       w.writeAcl(r.acl);
+                       w.writeInt32(r.version);
                    },
                    [&](const tree::MultiRequest& r) { write(w, r); },
-                   [&](const tree::DeleteContainerRequest& r) { w.raw(r.path); },
+                   [&](const tree::DeleteContainerRequest& r) { w.writeRaw(r.path); },
                    [&](const MultiReadRequest& r) { write(w, r); },
                    [&](const AddWatchRequest& r) { pathAndNumber(r.path, r.mode); },
                    [&](const CheckWatchesRequest& r) { pathAndNumber(r.path, r.type); },
                    [&](const RemoveWatchesRequest& r) { pathAndNumber(r.path, r.type); },
-                   [&](const GetEphemeralsRequest& r) { w.string(r.path); },
-                   [&](const GetAllChildrenNumberRequest& r) { w.string(r.path); },
+                   [&](const GetEphemeralsRequest& r) { w.writeString(r.path); },
+                   [&](const GetAllChildrenNumberRequest& r) { w.writeString(r.path); },
                    [](const WhoAmIRequest&) {},
-                   [&](const SaslRequest&) { w.buffer(tree::Data("")); },
+                   [&](const SaslRequest&) { w.writeBuffer(tree::Data("")); },
                    [&](const tree::ReconfigRequest& r) {
-                       w.buffer(r.joining);
-                       w.buffer(r.leaving);
-                       w.buffer(r.newMembers);
-                       w.i64(r.fromVersion);
+                       w.writeBuffer(r.joining);
+                       w.writeBuffer(r.leaving);
+                       w.writeBuffer(r.newMembers);
+                       w.writeInt64(r.fromVersion);
                    },
                    [](const tree::CloseSessionRequest&) {},
-                   [&](const SyncRequest& r) { w.string(r.path); },
+                   [&](const SyncRequest& r) { w.writeString(r.path); },
                    [&](const ExistsRequest& r) { pathAndFlag(r.path, r.watch); },
                    [&](const GetDataRequest& r) { pathAndFlag(r.path, r.watch); },
-                   [&](const GetAclRequest& r) { w.string(r.path); },
+                   [&](const GetAclRequest& r) { w.writeString(r.path); },
                    [&](const GetChildrenRequest& r) { pathAndFlag(r.path, r.watch); },
                    [](const PingRequest&) {},
                    [&](const SetWatchesRequest& r) {
-                       w.zxid(r.relativeZxid);
-                       w.strings(r.data);
-                       w.strings(r.exist);
-                       w.strings(r.child);
+                       w.writeZxid(r.relativeZxid);
+                       w.writeStrings(r.dataWatches);
+                       w.writeStrings(r.existWatches);
+                       w.writeStrings(r.childWatches);
                        if (!r.isSetWatches2) return;
-                       w.strings(r.persistent);
-                       w.strings(r.persistentRecursive);
+                       w.writeStrings(r.persistentWatches);
+                       w.writeStrings(r.persistentRecursiveWatches);
                    },
                    [&](const AuthRequest& r) {
-                       w.i32(r.type);
-                       w.string(r.scheme);
-                       w.buffer(r.auth);
+                       w.writeInt32(r.type);
+                       w.writeString(r.scheme);
+                       w.writeBuffer(r.credentials);
                    },
                    [](const UnsupportedRequest&) { QS_CHECK(false); },
                    [](const MalformedRequest&) { QS_CHECK(false); },
@@ -170,10 +174,10 @@ bool isWriteOpcode(std::int32_t opcode) {
 }
 
 Result<ClientFrame> decodeRequest(std::string_view payload) {
-    Reader r(payload);
+    JuteReader r(payload);
     ClientFrame out;
-    out.xid = r.i32();
-    out.opcode = r.i32();
+    out.xid = r.readInt32();
+    out.opcode = r.readInt32();
     if (!r.ok()) return r.error("request header");
     out.request = readBody(r, static_cast<Opcode>(out.opcode));
     if (!r.ok()) out.request = MalformedRequest{r.error("request").message()};
@@ -215,11 +219,11 @@ std::int32_t opcodeOf(const Request& request) {
 }
 
 std::string encodeRequest(std::int32_t xid, const Request& request) {
-    Writer w;
-    w.i32(xid);
-    w.i32(opcodeOf(request));
+    JuteWriter w;
+    w.writeInt32(xid);
+    w.writeInt32(opcodeOf(request));
     writeBody(w, request);
-    return w.frame();
+    return w.takeFrame();
 }
 
 bool changesClientState(const Request& request) {

@@ -24,9 +24,9 @@ struct ElectionHandshake {
     std::string addresses;  ///< The sender's election addresses. Empty for servers older than 3.5.
 };
 std::string encodeElectionHandshake(const ElectionHandshake& handshake);
-/// Reads the handshake at the start of `bytes` and sets `used` to its length. If it is incomplete, returns nullopt and
-/// sets `used` to 0. Fails on an unknown version or an invalid length.
-Result<std::optional<ElectionHandshake>> readElectionHandshake(std::string_view bytes, std::size_t& used);
+/// Reads the handshake at the start of `bytes` and sets `bytesConsumed` to its length. If the handshake is incomplete,
+/// returns nullopt and sets `bytesConsumed` to 0. Fails on an unknown version or an invalid length.
+Result<std::optional<ElectionHandshake>> readElectionHandshake(std::string_view bytes, std::size_t& bytesConsumed);
 
 enum class ServerState : std::int32_t { Looking = 0, Following = 1, Leading = 2, Observing = 3 };
 
@@ -36,7 +36,7 @@ struct ElectionNotification {
     std::int64_t zxid = 0;
     std::int64_t round = 0;
     std::int64_t peerEpoch = 0;
-    std::string config;            ///< configuration text (zookeeper-protocol.md 4.4)
+    std::string configText;        ///< configuration text (zookeeper-protocol.md 4.4)
     std::uint64_t ensembleId = 0;  ///< 0 if absent.
 };
 /// Encodes a complete frame.

@@ -21,7 +21,7 @@ ByteSource memorySource(std::string_view file) {
 
 FileWindow::FileWindow(ByteSource source) : m_source(std::move(source)), m_buffer(InitialBufferBytes, '\0') {}
 
-bool FileWindow::fill(std::size_t count) {
+bool FileWindow::ensureAvailable(std::size_t count) {
     while (bytes().size() < count)
         if (!readMore()) return false;
     return true;

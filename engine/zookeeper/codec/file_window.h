@@ -28,16 +28,16 @@ public:
     std::string_view bytes() const { return std::string_view(m_buffer).substr(m_begin, m_end - m_begin); }
     std::size_t offset() const { return m_offset; }
     /// Removes the first `count` bytes from bytes().
-    void drop(std::size_t count) {
+    void consume(std::size_t count) {
         m_begin += count;
         m_offset += count;
     }
     /// Reads more of the file and appends it to bytes(). Returns false at the end of the file and after a read error.
     bool readMore();
     /// Reads until bytes() has at least `count` bytes. Returns false if the file ends earlier or a read fails.
-    bool fill(std::size_t count);
+    bool ensureAvailable(std::size_t count);
     /// Reads the rest of the file into bytes(), stopping at a read error.
-    void readAll() { fill(SIZE_MAX); }
+    void readAll() { ensureAvailable(SIZE_MAX); }
     /// Returns the error reported by the source, if any.
     const std::optional<Error>& error() const { return m_error; }
 

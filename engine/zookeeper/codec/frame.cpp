@@ -23,7 +23,7 @@ void FrameReader::feed(std::string_view bytes) {
     if (!m_broken) m_buffer += bytes;
 }
 
-const std::string& FrameReader::buffered() const {
+const std::string& FrameReader::bufferedBytes() const {
     m_buffer.erase(0, m_consumed);
     m_consumed = 0;
     return m_buffer;
@@ -31,16 +31,16 @@ const std::string& FrameReader::buffered() const {
 
 std::optional<std::string> FrameReader::next() {
     const std::string_view rest = std::string_view(m_buffer).substr(m_consumed);
-    if (!m_broken && rest.size() >= LengthSize) {
-        const std::int32_t length = Reader(rest.substr(0, LengthSize)).i32();
+    if (!m_broken && rest.size() >= LengthPrefixBytes) {
+        const std::int32_t length = JuteReader(rest.substr(0, LengthPrefixBytes)).readInt32();
         m_broken = length < 0 || static_cast<std::size_t>(length) > m_maxFrame;
         const std::size_t payload = m_broken ? 0 : static_cast<std::size_t>(length);
-        if (!m_broken && rest.size() >= LengthSize + payload) {
-            m_consumed += LengthSize + payload;
-            return std::string(rest.substr(LengthSize, payload));
+        if (!m_broken && rest.size() >= LengthPrefixBytes + payload) {
+            m_consumed += LengthPrefixBytes + payload;
+            return std::string(rest.substr(LengthPrefixBytes, payload));
         }
     }
-    buffered();
+    bufferedBytes();
     return std::nullopt;
 }
 

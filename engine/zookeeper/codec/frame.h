@@ -14,11 +14,11 @@
 namespace qs::codec {
 
 /// The maximum payload size that a server accepts, in bytes. This is the default value of jute.maxbuffer.
-inline constexpr std::size_t MaxFrame = 1048575;
+inline constexpr std::size_t MaxRequestFrameBytes = 1048575;
 /// The largest reply that the length field allows, in bytes. A reply may be longer than any request.
-inline constexpr std::size_t MaxReply = INT32_MAX;
+inline constexpr std::size_t MaxReplyFrameBytes = INT32_MAX;
 /// The size of the length prefix, in bytes.
-inline constexpr std::size_t LengthSize = 4;
+inline constexpr std::size_t LengthPrefixBytes = 4;
 
 /// Whether the first four bytes of a new connection are a ZooKeeper four-letter word.
 bool isFourLetterWord(std::string_view first4);
@@ -27,22 +27,23 @@ bool isFourLetterWord(std::string_view first4);
 class FrameReader {
 public:
     FrameReader() = default;
-    /// `maxFrame` is the maximum payload size in bytes.
+    /// `maxFrameBytes` is the maximum payload size in bytes.
     explicit FrameReader(std::size_t maxFrame) : m_maxFrame(maxFrame) {}
 
     void feed(std::string_view bytes);
     /// Returns the next complete payload, or nullopt if more bytes are needed or the stream is broken.
     std::optional<std::string> next();
-    bool broken() const { return m_broken; }
-    /// Returns the bytes that next() has not yet consumed. In a broken stream, they start with the invalid length.
-    const std::string& buffered() const;
-    /// The length of buffered(), in constant time.
+    bool isBroken() const { return m_broken; }
+    /// Returns the bytes that next() has not yet consumed. If the stream is broken, these bytes start with the invalid
+    /// length prefix.
+    const std::string& bufferedBytes() const;
+    /// Returns the length of bufferedBytes() in constant time.
     std::size_t bufferedSize() const { return m_buffer.size() - m_consumed; }
 
 private:
-    std::size_t m_maxFrame = MaxFrame;
+    std::size_t m_maxFrame = MaxRequestFrameBytes;
     // Erasing from the front of a string takes linear time. To avoid quadratic behavior with many small frames,
-    // consumed frames are erased only when buffered() is called or no complete frame remains.
+    // consumed frames are erased only when bufferedBytes() is called or no complete frame remains.
     mutable std::string m_buffer;
     mutable std::size_t m_consumed = 0;  ///< Bytes of m_buffer already returned. At most m_buffer.size().
     bool m_broken = false;

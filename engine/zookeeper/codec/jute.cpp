@@ -31,57 +31,57 @@ auto packed(Numbers... numbers) {
 
 }  // namespace
 
-void Writer::bigEndian(std::uint64_t value, int bytes) {
+void JuteWriter::bigEndian(std::uint64_t value, int bytes) {
     const std::uint64_t word = inNetworkOrder(value, static_cast<std::size_t>(bytes));
     m_out.append(reinterpret_cast<const char*>(&word), static_cast<std::size_t>(bytes));
 }
 
-void Writer::string(std::string_view v) {
-    i32(static_cast<std::int32_t>(v.size()));
+void JuteWriter::writeString(std::string_view v) {
+    writeInt32(static_cast<std::int32_t>(v.size()));
     m_out += v;
 }
 
-void Writer::buffer(const tree::Data& v) {
+void JuteWriter::writeBuffer(const tree::Data& v) {
     if (v) {
-        string(*v);
+        writeString(*v);
     } else {
-        i32(-1);
+        writeInt32(-1);
     }
 }
 
-void Writer::strings(const std::vector<std::string>& v) {
-    i32(static_cast<std::int32_t>(v.size()));
+void JuteWriter::writeStrings(const std::vector<std::string>& v) {
+    writeInt32(static_cast<std::int32_t>(v.size()));
     for (const auto& s : v)
-        string(s);
+        writeString(s);
 }
 
-void Writer::acl(const std::vector<tree::Acl>& v) {
-    i32(static_cast<std::int32_t>(v.size()));
+void JuteWriter::writeAcl(const std::vector<tree::Acl>& v) {
+    writeInt32(static_cast<std::int32_t>(v.size()));
     for (const auto& a : v) {
-        i32(a.perms);
-        string(a.scheme);
-        string(a.id);
+        writeInt32(a.perms);
+        writeString(a.scheme);
+        writeString(a.id);
     }
 }
 
-void Writer::stat(const tree::Stat& v) {
+void JuteWriter::writeStat(const tree::Stat& v) {
     const auto bytes = packed(v.czxid.value, v.mzxid.value, v.ctimeMs, v.mtimeMs, v.version, v.cversion, v.aversion,
                               v.ephemeralOwner.value, v.dataLength, v.numChildren, v.pzxid.value);
     static_assert(sizeof bytes == 68);
     m_out.append(bytes.data(), bytes.size());
 }
 
-void Writer::identities(const tree::Identities& v) {
-    i32(static_cast<std::int32_t>(v.size()));
+void JuteWriter::writeIdentities(const tree::Identities& v) {
+    writeInt32(static_cast<std::int32_t>(v.size()));
     for (const tree::Identity& identity : v) {
-        string(identity.scheme);
-        string(identity.id);
+        writeString(identity.scheme);
+        writeString(identity.id);
     }
 }
 
-std::string Writer::frame() {
-    Writer length;
-    length.i32(static_cast<std::int32_t>(m_out.size()));
+std::string JuteWriter::takeFrame() {
+    JuteWriter length;
+    length.writeInt32(static_cast<std::int32_t>(m_out.size()));
     m_out.insert(0, length.m_out);
     return take();
 }
@@ -90,16 +90,16 @@ Error errorAtByte(std::uint64_t offset, std::string text) {
     return {fmt::format("byte {}", offset), std::move(text)};
 }
 
-void Reader::fail(const char* problem) {
+void JuteReader::fail(const char* problem) {
     if (!m_problem) m_problem = problem;
 }
 
-Error Reader::error(const char* what) const {
+Error JuteReader::error(const char* what) const {
     QS_CHECK(!ok());
     return errorAtByte(m_at, fmt::format("{}: {}", what, m_problem));
 }
 
-std::string_view Reader::take(std::size_t bytes) {
+std::string_view JuteReader::take(std::size_t bytes) {
     if (!ok() || bytes > remaining()) {
         fail("unexpected end of record");
         return {};
@@ -110,7 +110,7 @@ std::string_view Reader::take(std::size_t bytes) {
 }
 
 template <std::size_t Bytes>
-std::uint64_t Reader::bigEndian() {
+std::uint64_t JuteReader::bigEndian() {
     if (!ok() || Bytes > remaining()) {
         take(Bytes);
         return 0;
@@ -122,45 +122,45 @@ std::uint64_t Reader::bigEndian() {
     return value >> (64 - 8 * Bytes);
 }
 
-bool Reader::boolean() {
+bool JuteReader::readBool() {
     return bigEndian<1>() != 0;
 }
-std::int32_t Reader::i32() {
+std::int32_t JuteReader::readInt32() {
     return static_cast<std::int32_t>(bigEndian<4>());
 }
-std::int64_t Reader::i64() {
+std::int64_t JuteReader::readInt64() {
     return static_cast<std::int64_t>(bigEndian<8>());
 }
 
-std::size_t Reader::length(const char* what, bool& null) {
-    const std::int32_t n = i32();
+std::size_t JuteReader::length(const char* what, bool& null) {
+    const std::int32_t n = readInt32();
     null = ok() && n == -1;
     if (ok() && (n < -1 || (n > 0 && static_cast<std::size_t>(n) > remaining()))) fail(what);
     return ok() && n > 0 ? static_cast<std::size_t>(n) : 0;
 }
 
-std::string Reader::string() {
+std::string JuteReader::readString() {
     bool null = false;
     const std::size_t n = length("invalid string length", null);
     if (null) fail("unexpected null string");
     return std::string(take(n));
 }
 
-std::string Reader::stringOrNull() {
+std::string JuteReader::readNullableString() {
     bool null = false;
     const std::size_t n = length("invalid string length", null);
     return std::string(take(n));
 }
 
-tree::Data Reader::buffer() {
+tree::Data JuteReader::readBuffer() {
     bool null = false;
     const std::size_t n = length("invalid buffer length", null);
     const std::string_view bytes = take(n);
     return null || !ok() ? nullptr : tree::Data(bytes);
 }
 
-std::size_t Reader::count(std::size_t minimum, bool& null) {
-    const std::int32_t n = i32();
+std::size_t JuteReader::count(std::size_t minimum, bool& null) {
+    const std::int32_t n = readInt32();
     null = ok() && n == -1;
     if (!ok() || null) return 0;
     if (n < 0 || static_cast<std::size_t>(n) > remaining() / minimum) {
@@ -176,47 +176,47 @@ std::size_t Reader::count(std::size_t minimum, bool& null) {
     return static_cast<std::size_t>(n);
 }
 
-std::vector<std::string> Reader::strings() {
+std::vector<std::string> JuteReader::readStrings() {
     constexpr std::size_t EmptyString = 4;
     bool null = false;
     std::vector<std::string> out;
     for (std::size_t n = count(EmptyString, null); n > 0 && ok(); --n)
-        out.push_back(string());
+        out.push_back(readString());
     if (null) fail("unexpected null string vector");
     return out;
 }
 
-std::vector<tree::Acl> Reader::acl() {
+std::vector<tree::Acl> JuteReader::readAcl() {
     constexpr std::size_t EmptyAcl = 12;
     bool null = false;
     std::vector<tree::Acl> out;
     for (std::size_t n = count(EmptyAcl, null); n > 0 && ok(); --n)
-        out.push_back({.perms = i32(), .scheme = stringOrNull(), .id = stringOrNull()});
+        out.push_back({.perms = readInt32(), .scheme = readNullableString(), .id = readNullableString()});
     return out;
 }
 
-tree::Identities Reader::identities() {
+tree::Identities JuteReader::readIdentities() {
     constexpr std::size_t EmptyIdentity = 8;
     bool null = false;
     tree::Identities out;
     for (std::size_t n = count(EmptyIdentity, null); n > 0 && ok(); --n)
-        out.push_back({.scheme = string(), .id = string()});
+        out.push_back({.scheme = readString(), .id = readString()});
     return out;
 }
 
-tree::Stat Reader::stat() {
+tree::Stat JuteReader::readStat() {
     tree::Stat s;
-    s.czxid = zxid();
-    s.mzxid = zxid();
-    s.ctimeMs = i64();
-    s.mtimeMs = i64();
-    s.version = i32();
-    s.cversion = i32();
-    s.aversion = i32();
-    s.ephemeralOwner = SessionId{i64()};
-    s.dataLength = i32();
-    s.numChildren = i32();
-    s.pzxid = zxid();
+    s.czxid = readZxid();
+    s.mzxid = readZxid();
+    s.ctimeMs = readInt64();
+    s.mtimeMs = readInt64();
+    s.version = readInt32();
+    s.cversion = readInt32();
+    s.aversion = readInt32();
+    s.ephemeralOwner = SessionId{readInt64()};
+    s.dataLength = readInt32();
+    s.numChildren = readInt32();
+    s.pzxid = readZxid();
     return s;
 }
 

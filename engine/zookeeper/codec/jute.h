@@ -19,22 +19,24 @@
 namespace qs::codec {
 
 /// Appends encoded values to a byte string.
-class Writer {
+class JuteWriter {
 public:
-    void boolean(bool v) { m_out += static_cast<char>(v ? 1 : 0); }
-    void i32(std::int32_t v) { bigEndian(static_cast<std::uint32_t>(v), 4); }
-    void i64(std::int64_t v) { bigEndian(static_cast<std::uint64_t>(v), 8); }
-    void zxid(Zxid v) { bigEndian(v.value, 8); }
-    void string(std::string_view v);
-    void buffer(const tree::Data& v);
-    void strings(const std::vector<std::string>& v);
-    void acl(const std::vector<tree::Acl>& v);
-    void stat(const tree::Stat& v);
-    void identities(const tree::Identities& v);
+    void writeBool(bool v) { m_out += static_cast<char>(v ? 1 : 0); }
+    void writeInt32(std::int32_t v) { bigEndian(static_cast<std::uint32_t>(v), 4); }
+    void writeInt64(std::int64_t v) { bigEndian(static_cast<std::uint64_t>(v), 8); }
+    void writeZxid(Zxid v) { bigEndian(v.value, 8); }
+    void writeString(std::string_view v);
+    void writeBuffer(const tree::Data& v);
+    void writeStrings(const std::vector<std::string>& v);
+    void writeAcl(const std::vector<tree::Acl>& v);
+    void writeStat(const tree::Stat& v);
+    void writeIdentities(const tree::Identities& v);
     /// Adds bytes that are already encoded.
-    void raw(std::string_view v) { m_out += v; }
+    void writeRaw(std::string_view v) { m_out += v; }
     /// Overwrites the bytes at `offset` with those of `other`. Requires: they fit within the existing bytes.
-    void overwrite(std::size_t offset, const Writer& other) { other.m_out.copy(&m_out[offset], other.m_out.size()); }
+    void overwrite(std::size_t offset, const JuteWriter& other) {
+        other.m_out.copy(&m_out[offset], other.m_out.size());
+    }
     const std::string& bytes() const { return m_out; }
     /// Reserves capacity for `bytes` bytes in total.
     void reserve(std::size_t bytes) { m_out.reserve(bytes); }
@@ -43,7 +45,7 @@ public:
     /// Returns the bytes and leaves the writer empty.
     std::string take() { return std::exchange(m_out, {}); }
     /// Like take(), but prepends the length as an i32.
-    std::string frame();
+    std::string takeFrame();
 
 private:
     void bigEndian(std::uint64_t value, int bytes);
@@ -53,32 +55,32 @@ private:
 /// Returns an error at an offset in a file, stream or record.
 Error errorAtByte(std::uint64_t offset, std::string text);
 
-/// Decodes values from bytes that must outlive the reader. After the first error every read returns an empty value.
-/// Lengths and counts are checked against the remaining bytes before memory is allocated. Several reads may share one
-/// braced initializer list, which is evaluated from left to right. Function arguments have no such order.
-class Reader {
+/// Decodes values from bytes that must outlive the reader. After the first error, every read returns an empty value.
+/// Lengths and counts are checked against the remaining bytes before memory is allocated. Several reads may appear in
+/// one braced initializer list, which is evaluated from left to right, but not in the arguments of one function call.
+class JuteReader {
 public:
-    explicit Reader(std::string_view bytes) : m_bytes(bytes) {}
+    explicit JuteReader(std::string_view bytes) : m_bytes(bytes) {}
 
-    bool boolean();
-    std::int32_t i32();
-    std::int64_t i64();
-    Zxid zxid() { return Zxid{static_cast<std::uint64_t>(i64())}; }
+    bool readBool();
+    std::int32_t readInt32();
+    std::int64_t readInt64();
+    Zxid readZxid() { return Zxid{static_cast<std::uint64_t>(readInt64())}; }
     /// Reads a string. Fails if it is null.
-    std::string string();
-    /// Reads a string and treats null as empty. Use this for fields that clients may send as either, such as the ID of
-    /// an `auth` ACL.
-    std::string stringOrNull();
-    tree::Data buffer();
+    std::string readString();
+    /// Reads a string and treats null as empty. Use this for fields that clients may send as null or empty, such as the
+    /// ID of an `auth` ACL.
+    std::string readNullableString();
+    tree::Data readBuffer();
     /// Reads a vector of strings. As in ZooKeeper, fails if the vector is null.
-    std::vector<std::string> strings();
-    /// Reads an ACL and treats a null vector as empty. Request validation rejects both.
-    std::vector<tree::Acl> acl();
-    tree::Stat stat();
-    tree::Identities identities();
+    std::vector<std::string> readStrings();
+    /// Reads an ACL and treats a null vector as empty. Request validation rejects an empty ACL.
+    std::vector<tree::Acl> readAcl();
+    tree::Stat readStat();
+    tree::Identities readIdentities();
     void skip(std::size_t bytes) { take(bytes); }
     /// Reads all remaining bytes.
-    std::string rest() { return std::string(take(remaining())); }
+    std::string readRemaining() { return std::string(take(remaining())); }
     /// Reports that a decoded value is invalid. Only the first error is kept.
     void setError(const char* problem) { fail(problem); }
 

@@ -23,28 +23,28 @@ bool isValidType(std::int32_t type) {
 
 std::string encodePacket(const RawPacket& packet) {
     constexpr std::size_t TypicalOverhead = 64;  // a packet with one identity and no data
-    Writer w;
+    JuteWriter w;
     w.reserve(TypicalOverhead + packet.data.size());
-    w.i32(static_cast<std::int32_t>(packet.type));
-    w.zxid(packet.zxid);
-    w.buffer(packet.data);
-    packet.authInfo.empty() ? w.i32(-1) : w.identities(packet.authInfo);
+    w.writeInt32(static_cast<std::int32_t>(packet.type));
+    w.writeZxid(packet.zxid);
+    w.writeBuffer(packet.data);
+    packet.authInfo.empty() ? w.writeInt32(-1) : w.writeIdentities(packet.authInfo);
     return w.take();
 }
 
 std::string encodeSnapshotStream(const tree::Tree& tree) {
     std::string out;
     SnapshotStream chunks(tree);
-    while (const auto chunk = chunks.next())
+    while (const auto chunk = chunks.nextChunk())
         out += *chunk;
     return out;
 }
 
-std::optional<std::string> SnapshotStream::next() {
+std::optional<std::string> SnapshotStream::nextChunk() {
     if (m_done) return std::nullopt;
-    Writer w;
-    m_done = !m_tree.next(w);
-    if (m_done) w.string(Signature);
+    JuteWriter w;
+    m_done = !m_tree.writeNextChunk(w);
+    if (m_done) w.writeString(Signature);
     return w.take();
 }
 
@@ -61,23 +61,23 @@ void PacketReader::fail(std::size_t at, std::string text) {
 std::optional<RawPacket> PacketReader::next() {
     if (m_error || m_snapshot) return std::nullopt;
     const std::string_view left = std::string_view(m_buffer).substr(m_consumed);
-    Reader r(left);
+    JuteReader r(left);
     RawPacket out;
-    const std::int32_t type = r.i32();
+    const std::int32_t type = r.readInt32();
     if (r.ok() && !isValidType(type)) {
         fail(m_consumed, fmt::format("unknown packet type {}", type));
         return std::nullopt;
     }
     out.type = static_cast<PacketType>(type);
-    out.zxid = r.zxid();
-    Reader ahead = r;
-    const std::int32_t length = ahead.i32();
+    out.zxid = r.readZxid();
+    JuteReader ahead = r;
+    const std::int32_t length = ahead.readInt32();
     if (ahead.ok() && (length < -1 || length > static_cast<std::int64_t>(m_maxDataBytes))) {
         fail(m_consumed + r.offset(), fmt::format("invalid data length {}", length));
         return std::nullopt;
     }
-    out.data = r.buffer();
-    out.authInfo = r.identities();
+    out.data = r.readBuffer();
+    out.authInfo = r.readIdentities();
     if (!r.ok()) {
         if (left.size() > m_maxDataBytes + Slack) fail(m_consumed, "packet exceeds the size limit");
         return std::nullopt;
@@ -93,7 +93,7 @@ void PacketReader::expectSnapshot(Zxid zxid) {
 std::optional<tree::Tree> PacketReader::nextSnapshot() {
     while (!m_error && m_snapshot && !m_snapshot->done()) {
         const std::string_view left = std::string_view(m_buffer).substr(m_consumed);
-        Reader r(left);
+        JuteReader r(left);
         if (m_snapshot->readItem(r)) {
             m_consumed += r.offset();
         } else if (!m_snapshot->error().empty()) {
@@ -106,8 +106,8 @@ std::optional<tree::Tree> PacketReader::nextSnapshot() {
     if (m_error || !m_snapshot) return std::nullopt;
     const std::string_view left = std::string_view(m_buffer).substr(m_consumed);
     if (left.size() < 4 + Signature.size()) return std::nullopt;
-    Reader r(left);
-    if (r.string() != Signature) {
+    JuteReader r(left);
+    if (r.readString() != Signature) {
         fail(m_consumed, "missing snapshot signature");
         return std::nullopt;
     }

@@ -54,7 +54,7 @@ class SnapshotStream {
 public:
     explicit SnapshotStream(const tree::Tree& tree) : m_tree(tree) {}
     /// Returns the next chunk, which may be empty, or nullopt after the last one.
-    std::optional<std::string> next();
+    std::optional<std::string> nextChunk();
 
 private:
     TreeWriter m_tree;

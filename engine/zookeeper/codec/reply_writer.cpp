@@ -7,26 +7,26 @@ namespace qs::codec {
 ReplyWriter::ReplyWriter() : m_chunks(1) {
     constexpr std::size_t TypicalBytes = 256;
     m_chunks.front().reserve(TypicalBytes);
-    writeFrameHead(m_chunks.front(), 0, {});
+    writeReplyPrefix(m_chunks.front(), 0, {});
 }
 
-void ReplyWriter::beginNames() {
+void ReplyWriter::beginNameList() {
     m_count = {m_chunks.size() - 1, m_chunks.back().bytes().size(), 0};
-    m_chunks.back().i32(0);
+    m_chunks.back().writeInt32(0);
 }
 
-void ReplyWriter::name(std::string_view name) {
-    m_chunks.back().string(name);
+void ReplyWriter::writeName(std::string_view name) {
+    m_chunks.back().writeString(name);
     ++m_count.names;
 }
 
-void ReplyWriter::endNames() {
-    Writer count;
-    count.i32(m_count.names);
+void ReplyWriter::endNameList() {
+    JuteWriter count;
+    count.writeInt32(m_count.names);
     m_chunks[m_count.chunk].overwrite(m_count.offset, count);
 }
 
-void ReplyWriter::result(const ReplyBody::Part& part) {
+void ReplyWriter::writeMultiResult(const ReplyBody::Part& part) {
     writeResult(m_chunks.back(), part);
 }
 
@@ -34,20 +34,20 @@ void ReplyWriter::beginChildrenResult() {
     writeMultiHeader(m_chunks.back(), {static_cast<std::int32_t>(Opcode::GetChildren), false, 0});
 }
 
-void ReplyWriter::endResults() {
+void ReplyWriter::endMultiResults() {
     writeMultiHeader(m_chunks.back(), {});
 }
 
-std::list<std::string> ReplyWriter::frame(const ReplyHeader& header) && {
+std::list<std::string> ReplyWriter::takeFrame(const ReplyHeader& header) && {
     if (header.error != tree::ErrorCode::Ok) *this = {};
     std::size_t size = 0;
-    for (const Writer& each : m_chunks)
+    for (const JuteWriter& each : m_chunks)
         size += each.bytes().size();
-    Writer head;
-    writeFrameHead(head, size - LengthSize, header);
+    JuteWriter head;
+    writeReplyPrefix(head, size - LengthPrefixBytes, header);
     m_chunks.front().overwrite(0, head);
     std::list<std::string> out;
-    for (Writer& each : m_chunks)
+    for (JuteWriter& each : m_chunks)
         if (!each.bytes().empty()) out.push_back(each.take());
     return out;
 }

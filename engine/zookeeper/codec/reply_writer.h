@@ -15,31 +15,32 @@ class ReplyWriter {
 public:
     ReplyWriter();
 
-    /// To write a string vector, call beginNames(), then name() for each element, then endNames().
-    void beginNames();
-    void name(std::string_view name);
-    void endNames();
-    void stat(const tree::Stat& stat) { m_chunks.back().stat(stat); }
-    void number(std::int32_t number) { m_chunks.back().i32(number); }
+    /// To write a string vector, call beginNameList(), then writeName() for each element, then endNameList().
+    void beginNameList();
+    void writeName(std::string_view name);
+    void endNameList();
+    void writeStat(const tree::Stat& stat) { m_chunks.back().writeStat(stat); }
+    void writeInt32(std::int32_t number) { m_chunks.back().writeInt32(number); }
     /// Writes one complete multiRead result.
-    void result(const ReplyBody::Part& part);
-    /// Starts a getChildren result in a multiRead. Call beginNames() next.
+    void writeMultiResult(const ReplyBody::Part& part);
+    /// Starts a getChildren result in a multiRead. Call beginNameList() next.
     void beginChildrenResult();
-    void endResults();
+    void endMultiResults();
 
     void startChunk() { m_chunks.emplace_back(); }
-    /// Returns the frame as a sequence of nonempty chunks. If the header has an error, it is the only chunk.
-    std::list<std::string> frame(const ReplyHeader& header) &&;
+    /// Returns the frame as a sequence of nonempty chunks. If `header` contains an error, the frame consists only of
+    /// the header.
+    std::list<std::string> takeFrame(const ReplyHeader& header) &&;
 
 private:
-    /// The position and current value of the open vector's element count.
+    /// The position and current value of the element count of the vector being written.
     struct Count {
         std::size_t chunk = 0;
         std::size_t offset = 0;
         std::int32_t names = 0;
     };
 
-    std::vector<Writer> m_chunks;  ///< The first chunk starts with space reserved for the length and the header.
+    std::vector<JuteWriter> m_chunks;  ///< The first chunk starts with space reserved for the length and the header.
     Count m_count;
 };
 

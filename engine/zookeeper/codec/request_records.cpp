@@ -10,62 +10,63 @@ namespace qs::codec {
 
 namespace {
 
-/// Indexed by tree::CreateForm.
+/// Indexed by tree::CreateOpcode.
 constexpr std::array CreateOpcodes{Opcode::Create, Opcode::Create2, Opcode::CreateContainer, Opcode::CreateTtl};
 
-MultiHeader readMultiHeader(Reader& r) {
-    return {.opcode = r.i32(), .done = r.boolean(), .error = r.i32()};
+MultiHeader readMultiHeader(JuteReader& r) {
+    return {.opcode = r.readInt32(), .done = r.readBool(), .error = r.readInt32()};
 }
 
 }  // namespace
 
-void writeMultiHeader(Writer& w, const MultiHeader& h) {
-    w.i32(h.opcode);
-    w.boolean(h.done);
-    w.i32(h.error);
+void writeMultiHeader(JuteWriter& w, const MultiHeader& h) {
+    w.writeInt32(h.opcode);
+    w.writeBool(h.done);
+    w.writeInt32(h.error);
 }
 
-tree::CreateRequest readCreate(Reader& r, Opcode opcode) {
-    tree::CreateRequest out{.path = r.string(), .data = r.buffer(), .acl = r.acl(), .flags = r.i32()};
-    out.form = static_cast<tree::CreateForm>(std::ranges::find(CreateOpcodes, opcode) - CreateOpcodes.begin());
-    if (opcode == Opcode::CreateTtl) out.ttlMs = r.i64();
+tree::CreateRequest readCreate(JuteReader& r, Opcode opcode) {
+    tree::CreateRequest out{.path = r.readString(), .data = r.readBuffer(), .acl = r.readAcl(), .flags = r.readInt32()};
+    out.createOpcode =
+        static_cast<tree::CreateOpcode>(std::ranges::find(CreateOpcodes, opcode) - CreateOpcodes.begin());
+    if (opcode == Opcode::CreateTtl) out.ttlMs = r.readInt64();
     return out;
 }
 
-tree::DeleteRequest readDelete(Reader& r) {
-    return {.path = r.string(), .version = r.i32()};
+tree::DeleteRequest readDelete(JuteReader& r) {
+    return {.path = r.readString(), .version = r.readInt32()};
 }
 
-tree::SetDataRequest readSetData(Reader& r) {
-    return {.path = r.string(), .data = r.buffer(), .version = r.i32()};
+tree::SetDataRequest readSetData(JuteReader& r) {
+    return {.path = r.readString(), .data = r.readBuffer(), .version = r.readInt32()};
 }
 
-void write(Writer& w, const tree::CreateRequest& r) {
-    w.string(r.path);
-    w.buffer(r.data);
-    w.acl(r.acl);
-    w.i32(r.flags);
-    if (r.form == tree::CreateForm::CreateTtl) w.i64(r.ttlMs);
+void write(JuteWriter& w, const tree::CreateRequest& r) {
+    w.writeString(r.path);
+    w.writeBuffer(r.data);
+    w.writeAcl(r.acl);
+    w.writeInt32(r.flags);
+    if (r.createOpcode == tree::CreateOpcode::CreateTtl) w.writeInt64(r.ttlMs);
 }
 
-void write(Writer& w, const tree::DeleteRequest& r) {
-    w.string(r.path);
-    w.i32(r.version);
+void write(JuteWriter& w, const tree::DeleteRequest& r) {
+    w.writeString(r.path);
+    w.writeInt32(r.version);
 }
 
-void write(Writer& w, const tree::SetDataRequest& r) {
-    w.string(r.path);
-    w.buffer(r.data);
-    w.i32(r.version);
+void write(JuteWriter& w, const tree::SetDataRequest& r) {
+    w.writeString(r.path);
+    w.writeBuffer(r.data);
+    w.writeInt32(r.version);
 }
 
-static void write(Writer& w, const tree::CheckRequest& r) {
-    w.string(r.path);
-    w.i32(r.version);
+static void write(JuteWriter& w, const tree::CheckRequest& r) {
+    w.writeString(r.path);
+    w.writeInt32(r.version);
 }
 
 Opcode opcodeOf(const tree::CreateRequest& r) {
-    return CreateOpcodes.at(static_cast<std::size_t>(r.form));
+    return CreateOpcodes.at(static_cast<std::size_t>(r.createOpcode));
 }
 
 std::int32_t opcodeOf(const tree::MultiRequest::Part& part) {
@@ -85,7 +86,7 @@ std::int32_t resultOpcodeOf(const tree::MultiRequest::Part& part) {
     return static_cast<std::int32_t>(withStat ? Opcode::Create2 : opcode);
 }
 
-tree::MultiRequest readMulti(Reader& r) {
+tree::MultiRequest readMulti(JuteReader& r) {
     tree::MultiRequest out;
     for (MultiHeader h = readMultiHeader(r); r.ok() && !h.done; h = readMultiHeader(r)) {
         switch (const auto opcode = static_cast<Opcode>(h.opcode)) {
@@ -102,7 +103,7 @@ tree::MultiRequest readMulti(Reader& r) {
                 out.parts.emplace_back(readSetData(r));
                 break;
             case Opcode::Check:
-                out.parts.emplace_back(tree::CheckRequest{.path = r.string(), .version = r.i32()});
+                out.parts.emplace_back(tree::CheckRequest{.path = r.readString(), .version = r.readInt32()});
                 break;
             default:
                 r.setError("operation not allowed in a multi");
@@ -112,13 +113,13 @@ tree::MultiRequest readMulti(Reader& r) {
     return out;
 }
 
-MultiReadRequest readMultiRead(Reader& r) {
+MultiReadRequest readMultiRead(JuteReader& r) {
     MultiReadRequest out;
     for (MultiHeader h = readMultiHeader(r); r.ok() && !h.done; h = readMultiHeader(r)) {
         if (h.opcode == static_cast<std::int32_t>(Opcode::GetChildren)) {
-            out.parts.emplace_back(GetChildrenRequest{.path = r.string(), .watch = r.boolean()});
+            out.parts.emplace_back(GetChildrenRequest{.path = r.readString(), .watch = r.readBool()});
         } else if (h.opcode == static_cast<std::int32_t>(Opcode::GetData)) {
-            out.parts.emplace_back(GetDataRequest{.path = r.string(), .watch = r.boolean()});
+            out.parts.emplace_back(GetDataRequest{.path = r.readString(), .watch = r.readBool()});
         } else {
             r.setError("operation not allowed in a multiRead");
         }
@@ -126,7 +127,7 @@ MultiReadRequest readMultiRead(Reader& r) {
     return out;
 }
 
-void write(Writer& w, const tree::MultiRequest& r) {
+void write(JuteWriter& w, const tree::MultiRequest& r) {
     for (const auto& part : r.parts) {
         writeMultiHeader(w, {opcodeOf(part), false, -1});
         std::visit([&w](const auto& p) { write(w, p); }, part);
@@ -134,37 +135,37 @@ void write(Writer& w, const tree::MultiRequest& r) {
     writeMultiHeader(w, {});
 }
 
-void write(Writer& w, const MultiReadRequest& r) {
+void write(JuteWriter& w, const MultiReadRequest& r) {
     for (const auto& part : r.parts) {
         const bool children = std::holds_alternative<GetChildrenRequest>(part);
         writeMultiHeader(w, {static_cast<std::int32_t>(children ? Opcode::GetChildren : Opcode::GetData), false, -1});
         std::visit(
             [&](const auto& p) {
-                w.string(p.path);
-                w.boolean(p.watch);
+                w.writeString(p.path);
+                w.writeBool(p.watch);
             },
             part);
     }
     writeMultiHeader(w, {});
 }
 
-void writeResult(Writer& w, const ReplyBody::Part& part) {
+void writeResult(JuteWriter& w, const ReplyBody::Part& part) {
     const auto error = static_cast<std::int32_t>(part.error);
     writeMultiHeader(w, {part.failed ? -1 : part.opcode, false, error});
     if (part.failed) {
-        w.i32(error);
+        w.writeInt32(error);
     } else {
         writeReplyBody(w, part.opcode, part.body);
     }
 }
 
-void writeResults(Writer& w, const std::vector<ReplyBody::Part>& parts) {
+void writeResults(JuteWriter& w, const std::vector<ReplyBody::Part>& parts) {
     for (const auto& part : parts)
         writeResult(w, part);
     writeMultiHeader(w, {});
 }
 
-std::vector<ReplyBody::Part> readResults(Reader& r) {
+std::vector<ReplyBody::Part> readResults(JuteReader& r) {
     std::vector<ReplyBody::Part> out;
     for (MultiHeader h = readMultiHeader(r); r.ok() && !h.done; h = readMultiHeader(r)) {
         const auto opcode = static_cast<Opcode>(h.opcode);
@@ -175,7 +176,7 @@ std::vector<ReplyBody::Part> readResults(Reader& r) {
         ReplyBody::Part part;
         part.opcode = h.opcode;
         part.failed = h.opcode == -1;
-        part.error = static_cast<tree::ErrorCode>(part.failed ? r.i32() : h.error);
+        part.error = static_cast<tree::ErrorCode>(part.failed ? r.readInt32() : h.error);
         if (!part.failed) part.body = readReplyBody(r, h.opcode);
         out.push_back(std::move(part));
     }

@@ -31,45 +31,45 @@ private:
     std::uint32_t m_value = 1;
 };
 
-void writeZnode(Writer& w, std::string_view path, const tree::Znode& n, std::int64_t aclKey) {
-    w.string(path == "/" ? std::string_view() : path);
-    w.buffer(n.data);
-    w.i64(aclKey);
-    w.zxid(n.czxid);
-    w.zxid(n.mzxid);
-    w.i64(n.ctimeMs);
-    w.i64(n.mtimeMs);
-    w.i32(n.version);
-    w.i32(n.cversion);
-    w.i32(n.aversion);
-    w.i64(n.owner.value);
-    w.zxid(n.pzxid);
+void writeZnode(JuteWriter& w, std::string_view path, const tree::Znode& n, std::int64_t aclKey) {
+    w.writeString(path == "/" ? std::string_view() : path);
+    w.writeBuffer(n.data);
+    w.writeInt64(aclKey);
+    w.writeZxid(n.czxid);
+    w.writeZxid(n.mzxid);
+    w.writeInt64(n.ctimeMs);
+    w.writeInt64(n.mtimeMs);
+    w.writeInt32(n.version);
+    w.writeInt32(n.cversion);
+    w.writeInt32(n.aversion);
+    w.writeInt64(n.owner.value);
+    w.writeZxid(n.pzxid);
 }
 
-void readStat(Reader& r, tree::Znode& n) {
-    n.czxid = r.zxid();
-    n.mzxid = r.zxid();
-    n.ctimeMs = r.i64();
-    n.mtimeMs = r.i64();
-    n.version = r.i32();
-    n.cversion = r.i32();
-    n.aversion = r.i32();
-    n.owner = SessionId{r.i64()};
-    n.pzxid = r.zxid();
+void readPersistedStat(JuteReader& r, tree::Znode& n) {
+    n.czxid = r.readZxid();
+    n.mzxid = r.readZxid();
+    n.ctimeMs = r.readInt64();
+    n.mtimeMs = r.readInt64();
+    n.version = r.readInt32();
+    n.cversion = r.readInt32();
+    n.aversion = r.readInt32();
+    n.owner = SessionId{r.readInt64()};
+    n.pzxid = r.readZxid();
 }
 
 /// Buffers the bytes of a file and passes them to the sink in chunks.
 class ChunkWriter {
 public:
     explicit ChunkWriter(const std::function<bool(std::string_view)>& sink) : m_sink(sink) {}
-    Writer& writer() { return m_writer; }
+    JuteWriter& writer() { return m_writer; }
     void flushIfFull() {
         if (m_writer.bytes().size() >= TreeWriter::ChunkBytes) flush();
     }
     void writeChecksum() {
         flush();
-        m_writer.i64(m_checksum.value());
-        m_writer.string(EndMark);
+        m_writer.writeInt64(m_checksum.value());
+        m_writer.writeString(EndMark);
     }
     /// Passes the buffered bytes to the sink. Returns false once the sink has rejected a chunk.
     bool flush() {
@@ -81,7 +81,7 @@ public:
 
 private:
     const std::function<bool(std::string_view)>& m_sink;
-    Writer m_writer;
+    JuteWriter m_writer;
     Checksum m_checksum;
     bool m_ok = true;
 };
@@ -93,9 +93,9 @@ public:
         : m_file(std::move(next)), m_tree(zxid, extendedTypes) {}
 
     Result<tree::Tree> read() {
-        readWith([this](Reader& r) { header(r); });
+        readWith([this](JuteReader& r) { header(r); });
         while (good() && !m_tree.done())
-            readWith([this](Reader& r) {
+            readWith([this](JuteReader& r) {
                 m_tree.readItem(r);
                 if (!m_tree.error().empty()) fail(m_tree.error(), r.offset());
             });
@@ -120,34 +120,34 @@ private:
     template <class F>
     void readWith(F&& f) {
         while (good()) {
-            Reader r(m_file.bytes());
+            JuteReader r(m_file.bytes());
             f(r);
             if (!good()) return;
             if (r.ok()) {
                 m_checksum.add(m_file.bytes().substr(0, r.offset()));
-                m_file.drop(r.offset());
+                m_file.consume(r.offset());
                 return;
             }
             if (!m_file.readMore()) fail(r.error("snapshot").text.english, r.offset());
         }
     }
     /// Whether no error has occurred and at least `bytes` bytes remain.
-    bool has(std::size_t bytes) { return good() && m_file.fill(bytes); }
+    bool has(std::size_t bytes) { return good() && m_file.ensureAvailable(bytes); }
     void skipTrailer(std::size_t bytes) {
-        readWith([bytes](Reader& r) { r.skip(bytes); });
+        readWith([bytes](JuteReader& r) { r.skip(bytes); });
         verifyChecksum();
     }
 
-    void header(Reader& r) {
-        if (r.i32() != Magic && r.ok()) fail("not a snapshot: missing ZKSN signature", 0);
-        if (r.i32() != Version && r.ok()) fail("unsupported snapshot version; expected version 2", 0);
-        r.i64();
+    void header(JuteReader& r) {
+        if (r.readInt32() != Magic && r.ok()) fail("not a snapshot: missing ZKSN signature", 0);
+        if (r.readInt32() != Version && r.ok()) fail("unsupported snapshot version; expected version 2", 0);
+        r.readInt64();
     }
     void verifyChecksum() {
         const std::int64_t expected = m_checksum.value();
-        readWith([&](Reader& r) {
-            const std::int64_t found = r.i64();
-            const std::string mark = r.string();
+        readWith([&](JuteReader& r) {
+            const std::int64_t found = r.readInt64();
+            const std::string mark = r.readString();
             if (r.ok() && found != expected) fail("checksum mismatch", r.offset());
             if (r.ok() && mark != EndMark) fail("missing end marker after the checksum", r.offset());
         });
@@ -167,7 +167,7 @@ TreeReader::TreeReader(Zxid zxid, bool extendedTypes) : m_zxid(zxid), m_extended
     m_acls.emplace(OpenAclKey, tree::openAcl());
 }
 
-bool TreeReader::readItem(Reader& r) {
+bool TreeReader::readItem(JuteReader& r) {
     switch (m_section) {
         case Section::SessionCount:
             readCount(r, Section::Sessions);
@@ -190,8 +190,8 @@ bool TreeReader::readItem(Reader& r) {
     return r.ok() && m_error.empty();
 }
 
-void TreeReader::readCount(Reader& r, Section next) {
-    const std::int32_t count = r.i32();
+void TreeReader::readCount(JuteReader& r, Section next) {
+    const std::int32_t count = r.readInt32();
     if (!r.ok()) return;
     m_remaining = std::int64_t{count} + 1;
     m_section = next;
@@ -204,33 +204,33 @@ void TreeReader::advance() {
     m_section = m_section == Section::Sessions ? Section::AclCount : Section::Znodes;
 }
 
-void TreeReader::readSession(Reader& r) {
-    const SessionId id{r.i64()};
-    const tree::SessionInfo info{r.i32()};
+void TreeReader::readSession(JuteReader& r) {
+    const SessionId id{r.readInt64()};
+    const tree::SessionInfo info{r.readInt32()};
     if (!r.ok()) return;
     m_builder.addSession(id, info);
     advance();
 }
 
-void TreeReader::readAclEntry(Reader& r) {
-    const std::int64_t key = r.i64();
-    tree::AclList list = tree::makeAcl(r.acl());
+void TreeReader::readAclEntry(JuteReader& r) {
+    const std::int64_t key = r.readInt64();
+    tree::AclList list = tree::makeAcl(r.readAcl());
     if (!r.ok()) return;
     m_acls.emplace(key, std::move(list));
     advance();
 }
 
-void TreeReader::readZnode(Reader& r) {
-    std::string path = r.string();
+void TreeReader::readZnode(JuteReader& r) {
+    std::string path = r.readString();
     if (!r.ok()) return;
     if (path == EndMark) {
         finish();
         return;
     }
     tree::Znode node;
-    node.data = r.buffer();
-    const std::int64_t aclKey = r.i64();
-    readStat(r, node);
+    node.data = r.readBuffer();
+    const std::int64_t aclKey = r.readInt64();
+    readPersistedStat(r, node);
     if (!r.ok()) return;
     const auto acl = m_acls.find(aclKey);
     if (path.empty()) path = "/";
@@ -255,8 +255,8 @@ void TreeReader::finish() {
 /// Returns the key for `acl`, and adds the number of bytes encoded to `encoded`.
 std::int64_t TreeWriter::keyOf(const tree::AclList& acl, std::size_t& encoded) {
     if (acl == tree::openAcl() || *acl == *tree::openAcl()) return OpenAclKey;
-    Writer w;
-    w.acl(*acl);
+    JuteWriter w;
+    w.writeAcl(*acl);
     encoded += w.bytes().size();
     const auto next = static_cast<std::int64_t>(m_keys.size()) + 1;
     const auto [it, isNew] = m_keys.try_emplace(w.bytes(), next);
@@ -264,21 +264,21 @@ std::int64_t TreeWriter::keyOf(const tree::AclList& acl, std::size_t& encoded) {
     return it->second;
 }
 
-void TreeWriter::writeSessions(Writer& w) const {
-    w.i32(static_cast<std::int32_t>(m_tree.sessions().size()));
+void TreeWriter::writeSessions(JuteWriter& w) const {
+    w.writeInt32(static_cast<std::int32_t>(m_tree.sessions().size()));
     m_tree.sessions().forEach([&w](SessionId id, const tree::SessionInfo& info) {
-        w.i64(id.value);
-        w.i32(info.timeoutMs);
+        w.writeInt64(id.value);
+        w.writeInt32(info.timeoutMs);
     });
 }
 
-bool TreeWriter::next(Writer& w) {
+bool TreeWriter::writeNextChunk(JuteWriter& w) {
     const std::size_t full = w.bytes().size() + ChunkBytes;
     while (m_hasAcls && m_aclsWritten < m_acls.size()) {
         if (w.bytes().size() >= full) return true;
         const tree::AclList& acl = m_acls[m_aclsWritten++];
-        w.i64(static_cast<std::int64_t>(m_aclsWritten));
-        w.acl(*acl);
+        w.writeInt64(static_cast<std::int64_t>(m_aclsWritten));
+        w.writeAcl(*acl);
     }
     std::size_t seen = 0;
     std::size_t encoded = 0;  // size of the ACLs encoded in this step
@@ -296,13 +296,13 @@ bool TreeWriter::next(Writer& w) {
     });
     if (!reachedEnd) return true;
     if (m_hasAcls) {
-        w.string(EndMark);
+        w.writeString(EndMark);
         return false;
     }
     m_nextPath = "/";
     m_hasAcls = true;
     writeSessions(w);
-    w.i32(static_cast<std::int32_t>(m_acls.size()));
+    w.writeInt32(static_cast<std::int32_t>(m_acls.size()));
     return true;
 }
 
@@ -310,16 +310,16 @@ bool TreeWriter::next(Writer& w) {
 
 bool writeSnapshot(const tree::Tree& tree, const std::function<bool(std::string_view)>& sink) {
     ChunkWriter out(sink);
-    Writer& w = out.writer();
-    w.i32(Magic);
-    w.i32(Version);
-    w.i64(DbId);
-    for (TreeWriter treeWriter(tree); treeWriter.next(w);)
+    JuteWriter& w = out.writer();
+    w.writeInt32(Magic);
+    w.writeInt32(Version);
+    w.writeInt64(DbId);
+    for (TreeWriter treeWriter(tree); treeWriter.writeNextChunk(w);)
         out.flushIfFull();
     out.writeChecksum();
-    w.zxid(tree.lastZxid());
-    w.i32(DigestVersion);
-    w.i64(static_cast<std::int64_t>(tree.digest()));
+    w.writeZxid(tree.lastZxid());
+    w.writeInt32(DigestVersion);
+    w.writeInt64(static_cast<std::int64_t>(tree.digest()));
     out.writeChecksum();
     return out.flush();
 }

@@ -25,20 +25,20 @@
 
 namespace qs::codec {
 
-class Reader;
-class Writer;
+class JuteReader;
+class JuteWriter;
 
 /// Encodes a snapshot file and passes it to `sink` in chunks. Stops and returns false if `sink` returns false.
 bool writeSnapshot(const tree::Tree& tree, const std::function<bool(std::string_view)>& sink);
 std::string encodeSnapshot(const tree::Tree& tree);
-/// Reads a snapshot file. `zxid` comes from the file name, because the content may not include it, and becomes
-/// Tree::lastZxid(). See tree::kindOf() for `extendedTypes`. Fails on a read error, or on corruption, in which case the
-/// error includes the byte offset.
+/// Reads a snapshot file. `zxid` becomes Tree::lastZxid() and comes from the file name, because the content may not
+/// include it. See tree::kindOf() for `extendedTypes`. Fails on a read error or on corruption. A corruption error
+/// includes the byte offset.
 Result<tree::Tree> readSnapshot(ByteSource next, Zxid zxid, bool extendedTypes = true);
 Result<tree::Tree> decodeSnapshot(std::string_view file, Zxid zxid, bool extendedTypes = true);
 
-/// Writes sessions, ACLs and znodes up to the end marker "/". This part is common to snapshot files and the stream sent
-/// to a learner. It works incrementally, so that other work can run between steps.
+/// Writes sessions, ACLs and znodes, followed by the end marker "/". This data is common to snapshot files and the
+/// stream sent to a learner. The writer works incrementally, so that other work can run between steps.
 class TreeWriter {
 public:
     static constexpr std::size_t MaxZnodesPerStep = 4096;
@@ -48,11 +48,11 @@ public:
     explicit TreeWriter(const tree::Tree& tree) : m_tree(tree) {}
     /// Appends the next chunk to `w`. Chunks are empty during the first pass, which collects the ACLs. Returns false
     /// after the last chunk.
-    bool next(Writer& w);
+    bool writeNextChunk(JuteWriter& w);
 
 private:
     std::int64_t keyOf(const tree::AclList& acl, std::size_t& encoded);
-    void writeSessions(Writer& w) const;
+    void writeSessions(JuteWriter& w) const;
 
     tree::Tree m_tree;
     std::string m_nextPath = "/";  ///< where the next step resumes
@@ -71,7 +71,7 @@ public:
     /// Reads one item: a count, session, ACL, znode or end marker. Returns false if `r` has too few bytes, in which
     /// case the next call must start at the same item. Also returns false if the item is invalid; see error().
     /// Requires: !done().
-    bool readItem(Reader& r);
+    bool readItem(JuteReader& r);
     bool done() const { return m_section == Section::Done; }
     /// Returns the error for the first invalid item, or an empty string.
     const std::string& error() const { return m_error; }
@@ -81,10 +81,10 @@ public:
 private:
     enum class Section : std::uint8_t { SessionCount, Sessions, AclCount, Acls, Znodes, Done };
 
-    void readCount(Reader& r, Section next);
-    void readSession(Reader& r);
-    void readAclEntry(Reader& r);
-    void readZnode(Reader& r);
+    void readCount(JuteReader& r, Section next);
+    void readSession(JuteReader& r);
+    void readAclEntry(JuteReader& r);
+    void readZnode(JuteReader& r);
     void advance();
     void finish();
 

@@ -41,9 +41,9 @@ ParsedRecord parseRecord(std::string_view rest) {
         s.incomplete = true;
         return s;
     }
-    Reader r(rest);
-    s.checksum = static_cast<std::uint64_t>(r.i64());
-    s.length = r.i32();
+    JuteReader r(rest);
+    s.checksum = static_cast<std::uint64_t>(r.readInt64());
+    s.length = r.readInt32();
     if (s.length <= 0) {
         s.error = s.length == 0 ? "zero-length record" : "negative record length";
         return s;
@@ -66,8 +66,8 @@ ParsedRecord parseRecord(std::string_view rest) {
 
 /// Decodes a ZooKeeper 3.3 create, which lacks the last field. Fails for any other entry.
 Result<tree::Txn> decodeOldCreate(std::string_view entry) {
-    Writer missing;
-    missing.i32(tree::CreateTxn::IncrementCversion);
+    JuteWriter missing;
+    missing.writeInt32(tree::CreateTxn::IncrementCversion);
     auto txn = decodeTxn(std::string(entry) + missing.bytes());
     const auto* create = txn ? std::get_if<tree::CreateTxn>(&txn->body) : nullptr;
     if (txn && (!create || create->parentCversion != tree::CreateTxn::IncrementCversion || txn->treeDigest != 0))
@@ -75,15 +75,15 @@ Result<tree::Txn> decodeOldCreate(std::string_view entry) {
     return txn;
 }
 
-/// Decodes a log entry and sets `batchOffset` to the value that was passed to logRecord().
+/// Decodes a log entry and sets `batchOffset` to the value that was passed to encodeLogRecord().
 Result<tree::Txn> decodeEntry(std::string_view entry, std::size_t& batchOffset) {
     std::string_view rest;
     auto txn = decodeTxn(entry, &rest);
     if (!txn) {
         if (auto old = decodeOldCreate(entry)) return old;
     }
-    Reader r(rest);
-    batchOffset = rest.empty() ? 0 : static_cast<std::uint32_t>(r.i32());
+    JuteReader r(rest);
+    batchOffset = rest.empty() ? 0 : static_cast<std::uint32_t>(r.readInt32());
     if (r.remaining() > 0) r.setError("trailing data after the transaction");
     if (txn && !r.ok()) return r.error("end of the entry");
     return txn;
@@ -94,7 +94,7 @@ enum class Write : std::uint8_t {
     Later,  ///< a write that started after the corrupt one was synced
 };
 
-/// Whether `file`, which starts `distance` bytes after the start of a corrupt record, contains a complete record. Tries
+/// Whether `file` contains a complete record. `file` starts `distance` bytes after the start of a corrupt record. Tries
 /// every offset, because the corrupt record's length cannot be trusted.
 bool containsRecord(std::string_view file, std::size_t distance, Write fromWrite) {
     for (std::size_t at = 0; at + RecordHeadBytes + MinimumEntryBytes < file.size(); ++at) {
@@ -151,34 +151,34 @@ bool isTornHeader(std::string_view file, std::string_view header) {
 
 }  // namespace
 
-std::string logHeader(std::optional<Zxid> previousZxid) {
-    Writer w;
-    w.i32(0x5a4b4c47);
-    w.i32(2);
-    w.i64(previousZxid ? static_cast<std::int64_t>(~previousZxid->value) : 0);
+std::string encodeLogHeader(std::optional<Zxid> previousZxid) {
+    JuteWriter w;
+    w.writeInt32(0x5a4b4c47);
+    w.writeInt32(2);
+    w.writeInt64(previousZxid ? static_cast<std::int64_t>(~previousZxid->value) : 0);
     return w.take();
 }
 
-std::string logRecord(const tree::Txn& txn, std::size_t batchOffset) {
+std::string encodeLogRecord(const tree::Txn& txn, std::size_t batchOffset) {
     std::string entry = encodeTxn(txn);
     if (batchOffset > 0) {
-        Writer w;
-        w.i32(static_cast<std::int32_t>(batchOffset));
+        JuteWriter w;
+        w.writeInt32(static_cast<std::int32_t>(batchOffset));
         entry += w.bytes();
     }
-    Writer head;
-    head.i64(static_cast<std::int64_t>(adler32Of(entry)));
-    head.i32(static_cast<std::int32_t>(entry.size()));
+    JuteWriter head;
+    head.writeInt64(static_cast<std::int64_t>(adler32Of(entry)));
+    head.writeInt32(static_cast<std::int32_t>(entry.size()));
     entry.insert(0, head.bytes());
     return entry += EndOfRecord;
 }
 
 LogReader::LogReader(ByteSource file, bool mayBeTorn) : m_file(std::move(file)), m_mayBeTorn(mayBeTorn) {
-    const std::string header = logHeader();
-    if (m_file.fill(header.size()) && m_file.bytes().starts_with(header.substr(0, MagicBytes))) {
-        Reader r(m_file.bytes().substr(MagicBytes));
-        if (const Zxid previousZxid = r.zxid(); previousZxid.value != 0) m_previousZxid = Zxid{~previousZxid.value};
-        m_file.drop(header.size());
+    const std::string header = encodeLogHeader();
+    if (m_file.ensureAvailable(header.size()) && m_file.bytes().starts_with(header.substr(0, MagicBytes))) {
+        JuteReader r(m_file.bytes().substr(MagicBytes));
+        if (const Zxid previousZxid = r.readZxid(); previousZxid.value != 0) m_previousZxid = Zxid{~previousZxid.value};
+        m_file.consume(header.size());
         m_valid = header.size();
         return;
     }
@@ -204,7 +204,7 @@ std::optional<LogRecord> LogReader::next() {
         end(false, txn.error().message());
         return std::nullopt;
     }
-    m_file.drop(s.end);
+    m_file.consume(s.end);
     m_valid = m_file.offset();
     return LogRecord{std::make_shared<const tree::Txn>(std::move(txn).value()), m_valid};
 }
@@ -212,11 +212,11 @@ std::optional<LogRecord> LogReader::next() {
 /// Whether no records remain, because the rest of the file is empty or starts with an all-zero record header. Only zero
 /// padding may follow such a header, unless the write was torn. Any other byte indicates corruption.
 bool LogReader::atEnd() {
-    m_file.fill(RecordHeadBytes);
+    m_file.ensureAvailable(RecordHeadBytes);
     if (!allZero(m_file.bytes().substr(0, RecordHeadBytes))) return false;
     while (allZero(m_file.bytes())) {
-        // Keep the last zeros, because they may be the start of a record.
-        if (m_file.bytes().size() > RecordHeadBytes) m_file.drop(m_file.bytes().size() - RecordHeadBytes);
+        // Keep the trailing zeros, because they may be the start of a record.
+        if (m_file.bytes().size() > RecordHeadBytes) m_file.consume(m_file.bytes().size() - RecordHeadBytes);
         if (!m_file.readMore()) return true;
     }
     if (QS_MUTANT(RotIsEndOfFile)) return true;
@@ -239,7 +239,7 @@ Result<LogContent> readLog(ByteSource file, bool mayBeTorn) {
     while (auto record = reader.next())
         out.records.push_back(std::move(*record));
     if (reader.error()) return *reader.error();
-    out.torn = reader.torn().has_value();
+    out.hasTornTail = reader.tornTailError().has_value();
     out.validBytes = reader.validBytes();
     return out;
 }

@@ -25,18 +25,18 @@ inline constexpr std::size_t LogHeaderBytes = 16;
 inline constexpr std::size_t SectorBytes = 512;  ///< Disks write each sector atomically.
 
 /// `previousZxid` is the zxid that precedes the file's first transaction: zero if there is none, or nullopt if unknown.
-std::string logHeader(std::optional<Zxid> previousZxid = {});
+std::string encodeLogHeader(std::optional<Zxid> previousZxid = {});
 /// `batchOffset` is the number of bytes that precede this record in the same write.
-std::string logRecord(const tree::Txn& txn, std::size_t batchOffset = 0);
+std::string encodeLogRecord(const tree::Txn& txn, std::size_t batchOffset = 0);
 
 struct LogRecord {
     tree::TxnPtr txn;
-    std::size_t end = 0;  ///< The file offset just past the record.
+    std::size_t endOffset = 0;  ///< The file offset just past the record.
 };
 struct LogContent {
     std::vector<LogRecord> records;
     /// Whether the file ends in a torn write, meaning that the trailing bytes are neither a record nor padding.
-    bool torn = false;
+    bool hasTornTail = false;
     /// The offset past the last complete record or the header, or 0 if the header is incomplete.
     std::size_t validBytes = 0;
 };
@@ -49,11 +49,11 @@ public:
     std::optional<LogRecord> next();
     /// Returns the read error or the corruption found so far, with its offset. A torn tail is not an error.
     const std::optional<Error>& error() const { return m_file.error() ? m_file.error() : m_error; }
-    /// Returns the zxid that precedes the file's first transaction, as passed to logHeader().
+    /// Returns the zxid that precedes the file's first transaction, as passed to encodeLogHeader().
     std::optional<Zxid> previousZxid() const { return m_previousZxid; }
-    /// See LogContent. torn() describes where the torn write was detected. Both are valid once next() has returned
-    /// nullopt without an error.
-    const std::optional<Error>& torn() const { return m_torn; }
+    /// tornTail() describes where a torn write was detected, if any. See LogContent for validBytes(). Both are valid
+    /// once next() has returned nullopt without an error.
+    const std::optional<Error>& tornTailError() const { return m_torn; }
     std::size_t validBytes() const { return m_valid; }
 
 private:

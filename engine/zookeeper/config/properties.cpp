@@ -63,8 +63,8 @@ std::vector<Property> removeOverridden(std::vector<Property> all) {
         const auto [it, first] = latest.emplace(all[i].key, i);
         if (first) continue;
         Property& before = all[std::exchange(it->second, i)];
-        all[i].overrides = std::move(before.overrides);
-        all[i].overrides.push_back(before.line);
+        all[i].overriddenLines = std::move(before.overriddenLines);
+        all[i].overriddenLines.push_back(before.line);
         before.line = 0;
     }
     std::erase_if(all, [](const Property& p) { return p.line == 0; });
@@ -73,7 +73,7 @@ std::vector<Property> removeOverridden(std::vector<Property> all) {
 
 }  // namespace
 
-bool isContinued(std::string_view line) {
+bool continuesOnNextLine(std::string_view line) {
     const std::size_t backslashes = line.size() - (line.find_last_not_of('\\') + 1);
     return backslashes % 2 == 1;
 }
@@ -86,7 +86,7 @@ std::vector<Property> readProperties(std::string_view text) {
         std::string logical(withoutLeadingSpace(takeLine(text)));
         if (logical.empty() || logical.front() == '#' || logical.front() == '!') continue;
         const int begin = line;
-        while (isContinued(logical)) {
+        while (continuesOnNextLine(logical)) {
             logical.pop_back();
             if (text.empty()) break;
             ++line;

@@ -13,12 +13,12 @@ namespace qs::config {
 struct Property {
     int line = 0;  ///< The 1-based line on which the property starts.
     std::string key;
-    std::string value;           ///< With surrounding whitespace removed.
-    std::vector<int> overrides;  ///< Earlier lines with the same key, which this one overrides.
+    std::string value;                 ///< With surrounding whitespace removed.
+    std::vector<int> overriddenLines;  ///< The numbers of earlier lines that have the same key.
 };
 
 /// Whether `line` ends in an odd number of backslashes, and so continues on the next line.
-bool isContinued(std::string_view line);
+bool continuesOnNextLine(std::string_view line);
 
 /// Returns the properties in file order, one per key. A line without a separator is a key with an empty value.
 std::vector<Property> readProperties(std::string_view text);

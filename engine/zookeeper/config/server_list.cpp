@@ -33,7 +33,7 @@ Error expected(std::string_view what, std::string_view found) {
 }
 
 std::string textOf(const HostPort& at) {
-    return fmt::format("{}:{}", withBrackets(at.host), at.port);
+    return fmt::format("{}:{}", withIpv6Brackets(at.host), at.port);
 }
 
 /// Whether `text` contains only characters that are valid in host names and addresses. Other characters could prevent a
@@ -96,17 +96,17 @@ Result<std::uint16_t> parsePort(std::string_view text) {
 
 Result<HostPort> parseHostPort(std::string_view text) {
     const auto parts = split(text, ':');
-    if (parts.size() != 2 || !isHost(withoutBrackets(parts[0]))) return expected("HOST:PORT", text);
+    if (parts.size() != 2 || !isHost(withoutIpv6Brackets(parts[0]))) return expected("HOST:PORT", text);
     const auto port = parsePort(parts[1]);
     if (!port) return port.error();
-    return HostPort{std::string(withoutBrackets(parts[0])), *port};
+    return HostPort{std::string(withoutIpv6Brackets(parts[0])), *port};
 }
 
-std::string withBrackets(const std::string& host) {
+std::string withIpv6Brackets(const std::string& host) {
     return host.find(':') == std::string::npos ? host : '[' + host + ']';
 }
 
-std::string_view withoutBrackets(std::string_view host) {
+std::string_view withoutIpv6Brackets(std::string_view host) {
     const bool inBrackets = host.size() > 2 && host.front() == '[' && host.back() == ']';
     return inBrackets ? host.substr(1, host.size() - 2) : host;
 }
@@ -123,7 +123,7 @@ Result<ServerLine> parseServerLine(NodeId id, std::string_view value) {
     if (halves.size() > 2 || parts.size() < 3 || parts.size() > 4)
         return expected("server.N=HOST:PORT:PORT[:participant|:observer][;[HOST:]PORT]", value);
     if (value.find('|') != std::string_view::npos) return Error{{}, "multiple addresses per server are not supported"};
-    const std::string host(withoutBrackets(parts[0]));
+    const std::string host(withoutIpv6Brackets(parts[0]));
     if (!isHost(host)) return expected("a host name or IP address", host);
     const auto quorum = parsePort(parts[1]);
     if (!quorum) return quorum.error();
@@ -136,7 +136,7 @@ Result<ServerLine> parseServerLine(NodeId id, std::string_view value) {
     if (halves.size() < 2) return out;
     auto client = parseClient(halves[1]);
     if (!client) return client.error();
-    out.client = std::move(client).value();
+    out.clientAddress = std::move(client).value();
     return out;
 }
 
@@ -168,7 +168,7 @@ std::string ServerList::addEntry(std::string_view key, std::string_view value) {
 Membership ServerList::membership() const {
     Membership out;
     for (const auto& [id, line] : servers)
-        (line.observer ? out.observers : out.voters).insert(id);
+        (line.isObserver ? out.observers : out.voters).insert(id);
     out.weights = weights;
     out.groups = groups;
     return out;
@@ -177,9 +177,9 @@ Membership ServerList::membership() const {
 std::string ServerList::text() const {
     std::string out;
     for (const auto& [id, line] : servers) {
-        out += fmt::format("server.{}={}:{}:{}", id, textOf(line.quorum), line.election.port,
-                           line.observer ? "observer" : "participant");
-        if (line.client) out += ";" + textOf(*line.client);
+        out += fmt::format("server.{}={}:{}:{}", id, textOf(line.quorumAddress), line.electionAddress.port,
+                           line.isObserver ? "observer" : "participant");
+        if (line.clientAddress) out += ";" + textOf(*line.clientAddress);
         out += "\n";
     }
     for (std::size_t i = 0; i < groups.size(); ++i)

@@ -22,13 +22,13 @@ struct HostPort {
     bool operator==(const HostPort&) const = default;
 };
 
-/// One line server.N=HOST:QUORUM:ELECTION[:participant|:observer][;[CLIENTHOST:]CLIENTPORT]
+/// One server entry, in the form server.N=HOST:QUORUM:ELECTION[:participant|:observer][;[CLIENTHOST:]CLIENTPORT]
 struct ServerLine {
     NodeId id;
-    HostPort quorum;
-    HostPort election;
-    bool observer = false;
-    std::optional<HostPort> client;  ///< The address after the `;`. The host defaults to 0.0.0.0.
+    HostPort quorumAddress;
+    HostPort electionAddress;
+    bool isObserver = false;
+    std::optional<HostPort> clientAddress;  ///< The address after the `;`. The host defaults to 0.0.0.0.
     bool operator==(const ServerLine&) const = default;
 };
 
@@ -62,8 +62,8 @@ Result<HostPort> parseHostPort(std::string_view text);
 Result<NodeId> parseServerId(std::string_view text);
 
 /// Encloses an IPv6 address in brackets. Returns other hosts unchanged.
-std::string withBrackets(const std::string& host);
-std::string_view withoutBrackets(std::string_view host);
+std::string withIpv6Brackets(const std::string& host);
+std::string_view withoutIpv6Brackets(std::string_view host);
 /// Removes leading and trailing whitespace and control characters, like Java's String.trim().
 std::string_view trimmed(std::string_view text);
 /// Converts ASCII letters to lowercase.

@@ -41,8 +41,8 @@ constexpr std::string_view IgnoredKeys[] = {
     "metricsProvider.exportJvmInfo",
 };
 
-/// Settings that require authentication or encryption, which this server does not support. It refuses to start if one
-/// is enabled, rather than run unprotected without the operator's knowledge.
+/// Settings that require authentication or encryption, which this server does not support. If one is enabled, the
+/// server refuses to start rather than run unprotected without the operator's knowledge.
 constexpr std::string_view SecurityKeys[] = {
     "sslQuorum",
     "quorum.auth.enableSasl",
@@ -55,13 +55,13 @@ constexpr std::string_view SecurityKeys[] = {
 /// Java's hash algorithm names, in lowercase and without hyphens.
 struct HashName {
     std::string_view name;
-    PasswordHash hash;
+    PasswordHashAlgorithm hash;
 };
 constexpr HashName PasswordHashes[] = {
-    {"sha", PasswordHash::Sha1},
-    {"sha1", PasswordHash::Sha1},
-    {"sha256", PasswordHash::Sha256},
-    {"sha512", PasswordHash::Sha512},
+    {"sha", PasswordHashAlgorithm::Sha1},
+    {"sha1", PasswordHashAlgorithm::Sha1},
+    {"sha256", PasswordHashAlgorithm::Sha256},
+    {"sha512", PasswordHashAlgorithm::Sha512},
 };
 
 /// How a Boolean setting is parsed.
@@ -81,7 +81,7 @@ constexpr BoolSetting BoolSettings[] = {
     {"standaloneEnabled", BoolSyntax::TrueOrFalse, &ZooConfig::standaloneEnabled},
     {"reconfigEnabled", BoolSyntax::TrueOrFalse, &ZooConfig::reconfigEnabled},
     {"readonlymode.enabled", BoolSyntax::OnlyTrue, &ZooConfig::readOnlyMode},
-    {"extendedTypesEnabled", BoolSyntax::OnlyTrue, &ZooConfig::extendedTypes},
+    {"extendedTypesEnabled", BoolSyntax::OnlyTrue, &ZooConfig::extendedTypesEnabled},
     {"enforceQuota", BoolSyntax::OnlyTrue, &ZooConfig::enforceQuota},
     {"snapshot.trust.empty", BoolSyntax::OnlyTrue, &ZooConfig::trustEmptySnapshot},
     {"skipACL", BoolSyntax::OnlyYes, &ZooConfig::skipAcl},
@@ -121,7 +121,7 @@ std::optional<std::int64_t> decodeJavaInteger(std::string_view text) {
 
 class Parser {
 public:
-    Parser(std::string file, const ReadFile& read) : m_file(std::move(file)), m_read(read) {}
+    Parser(std::string file, const FileReader& read) : m_file(std::move(file)), m_read(read) {}
 
     Result<ZooConfig> parse(std::string_view text) {
         for (const Property& property : readProperties(text)) {
@@ -130,7 +130,7 @@ public:
         }
         if (m_dynamicFile && !m_error) loadDynamicConfig();
         finish();
-        m_out.file = m_file;
+        m_out.filePath = m_file;
         if (m_error) return *m_error;
         return std::move(m_out);
     }
@@ -139,9 +139,9 @@ private:
     /// Sets the location of subsequent errors and warnings to `p`.
     void setLocation(const Property& p) {
         m_line = p.line;
-        m_lines[std::string(bareKey(p.key))] = p.line;
+        m_lines[std::string(stripZooKeeperPrefix(p.key))] = p.line;
         if (!ServerList::isServerListKey(p.key)) return;
-        for (const int line : p.overrides)
+        for (const int line : p.overriddenLines)
             m_out.warnings.push_back({m_file, line, fmt::format("{} is overridden on line {}", p.key, p.line)});
     }
     void fail(std::string text) {
@@ -181,7 +181,7 @@ private:
         return std::nullopt;
     }
     void parseProperty(const Property& p) {
-        const std::string_view key = bareKey(p.key);
+        const std::string_view key = stripZooKeeperPrefix(p.key);
         if (parseMember(key, p)) return;
         if (key == "dynamicConfigFile") {
             m_dynamicFile = {m_line, p.value};
@@ -207,7 +207,7 @@ private:
         m_line = m_dynamicFile->line;
         if (!m_out.ensemble.servers.empty())
             return fail("dynamicConfigFile cannot be combined with server entries in this file");
-        const std::string& path = m_out.dynamicFile = m_dynamicFile->path;
+        const std::string& path = m_out.dynamicConfigFile = m_dynamicFile->path;
         const auto text = m_read ? m_read(path) : Error{path, "cannot be loaded in this context"};
         if (!text) return fail("dynamicConfigFile: " + text.error().message());
         m_out.ensemble.version = parseInteger<std::uint64_t>(path.substr(path.rfind('.') + 1), 16).value_or(0);
@@ -220,7 +220,7 @@ private:
     }
     bool parseTimeSetting(std::string_view key, const Property& p) {
         if (key == "tickTime") {
-            m_out.tick = VirtualTime::ofMs(number(p, 1, MaxInt / 20));
+            m_out.tickTime = VirtualTime::ofMs(number(p, 1, MaxInt / 20));
         } else if (key == "initLimit") {
             m_out.initLimit = static_cast<int>(number(p, 0, 100'000));
         } else if (key == "syncLimit") {
@@ -268,8 +268,8 @@ private:
             m_out.preAllocBytes = static_cast<std::uint64_t>(std::clamp<std::int64_t>(kib, 0, MaxInt)) * 1024;
         } else if (key == "jute.maxbuffer") {
             const auto bytes = decodeJavaInteger(p.value);
-            const auto defaultValue = static_cast<std::int64_t>(m_out.maxBuffer);
-            m_out.maxBuffer = static_cast<std::size_t>(
+            const auto defaultValue = static_cast<std::int64_t>(m_out.maxBufferBytes);
+            m_out.maxBufferBytes = static_cast<std::size_t>(
                 std::min(numberOr(defaultValue, bytes >= MinBufferBytes ? bytes : std::nullopt, p), MaxBufferBytes));
         } else {
             return false;
@@ -280,7 +280,7 @@ private:
         if (key == "clientPort") {
             m_clientPort = parseJavaInteger(p.value) == 0 ? std::nullopt : port(p.value);
         } else if (key == "clientPortAddress") {
-            m_clientAddress = p.value.empty() ? "127.0.0.1" : std::string(withoutBrackets(p.value));
+            m_clientAddress = p.value.empty() ? "127.0.0.1" : std::string(withoutIpv6Brackets(p.value));
         } else if (key == "maxClientCnxns") {
             m_out.maxClientConnections = static_cast<int>(number(p, -MaxInt, MaxInt));
         } else if (key == "globalOutstandingLimit") {
@@ -288,7 +288,7 @@ private:
             m_out.globalOutstandingLimit = static_cast<std::size_t>(
                 std::max<std::int64_t>(0, numberOr(defaultValue, decodeJavaInteger(p.value), p)));
         } else if (key == "4lw.commands.whitelist") {
-            m_out.fourLetterWords = parseWhitelist(p.value);
+            m_out.enabledFourLetterWords = parseWhitelist(p.value);
         } else if (key == "DigestAuthenticationProvider.superDigest") {
             m_out.superDigest = p.value;
         } else if (key == "sessionSecret") {
@@ -334,7 +334,7 @@ private:
         const char* const disabledHint = known->syntax == BoolSyntax::OnlyYes ? "disabled; only \"yes\" enables it"
                                                                               : "disabled; only \"true\" enables it";
         if (!isAsIntended)
-            warn(fmt::format("{}: \"{}\" leaves it {}", p.key, p.value,
+            warn(fmt::format("{}: \"{}\" leaves this setting {}", p.key, p.value,
                              on ? "enabled; only \"no\" disables it" : disabledHint));
         return true;
     }
@@ -343,18 +343,18 @@ private:
         if (m_error) return;
         if (m_out.dataDir.empty()) return failForFile("dataDir is not set");
         if (m_purges) m_out.snapshotsToKeep = m_retain;
-        if (m_clientPort) m_out.client = HostPort{m_clientAddress.value_or("0.0.0.0"), *m_clientPort};
+        if (m_clientPort) m_out.clientAddress = HostPort{m_clientAddress.value_or("0.0.0.0"), *m_clientPort};
         if (!m_clientPort && m_clientAddress)
             return failAt("clientPortAddress", "clientPortAddress is set but clientPort is not");
-        const auto minimum = m_out.minSessionTimeoutMs.value_or(static_cast<std::int32_t>(m_out.tick.ms() * 2));
-        const auto maximum = m_out.maxSessionTimeoutMs.value_or(static_cast<std::int32_t>(m_out.tick.ms() * 20));
+        const auto minimum = m_out.minSessionTimeoutMs.value_or(static_cast<std::int32_t>(m_out.tickTime.ms() * 2));
+        const auto maximum = m_out.maxSessionTimeoutMs.value_or(static_cast<std::int32_t>(m_out.tickTime.ms() * 20));
         if (minimum > maximum) {
             return failAt(m_out.minSessionTimeoutMs ? "minSessionTimeout" : "maxSessionTimeout",
                           "minSessionTimeout is larger than maxSessionTimeout");
         }
         if (!m_out.isEnsemble()) {
             for (const auto& [id, line] : m_out.ensemble.servers)
-                if (line.client) m_out.client = line.client;
+                if (line.clientAddress) m_out.clientAddress = line.clientAddress;
             return;
         }
         if (m_out.initLimit == 0) return failAt("initLimit", "initLimit is not set");
@@ -370,7 +370,7 @@ private:
     };
 
     std::string m_file;
-    const ReadFile& m_read;
+    const FileReader& m_read;
     int m_line = 0;
     std::map<std::string, int> m_lines;  ///< line of each key
     std::optional<DynamicFile> m_dynamicFile;
@@ -384,21 +384,21 @@ private:
 
 }  // namespace
 
-Result<ZooConfig> parseZooConfig(std::string_view text, const std::string& file, const ReadFile& read) {
+Result<ZooConfig> parseZooConfig(std::string_view text, const std::string& file, const FileReader& read) {
     return Parser(file, read).parse(text);
 }
 
-std::string_view bareKey(std::string_view key) {
+std::string_view stripZooKeeperPrefix(std::string_view key) {
     return key.starts_with(SystemPrefix) ? key.substr(SystemPrefix.size()) : key;
 }
 
-Result<MyId> parseMyId(std::string_view text, const std::string& file) {
+Result<ParsedMyId> parseMyId(std::string_view text, const std::string& file) {
     const std::size_t end = std::min(text.find_first_of("\r\n"), text.size());
     const bool more = !trimmed(text.substr(end)).empty();
     text = trimmed(text.substr(0, end));
     if (const auto id = parseServerId(text)) {
-        MyId out{*id, {}};
-        if (more) out.warning = Warning{file, 1, "only the first line is used; the rest is ignored"};
+        ParsedMyId out{*id, {}};
+        if (more) out.warning = ConfigWarning{file, 1, "only the first line is used; the rest is ignored"};
         return out;
     }
     return Error{file, fmt::format("expected a server ID from 0 to {}, found \"{}\"", NodeId::Max, text.substr(0, 40))};

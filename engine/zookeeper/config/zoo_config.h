@@ -18,7 +18,7 @@
 
 namespace qs::config {
 
-struct Warning {
+struct ConfigWarning {
     std::string file;
     int line = 0;
     std::string text;
@@ -28,29 +28,29 @@ struct Warning {
 using FourLetterWordSet = std::set<std::string, std::less<>>;
 
 struct ZooConfig {
-    std::string file;
-    VirtualTime tick = VirtualTime::ofMs(3000);
+    std::string filePath;
+    VirtualTime tickTime = VirtualTime::ofMs(3000);
     /// The timeout for discovery and synchronization, in ticks. 0 means unset, which is an error in an ensemble.
     int initLimit = 0;
     int syncLimit = 0;  ///< The heartbeat timeout, in ticks. 0 means unset, which is an error in an ensemble.
-    /// How long an election waits for more votes after reaching a quorum. If set, it also waits for servers that refuse
-    /// connections, as Apache ZooKeeper does. If unset, it waits 200 ms, but not for those servers. This key is a
-    /// Quorumscope extension.
+    /// How long an election waits for more votes after reaching a quorum. If this is set, the election also waits for
+    /// servers that refuse connections, as in Apache ZooKeeper. If it is unset, the election waits 200 ms and ignores
+    /// such servers. This key is a Quorumscope extension.
     std::optional<VirtualTime> finalizeWait;
     std::string dataDir;
     std::string dataLogDir;  ///< The transaction log directory. If empty, dataDir is used.
     /// The client listen address, from clientPortAddress and clientPort or from a standalone server's server line.
-    std::optional<HostPort> client;
+    std::optional<HostPort> clientAddress;
     /// Empty for a standalone server. The version comes from the name of the dynamicConfigFile, so
     /// "zoo.cfg.dynamic.100000000" means 0x100000000.
     ServerList ensemble;
-    std::string dynamicFile;  ///< The dynamicConfigFile, or empty if zoo.cfg lists the servers.
+    std::string dynamicConfigFile;  ///< The dynamicConfigFile, or empty if zoo.cfg lists the servers.
 
     int maxClientConnections = 60;                    ///< The limit per client address. 0 means unlimited.
     std::optional<std::int32_t> minSessionTimeoutMs;  ///< Defaults to 2 ticks.
     std::optional<std::int32_t> maxSessionTimeoutMs;  ///< Defaults to 20 ticks.
     /// The enabled four-letter words (4lw.commands.whitelist), or nullopt to enable all.
-    std::optional<FourLetterWordSet> fourLetterWords = FourLetterWordSet{"srvr"};
+    std::optional<FourLetterWordSet> enabledFourLetterWords = FourLetterWordSet{"srvr"};
     std::size_t snapCount = 100'000;
     /// The number of snapshots to retain, along with the logs that they need, or 0 to retain all. If
     /// autopurge.purgeInterval is nonzero, this is autopurge.snapRetainCount, with a minimum of 3.
@@ -59,43 +59,44 @@ struct ZooConfig {
     std::size_t globalOutstandingLimit = 1000;
     bool forceSync = true;
     std::uint64_t preAllocBytes =
-        std::uint64_t{64} * 1024 * 1024;  ///< Space to preallocate for a log (preAllocSize, in KiB).
-    std::size_t maxBuffer = 1'048'575;    ///< The maximum request size in bytes (jute.maxbuffer).
-    bool leaderServes = true;             ///< Whether the leader accepts client connections.
-    bool trustEmptySnapshot = false;      ///< Whether to load logs that have no snapshot (snapshot.trust.empty).
+        std::uint64_t{64} * 1024 * 1024;     ///< Space to preallocate for a log (preAllocSize, in KiB).
+    std::size_t maxBufferBytes = 1'048'575;  ///< The maximum request size in bytes (jute.maxbuffer).
+    bool leaderServes = true;                ///< Whether the leader accepts client connections.
+    bool trustEmptySnapshot = false;         ///< Whether to load logs that have no snapshot (snapshot.trust.empty).
     bool readOnlyMode = false;
-    bool extendedTypes = false;
+    bool extendedTypesEnabled = false;
     bool enforceQuota = false;
     bool skipAcl = false;
-    std::string superDigest;    ///< "super:" followed by the hash of "super:PASSWORD". Empty disables the superuser.
-    std::string sessionSecret;  ///< The key for session passwords. If empty, they are derived as in ZooKeeper.
-    PasswordHash passwordHash = PasswordHash::Sha1;  ///< DigestAuthenticationProvider.digestAlg
+    std::string superDigest;  ///< "super:" followed by the hash of "super:PASSWORD". Empty disables the superuser.
+    /// The key from which session passwords are derived. If empty, passwords are derived as in ZooKeeper.
+    std::string sessionSecret;
+    PasswordHashAlgorithm passwordHash = PasswordHashAlgorithm::Sha1;  ///< DigestAuthenticationProvider.digestAlg
     bool standaloneEnabled = true;
     bool reconfigEnabled = false;
     bool listenOnAllAddresses = false;  ///< Applies to the quorum and election ports (quorumListenOnAllIPs).
     VirtualTime containerCheckInterval = VirtualTime::ofMs(60'000);
-    std::vector<Warning> warnings;
+    std::vector<ConfigWarning> warnings;
 
     /// Whether several servers are listed, or one server is listed and standaloneEnabled is false.
     bool isEnsemble() const { return ensemble.servers.size() > 1 || (!ensemble.servers.empty() && !standaloneEnabled); }
 };
 
 /// Reads a file that the configuration refers to.
-using ReadFile = std::function<Result<std::string>(const std::string& path)>;
+using FileReader = std::function<Result<std::string>(const std::string& path)>;
 
 /// Returns `key` without the "zookeeper." system property prefix.
-std::string_view bareKey(std::string_view key);
+std::string_view stripZooKeeperPrefix(std::string_view key);
 
-/// Parses zoo.cfg. `file` is used in error locations ("FILE:LINE"). `read` loads the dynamicConfigFile, which is
-/// rejected if `read` is empty. Fails on an invalid value, a missing setting, conflicting servers or an unreadable
+/// Parses zoo.cfg. `file` is used in error locations ("FILE:LINE"). `read` loads the dynamicConfigFile; if `read` is
+/// empty, that setting is an error. Fails on an invalid value, a missing setting, conflicting servers or an unreadable
 /// dynamicConfigFile. An unknown key produces only a warning.
-Result<ZooConfig> parseZooConfig(std::string_view text, const std::string& file, const ReadFile& read = {});
+Result<ZooConfig> parseZooConfig(std::string_view text, const std::string& file, const FileReader& read = {});
 
-struct MyId {
+struct ParsedMyId {
     NodeId id;
-    std::optional<Warning> warning;
+    std::optional<ConfigWarning> warning;
 };
 /// Parses the server ID from the first line of dataDir/myid. Errors name the file.
-Result<MyId> parseMyId(std::string_view text, const std::string& file);
+Result<ParsedMyId> parseMyId(std::string_view text, const std::string& file);
 
 }  // namespace qs::config

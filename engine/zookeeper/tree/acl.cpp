@@ -50,7 +50,8 @@ Address maskOf(unsigned bits) {
 
 /// Parses "a.b.c.d" or "a.b.c.d/bits"; nullopt for any other text.
 std::optional<Network> parseNetwork(std::string_view text) {
-    constexpr std::size_t MaxLength = 32;  // bounds the cost of leading zeros, which every access would parse
+    // Limits the number of leading zeros, which would be parsed on every access.
+    constexpr std::size_t MaxLength = 32;
     if (text.size() > MaxLength) return std::nullopt;
     const auto slash = text.find('/');
     const auto address = parseAddress(text.substr(0, slash));
@@ -271,11 +272,11 @@ std::optional<std::vector<Acl>> resolveAcl(const std::vector<Acl>& acl, const Id
     return out;
 }
 
-std::string digestIdentity(std::string_view userAndPassword, PasswordHash hash) {
+std::string digestIdentity(std::string_view userAndPassword, PasswordHashAlgorithm hash) {
     const std::string_view user = userAndPassword.substr(0, userAndPassword.find(':'));
-    const nettle_hash& kind = hash == PasswordHash::Sha1     ? nettle_sha1
-                              : hash == PasswordHash::Sha256 ? nettle_sha256
-                                                             : nettle_sha512;
+    const nettle_hash& kind = hash == PasswordHashAlgorithm::Sha1     ? nettle_sha1
+                              : hash == PasswordHashAlgorithm::Sha256 ? nettle_sha256
+                                                                      : nettle_sha512;
     union {
         sha1_ctx sha1;
         sha256_ctx sha256;

@@ -33,9 +33,9 @@ const AclList& readOnlyAcl();
 const AclList& unknownAcl();
 
 inline constexpr std::string_view SuperScheme = "super";
-/// The scheme of an `auth` request that contains "user:hash". ZooKeeper does not have it. Only the simulator accepts
-/// it, because anyone who can read an ACL could use it to impersonate the listed users.
-inline constexpr std::string_view HashedScheme = "hashed";
+/// The scheme of an `auth` request that contains "user:hash". This scheme is a Quorumscope extension. Only the
+/// simulator accepts it, because anyone who can read an ACL could otherwise impersonate the listed users.
+inline constexpr std::string_view HashedAuthScheme = "hashed";
 
 bool permits(const AclList& acl, Perm perm, const Identities& identities);
 
@@ -60,14 +60,14 @@ private:
     bool matchesCaller(const Acl& entry, const Identities& identities) const;
 
     std::map<std::pair<const std::vector<Acl>*, Perm>, CacheEntry> m_cache;
-    // These two are built when the first long ACL is checked.
+    // m_byId and m_addresses are built when the first long ACL is checked.
     std::vector<std::size_t> m_byId;         ///< indices of the caller's identities, sorted by ID and scheme
     std::vector<std::uint32_t> m_addresses;  ///< IPv4 addresses among these identities
     std::size_t m_entriesExamined = 0;
 };
 
-/// The limit on the total size of the entries that `auth` expands to in one transaction. It matches the default
-/// transaction size limit.
+/// The limit on the total size of the ACL entries that `auth` entries expand to in one transaction. It equals the
+/// default transaction size limit.
 inline constexpr std::size_t MaxAuthExpansionBytes = std::size_t{2} << 20U;
 /// Returns the size in bytes of the entries that one `auth` entry expands to, or 0 if there is no digest identity.
 std::size_t authExpansionSize(const Identities& identities);
@@ -80,7 +80,7 @@ std::optional<std::vector<Acl>> resolveAcl(const std::vector<Acl>& acl, const Id
 
 /// Converts "user:password" to the digest scheme ID "user:base64(hash(user:password))". Text without a colon is treated
 /// as a user name. The protocol requires an unsalted hash, which identifies users but does not protect passwords well.
-std::string digestIdentity(std::string_view userAndPassword, PasswordHash hash = PasswordHash::Sha1);
+std::string digestIdentity(std::string_view userAndPassword, PasswordHashAlgorithm hash = PasswordHashAlgorithm::Sha1);
 
 /// Returns the ACL as getACL shows it to a client without ADMIN permission, with each digest hash replaced by "x".
 std::vector<Acl> maskDigests(const std::vector<Acl>& acl);

@@ -18,73 +18,73 @@ std::uint64_t bigEndian(const char* bytes) {
 
 }  // namespace
 
-void ContentHash::number(std::int64_t value) {
+void ContentHash::addNumber(std::int64_t value) {
     m_hash = mixHash(m_hash, static_cast<std::uint64_t>(value));
 }
 
-void ContentHash::text(std::string_view text) {
-    number(static_cast<std::int64_t>(text.size()));
+void ContentHash::addText(std::string_view text) {
+    addNumber(static_cast<std::int64_t>(text.size()));
     std::uint64_t word = 0;
     for (; text.size() >= sizeof word; text.remove_prefix(sizeof word)) {
         word = bigEndian(text.data());
-        number(static_cast<std::int64_t>(word));
+        addNumber(static_cast<std::int64_t>(word));
     }
     for (const char c : text)
         word = (word << 8) | static_cast<unsigned char>(c);
-    number(static_cast<std::int64_t>(word));
+    addNumber(static_cast<std::int64_t>(word));
 }
 
-void ContentHash::data(const Data& data) {
-    number(data ? 1 : 0);
-    if (data) text(*data);
+void ContentHash::addData(const Data& data) {
+    addNumber(data ? 1 : 0);
+    if (data) addText(*data);
 }
 
-void ContentHash::stat(const Stat& s) {
-    number(static_cast<std::int64_t>(s.czxid.value));
-    number(static_cast<std::int64_t>(s.mzxid.value));
-    number(static_cast<std::int64_t>(s.pzxid.value));
-    number(s.ctimeMs);
-    number(s.mtimeMs);
-    number(s.version);
-    number(s.cversion);
-    number(s.aversion);
-    number(s.ephemeralOwner.value);
-    number(s.dataLength);
-    number(s.numChildren);
+void ContentHash::addStat(const Stat& s) {
+    addNumber(static_cast<std::int64_t>(s.czxid.value));
+    addNumber(static_cast<std::int64_t>(s.mzxid.value));
+    addNumber(static_cast<std::int64_t>(s.pzxid.value));
+    addNumber(s.ctimeMs);
+    addNumber(s.mtimeMs);
+    addNumber(s.version);
+    addNumber(s.cversion);
+    addNumber(s.aversion);
+    addNumber(s.ephemeralOwner.value);
+    addNumber(s.dataLength);
+    addNumber(s.numChildren);
 }
 
-void ContentHash::acl(const std::vector<Acl>& acl) {
-    number(static_cast<std::int64_t>(acl.size()));
+void ContentHash::addAcl(const std::vector<Acl>& acl) {
+    addNumber(static_cast<std::int64_t>(acl.size()));
     for (const Acl& a : acl) {
-        number(a.perms);
-        text(a.scheme);
-        text(a.id);
+        addNumber(a.perms);
+        addText(a.scheme);
+        addText(a.id);
     }
 }
 
-void ContentHash::names(std::uint64_t sum, std::size_t count) {
-    number(static_cast<std::int64_t>(sum));
-    number(static_cast<std::int64_t>(count));
+void ContentHash::addChildNames(std::uint64_t sum, std::size_t count) {
+    addNumber(static_cast<std::int64_t>(sum));
+    addNumber(static_cast<std::int64_t>(count));
 }
 
-void ContentHash::part(ErrorCode error, bool failed, std::string_view path, const Stat* s) {
-    number(static_cast<std::int64_t>(error));
-    number(failed ? 1 : 0);
+void ContentHash::addMultiResult(ErrorCode error, bool failed, std::string_view path, const Stat* s) {
+    addNumber(static_cast<std::int64_t>(error));
+    addNumber(failed ? 1 : 0);
     if (failed) return;
-    text(path);
-    if (s) stat(*s);
+    addText(path);
+    if (s) addStat(*s);
 }
 
 std::uint64_t nameHash(std::string_view name) {
     ContentHash h;
-    h.text(name);
+    h.addText(name);
     return h.value();
 }
 
 std::uint64_t identityHash(std::string_view scheme, std::string_view id) {
     ContentHash h;
-    h.text(scheme);
-    h.text(id);
+    h.addText(scheme);
+    h.addText(id);
     return h.value();
 }
 

@@ -15,15 +15,15 @@ class ContentHash {
 public:
     explicit ContentHash(std::uint64_t seed = 0xc0137e47ULL) : m_hash(seed) {}
 
-    void number(std::int64_t value);
-    void text(std::string_view text);
-    void data(const Data& data);
-    void stat(const Stat& stat);
-    void acl(const std::vector<Acl>& acl);
+    void addNumber(std::int64_t value);
+    void addText(std::string_view text);
+    void addData(const Data& data);
+    void addStat(const Stat& stat);
+    void addAcl(const std::vector<Acl>& acl);
     /// Adds a list of children, given as the sum of their nameHash() values and their count.
-    void names(std::uint64_t sum, std::size_t count);
+    void addChildNames(std::uint64_t sum, std::size_t count);
     /// Adds the result of one multi operation. `path` is set for a create, and `stat` for a setData.
-    void part(ErrorCode error, bool failed, std::string_view path, const Stat* stat);
+    void addMultiResult(ErrorCode error, bool failed, std::string_view path, const Stat* stat);
     std::uint64_t value() const { return m_hash; }
 
 private:

@@ -13,7 +13,8 @@ namespace qs::tree {
 
 namespace {
 
-/// Data of at least this size caches its checksum, which is needed for every change to the znode or its children.
+/// The minimum data size for which the checksum is cached. The checksum is needed for every change to the znode or its
+/// children.
 constexpr std::size_t MinCachedBytes = std::size_t{16} * 1024;
 
 /// Multiplies two polynomials modulo the CRC-32 polynomial. The highest bit is the coefficient of x^0.
@@ -66,13 +67,13 @@ Data::Data(std::string_view bytes) {
     std::memcpy(m_blob->bytes() + bytes.size(), &checksum, sizeof checksum);
 }
 
-std::uint32_t Data::extendCrc32(std::uint32_t before) const {
+std::uint32_t Data::extendCrc32(std::uint32_t crc) const {
     const std::string_view bytes = **this;
-    if (bytes.empty()) return before;
-    if (bytes.size() < MinCachedBytes) return libdeflate_crc32(before, bytes.data(), bytes.size());
+    if (bytes.empty()) return crc;
+    if (bytes.size() < MinCachedBytes) return libdeflate_crc32(crc, bytes.data(), bytes.size());
     Checksum checksum{};
     std::memcpy(&checksum, bytes.data() + bytes.size(), sizeof checksum);
-    return product(checksum.shift, before) ^ checksum.crc32;
+    return product(checksum.shift, crc) ^ checksum.crc32;
 }
 
 Data::Data(const Data& other) : m_blob(other.m_blob) {

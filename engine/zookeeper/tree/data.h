@@ -28,9 +28,9 @@ public:
     std::string_view operator*() const;
     std::size_t size() const { return (**this).size(); }
     std::int64_t length() const { return static_cast<std::int64_t>(size()); }
-    /// Extends the running CRC-32 `before` with this data. For large data, it uses a cached checksum instead of reading
-    /// the bytes.
-    std::uint32_t extendCrc32(std::uint32_t before) const;
+    /// Extends the running CRC-32 `crc` with this data. For large data, uses a cached checksum instead of reading the
+    /// bytes.
+    std::uint32_t extendCrc32(std::uint32_t crc) const;
 
     friend bool operator==(const Data& a, const Data& b) {
         return a.m_blob == b.m_blob || (a.m_blob && b.m_blob && *a == *b);

@@ -30,14 +30,14 @@ inline int orderFrom(std::string_view a, std::string_view b, std::size_t at) {
     const bool deeperA = slashA < a.size();
     const bool deeperB = slashB < b.size();
     if (deeperA != deeperB) return deeperB ? -1 : 1;  // the shorter parent is a prefix of the longer one
-    // A parent that ends at the difference is a prefix of the other parent, and comes first.
+    // If one parent path ends at the first difference, it is a prefix of the other parent path and sorts first.
     if (deeperA && slashA == at && slashFrom<IsLong>(a, at + 1) == a.size()) return -1;
     if (deeperB && slashB == at && slashFrom<IsLong>(b, at + 1) == b.size()) return 1;
     if (at == a.size() || at == b.size()) return at == a.size() ? -1 : 1;
     return static_cast<unsigned char>(a[at]) < static_cast<unsigned char>(b[at]) ? -1 : 1;
 }
 
-/// Not inlined, because its calls would force every short-path comparison to save registers.
+/// Kept out of line, because its function calls would force every short-path comparison to save registers.
 [[gnu::noinline]] int orderOfLong(std::string_view a, std::string_view b, std::size_t at) {
     return orderFrom<true>(a, b, at);
 }

@@ -20,7 +20,7 @@ void readField(std::string_view field, QuotaValues& out) {
     if (equals == std::string_view::npos) return;
     const std::string_view name = field.substr(0, equals);
     const auto value = parseInteger<std::int64_t>(field.substr(equals + 1));
-    if (!value || *value > MaxQuotaNumber || *value < -MaxQuotaNumber) return;
+    if (!value || *value > MaxQuotaMagnitude || *value < -MaxQuotaMagnitude) return;
     if (name == "count") out.count = *value;
     if (name == "bytes") out.bytes = *value;
     if (name == "countHardLimit") out.countHardLimit = *value;
@@ -39,7 +39,7 @@ std::optional<std::string> quotaRootOf(std::string_view path, std::string_view n
 }
 
 bool exceedsMaxQuotaDepth(std::string_view path) {
-    const auto root = quotaRootOf(path, LimitsName);
+    const auto root = quotaRootOf(path, QuotaLimitsSuffix);
     return root && pathDepth(*root) > MaxQuotaDepth;
 }
 
@@ -62,12 +62,12 @@ std::string formatQuota(std::int64_t count, std::int64_t bytes) {
     return fmt::format("count={},bytes={}", count, bytes);
 }
 
-std::string limitsPath(std::string_view path) {
-    return quotaNode(path, LimitsName);
+std::string quotaLimitsPath(std::string_view path) {
+    return quotaNode(path, QuotaLimitsSuffix);
 }
 
-std::string statsPath(std::string_view path) {
-    return quotaNode(path, StatsName);
+std::string quotaStatsPath(std::string_view path) {
+    return quotaNode(path, QuotaStatsSuffix);
 }
 
 }  // namespace qs::tree

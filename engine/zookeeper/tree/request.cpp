@@ -15,7 +15,7 @@ bool isSpecial(std::string_view path) {
 }
 
 /// Returns the suffix of a sequential znode: the counter, zero-padded to ten characters as in ZooKeeper. After an
-/// overflow, the counter is negative and its sign counts as a character, so the lowest values take eleven.
+/// overflow, the counter is negative, and the suffix can be eleven characters long including the minus sign.
 std::string sequenceSuffix(std::int32_t counter) {
     return fmt::format("{:010}", counter);
 }
@@ -64,7 +64,7 @@ public:
         if (r.path.find('/') == std::string::npos || r.path.find('\0') != std::string::npos) {
             return reject(ErrorCode::BadArguments);
         }
-        auto acl = resolveAcl(r.acl, m_caller.identities, m_shared.authBudget);
+        auto acl = resolveAcl(r.acl, m_caller.identities, m_shared.authExpansionBudget);
         if (!acl) return reject(ErrorCode::InvalidAcl);
         const Znode* parent = m_tree.find(parentPath(r.path));
         if (!parent) return reject(ErrorCode::NoNode);
@@ -75,7 +75,8 @@ public:
         if (parent->kind == ZnodeKind::Ephemeral) return reject(ErrorCode::NoChildrenForEphemerals);
         if (overQuota(path, 1, r.data.length())) return reject(ErrorCode::QuotaExceeded);
         if (exceedsMaxQuotaDepth(path)) return reject(ErrorCode::BadArguments);
-        if (isQuotaStats(path) && ++m_shared.newQuotas > MaxNewQuotas) return reject(ErrorCode::BadArguments);
+        if (isQuotaStatsPath(path) && ++m_shared.newQuotaCount > MaxNewQuotasPerMulti)
+            return reject(ErrorCode::BadArguments);
         return CreateTxn{
             path, r.data, makeAcl(std::move(*acl)), mode->kind, incremented(parent->cversion), ttl ? r.ttlMs : 0};
     }
@@ -117,7 +118,7 @@ public:
     TxnBody setAcl(const SetAclRequest& r) const {
         if (isSessionExpired()) return reject(ErrorCode::SessionExpired);
         if (validatePath(r.path)) return reject(ErrorCode::BadArguments);
-        auto acl = resolveAcl(r.acl, m_caller.identities, m_shared.authBudget);
+        auto acl = resolveAcl(r.acl, m_caller.identities, m_shared.authExpansionBudget);
         if (!acl) return reject(ErrorCode::InvalidAcl);
         const Znode* node = m_tree.find(r.path);
         if (!node) return reject(ErrorCode::NoNode);
@@ -194,7 +195,8 @@ std::optional<TxnBody> MultiPreparation::advance(const Caller& caller, const Mul
     return std::move(m_txn);
 }
 
-TxnBody prepare(const Tree& tree, const Caller& caller, const WriteRequest& request, const ValidationOptions& rules) {
+TxnBody prepareTxn(const Tree& tree, const Caller& caller, const WriteRequest& request,
+                   const ValidationOptions& rules) {
     SharedState shared;
     const Preparer preparer(tree, caller, rules, shared);
     return std::visit(
@@ -229,7 +231,7 @@ std::size_t estimateExtraCost(const WriteRequest& request, const Identities& ide
             for (const Acl& entry : part.acl)
                 if (std::string_view(entry.scheme) == "auth") ++auths;
         if constexpr (std::is_same_v<decltype(part), const CreateRequest&>)
-            if (isQuotaStats(part.path)) ++quotas;
+            if (isQuotaStatsPath(part.path)) ++quotas;
     };
     std::visit(overload{[&](const MultiRequest& multi) {
                             parts = multi.parts.size();
@@ -239,7 +241,7 @@ std::size_t estimateExtraCost(const WriteRequest& request, const Identities& ide
                         add},
                request);
     const std::size_t forAuth = auths == 0 ? 0 : std::min(auths * authExpansionSize(identities), MaxAuthExpansionBytes);
-    return parts * PerOperation + forAuth * PerAuthByte + std::min(quotas, MaxNewQuotas) * NewQuota;
+    return parts * PerOperation + forAuth * PerAuthByte + std::min(quotas, MaxNewQuotasPerMulti) * NewQuota;
 }
 
 }  // namespace qs::tree

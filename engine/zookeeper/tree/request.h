@@ -1,7 +1,7 @@
 // Write requests, and the leader's validation that turns a request into a transaction.
 // Source: ZooKeeper 3.8.6 PrepRequestProcessor; see zookeeper-protocol.md 9.3 for the order of checks. Here, only the
 // flags determine the kind of a new znode, whereas in 3.8 a `create` with the container flag makes a regular znode.
-// MaxPathBytes and MaxNewQuotas are additional limits.
+// MaxPathBytes and MaxNewQuotasPerMulti are additional limits.
 #pragma once
 
 #include <cstdint>
@@ -25,14 +25,14 @@ enum class CreateMode : std::int32_t {
 };
 
 /// The opcode of a create request. It determines the request and reply layout, but not the kind of znode.
-enum class CreateForm : std::uint8_t { Create, Create2, CreateContainer, CreateTtl };
+enum class CreateOpcode : std::uint8_t { Create, Create2, CreateContainer, CreateTtl };
 
 struct CreateRequest {
     std::string path;
     Data data;
     std::vector<Acl> acl;    ///< An empty list is rejected with InvalidAcl.
     std::int32_t flags = 0;  ///< A CreateMode. Other values are rejected with BadArguments.
-    CreateForm form = CreateForm::Create;
+    CreateOpcode createOpcode = CreateOpcode::Create;
     std::int64_t ttlMs = -1;  ///< From 1 to MaxTtlMs for a TTL znode, and -1 otherwise.
 };
 struct DeleteRequest {
@@ -85,10 +85,12 @@ using WriteRequest =
     std::variant<CreateRequest, DeleteRequest, SetDataRequest, SetAclRequest, MultiRequest, DeleteContainerRequest,
                  CreateSessionRequest, CloseSessionRequest, RejectedRequest, ReconfigRequest>;
 
-/// The maximum path length of a new znode. Lookups read the path of every znode that they pass, and writes copy it.
+/// The maximum path length of a new znode, in bytes. Long paths are expensive, because lookups compare the path of
+/// every znode that they visit and writes copy it.
 inline constexpr std::size_t MaxPathBytes = std::size_t{16} << 10U;
-/// The maximum number of quota stats znodes that one multi may create. Each makes every server scan a subtree.
-inline constexpr std::size_t MaxNewQuotas = 16;
+/// The maximum number of quota stats znodes that one multi may create. Each new stats znode makes every server scan a
+/// subtree.
+inline constexpr std::size_t MaxNewQuotasPerMulti = 16;
 
 /// The sender of a request.
 struct Caller {
@@ -108,17 +110,17 @@ struct ValidationOptions {
 /// A rejected write becomes an ErrorTxn, and a rejected multi becomes a MultiTxn that contains ErrorTxns. A znode write
 /// from an unknown session fails with SessionExpired. A ReconfigRequest always fails with ReconfigDisabled; when
 /// reconfiguration is enabled, node::prepareReconfig() handles it instead.
-TxnBody prepare(const Tree& tree, const Caller& caller, const WriteRequest& request,
-                const ValidationOptions& rules = {});
+TxnBody prepareTxn(const Tree& tree, const Caller& caller, const WriteRequest& request,
+                   const ValidationOptions& rules = {});
 
-/// An incremental version of prepare() for a multi.
+/// An incremental version of prepareTxn() for a multi.
 class MultiPreparation {
 public:
     /// State shared by all operations of a multi.
     struct SharedState {
         PermissionCache permissions;
-        std::size_t authBudget = MaxAuthExpansionBytes;
-        std::size_t newQuotas = 0;  ///< The number of quota stats znodes created so far.
+        std::size_t authExpansionBudget = MaxAuthExpansionBytes;
+        std::size_t newQuotaCount = 0;  ///< The number of quota stats znodes created so far.
     };
 
     explicit MultiPreparation(const Tree& tree) : m_scratch(tree.scratchCopy()) {}

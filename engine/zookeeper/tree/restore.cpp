@@ -10,7 +10,7 @@ void Tree::Builder::add(std::string_view path, Znode node) {
     m_tree.m_digest += digestOf(path, node);
     m_tree.m_dataSize += sizeOf(path, node);
     m_tree.index(path, node);
-    if (path.ends_with(LimitsName)) m_limits.emplace_back(path);
+    if (path.ends_with(QuotaLimitsSuffix)) m_limits.emplace_back(path);
     m_nodes.add(path, std::move(node));
 }
 

@@ -24,7 +24,8 @@ void putBigEndian(std::array<unsigned char, N>& out, std::size_t& at, std::uint6
     at += bytes;
 }
 
-/// Returns the common prefix of the children of `path`. In PathLess order, the first child directly follows it.
+/// Returns the path prefix shared by the children of `path`. In PathLess order, the first child directly follows this
+/// prefix.
 std::string childrenStart(std::string_view path) {
     return path == "/" ? "/" : std::string(path) + "/";
 }
@@ -67,13 +68,14 @@ std::uint64_t digestOf(std::string_view path, const Znode& node) {
 ZnodeKind kindOf(SessionId owner, bool extendedTypes) {
     const auto raw = static_cast<std::uint64_t>(owner.value);
     if (raw == 0) return ZnodeKind::Persistent;
-    if (raw == ContainerOwner) return ZnodeKind::Container;
-    return extendedTypes && (raw & TtlOwner) == TtlOwner ? ZnodeKind::Ttl : ZnodeKind::Ephemeral;
+    if (raw == ContainerEphemeralOwner) return ZnodeKind::Container;
+    return extendedTypes && (raw & TtlEphemeralOwnerMask) == TtlEphemeralOwnerMask ? ZnodeKind::Ttl
+                                                                                   : ZnodeKind::Ephemeral;
 }
 
 std::int64_t Znode::ttlMs() const {
     QS_CHECK(kind == ZnodeKind::Ttl);
-    return static_cast<std::int64_t>(static_cast<std::uint64_t>(owner.value) & ~TtlOwner);
+    return static_cast<std::int64_t>(static_cast<std::uint64_t>(owner.value) & ~TtlEphemeralOwnerMask);
 }
 
 Stat statOf(const Znode& n) {
@@ -176,7 +178,7 @@ Tree::ExpiredZnodes Tree::findExpired(std::int64_t nowMs, std::string_view from,
     ExpiredZnodes out;
     m_expirable.forEachFrom(from, [&](std::string_view path, bool) {
         if (limit-- == 0) {
-            out.next = path;
+            out.resumePath = path;
             return false;
         }
         const Znode& n = *find(path);
@@ -206,18 +208,18 @@ std::string Tree::forEachDescendant(std::string_view path, const std::string& fr
 }
 
 std::int32_t Tree::descendantCount(std::string_view path) const {
-    return countDescendants(path, {}, [](std::string_view) { return true; }).znodes;
+    return countDescendants(path, {}, [](std::string_view) { return true; }).znodeCount;
 }
 
-Tree::PartialCount Tree::countDescendants(std::string_view path, std::string from,
-                                          const std::function<bool(std::string_view)>& shouldContinue) const {
+Tree::PartialDescendantCount Tree::countDescendants(std::string_view path, std::string from,
+                                                    const std::function<bool(std::string_view)>& shouldContinue) const {
     constexpr int SkipThreshold =
         16;  // beyond this many children, looking up the parent's count is faster than iterating
     const Znode* top = find(path);
     if (!top) return {};
     if (path == "/") return {static_cast<std::int32_t>(size()) - 1, {}};
     const std::string below = childrenStart(path);
-    PartialCount out{from.empty() ? top->childCount : 0, {}};
+    PartialDescendantCount out{from.empty() ? top->childCount : 0, {}};
     if (from.empty()) from = below + "/";  // sorts before all descendants below the direct children
     bool hasTime = true;
     while (!from.empty()) {
@@ -229,14 +231,14 @@ Tree::PartialCount Tree::countDescendants(std::string_view path, std::string fro
             if (!own.starts_with(below)) return false;
             passed = own == parent ? passed + 1 : 1;
             if (passed == 1 && !hasTime) {
-                out.next = key;
+                out.resumePath = key;
                 return false;
             }
             hasTime = shouldContinue(key);
             parent = own;
-            ++out.znodes;
+            ++out.znodeCount;
             if (passed < SkipThreshold) return true;
-            out.znodes += find(own)->childCount - SkipThreshold;
+            out.znodeCount += find(own)->childCount - SkipThreshold;
             from = std::string(own) + std::string("\0/", 2);  // just past its last child
             return false;
         });
@@ -244,20 +246,20 @@ Tree::PartialCount Tree::countDescendants(std::string_view path, std::string fro
     return out;
 }
 
-Outcome Tree::apply(const Txn& txn) {
-    Outcome out;
+ApplyOutcome Tree::apply(const Txn& txn) {
+    ApplyOutcome out;
     Progress all;
     apply(txn, all, out);
     return out;
 }
 
-bool Tree::apply(const Txn& txn, Progress& progress, Outcome& out) {
+bool Tree::apply(const Txn& txn, Progress& progress, ApplyOutcome& out) {
     if (progress.isApplied) return countUsages(progress);
     bool isLast = true;
     std::visit(overload{
                    [&](const CreateTxn& b) {
                        create(txn, b, out);
-                       if (out.code == ErrorCode::Ok && isQuotaStats(b.path)) progress.usage.stats.insert(b.path);
+                       if (out.code == ErrorCode::Ok && isQuotaStatsPath(b.path)) progress.usage.stats.insert(b.path);
                    },
                    [&](const DeleteTxn& b) { remove(txn, b.path, out); },
                    [&](const SetDataTxn& b) { setData(txn, b, out); },
@@ -279,7 +281,7 @@ bool Tree::exceedsBudget(const Txn& txn, std::size_t budget) const {
     const auto fits = [&](std::size_t more) { return (sum += more) <= budget; };
     const auto pathFits = [&](const std::string& path) { return fits(changeCost(path)); };
     if (const auto* create = std::get_if<CreateTxn>(&txn.body))
-        return isQuotaStats(create->path) && !fits(createCost(create->path));
+        return isQuotaStatsPath(create->path) && !fits(createCost(create->path));
     if (const auto* multi = std::get_if<MultiTxn>(&txn.body)) {
         return !std::ranges::all_of(multi->parts, [&](const TxnPart& part) {
             return fits(std::holds_alternative<CreateTxn>(part) ? createCost(pathOf(part)) : changeCost(pathOf(part)));
@@ -292,13 +294,13 @@ bool Tree::exceedsBudget(const Txn& txn, std::size_t budget) const {
     return sum > budget;
 }
 
-bool Tree::IncrementalApply::advance(std::size_t budget) {
+bool Tree::IncrementalApplier::advance(std::size_t budget) {
     m_progress.budgetLeft = budget;
     m_isDone = m_isDone || m_tree.apply(*m_txn, m_progress, m_outcome);
     return m_isDone;
 }
 
-Outcome Tree::IncrementalApply::finish(Tree& tree) && {
+ApplyOutcome Tree::IncrementalApplier::finish(Tree& tree) && {
     advance(SIZE_MAX);
     tree = std::move(m_tree);
     return std::move(m_outcome);
@@ -327,16 +329,16 @@ SessionId ownerOf(const Txn& txn, const CreateTxn& body) {
         case ZnodeKind::Ephemeral:
             return txn.session;
         case ZnodeKind::Container:
-            return SessionId{static_cast<std::int64_t>(ContainerOwner)};
+            return SessionId{static_cast<std::int64_t>(ContainerEphemeralOwner)};
         case ZnodeKind::Ttl:
-            return SessionId{static_cast<std::int64_t>(TtlOwner | static_cast<std::uint64_t>(body.ttlMs))};
+            return SessionId{static_cast<std::int64_t>(TtlEphemeralOwnerMask | static_cast<std::uint64_t>(body.ttlMs))};
     }
     return {};
 }
 
 }  // namespace
 
-void Tree::create(const Txn& txn, const CreateTxn& body, Outcome& out) {
+void Tree::create(const Txn& txn, const CreateTxn& body, ApplyOutcome& out) {
     const std::string_view parent = parentPath(body.path);
     const bool isNew = !find(body.path);
     AclList parentAcl = openAcl();
@@ -353,7 +355,7 @@ void Tree::create(const Txn& txn, const CreateTxn& body, Outcome& out) {
     });
     out.path = body.path;
     if (!isNew) {
-        change(body.path, [&](Znode& n) { n.acl = body.acl; });  // a fuzzy snapshot may lack it
+        change(body.path, [&](Znode& n) { n.acl = body.acl; });  // a fuzzy snapshot may lack the ACL
         out.code = ErrorCode::NodeExists;
         return;
     }
@@ -372,7 +374,7 @@ void Tree::create(const Txn& txn, const CreateTxn& body, Outcome& out) {
     updateQuotaUsage(body.path, 1, body.data.length());
 }
 
-void Tree::remove(const Txn& txn, const std::string& path, Outcome& out) {
+void Tree::remove(const Txn& txn, const std::string& path, ApplyOutcome& out) {
     const Znode* node = find(path);
     const bool existed = node != nullptr;
     AclList acl = existed ? node->acl : openAcl();
@@ -398,7 +400,7 @@ void Tree::remove(const Txn& txn, const std::string& path, Outcome& out) {
     out.changes.push_back({ChangeKind::Deleted, path, std::move(acl), std::move(parentAcl)});
 }
 
-void Tree::setData(const Txn& txn, const SetDataTxn& body, Outcome& out) {
+void Tree::setData(const Txn& txn, const SetDataTxn& body, ApplyOutcome& out) {
     out.path = body.path;
     AclList acl;
     std::int64_t grown = body.data.length();
@@ -419,7 +421,7 @@ void Tree::setData(const Txn& txn, const SetDataTxn& body, Outcome& out) {
     out.changes.push_back({ChangeKind::DataChanged, body.path, std::move(acl), nullptr});
 }
 
-void Tree::setAcl(const SetAclTxn& body, Outcome& out) {
+void Tree::setAcl(const SetAclTxn& body, ApplyOutcome& out) {
     out.path = body.path;
     const bool found = change(body.path, [&](Znode& n) {
         n.acl = body.acl;
@@ -429,16 +431,16 @@ void Tree::setAcl(const SetAclTxn& body, Outcome& out) {
     if (!found) out.code = ErrorCode::NoNode;
 }
 
-bool Tree::multi(const Txn& txn, const MultiTxn& body, Progress& progress, Outcome& out) {
+bool Tree::multi(const Txn& txn, const MultiTxn& body, Progress& progress, ApplyOutcome& out) {
     if (progress.applied == 0) progress.failed = body.failed();
-    out.parts.reserve(body.parts.size());
+    out.partOutcomes.reserve(body.parts.size());
     out.changes.reserve(progress.failed ? 0 : body.parts.size());
     while (progress.applied < body.parts.size()) {
         if (progress.budgetLeft == 0) return false;
         const TxnPart& part = body.parts[progress.applied++];
         const std::string_view path = pathOf(part);
         progress.spend(path);
-        Outcome& one = out.parts.emplace_back();
+        ApplyOutcome& one = out.partOutcomes.emplace_back();
         if (const auto* error = std::get_if<ErrorTxn>(&part)) one.code = error->code;
         if (progress.failed && !QS_MUTANT(MultiHalfApplied)) continue;
         std::swap(one.changes, out.changes);  // each operation appends to the shared list
@@ -451,14 +453,14 @@ bool Tree::multi(const Txn& txn, const MultiTxn& body, Progress& progress, Outco
                    },
                    part);
         std::swap(one.changes, out.changes);
-        if (std::holds_alternative<CreateTxn>(part) && isQuotaStats(path)) progress.usage.stats.insert(path);
+        if (std::holds_alternative<CreateTxn>(part) && isQuotaStatsPath(path)) progress.usage.stats.insert(path);
     }
     return true;
 }
 
-bool Tree::closeSession(const Txn& txn, const CloseSessionTxn& body, Progress& progress, Outcome& out) {
+bool Tree::closeSession(const Txn& txn, const CloseSessionTxn& body, Progress& progress, ApplyOutcome& out) {
     m_sessions.erase(txn.session);
-    Outcome one;
+    ApplyOutcome one;
     const auto removeOne = [&](const std::string& path) {
         progress.spend(path);
         std::swap(one.changes, out.changes);
@@ -488,12 +490,12 @@ std::string Tree::findQuotaRoot(std::string_view path) const {
 }
 
 QuotaValues Tree::quotaLimits(std::string_view path) const {
-    const Znode* node = find(limitsPath(path));
+    const Znode* node = find(quotaLimitsPath(path));
     return node && node->data ? parseQuota(*node->data) : QuotaValues{};
 }
 
 QuotaValues Tree::quotaUsage(std::string_view path) const {
-    const Znode* node = find(statsPath(path));
+    const Znode* node = find(quotaStatsPath(path));
     return node && node->data ? parseQuota(*node->data) : QuotaValues{};
 }
 
@@ -504,12 +506,12 @@ void Tree::updateQuotaUsage(std::string_view path, std::int64_t znodes, std::int
     const std::string root = findQuotaRoot(path);
     if (root.empty()) return;
     const QuotaValues now = quotaUsage(root);
-    change(statsPath(root), [&](Znode& n) { n.data = Data(formatQuota(now.count + znodes, now.bytes + bytes)); });
+    change(quotaStatsPath(root), [&](Znode& n) { n.data = Data(formatQuota(now.count + znodes, now.bytes + bytes)); });
 }
 
 /// Updates m_quotas after `path` was created or deleted. A subtree has a quota while its limits znode exists.
 void Tree::updateQuotaIndex(std::string_view path) {
-    const auto root = quotaRootOf(path, LimitsName);
+    const auto root = quotaRootOf(path, QuotaLimitsSuffix);
     if (root && find(path)) {
         m_quotas.insertOrAssign(*root, true);
         m_quotaLevels = std::max(m_quotaLevels, pathDepth(*root));
@@ -525,7 +527,7 @@ bool Tree::countUsages(Progress& progress) {
     std::size_t bytesLeft = std::min(progress.budgetLeft, SIZE_MAX / BytesPerUnit) * BytesPerUnit;
     auto& [stats, next, znodes, bytes] = progress.usage;
     for (; !stats.empty(); stats.erase(stats.begin())) {
-        const auto root = quotaRootOf(*stats.begin(), StatsName);
+        const auto root = quotaRootOf(*stats.begin(), QuotaStatsSuffix);
         const auto* top = root && !m_isScratch && find(*stats.begin()) ? find(*root) : nullptr;
         if (!top) continue;
         next = forEachDescendant(*root, next,

@@ -25,8 +25,9 @@ struct Znode {
     Zxid pzxid;
     std::int64_t ctimeMs = 0;
     std::int64_t mtimeMs = 0;
-    /// The persisted ephemeralOwner: the session ID for an ephemeral znode, ContainerOwner for a container, TtlOwner |
-    /// TTL in ms for a TTL znode, and 0 otherwise.
+    /// The persisted ephemeralOwner. It is the session ID for an ephemeral znode, ContainerEphemeralOwner for a
+    /// container, and 0 for a persistent znode. For a TTL znode, it is the bitwise OR of TtlEphemeralOwnerMask and the
+    /// TTL in ms.
     SessionId owner;
     std::int32_t version = 0;
     std::int32_t cversion = 0;  ///< The number of children ever created, as ZooKeeper persists it.
@@ -36,10 +37,10 @@ struct Znode {
 
     std::int64_t ttlMs() const;  ///< Requires: `kind` is Ttl
 };
-inline constexpr std::uint64_t ContainerOwner = 0x8000000000000000;
-inline constexpr std::uint64_t TtlOwner = 0xff00000000000000;
-/// Returns the znode kind that `owner` encodes. An owner that starts with 0xff denotes a TTL znode if `extendedTypes`
-/// is enabled. Otherwise it is a session of server 255, an ID that is not allowed with extended types.
+inline constexpr std::uint64_t ContainerEphemeralOwner = 0x8000000000000000;
+inline constexpr std::uint64_t TtlEphemeralOwnerMask = 0xff00000000000000;
+/// Returns the znode kind that `owner` encodes. An owner whose high byte is 0xff denotes a TTL znode if `extendedTypes`
+/// is enabled, and a session of server 255 otherwise. Server ID 255 is not allowed with extended types.
 ZnodeKind kindOf(SessionId owner, bool extendedTypes);
 
 /// A znode's Stat as clients see it. cversion counts both child creations and deletions, and ephemeralOwner is 0 for
@@ -63,7 +64,7 @@ Stat statOf(const Znode& node);
 std::uint64_t digestOf(std::string_view path, const Znode& node);
 
 enum class ChangeKind : std::uint8_t { Created, Deleted, DataChanged };
-struct Change {
+struct TreeChange {
     ChangeKind kind;
     std::string path;
     AclList acl;        ///< The znode's ACL. A watcher receives the event only if it has READ permission.
@@ -71,13 +72,14 @@ struct Change {
 };
 
 /// The result of applying a transaction.
-struct Outcome {
+struct ApplyOutcome {
     ErrorCode code = ErrorCode::Ok;
-    std::string path;             ///< The affected path, or empty if there is not exactly one.
-    Stat stat;                    ///< The Stat of `path` after a create, setData or setACL.
-    std::vector<Change> changes;  ///< In the order in which they trigger watches.
-    /// One per multi operation, even if it was not applied. Their `changes` are empty.
-    std::vector<Outcome> parts;
+    std::string path;                 ///< The affected path, or empty if there is not exactly one.
+    Stat stat;                        ///< The Stat of `path` after a create, setData or setACL.
+    std::vector<TreeChange> changes;  ///< In the order in which they trigger watches.
+    /// One outcome per multi operation, including operations that were not applied. The `changes` of these outcomes are
+    /// empty.
+    std::vector<ApplyOutcome> partOutcomes;
 };
 
 /// Orders paths by (parent, name), so that siblings are adjacent. Supports transparent lookup with string_view.
@@ -108,7 +110,7 @@ inline std::size_t changeCost(std::string_view path) {
 }
 /// Returns the cost of creating the znode. A quota stats znode requires scanning a subtree of unknown size.
 inline std::size_t createCost(std::string_view path) {
-    return isQuotaStats(path) ? std::size_t{1} << 20U : changeCost(path);
+    return isQuotaStatsPath(path) ? std::size_t{1} << 20U : changeCost(path);
 }
 
 struct SessionInfo {
@@ -162,7 +164,7 @@ public:
     std::size_t ephemeralCount() const { return m_ephemerals.size(); }
     struct ExpiredZnodes {
         std::vector<std::string> paths;  ///< In byte order.
-        std::string next;                ///< Where to resume the scan, or empty if it is complete.
+        std::string resumePath;          ///< Where to resume the scan, or empty if it is complete.
     };
     /// Returns the znodes that the leader should delete at Unix time `nowMs`: empty containers that once had a child,
     /// and childless TTL znodes whose TTL has elapsed since their mtime. Examines at most `limit` candidates, starting
@@ -170,14 +172,14 @@ public:
     ExpiredZnodes findExpired(std::int64_t nowMs, std::string_view from = {}, std::size_t limit = SIZE_MAX) const;
     /// Returns the number of descendants of `path`, or 0 if the znode does not exist.
     std::int32_t descendantCount(std::string_view path) const;
-    struct PartialCount {
-        std::int32_t znodes = 0;
-        std::string next;  ///< Where to resume counting, or empty if the count is complete.
+    struct PartialDescendantCount {
+        std::int32_t znodeCount = 0;
+        std::string resumePath;  ///< Where to resume counting, or empty if the count is complete.
     };
-    /// An incremental version of descendantCount(). `from` is the previous result's `next`, or empty to start. Calls
-    /// shouldContinue(path) for each znode examined, and stops within a few znodes once that returns false.
-    PartialCount countDescendants(std::string_view path, std::string from,
-                                  const std::function<bool(std::string_view)>& shouldContinue) const;
+    /// An incremental version of descendantCount(). `from` is the previous result's `resumePath`, or empty to start.
+    /// Calls shouldContinue(path) for each znode examined, and stops within a few znodes after that call returns false.
+    PartialDescendantCount countDescendants(std::string_view path, std::string from,
+                                            const std::function<bool(std::string_view)>& shouldContinue) const;
 
     /// Returns the nearest path at or above `path` that has a quota, or an empty string if there is none.
     std::string findQuotaRoot(std::string_view path) const;
@@ -200,12 +202,13 @@ public:
     /// Applies a prepared transaction, whether or not it is committed. This is idempotent, as fuzzy snapshots require
     /// (zookeeper-protocol.md 9.12). Creating an existing znode or deleting a missing one changes at most the parent's
     /// cversion and pzxid and the znode's ACL.
-    Outcome apply(const Txn& txn);
-    /// Whether applying `txn` involves more than `budget` units of divisible work (see changeCost()). Divisible work
-    /// consists of multi operations, a session's ephemerals and the usage scan for a new quota.
+    ApplyOutcome apply(const Txn& txn);
+    /// Whether applying `txn` involves more than `budget` units of work that can be done incrementally (see
+    /// changeCost()). Such work consists of applying multi operations, deleting a session's ephemeral znodes and
+    /// computing the usage of a new quota.
     bool exceedsBudget(const Txn& txn, std::size_t budget) const;
     /// An incremental version of apply().
-    class IncrementalApply;
+    class IncrementalApplier;
 
 private:
     using Nodes = PersistentMap<std::string, Znode, PathLess>;
@@ -220,15 +223,15 @@ private:
         bool isApplied = false;             ///< only the usage scan remains
         struct Usage {
             std::set<std::string_view> stats;  ///< new stats znodes still to scan; the transaction owns the paths
-            std::string next;                  ///< where the scan for the first one resumes; empty if not started
-            std::int64_t znodes = 0;           ///< descendants counted so far
-            std::int64_t bytes = 0;            ///< their total data size
+            std::string next;         ///< where the scan for the first entry of `stats` resumes; empty if not started
+            std::int64_t znodes = 0;  ///< descendants counted so far
+            std::int64_t bytes = 0;   ///< total data size of the descendants counted so far
         } usage;
 
         void spend(std::string_view path) { budgetLeft -= std::min(budgetLeft, changeCost(path)); }
     };
-    /// This function, multi(), closeSession() and countUsages() return true when they have finished.
-    bool apply(const Txn& txn, Progress& progress, Outcome& out);
+    /// This overload of apply() returns true when it has finished, as do multi(), closeSession() and countUsages().
+    bool apply(const Txn& txn, Progress& progress, ApplyOutcome& out);
     /// Returns a znode's contribution to approximateDataSize().
     static std::int64_t sizeOf(std::string_view path, const Znode& node);
     /// Adds a znode. Requires: `path` does not exist.
@@ -255,12 +258,12 @@ private:
     }
     /// Adds the znode to the digest and data size if `sign` is +1, or subtracts it if `sign` is -1.
     void account(std::string_view path, const Znode& node, int sign);
-    void create(const Txn& txn, const CreateTxn& body, Outcome& out);
-    void remove(const Txn& txn, const std::string& path, Outcome& out);
-    void setData(const Txn& txn, const SetDataTxn& body, Outcome& out);
-    void setAcl(const SetAclTxn& body, Outcome& out);
-    bool multi(const Txn& txn, const MultiTxn& body, Progress& progress, Outcome& out);
-    bool closeSession(const Txn& txn, const CloseSessionTxn& body, Progress& progress, Outcome& out);
+    void create(const Txn& txn, const CreateTxn& body, ApplyOutcome& out);
+    void remove(const Txn& txn, const std::string& path, ApplyOutcome& out);
+    void setData(const Txn& txn, const SetDataTxn& body, ApplyOutcome& out);
+    void setAcl(const SetAclTxn& body, ApplyOutcome& out);
+    bool multi(const Txn& txn, const MultiTxn& body, Progress& progress, ApplyOutcome& out);
+    bool closeSession(const Txn& txn, const CloseSessionTxn& body, Progress& progress, ApplyOutcome& out);
 
     Nodes m_nodes;
     PersistentMap<SessionId, SessionInfo> m_sessions;
@@ -275,20 +278,20 @@ private:
 };
 
 /// Works on a private copy of the tree, so that a partially applied transaction is never visible.
-class Tree::IncrementalApply {
+class Tree::IncrementalApplier {
 public:
-    IncrementalApply(Tree before, TxnPtr txn) : m_tree(std::move(before)), m_txn(std::move(txn)) {}
+    IncrementalApplier(Tree before, TxnPtr txn) : m_tree(std::move(before)), m_txn(std::move(txn)) {}
     /// Performs about `budget` units of work (see changeCost()). Returns isDone().
     bool advance(std::size_t budget);
     bool isDone() const { return m_isDone; }
     const TxnPtr& txn() const { return m_txn; }
     /// Completes the remaining work, replaces `tree` with the result, and returns the outcome.
-    Outcome finish(Tree& tree) &&;
+    ApplyOutcome finish(Tree& tree) &&;
 
 private:
     Tree m_tree;
     TxnPtr m_txn;
-    Outcome m_outcome;
+    ApplyOutcome m_outcome;
     Progress m_progress;
     bool m_isDone = false;
 };
@@ -304,7 +307,7 @@ public:
 private:
     Tree m_tree{Empty{}};
     Nodes::Builder m_nodes;
-    std::vector<std::string> m_limits;  ///< paths that end with LimitsName
+    std::vector<std::string> m_limits;  ///< paths that end with QuotaLimitsSuffix
 };
 
 }  // namespace qs::tree

@@ -44,46 +44,46 @@ public:
     Hasher() : ContentHash(0x51ca9e0dULL) {}
 
     void body(const CreateTxn& b) {
-        text(b.path);
-        data(b.data);
-        acl(*b.acl);
-        number(static_cast<std::int64_t>(b.kind));
-        number(b.parentCversion);
-        number(b.ttlMs);
+        addText(b.path);
+        addData(b.data);
+        addAcl(*b.acl);
+        addNumber(static_cast<std::int64_t>(b.kind));
+        addNumber(b.parentCversion);
+        addNumber(b.ttlMs);
     }
     void body(const DeleteTxn& b) {
-        text(b.path);
-        number(b.container ? 1 : 0);
+        addText(b.path);
+        addNumber(b.isAutomaticCleanup ? 1 : 0);
     }
     void body(const SetDataTxn& b) {
-        text(b.path);
-        data(b.data);
-        number(b.version);
+        addText(b.path);
+        addData(b.data);
+        addNumber(b.version);
     }
     void body(const SetAclTxn& b) {
-        text(b.path);
-        acl(*b.acl);
-        number(b.version);
+        addText(b.path);
+        addAcl(*b.acl);
+        addNumber(b.version);
     }
     void body(const CheckTxn& b) {
-        text(b.path);
-        number(b.version);
+        addText(b.path);
+        addNumber(b.version);
     }
     void body(const MultiTxn& b) {
-        number(static_cast<std::int64_t>(b.parts.size()));
+        addNumber(static_cast<std::int64_t>(b.parts.size()));
         for (const TxnPart& part : b.parts) {
-            number(static_cast<std::int64_t>(part.index()));
+            addNumber(static_cast<std::int64_t>(part.index()));
             std::visit([this](const auto& p) { body(p); }, part);
         }
     }
-    void body(const CreateSessionTxn& b) { number(b.timeoutMs); }
+    void body(const CreateSessionTxn& b) { addNumber(b.timeoutMs); }
     void body(const CloseSessionTxn& b) {
-        number(static_cast<std::int64_t>(b.paths.size()));
+        addNumber(static_cast<std::int64_t>(b.paths.size()));
         for (const auto& p : b.paths)
-            text(p);
+            addText(p);
     }
-    void body(const ReconfigTxn& b) { data(b.text); }
-    void body(const ErrorTxn& b) { number(static_cast<std::int64_t>(b.code)); }
+    void body(const ReconfigTxn& b) { addData(b.configText); }
+    void body(const ErrorTxn& b) { addNumber(static_cast<std::int64_t>(b.code)); }
 };
 
 /// Returns the heap memory used by a transaction body or multi operation, in bytes.
@@ -133,13 +133,13 @@ AclList makeAcl(std::vector<Acl> acl) {
 
 std::uint64_t contentHash(const Txn& txn) {
     Hasher h;
-    h.number(txn.session.value);
-    h.number(txn.cxid);
-    h.number(static_cast<std::int64_t>(txn.zxid.value));
-    h.number(txn.timeMs);
-    h.number(static_cast<std::int64_t>(txn.body.index()));
+    h.addNumber(txn.session.value);
+    h.addNumber(txn.cxid);
+    h.addNumber(static_cast<std::int64_t>(txn.zxid.value));
+    h.addNumber(txn.timeMs);
+    h.addNumber(static_cast<std::int64_t>(txn.body.index()));
     std::visit([&h](const auto& body) { h.body(body); }, txn.body);
-    h.number(static_cast<std::int64_t>(txn.treeDigest));
+    h.addNumber(static_cast<std::int64_t>(txn.treeDigest));
     return h.value();
 }
 
@@ -148,7 +148,7 @@ std::size_t heapSize(const TxnBody& body) {
 }
 
 SetDataTxn ReconfigTxn::asSetData() const {
-    return {std::string(ConfigPath), text, -1};
+    return {std::string(ConfigPath), configText, -1};
 }
 
 bool MultiTxn::failed() const {
@@ -166,7 +166,7 @@ TxnBody bodyOf(TxnPart part) {
                       part);
 }
 
-std::string_view kindName(const TxnBody& body) {
+std::string_view txnTypeName(const TxnBody& body) {
     return std::visit(
         overload{[](const CreateTxn&) { return "create"; }, [](const DeleteTxn&) { return "delete"; },
                  [](const SetDataTxn&) { return "setData"; }, [](const SetAclTxn&) { return "setACL"; },

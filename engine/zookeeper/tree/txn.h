@@ -20,7 +20,7 @@ namespace qs::tree {
 enum class ErrorCode : std::int32_t {
     Ok = 0,
     SystemError = -1,
-    RuntimeInconsistency = -2,  ///< for the operations of a multi after the failed one
+    RuntimeInconsistency = -2,  ///< Reported for the operations of a multi that follow the failed operation.
     MarshallingError = -5,
     Unimplemented = -6,
     BadArguments = -8,
@@ -79,7 +79,7 @@ struct CreateTxn {
 inline constexpr std::int64_t MaxTtlMs = (std::int64_t{1} << 40) - 1;
 struct DeleteTxn {
     std::string path;
-    bool container = false;  ///< True if the leader is deleting an empty container or an expired TTL znode.
+    bool isAutomaticCleanup = false;  ///< True if the leader is deleting an empty container or an expired TTL znode.
 };
 struct SetDataTxn {
     std::string path;
@@ -105,7 +105,7 @@ struct CloseSessionTxn {
 };
 /// Replaces the ensemble configuration. It is encoded like a SetDataTxn on ConfigPath, but with a distinct type.
 struct ReconfigTxn {
-    Data text;  ///< configuration text (zookeeper-protocol.md 4.4); its version is this transaction's zxid
+    Data configText;  ///< configuration text (zookeeper-protocol.md 4.4); its version is this transaction's zxid
     SetDataTxn asSetData() const;
 };
 inline constexpr std::string_view ConfigPath = "/zookeeper/config";
@@ -114,9 +114,9 @@ struct ErrorTxn {
     ErrorCode code = ErrorCode::Ok;
 };
 using TxnPart = std::variant<CreateTxn, DeleteTxn, SetDataTxn, CheckTxn, ErrorTxn>;
-/// Several operations that are applied atomically under one zxid. If any part is an ErrorTxn, none is applied. In that
-/// case, the parts before the failed one keep their type, the failed part has its error code, and later parts have
-/// RuntimeInconsistency.
+/// Several operations that are applied atomically under one zxid. If any part is an ErrorTxn, no part is applied. In
+/// that case, the parts before the failed one keep their type, the failed part holds its error code, and later parts
+/// hold RuntimeInconsistency.
 struct MultiTxn {
     std::vector<TxnPart> parts;
     bool failed() const;
@@ -144,7 +144,7 @@ std::size_t heapSize(const TxnBody& body);
 
 /// Returns the type name: "create", "delete", "setData", "setACL", "multi", "createSession", "closeSession", "error" or
 /// "reconfig".
-std::string_view kindName(const TxnBody& body);
+std::string_view txnTypeName(const TxnBody& body);
 /// Returns the path that the transaction changes, or an empty string for multi, error and session transactions.
 std::string_view pathOf(const TxnBody& body);
 /// Returns the data that a create or setData writes, or null for other transactions.

@@ -25,8 +25,8 @@ WatchTable::Watches::const_iterator WatchTable::find(const Watches& watches, Con
     return it != watches.end() ? it : watches.find({connection, Mode::Recursive});
 }
 
-/// Returns the range of recursive watches, other watches, or both. See ConnectionFilter for `only`. Requires:
-/// `recursive` or `others` is true.
+/// Returns the range of recursive watches, non-recursive watches, or both. If `only` is set, the range is restricted to
+/// that connection. Requires: `recursive` or `others` is true.
 std::pair<WatchTable::Watches::const_iterator, WatchTable::Watches::const_iterator> WatchTable::group(
     const Watches& watches, bool recursive, bool others, ConnectionId only) {
     if (only) {
@@ -61,13 +61,13 @@ void WatchTable::put(Table& table, ConnectionId connection, Mode mode, const std
     ++m_size;
     if (&table == &m_dataTable) ++watcher.dataWatches;
     if (!watcher.paths.insert(path).second) return;
-    watcher.bytes += bytesFor(path);
-    m_bytes += bytesFor(path);
+    watcher.bytes += estimateBytesFor(path);
+    m_bytes += estimateBytesFor(path);
 }
 
 void WatchTable::add(ConnectionId connection, WatchKind kind, const std::string& path) {
     if (m_closed.contains(connection)) sweep(connection, SIZE_MAX);  // the ID of a closed connection was reused
-    sweep(2 * bytesFor(path));
+    sweepStaleWatches(2 * estimateBytesFor(path));
     switch (kind) {
         case WatchKind::DataWatch:
         case WatchKind::ExistsWatch:
@@ -86,11 +86,11 @@ void WatchTable::add(ConnectionId connection, WatchKind kind, const std::string&
     }
 }
 
-void WatchTable::remove(ConnectionId connection) {
+void WatchTable::removeConnection(ConnectionId connection) {
     if (m_watchers.contains(connection)) m_closed.insert(connection);
 }
 
-std::size_t WatchTable::sweep(std::size_t bytes) {
+std::size_t WatchTable::sweepStaleWatches(std::size_t bytes) {
     std::size_t freed = 0;
     while (!m_closed.empty() && freed < bytes)
         freed += sweep(*m_closed.begin(), bytes - freed);
@@ -125,8 +125,8 @@ bool WatchTable::erase(Table& table, ConnectionId connection, std::string_view p
     if (isData) --watcher.dataWatches;
     if (hasWatch(isData ? m_childTable : m_dataTable, connection, path)) return true;
     watcher.paths.erase(watcher.paths.find(path));
-    watcher.bytes -= bytesFor(path);
-    m_bytes -= bytesFor(path);
+    watcher.bytes -= estimateBytesFor(path);
+    m_bytes -= estimateBytesFor(path);
     if (watcher.paths.empty()) {
         m_watchers.erase(connection);
         m_closed.erase(connection);
@@ -153,13 +153,14 @@ bool WatchTable::contains(ConnectionId connection, const std::string& path, Watc
 }
 
 bool WatchTable::hasRecursive(const ConnectionFilter& filter) const {
-    if (!filter.only) return m_recursive > 0;
-    const auto it = m_watchers.find(filter.only);
+    if (!filter.onlyConnection) return m_recursive > 0;
+    const auto it = m_watchers.find(filter.onlyConnection);
     return it != m_watchers.end() && it->second.recursive > 0;
 }
 
-/// Appends the event for connections that watch `path` directly or through a recursive watch on an ancestor, skipping
-/// those that already have this event. Removes the one-time watches that fire and any stale watches that it encounters.
+/// Appends an event for the connections that watch `path`, either directly or through a recursive watch on an ancestor.
+/// Skips connections that already have this event. Removes the one-time watches that fire, as well as any stale watches
+/// encountered.
 void WatchTable::trigger(Table& table, std::string_view path, WatchEventType type, const AclList& acl,
                          const ConnectionFilter& filter, std::vector<TriggeredEvent>& out) {
     if (table.empty()) return;
@@ -170,11 +171,11 @@ void WatchTable::trigger(Table& table, std::string_view path, WatchEventType typ
         ++m_visits;
         if (const auto it = table.find(at); it != table.end()) {
             std::vector<ConnectionId> consumed;
-            auto [watch, end] = group(it->second, firesRecursive, at.size() == path.size(), filter.only);
+            auto [watch, end] = group(it->second, firesRecursive, at.size() == path.size(), filter.onlyConnection);
             for (; watch != end; ++watch) {
                 ++m_visits;
                 const auto [connection, mode] = *watch;
-                if (filter.excludes && filter.excludes(connection)) continue;
+                if (filter.isExcluded && filter.isExcluded(connection)) continue;
                 const bool isStale = m_closed.contains(connection);
                 if (!isStale) recipients.push_back(connection);
                 if (isStale || (mode == Mode::Once && !QS_MUTANT(WatchStays))) consumed.push_back(connection);
@@ -194,7 +195,7 @@ void WatchTable::trigger(Table& table, std::string_view path, WatchEventType typ
     if (!recipients.empty()) out.push_back({type, std::string(path), acl, std::move(recipients)});
 }
 
-std::vector<TriggeredEvent> WatchTable::fire(const Change& change, const ConnectionFilter& filter) {
+std::vector<TriggeredEvent> WatchTable::fire(const TreeChange& change, const ConnectionFilter& filter) {
     std::vector<TriggeredEvent> out;
     switch (change.kind) {
         case ChangeKind::Created:
@@ -218,12 +219,12 @@ std::vector<TriggeredEvent> WatchTable::fire(const Change& change, const Connect
     return out;
 }
 
-std::size_t WatchTable::bytesOf(ConnectionId connection) const {
+std::size_t WatchTable::memoryUsageOf(ConnectionId connection) const {
     const auto it = m_watchers.find(connection);
     return it == m_watchers.end() ? 0 : it->second.bytes;
 }
 
-WatchTable::Counts WatchTable::dataCounts() const {
+WatchTable::Counts WatchTable::dataWatchCounts() const {
     Counts out{0, m_dataTable.size(), 0};
     for (const auto& [connection, watcher] : m_watchers) {
         if (watcher.dataWatches > 0) ++out.connections;

@@ -28,8 +28,9 @@ std::string_view toString(WatchEventType type);
 enum class WatchKind : std::uint8_t { DataWatch, ExistsWatch, ChildWatch, Persistent, PersistentRecursive };
 std::string_view toString(WatchKind kind);
 
-/// Whether the watch must be rejected as too deep. Every change under a recursive watch searches each level for it.
-inline bool isTooDeep(WatchKind kind, std::string_view path) {
+/// Whether the watch must be rejected because its path is too deep. The limit exists because every change searches each
+/// ancestor level for recursive watches.
+inline bool isWatchTooDeep(WatchKind kind, std::string_view path) {
     constexpr std::size_t MaxDepth = 256;
     return kind == WatchKind::PersistentRecursive && pathDepth(path) > MaxDepth;
 }
@@ -48,52 +49,54 @@ struct TriggeredEvent {
 
 /// Restricts the connections whose watches a change may trigger.
 struct ConnectionFilter {
-    ConnectionId only = {};                           ///< If set, only this connection.
-    std::function<bool(ConnectionId)> excludes = {};  ///< If empty, no connection is excluded.
+    ConnectionId onlyConnection = {};                   ///< If set, only this connection's watches may fire.
+    std::function<bool(ConnectionId)> isExcluded = {};  ///< If empty, no connection is excluded.
 };
 
 class WatchTable {
 public:
-    /// Registers a watch. Exists watches go in the data table, and persistent watches go in both. Also frees twice as
-    /// many bytes of stale watches, so that they do not accumulate as clients come and go.
+    /// Registers a watch. Exists watches go in the data table, and persistent watches go in both tables. Each call also
+    /// frees stale watches totaling twice the size of the new one, so that stale watches do not accumulate as clients
+    /// come and go.
     void add(ConnectionId connection, WatchKind kind, const std::string& path);
-    /// Marks all watches of a closed connection as stale, in constant time. They no longer fire, but are counted until
-    /// sweep() frees them.
-    void remove(ConnectionId connection);
-    /// Frees about `bytes` bytes of stale watches, as measured by bytes(). Returns the amount freed.
-    std::size_t sweep(std::size_t bytes);
-    bool isSwept() const { return m_closed.empty(); }
+    /// Marks all watches of a closed connection as stale, in constant time. Stale watches no longer fire, but are
+    /// counted until sweepStaleWatches() frees them.
+    void removeConnection(ConnectionId connection);
+    /// Frees about `bytes` bytes of stale watches, as measured by memoryUsage(). Returns the number of bytes freed.
+    std::size_t sweepStaleWatches(std::size_t bytes);
+    bool hasNoStaleWatches() const { return m_closed.empty(); }
     /// Removes the connection's watches of this type on exactly `path`. Returns false if there were none.
     bool remove(ConnectionId connection, const std::string& path, WatcherType type);
     /// Whether the connection has a watch of this type on exactly `path`. Used for checkWatches.
     bool contains(ConnectionId connection, const std::string& path, WatcherType type) const;
     /// Returns the events for one change, in the order given in zookeeper-protocol.md 2.6, and removes the one-time
     /// watches that fired. A connection receives at most one event per path.
-    std::vector<TriggeredEvent> fire(const Change& change, const ConnectionFilter& filter = {});
+    std::vector<TriggeredEvent> fire(const TreeChange& change, const ConnectionFilter& filter = {});
 
     /// Returns the total number of paths and watches that fire() has examined.
-    std::size_t visits() const { return m_visits; }
+    std::size_t visitCount() const { return m_visits; }
 
     /// Returns the number of watches in both tables. A persistent watch counts twice.
     std::size_t size() const { return m_size; }
     /// Estimates the memory used by one connection's watches on `path`, in bytes.
-    static std::size_t bytesFor(std::string_view path) { return 384 + 3 * path.size(); }
-    /// These estimate the memory used by all watches, and by the watches of one connection.
-    std::size_t bytes() const { return m_bytes; }
-    std::size_t bytesOf(ConnectionId connection) const;
+    static std::size_t estimateBytesFor(std::string_view path) { return 384 + 3 * path.size(); }
+    /// memoryUsage() estimates the bytes used by all watches, and memoryUsageOf() the bytes used by the watches of one
+    /// connection.
+    std::size_t memoryUsage() const { return m_bytes; }
+    std::size_t memoryUsageOf(ConnectionId connection) const;
     struct Counts {
         std::size_t connections = 0;
         std::size_t paths = 0;
         std::size_t watches = 0;
     };
     /// Returns statistics for the data table.
-    Counts dataCounts() const;
+    Counts dataWatchCounts() const;
     /// Returns the path and connection of each live data watch, sorted by path and then by connection.
     std::vector<std::pair<std::string, ConnectionId>> dataWatches() const;
 
 private:
-    /// Compares lengths first, so that most paths need not be read. The ancestors of a deep znode can share a prefix of
-    /// thousands of bytes, and each is looked up for recursive watches.
+    /// Compares lengths first, so that most comparisons need not read the paths. This matters for recursive watches,
+    /// which require a lookup for every ancestor of a znode, and ancestors can share a prefix of thousands of bytes.
     struct ShorterFirst {
         using is_transparent = void;
         bool operator()(std::string_view a, std::string_view b) const {
@@ -117,7 +120,7 @@ private:
         std::set<std::string, ShorterFirst> paths;  ///< Each path has a watch in at least one table.
         std::size_t dataWatches = 0;
         std::size_t recursive = 0;  ///< This connection's contribution to m_recursive.
-        std::size_t bytes = 0;      ///< The sum of bytesFor() over `paths`.
+        std::size_t bytes = 0;      ///< The sum of estimateBytesFor() over `paths`.
     };
 
     void put(Table& table, ConnectionId connection, Mode mode, const std::string& path);
@@ -134,7 +137,7 @@ private:
     Table m_dataTable;
     Table m_childTable;
     std::map<ConnectionId, Watcher> m_watchers;  ///< Every watcher has at least one path.
-    std::set<ConnectionId> m_closed;             ///< Closed connections awaiting sweep().
+    std::set<ConnectionId> m_closed;             ///< Closed connections whose stale watches have not been freed yet.
     std::size_t m_size = 0;
     std::size_t m_recursive = 0;        ///< number of recursive watches, counted as in size()
     std::size_t m_recursiveLevels = 0;  ///< An upper bound on the depth of recursive watches.

@@ -74,7 +74,7 @@ private slots:
         LineInput input(m_pipe[0]);
         QSignalSpy lines(&input, &LineInput::lineRead);
         QSignalSpy overlong(&input, &LineInput::lineTooLong);
-        const QByteArray piece(LineInput::MaxLine / 2, 'x');
+        const QByteArray piece(LineInput::MaxLineBytes / 2, 'x');
         for (int i = 0; i < 6; ++i) {
             write(piece);
             QTRY_VERIFY(isDrained());  // Writing to a full pipe would block forever.

@@ -29,7 +29,7 @@ private slots:
         QCOMPARE(options->observers, 0);
         QVERIFY(!options->clientPort);
         QCOMPARE(options->seed, quint64(1));
-        QVERIFY(!options->headless && !options->speed && options->scenario.isEmpty());
+        QVERIFY(!options->headless && !options->speed && options->scenarioPath.isEmpty());
     }
 
     void parsesHeadlessEnsemble() {
@@ -60,35 +60,35 @@ private slots:
             parsed(u"--scenario a.scenario --at 2500ms --screenshot o.png --theme dark --size 1280x800"_s);
         const auto* options = std::get_if<Options>(&result);
         QVERIFY(options);
-        QCOMPARE(options->scenario, u"a.scenario"_s);
-        QCOMPARE(options->at.us, 2'500'000);
-        QCOMPARE(options->screenshot, u"o.png"_s);
+        QCOMPARE(options->scenarioPath, u"a.scenario"_s);
+        QCOMPARE(options->screenshotTime.us, 2'500'000);
+        QCOMPARE(options->screenshotPath, u"o.png"_s);
         QCOMPARE(options->theme, u"dark"_s);
-        QCOMPARE(options->size, QSize(1280, 800));
+        QCOMPARE(options->screenshotSize, QSize(1280, 800));
     }
 
     void parsesReport() {
         const auto result = parsed(u"--headless compare a.comparison --report o.pdf --language zh_CN"_s);
         const auto* options = std::get_if<Options>(&result);
         QVERIFY(options);
-        QCOMPARE(options->comparison, u"a.comparison"_s);
-        QCOMPARE(options->report, u"o.pdf"_s);
+        QCOMPARE(options->comparisonPath, u"a.comparison"_s);
+        QCOMPARE(options->reportPath, u"o.pdf"_s);
     }
 
     void parsesWorksheet() {
         const auto result = parsed(u"a.scenario --worksheet o.pdf --language zh_CN"_s);
         const auto* options = std::get_if<Options>(&result);
         QVERIFY(options);
-        QCOMPARE(options->worksheet, u"o.pdf"_s);
-        QCOMPARE(options->scenario, u"a.scenario"_s);
+        QCOMPARE(options->worksheetPath, u"o.pdf"_s);
+        QCOMPARE(options->scenarioPath, u"a.scenario"_s);
     }
 
     /// Other machines can connect only if the user asks for it.
     void listensOnLoopbackByDefault() {
         const auto usual = parsed({});
-        QCOMPARE(std::get<Options>(usual).listen, QHostAddress(QHostAddress::LocalHost));
+        QCOMPARE(std::get<Options>(usual).listenAddress, QHostAddress(QHostAddress::LocalHost));
         const auto open = parsed(u"--listen 0.0.0.0"_s);
-        QCOMPARE(std::get<Options>(open).listen, QHostAddress(QHostAddress::AnyIPv4));
+        QCOMPARE(std::get<Options>(open).listenAddress, QHostAddress(QHostAddress::AnyIPv4));
     }
 
     void helpAndVersionTakePrecedence() {
@@ -99,7 +99,7 @@ private slots:
     void emptyValueDoesNotConsumeTheNextArgument() {
         const auto result = parsed(u"--headless --trace= a.scenario"_s);
         QCOMPARE(std::get<Options>(result).traceFile, QString());
-        QCOMPARE(std::get<Options>(result).scenario, u"a.scenario"_s);
+        QCOMPARE(std::get<Options>(result).scenarioPath, u"a.scenario"_s);
     }
 
     void repeatedOptionKeepsTheLastValueExceptForSet() {
@@ -171,8 +171,8 @@ private slots:
         const auto result = parsed(line);
         const auto* bad = std::get_if<BadArguments>(&result);
         QVERIFY2(bad, qPrintable(line));
-        QVERIFY2(bad->line.contains(expectedError), qPrintable(bad->line));
-        QVERIFY2(!bad->line.contains(u'\n'), qPrintable(bad->line));
+        QVERIFY2(bad->message.contains(expectedError), qPrintable(bad->message));
+        QVERIFY2(!bad->message.contains(u'\n'), qPrintable(bad->message));
     }
 
     void parsesDuration_data() {

@@ -76,7 +76,7 @@ private slots:
         bar.resize(Width, CaptionBar::Height);
         bar.show();
         CaptionArea area;
-        area.width = bar.textBox().width();
+        area.width = bar.textRect().width();
         QVERIFY(area.width > Width / 2);
         m_tooLong.clear();
 
@@ -88,7 +88,7 @@ private slots:
             QVERIFY(parsed.ok());
             scenario::Runner runner(scenario::expandBranches(*parsed).front());
             runner.run();
-            Run run(runner.simulator().setting());
+            Run run(runner.simulator().ensembleSettings());
             run.append(runner.takeBatch());
             measure(run, area);
         }
@@ -156,7 +156,7 @@ private:
             if (parsed.ok()) (void)lab.execute(*parsed, trace::CommandSource::User);
             lab.runUntil(lab.now() + VirtualTime::ofMs(4000));
         }
-        Run run(lab.setting());
+        Run run(lab.ensembleSettings());
         run.append(lab.takeBatch());
         measure(run, area);
     }

@@ -69,7 +69,7 @@ void addDebug(MainWindow& window, TextsByLocation& out) {
         out[name] << window.findChild<QLabel*>(name)->text();
     out[u"fault button"_s] << window.findChild<QAbstractButton*>(u"faultCutAll"_s)->toolTip();
     const auto* band = window.findChild<TimeBand*>();
-    for (const BandEvent& stop : band->band().events())
+    for (const BandEvent& stop : band->bandIndex().events())
         out[u"marks"_s] << band->labelOf(stop);
 }
 
@@ -87,17 +87,17 @@ TextsByLocation collectTexts(MainWindow& window, const Run& run, LiveStatus& liv
     settle();
     const RecipeScene& lock = window.findChild<RecipeCanvas*>()->scene();
     for (const RecipeCard& card : lock.cards)
-        out[u"lock"_s] << lock.subtitle << card.title << card.state << card.data << card.tip;
-    for (const HolderBar& bar : window.findChild<TimeBand*>()->holders())
+        out[u"lock"_s] << lock.subtitle << card.title << card.stateText << card.znodeData << card.toolTip;
+    for (const LockHolderBar& bar : window.findChild<TimeBand*>()->holderBars())
         out[u"bars"_s] << bar.label;
     window.frame().open(u"explore"_s);
-    PanelColumn& panels = window.frame().panels();
+    PanelColumn& panels = window.frame().panelColumn();
     for (const QString& name : {u"clients"_s, u"faults"_s, u"inbox"_s, u"events"_s}) {
         panels.open(name);
         settle();
         out[name] = textsIn(*panels.panel(name));
     }
-    out[u"topology"_s] << SceneText::describeAll(run.index, run.clients.requests);
+    out[u"topology"_s] << SceneText::describeTopology(run.index, run.clients.requests);
     for (const Caption& caption : run.index.captions().captions())
         out[u"captions"_s] << captionText(caption, run.index, run.clients.requests).title;
     return out;
@@ -121,10 +121,10 @@ struct Fixture : CommandSink {
     ThemeManager theme;
     LanguageManager language{u"en"_s};
     SimulatorRun lab{sim::SimulatorConfig{}};
-    Run run{lab.simulator().setting()};
+    Run run{lab.simulator().ensembleSettings()};
     LiveStatus live;
     QStringList submitted;
-    MainWindow window{{}, Context{run, *this, live}, theme, language};
+    MainWindow window{{}, ViewContext{run, *this, live}, theme, language};
     std::set<qint64> ended;  ///< processes that have exited
     ProgramNames programs{[this](qint64 process) { return !ended.contains(process); }};
 
@@ -152,23 +152,23 @@ struct Fixture : CommandSink {
         const ConnectionId connection{number};
         codec::ConnectRequest request;
         request.timeoutMs = 30'000;
-        executeExternal(command::ConnectionOpen{connection, NodeId{1}});
+        executeExternal(command::OpenClientConnection{connection, NodeId{1}});
         executeExternal(command::NameClient{connection, name});
-        executeExternal(command::ConnectionSend{connection, codec::encodeConnectRequest(request)});
+        executeExternal(command::SendClientBytes{connection, codec::encodeConnectRequest(request)});
         advance(200);
         constexpr std::int32_t EphemeralSequential = 3;
         const tree::CreateRequest create{
             "/f00__lock__", tree::Data(identifier), {{tree::AllPerms, "world", "anyone"}}, EphemeralSequential};
-        executeExternal(command::ConnectionSend{connection, codec::encodeRequest(1, create)});
+        executeExternal(command::SendClientBytes{connection, codec::encodeRequest(1, create)});
         advance(200);
     }
     /// Simulates starting `worker.py IDENTIFIER`. `number` is both its process ID and its connection ID.
     void start(std::uint32_t number, const char* identifier) {
-        const auto useOf = [this](const std::string& name) { return lab.simulator().nameUsage(name); };
-        join(number, programs.choose({"worker", number, identifier}, useOf), identifier);
+        const auto useOf = [this](const std::string& name) { return lab.simulator().clientNameStatus(name); };
+        join(number, programs.chooseName({"worker", number, identifier}, useOf), identifier);
     }
     void kill(std::uint32_t number) {
-        executeExternal(command::ConnectionClose{ConnectionId{number}});
+        executeExternal(command::CloseClientConnection{ConnectionId{number}});
         ended.insert(number);
     }
     void rename(std::uint32_t number, const std::string& before, const std::string& name) {
@@ -218,11 +218,12 @@ private slots:
 
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"saved.scenario"_s);
-        QVERIFY(!writeScenario(file, QString::fromStdString(b.lab.log().text({}, b.lab.end()))));
+        QVERIFY(!writeScenario(file,
+                               QString::fromStdString(b.lab.commandLog().toScenarioText({}, b.lab.currentPosition()))));
         const auto saved = SnapshotWindow::open({file, b.lab.simulator().now(), {}, u"en"_s});
         QVERIFY(saved.ok());
         SnapshotWindow& again = **saved;
-        again.run().state.selectClient("billing");
+        again.run().viewState.selectClient("billing");
         checkNames(collectTexts(again.window(), again.run(), again.live()), u"billing"_s, u"worker-|python3"_s);
     }
 
@@ -254,8 +255,8 @@ private slots:
         b.start(1, "worker-a");
         b.execute("expire client worker");
         const auto* band = b.window.findChild<TimeBand*>();
-        const auto& stops = band->band().events();
-        const auto lost = std::ranges::find(stops, BandEvent::Kind::Expired, &BandEvent::kind);
+        const auto& stops = band->bandIndex().events();
+        const auto lost = std::ranges::find(stops, BandEvent::Kind::SessionExpired, &BandEvent::kind);
         QVERIFY(lost != stops.end());
         QCOMPARE(band->labelOf(*lost, true), u"worker"_s);
     }
@@ -287,12 +288,12 @@ private slots:
         Fixture b;
         b.start(1, "worker-a");
         const tree::CreateRequest create{"/a", tree::Data(""), {{tree::AllPerms, "world", "anyone"}}, 0};
-        b.executeExternal(command::ConnectionSend{ConnectionId{1}, codec::encodeRequest(2, create)});
+        b.executeExternal(command::SendClientBytes{ConnectionId{1}, codec::encodeRequest(2, create)});
         b.advance(200);
         QAbstractItemView& view = b.sessions();
         auto* znodes = b.window.findChild<ZnodePanel*>();
         znodes->refreshNow();
-        znodes->expandTo("/a");
+        znodes->revealZnode("/a");
         QVERIFY(b.window.findChild<QAction*>(u"znodeMove"_s)->isEnabled());
         QVERIFY(QTest::qWaitForWindowActive(&b.window));
         view.setCurrentIndex(view.model()->index(0, 0));

@@ -93,8 +93,9 @@ private slots:
         QTest::addColumn<QString>("file");
         QTest::addColumn<int>("pages");
         for (const BuiltInScenario& each : listBuiltInScenarios())
-            if (each.pages > 0)
-                QTest::newRow(qPrintable(QFileInfo(each.file).baseName())) << each.file << static_cast<int>(each.pages);
+            if (each.pageCount > 0)
+                QTest::newRow(qPrintable(QFileInfo(each.file).baseName()))
+                    << each.file << static_cast<int>(each.pageCount);
     }
     void lessonsFit() {
         QFETCH(QString, file);
@@ -125,7 +126,7 @@ private slots:
         const auto scene = openAtFourSeconds(language, u"zab_overview"_s, size);
         scene->window().frame().open(u"compare"_s);
         auto* page = static_cast<ComparePage*>(scene->window().frame().currentView());
-        page->comparison().setSpeed(20);
+        page->comparisonThread().setSpeed(20);
         QStringList problems;
         const auto inspect = [&](const char* button, VirtualTime span) {
             if (button) page->findChild<QAbstractButton*>(QLatin1String(button))->click();
@@ -156,7 +157,7 @@ private slots:
         window.resize(1280, 720);
         window.frame().open(u"compare"_s);
         auto* page = static_cast<ComparePage*>(window.frame().currentView());
-        page->comparison().setSpeed(20);
+        page->comparisonThread().setSpeed(20);
         QVERIFY(QTest::qWaitFor([&] { return page->displayedState() != nullptr; }, 60'000));
         for (const auto& [key, sides] : {std::pair(Qt::Key_S, 0), {Qt::Key_C, 2}, {Qt::Key_H, 0}, {Qt::Key_M, 3}}) {
             QTest::keyClick(&window, key);
@@ -175,7 +176,7 @@ private slots:
                     problems << line->text();
             constexpr int MaxTitleWidth = 108;  // next to the icon, with three sides
             for (const SystemState& system : page->displayedState()->systems)
-                for (const SideItem& side : system.scene.sides)
+                for (const PartitionSideItem& side : system.scene.sides)
                     if (sides == 3 &&
                         QFontMetrics(uiFont(FontSize::Body, true)).size(0, side.narrowTitle).width() > MaxTitleWidth)
                         problems << side.narrowTitle;
@@ -195,7 +196,7 @@ private slots:
     void eventTimesFit() {
         QFETCH(QString, language);
         const auto scene = openAtFourSeconds(language, u"five_nodes_split"_s);
-        scene->window().frame().panels().open(u"events"_s);
+        scene->window().frame().panelColumn().open(u"events"_s);
         test::finishSlicedWork();
         scene->settle();
         const auto* table = scene->window().findChild<QTableView*>(u"eventTable"_s);
@@ -210,7 +211,7 @@ private slots:
     /// Every visible row of the event list shows its full text, regardless of length.
     void eventRowsShowFullText() {
         const auto scene = openAtFourSeconds(u"en"_s, u"zab_overview"_s, {1280, 720});
-        scene->window().frame().panels().open(u"events"_s);
+        scene->window().frame().panelColumn().open(u"events"_s);
         test::finishSlicedWork();
         auto* table = scene->window().findChild<QTableView*>(u"eventTable"_s);
         int wrapped = 0;
@@ -235,7 +236,7 @@ private slots:
 
     void znodeTreeShowsAtLeastSixRows() {
         const auto scene = openAtFourSeconds(u"en"_s, u"zab_overview"_s, {1280, 720});
-        scene->window().frame().panels().open(u"znodes"_s);
+        scene->window().frame().panelColumn().open(u"znodes"_s);
         scene->settle();
         const auto* tree = scene->window().findChild<QTreeView*>(u"znodeTree"_s);
         const int row = tree->visualRect(tree->model()->index(0, 0)).height();
@@ -277,10 +278,10 @@ private slots:
         QFETCH(QString, scenario);
         const auto scene = openAtFourSeconds(u"zh_CN"_s, scenario);
         QCOMPARE(scene->run().index.violations().empty(), scenario == u"sessions_and_ephemerals"_s);
-        scene->run().log.setShowAll(true);
+        scene->run().eventLog.setShowAll(true);
         test::finishSlicedWork();
         scene->live().setSpeed({0.05, makeText<Phrase::SlowForMessages>(), 10, 0.05});
-        QVERIFY(scene->run().log.rowCount() > 200);
+        QVERIFY(scene->run().eventLog.rowCount() > 200);
         QStringList english;
         test::eachPage(*scene, [&] { english << test::englishIn(scene->window()); });
         for (const QLabel* label : scene->window().findChildren<QLabel*>(u"invariantMessage"_s))
@@ -292,7 +293,7 @@ private slots:
     void scenarioTextFollowsUiLanguage() {
         const auto scene = openAtFourSeconds(u"zh_CN"_s, u"sessions_and_ephemerals"_s);
         QCOMPARE(scene->window().windowTitle(), u"会话与临时节点 - Quorumscope"_s);
-        const QString caption = scene->window().findChild<CaptionBar*>()->caption().what;
+        const QString caption = scene->window().findChild<CaptionBar*>()->caption().description;
         QVERIFY2(caption.contains(u"“节点 2 也崩溃。"_s), qPrintable(caption));
     }
 

@@ -62,7 +62,7 @@ private:
             {"new ensemble with an unsaved run",
              [] {
                  auto* dialog = new NewEnsembleDialog({});
-                 dialog->setUnsaved(true);
+                 dialog->setHasUnsavedChanges(true);
                  return dialog;
              }},
             {"new ensemble with invalid input", [] { return dialogWithInvalidInput(u"newTick"_s, u"never"_s); }},
@@ -72,8 +72,8 @@ private:
             {"keyboard shortcuts",
              [] {
                  auto* sheet = new ShortcutsDialog(nullptr);
-                 sheet->addKeys(ShortcutsDialog::tr("Keyboard shortcuts"),
-                                {{u"Ctrl+K"_s, ShortcutsDialog::tr("Keyboard shortcuts")}});
+                 sheet->addSection(ShortcutsDialog::tr("Keyboard shortcuts"),
+                                   {{u"Ctrl+K"_s, ShortcutsDialog::tr("Keyboard shortcuts")}});
                  return sheet;
              }},
             {"acl", [this] { return new AclDialog("/", *m_tree.find("/"), {}); }},
@@ -95,7 +95,7 @@ private:
     static WritePlan plan() {
         WritePlan out;
         out.requests.push_back(deleteRequest("/app", 3));
-        out.deletes = 1;
+        out.deleteCount = 1;
         return out;
     }
 
@@ -182,7 +182,7 @@ private slots:
         QFETCH(QString, language);
         m_language = std::make_unique<LanguageManager>(language);
         NewEnsembleDialog dialog({});
-        dialog.setUnsaved(true);
+        dialog.setHasUnsavedChanges(true);
         dialog.show();
         settle();
         QVERIFY2(dialog.minimumSizeHint().height() <= 430,

@@ -217,7 +217,7 @@ wait 1s
                                         {{}, VirtualTime::ofMs(6000), {}, {}, WindowSize, {{NodeId{1}, log}}});
         QVERIFY(scene);
         MainWindow& window = scene->window();
-        window.frame().panels().open(u"znodes"_s);
+        window.frame().panelColumn().open(u"znodes"_s);
         scene->settle();
         auto* tree = window.findChild<QTreeView*>(u"znodeTree"_s);
         const QModelIndexList rows = tree->model()->match(tree->model()->index(0, 0), Qt::DisplayRole, u"0"_s, 1,
@@ -261,17 +261,17 @@ wait 1s
     void filesAndSettings() {
         const QString name = QString::fromStdString(m_name);
         const QString file = m_directory.filePath(name.left(240) + u".scenario"_s);
-        QCOMPARE(Profiles().save(name, EnsembleOptions{}), QString());
+        QCOMPARE(ProfileStore().save(name, EnsembleOptions{}), QString());
         saveConnection({u"127.0.0.1:1"_s, name});
         const auto scene = openScenario("wait 1s\n", {{}, {}, {}, {}, WindowSize});
         QVERIFY(scene);
-        RunFiles& files = scene->window().files();
+        RunFiles& files = scene->window().runFiles();
         for (const std::string& content :
              {m_text, scenarioText("branch NAME\n  kill 1\nbranch \"other\"\n  kill 2\n")}) {
             QCOMPARE(saveFile(file, content), QString());
             QCOMPARE(m_inspector->inspectPopups([&] { files.open(file, false); }), 1);
         }
-        files.addRecent(file, false);
+        files.addRecentFile(file, false);
         for (const char* menu : {"recentFiles", "profiles"})
             QCOMPARE(
                 m_inspector->inspectPopups([&] { scene->window().findChild<QMenu*>(QLatin1String(menu))->popup({}); }),
@@ -289,7 +289,7 @@ wait 1s
     void connectWindow() {
         test::FakeZooKeeperServer server(m_text);
         server.setNames({m_text});
-        open(Connection{server.address(), QString::fromStdString(m_name)});
+        open(SavedConnection{server.address(), QString::fromStdString(m_name)});
         m_window->resize(WindowSize);
         QTRY_VERIFY_WITH_TIMEOUT(rowOf("/folder").isValid(), WaitTimeoutMs);
         const int treeWidth = m_tree->width();
@@ -338,9 +338,9 @@ private:
         return out.toStdString();
     }
 
-    std::unique_ptr<SnapshotWindow> openScenario(const char* steps, SnapshotWindow::Setting setting) const {
-        setting.scenario = m_directory.filePath(u"hostile.scenario"_s);
-        if (!saveFile(setting.scenario, scenarioText(steps)).isEmpty()) return nullptr;
+    std::unique_ptr<SnapshotWindow> openScenario(const char* steps, SnapshotWindow::Settings setting) const {
+        setting.scenarioPath = m_directory.filePath(u"hostile.scenario"_s);
+        if (!saveFile(setting.scenarioPath, scenarioText(steps)).isEmpty()) return nullptr;
         auto opened = SnapshotWindow::open(setting);
         if (opened) return std::move(opened).value();
         qWarning("%.300s", opened.error().message().c_str());
@@ -353,8 +353,8 @@ private:
         m_inspector->inspectMenus(window);
         test::eachPage(scene, [&] {
             m_inspector->inspect(window, WindowSize);
-            m_inspector->inspectPage(window.frame().panels());
-            m_inspector->inspectMenus(window.frame().panels());
+            m_inspector->inspectPage(window.frame().panelColumn());
+            m_inspector->inspectMenus(window.frame().panelColumn());
         });
         for (const char* workspace : {"recipes", "debug", "learn"}) {
             window.frame().open(QLatin1String(workspace));

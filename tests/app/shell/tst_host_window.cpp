@@ -28,7 +28,7 @@ private slots:
         HostWindow host;
         SimulatorBackendOptions options;
         options.clientPort = 0;
-        auto session = std::make_unique<LiveSession>(options, host, theme, language, LiveSession::Reopen());
+        auto session = std::make_unique<LiveSession>(options, host, theme, language, LiveSession::ReopenCallback());
         QVERIFY(QTest::qWaitForWindowExposed(&host));
         QCOMPARE(session->window().window(), &host);
         host.setGeometry(30, 40, 1100, 690);
@@ -36,8 +36,8 @@ private slots:
         const WId windowId = host.winId();
         session->saveLayout();
         session->stopEnsemble();
-        options.simulator.voters = 5;
-        session = std::make_unique<LiveSession>(options, host, theme, language, LiveSession::Reopen());
+        options.config.voters = 5;
+        session = std::make_unique<LiveSession>(options, host, theme, language, LiveSession::ReopenCallback());
         QApplication::processEvents();
         QCOMPARE(host.winId(), windowId);
         QCOMPARE(host.geometry(), QRect(30, 40, 1100, 690));
@@ -56,7 +56,7 @@ private slots:
         QWidget first;
         large.setContent(first);
         large.resize(screen.size() + QSize(160, 180));
-        large.storeGeometry();
+        large.saveGeometryToSettings();
         HostWindow small;
         QWidget second;
         small.setContent(second);

@@ -33,10 +33,10 @@ private slots:
         options.clientPort = 0;
         options.speed = app::Speed{false, false, 1};  // in slow motion, the election takes ten seconds
         LiveSession session(options, m_host, m_theme, language, {});
-        QTRY_VERIFY(session.run().index.live().leader());
+        QTRY_VERIFY(session.run().index.liveState().leader());
         m_host.resize(m_host.width(), Height);
         QTRY_COMPARE(session.window().height(), Height);
-        session.window().frame().panels().open(u"znodes"_s);
+        session.window().frame().panelColumn().open(u"znodes"_s);
         const auto tree = [&] { return session.window().findChild<QTreeView*>(u"znodeTree"_s); };
         const QModelIndex root = tree()->model()->index(0, 0);
         tree()->setCurrentIndex(tree()->model()->index(0, 0, root));
@@ -53,7 +53,7 @@ private slots:
         language.setLanguage(u"zh_CN"_s);
         QTRY_VERIFY(!before);
         session.window().frame().open(u"explore"_s);
-        QCOMPARE(session.window().frame().panels().openPanels(), QStringList{u"znodes"_s});
+        QCOMPARE(session.window().frame().panelColumn().openPanels(), QStringList{u"znodes"_s});
         language.setLanguage(u"en"_s);
     }
 
@@ -72,11 +72,11 @@ private slots:
         QTRY_VERIFY(requested);
         QVERIFY(session->window().presenter().isOn());
         options.scenario = std::get<ScenarioFile>(*requested).scenario;
-        options.page = 1;
+        options.lessonPage = 1;
         session->saveLayout();
-        session.emplace(options, m_host, m_theme, language, LiveSession::Reopen());
+        session.emplace(options, m_host, m_theme, language, LiveSession::ReopenCallback());
         QTRY_VERIFY(session->window().presenter().isOn());
-        QCOMPARE(session->window().frame().workspaces().at(session->window().frame().current()).name, u"learn"_s);
+        QCOMPARE(session->window().frame().workspaces().at(session->window().frame().currentIndex()).name, u"learn"_s);
         QTest::keyClick(&session->window(), Qt::Key_F5);
         QVERIFY(!session->window().presenter().isOn());
     }
@@ -84,11 +84,11 @@ private slots:
     void everyLessonOpens() {
         LanguageManager language(u"en"_s);
         for (const BuiltInScenario& each : listBuiltInScenarios()) {
-            if (each.pages == 0) continue;
+            if (each.pageCount == 0) continue;
             SimulatorBackendOptions options;
             options.clientPort = 0;
             options.scenario = readScenario(each.file).value();
-            options.page = 1;
+            options.lessonPage = 1;
             LiveSession session(options, m_host, m_theme, language, {});
             const auto choiceButton = [&session] {
                 return session.window().findChild<QAbstractButton*>(u"lessonChoice1"_s);
@@ -113,7 +113,7 @@ private slots:
         QTest::qWait(3 * SettleMs);
         QCOMPARE(session.run().index.records().size(), std::size_t{0});
         session.window().frame().open(workspace);
-        QTRY_VERIFY(session.run().index.live().leader());
+        QTRY_VERIFY(session.run().index.liveState().leader());
     }
 
     /// The Debug tab embeds the Znodes panel.
@@ -124,12 +124,12 @@ private slots:
         LiveSession session(options, m_host, m_theme, language, {});
         MainWindow& window = session.window();
         window.frame().open(u"explore"_s);
-        window.frame().panels().open(u"znodes"_s);
+        window.frame().panelColumn().open(u"znodes"_s);
         window.presenter().setOn(true);
         window.frame().open(u"debug"_s);
         window.presenter().setOn(false);
         const auto* page = window.findChild<QWidget*>(u"debugPage"_s);
-        const QWidget* znodes = window.frame().panels().panel(u"znodes"_s);
+        const QWidget* znodes = window.frame().panelColumn().panel(u"znodes"_s);
         QVERIFY(page->isAncestorOf(znodes));
         QVERIFY(znodes->isVisibleTo(page));
         window.frame().open(u"explore"_s);
@@ -139,11 +139,11 @@ private slots:
     void undoesChallengeMoves() {
         LanguageManager language(u"en"_s);
         SimulatorBackendOptions game;
-        game.simulator.protocol = Protocol::Paxos;
-        game.simulator.paxos.backoff = Backoff::None;
+        game.config.protocol = Protocol::Paxos;
+        game.config.paxosSettings.backoff = Backoff::None;
         game.clientPort = 0;
         game.speed.paused = game.speed.manualDelivery = true;
-        game.challenge.kind = Challenge::Kind::BreakIt;
+        game.challenge.kind = Challenge::Kind::BreakSafety;
         std::optional<OpenRequest> requested;
         const auto reopen = [&requested](const OpenRequest& what) { requested = what; };
         std::optional<LiveSession> session;
@@ -173,15 +173,15 @@ private slots:
             QTRY_VERIFY(back->isEnabled());
             back->trigger();
             QTRY_VERIFY(requested);
-            game.scenario = std::get<ReplayedTry>(*requested).scenario;
-            game.replay = true;
+            game.scenario = std::get<ReplayedAttempt>(*requested).scenario;
+            game.isReplay = true;
             requested.reset();
             session.emplace(game, m_host, m_theme, language, reopen);
             QTRY_VERIFY(kinds() == before);
         }
         press(u"largeDeliver"_s);
         QTRY_VERIFY(kinds() == afterDeliver);
-        QVERIFY(session->run().index.live().now() == VirtualTime{});
+        QVERIFY(session->run().index.liveState().now() == VirtualTime{});
         // Starting over does not discard the previous attempt.
         const auto openRequested = [&] {
             QTRY_VERIFY(requested);

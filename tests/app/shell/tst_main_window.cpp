@@ -77,7 +77,7 @@ private slots:
         const auto played = playScenario(QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/zab_overview.scenario"),
                                          VirtualTime::ofMs(1500));
         QVERIFY(played.ok());
-        m_run = std::make_unique<Run>(played->setting);
+        m_run = std::make_unique<Run>(played->settings);
         m_language = std::make_unique<LanguageManager>(u"en"_s);
         m_theme = std::make_unique<ThemeManager>();
         m_theme->setTheme(u"light"_s);
@@ -97,7 +97,7 @@ private slots:
         for (const Workspace& each : m_window->frame().workspaces())
             tabs << each.title;
         m_window.reset();
-        trace::EnsembleSettings setting = m_run->index.setting();
+        trace::EnsembleSettings setting = m_run->index.settings();
         setting.protocol = Protocol::Eventual;
         m_run = std::make_unique<Run>(setting);
         build();
@@ -106,7 +106,7 @@ private slots:
             storeTabs << each.title;
         QCOMPARE(storeTabs, tabs);
         m_window->frame().open(u"recipes"_s);
-        const QSignalSpy begins(&m_window->files(), &RunFiles::openRequested);
+        const QSignalSpy begins(&m_window->runFiles(), &RunFiles::openRequested);
         m_window->findChild<QAbstractButton*>(u"recipesBegin"_s)->click();
         QCOMPARE(begins.size(), 1);
     }
@@ -136,9 +136,9 @@ private slots:
             auto* box = qobject_cast<QComboBox*>(each);
             if (box && box->isEditable()) continue;
             each->setFocus();
-            const bool paused = m_window->playback().pace().paused;
+            const bool paused = m_window->playback().speedSetting().paused;
             QTest::keyClick(each, Qt::Key_Space);
-            QVERIFY2(m_window->playback().pace().paused != paused, qPrintable(each->objectName()));
+            QVERIFY2(m_window->playback().speedSetting().paused != paused, qPrintable(each->objectName()));
             QVERIFY2(m_sink.commands.empty(), qPrintable(each->objectName()));
             ++toggles;
         }
@@ -146,10 +146,10 @@ private slots:
         openPanel(u"events"_s);
         auto* line = m_window->findChild<QLineEdit*>(u"console"_s);
         line->setFocus();
-        const bool paused = m_window->playback().pace().paused;
+        const bool paused = m_window->playback().speedSetting().paused;
         QTest::keyClick(line, Qt::Key_Space);
         QCOMPARE(line->text(), u" "_s);
-        QCOMPARE(m_window->playback().pace().paused, paused);
+        QCOMPARE(m_window->playback().speedSetting().paused, paused);
         line->clear();
         openPanel(u"faults"_s);
         auto* apply = m_window->findChild<QPushButton*>(u"faultApply"_s);
@@ -201,9 +201,9 @@ private slots:
             return std::pair(small->isEnabled(), m_window->findChild<LargeButton*>(u"largeSplit"_s)->isEnabled());
         };
         QCOMPARE(same(), std::pair(true, true));
-        m_run->state.setCursor(Cursor{VirtualTime::ofMs(40), 0});  // in history, before a leader is elected
+        m_run->viewState.setCursor(Cursor{VirtualTime::ofMs(40), 0});  // in history, before a leader is elected
         QCOMPARE(same(), std::pair(false, false));
-        m_run->state.setCursor({});
+        m_run->viewState.setCursor({});
         QCOMPARE(same(), std::pair(true, true));
     }
 
@@ -252,7 +252,7 @@ private slots:
         lab.scenario->name = {"A run of seed 1"};
         lab.scenario->file = "/runs/Friday workshop.scenario";
         QCOMPARE(windowInfoFor(lab).title.text, std::string("A run of seed 1"));
-        lab.replay = true;
+        lab.isReplay = true;
         QCOMPARE(windowInfoFor(lab).title.text, std::string("Friday workshop"));
     }
 
@@ -260,14 +260,14 @@ private slots:
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"some.scenario"_s);
         QVERIFY(!writeScenario(file, u"kill 1\n"_s));
-        QSignalSpy chosen(&m_window->files(), &RunFiles::openRequested);
+        QSignalSpy chosen(&m_window->runFiles(), &RunFiles::openRequested);
         for (const auto& [keys, repeat] : {std::pair(u"Ctrl+O"_s, false), std::pair(u"Ctrl+Shift+O"_s, true)}) {
             answerFileDialog(file);
             trigger(keys);
             QCOMPARE(chosen.count(), 1);
             const auto what = std::get<ScenarioFile>(chosen.takeFirst().at(0).value<OpenRequest>());
             QCOMPARE(QFileInfo(QString::fromStdString(what.scenario.file)), QFileInfo(file));
-            QCOMPARE(what.replay, repeat);
+            QCOMPARE(what.shouldReplay, repeat);
         }
     }
 
@@ -277,7 +277,7 @@ private slots:
         const QTemporaryDir folder;
         rememberFolderOf(folder.filePath(u"some.csv"_s));
         rememberFolderOf(builtInScenarioDirectory() + u"/zab_overview.scenario"_s);
-        m_window->files().setInitialOptions(EnsembleOptions{});
+        m_window->runFiles().setInitialOptions(EnsembleOptions{});
         const auto initialFolder = [](const std::function<void()>& openDialog) {
             QString initial;
             QTimer poll;
@@ -292,9 +292,9 @@ private slots:
             (void)QTest::qWaitFor([&] { return !initial.isEmpty(); });
             return initial;
         };
-        m_window->frame().panels().panel(u"charts"_s);
+        m_window->frame().panelColumn().panel(u"charts"_s);
         openPanel(u"znodes"_s);
-        m_run->state.selectZnode(u"/"_s);
+        m_run->viewState.selectZnode(u"/"_s);
         QStringList triggered;
         for (QAction* each : m_window->findChildren<QAction*>()) {
             const bool saves = each->objectName() == u"savePicture" || each->objectName() == u"exportConfigs" ||
@@ -308,16 +308,16 @@ private slots:
             QCOMPARE(QDir(initialFolder([each] { each->trigger(); })), QDir(folder.path()));
         }
         QCOMPARE(triggered.size(), 8);
-        QCOMPARE(QDir(initialFolder([this] { m_window->files().save(u"kill 1\n"_s); })), QDir(folder.path()));
+        QCOMPARE(QDir(initialFolder([this] { m_window->runFiles().save(u"kill 1\n"_s); })), QDir(folder.path()));
     }
 
     void savesRunToSelectedFile() {
-        QSignalSpy asked(&m_window->files(), &RunFiles::scenarioTextRequested);
+        QSignalSpy asked(&m_window->runFiles(), &RunFiles::scenarioTextRequested);
         trigger(u"Ctrl+Shift+S"_s);
         QCOMPARE(asked.count(), 1);
         const QTemporaryDir folder;
         answerFileDialog(folder.filePath(u"mine.scenario"_s));
-        m_window->files().save(u"at 3s kill leader\n"_s);
+        m_window->runFiles().save(u"at 3s kill leader\n"_s);
         const auto saved = readScenario(folder.filePath(u"mine.scenario"_s));
         QVERIFY(saved.ok());
         QCOMPARE(saved->steps.size(), std::size_t{2});
@@ -338,7 +338,7 @@ private slots:
         const QString file = folder.filePath(u"kill.scenario"_s);
         QVERIFY(!writeScenario(file, u"by user\nat 2s kill leader\nwait 1ms\n"_s));
         const auto played = playScenario(file, VirtualTime::ofMs(2500));
-        m_run = std::make_unique<Run>(played->setting);
+        m_run = std::make_unique<Run>(played->settings);
         build();
         m_window->appendBatch(played->batch);
         QSignalSpy secondClosedSpy(m_window.get(), &MainWindow::closed);
@@ -349,7 +349,7 @@ private slots:
         QTest::keyClick(question, Qt::Key_Escape);
         QCOMPARE(secondClosedSpy.count(), 0);
         QVERIFY(m_window->isVisible());
-        m_live->setFailure(u"backend failure"_s);
+        m_live->setFailureReason(u"backend failure"_s);
         entryNamed(u"&Quit"_s)->trigger();
         QCOMPARE(secondClosedSpy.count(), 1);
     }
@@ -358,9 +358,9 @@ private slots:
     void settingsDialogAndMenuStayInSync() {
         trigger(u"Ctrl+,"_s);
         auto* themeBox = m_window->findChild<QComboBox*>(u"settingsTheme"_s);
-        QVERIFY(themeBox && m_window->settingsShown());
+        QVERIFY(themeBox && m_window->isSettingsDialogOpen());
         QTest::keyClick(themeBox, Qt::Key_End);  // selects "dark", the last entry
-        QCOMPARE(m_theme->name(), u"dark"_s);
+        QCOMPARE(m_theme->themeName(), u"dark"_s);
         QVERIFY(entryNamed(u"&Dark"_s)->isChecked());
         entryNamed(u"&Light"_s)->trigger();
         QCOMPARE(themeBox->currentData().toString(), u"light"_s);
@@ -380,7 +380,7 @@ private slots:
         QSignalSpy changed(m_language.get(), &LanguageManager::languageChanged);
         QTest::keyClick(language, Qt::Key_End);
         QCOMPARE(changed.count(), 1);
-        QCOMPARE(m_language->name(), u"zh_CN"_s);
+        QCOMPARE(m_language->languageName(), u"zh_CN"_s);
         m_theme->setTheme(u"system"_s);
     }
 
@@ -408,7 +408,7 @@ private slots:
         const int bandHeight = band->height();
         QTest::mouseDClick(m_window->findChild<TimeBand*>(), Qt::LeftButton, {}, {20, 20});
         QTRY_VERIFY(timeline->isVisible());
-        QTRY_VERIFY(timeline->viewport()->height() >= LaneLayout::RulerHeight + 4 * LaneLayout::MinPitch);
+        QTRY_VERIFY(timeline->viewport()->height() >= LaneLayout::RulerHeight + 4 * LaneLayout::MinLaneSpacing);
         QVERIFY(topology->height() >= 200);
         QCOMPARE(band->height(), bandHeight);
         trigger(u"Ctrl+T"_s);
@@ -424,7 +424,7 @@ private slots:
     /// Activity of the ensemble or its clients never moves or resizes a widget.
     void layoutIsStableDuringActivity() {
         sim::Simulator lab{sim::SimulatorConfig{}};
-        m_run = std::make_unique<Run>(lab.setting());
+        m_run = std::make_unique<Run>(lab.ensembleSettings());
         build();
         const auto runCommand = [&](const std::string& text) {
             if (!text.empty()) {
@@ -457,13 +457,13 @@ private slots:
         for (int i = 0; i < 400; ++i)
             multi += (i > 0 ? "; " : "") + std::string("create /") + std::to_string(i) + longName.substr(4) + " \"x\"";
         int number = 0;
-        for (const Panel& panel : m_window->frame().panels().panels()) {
+        for (const Panel& panel : m_window->frame().panelColumn().panels()) {
             openPanel(panel.name);
             const auto before = geometries();
             const std::string path = "/" + std::to_string(++number) + longName.substr(2);
             runCommand("client ada: create " + path + " \"" + std::string(900'000, 'v') + "\"");
             if (number == 1) runCommand(multi);
-            m_run->state.selectZnode(QString::fromStdString(path));
+            m_run->viewState.selectZnode(QString::fromStdString(path));
             runCommand("client ada: set /a \"" + std::string(3000, 'w') + "\"");
             const auto after = geometries();
             for (auto it = before.begin(); it != before.end(); ++it) {
@@ -483,7 +483,7 @@ private slots:
     /// Clicking a rail button toggles its panel. Shift+click opens a second panel below the first. Esc returns focus to
     /// the topology view.
     void railShowsOnePanelAtATime() {
-        PanelColumn& panels = m_window->frame().panels();
+        PanelColumn& panels = m_window->frame().panelColumn();
         const auto click = [this](const QString& name, Qt::KeyboardModifiers keys = {}) {
             auto* button = m_window->findChild<QAbstractButton*>(u"rail_"_s + name);
             // A synthetic click does not set QApplication::keyboardModifiers(), so emit the rail's signal directly.
@@ -517,17 +517,17 @@ private slots:
         openPanel(u"znodes"_s);
         for (const QString& other : {u"start"_s, u"debug"_s}) {
             frame.open(other);
-            QVERIFY(frame.panels().openPanels().isEmpty());
+            QVERIFY(frame.panelColumn().openPanels().isEmpty());
             frame.open(u"learn"_s);
             frame.open(u"explore"_s);
-            QCOMPARE(frame.panels().openPanels(), QStringList{u"znodes"_s});
-            QVERIFY(frame.panels().panel(u"znodes"_s)->isVisible());
+            QCOMPARE(frame.panelColumn().openPanels(), QStringList{u"znodes"_s});
+            QVERIFY(frame.panelColumn().panel(u"znodes"_s)->isVisible());
         }
     }
 
     /// When a panel closes, focus moves to the panel that replaces it, or to the topology view.
     void focusFollowsPanels() {
-        PanelColumn& panels = m_window->frame().panels();
+        PanelColumn& panels = m_window->frame().panelColumn();
         const auto click = [this](const QString& name) {
             QTest::mouseClick(m_window->findChild<QAbstractButton*>(u"rail_"_s + name), Qt::LeftButton);
         };
@@ -553,9 +553,9 @@ private slots:
     void everyPanelFitsASmallWindow() {
         constexpr int MaxHeight = 456 - 40;
         QStringList tooTall;
-        for (const Panel& panel : m_window->frame().panels().panels()) {
+        for (const Panel& panel : m_window->frame().panelColumn().panels()) {
             openPanel(panel.name);
-            QWidget* content = m_window->frame().panels().panel(panel.name);
+            QWidget* content = m_window->frame().panelColumn().panel(panel.name);
             for (auto* tabs : content->findChildren<QTabWidget*>())
                 for (int i = 0; i < tabs->count(); ++i)
                     tabs->setCurrentIndex(i);
@@ -568,7 +568,7 @@ private slots:
     /// Two panels share the height according to their needs, so the Transaction log panel shows all three nodes even
     /// below another panel.
     void twoPanelsShareTheHeightByNeed() {
-        PanelColumn& panels = m_window->frame().panels();
+        PanelColumn& panels = m_window->frame().panelColumn();
         m_window->resize(1280, 900);
         panels.setOpenPanels({u"inbox"_s, u"logs"_s});
         QApplication::processEvents();
@@ -584,7 +584,7 @@ private slots:
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         openPanel(u"events"_s);
         m_window->findChild<QWidget*>(u"eventFilter"_s)->setFocus();
-        m_run->state.setCursor(Cursor{VirtualTime::ofMs(300), 0});  // the view is static while it shows history
+        m_run->viewState.setCursor(Cursor{VirtualTime::ofMs(300), 0});  // the view is static while it shows history
         QImage before;
         const auto isStable = [&] { return screenshot() == std::exchange(before, screenshot()); };
         QTRY_VERIFY(isStable());
@@ -609,34 +609,34 @@ private slots:
         const auto centerOf = [events](int row) { return events->visualRect(events->model()->index(row, 0)).center(); };
         events->scrollToTop();
         QTest::mouseClick(events->viewport(), Qt::LeftButton, {}, centerOf(1));
-        const quint64 clicked = m_run->state.selectedRecord();
+        const quint64 clicked = m_run->viewState.selectedRecord();
         QVERIFY(clicked != 0);
-        QVERIFY(!m_run->state.cursor());
+        QVERIFY(!m_run->viewState.cursor());
         QTest::mouseDClick(events->viewport(), Qt::LeftButton, {}, centerOf(1));
-        QCOMPARE(m_run->state.cursor(), (Cursor{m_run->index.records().at(clicked).at, clicked}));
+        QCOMPARE(m_run->viewState.cursor(), (Cursor{m_run->index.records().at(clicked).at, clicked}));
         events->selectRow(2);
         QTest::keyClick(events, Qt::Key_Return);
-        QCOMPARE(m_run->state.cursor()->record, m_run->state.selectedRecord());
-        QVERIFY(m_run->state.selectedRecord() != clicked);
+        QCOMPARE(m_run->viewState.cursor()->recordSeq, m_run->viewState.selectedRecord());
+        QVERIFY(m_run->viewState.selectedRecord() != clicked);
         QTest::mouseClick(m_window->findChild<QAbstractButton*>(u"sentencePresent"_s), Qt::LeftButton);
-        QVERIFY(!m_run->state.cursor());
+        QVERIFY(!m_run->viewState.cursor());
     }
 
     void goToLiveClearsSelectedEvent() {
         openPanel(u"events"_s);
         auto* events = m_window->findChild<QTableView*>(u"eventTable"_s);
         events->selectRow(2);
-        m_run->state.setCursor(Cursor{VirtualTime::ofMs(300), 0});
-        QVERIFY(m_run->state.selectedRecord() != 0);
+        m_run->viewState.setCursor(Cursor{VirtualTime::ofMs(300), 0});
+        QVERIFY(m_run->viewState.selectedRecord() != 0);
         QTest::mouseClick(m_window->findChild<QAbstractButton*>(u"sentencePresent"_s), Qt::LeftButton);
-        QCOMPARE(m_run->state.selectedRecord(), quint64{0});
+        QCOMPARE(m_run->viewState.selectedRecord(), quint64{0});
         QVERIFY(!events->selectionModel()->hasSelection());
         QCOMPARE(events->verticalScrollBar()->value(), events->verticalScrollBar()->maximum());
     }
 
     /// A detached panel leaves the column. Clicking its rail button docks it again.
     void panelCanBeDetached() {
-        PanelColumn& panels = m_window->frame().panels();
+        PanelColumn& panels = m_window->frame().panelColumn();
         openPanel(u"logs"_s);
         QTest::mouseClick(m_window->findChild<QWidget*>(u"panel_logs"_s)->findChild<QAbstractButton*>(u"panelWindow"_s),
                           Qt::LeftButton);
@@ -646,7 +646,7 @@ private slots:
         detached->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(detached));
         QTest::keyClick(detached, Qt::Key_Space);
-        QVERIFY(m_window->playback().pace().paused);
+        QVERIFY(m_window->playback().speedSetting().paused);
         QVERIFY(detached->screen()->availableGeometry().contains(detached->frameGeometry()));
         QTest::keyClick(detached, Qt::Key_Escape);  // returns focus to the topology view
         QVERIFY(panels.panel(u"logs"_s)->isVisible());
@@ -678,7 +678,7 @@ private slots:
         const auto played = playScenario(file, VirtualTime::ofMs(2500));
         QVERIFY(played.ok());
         m_window.reset();
-        m_run = std::make_unique<Run>(played->setting);
+        m_run = std::make_unique<Run>(played->settings);
         build();
         m_window->appendBatch(played->batch);
         undo = entryOf(u"Ctrl+Z"_s);
@@ -697,7 +697,7 @@ private slots:
         const auto played = playScenario(file, VirtualTime::ofMs(2500));
         QVERIFY(played.ok());
         m_window.reset();
-        m_run = std::make_unique<Run>(played->setting);
+        m_run = std::make_unique<Run>(played->settings);
         WindowInfo servers;
         servers.folder = folder.path();
         servers.capabilities = capabilitiesOf(LocalBackendOptions{});
@@ -716,7 +716,7 @@ private slots:
     void viewsHistoryAndReturnsToLive() {
         auto* goToLive = m_window->findChild<QAbstractButton*>(u"sentencePresent"_s);
         QVERIFY(!goToLive->isVisible());
-        m_run->state.setCursor(Cursor{VirtualTime::ofMs(300), 0});
+        m_run->viewState.setCursor(Cursor{VirtualTime::ofMs(300), 0});
         QVERIFY(goToLive->isVisible());
         QCOMPARE(m_run->index.now().ms(), 300);
         QCOMPARE(m_window->findChild<QLabel*>(u"timeShown"_s)->text(), u"0.300 s"_s);
@@ -741,7 +741,7 @@ private slots:
         QCOMPARE(m_sink.commands.back(), std::string("client you: create /hello \"a\""));
         QSignalSpy stepped(&m_window->playback(), &PlaybackController::stepMessageRequested);
         QTest::keyClick(m_window.get(), Qt::Key_Right);
-        QVERIFY(m_window->playback().pace().paused);
+        QVERIFY(m_window->playback().speedSetting().paused);
         QCOMPARE(stepped.count(), 0);
         QTest::keyClick(m_window.get(), Qt::Key_Right);
         QCOMPARE(stepped.count(), 1);
@@ -782,7 +782,7 @@ private slots:
         m_window->presenter().setOn(true);
         state();
         QVERIFY(QFontInfo(QApplication::font()).pixelSize() * 4 >= usual * 5);
-        QVERIFY(m_window->frame().panels().openPanels().isEmpty());
+        QVERIFY(m_window->frame().panelColumn().openPanels().isEmpty());
         for (const QString& name : {u"timeBand"_s, u"timePause"_s, u"largeWrite"_s, u"sentenceBar"_s})
             QVERIFY2(m_window->findChild<QWidget*>(name)->isVisible(), qPrintable(name));
         m_window->presenter().setOn(false);
@@ -816,12 +816,12 @@ private slots:
         QVERIFY(!m_window->presenter().isOn());
         build();
         m_window->restoreLayout();
-        QCOMPARE(m_window->frame().panels().openPanels(), QStringList{u"promises"_s});
+        QCOMPARE(m_window->frame().panelColumn().openPanels(), QStringList{u"promises"_s});
         QVERIFY(m_window->menuBar()->isVisible());
     }
 
     void rebuiltWindowKeepsViewingHistory() {
-        m_run->state.setCursor(Cursor{VirtualTime::ofMs(300), 0});
+        m_run->viewState.setCursor(Cursor{VirtualTime::ofMs(300), 0});
         build();
         QVERIFY(m_window->findChild<QWidget*>(u"sentencePresent"_s)->isVisible());
         QCOMPARE(m_run->index.now().ms(), 300);
@@ -839,7 +839,7 @@ private slots:
                                                            u"/ensembles/one"_s,
                                                            {{NodeId{1}, u"/ensembles/one/1/log"_s}},
                                                            capabilitiesOf(LocalBackendOptions{})},
-                                                Context{*m_run, m_sink, *m_live}, *m_theme, *m_language);
+                                                ViewContext{*m_run, m_sink, *m_live}, *m_theme, *m_language);
         m_window->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));
         for (const QString& keys : {u"Space"_s, u"F10"_s, u"F11"_s, u"F7"_s, u"F9"_s, u"Ctrl+Up"_s})
@@ -847,12 +847,12 @@ private slots:
         QVERIFY(!entryOf(u"Ctrl+Shift+S"_s)->isEnabled());
         QVERIFY(entryOf(u"Ctrl+Shift+L"_s)->isEnabled());
         QVERIFY(entryOf(u"Ctrl+Alt+N"_s)->isEnabled());
-        QVERIFY(m_window->frame().panels().isAvailable(u"serverLogs"_s));
+        QVERIFY(m_window->frame().panelColumn().isAvailable(u"serverLogs"_s));
         QCOMPARE(m_window->findChild<QToolButton*>(u"backendButton"_s)->text(), u"Local cluster: ZAB, 3 nodes"_s);
         m_live = std::make_unique<LiveStatus>();
         build();
         QCOMPARE(m_window->findChild<QToolButton*>(u"backendButton"_s)->text(), u"Simulator: ZAB, 3 nodes"_s);
-        QVERIFY(!m_window->frame().panels().isAvailable(u"serverLogs"_s));
+        QVERIFY(!m_window->frame().panelColumn().isAvailable(u"serverLogs"_s));
         QVERIFY(entryOf(u"Space"_s)->isEnabled() && entryOf(u"Ctrl+Shift+S"_s)->isEnabled());
     }
 
@@ -891,13 +891,13 @@ private slots:
 private:
     void build(const WindowInfo& info = {}) {
         m_window.reset();
-        m_window = std::make_unique<MainWindow>(info, Context{*m_run, m_sink, *m_live}, *m_theme, *m_language);
+        m_window = std::make_unique<MainWindow>(info, ViewContext{*m_run, m_sink, *m_live}, *m_theme, *m_language);
         m_window->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));
     }
 
     void openPanel(const QString& name) {
-        m_window->frame().panels().open(name);
+        m_window->frame().panelColumn().open(name);
         test::finishSlicedWork();
     }
 

@@ -17,7 +17,7 @@ private slots:
         SimulatorBackendOptions last;
         last.clientPort = 4181;
         EnsembleOptions paxos;
-        paxos.simulator.protocol = Protocol::Paxos;
+        paxos.simulatorConfig.protocol = Protocol::Paxos;
         paxos.clientPort = 0;
         QCOMPARE(std::get<SimulatorBackendOptions>(backendOptionsFor(paxos, last)).clientPort, quint16(0));
         QCOMPARE(std::get<SimulatorBackendOptions>(backendOptionsFor(ScenarioFile{}, last)).clientPort, quint16(4181));

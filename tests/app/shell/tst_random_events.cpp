@@ -52,7 +52,7 @@ constexpr double MaxEventCpuMs = 10'000;
 /// A simulator that executes the GUI's commands. Its virtual time advances only when the test steps it.
 class SteppedSimulator : public CommandSink {
 public:
-    SteppedSimulator() : m_simulator(config()), m_suite(m_simulator.setting()) {}
+    SteppedSimulator() : m_simulator(config()), m_suite(m_simulator.ensembleSettings()) {}
 
     static sim::SimulatorConfig config() {
         sim::SimulatorConfig out;
@@ -60,7 +60,7 @@ public:
         out.observers = 1;
         return out;
     }
-    trace::EnsembleSettings setting() const { return m_simulator.setting(); }
+    trace::EnsembleSettings setting() const { return m_simulator.ensembleSettings(); }
     void submit(const command::Command& command) override {
         const auto result = m_simulator.execute(command, trace::CommandSource::User);
         if (!result) ++rejected;  // for example, killing a node twice
@@ -101,7 +101,7 @@ private:
     }
 
     sim::Simulator m_simulator;
-    check::Suite m_suite;
+    check::CheckerSuite m_suite;
 };
 
 class Monkey {
@@ -309,15 +309,15 @@ private:
         LessonState* state = lesson.get();
         const auto advance = [state] {
             const LessonPosition& position = state->position();
-            const bool isLast = position.page == state->lesson().pages.size();
+            const bool isLast = position.pageNumber == state->lesson().pages.size();
             switch (position.stage) {
                 case Stage::Question:
-                    return state->setPosition({position.page, Stage::Task, {"kill 1"}});
+                    return state->setPosition({position.pageNumber, Stage::Task, {"kill 1"}});
                 case Stage::Task:
-                    return state->setPosition({position.page, Stage::Explanation});
+                    return state->setPosition({position.pageNumber, Stage::Explanation});
                 default:
                     return state->setPosition(isLast ? LessonPosition{1, Stage::Question}
-                                                     : LessonPosition{position.page + 1, Stage::Question});
+                                                     : LessonPosition{position.pageNumber + 1, Stage::Question});
             }
         };
         connect(state, &LessonState::continueRequested, state, advance);
@@ -357,7 +357,7 @@ private slots:
         LiveStatus live;
         WindowInfo info;
         if (workspace == QStringLiteral("learn")) info.lesson = selfAdvancingLesson();
-        MainWindow window(info, Context{run, simulator, live}, theme, language);
+        MainWindow window(info, ViewContext{run, simulator, live}, theme, language);
         window.show();
         QVERIFY(QTest::qWaitForWindowExposed(&window));
         simulator.begin();
@@ -377,7 +377,7 @@ private slots:
             QApplication::processEvents();
             simulator.generateLoad(number);
             window.appendBatch(simulator.step(VirtualTime::ofMs(20)));
-            live.setDisplayTime(run.index.live().now());
+            live.setDisplayTime(run.index.liveState().now());
             if (!window.isVisible()) window.show();
             const double elapsedMs = test::cpuMs() - startMs;
             longest = std::max(longest, elapsedMs);

@@ -39,7 +39,7 @@ private slots:
     void init() {
         m_folder = std::make_unique<QTemporaryDir>();
         m_settings.emplace();
-        m_run = std::make_unique<Run>(sim::Simulator(sim::SimulatorConfig{}).setting());
+        m_run = std::make_unique<Run>(sim::Simulator(sim::SimulatorConfig{}).ensembleSettings());
         build();
     }
     void cleanup() {
@@ -57,7 +57,7 @@ private slots:
             QTest::keyClick(dialog, Qt::Key_Return);
             QCOMPARE(opened.count(), 1);
             const auto what = opened.takeFirst().at(0).value<OpenRequest>();
-            QCOMPARE(std::get<EnsembleOptions>(what).simulator.voters, voters);
+            QCOMPARE(std::get<EnsembleOptions>(what).simulatorConfig.voters, voters);
             build();
             dialog = newEnsemble();
             QVERIFY(dialog->findChild<QPlainTextEdit*>(u"newScenarioLine"_s)
@@ -90,10 +90,10 @@ private slots:
     void newEnsembleDialogPreselectsCurrentProtocol() {
         for (const Protocol protocol : {Protocol::Paxos, Protocol::Eventual, Protocol::Zab}) {
             EnsembleOptions open;
-            open.simulator.protocol = protocol;
+            open.simulatorConfig.protocol = protocol;
             m_files->setInitialOptions(open);
             auto* dialog = newEnsemble();
-            QVERIFY(dialog->options().simulator.protocol == protocol);
+            QVERIFY(dialog->options().simulatorConfig.protocol == protocol);
             dialog->close();
         }
     }
@@ -112,13 +112,13 @@ private slots:
     /// The port from the command line is prefilled. The saved port changes only if the user edits the field.
     void prefillsCommandLinePort() {
         m_preferences->setClientPort(4100);
-        m_files->setPort(4200);
+        m_files->setClientPortOverride(4200);
         auto* dialog = newEnsemble();
         QCOMPARE(dialog->options().clientPort, quint16(4200));
         QTest::keyClick(dialog, Qt::Key_Return);
         QCOMPARE(m_preferences->clientPort(), quint16(4100));
         build();
-        m_files->setPort(4200);
+        m_files->setClientPortOverride(4200);
         dialog = newEnsemble();
         QTest::keyClick(dialog->findChild<QWidget*>(u"newPort"_s), Qt::Key_Up);
         QTest::keyClick(dialog, Qt::Key_Return);
@@ -128,11 +128,11 @@ private slots:
     /// The dialog suggests ports that are free, or that will be free once the current run ends.
     void suggestsFreePortsForLocalCluster() {
         // Avoid an OS-assigned port, because clients of other tests may be using the ephemeral ports next to it.
-        const quint16 busy = findFreeBlock(20000 + static_cast<int>(QCoreApplication::applicationPid() % 10000), 9);
+        const quint16 busy = findFreePortBlock(20000 + static_cast<int>(QCoreApplication::applicationPid() % 10000), 9);
         QTcpServer other;
         QVERIFY(other.listen(QHostAddress::LocalHost, busy));
         m_preferences->setClientPort(busy);
-        QCOMPARE(offeredPort(), int{findFreeBlock(busy, 3)});
+        QCOMPARE(offeredPort(), int{findFreePortBlock(busy, 3)});
         QCOMPARE(m_preferences->clientPort(), busy);
         m_files->setEndpoints({{NodeId{1}, busy}});
         QCOMPARE(offeredPort(), int{busy});
@@ -184,8 +184,8 @@ private slots:
         QVERIFY(QFile::exists(builtIn + u"/zab_overview.scenario"_s));
         for (const bool repeat : {false, true}) {
             QVERIFY(QDir(m_folder->path()).mkpath(QString::number(repeat)));
-            m_files->addRecent(path(u"%1/a.scenario"_s.arg(repeat)), repeat);
-            m_files->addRecent(builtIn + u"/zab_overview.scenario"_s, false);
+            m_files->addRecentFile(path(u"%1/a.scenario"_s.arg(repeat)), repeat);
+            m_files->addRecentFile(builtIn + u"/zab_overview.scenario"_s, false);
             for (const QString& keys : {u"Ctrl+O"_s, u"Ctrl+Shift+O"_s})
                 QCOMPARE(QDir(folderOf(keys)), QDir(path(QString::number(repeat))));
         }
@@ -195,8 +195,8 @@ private slots:
     }
 
     void remembersDurationOfSavedRun() {
-        m_files->addRecent(path(u"a.scenario"_s), true, 90);
-        m_files->addRecent(path(u"a.scenario"_s), true);
+        m_files->addRecentFile(path(u"a.scenario"_s), true, 90);
+        m_files->addRecentFile(path(u"a.scenario"_s), true);
         QCOMPARE(RecentFiles().files(), (QList<RecentFile>{{path(u"a.scenario"_s), true, 90}}));
     }
 
@@ -217,7 +217,7 @@ private slots:
     void rejectsInvalidScenarioBeforeEndingRun() {
         startUnsavedRun();
         const QString bad = write(u"bad.scenario"_s, "ensemble zab replicas=99\n");
-        m_files->addRecent(bad, false);
+        m_files->addRecentFile(bad, false);
         QString message;
         whenModal([&](QWidget* box) {
             message = qobject_cast<QMessageBox*>(box)->text();
@@ -246,7 +246,7 @@ private slots:
         LocalBackendOptions local;
         m_files->setInitialOptions(local);
         int ended = 0;
-        const auto end = [&] { m_files->confirmEnd([&] { ++ended; }); };
+        const auto end = [&] { m_files->confirmEndRun([&] { ++ended; }); };
         end();
         QCOMPARE(ended, 1);
         connect(0x51);
@@ -271,12 +271,12 @@ private slots:
     void confirmsOnceAndRunsLatestRequest() {
         startUnsavedRun();
         QStringList done;
-        m_files->confirmEnd([&] { done << u"first"_s; });
-        m_files->confirmEnd([&] { done << u"second"_s; });
+        m_files->confirmEndRun([&] { done << u"first"_s; });
+        m_files->confirmEndRun([&] { done << u"second"_s; });
         QCOMPARE(m_window->findChildren<QMessageBox*>(u"endRun"_s).size(), 1);
         QTest::mouseClick(buttonOf(u"End without saving"_s), Qt::LeftButton);
         QCOMPARE(done, QStringList{u"second"_s});
-        m_files->confirmEnd([&] { done << u"third"_s; });
+        m_files->confirmEndRun([&] { done << u"third"_s; });
         QTRY_COMPARE(m_window->findChildren<QMessageBox*>(u"endRun"_s).size(), 1);
         QTest::mouseClick(buttonOf(u"Cancel"_s), Qt::LeftButton);
         QCOMPARE(done, QStringList{u"second"_s});
@@ -294,7 +294,7 @@ private slots:
     void savingDoesNotDismissConfirmation() {
         startUnsavedRun();
         bool done = false;
-        m_files->confirmEnd([&] { done = true; });
+        m_files->confirmEndRun([&] { done = true; });
         entry(u"Ctrl+Shift+S"_s)->trigger();
         QTest::mouseClick(buttonOf(u"End without saving"_s), Qt::LeftButton);
         QVERIFY(done);
@@ -302,8 +302,8 @@ private slots:
 
     void recentFilesAreUniqueAndNewestFirst() {
         for (int i = 0; i < 12; ++i)
-            m_files->addRecent(path(u"%1.scenario"_s.arg(i)), false);
-        m_files->addRecent(path(u"5.scenario"_s), true);
+            m_files->addRecentFile(path(u"%1.scenario"_s.arg(i)), false);
+        m_files->addRecentFile(path(u"5.scenario"_s), true);
         QCOMPARE(recent().size(), RecentFiles::MaxFiles);
         QCOMPARE(recent().at(0)->text(), u"&1  5.scenario (run)"_s);
         QCOMPARE(recent().at(0)->toolTip(), QDir::toNativeSeparators(path(u"5.scenario"_s)));
@@ -316,14 +316,14 @@ private slots:
     void recentFileReopensInSameMode() {
         const QString file = write(u"some.scenario"_s, "scenario \"Some\"\nkill 1\n");
         for (const bool repeat : {false, true}) {
-            m_files->addRecent(file, repeat);
+            m_files->addRecentFile(file, repeat);
             QSignalSpy opened(m_files, &RunFiles::openRequested);
             recent().first()->trigger();
             QTRY_COMPARE(opened.count(), 1);
             const auto what = std::get<ScenarioFile>(opened.first().at(0).value<OpenRequest>());
             QCOMPARE(what.scenario.name.text, std::string("Some"));
             QCOMPARE(what.scenario.file, file.toStdString());
-            QCOMPARE(what.replay, repeat);
+            QCOMPARE(what.shouldReplay, repeat);
         }
     }
 
@@ -354,8 +354,8 @@ private slots:
     }
 
     void reportsAndRemovesMissingRecentFile() {
-        m_files->addRecent(path(u"kept.scenario"_s), false);
-        m_files->addRecent(path(u"gone.scenario"_s), false);
+        m_files->addRecentFile(path(u"kept.scenario"_s), false);
+        m_files->addRecentFile(path(u"gone.scenario"_s), false);
         recent().first()->trigger();
         QTRY_VERIFY(QApplication::activeModalWidget());
         auto* box = qobject_cast<QMessageBox*>(QApplication::activeModalWidget());
@@ -368,7 +368,7 @@ private slots:
     void clearsRecentFiles() {
         auto* menu = m_menu->findChild<QMenu*>(u"recentFiles"_s);
         QVERIFY(!menu->isEnabled());
-        m_files->addRecent(path(u"a.scenario"_s), false);
+        m_files->addRecentFile(path(u"a.scenario"_s), false);
         QVERIFY(menu->isEnabled());
         menu->actions().last()->trigger();
         QTRY_VERIFY(!menu->isEnabled());
@@ -385,14 +385,14 @@ private slots:
 
     void unmodifiedRunEndsWithoutConfirmation() {
         bool ended = false;
-        m_files->confirmEnd([&] { ended = true; });
+        m_files->confirmEndRun([&] { ended = true; });
         QVERIFY(ended);
     }
 
     void modifiedRunRequiresConfirmation() {
         startUnsavedRun();
         int ended = 0;
-        const auto end = [&] { m_files->confirmEnd([&] { ++ended; }); };
+        const auto end = [&] { m_files->confirmEndRun([&] { ++ended; }); };
         end();
         auto* box = question();
         QTest::keyClick(box, Qt::Key_Escape);
@@ -414,7 +414,7 @@ private slots:
         startUnsavedRun();
         bool ended = false;
         QSignalSpy asked(m_files, &RunFiles::scenarioTextRequested);
-        m_files->confirmEnd([&] { ended = true; });
+        m_files->confirmEndRun([&] { ended = true; });
         QTest::keyClick(question(), Qt::Key_Return);
         QCOMPARE(asked.count(), 1);
         QVERIFY(!ended);
@@ -428,19 +428,19 @@ private slots:
     void profilesAreSavedOpenedAndRemoved() {
         QVERIFY(!profiles()->findChild<QAction*>(u"saveProfile"_s)->isEnabled());
         EnsembleOptions lab;
-        lab.simulator.voters = 7;
+        lab.simulatorConfig.voters = 7;
         m_files->setInitialOptions(lab);
         saveProfile(u"  seven  of them "_s);
         saveProfile(u"   "_s);
-        QCOMPARE(Profiles().names(), QStringList{u"seven of them"_s});
+        QCOMPARE(ProfileStore().names(), QStringList{u"seven of them"_s});
         build();
         QSignalSpy opened(m_files, &RunFiles::openRequested);
         profile(u"seven of them"_s)->trigger();
         QTRY_COMPARE(opened.count(), 1);
-        QCOMPARE(std::get<EnsembleOptions>(opened.at(0).at(0).value<OpenRequest>()).simulator.voters, 7);
+        QCOMPARE(std::get<EnsembleOptions>(opened.at(0).at(0).value<OpenRequest>()).simulatorConfig.voters, 7);
         QAction* remove = profiles()->findChild<QMenu*>(u"removeProfile"_s)->actions().first();
         remove->trigger();
-        QTRY_VERIFY(Profiles().names().isEmpty());
+        QTRY_VERIFY(ProfileStore().names().isEmpty());
         QVERIFY(!profile(u"seven of them"_s));
     }
 
@@ -467,7 +467,7 @@ private slots:
         sim::SimulatorConfig paxos;
         paxos.protocol = Protocol::Paxos;
         m_window.reset();
-        m_run = std::make_unique<Run>(sim::Simulator(paxos).setting());
+        m_run = std::make_unique<Run>(sim::Simulator(paxos).ensembleSettings());
         build();
         QVERIFY(savesRun());
     }
@@ -478,7 +478,7 @@ private slots:
         const QString folder = path(u"out"_s);
         QVERIFY(QDir().mkpath(folder));
         EnsembleOptions paxos;
-        paxos.simulator.protocol = Protocol::Paxos;
+        paxos.simulatorConfig.protocol = Protocol::Paxos;
         m_files->setInitialOptions(paxos);
         QVERIFY(!exports->isEnabled());
         m_files->setInitialOptions(EnsembleOptions{});
@@ -497,14 +497,14 @@ private slots:
     void confirmationCanBeDisabled() {
         startUnsavedRun();
         int ended = 0;
-        m_files->confirmEnd([&] { ++ended; });
+        m_files->confirmEndRun([&] { ++ended; });
         QTest::mouseClick(question()->checkBox(), Qt::LeftButton, {}, QPoint(8, question()->checkBox()->height() / 2));
         QVERIFY(question()->checkBox()->isChecked());
         QTest::mouseClick(buttonOf(u"End without saving"_s), Qt::LeftButton);
         QCOMPARE(ended, 1);
-        QVERIFY(!m_preferences->askBeforeEnding());
-        QVERIFY(!Preferences().askBeforeEnding());
-        m_files->confirmEnd([&] { ++ended; });
+        QVERIFY(!m_preferences->confirmBeforeEndingRun());
+        QVERIFY(!Preferences().confirmBeforeEndingRun());
+        m_files->confirmEndRun([&] { ++ended; });
         QCOMPARE(ended, 2);
     }
 
@@ -512,7 +512,7 @@ private slots:
         startUnsavedRun();
         m_files->setSavingDisabled(true);
         bool ended = false;
-        m_files->confirmEnd([&] { ended = true; });
+        m_files->confirmEndRun([&] { ended = true; });
         QVERIFY(ended);
     }
 
@@ -603,7 +603,7 @@ private:
     /// Starts a new run with one unsaved user command, which kills a node.
     void startUnsavedRun() {
         sim::Simulator lab{sim::SimulatorConfig{}};
-        m_run = std::make_unique<Run>(lab.setting());
+        m_run = std::make_unique<Run>(lab.ensembleSettings());
         build();
         QVERIFY(lab.execute(command::Kill{{command::NodeSelector::of(NodeId{1})}}, trace::CommandSource::User).ok());
         m_run->append(lab.takeBatch());

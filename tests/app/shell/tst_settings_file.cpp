@@ -51,11 +51,11 @@ private slots:
     }
 
     void fullDiskKeepsTheFileAndIsReported() {
-        QCOMPARE(Profiles().save(u"first"_s, EnsembleOptions{}), QString());
+        QCOMPARE(ProfileStore().save(u"first"_s, EnsembleOptions{}), QString());
         QFile file(QSettings().fileName());
         const qint64 size = file.size();
         // The lock file still fits.
-        const QString error = test::onFullDisk([] { return Profiles().save(u"second"_s, EnsembleOptions{}); },
+        const QString error = test::onFullDisk([] { return ProfileStore().save(u"second"_s, EnsembleOptions{}); },
                                                static_cast<rlim_t>(size) - 1);
         QVERIFY2(error.contains(file.fileName()), qPrintable(error));
         QVERIFY(file.open(QIODevice::ReadOnly));

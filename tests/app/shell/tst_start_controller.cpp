@@ -29,7 +29,7 @@ class TestStartController : public QObject {
 private slots:
     void init() {
         m_settings.emplace();
-        m_run.emplace(sim::Simulator(sim::SimulatorConfig{}).setting());
+        m_run.emplace(sim::Simulator(sim::SimulatorConfig{}).ensembleSettings());
         m_preferences.emplace();
         m_window = std::make_unique<QWidget>();
         m_files = new RunFiles(*m_run, *m_preferences, *m_window);
@@ -53,7 +53,7 @@ private slots:
         QFETCH(QString, language);
         QFETCH(QSize, size);
         const LanguageManager languageManager(language);
-        m_files->addRecent(u"/runs/lock.scenario"_s, true, 90);
+        m_files->addRecentFile(u"/runs/lock.scenario"_s, true, 90);
         make();
         m_page->resize(size);
         m_page->show();
@@ -73,12 +73,12 @@ private slots:
         QCOMPARE(opened.count(), 1);
         const auto file = std::get<ScenarioFile>(opened.first().first().value<OpenRequest>());
         QCOMPARE(file.scenario.name.text, std::string("Quorums"));
-        QVERIFY(!file.replay);
+        QVERIFY(!file.shouldReplay);
     }
 
     void resumesLessonAtSavedStep() {
         const LanguageManager language(u"en"_s);
-        savePagesDone(builtInScenarioDirectory() + u"/two_of_three.scenario"_s, 1);
+        saveCompletedPageCount(builtInScenarioDirectory() + u"/two_of_three.scenario"_s, 1);
         make();
         QSignalSpy opened(m_files, &RunFiles::openRequested);
         m_page->openSearchResult();
@@ -86,7 +86,7 @@ private slots:
         m_page->findChild<QLineEdit*>()->setText(u"three servers agree"_s);
         m_page->openSearchResult();
         QCOMPARE(opened.count(), 1);
-        QCOMPARE(std::get<ScenarioFile>(opened.first().first().value<OpenRequest>()).page, std::size_t{2});
+        QCOMPARE(std::get<ScenarioFile>(opened.first().first().value<OpenRequest>()).startPage, std::size_t{2});
     }
 
     /// Users search with their own terms and in their own language.
@@ -104,7 +104,7 @@ private slots:
         QSignalSpy opened(m_files, &RunFiles::openRequested);
         button(u"startEnsemble5"_s)->click();
         QCOMPARE(opened.count(), 1);
-        QCOMPARE(std::get<EnsembleOptions>(opened.first().first().value<OpenRequest>()).simulator.voters, 5);
+        QCOMPARE(std::get<EnsembleOptions>(opened.first().first().value<OpenRequest>()).simulatorConfig.voters, 5);
     }
 
     /// The cluster starts immediately, unless the folder contains a cluster of a different size. In that case the
@@ -121,8 +121,8 @@ private slots:
         QCOMPARE(directoryOf(options), folder.path());
 
         EnsembleOptions five;
-        five.simulator.voters = 5;
-        QVERIFY(exportServers(folder.path(), five).ok());
+        five.simulatorConfig.voters = 5;
+        QVERIFY(exportServerConfigs(folder.path(), five).ok());
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);  // deletes the previous dialog
         button(u"startServers"_s)->click();
         QTRY_VERIFY(m_window->findChild<QDialog*>() && m_window->findChild<QDialog*>()->isVisible());
@@ -130,10 +130,10 @@ private slots:
     }
 
     void recentFilesShowTypeAndDuration() {
-        m_files->addRecent(u"/runs/long.scenario"_s, true, 100);
-        m_files->addRecent(u"/runs/short.scenario"_s, true, 40);
-        m_files->addRecent(u"/runs/mine.scenario"_s, false);
-        m_files->addRecent(builtInScenarioDirectory() + u"/zab_overview.scenario"_s, false);
+        m_files->addRecentFile(u"/runs/long.scenario"_s, true, 100);
+        m_files->addRecentFile(u"/runs/short.scenario"_s, true, 40);
+        m_files->addRecentFile(u"/runs/mine.scenario"_s, false);
+        m_files->addRecentFile(builtInScenarioDirectory() + u"/zab_overview.scenario"_s, false);
         make();
         QStringList labels;
         for (int i = 1; i <= 3; ++i) {
@@ -147,7 +147,7 @@ private slots:
     void recentFilesUpdateImmediately() {
         make();
         QVERIFY(!button(u"startFile1"_s));
-        m_files->addRecent(u"/runs/mine.scenario"_s, false);
+        m_files->addRecentFile(u"/runs/mine.scenario"_s, false);
         QCOMPARE(button(u"startFile1"_s)->plainText(), u"mine"_s);
     }
 

@@ -37,14 +37,14 @@ private slots:
             QVERIFY(lab.execute(*command::parse(line), trace::CommandSource::User).ok());
         }
         lab.runUntil(lab.now() + VirtualTime::ofMs(3000));
-        m_run = std::make_unique<Run>(lab.setting());
+        m_run = std::make_unique<Run>(lab.ensembleSettings());
         WindowInfo info;
         info.folder = u"/servers"_s;
         info.capabilities = capabilitiesOf(LocalBackendOptions{});
-        m_window = std::make_unique<MainWindow>(info, Context{*m_run, m_sink, m_live}, m_theme, m_language);
+        m_window = std::make_unique<MainWindow>(info, ViewContext{*m_run, m_sink, m_live}, m_theme, m_language);
         m_window->show();
         m_window->appendBatch(lab.takeBatch());
-        m_window->frame().panels().open(u"znodes"_s);
+        m_window->frame().panelColumn().open(u"znodes"_s);
         choose(u"/a"_s);
         text()->setFocus();
         QTest::keyClicks(text(), u"typed "_s);
@@ -94,7 +94,7 @@ private slots:
     void attachWindowCanCancelQuit() {
         for (int i = 0; i < 6; ++i)
             QTest::keyClick(text(), Qt::Key_Backspace);
-        const QPointer other = new AttachWindow(connectionTo(u"127.0.0.1:1"_s));
+        const QPointer other = new AttachWindow(connectionFor(u"127.0.0.1:1"_s));
         other->show();
         tree::Znode znode;
         znode.data = tree::Data("x");
@@ -120,7 +120,7 @@ private slots:
     }
 
     void confirmsNewZnodeInAttachWindow() {
-        const QPointer other = new AttachWindow(connectionTo(u"127.0.0.1:1"_s));
+        const QPointer other = new AttachWindow(connectionFor(u"127.0.0.1:1"_s));
         other->show();
         auto* dialog = new CreateZnodeDialog("/", other);
         dialog->open();
@@ -157,13 +157,13 @@ private slots:
     }
 
     void replacingEnsembleAsksFirst() {
-        QSignalSpy opened(&m_window->files(), &RunFiles::openRequested);
-        m_window->files().startSimulator(3);
+        QSignalSpy opened(&m_window->runFiles(), &RunFiles::openRequested);
+        m_window->runFiles().startSimulator(3);
         QCOMPARE(opened.count(), 0);
         discard();
         QCOMPARE(opened.count(), 1);
         QTRY_VERIFY(!question());
-        m_window->files().chooseNew();
+        m_window->runFiles().promptForNewEnsemble();
         QTest::keyClick(m_window->findChild<NewEnsembleDialog*>(), Qt::Key_Return);
         QCOMPARE(opened.count(), 1);
         discard();
@@ -178,7 +178,7 @@ private:
     QPlainTextEdit* text() const { return m_window->findChild<QPlainTextEdit*>(u"znodeData"_s); }
     QMessageBox* question() const { return m_window->findChild<QMessageBox*>(u"discardText"_s); }
     void choose(const QString& path) {
-        m_run->state.selectZnode(path);
+        m_run->viewState.selectZnode(path);
         emit m_live.refreshRequested();
         QTRY_COMPARE(text()->toPlainText(), u"x"_s);
     }

@@ -45,7 +45,7 @@ QStringList keysOf(const QWidget& window) {
 /// A main window on a static run.
 class Fixture : public CommandSink {
 public:
-    explicit Fixture(const PlayedScenario& played) : m_run(played.setting) {
+    explicit Fixture(const PlayedScenario& played) : m_run(played.settings) {
         m_theme.setTheme(u"light"_s);
         window.appendBatch(played.batch);
         window.show();
@@ -57,7 +57,8 @@ public:
     auto state() {
         const Speed& speed = m_live.speedSetting();
         return std::tuple(m_commands, speed.paused, speed.factor, speed.automatic, m_live.isRecording(),
-                          m_run.index.isLive(), window.frame().diagramHeight(), window.frame().panels().openPanels());
+                          m_run.index.isLive(), window.frame().diagramHeight(),
+                          window.frame().panelColumn().openPanels());
     }
 
 private:
@@ -68,7 +69,7 @@ private:
     LiveStatus m_live;
 
 public:
-    MainWindow window{{}, Context{m_run, *this, m_live}, m_theme, m_language};
+    MainWindow window{{}, ViewContext{m_run, *this, m_live}, m_theme, m_language};
 };
 
 QString pathOf(const QString& scenario) {
@@ -89,8 +90,8 @@ private slots:
         const auto scene = openAt(u"zab_overview"_s);
         QVERIFY(scene.ok());
         WindowFrame& frame = (*scene)->window().frame();
-        for (const Panel& panel : frame.panels().panels())
-            frame.panels().panel(panel.name);
+        for (const Panel& panel : frame.panelColumn().panels())
+            frame.panelColumn().panel(panel.name);
         for (int i = 0; i < frame.workspaces().size(); ++i) {
             frame.open(i);
             QStringList keys = keysOf((*scene)->window());

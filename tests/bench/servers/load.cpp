@@ -58,15 +58,15 @@ public:
         const auto now = Clock::now();
         const std::size_t have = m_buffered + static_cast<std::size_t>(n);
         std::size_t at = 0;
-        while (have - at >= codec::LengthSize) {
+        while (have - at >= codec::LengthPrefixBytes) {
             const auto length = static_cast<std::size_t>(i32At(m_in.data() + at));
-            if (have - at - codec::LengthSize < length) break;
-            const char* reply = m_in.data() + at + codec::LengthSize;
+            if (have - at - codec::LengthPrefixBytes < length) break;
+            const char* reply = m_in.data() + at + codec::LengthPrefixBytes;
             if (length < HeaderBytes || i32At(reply + 12) != 0) return "a request was refused";
             latencies.push_back(std::chrono::duration<float, std::milli>(now - m_sent.front()).count());
             m_sent.pop_front();
             next(now);
-            at += codec::LengthSize + length;
+            at += codec::LengthPrefixBytes + length;
         }
         m_buffered = have - at;
         std::copy_n(m_in.data() + at, m_buffered, m_in.data());

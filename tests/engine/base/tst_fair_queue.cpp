@@ -9,16 +9,17 @@ using namespace qs;
 
 namespace {
 
-constexpr FairQueue::Work LightWork = 8'000;
-constexpr FairQueue::Work HeavyWork = 512'000;
+constexpr FairQueue::WorkUnits LightWork = 8'000;
+constexpr FairQueue::WorkUnits HeavyWork = 512'000;
 
 /// Connections 1 to 100, which always have work pending.
 struct Backlog {
     FairQueue queue;
-    FairQueue::Work expected;
-    FairQueue::Work actual;
+    FairQueue::WorkUnits expected;
+    FairQueue::WorkUnits actual;
 
-    Backlog(FairQueue::Work expectedWork, FairQueue::Work actualWork) : expected(expectedWork), actual(actualWork) {
+    Backlog(FairQueue::WorkUnits expectedWork, FairQueue::WorkUnits actualWork)
+        : expected(expectedWork), actual(actualWork) {
         for (std::uint32_t id = 1; id <= 100; ++id)
             queue.push(ConnectionId{id}, expected);
     }
@@ -29,7 +30,7 @@ struct Backlog {
         return next;
     }
     /// Returns the number of time slices that the backlog gets before an additional connection is served.
-    int slicesBefore(FairQueue::Work otherWork) {
+    int slicesBefore(FairQueue::WorkUnits otherWork) {
         const ConnectionId other{1000};
         queue.push(other, otherWork);
         int slices = 0;

@@ -17,12 +17,12 @@ class TestText : public QObject {
 private slots:
     void printableEscapesControlsAndInvalidUtf8() {
         const std::string valid = "a \\ \xc2\xa0 \xe4\xbd\xa0 \xef\xbf\xbd \xf0\x9f\x98\x80";
-        QCOMPARE(printable(valid), valid);
-        QCOMPARE(printable(std::string("\0\t\n\r\x1b\x7f", 6)), std::string(R"(\x00\x09\x0a\x0d\x1b\x7f)"));
-        QCOMPARE(printable("\xc2\x9b \xef\xbf\xbf"), std::string(R"(\xc2\x9b \xef\xbf\xbf)"));
-        QCOMPARE(printable("\xff \xc0\xaf \xed\xa0\x80 \xe4\xbd"),
+        QCOMPARE(toPrintable(valid), valid);
+        QCOMPARE(toPrintable(std::string("\0\t\n\r\x1b\x7f", 6)), std::string(R"(\x00\x09\x0a\x0d\x1b\x7f)"));
+        QCOMPARE(toPrintable("\xc2\x9b \xef\xbf\xbf"), std::string(R"(\xc2\x9b \xef\xbf\xbf)"));
+        QCOMPARE(toPrintable("\xff \xc0\xaf \xed\xa0\x80 \xe4\xbd"),
                  std::string(R"(\xff \xc0\xaf \xed\xa0\x80 \xe4\xbd)"));
-        QCOMPARE(printableLines("\xe4\n\r"), std::string("\\xe4\n\\x0d"));
+        QCOMPARE(toPrintableLines("\xe4\n\r"), std::string("\\xe4\n\\x0d"));
     }
     void filterEscapesAStreamAndKeepsItsErrorState() {
         std::ostringstream out;

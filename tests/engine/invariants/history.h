@@ -39,11 +39,13 @@ public:
     void at(VirtualTime time) { m_now = time; }
     void applied(int n, trace::TxnRef t) { add(n, trace::Applied{t, zxid(t)}); }
     void serving(int n, trace::TxnRef upTo = {}) { add(n, trace::ServingStarted{Epoch{1}, upTo, zxid(upTo)}); }
-    void durable(int n, trace::TxnRef t) { add(n, trace::Persisted{trace::DurableKind::Txn, {}, t, zxid(t)}); }
+    void durable(int n, trace::TxnRef t) { add(n, trace::Persisted{trace::PersistedKind::Txn, {}, t, zxid(t)}); }
     void truncated(int n, trace::TxnRef to) {
-        add(n, trace::Persisted{trace::DurableKind::Truncation, {}, to, zxid(to)});
+        add(n, trace::Persisted{trace::PersistedKind::Truncation, {}, to, zxid(to)});
     }
-    void snapshot(int n, trace::TxnRef at) { add(n, trace::Persisted{trace::DurableKind::Snapshot, {}, at, zxid(at)}); }
+    void snapshot(int n, trace::TxnRef at) {
+        add(n, trace::Persisted{trace::PersistedKind::Snapshot, {}, at, zxid(at)});
+    }
     void committed(int n, trace::TxnRef t) { add(n, trace::Committed{t, zxid(t), 0}); }
     void established(int n, std::uint32_t epoch, trace::TxnRef initial = {}) {
         add(n, trace::EpochEstablished{Epoch{epoch}, initial, 0});
@@ -55,7 +57,7 @@ public:
         for (const trace::Record& r : m_records)
             check->observe(r, m_tables);
         out.violations = check->takeViolations();
-        out.checkers = {check->status()};
+        out.checkerStatuses = {check->status()};
         return out;
     }
     const std::vector<trace::Record>& records() const { return m_records; }

@@ -21,10 +21,10 @@ private slots:
         h.applied(1, a);
         h.applied(1, b);
         h.applied(2, a);
-        const auto result = h.evaluate(agreement());
+        const auto result = h.evaluate(makeAgreementChecker());
         QVERIFY(result.violations.empty());
-        QCOMPARE(result.checkers[0].evaluated, 3U);
-        QCOMPARE(result.checkers[0].premiseTrue, 1U);
+        QCOMPARE(result.checkerStatuses[0].evaluationCount, 3U);
+        QCOMPARE(result.checkerStatuses[0].exercisedCount, 1U);
     }
     void violatedByDifferentTxnWithSameZxid() {
         History h;
@@ -34,10 +34,10 @@ private slots:
             h.serving(n);
         h.applied(1, a);
         h.applied(2, other);
-        const auto result = h.evaluate(agreement());
+        const auto result = h.evaluate(makeAgreementChecker());
         QCOMPARE(result.violations.size(), 1U);
         QCOMPARE(result.violations[0].checkerId, std::string("Z-03"));
-        QCOMPARE(result.violations[0].record, 4U);
+        QCOMPARE(result.violations[0].recordSeq, 4U);
         QVERIFY(result.violations[0].text.english.find("at position 1") != std::string::npos);
         QVERIFY(result.violations[0].text.english.find("/a") != std::string::npos);
         QVERIFY(result.violations[0].text.english.find("/b") != std::string::npos);
@@ -53,7 +53,7 @@ private slots:
             h.applied(1, t);
         h.applied(2, a);
         h.applied(2, c);
-        QCOMPARE(h.evaluate(agreement()).checkers[0].violations, 1U);
+        QCOMPARE(h.evaluate(makeAgreementChecker()).checkerStatuses[0].violationCount, 1U);
     }
     void appliedTxnsCountOnlyOnceServing() {
         History h;
@@ -62,9 +62,9 @@ private slots:
         h.serving(1);
         h.applied(1, a);
         h.applied(2, tail);
-        QVERIFY(h.evaluate(agreement()).violations.empty());
+        QVERIFY(h.evaluate(makeAgreementChecker()).violations.empty());
         h.serving(2, tail);
-        QCOMPARE(h.evaluate(agreement()).violations.size(), 1U);
+        QCOMPARE(h.evaluate(makeAgreementChecker()).violations.size(), 1U);
     }
     void truncatedTailIsNotViolation() {
         History h;
@@ -79,9 +79,9 @@ private slots:
         h.add(2, trace::TreeReset{a, h.zxid(a)});
         h.serving(2, a);
         h.applied(2, next);
-        const auto result = h.evaluate(agreement());
+        const auto result = h.evaluate(makeAgreementChecker());
         QVERIFY(result.violations.empty());
-        QCOMPARE(result.checkers[0].premiseTrue, 2U);
+        QCOMPARE(result.checkerStatuses[0].exercisedCount, 2U);
     }
     void snapshotDeliversItsWholeHistory() {
         History h;
@@ -93,7 +93,7 @@ private slots:
         h.applied(1, b);
         h.add(2, trace::TreeReset{other, h.zxid(other)});
         h.serving(2, other);
-        const auto result = h.evaluate(agreement());
+        const auto result = h.evaluate(makeAgreementChecker());
         QCOMPARE(result.violations.size(), 1U);
         QVERIFY(result.violations[0].text.english.find("at position 2") != std::string::npos);
     }
@@ -111,9 +111,9 @@ private slots:
         h.applied(2, a);
         h.serving(2, a);
         h.applied(2, b);
-        const auto result = h.evaluate(agreement());
+        const auto result = h.evaluate(makeAgreementChecker());
         QVERIFY(result.violations.empty());
-        QCOMPARE(result.checkers[0].premiseTrue, 3U);
+        QCOMPARE(result.checkerStatuses[0].exercisedCount, 3U);
     }
     void reportsDivergedNodeOnce() {
         History h;
@@ -125,7 +125,7 @@ private slots:
         h.applied(1, a);
         h.applied(2, other);
         h.applied(2, more);
-        QCOMPARE(h.evaluate(agreement()).violations.size(), 1U);
+        QCOMPARE(h.evaluate(makeAgreementChecker()).violations.size(), 1U);
     }
 };
 

@@ -13,9 +13,9 @@ using namespace qs::check;
 
 namespace {
 
-std::uint64_t violationsOf(std::string_view id, const Suite& suite) {
+std::uint64_t violationsOf(std::string_view id, const CheckerSuite& suite) {
     const auto all = suite.statuses();
-    return std::ranges::find(all, id, &trace::CheckerStatus::id)->violations;
+    return std::ranges::find(all, id, &trace::CheckerStatus::id)->violationCount;
 }
 
 /// Returns a batch that contains only the last record.
@@ -40,63 +40,64 @@ private slots:
         History h;
         h.established(3, 1);
         h.established(2, 1);
-        Suite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
+        CheckerSuite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
         trace::Batch b = batchOf(h);
         suite.observe(b, h.tables());
         QCOMPARE(b.violations.size(), 1U);
-        QCOMPARE(b.checkers.size(), suite.statuses().size());
-        QCOMPARE(suite.violations(), 1U);
+        QCOMPARE(b.checkerStatuses.size(), suite.statuses().size());
+        QCOMPARE(suite.violationCount(), 1U);
     }
     /// A trace that starts after its ensemble lacks part of the history and cannot be checked. The suite then reports
     /// no violations and marks no invariant as exercised.
     void partialTraceIsNotChecked() {
         History h;
         h.established(3, 1);
-        Suite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
+        CheckerSuite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
         trace::Batch complete = batchOf(h);
         suite.observe(complete, h.tables());
         const auto exercised = [&] {
             const auto all = suite.statuses();
-            return std::ranges::any_of(all, [](const auto& s) { return s.premiseTrue > 0 || s.evaluated > 0; });
+            return std::ranges::any_of(all,
+                                       [](const auto& s) { return s.exercisedCount > 0 || s.evaluationCount > 0; });
         };
-        QVERIFY(exercised() && !suite.isPartial());
+        QVERIFY(exercised() && !suite.isTracePartial());
         History later;
         later.established(2, 1);
         trace::Batch partial = batchOf(later);
         partial.txns.push_back({std::make_shared<const tree::Txn>(), {}, std::make_shared<const tree::Tree>()});
-        Suite(suite).observe(partial, later.tables());
+        CheckerSuite(suite).observe(partial, later.tables());
         QVERIFY(exercised());
         suite.observe(partial, later.tables());
-        QVERIFY(!exercised() && suite.isPartial() && Suite(suite).isPartial());
+        QVERIFY(!exercised() && suite.isTracePartial() && CheckerSuite(suite).isTracePartial());
         QVERIFY(partial.violations.empty());
-        QCOMPARE(suite.violations(), 0U);
+        QCOMPARE(suite.violationCount(), 0U);
     }
     void reportsViolationOnce() {
         History h;
         h.established(3, 1);
         h.established(2, 1);
-        Suite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
+        CheckerSuite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
         trace::Batch first = batchOf(h);
         suite.observe(first, h.tables());
         trace::Batch second;
         suite.observe(second, h.tables());
         QVERIFY(second.violations.empty());
-        QCOMPARE(suite.violations(), 1U);
+        QCOMPARE(suite.violationCount(), 1U);
     }
     void copyIsIndependent() {
         History before;
         before.established(3, 1);
-        Suite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
+        CheckerSuite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
         trace::Batch b = batchOf(before);
         suite.observe(b, before.tables());
-        Suite copy(suite);
+        CheckerSuite copy(suite);
 
         History after;
         after.established(2, 1);
         trace::Batch more = batchOf(after);
         copy.observe(more, after.tables());
-        QCOMPARE(copy.violations(), 1U);
-        QCOMPARE(suite.violations(), 0U);
+        QCOMPARE(copy.violationCount(), 1U);
+        QCOMPARE(suite.violationCount(), 0U);
     }
     void copyHasItsOwnTree() {
         const auto create = [](std::uint32_t counter, const std::string& path, std::int32_t parentCversion) {
@@ -108,10 +109,10 @@ private slots:
         History h;
         const trace::TxnRef first = h.intern(create(1, "/a", 1), {});
         h.committed(1, first);
-        Suite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
+        CheckerSuite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
         trace::Batch b = lastOf(h);
         suite.observe(b, h.tables());
-        Suite copy(suite);
+        CheckerSuite copy(suite);
         History other = h;
         h.committed(1, h.intern(create(2, "/b", 7), first));  // wrong cversion, only in the trace of `suite`
         b = lastOf(h);
@@ -126,10 +127,10 @@ private slots:
         History h;
         const trace::TxnRef txn = h.txn(1, 1, {});
         h.durable(1, txn);
-        Suite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
+        CheckerSuite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
         trace::Batch b = lastOf(h);
         suite.observe(b, h.tables());
-        Suite copy(suite);
+        CheckerSuite copy(suite);
         History other = h;
         h.durable(2, txn);  // reaches a quorum only in the trace of `suite`
         b = lastOf(h);
@@ -153,14 +154,14 @@ private slots:
     void channelDeterminesWhetherFaultIsOutOfModel() {
         QFETCH(const trace::Channel, channel);
         QFETCH(const bool, outside);
-        const std::array<trace::Event, 2> faults{trace::MessageDropped{1, trace::DropReason::Lost, channel},
+        const std::array<trace::Event, 2> faults{trace::MessageDropped{1, trace::DropReason::DroppedByCommand, channel},
                                                  trace::MessageDuplicated{1, 2, channel}};
         for (const trace::Event& fault : faults) {
             History h;
             h.established(3, 1);
             h.add(3, fault);
             h.established(2, 1);
-            Suite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
+            CheckerSuite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
             trace::Batch b = batchOf(h);
             suite.observe(b, h.tables());
             QCOMPARE(b.violations.size(), 1U);
@@ -168,7 +169,7 @@ private slots:
         }
     }
     void everyCheckerHasIdNameAndDescription() {
-        for (const auto& c : Suite(trace::EnsembleSettings{Membership::ofSize(3, 0)}).statuses()) {
+        for (const auto& c : CheckerSuite(trace::EnsembleSettings{Membership::ofSize(3, 0)}).statuses()) {
             QVERIFY(c.id.starts_with("Z-") || c.id.starts_with("S-"));
             QVERIFY(!c.name.empty());
             QVERIFY(c.description.ends_with('.'));

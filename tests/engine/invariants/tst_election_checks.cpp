@@ -49,12 +49,12 @@ struct TraceBuilder {
     }
 
     std::size_t electionViolations() const {
-        return h.evaluate(elections(Membership::ofSize(3, 0), {})).violations.size();
+        return h.evaluate(makeElectionsChecker(Membership::ofSize(3, 0), {})).violations.size();
     }
-    trace::Batch checkLiveness() const { return h.evaluate(liveness(Membership::ofSize(3, 0), {})); }
+    trace::Batch checkLiveness() const { return h.evaluate(makeLivenessChecker(Membership::ofSize(3, 0), {})); }
 };
 
-const VirtualTime Bound = TimeLimits().electionBound();
+const VirtualTime Bound = TimeLimits().maxElectionTime();
 
 }  // namespace
 
@@ -171,7 +171,7 @@ private slots:
         s.tick();
         const auto result = s.checkLiveness();
         QVERIFY(result.violations.empty());
-        QVERIFY(result.checkers[0].premiseTrue > 0);
+        QVERIFY(result.checkerStatuses[0].exercisedCount > 0);
     }
     void suspendsLivenessWhileTimersAreHeld() {
         TraceBuilder s;
@@ -242,7 +242,7 @@ private slots:
         s.tick();
         const auto result = s.checkLiveness();
         QVERIFY(result.violations.empty());
-        QCOMPARE(result.checkers[0].premiseTrue, 0U);
+        QCOMPARE(result.checkerStatuses[0].exercisedCount, 0U);
     }
     void isolatedMinorityDoesNotSuspendLiveness() {
         TraceBuilder s;

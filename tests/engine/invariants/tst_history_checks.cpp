@@ -30,7 +30,7 @@ class TestHistoryChecks : public QObject {
         sent.content = trace::SentPacket{Zxid::of(Epoch{epoch}, 0), {}, 0, {}};
         h.add(n, sent);
     }
-    static std::unique_ptr<Checker> consistency() { return historyConsistency(Membership::ofSize(3, 1)); }
+    static std::unique_ptr<Checker> consistency() { return makeHistoryConsistencyChecker(Membership::ofSize(3, 1)); }
 
 private slots:
     // --- Z-07: primary integrity -----------------------------------------------------------------------------------
@@ -42,9 +42,9 @@ private slots:
         h.serving(1);
         h.applied(1, a);
         proposed(h, 2, b);
-        const auto result = h.evaluate(primaryIntegrity());
+        const auto result = h.evaluate(makePrimaryIntegrityChecker());
         QVERIFY(result.violations.empty());
-        QCOMPARE(result.checkers[0].premiseTrue, 1U);
+        QCOMPARE(result.checkerStatuses[0].exercisedCount, 1U);
     }
     void flagsPrimaryMissingDeliveredTxn() {
         History h;
@@ -52,7 +52,7 @@ private slots:
         h.serving(1);
         h.applied(1, a);
         proposed(h, 2, h.txn(2, 1, {}));
-        const auto result = h.evaluate(primaryIntegrity());
+        const auto result = h.evaluate(makePrimaryIntegrityChecker());
         QCOMPARE(result.violations.size(), 1U);
         QVERIFY(result.violations[0].text.english.find("node 2 started broadcasting in epoch 2 without 1:1") == 0);
     }
@@ -61,14 +61,14 @@ private slots:
         const auto a = h.txn(1, 1, {});
         proposed(h, 2, h.txn(2, 1, {}));
         h.serving(1, a);
-        QCOMPARE(h.evaluate(primaryIntegrity()).violations.size(), 1U);
+        QCOMPARE(h.evaluate(makePrimaryIntegrityChecker()).violations.size(), 1U);
     }
     void txnAppliedWithoutServingIsNotDelivered() {
         History h;
         const auto a = h.txn(1, 1, {});
         h.applied(1, a);
         proposed(h, 2, h.txn(2, 1, {}));
-        QVERIFY(h.evaluate(primaryIntegrity()).violations.empty());
+        QVERIFY(h.evaluate(makePrimaryIntegrityChecker()).violations.empty());
     }
 
     // --- Z-10: history consistency ---------------------------------------------------------------------------------
@@ -84,7 +84,7 @@ private slots:
         h.durable(2, b);
         const auto result = h.evaluate(consistency());
         QVERIFY(result.violations.empty());
-        QVERIFY(result.checkers[0].premiseTrue > 0);
+        QVERIFY(result.checkerStatuses[0].exercisedCount > 0);
     }
     void flagsDivergentTails() {
         History h;
@@ -129,9 +129,9 @@ private slots:
         const auto a = withDigest(h, 1, {}, 17);
         h.durable(1, a);
         serves(h, 1, a, 17);
-        const auto result = h.evaluate(memoryMatchesLog());
+        const auto result = h.evaluate(makeMemoryMatchesLogChecker());
         QVERIFY(result.violations.empty());
-        QCOMPARE(result.checkers[0].premiseTrue, 1U);
+        QCOMPARE(result.checkerStatuses[0].exercisedCount, 1U);
     }
     void countsTxnsAwaitingFsync() {
         History h;
@@ -140,14 +140,14 @@ private slots:
         h.durable(1, a);
         h.add(1, trace::TxnLogged{b, h.zxid(b)});
         serves(h, 1, b, 18);
-        QVERIFY(h.evaluate(memoryMatchesLog()).violations.empty());
+        QVERIFY(h.evaluate(makeMemoryMatchesLogChecker()).violations.empty());
     }
     void flagsDigestMismatch() {
         History h;
         const auto a = withDigest(h, 1, {}, 17);
         h.durable(1, a);
         serves(h, 1, a, 16);
-        QCOMPARE(h.evaluate(memoryMatchesLog()).violations.size(), 1U);
+        QCOMPARE(h.evaluate(makeMemoryMatchesLogChecker()).violations.size(), 1U);
     }
     void flagsMemoryAheadOfLog() {
         History h;
@@ -157,7 +157,7 @@ private slots:
         h.durable(1, a);
         h.add(1, trace::TxnLogged{c, h.zxid(c)});
         serves(h, 1, c, 19);
-        QCOMPARE(h.evaluate(memoryMatchesLog()).violations.size(), 1U);
+        QCOMPARE(h.evaluate(makeMemoryMatchesLogChecker()).violations.size(), 1U);
     }
     void crashDiscardsUnsyncedTxns() {
         History h;
@@ -165,7 +165,7 @@ private slots:
         h.add(1, trace::TxnLogged{a, h.zxid(a)});
         h.add(1, trace::NodeKilled{1});
         serves(h, 1, a, 17);
-        QCOMPARE(h.evaluate(memoryMatchesLog()).violations.size(), 1U);
+        QCOMPARE(h.evaluate(makeMemoryMatchesLogChecker()).violations.size(), 1U);
     }
 };
 

@@ -67,9 +67,9 @@ struct TraceBuilder {
     }
     std::size_t legalityViolations() {
         end();
-        return h.evaluate(messageLegality(Membership::ofSize(3, 1))).violations.size();
+        return h.evaluate(makeMessageLegalityChecker(Membership::ofSize(3, 1))).violations.size();
     }
-    std::size_t fifoViolations() const { return h.evaluate(fifo()).violations.size(); }
+    std::size_t fifoViolations() const { return h.evaluate(makeFifoChecker()).violations.size(); }
 };
 
 }  // namespace
@@ -87,7 +87,8 @@ private slots:
         t.deliver(1, 3, MessageKind::Ack, Zxid::of(Epoch{1}, 1));
         t.deliver(3, 1, MessageKind::Ping);
         QCOMPARE(t.legalityViolations(), std::size_t{0});
-        QVERIFY(t.h.evaluate(messageLegality(Membership::ofSize(3, 1))).checkers[0].premiseTrue >= 11);
+        QVERIFY(t.h.evaluate(makeMessageLegalityChecker(Membership::ofSize(3, 1))).checkerStatuses[0].exercisedCount >=
+                11);
     }
     void flagsSenderOfOutOfOrderPacket_data() {
         QTest::addColumn<MessageKind>("last");
@@ -162,7 +163,7 @@ private slots:
     void stopsCheckingConnectionAfterMessageLoss() {
         TraceBuilder t;
         t.upTo(MessageKind::FollowerInfo);
-        t.h.add(3, trace::MessageDropped{t.send(3, 1, MessageKind::LeaderInfo), trace::DropReason::Lost});
+        t.h.add(3, trace::MessageDropped{t.send(3, 1, MessageKind::LeaderInfo), trace::DropReason::DroppedByCommand});
         t.deliver(3, 1, MessageKind::Diff);
         QCOMPARE(t.legalityViolations(), std::size_t{0});
     }
@@ -176,7 +177,7 @@ private slots:
         t.receive(3, 1, MessageKind::Proposal, a);
         t.receive(3, 1, MessageKind::Commit, b);
         QCOMPARE(t.fifoViolations(), std::size_t{0});
-        QCOMPARE(t.h.evaluate(fifo()).checkers[0].premiseTrue, 2U);
+        QCOMPARE(t.h.evaluate(makeFifoChecker()).checkerStatuses[0].exercisedCount, 2U);
     }
     void flagsReordering() {
         TraceBuilder t;
@@ -221,11 +222,11 @@ private slots:
         TraceBuilder t;
         const auto a = t.send(3, 1, MessageKind::Proposal);
         const auto b = t.send(3, 1, MessageKind::Commit);
-        t.h.add(3, trace::MessageDropped{a, trace::DropReason::Lost});
+        t.h.add(3, trace::MessageDropped{a, trace::DropReason::DroppedByCommand});
         t.receive(3, 1, MessageKind::Commit, b);
         trace::Batch batch;
         batch.records = t.h.records();
-        Suite(trace::EnsembleSettings{Membership::ofSize(3, 0)}).observe(batch, t.h.tables());
+        CheckerSuite(trace::EnsembleSettings{Membership::ofSize(3, 0)}).observe(batch, t.h.tables());
         const auto found = std::ranges::find(batch.violations, "Z-22", &trace::Violation::checkerId);
         QVERIFY(found != batch.violations.end());
         const auto text = QString::fromStdString(found->text.english);

@@ -47,14 +47,14 @@ private slots:
         Votes v;
         v.accepted(ballot(2, 1), "tea");
         v.promised(ballot(1, 2));
-        QCOMPARE(v.violations(promisesHonored(Rules)),
+        QCOMPARE(v.violations(makePromisesHonoredChecker(Rules)),
                  std::string("A1 promised ballot 1.2 after promising ballot 2.1\n"));
     }
     void flagsAcceptBelowPromisedBallot() {
         Votes v;
         v.promised(ballot(2, 1));
         v.accepted(ballot(1, 2), "tea");
-        QCOMPARE(v.violations(promisesHonored(Rules)),
+        QCOMPARE(v.violations(makePromisesHonoredChecker(Rules)),
                  std::string("A1 accepted ballot 1.2 after promising ballot 2.1\n"));
     }
     void flagsMessageSentBeforePersisting() {
@@ -63,32 +63,32 @@ private slots:
         v.sends(MessageKind::Promise, ballot(2, 1));
         v.accepted(ballot(2, 1), "tea");
         v.sends(MessageKind::Accepted, ballot(2, 1), {}, "tea");
-        QCOMPARE(v.violations(monotonicPromises(Rules)), std::string());
-        QCOMPARE(v.violations(promisesHonored(Rules)), std::string());
+        QCOMPARE(v.violations(makeMonotonicPromisesChecker(Rules)), std::string());
+        QCOMPARE(v.violations(makePromisesHonoredChecker(Rules)), std::string());
         v.sends(MessageKind::Promise, ballot(3, 1), ballot(2, 1), "tea");
         v.sends(MessageKind::Accepted, ballot(3, 2), {}, "tea");
-        QCOMPARE(v.violations(monotonicPromises(Rules)),
+        QCOMPARE(v.violations(makeMonotonicPromisesChecker(Rules)),
                  std::string("A1 sent a message for ballot 3.1 before persisting it\n"));
-        QCOMPARE(v.violations(promisesHonored(Rules)),
+        QCOMPARE(v.violations(makePromisesHonoredChecker(Rules)),
                  std::string("A1 sent a message for ballot 3.2 before persisting it\n"));
     }
     void flagsPromiseWithInventedVote() {
         Votes v;
         v.sends(MessageKind::Promise, ballot(2, 1), ballot(1, 2), "coffee");
-        QCOMPARE(v.violations(accuratePromises(Rules)),
+        QCOMPARE(v.violations(makeAccuratePromisesChecker(Rules)),
                  std::string("A1 reported value coffee for ballot 1.2 in a promise, but never accepted it\n"));
     }
     void flagsPromiseThatOmitsVote() {
         Votes v;
         v.accepted(ballot(1, 1), "tea");
         v.sends(MessageKind::Promise, ballot(1, 2));
-        QCOMPARE(v.violations(accuratePromises(Rules)),
+        QCOMPARE(v.violations(makeAccuratePromisesChecker(Rules)),
                  std::string("A1 reported no accepted value in a promise, but had accepted tea in ballot 1.1\n"));
     }
     /// A1 has accepted tea. A1 and A2 then promise a ballot in which P2 proposes coffee.
     void flagsProposalThatContradictsVote() {
         trace::EnsembleSettings setting;
-        setting.paxos = Rules;
+        setting.paxosRules = Rules;
         setting.membership.voters = Rules.acceptors;
         Votes v;
         v.accepted(ballot(1, 1), "tea");
@@ -97,11 +97,11 @@ private slots:
         coffee.ballot = ballot(1, 2);
         coffee.value = v.text("coffee");
         v.add(2, coffee);
-        QCOMPARE(v.violations(proposalsAreSafe(setting)),
+        QCOMPARE(v.violations(makeProposalsAreSafeChecker(setting)),
                  std::string("P2 proposed coffee in ballot 1.2, but no quorum of promises allows that value\n"));
         v.add(4, trace::BallotPromised{ballot(1, 2)});
         v.add(2, coffee);
-        QVERIFY(v.violations(proposalsAreSafe(setting))
+        QVERIFY(v.violations(makeProposalsAreSafeChecker(setting))
                     .ends_with(
                         "\nP2 proposed coffee in ballot 1.2, but A1, which promised that ballot, had accepted tea\n"));
     }
@@ -110,10 +110,10 @@ private slots:
         v.accepted(ballot(1, 1), "tea");
         v.accepted(ballot(2, 2), "coffee");
         v.sends(MessageKind::Promise, ballot(3, 1), ballot(2, 2), "coffee");
-        QCOMPARE(v.violations(accuratePromises(Rules)), std::string());
+        QCOMPARE(v.violations(makeAccuratePromisesChecker(Rules)), std::string());
         v.sends(MessageKind::Promise, ballot(3, 1), ballot(1, 1), "tea");
         v.sends(MessageKind::Promise, ballot(3, 1), ballot(2, 2), "milk");
-        QCOMPARE(v.violations(accuratePromises(Rules)),
+        QCOMPARE(v.violations(makeAccuratePromisesChecker(Rules)),
                  std::string("A1 reported ballot 1.1 in a promise, but had accepted ballot 2.2\n"
                              "A1 reported value milk for ballot 2.2 in a promise, but never accepted it\n"));
     }

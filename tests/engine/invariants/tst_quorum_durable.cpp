@@ -13,7 +13,7 @@ using namespace qs::check;
 class TestQuorumDurable : public QObject {
     Q_OBJECT
     static trace::Batch evaluate(const History& h) {
-        return h.evaluate(commitIsQuorumDurable(Membership::ofSize(3, 1)));
+        return h.evaluate(makeCommitIsQuorumDurableChecker(Membership::ofSize(3, 1)));
     }
 
 private slots:
@@ -25,7 +25,7 @@ private slots:
         h.committed(3, a);
         const auto result = evaluate(h);
         QVERIFY(result.violations.empty());
-        QCOMPARE(result.checkers[0].premiseTrue, 1U);
+        QCOMPARE(result.checkerStatuses[0].exercisedCount, 1U);
     }
     void violatedWhenLoggedButNotSynced() {
         History h;
@@ -36,7 +36,7 @@ private slots:
         const auto result = evaluate(h);
         QCOMPARE(result.violations.size(), 1U);
         QCOMPARE(result.violations[0].checkerId, std::string("Z-11"));
-        QCOMPARE(result.violations[0].record, 3U);
+        QCOMPARE(result.violations[0].recordSeq, 3U);
         QVERIFY(result.violations[0].text.english.find("but of 3 voters, only node 3 has it on disk") !=
                 std::string::npos);
     }
@@ -145,8 +145,8 @@ private slots:
         h.established(3, 1);
         const auto result = evaluate(h);
         QVERIFY(result.violations.empty());
-        QCOMPARE(result.checkers[0].evaluated, 1U);
-        QCOMPARE(result.checkers[0].premiseTrue, 0U);
+        QCOMPARE(result.checkerStatuses[0].evaluationCount, 1U);
+        QCOMPARE(result.checkerStatuses[0].exercisedCount, 0U);
     }
 };
 

@@ -22,7 +22,7 @@ RegisterOp op(Kind kind, Outcome result, const std::string& value, std::int64_t 
 }
 
 Linearizability evaluate(const Ops& ops) {
-    return checkRegister(ops);
+    return checkRegisterLinearizability(ops);
 }
 
 // --- Brute-force reference implementation ----------------------------------------------------------------------------
@@ -67,7 +67,7 @@ bool hasLinearization(const Ops& ops, std::vector<bool>& placed, const Znode& z)
         if (placed[i]) continue;
         bool early = true;
         for (std::size_t k = 0; k < ops.size(); ++k) {
-            const bool ended = ops[k].result != Outcome::Unknown && ops[k].returned < ops[i].invoked;
+            const bool ended = ops[k].result != Outcome::Unknown && ops[k].returnedAt < ops[i].invokedAt;
             if (k != i && !placed[k] && ended) early = false;
         }
         if (!early) continue;
@@ -97,8 +97,8 @@ Ops drawHistory(Rng& rng) {
         if (o.kind != Kind::Delete) o.value.assign(1, rng.chance(1, 2) ? 'a' : 'b');
         if (o.kind != Kind::Create && rng.chance(1, 3)) o.version = static_cast<std::int32_t>(rng.between(0, 2));
         const std::int64_t from = rng.between(0, 12);
-        o.invoked = VirtualTime{from};
-        if (o.result != Outcome::Unknown) o.returned = VirtualTime{from + rng.between(1, 6)};
+        o.invokedAt = VirtualTime{from};
+        if (o.result != Outcome::Unknown) o.returnedAt = VirtualTime{from + rng.between(1, 6)};
         out.push_back(o);
     }
     return out;
@@ -150,7 +150,7 @@ private slots:
     void unknownOutcomeMayOrMayNotTakeEffect() {
         const RegisterOp created = op(Kind::Create, Outcome::Ok, "a", 0, 1);
         RegisterOp lost = op(Kind::Set, Outcome::Unknown, "b", 2, 0);
-        lost.returned = VirtualTime::never();
+        lost.returnedAt = VirtualTime::never();
         for (const char* seen : {"a", "b"}) {
             QCOMPARE(evaluate({created, lost, op(Kind::Read, Outcome::Ok, seen, 50, 51)}), Linearizability::Holds);
         }
@@ -185,18 +185,18 @@ private slots:
         for (int i = 0; i < 40; ++i)
             many.push_back(op(Kind::Set, Outcome::Ok, std::to_string(i), 2, 9));
         many.push_back(op(Kind::Read, Outcome::Ok, "none of these", 10, 11));
-        QCOMPARE(checkRegister(many, {1000, 200}), Linearizability::Undecided);
-        QCOMPARE(checkRegister(many, {1000, 10}), Linearizability::Undecided);
+        QCOMPARE(checkRegisterLinearizability(many, {1000, 200}), Linearizability::Undecided);
+        QCOMPARE(checkRegisterLinearizability(many, {1000, 10}), Linearizability::Undecided);
     }
 
     void checksRegistersIndependently() {
         RegisterHistory h;
         h.add("/x", op(Kind::Create, Outcome::Ok, "a", 0, 1));
         h.add("/y", op(Kind::Create, Outcome::Ok, "a", 2, 3));
-        QCOMPARE(h.verify().checked, std::uint64_t{2});
-        QVERIFY(h.verify().firstViolated.empty());
+        QCOMPARE(h.verify().checkedCount, std::uint64_t{2});
+        QVERIFY(h.verify().firstViolatingRegister.empty());
         h.add("/y", op(Kind::Read, Outcome::Missing, "", 5, 6));
-        QCOMPARE(h.verify().firstViolated, std::string("/y"));
+        QCOMPARE(h.verify().firstViolatingRegister, std::string("/y"));
     }
 };
 

@@ -55,7 +55,7 @@ trace::Batch checkResponses(const std::vector<Reply>& all) {
         // The client does not read responses on its earlier connections.
         h.add(1, trace::ClientReturn{ConnectionId{77}, each.session, 2, 3, tree::ErrorCode::Ok, Zxid{1}});
     }
-    return h.evaluate(singleSystemImage());
+    return h.evaluate(makeSingleSystemImageChecker());
 }
 
 Zxid at(std::uint32_t epoch, std::uint32_t counter) {
@@ -75,8 +75,8 @@ private slots:
         QVERIFY(checkResponses({{A, {}, at(1, 5)}, {A, {}, at(1, 4)}}).violations.empty());
         const auto back = checkResponses({{A, {}, at(2, 0)}, {A, at(2, 0), at(1, 5)}});
         QCOMPARE(back.violations.size(), std::size_t{1});
-        QCOMPARE(back.checkers.front().premiseTrue, std::uint64_t{1});
-        QCOMPARE(checkResponses({{A, {}, at(1, 5)}}).checkers.front().premiseTrue, std::uint64_t{0});
+        QCOMPARE(back.checkerStatuses.front().exercisedCount, std::uint64_t{1});
+        QCOMPARE(checkResponses({{A, {}, at(1, 5)}}).checkerStatuses.front().exercisedCount, std::uint64_t{0});
     }
 
     void flagsCommitAfterSessionClose() {
@@ -86,10 +86,11 @@ private slots:
                                .txn(A, tree::CloseSessionTxn{{"/a"}})
                                .txn(A, tree::ErrorTxn{tree::ErrorCode::SessionExpired})
                                .txn(B, tree::CreateSessionTxn{4000})
-                               .evaluate(sessionLifetime());
+                               .evaluate(makeSessionLifetimeChecker());
         QVERIFY(valid.violations.empty());
-        QCOMPARE(valid.checkers.front().premiseTrue, std::uint64_t{1});
-        const auto late = Commits().txn(A, tree::CloseSessionTxn{}).ephemeral(A, "/a").evaluate(sessionLifetime());
+        QCOMPARE(valid.checkerStatuses.front().exercisedCount, std::uint64_t{1});
+        const auto late =
+            Commits().txn(A, tree::CloseSessionTxn{}).ephemeral(A, "/a").evaluate(makeSessionLifetimeChecker());
         QCOMPARE(late.violations.size(), std::size_t{1});
     }
 
@@ -97,7 +98,7 @@ private slots:
         const auto twice = Commits()
                                .txn(A, tree::CreateSessionTxn{4000})
                                .txn(A, tree::CreateSessionTxn{4000})
-                               .evaluate(sessionLifetime());
+                               .evaluate(makeSessionLifetimeChecker());
         QCOMPARE(twice.violations.size(), std::size_t{1});
     }
 
@@ -108,14 +109,18 @@ private slots:
                                .ephemeral(B, "/b")
                                .txn(B, tree::DeleteTxn{"/gone"})
                                .txn(A, tree::CloseSessionTxn{{"/a"}})
-                               .evaluate(ephemeralsEndWithSession());
+                               .evaluate(makeEphemeralsEndWithSessionChecker());
         QVERIFY(valid.violations.empty());
-        QCOMPARE(valid.checkers.front().premiseTrue, std::uint64_t{1});
-        const auto left =
-            Commits().ephemeral(A, "/a").txn(A, tree::CloseSessionTxn{}).evaluate(ephemeralsEndWithSession());
+        QCOMPARE(valid.checkerStatuses.front().exercisedCount, std::uint64_t{1});
+        const auto left = Commits()
+                              .ephemeral(A, "/a")
+                              .txn(A, tree::CloseSessionTxn{})
+                              .evaluate(makeEphemeralsEndWithSessionChecker());
         QCOMPARE(left.violations.size(), std::size_t{1});
-        const auto other =
-            Commits().ephemeral(B, "/b").txn(A, tree::CloseSessionTxn{{"/b"}}).evaluate(ephemeralsEndWithSession());
+        const auto other = Commits()
+                               .ephemeral(B, "/b")
+                               .txn(A, tree::CloseSessionTxn{{"/b"}})
+                               .evaluate(makeEphemeralsEndWithSessionChecker());
         QCOMPARE(other.violations.size(), std::size_t{1});
     }
 
@@ -124,12 +129,12 @@ private slots:
         const auto whole = Commits()
                                .txn(A, tree::MultiTxn{{create}})
                                .txn(A, tree::CloseSessionTxn{})
-                               .evaluate(ephemeralsEndWithSession());
+                               .evaluate(makeEphemeralsEndWithSessionChecker());
         QCOMPARE(whole.violations.size(), std::size_t{1});
         const auto failed = Commits()
                                 .txn(A, tree::MultiTxn{{create, tree::ErrorTxn{tree::ErrorCode::NoNode}}})
                                 .txn(A, tree::CloseSessionTxn{})
-                                .evaluate(ephemeralsEndWithSession());
+                                .evaluate(makeEphemeralsEndWithSessionChecker());
         QVERIFY(failed.violations.empty());
     }
 };

@@ -17,11 +17,11 @@ private slots:
         h.established(3, 1);
         h.established(2, 2);
         h.established(3, 3);
-        const auto result = h.evaluate(singleLeaderPerEpoch());
+        const auto result = h.evaluate(makeSingleLeaderPerEpochChecker());
         QVERIFY(result.violations.empty());
-        QCOMPARE(result.checkers[0].violations, 0U);
-        QCOMPARE(result.checkers[0].evaluated, 3U);
-        QCOMPARE(result.checkers[0].premiseTrue, 2U);
+        QCOMPARE(result.checkerStatuses[0].violationCount, 0U);
+        QCOMPARE(result.checkerStatuses[0].evaluationCount, 3U);
+        QCOMPARE(result.checkerStatuses[0].exercisedCount, 2U);
     }
     void violatedByLateSecondLeader() {
         History h;
@@ -29,10 +29,10 @@ private slots:
         h.established(2, 2);
         h.add(3, trace::NodeKilled{1});
         h.established(1, 1);
-        const auto result = h.evaluate(singleLeaderPerEpoch());
+        const auto result = h.evaluate(makeSingleLeaderPerEpochChecker());
         QCOMPARE(result.violations.size(), 1U);
         QCOMPARE(result.violations[0].checkerId, std::string("Z-01"));
-        QCOMPARE(result.violations[0].record, 4U);
+        QCOMPARE(result.violations[0].recordSeq, 4U);
         QCOMPARE(result.violations[0].text.english,
                  std::string("epoch 1 has two leaders: node 1 and, earlier, node 3 (record 1)"));
     }
@@ -40,12 +40,12 @@ private slots:
         History h;
         h.established(3, 1);
         h.established(3, 1);
-        QCOMPARE(h.evaluate(singleLeaderPerEpoch()).checkers[0].violations, 1U);
+        QCOMPARE(h.evaluate(makeSingleLeaderPerEpochChecker()).checkerStatuses[0].violationCount, 1U);
     }
     void notExercisedByOneEpoch() {
         History h;
         h.established(3, 1);
-        QCOMPARE(h.evaluate(singleLeaderPerEpoch()).checkers[0].premiseTrue, 0U);
+        QCOMPARE(h.evaluate(makeSingleLeaderPerEpochChecker()).checkerStatuses[0].exercisedCount, 0U);
     }
 };
 

@@ -106,25 +106,25 @@ public:
     static std::uint64_t empty() { return tree::ContentHash().value(); }
     static std::uint64_t textOf(const std::string& text) {
         tree::ContentHash h;
-        h.text(text);
+        h.addText(text);
         return h.value();
     }
     std::uint64_t statContent() const {
         tree::ContentHash h;
-        h.stat(m_outcome.stat);
+        h.addStat(m_outcome.stat);
         return h.value();
     }
     /// Returns the hash of the response that getData would return now.
     std::uint64_t dataContent(const std::string& path) const {
         tree::ContentHash h;
-        h.data(node(path).data);
-        h.stat(tree::statOf(node(path)));
+        h.addData(node(path).data);
+        h.addStat(tree::statOf(node(path)));
         return h.value();
     }
     std::uint64_t aclContent(const std::string& path, const Acls& shown) const {
         tree::ContentHash h;
-        h.acl(shown);
-        h.stat(tree::statOf(node(path)));
+        h.addAcl(shown);
+        h.addStat(tree::statOf(node(path)));
         return h.value();
     }
 
@@ -132,13 +132,13 @@ public:
         return m_history.evaluate(std::move(check)).violations.size();
     }
     std::uint64_t premise(std::unique_ptr<Checker> check) const {
-        return m_history.evaluate(std::move(check)).checkers.front().premiseTrue;
+        return m_history.evaluate(std::move(check)).checkerStatuses.front().exercisedCount;
     }
 
 private:
     History m_history;
     tree::Tree m_tree;
-    tree::Outcome m_outcome;
+    tree::ApplyOutcome m_outcome;
     trace::TxnRef m_last;
     std::uint32_t m_counter = 0;
 };
@@ -155,13 +155,13 @@ private slots:
     void acceptsCorrectRun() {
         Server s;
         s.create(1, "/a").set(2, "/a").create(3, "/a/b").remove(4, "/a/b").set(5, "/a");
-        QCOMPARE(s.violations(linearizableWrites()), std::size_t{0});
-        QCOMPARE(s.violations(consistentPrefixReads()), std::size_t{0});
-        QCOMPARE(s.violations(reliability()), std::size_t{0});
-        QCOMPARE(s.violations(znodeVersions()), std::size_t{0});
-        QCOMPARE(s.violations(accessControl()), std::size_t{0});
-        QVERIFY(s.premise(linearizableWrites()) > 0);
-        QVERIFY(s.premise(znodeVersions()) > 0);
+        QCOMPARE(s.violations(makeLinearizableWritesChecker()), std::size_t{0});
+        QCOMPARE(s.violations(makeConsistentPrefixReadsChecker()), std::size_t{0});
+        QCOMPARE(s.violations(makeReliabilityChecker()), std::size_t{0});
+        QCOMPARE(s.violations(makeZnodeVersionsChecker()), std::size_t{0});
+        QCOMPARE(s.violations(makeAccessControlChecker()), std::size_t{0});
+        QVERIFY(s.premise(makeLinearizableWritesChecker()) > 0);
+        QVERIFY(s.premise(makeZnodeVersionsChecker()) > 0);
     }
 
     // --- S-01: linearizable writes ---------------------------------------------------------------------------------
@@ -169,14 +169,14 @@ private slots:
     void flagsResponseBeforeCommit() {
         Server s;
         s.call(1, opcode::Create, "/a").respond(1, opcode::Create, ErrorCode::Ok, s.at(1), Server::textOf("/a"));
-        QCOMPARE(s.violations(linearizableWrites()), std::size_t{1});
+        QCOMPARE(s.violations(makeLinearizableWritesChecker()), std::size_t{1});
     }
 
     void flagsResponseWithWrongZxid() {
         Server s;
         s.create(1, "/a").call(2, opcode::Create, "/b").commit(2, s.createTxn("/b"));
         s.respond(2, opcode::Create, ErrorCode::Ok, s.at(1), Server::textOf("/b"));
-        QCOMPARE(s.violations(linearizableWrites()), std::size_t{2});  // the zxid also contradicts real time
+        QCOMPARE(s.violations(makeLinearizableWritesChecker()), std::size_t{2});  // the zxid also contradicts real time
     }
 
     void flagsWritesOrderedAgainstRealTime() {
@@ -184,7 +184,7 @@ private slots:
         t.commit(2, t.createTxn("/a")).call(3, opcode::Create, "/b").commit(3, t.createTxn("/b"));
         t.respond(3, opcode::Create, ErrorCode::Ok, t.at(2), Server::textOf("/b"));
         t.call(2, opcode::Create, "/a").respond(2, opcode::Create, ErrorCode::Ok, t.at(1), Server::textOf("/a"));
-        QCOMPARE(t.violations(linearizableWrites()), std::size_t{1});
+        QCOMPARE(t.violations(makeLinearizableWritesChecker()), std::size_t{1});
     }
 
     /// A client that reconnects may restart its xids at 1.
@@ -192,18 +192,18 @@ private slots:
         Server s;
         s.commit(1, s.createTxn("/a")).proposed().call(1, opcode::Create, "/a");
         s.respond(1, opcode::Create, ErrorCode::Ok, s.now(), Server::textOf("/a"));
-        QCOMPARE(s.violations(linearizableWrites()), std::size_t{1});
+        QCOMPARE(s.violations(makeLinearizableWritesChecker()), std::size_t{1});
     }
 
     void responseMustMatchCommittedTxn() {
         Server s;
         s.call(1, opcode::Create, "/a").commit(1, s.createTxn("/a"));
         s.respond(1, opcode::Create, ErrorCode::NodeExists, s.now());
-        QCOMPARE(s.violations(linearizableWrites()), std::size_t{1});
+        QCOMPARE(s.violations(makeLinearizableWritesChecker()), std::size_t{1});
         Server t;
         t.call(1, opcode::Create, "/a").commit(1, t.createTxn("/a"));
         t.respond(1, opcode::Create, ErrorCode::Ok, t.now(), Server::textOf("/b"));
-        QCOMPARE(t.violations(linearizableWrites()), std::size_t{1});
+        QCOMPARE(t.violations(makeLinearizableWritesChecker()), std::size_t{1});
     }
 
     // --- S-03: reads show a prefix ---------------------------------------------------------------------------------
@@ -215,19 +215,19 @@ private slots:
         s.set(2, "/a");
         Server t = s;
         t.call(3, opcode::GetData, "/a").respond(3, opcode::GetData, ErrorCode::Ok, t.now(), t.dataContent("/a"));
-        QCOMPARE(t.violations(consistentPrefixReads()), std::size_t{0});
-        QCOMPARE(t.premise(consistentPrefixReads()), std::uint64_t{1});
+        QCOMPARE(t.violations(makeConsistentPrefixReadsChecker()), std::size_t{0});
+        QCOMPARE(t.premise(makeConsistentPrefixReadsChecker()), std::uint64_t{1});
         s.call(3, opcode::GetData, "/a").respond(3, opcode::GetData, ErrorCode::Ok, s.now(), old);
-        QCOMPARE(s.violations(consistentPrefixReads()), std::size_t{1});
+        QCOMPARE(s.violations(makeConsistentPrefixReadsChecker()), std::size_t{1});
     }
 
     void syncMustReachLastCommit() {
         Server s;
         s.create(1, "/a").set(2, "/a").call(3, opcode::Sync, "/");
         Server t = s;
-        QCOMPARE(s.respond(3, opcode::Sync, ErrorCode::Ok, s.now()).violations(consistentPrefixReads()),
+        QCOMPARE(s.respond(3, opcode::Sync, ErrorCode::Ok, s.now()).violations(makeConsistentPrefixReadsChecker()),
                  std::size_t{0});
-        QCOMPARE(t.respond(3, opcode::Sync, ErrorCode::Ok, t.at(1)).violations(consistentPrefixReads()),
+        QCOMPARE(t.respond(3, opcode::Sync, ErrorCode::Ok, t.at(1)).violations(makeConsistentPrefixReadsChecker()),
                  std::size_t{1});
     }
 
@@ -236,14 +236,14 @@ private slots:
         s.create(1, "/a");
         const std::uint64_t old = s.dataContent("/a");
         s.set(2, "/a").call(3, opcode::GetData, "/a").respond(3, opcode::GetData, ErrorCode::Ok, s.at(1), old);
-        QCOMPARE(s.violations(consistentPrefixReads()), std::size_t{1});
+        QCOMPARE(s.violations(makeConsistentPrefixReadsChecker()), std::size_t{1});
     }
 
     void flagsNoNodeForExistingZnode() {
         Server s;
         s.create(1, "/a").call(2, opcode::Exists, "/a").respond(2, opcode::Exists, ErrorCode::NoNode, s.now());
         s.call(3, opcode::Exists, "/b").respond(3, opcode::Exists, ErrorCode::NoNode, s.now());
-        QCOMPARE(s.violations(consistentPrefixReads()), std::size_t{1});
+        QCOMPARE(s.violations(makeConsistentPrefixReadsChecker()), std::size_t{1});
     }
 
     /// Only the /zookeeper subtree can change without a transaction.
@@ -252,7 +252,7 @@ private slots:
             Server s;
             s.create(1, "/zookeeper2").call(2, opcode::Exists, path);
             s.respond(2, opcode::Exists, ErrorCode::NoNode, s.now());
-            QCOMPARE(s.violations(consistentPrefixReads()), std::size_t{path == std::string("/zookeeper2")});
+            QCOMPARE(s.violations(makeConsistentPrefixReadsChecker()), std::size_t{path == std::string("/zookeeper2")});
         }
     }
 
@@ -261,7 +261,7 @@ private slots:
         s.propose(1, s.createTxn("/a"))
             .call(2, opcode::Exists, "/a")
             .respond(2, opcode::Exists, ErrorCode::NoNode, s.now());
-        QCOMPARE(s.violations(consistentPrefixReads()), std::size_t{1});
+        QCOMPARE(s.violations(makeConsistentPrefixReadsChecker()), std::size_t{1});
     }
 
     // --- S-04, S-06, S-09: every replica has the committed tree ------------------------------------------------------
@@ -270,37 +270,37 @@ private slots:
         for (const std::uint64_t wrong : {0, 1}) {
             Server s;
             s.commit(1, tree::MultiTxn{{s.createTxn("/a"), tree::CheckTxn{"/a", 1}}}).apply(wrong);
-            QCOMPARE(s.violations(atomicMulti()), std::size_t{wrong});
-            QCOMPARE(s.premise(atomicMulti()), std::uint64_t{1});
-            QCOMPARE(s.violations(znodeVersions()), std::size_t{wrong});
+            QCOMPARE(s.violations(makeAtomicMultiChecker()), std::size_t{wrong});
+            QCOMPARE(s.premise(makeAtomicMultiChecker()), std::uint64_t{1});
+            QCOMPARE(s.violations(makeZnodeVersionsChecker()), std::size_t{wrong});
         }
     }
 
     void doesNotBlameMultiForEarlierDivergence() {
         Server s;
         s.commit(1, s.createTxn("/a")).apply(1).commit(2, tree::MultiTxn{{s.createTxn("/b")}}).apply(1);
-        QCOMPARE(s.violations(atomicMulti()), std::size_t{0});
-        QCOMPARE(s.violations(znodeVersions()), std::size_t{1});  // reported only once
+        QCOMPARE(s.violations(makeAtomicMultiChecker()), std::size_t{0});
+        QCOMPARE(s.violations(makeZnodeVersionsChecker()), std::size_t{1});  // reported only once
     }
 
     void failedMultiHasNoEffect() {
         Server s;
         s.commit(1, tree::MultiTxn{{s.createTxn("/a"), tree::ErrorTxn{ErrorCode::BadVersion}}}).apply();
-        QCOMPARE(s.violations(atomicMulti()), std::size_t{0});
+        QCOMPARE(s.violations(makeAtomicMultiChecker()), std::size_t{0});
     }
 
     void versionsMustIncrementByOne() {
         Server s;
         s.create(1, "/a").commit(2, tree::SetDataTxn{"/a", tree::Data("x"), 2}).apply();
-        QCOMPARE(s.violations(znodeVersions()), std::size_t{1});
+        QCOMPARE(s.violations(makeZnodeVersionsChecker()), std::size_t{1});
         Server t;
         t.create(1, "/a").commit(2, tree::SetAclTxn{"/a", tree::openAcl(), 0});
-        QCOMPARE(t.violations(znodeVersions()), std::size_t{1});
+        QCOMPARE(t.violations(makeZnodeVersionsChecker()), std::size_t{1});
         Server u;
         tree::CreateTxn create = u.createTxn("/a");
         create.parentCversion += 5;
         u.commit(1, create);
-        QCOMPARE(u.violations(znodeVersions()), std::size_t{1});
+        QCOMPARE(u.violations(makeZnodeVersionsChecker()), std::size_t{1});
     }
 
     void closeMustDeleteEphemeralsOnEveryReplica() {
@@ -308,7 +308,7 @@ private slots:
             Server s;
             s.commit(1, tree::CreateTxn{"/e", nullptr, tree::openAcl(), tree::ZnodeKind::Ephemeral, 1}).apply();
             s.commit(2, tree::CloseSessionTxn{{"/e"}}).apply(wrong);
-            QCOMPARE(s.violations(ephemeralsEndWithSession()), std::size_t{wrong});
+            QCOMPARE(s.violations(makeEphemeralsEndWithSessionChecker()), std::size_t{wrong});
         }
     }
 
@@ -318,18 +318,18 @@ private slots:
         Server s;
         s.call(1, opcode::Create, "/a").propose(1, s.createTxn("/a"));
         s.respond(1, opcode::Create, ErrorCode::Ok, s.now(), Server::textOf("/a"));
-        QCOMPARE(s.violations(reliability()), std::size_t{1});
+        QCOMPARE(s.violations(makeReliabilityChecker()), std::size_t{1});
     }
 
     void failedWriteMustNeverCommit() {
         Server s;
         s.call(1, opcode::Create, "/a").respond(1, opcode::Create, ErrorCode::NoNode, s.now());
         s.commit(1, s.createTxn("/a"));
-        QCOMPARE(s.violations(reliability()), std::size_t{1});
+        QCOMPARE(s.violations(makeReliabilityChecker()), std::size_t{1});
         Server t;
         t.call(1, opcode::Create, "/a").commit(1, t.createTxn("/a"));
         t.respond(1, opcode::Create, ErrorCode::NoNode, t.now());
-        QCOMPARE(t.violations(reliability()), std::size_t{1});
+        QCOMPARE(t.violations(makeReliabilityChecker()), std::size_t{1});
     }
 
     void newEpochMustKeepAcknowledgedWrites() {
@@ -338,20 +338,20 @@ private slots:
         const trace::TxnRef first = s.last();
         Server kept = s;
         s.create(2, "/b").established(first);
-        QCOMPARE(s.violations(reliability()), std::size_t{1});
+        QCOMPARE(s.violations(makeReliabilityChecker()), std::size_t{1});
         Server late = s;
         late.established(first, 1);
         // The write's own epoch is established again, without the write.
-        QCOMPARE(late.violations(reliability()), std::size_t{2});
+        QCOMPARE(late.violations(makeReliabilityChecker()), std::size_t{2});
         kept.established(first);
-        QCOMPARE(kept.violations(reliability()), std::size_t{0});
+        QCOMPARE(kept.violations(makeReliabilityChecker()), std::size_t{0});
     }
 
     void ignoresAmbiguousXids() {
         Server s;
         s.call(1, opcode::Create, "/a").call(1, opcode::Create, "/a").commit(1, s.createTxn("/a"));
         s.respond(1, opcode::Create, ErrorCode::NodeExists, s.now());
-        QCOMPARE(s.violations(reliability()), std::size_t{0});
+        QCOMPARE(s.violations(makeReliabilityChecker()), std::size_t{0});
     }
 
     // --- S-07: sequential names ------------------------------------------------------------------------------------
@@ -359,32 +359,32 @@ private slots:
     void sequenceNumbersMustIncrease() {
         Server s;
         s.create(1, "/q0000000003", tree::openAcl(), "/q").create(2, "/q0000000004", tree::openAcl(), "/q");
-        QCOMPARE(s.violations(sequentialNames()), std::size_t{0});
-        QCOMPARE(s.premise(sequentialNames()), std::uint64_t{1});
+        QCOMPARE(s.violations(makeSequentialNamesChecker()), std::size_t{0});
+        QCOMPARE(s.premise(makeSequentialNamesChecker()), std::uint64_t{1});
         s.create(3, "/p0000000004", tree::openAcl(), "/p");  // different prefix, same parent
-        QCOMPARE(s.violations(sequentialNames()), std::size_t{1});
+        QCOMPARE(s.violations(makeSequentialNamesChecker()), std::size_t{1});
     }
 
     void sequenceNumbersHaveTenDigits() {
         Server s;
         s.create(1, "/q3", tree::openAcl(), "/q");
-        QCOMPARE(s.violations(sequentialNames()), std::size_t{1});
+        QCOMPARE(s.violations(makeSequentialNamesChecker()), std::size_t{1});
     }
 
     void sequenceWrapsToNegative() {
         Server s;
         s.create(1, "/q2147483647", tree::openAcl(), "/q").create(2, "/q-2147483648", tree::openAcl(), "/q");
         s.create(3, "/q-2147483647", tree::openAcl(), "/q");
-        QCOMPARE(s.violations(sequentialNames()), std::size_t{0});
+        QCOMPARE(s.violations(makeSequentialNamesChecker()), std::size_t{0});
         s.create(4, "/q2147483646", tree::openAcl(), "/q");
-        QCOMPARE(s.violations(sequentialNames()), std::size_t{1});
+        QCOMPARE(s.violations(makeSequentialNamesChecker()), std::size_t{1});
     }
 
     void recreatedParentResetsSequence() {
         Server s;
         s.create(1, "/p").create(2, "/p/q0000000009", tree::openAcl(), "/p/q").remove(3, "/p/q0000000009");
         s.remove(4, "/p").create(5, "/p").create(6, "/p/q0000000000", tree::openAcl(), "/p/q");
-        QCOMPARE(s.violations(sequentialNames()), std::size_t{0});
+        QCOMPARE(s.violations(makeSequentialNamesChecker()), std::size_t{0});
     }
 
     // --- S-14: no event lost ---------------------------------------------------------------------------------------
@@ -395,14 +395,14 @@ private slots:
         Server notified = s;
         notified.fire(WatchEventType::NodeDataChanged, "/a")
             .respond(-8, opcode::SetWatches, ErrorCode::Ok, notified.now());
-        QCOMPARE(notified.violations(noEventLost()), std::size_t{0});
-        QCOMPARE(notified.premise(noEventLost()), std::uint64_t{1});
+        QCOMPARE(notified.violations(makeNoEventLostChecker()), std::size_t{0});
+        QCOMPARE(notified.premise(makeNoEventLostChecker()), std::uint64_t{1});
         Server setAgain = s;
         setAgain.watch(WatchKind::DataWatch, "/a").respond(-8, opcode::SetWatches, ErrorCode::Ok, s.now());
-        QCOMPARE(setAgain.violations(noEventLost()), std::size_t{1});
+        QCOMPARE(setAgain.violations(makeNoEventLostChecker()), std::size_t{1});
         s.respond(-8, opcode::SetWatches, ErrorCode::Ok, s.now());
         // SetWatches produced neither an event nor a new watch.
-        QCOMPARE(s.violations(noEventLost()), std::size_t{1});
+        QCOMPARE(s.violations(makeNoEventLostChecker()), std::size_t{1});
     }
 
     void setWatchesChecksChildAndExistsWatches() {
@@ -414,14 +414,14 @@ private slots:
         s.restored(WatchKind::ExistsWatch, "/a/b", s.at(1)).watch(WatchKind::ExistsWatch, "/a/b");
         s.restored(WatchKind::PersistentRecursive, "/a", s.at(1)).watch(WatchKind::PersistentRecursive, "/a");
         s.respond(-8, opcode::SetWatches, ErrorCode::Ok, s.now());
-        QCOMPARE(s.violations(noEventLost()), std::size_t{2});
+        QCOMPARE(s.violations(makeNoEventLostChecker()), std::size_t{2});
     }
 
     void allowsEventWithheldWithoutReadPermission() {
         Server s;
         s.create(1, "/a", only("b:x")).set(2, "/a").call(-8, opcode::SetWatches);
         s.restored(WatchKind::DataWatch, "/a", s.at(1)).respond(-8, opcode::SetWatches, ErrorCode::Ok, s.now());
-        QCOMPARE(s.violations(noEventLost()), std::size_t{0});
+        QCOMPARE(s.violations(makeNoEventLostChecker()), std::size_t{0});
     }
 
     // --- S-16: events need READ ------------------------------------------------------------------------------------
@@ -431,16 +431,16 @@ private slots:
         s.create(1, "/a", only("a:x"));
         Server authorized = s;
         authorized.authenticate("a:x").set(2, "/a").fire(WatchEventType::NodeDataChanged, "/a");
-        QCOMPARE(authorized.violations(eventsNeedRead()), std::size_t{0});
-        QCOMPARE(authorized.premise(eventsNeedRead()), std::uint64_t{1});
+        QCOMPARE(authorized.violations(makeEventsRequireReadPermissionChecker()), std::size_t{0});
+        QCOMPARE(authorized.premise(makeEventsRequireReadPermissionChecker()), std::uint64_t{1});
         s.set(2, "/a").fire(WatchEventType::NodeDataChanged, "/a");
-        QCOMPARE(s.violations(eventsNeedRead()), std::size_t{1});
+        QCOMPARE(s.violations(makeEventsRequireReadPermissionChecker()), std::size_t{1});
     }
 
     void usesLastAclOfDeletedZnode() {
         Server s;
         s.create(1, "/a", only("a:x")).remove(2, "/a").fire(WatchEventType::NodeDeleted, "/a");
-        QCOMPARE(s.violations(eventsNeedRead()), std::size_t{1});
+        QCOMPARE(s.violations(makeEventsRequireReadPermissionChecker()), std::size_t{1});
     }
 
     // --- S-18: access control --------------------------------------------------------------------------------------
@@ -450,17 +450,17 @@ private slots:
         s.create(1, "/a", only("a:x"));
         Server owner = s;
         owner.authenticate("a:x").set(2, "/a").create(3, "/a/b").remove(4, "/a/b");
-        QCOMPARE(owner.violations(accessControl()), std::size_t{0});
-        QCOMPARE(owner.premise(accessControl()), std::uint64_t{3});
+        QCOMPARE(owner.violations(makeAccessControlChecker()), std::size_t{0});
+        QCOMPARE(owner.premise(makeAccessControlChecker()), std::uint64_t{3});
         s.set(2, "/a").create(3, "/a/b").remove(4, "/a/b").call(5, opcode::Multi);
         s.commit(5, tree::MultiTxn{{tree::CheckTxn{"/a", 2}}});
-        QCOMPARE(s.violations(accessControl()), std::size_t{4});
+        QCOMPARE(s.violations(makeAccessControlChecker()), std::size_t{4});
     }
 
     void flagsUnjustifiedNoAuth() {
         Server s;
         s.create(1, "/a").call(2, opcode::SetData, "/a").commit(2, tree::ErrorTxn{ErrorCode::NoAuth});
-        QCOMPARE(s.violations(accessControl()), std::size_t{1});
+        QCOMPARE(s.violations(makeAccessControlChecker()), std::size_t{1});
     }
 
     void readsNeedPermission() {
@@ -468,13 +468,13 @@ private slots:
         s.create(1, "/a", only("a:x")).call(2, opcode::GetData, "/a");
         Server refused = s;
         refused.respond(2, opcode::GetData, ErrorCode::NoAuth, s.now());
-        QCOMPARE(refused.violations(accessControl()), std::size_t{0});
-        QCOMPARE(refused.violations(consistentPrefixReads()), std::size_t{0});
+        QCOMPARE(refused.violations(makeAccessControlChecker()), std::size_t{0});
+        QCOMPARE(refused.violations(makeConsistentPrefixReadsChecker()), std::size_t{0});
         s.respond(2, opcode::GetData, ErrorCode::Ok, s.now(), s.dataContent("/a"));
-        QCOMPARE(s.violations(accessControl()), std::size_t{1});
+        QCOMPARE(s.violations(makeAccessControlChecker()), std::size_t{1});
         Server open;
         open.create(1, "/a").call(2, opcode::GetData, "/a").respond(2, opcode::GetData, ErrorCode::NoAuth, open.now());
-        QCOMPARE(open.violations(accessControl()), std::size_t{1});
+        QCOMPARE(open.violations(makeAccessControlChecker()), std::size_t{1});
     }
 
     void onlyAdminsSeeDigestHashes() {
@@ -485,7 +485,7 @@ private slots:
             s.create(1, "/a", tree::makeAcl(whole)).call(2, opcode::GetAcl, "/a");
             if (admin) s.authenticate("a:hash");
             s.respond(2, opcode::GetAcl, ErrorCode::Ok, s.now(), s.aclContent("/a", shown));
-            return s.violations(accessControl());
+            return s.violations(makeAccessControlChecker());
         };
         QCOMPARE(ask(true, whole), std::size_t{0});
         QCOMPARE(ask(false, masked), std::size_t{0});
@@ -499,10 +499,10 @@ private slots:
         Server refused = s;
         s.set(2, "/a").fire(WatchEventType::NodeDataChanged, "/a").call(3, opcode::GetData, "/a");
         s.respond(3, opcode::GetData, ErrorCode::Ok, s.now(), s.dataContent("/a"));
-        QCOMPARE(s.violations(accessControl()), std::size_t{0});
-        QCOMPARE(s.violations(eventsNeedRead()), std::size_t{0});
+        QCOMPARE(s.violations(makeAccessControlChecker()), std::size_t{0});
+        QCOMPARE(s.violations(makeEventsRequireReadPermissionChecker()), std::size_t{0});
         refused.call(2, opcode::SetData, "/a").commit(2, tree::ErrorTxn{ErrorCode::NoAuth});
-        QCOMPARE(refused.violations(accessControl()), std::size_t{1});
+        QCOMPARE(refused.violations(makeAccessControlChecker()), std::size_t{1});
     }
 
     /// An ip ACL entry may grant or deny access. Traces contain no addresses, so the checkers accept both outcomes.
@@ -512,18 +512,18 @@ private slots:
         Server refused = s;
         s.set(2, "/a").fire(WatchEventType::NodeDataChanged, "/a").call(3, opcode::GetData, "/a");
         s.respond(3, opcode::GetData, ErrorCode::Ok, s.now(), s.dataContent("/a"));
-        QCOMPARE(s.violations(accessControl()), std::size_t{0});
-        QCOMPARE(s.violations(eventsNeedRead()), std::size_t{0});
+        QCOMPARE(s.violations(makeAccessControlChecker()), std::size_t{0});
+        QCOMPARE(s.violations(makeEventsRequireReadPermissionChecker()), std::size_t{0});
         refused.call(2, opcode::SetData, "/a").commit(2, tree::ErrorTxn{ErrorCode::NoAuth});
         refused.call(3, opcode::GetData, "/a").respond(3, opcode::GetData, ErrorCode::NoAuth, refused.now());
         refused.call(-8, opcode::SetWatches).restored(WatchKind::DataWatch, "/a", refused.at(1));
         refused.respond(-8, opcode::SetWatches, ErrorCode::Ok, refused.now());
-        QCOMPARE(refused.violations(accessControl()), std::size_t{0});
-        QCOMPARE(refused.violations(noEventLost()), std::size_t{0});
+        QCOMPARE(refused.violations(makeAccessControlChecker()), std::size_t{0});
+        QCOMPARE(refused.violations(makeNoEventLostChecker()), std::size_t{0});
         // The digest entry grants read access regardless of the address.
         refused.authenticate("a:x").call(4, opcode::GetData, "/a");
         refused.respond(4, opcode::GetData, ErrorCode::NoAuth, refused.now());
-        QCOMPARE(refused.violations(accessControl()), std::size_t{1});
+        QCOMPARE(refused.violations(makeAccessControlChecker()), std::size_t{1});
     }
 
     // --- Sharing the tree ------------------------------------------------------------------------------------------
@@ -532,10 +532,11 @@ private slots:
         Server s;
         s.create(1, "/a").set(2, "/a").call(3, opcode::GetData, "/a");
         s.respond(3, opcode::GetData, ErrorCode::Ok, s.now(), s.dataContent("/a")).remove(4, "/a");
-        const SharedTree tree = makeCommittedTree();
-        QCOMPARE(s.violations(linearizableWrites(tree)), std::size_t{0});  // applies the whole trace to the tree
-        QCOMPARE(s.violations(consistentPrefixReads(tree)), std::size_t{0});
-        QCOMPARE(s.violations(znodeVersions(tree)), std::size_t{0});
+        const CommittedTreePtr tree = makeCommittedTree();
+        QCOMPARE(s.violations(makeLinearizableWritesChecker(tree)),
+                 std::size_t{0});  // applies the whole trace to the tree
+        QCOMPARE(s.violations(makeConsistentPrefixReadsChecker(tree)), std::size_t{0});
+        QCOMPARE(s.violations(makeZnodeVersionsChecker(tree)), std::size_t{0});
     }
 };
 

@@ -22,8 +22,8 @@ void ack(History& h, int n, Zxid zxid) {
     h.add(n, sent);
 }
 void epochs(History& h, int n, std::uint32_t accepted, std::uint32_t current) {
-    h.add(n, trace::Persisted{trace::DurableKind::AcceptedEpoch, Epoch{accepted}, {}, {}});
-    h.add(n, trace::Persisted{trace::DurableKind::CurrentEpoch, Epoch{current}, {}, {}});
+    h.add(n, trace::Persisted{trace::PersistedKind::AcceptedEpoch, Epoch{accepted}, {}, {}});
+    h.add(n, trace::Persisted{trace::PersistedKind::CurrentEpoch, Epoch{current}, {}, {}});
 }
 std::size_t violations(const History& h, std::unique_ptr<Checker> check) {
     return h.evaluate(std::move(check)).violations.size();
@@ -40,9 +40,9 @@ private slots:
         const auto a = h.txn(1, 1, {});
         proposed(h, 1, a);
         h.applied(2, a);
-        QCOMPARE(violations(h, integrity()), std::size_t{0});
+        QCOMPARE(violations(h, makeIntegrityChecker()), std::size_t{0});
         h.applied(3, h.txn(1, 1, {}, "/other"));  // same zxid, different content
-        QCOMPARE(violations(h, integrity()), std::size_t{1});
+        QCOMPARE(violations(h, makeIntegrityChecker()), std::size_t{1});
     }
 
     void flagsSkippedProposal() {
@@ -54,10 +54,10 @@ private slots:
         h.applied(1, b);
         h.add(2, trace::TreeReset{b, h.zxid(b)});
         h.applied(2, c);
-        QCOMPARE(violations(h, localPrimaryOrder()), std::size_t{0});
+        QCOMPARE(violations(h, makeLocalPrimaryOrderChecker()), std::size_t{0});
         h.applied(3, a);
         h.applied(3, c);
-        QCOMPARE(violations(h, localPrimaryOrder()), std::size_t{1});
+        QCOMPARE(violations(h, makeLocalPrimaryOrderChecker()), std::size_t{1});
     }
 
     void flagsOlderEpochAfterNewer() {
@@ -68,10 +68,10 @@ private slots:
         h.applied(1, b);
         h.add(1, trace::TreeReset{});
         h.applied(1, a);
-        QCOMPARE(violations(h, globalPrimaryOrder()), std::size_t{0});
+        QCOMPARE(violations(h, makeGlobalPrimaryOrderChecker()), std::size_t{0});
         h.applied(2, b);
         h.applied(2, a);
-        QCOMPARE(violations(h, globalPrimaryOrder()), std::size_t{1});
+        QCOMPARE(violations(h, makeGlobalPrimaryOrderChecker()), std::size_t{1});
     }
 
     void ackRequiresDurability() {
@@ -81,15 +81,15 @@ private slots:
         ack(h, 2, Zxid::of(Epoch{1}, 0));
         h.durable(2, a);
         ack(h, 2, h.zxid(a));
-        QCOMPARE(violations(h, ackImpliesDurable(Three)), std::size_t{0});
+        QCOMPARE(violations(h, makeAckImpliesDurableChecker(Three)), std::size_t{0});
         ack(h, 3, h.zxid(a));
-        QCOMPARE(violations(h, ackImpliesDurable(Three)), std::size_t{1});
+        QCOMPARE(violations(h, makeAckImpliesDurableChecker(Three)), std::size_t{1});
         ack(h, 3, Zxid::of(Epoch{1}, 0));
-        QCOMPARE(violations(h, ackImpliesDurable(Three)), std::size_t{2});
+        QCOMPARE(violations(h, makeAckImpliesDurableChecker(Three)), std::size_t{2});
         h.add(1, trace::ProposalAcked{node(1), h.zxid(a)});
-        QCOMPARE(violations(h, ackImpliesDurable(Three)), std::size_t{3});
+        QCOMPARE(violations(h, makeAckImpliesDurableChecker(Three)), std::size_t{3});
         ack(h, 4, h.zxid(a));  // node 4 is not a voter, so its ack is not checked
-        QCOMPARE(violations(h, ackImpliesDurable(Three)), std::size_t{3});
+        QCOMPARE(violations(h, makeAckImpliesDurableChecker(Three)), std::size_t{3});
     }
 
     void historyMustBeDurableBeforeEpoch() {  // ZOOKEEPER-4643
@@ -97,7 +97,7 @@ private slots:
         const auto a = h.txn(1, 1, {});
         epochs(h, 2, 2, 2);
         h.durable(2, a);
-        QCOMPARE(violations(h, ackImpliesDurable(Three)), std::size_t{1});
+        QCOMPARE(violations(h, makeAckImpliesDurableChecker(Three)), std::size_t{1});
         // This order is legal: node 2 joins the leader of epoch 4, which has a transaction that the leader of epoch 2
         // lacked. Epoch 2 was never established.
         History later;
@@ -105,7 +105,7 @@ private slots:
         epochs(later, 2, 2, 2);
         epochs(later, 2, 4, 2);
         later.durable(2, b);
-        QCOMPARE(violations(later, ackImpliesDurable(Three)), std::size_t{0});
+        QCOMPARE(violations(later, makeAckImpliesDurableChecker(Three)), std::size_t{0});
     }
 
     /// Losing a log is outside the fault model (verification.md 3). After this fault, the trace reports the remaining
@@ -121,8 +121,8 @@ private slots:
         h.add(1, trace::DiskLost{});
         h.durable(1, a);
         h.truncated(1, a);
-        QCOMPARE(violations(h, noLogGaps()), std::size_t{0});
-        QCOMPARE(violations(h, commitDurability(Membership::ofSize(3, 0))), std::size_t{0});
+        QCOMPARE(violations(h, makeNoLogGapsChecker()), std::size_t{0});
+        QCOMPARE(violations(h, makeCommitDurabilityChecker(Membership::ofSize(3, 0))), std::size_t{0});
     }
 
     void durableEpochsMustBeMonotonic() {
@@ -130,22 +130,22 @@ private slots:
         epochs(h, 1, 1, 1);
         epochs(h, 1, 2, 2);
         h.durable(1, h.txn(2, 1, {}));
-        QCOMPARE(violations(h, durableEpochs()), std::size_t{0});
+        QCOMPARE(violations(h, makeDurableEpochsChecker()), std::size_t{0});
         History back;
         epochs(back, 1, 2, 1);
-        back.add(1, trace::Persisted{trace::DurableKind::AcceptedEpoch, Epoch{1}, {}, {}});
-        QCOMPARE(violations(back, durableEpochs()), std::size_t{1});
+        back.add(1, trace::Persisted{trace::PersistedKind::AcceptedEpoch, Epoch{1}, {}, {}});
+        QCOMPARE(violations(back, makeDurableEpochsChecker()), std::size_t{1});
         History current;
         epochs(current, 1, 2, 2);
-        current.add(1, trace::Persisted{trace::DurableKind::CurrentEpoch, Epoch{1}, {}, {}});
-        QCOMPARE(violations(current, durableEpochs()), std::size_t{1});
+        current.add(1, trace::Persisted{trace::PersistedKind::CurrentEpoch, Epoch{1}, {}, {}});
+        QCOMPARE(violations(current, makeDurableEpochsChecker()), std::size_t{1});
         History ahead;
         epochs(ahead, 1, 1, 2);
-        QCOMPARE(violations(ahead, durableEpochs()), std::size_t{1});
+        QCOMPARE(violations(ahead, makeDurableEpochsChecker()), std::size_t{1});
         History logged;
         epochs(logged, 1, 1, 1);
         logged.durable(1, logged.txn(2, 1, {}));
-        QCOMPARE(violations(logged, durableEpochs()), std::size_t{1});
+        QCOMPARE(violations(logged, makeDurableEpochsChecker()), std::size_t{1});
     }
 
     void allowsTruncationOrderedBeforeCommit() {
@@ -164,7 +164,7 @@ private slots:
             h.committed(1, b);
             if (!orderedBefore) h.add(1, trunc);
             h.truncated(3, a);
-            return violations(h, commitDurability(Membership::ofSize(3, 0)));
+            return violations(h, makeCommitDurabilityChecker(Membership::ofSize(3, 0)));
         };
         QCOMPARE(cut(true, 2), std::size_t{0});
         QCOMPARE(cut(true, 1), std::size_t{1});  // without the copy on node 3, no quorum holds `b`
@@ -178,15 +178,15 @@ private slots:
         h.durable(1, b);
         h.committed(1, a);
         h.truncated(1, a);
-        QCOMPARE(violations(h, commitDurability(Membership::ofSize(3, 0))), std::size_t{0});
+        QCOMPARE(violations(h, makeCommitDurabilityChecker(Membership::ofSize(3, 0))), std::size_t{0});
         h.truncated(1, {});
-        QCOMPARE(violations(h, commitDurability(Membership::ofSize(3, 0))), std::size_t{1});
+        QCOMPARE(violations(h, makeCommitDurabilityChecker(Membership::ofSize(3, 0))), std::size_t{1});
         History snap;
         const auto c = snap.txn(1, 1, {});
         snap.durable(2, c);
         snap.committed(1, c);
         snap.snapshot(2, snap.txn(2, 1, {}));
-        QCOMPARE(violations(snap, commitDurability(Membership::ofSize(3, 0))), std::size_t{1});
+        QCOMPARE(violations(snap, makeCommitDurabilityChecker(Membership::ofSize(3, 0))), std::size_t{1});
     }
 
     void flagsZxidGapsAndDuplicates() {
@@ -195,22 +195,22 @@ private slots:
         proposed(h, 1, a);
         proposed(h, 1, h.txn(1, 2, a));
         proposed(h, 2, h.txn(2, 1, a));
-        QCOMPARE(violations(h, zxidDiscipline()), std::size_t{0});
+        QCOMPARE(violations(h, makeZxidDisciplineChecker()), std::size_t{0});
         proposed(h, 3, h.txn(2, 1, a, "/other"));
-        QCOMPARE(violations(h, zxidDiscipline()), std::size_t{1});
+        QCOMPARE(violations(h, makeZxidDisciplineChecker()), std::size_t{1});
         History gap;
         proposed(gap, 1, gap.txn(1, 2, {}));
-        QCOMPARE(violations(gap, zxidDiscipline()), std::size_t{1});
+        QCOMPARE(violations(gap, makeZxidDisciplineChecker()), std::size_t{1});
     }
 
     void checksZxidCounterBounds() {
         History h;
         const auto first = h.txn(1, UINT32_MAX - 1, {});
         proposed(h, 1, first);
-        QCOMPARE(violations(h, zxidDiscipline(UINT32_MAX - 2)), std::size_t{0});
-        QCOMPARE(violations(h, zxidDiscipline()), std::size_t{1});
+        QCOMPARE(violations(h, makeZxidDisciplineChecker(UINT32_MAX - 2)), std::size_t{0});
+        QCOMPARE(violations(h, makeZxidDisciplineChecker()), std::size_t{1});
         proposed(h, 1, h.txn(1, UINT32_MAX, first));
-        QCOMPARE(violations(h, zxidDiscipline(UINT32_MAX - 2)), std::size_t{1});
+        QCOMPARE(violations(h, makeZxidDisciplineChecker(UINT32_MAX - 2)), std::size_t{1});
     }
 };
 

@@ -14,7 +14,7 @@ using namespace qs::check;
 namespace {
 
 void currentEpoch(History& h, int n, std::uint32_t epoch) {
-    h.add(n, trace::Persisted{trace::DurableKind::CurrentEpoch, Epoch{epoch}, {}, {}});
+    h.add(n, trace::Persisted{trace::PersistedKind::CurrentEpoch, Epoch{epoch}, {}, {}});
 }
 void newLeaderAck(History& h, int n, std::uint32_t epoch) {
     trace::MessageSent sent{};
@@ -26,7 +26,7 @@ std::size_t violations(const History& h, std::unique_ptr<Checker> check) {
     return h.evaluate(std::move(check)).violations.size();
 }
 std::uint64_t premises(const History& h, std::unique_ptr<Checker> check) {
-    return h.evaluate(std::move(check)).checkers.front().premiseTrue;
+    return h.evaluate(std::move(check)).checkerStatuses.front().exercisedCount;
 }
 const Membership Three = Membership::ofSize(3, 0);
 
@@ -40,13 +40,13 @@ private slots:
         const auto a = h.txn(1, 1, {});
         const auto b = h.txn(1, 2, a);
         const auto other = h.txn(1, 2, a, "/other");
-        QVERIFY(isPrefix({}, {}, h.tables()));
-        QVERIFY(isPrefix({}, b, h.tables()));
-        QVERIFY(isPrefix(a, b, h.tables()));
-        QVERIFY(isPrefix(b, b, h.tables()));
-        QVERIFY(!isPrefix(b, a, h.tables()));
-        QVERIFY(!isPrefix(b, other, h.tables()));
-        QVERIFY(!isPrefix(a, {}, h.tables()));
+        QVERIFY(isHistoryPrefix({}, {}, h.tables()));
+        QVERIFY(isHistoryPrefix({}, b, h.tables()));
+        QVERIFY(isHistoryPrefix(a, b, h.tables()));
+        QVERIFY(isHistoryPrefix(b, b, h.tables()));
+        QVERIFY(!isHistoryPrefix(b, a, h.tables()));
+        QVERIFY(!isHistoryPrefix(b, other, h.tables()));
+        QVERIFY(!isHistoryPrefix(a, {}, h.tables()));
     }
 
     void epochMustStartWithAllCommittedTxns() {
@@ -57,10 +57,10 @@ private slots:
         h.committed(1, a);
         h.established(2, 2, b);
         h.committed(1, b);  // a late commit by the deposed leader; its successor has the transaction
-        QCOMPARE(violations(h, leaderCompleteness()), std::size_t{0});
-        QVERIFY(premises(h, leaderCompleteness()) > 0);
+        QCOMPARE(violations(h, makeLeaderCompletenessChecker()), std::size_t{0});
+        QVERIFY(premises(h, makeLeaderCompletenessChecker()) > 0);
         h.established(3, 3, a);
-        QVERIFY(violations(h, leaderCompleteness()) > 0);
+        QVERIFY(violations(h, makeLeaderCompletenessChecker()) > 0);
     }
 
     void flagsLateCommitMissingFromSuccessor() {
@@ -68,9 +68,9 @@ private slots:
         const auto a = h.txn(1, 1, {});
         h.established(1, 1);
         h.established(2, 2);
-        QCOMPARE(violations(h, leaderCompleteness()), std::size_t{0});
+        QCOMPARE(violations(h, makeLeaderCompletenessChecker()), std::size_t{0});
         h.committed(1, a);
-        QCOMPARE(violations(h, leaderCompleteness()), std::size_t{1});
+        QCOMPARE(violations(h, makeLeaderCompletenessChecker()), std::size_t{1});
     }
 
     void initialHistoriesMustExtendEachOther() {
@@ -78,7 +78,7 @@ private slots:
         const auto a = h.txn(1, 1, {});
         h.established(1, 2, a);
         h.established(2, 3, h.txn(1, 1, {}, "/other"));
-        QCOMPARE(violations(h, leaderCompleteness()), std::size_t{1});
+        QCOMPARE(violations(h, makeLeaderCompletenessChecker()), std::size_t{1});
     }
 
     void servingNodeMustHaveInitialHistory() {
@@ -88,10 +88,10 @@ private slots:
         h.established(1, 1, a);
         h.serving(1, a);
         h.serving(2, b);
-        QCOMPARE(violations(h, commitConsistency()), std::size_t{0});
-        QCOMPARE(premises(h, commitConsistency()), std::uint64_t{2});
+        QCOMPARE(violations(h, makeCommitConsistencyChecker()), std::size_t{0});
+        QCOMPARE(premises(h, makeCommitConsistencyChecker()), std::uint64_t{2});
         h.serving(3);
-        QCOMPARE(violations(h, commitConsistency()), std::size_t{1});
+        QCOMPARE(violations(h, makeCommitConsistencyChecker()), std::size_t{1});
     }
 
     void appliedTxnMustBeLogged() {
@@ -100,10 +100,10 @@ private slots:
         h.add(1, trace::TxnLogged{a, h.zxid(a)});
         h.applied(1, a);
         h.applied(4, a);  // node 4 is not a voter, so it is not checked
-        QCOMPARE(violations(h, logBeforeApply(Three)), std::size_t{0});
-        QCOMPARE(premises(h, logBeforeApply(Three)), std::uint64_t{1});
+        QCOMPARE(violations(h, makeLogBeforeApplyChecker(Three)), std::size_t{0});
+        QCOMPARE(premises(h, makeLogBeforeApplyChecker(Three)), std::uint64_t{1});
         h.applied(2, a);
-        QCOMPARE(violations(h, logBeforeApply(Three)), std::size_t{1});
+        QCOMPARE(violations(h, makeLogBeforeApplyChecker(Three)), std::size_t{1});
     }
 
     void reportsGapOnce() {
@@ -118,12 +118,12 @@ private slots:
         h.durable(2, c);
         h.truncated(2, a);
         h.durable(2, b);
-        QCOMPARE(violations(h, noLogGaps()), std::size_t{0});
-        QCOMPARE(premises(h, noLogGaps()), std::uint64_t{3});
+        QCOMPARE(violations(h, makeNoLogGapsChecker()), std::size_t{0});
+        QCOMPARE(premises(h, makeNoLogGapsChecker()), std::uint64_t{3});
         h.durable(3, a);
         h.durable(3, c);
         h.durable(3, d);
-        QCOMPARE(violations(h, noLogGaps()), std::size_t{1});
+        QCOMPARE(violations(h, makeNoLogGapsChecker()), std::size_t{1});
     }
 
     void servingRequiresQuorum() {
@@ -132,17 +132,17 @@ private slots:
         newLeaderAck(h, 2, 1);
         h.serving(1);
         h.serving(2);
-        QCOMPARE(violations(h, serveAfterQuorum(Three)), std::size_t{0});
-        QCOMPARE(premises(h, serveAfterQuorum(Three)), std::uint64_t{2});
+        QCOMPARE(violations(h, makeServeAfterQuorumChecker(Three)), std::size_t{0});
+        QCOMPARE(premises(h, makeServeAfterQuorumChecker(Three)), std::uint64_t{2});
         History alone;
         currentEpoch(alone, 1, 1);
         newLeaderAck(alone, 4, 1);  // node 4 is not a voter, so its ack does not count
         alone.serving(1);
-        QCOMPARE(violations(alone, serveAfterQuorum(Three)), std::size_t{1});
+        QCOMPARE(violations(alone, makeServeAfterQuorumChecker(Three)), std::size_t{1});
         History early;  // one follower has acked, but the leader has not persisted its epoch
         newLeaderAck(early, 2, 1);
         early.serving(1);
-        QCOMPARE(violations(early, serveAfterQuorum(Three)), std::size_t{1});
+        QCOMPARE(violations(early, makeServeAfterQuorumChecker(Three)), std::size_t{1});
     }
 
     void voteMustMatchDisk() {
@@ -152,12 +152,12 @@ private slots:
         h.durable(1, a);
         h.add(1, trace::VoteChanged{node(1), h.zxid(a), Epoch{1}, 1});
         h.add(1, trace::VoteChanged{node(2), Zxid::of(Epoch{7}, 1), Epoch{7}, 1});  // an adopted vote for another node
-        QCOMPARE(violations(h, elections(Membership::ofSize(3, 0), {})), std::size_t{0});
-        QCOMPARE(premises(h, elections(Membership::ofSize(3, 0), {})), std::uint64_t{2});
+        QCOMPARE(violations(h, makeElectionsChecker(Membership::ofSize(3, 0), {})), std::size_t{0});
+        QCOMPARE(premises(h, makeElectionsChecker(Membership::ofSize(3, 0), {})), std::uint64_t{2});
         h.add(1, trace::VoteChanged{node(1), {}, Epoch{1}, 2});
-        QCOMPARE(violations(h, elections(Membership::ofSize(3, 0), {})), std::size_t{1});
+        QCOMPARE(violations(h, makeElectionsChecker(Membership::ofSize(3, 0), {})), std::size_t{1});
         h.add(1, trace::VoteChanged{node(1), h.zxid(a), Epoch{}, 3});
-        QCOMPARE(violations(h, elections(Membership::ofSize(3, 0), {})), std::size_t{2});
+        QCOMPARE(violations(h, makeElectionsChecker(Membership::ofSize(3, 0), {})), std::size_t{2});
     }
 };
 

@@ -27,7 +27,7 @@ double niceStep(double seconds, int maxTicks) {
     return niceCeiling(minStep / 3600) * 3600;
 }
 
-int decimalsOf(double step) {
+int decimalPlacesFor(double step) {
     constexpr double AlmostOne = 0.99;  // 1000 * 0.001 may be a little less than 1
     int decimals = 0;
     for (; step < AlmostOne; step *= 10)

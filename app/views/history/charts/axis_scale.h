@@ -16,6 +16,6 @@ double niceCeiling(double value);
 /// 10, 15, 30, 60, ...) that divides `seconds` into at most `maxTicks` parts. Both arguments must be positive.
 double niceStep(double seconds, int maxTicks);
 /// Returns the number of decimal places needed to label multiples of `step`, which must come from niceStep().
-int decimalsOf(double step);
+int decimalPlacesFor(double step);
 
 }  // namespace qs::app

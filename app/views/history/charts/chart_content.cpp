@@ -14,17 +14,19 @@ namespace {
 /// Minimum bucket width for rates. In a 250 ms bucket, a single commit would appear as 4 per second.
 constexpr VirtualTime RateWidth = VirtualTime::ofMs(1000);
 
-std::vector<Bucket> completedBuckets(const Activity& activity, const TimeSpan& span, VirtualTime now,
-                                     VirtualTime narrowest) {
-    std::vector<Bucket> out = activity.between(span.from, std::min(span.to, now), narrowest, MaxPoints - 2);
-    std::erase_if(out, [&](const Bucket& bucket) { return bucket.end() > now; });
+std::vector<ActivityBucket> completedBuckets(const Activity& activity, const TimeSpan& span, VirtualTime now,
+                                             VirtualTime narrowest) {
+    std::vector<ActivityBucket> out =
+        activity.bucketsBetween(span.from, std::min(span.to, now), narrowest, MaxCurvePoints - 2);
+    std::erase_if(out, [&](const ActivityBucket& bucket) { return bucket.end() > now; });
     return out;
 }
 
-QList<QPointF> pointsOf(const std::vector<Bucket>& buckets, const std::function<double(const Bucket&)>& value) {
+QList<QPointF> pointsOf(const std::vector<ActivityBucket>& buckets,
+                        const std::function<double(const ActivityBucket&)>& value) {
     QList<QPointF> points;
     points.reserve(static_cast<qsizetype>(buckets.size()));
-    for (const Bucket& bucket : buckets)
+    for (const ActivityBucket& bucket : buckets)
         points.append({inSeconds(bucket.end()), value(bucket)});
     return points;
 }
@@ -34,33 +36,35 @@ bool allZero(const QList<QPointF>& points) {
 }
 
 ChartContent throughput(const Activity& activity, const TimeSpan& span, VirtualTime now) {
-    const auto points = pointsOf(completedBuckets(activity, span, now, RateWidth), [](const Bucket& bucket) {
-        return static_cast<double>(bucket.committed) / inSeconds(bucket.width);
+    const auto points = pointsOf(completedBuckets(activity, span, now, RateWidth), [](const ActivityBucket& bucket) {
+        return static_cast<double>(bucket.commitCount) / inSeconds(bucket.width);
     });
     ChartContent out;
-    out.empty = allZero(points);
+    out.isEmpty = allZero(points);
     out.curves = {{{}, {}, {CurveStyle::Kind::Commit, 0}, points}};
     return out;
 }
 
 ChartContent latency(const Activity& activity, const TimeSpan& span, VirtualTime now) {
-    std::vector<Bucket> buckets = completedBuckets(activity, span, now, BucketWidth);
-    std::erase_if(buckets, [](const Bucket& bucket) { return bucket.writes.count() == 0; });
+    std::vector<ActivityBucket> buckets = completedBuckets(activity, span, now, BucketWidth);
+    std::erase_if(buckets, [](const ActivityBucket& bucket) { return bucket.writeLatency.count() == 0; });
     ChartContent out;
-    out.empty = buckets.empty();
+    out.isEmpty = buckets.empty();
     int variant = 0;
     for (const int percent : {50, 90, 99}) {
         const QString name = u"p%1"_s.arg(percent);
-        out.curves.append(
-            {name, name, {CurveStyle::Kind::Request, variant++}, pointsOf(buckets, [percent](const Bucket& bucket) {
-                 return static_cast<double>(bucket.writes.quantileUs(percent)) / 1000;
-             })});
+        out.curves.append({name,
+                           name,
+                           {CurveStyle::Kind::Request, variant++},
+                           pointsOf(buckets, [percent](const ActivityBucket& bucket) {
+                               return static_cast<double>(bucket.writeLatency.percentileUs(percent)) / 1000;
+                           })});
     }
     return out;
 }
 
 /// Returns one curve per replica, plotting the given member of NodeActivity.
-QList<Curve> curvesOfNodes(const Activity& activity, const std::vector<Bucket>& buckets,
+QList<Curve> curvesOfNodes(const Activity& activity, const std::vector<ActivityBucket>& buckets,
                            std::int32_t NodeActivity::*value) {
     QList<Curve> out;
     for (std::size_t i = 0; i < activity.nodes().size(); ++i) {
@@ -68,7 +72,7 @@ QList<Curve> curvesOfNodes(const Activity& activity, const std::vector<Bucket>& 
         out.append({ChartText::nodeName(node),
                     QString::number(node.value),
                     {CurveStyle::Kind::Node, node.value},
-                    pointsOf(buckets, [&](const Bucket& bucket) { return double(bucket.nodes[i].*value); })});
+                    pointsOf(buckets, [&](const ActivityBucket& bucket) { return double(bucket.nodes[i].*value); })});
     }
     return out;
 }
@@ -80,19 +84,20 @@ bool allZero(const QList<Curve>& curves) {
 ChartContent lag(const Activity& activity, const TimeSpan& span, VirtualTime now) {
     ChartContent out;
     out.curves = curvesOfNodes(activity, completedBuckets(activity, span, now, BucketWidth), &NodeActivity::lag);
-    out.empty = allZero(out.curves);
+    out.isEmpty = allZero(out.curves);
     return out;
 }
 
 ChartContent queues(const Activity& activity, const TimeSpan& span, VirtualTime now) {
-    const std::vector<Bucket> buckets = completedBuckets(activity, span, now, BucketWidth);
+    const std::vector<ActivityBucket> buckets = completedBuckets(activity, span, now, BucketWidth);
     ChartContent out;
-    out.curves = curvesOfNodes(activity, buckets, &NodeActivity::inFlight);
-    out.curves.append({ChartText::openProposals(),
-                       ChartText::openProposals(),
-                       {CurveStyle::Kind::Outstanding, 0},
-                       pointsOf(buckets, [](const Bucket& bucket) { return double(bucket.outstanding); })});
-    out.empty = allZero(out.curves);
+    out.curves = curvesOfNodes(activity, buckets, &NodeActivity::inFlightCount);
+    out.curves.append(
+        {ChartText::pendingProposalsLabel(),
+         ChartText::pendingProposalsLabel(),
+         {CurveStyle::Kind::Outstanding, 0},
+         pointsOf(buckets, [](const ActivityBucket& bucket) { return double(bucket.outstandingProposals); })});
+    out.isEmpty = allZero(out.curves);
     return out;
 }
 
@@ -100,19 +105,19 @@ ChartContent elections(const Activity& activity, const TimeSpan& span, VirtualTi
     ChartContent out;
     QList<QPointF> points;
     const auto buckets = completedBuckets(activity, span, now, BucketWidth);
-    double count = buckets.empty() ? 0 : double(activity.electionsBefore(buckets.front().begin));
+    double count = buckets.empty() ? 0 : double(activity.electionCountBefore(buckets.front().begin));
     if (!buckets.empty()) points.append({inSeconds(buckets.front().begin), count});
-    for (const Bucket& bucket : buckets) {
+    for (const ActivityBucket& bucket : buckets) {
         const double at = inSeconds(bucket.end());
-        if (bucket.elections > 0) {
+        if (bucket.electionCount > 0) {
             points.append({at, count});
-            out.marks.append(at);
-            count += bucket.elections;
+            out.electionTimes.append(at);
+            count += bucket.electionCount;
             points.append({at, count});
         }
     }
     if (!buckets.empty()) points.append({inSeconds(buckets.back().end()), count});
-    out.empty = allZero(points);
+    out.isEmpty = allZero(points);
     out.curves = {{{}, {}, {CurveStyle::Kind::Election, 0}, points}};
     return out;
 }
@@ -121,30 +126,30 @@ ChartContent availability(const Activity& activity, const TimeSpan& span, Virtua
     ChartContent out;
     const VirtualTime to = std::min(span.to, now);
     if (to <= span.from) return out;
-    const auto outages = activity.outages().between(span.from, to);
+    const auto outages = activity.outages().bandsBetween(span.from, to);
     for (const NodeId node : activity.nodes()) {
         ServiceLane lane{node, {}};
         VirtualTime reached = span.from;
-        const auto add = [&](VirtualTime end, Service service) {
+        const auto add = [&](VirtualTime end, ServiceState service) {
             end = std::min(end, to);
             if (end > reached) lane.intervals.append({inSeconds(reached), inSeconds(end), service});
             reached = std::max(reached, end);
         };
         for (const auto& outage : outages) {
             if (outage.key.from != node) continue;
-            add(outage.begin, Service::Serving);
+            add(outage.begin, ServiceState::Serving);
             add(outage.end, outage.key.kind);
         }
-        add(to, Service::Serving);
+        add(to, ServiceState::Serving);
         out.lanes.append(lane);
     }
-    out.empty = false;
+    out.isEmpty = false;
     return out;
 }
 
 }  // namespace
 
-ChartContent contentOf(ChartKind kind, const Activity& activity, const TimeSpan& span, VirtualTime now) {
+ChartContent chartContentOf(ChartKind kind, const Activity& activity, const TimeSpan& span, VirtualTime now) {
     switch (kind) {
         case ChartKind::Throughput:
             return throughput(activity, span, now);
@@ -162,10 +167,10 @@ ChartContent contentOf(ChartKind kind, const Activity& activity, const TimeSpan&
     return availability(activity, span, now);
 }
 
-QList<FaultBand> faultsIn(const Activity& activity, const TimeSpan& span, VirtualTime now) {
+QList<FaultBand> faultBandsIn(const Activity& activity, const TimeSpan& span, VirtualTime now) {
     QList<FaultBand> out;
     const VirtualTime to = std::min(span.to, now);
-    for (const auto& band : activity.faults().between(span.from, to)) {
+    for (const auto& band : activity.faults().bandsBetween(span.from, to)) {
         out.append({band.key.kind, band.key.from, band.key.to, inSeconds(std::max(band.begin, span.from)),
                     inSeconds(std::min(band.end, to))});
     }

@@ -27,8 +27,8 @@ struct Curve {
     QString shortName;  ///< Used when the heading would otherwise be too tall.
     CurveStyle style;
     QList<QPointF> points;  ///< Sorted by x, which is in virtual seconds.
-    /// True if the next curve continues this one after a gap and represents both in the legend.
-    bool isContinued = false;
+    /// True if the next curve continues this one after a gap. The legend lists only the next curve.
+    bool continuesInNextCurve = false;
 };
 
 /// A replica's row in the availability chart.
@@ -37,16 +37,16 @@ struct ServiceLane {
     struct Interval {
         double from = 0;
         double to = 0;
-        Service service = Service::Serving;
+        ServiceState service = ServiceState::Serving;
     };
     QList<Interval> intervals;  ///< Contiguous intervals, in virtual seconds, that cover the visible time range.
 };
 
 struct ChartContent {
     QList<Curve> curves;
-    QList<ServiceLane> lanes;  ///< One row per replica. Used only by ChartKind::Availability.
-    QList<double> marks;       ///< Election times in virtual seconds, drawn as vertical lines.
-    bool empty = true;         ///< True if all values are 0. The chart then shows ChartText::placeholder().
+    QList<ServiceLane> lanes;     ///< One row per replica. Used only by ChartKind::Availability.
+    QList<double> electionTimes;  ///< Election times in virtual seconds, drawn as vertical lines.
+    bool isEmpty = true;          ///< True if all values are 0. The chart then shows ChartText::placeholder().
 };
 
 /// A fault, shown as a band in every chart.
@@ -68,7 +68,7 @@ struct ChartDescriptor {
     bool isInteger = false;
     bool hasLanes = false;  ///< True if the chart has one row per replica instead of curves.
 
-    QString text(double value) const;
+    QString formatValue(double value) const;
 };
 
 class ChartText {
@@ -79,20 +79,20 @@ public:
     static QString unit(ChartKind kind);
     static QString description(ChartKind kind);
     static QString placeholder(ChartKind kind);
-    static QString service(Service service);
-    static QString fault(const FaultBand& band);
+    static QString serviceLabel(ServiceState serviceLabel);
+    static QString faultBandLabel(const FaultBand& band);
     /// Returns a label such as "node 2".
     static QString nodeName(NodeId node);
-    static QString openProposals();
+    static QString pendingProposalsLabel();
 };
 /// Returns the chart's identifier for settings and object names. It is never shown to the user.
 QString idOf(ChartKind kind);
 
 /// Maximum number of buckets per curve, because Qt Charts is slow.
-inline constexpr int MaxPoints = 300;
+inline constexpr int MaxCurvePoints = 300;
 
 /// `now` is the latest time to show. Curves end with the last bucket that is complete at `now`.
-ChartContent contentOf(ChartKind kind, const Activity& activity, const TimeSpan& span, VirtualTime now);
-QList<FaultBand> faultsIn(const Activity& activity, const TimeSpan& span, VirtualTime now);
+ChartContent chartContentOf(ChartKind kind, const Activity& activity, const TimeSpan& span, VirtualTime now);
+QList<FaultBand> faultBandsIn(const Activity& activity, const TimeSpan& span, VirtualTime now);
 
 }  // namespace qs::app

@@ -10,7 +10,7 @@ namespace qs::app {
 namespace {
 
 using Fault = Band<FaultKind>;
-using Outage = Band<Service>;
+using Outage = Band<ServiceState>;
 
 QByteArray number(double value) {
     return QByteArray::number(value, 'f', 3);
@@ -44,9 +44,9 @@ QByteArray faultName(FaultKind kind) {
     return "clock";
 }
 
-QByteArray faultsCell(const Activity& activity, const Bucket& bucket) {
+QByteArray faultsCell(const Activity& activity, const ActivityBucket& bucket) {
     QByteArrayList out;
-    for (const Fault& fault : activity.faults().between(bucket.begin, bucket.end())) {
+    for (const Fault& fault : activity.faults().bandsBetween(bucket.begin, bucket.end())) {
         QByteArray text = faultName(fault.key.kind) + ' ' + QByteArray::number(fault.key.from.value);
         if (fault.key.to) text += "->" + QByteArray::number(fault.key.to.value);
         if (!out.contains(text)) out << text;
@@ -54,7 +54,7 @@ QByteArray faultsCell(const Activity& activity, const Bucket& bucket) {
     return out.join("; ");
 }
 
-double servingFraction(const std::vector<Outage>& outages, NodeId node, const Bucket& bucket) {
+double servingFraction(const std::vector<Outage>& outages, NodeId node, const ActivityBucket& bucket) {
     std::int64_t lost = 0;
     for (const Outage& outage : outages) {
         if (outage.key.from != node) continue;
@@ -78,22 +78,24 @@ QByteArrayList latencies(const LatencyHistogram& writes) {
     if (writes.count() == 0) return {{}, {}, {}, {}};
     QByteArrayList out;
     for (const int percent : {50, 90, 99})
-        out << number(static_cast<double>(writes.quantileUs(percent)) / 1000);
+        out << number(static_cast<double>(writes.percentileUs(percent)) / 1000);
     return out << number(static_cast<double>(writes.maxUs()) / 1000);
 }
 
 }  // namespace
 
-QByteArray csvOf(const Activity& activity, VirtualTime now) {
+QByteArray activityToCsv(const Activity& activity, VirtualTime now) {
     QByteArray out = header(activity);
-    for (const Bucket& bucket : activity.between({}, now, BucketWidth, std::numeric_limits<int>::max())) {
+    for (const ActivityBucket& bucket :
+         activity.bucketsBetween({}, now, BucketWidth, std::numeric_limits<int>::max())) {
         if (bucket.end() > now) continue;
-        QByteArrayList cells{secondsCell(bucket.begin), secondsCell(bucket.width), QByteArray::number(bucket.committed),
-                             QByteArray::number(bucket.elections), QByteArray::number(bucket.writes.count())};
-        cells << latencies(bucket.writes) << QByteArray::number(bucket.outstanding);
-        const auto outages = activity.outages().between(bucket.begin, bucket.end());
+        QByteArrayList cells{secondsCell(bucket.begin), secondsCell(bucket.width),
+                             QByteArray::number(bucket.commitCount), QByteArray::number(bucket.electionCount),
+                             QByteArray::number(bucket.writeLatency.count())};
+        cells << latencies(bucket.writeLatency) << QByteArray::number(bucket.outstandingProposals);
+        const auto outages = activity.outages().bandsBetween(bucket.begin, bucket.end());
         for (std::size_t i = 0; i < activity.nodes().size(); ++i) {
-            cells << QByteArray::number(bucket.nodes[i].lag) << QByteArray::number(bucket.nodes[i].inFlight)
+            cells << QByteArray::number(bucket.nodes[i].lag) << QByteArray::number(bucket.nodes[i].inFlightCount)
                   << number(servingFraction(outages, activity.nodes()[i], bucket));
         }
         // The names of faults contain no comma and no quote, so the cell needs no escaping.

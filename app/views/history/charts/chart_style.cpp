@@ -59,48 +59,48 @@ QPen penOf(FaultKind kind, const Theme& theme) {
     return QPen(theme.bad, 3, Qt::DashDotLine);
 }
 
-QColor colorOf(Service service, const Theme& theme) {
+QColor colorOf(ServiceState service, const Theme& theme) {
     switch (service) {
-        case Service::Serving:
+        case ServiceState::Serving:
             return theme.good;
-        case Service::ReadOnly:
+        case ServiceState::ReadOnly:
             return theme.observing;
-        case Service::NotServing:
+        case ServiceState::NotServing:
             return theme.looking;
-        case Service::Frozen:
+        case ServiceState::Frozen:
             return theme.frozen;
-        case Service::Down:
+        case ServiceState::Down:
             break;
     }
     return theme.down;
 }
 
-void paintService(QPainter& p, const QRectF& where, Service service, const Theme& theme) {
+void paintServiceState(QPainter& p, const QRectF& where, ServiceState service, const Theme& theme) {
     const QColor color = colorOf(service, theme);
     const double middle = where.center().y();
     switch (service) {
-        case Service::Serving:
+        case ServiceState::Serving:
             p.fillRect(where, color);
             return;
-        case Service::ReadOnly:
+        case ServiceState::ReadOnly:
             p.fillRect(where, QBrush(color, Qt::Dense4Pattern));
             return;
-        case Service::Frozen:
+        case ServiceState::Frozen:
             p.fillRect(where, QBrush(color, Qt::BDiagPattern));
             p.setPen(QPen(color, 1));
             p.drawRect(where);
             return;
-        case Service::NotServing:
+        case ServiceState::NotServing:
             p.setPen(QPen(color, 2));
             break;
-        case Service::Down:
+        case ServiceState::Down:
             p.setPen(QPen(color, 2, Qt::DotLine));
             break;
     }
     p.drawLine(QPointF(where.left(), middle), QPointF(where.right(), middle));
 }
 
-QString glyphOf(const QPen& pen) {
+QString legendSymbolOf(const QPen& pen) {
     switch (pen.style()) {
         case Qt::DashLine:
             return u"╍"_s;
@@ -114,17 +114,17 @@ QString glyphOf(const QPen& pen) {
     }
 }
 
-QString glyphOf(Service service) {
+QString legendSymbolOf(ServiceState service) {
     switch (service) {
-        case Service::Serving:
+        case ServiceState::Serving:
             return u"█"_s;
-        case Service::ReadOnly:
+        case ServiceState::ReadOnly:
             return u"▒"_s;
-        case Service::NotServing:
+        case ServiceState::NotServing:
             return u"━"_s;
-        case Service::Frozen:
+        case ServiceState::Frozen:
             return u"▨"_s;
-        case Service::Down:
+        case ServiceState::Down:
             break;
     }
     return u"┅"_s;

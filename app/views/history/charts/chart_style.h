@@ -12,11 +12,11 @@ namespace qs::app {
 
 QPen penOf(const CurveStyle& style, const Theme& theme);
 QPen penOf(FaultKind kind, const Theme& theme);
-QColor colorOf(Service service, const Theme& theme);
+QColor colorOf(ServiceState service, const Theme& theme);
 /// Paints a service state in the rectangle `where` of a lane: a line for NotServing and Down, and a fill otherwise.
-void paintService(QPainter& p, const QRectF& where, Service service, const Theme& theme);
+void paintServiceState(QPainter& p, const QRectF& where, ServiceState service, const Theme& theme);
 /// Returns a legend symbol that resembles the pen's dash pattern or the service state's fill.
-QString glyphOf(const QPen& pen);
-QString glyphOf(Service service);
+QString legendSymbolOf(const QPen& pen);
+QString legendSymbolOf(ServiceState service);
 
 }  // namespace qs::app

@@ -66,13 +66,13 @@ QString ChartText::description(ChartKind kind) {
             return tr("Transactions committed by leaders per virtual second.");
         case ChartKind::Latency:
             return tr(
-                "Virtual time from when a node receives a write until it responds. p50 is the median, and p99 is the "
-                "99th percentile.");
+                "Virtual time that a node takes to respond to a write after receiving it. p50 is the median, and p99 "
+                "is the 99th percentile.");
         case ChartKind::Lag:
             return tr(
-                "Transactions that a leader has committed but this node has not applied. For a crashed node, this is "
-                "what it has missed so far. A starting node counts as having applied nothing until it syncs with the "
-                "leader.");
+                "Transactions that a leader has committed but this node has not applied. For a crashed node, these are "
+                "the transactions missed so far. After a node starts, all transactions count as unapplied until it "
+                "syncs with the leader.");
         case ChartKind::Elections:
             return tr("Number of epochs established since the run started. Each one is marked with a vertical line.");
         case ChartKind::Queues:
@@ -83,14 +83,14 @@ QString ChartText::description(ChartKind kind) {
             break;
     }
     return tr(
-        "When each node was serving client requests. A node without a leader does not serve requests. Serving does not "
-        "guarantee that a write commits, because a commit requires a quorum.");
+        "Periods when each node was serving client requests. A node without a leader does not serve requests. Even "
+        "while a node is serving, a write commits only if a quorum acknowledges it.");
 }
 
 QString ChartText::placeholder(ChartKind kind) {
     switch (kind) {
         case ChartKind::Throughput:
-            return tr("No commits in this time range. Write to a znode to see one.");
+            return tr("No commits in this time range. Write to a znode to see a commit.");
         case ChartKind::Latency:
             return tr("No writes completed in this time range.");
         case ChartKind::Lag:
@@ -105,23 +105,23 @@ QString ChartText::placeholder(ChartKind kind) {
     return tr("The run has not started.");
 }
 
-QString ChartText::service(Service service) {
-    switch (service) {
-        case Service::Serving:
+QString ChartText::serviceLabel(ServiceState serviceLabel) {
+    switch (serviceLabel) {
+        case ServiceState::Serving:
             return tr("serving");
-        case Service::ReadOnly:
+        case ServiceState::ReadOnly:
             return tr("read-only");
-        case Service::NotServing:
+        case ServiceState::NotServing:
             return tr("not serving");
-        case Service::Frozen:
+        case ServiceState::Frozen:
             return tr("frozen");
-        case Service::Down:
+        case ServiceState::Down:
             break;
     }
     return tr("crashed");
 }
 
-QString ChartText::fault(const FaultBand& band) {
+QString ChartText::faultBandLabel(const FaultBand& band) {
     switch (band.kind) {
         case FaultKind::Dead:
             return tr("node %1 crashed").arg(band.from.value);
@@ -134,7 +134,7 @@ QString ChartText::fault(const FaultBand& band) {
         case FaultKind::Delay:
             return tr("link %1→%2 delayed").arg(band.from.value).arg(band.to.value);
         case FaultKind::Clog:
-            return tr("link %1→%2 clogged").arg(band.from.value).arg(band.to.value);
+            return tr("link %1→%2 stalled").arg(band.from.value).arg(band.to.value);
         case FaultKind::Slow:
             return tr("node %1 slow").arg(band.from.value);
         case FaultKind::Disk:
@@ -149,7 +149,7 @@ QString ChartText::nodeName(NodeId node) {
     return tr("node %1").arg(node.value);
 }
 
-QString ChartText::openProposals() {
+QString ChartText::pendingProposalsLabel() {
     return tr("pending proposals");
 }
 
@@ -164,7 +164,7 @@ ChartDescriptor ChartText::descriptor(ChartKind kind) {
             kind == ChartKind::Availability};
 }
 
-QString ChartDescriptor::text(double value) const {
+QString ChartDescriptor::formatValue(double value) const {
     return QLocale::c().toString(value, 'f', isInteger || value >= 100 ? 0 : 1);
 }
 

@@ -44,7 +44,7 @@ ChartsBar::ChartsBar(QWidget* parent)
     m_chooser->hide();
     connect(m_mode, &QComboBox::activated, this,
             [this](int index) { emit modeSelected(TimeWindow::Mode(m_mode->itemData(index).toInt())); });
-    connect(m_pause, &QToolButton::toggled, this, &ChartsBar::pauseToggled);
+    connect(m_pause, &QToolButton::toggled, this, &ChartsBar::freezeToggled);
 }
 
 QWidget* ChartsBar::makeChips() {
@@ -56,7 +56,7 @@ QWidget* ChartsBar::makeChips() {
         auto* action = new QAction(ChartText::title(kind), this);
         action->setCheckable(true);
         action->setToolTip(ChartText::description(kind));
-        connect(action, &QAction::triggered, this, [this, kind](bool on) { emit toggled(kind, on); });
+        connect(action, &QAction::triggered, this, [this, kind](bool on) { emit chartToggled(kind, on); });
         m_chartActions.emplace(kind, action);
         auto* chip = new QToolButton(chips);
         chip->setObjectName(u"chip_%1"_s.arg(idOf(kind)));
@@ -81,14 +81,14 @@ QToolButton* ChartsBar::makeMoreButton() {
     QMenu* menu = button->menu();
     menu->addAction(tr("Zoom &in"), this, [this] { emit zoomRequested(PlotView::ZoomStep); });
     menu->addAction(tr("Zoom &out"), this, [this] { emit zoomRequested(1 / PlotView::ZoomStep); });
-    menu->addAction(tr("&Reset zoom"), this, &ChartsBar::resetRequested);
+    menu->addAction(tr("&Reset zoom"), this, &ChartsBar::zoomResetRequested);
     menu->addSeparator();
     menu->addAction(tr("Save as &PNG..."), this, &ChartsBar::exportPngRequested);
     menu->addAction(tr("Export whole run as &CSV..."), this, &ChartsBar::exportCsvRequested);
     return button;
 }
 
-void ChartsBar::setSelected(const QList<ChartKind>& kinds) {
+void ChartsBar::setSelectedCharts(const QList<ChartKind>& kinds) {
     for (const auto& [kind, action] : m_chartActions)
         action->setChecked(kinds.contains(kind));
 }

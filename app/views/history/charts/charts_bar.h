@@ -18,17 +18,17 @@ class ChartsBar : public QWidget {
 public:
     explicit ChartsBar(QWidget* parent = nullptr);
 
-    void setSelected(const QList<ChartKind>& kinds);
+    void setSelectedCharts(const QList<ChartKind>& kinds);
     void setMode(TimeWindow::Mode mode);
 
     QSize minimumSizeHint() const override;
 
 signals:
-    void toggled(ChartKind kind, bool on);
+    void chartToggled(ChartKind kind, bool on);
     void modeSelected(TimeWindow::Mode mode);
-    void pauseToggled(bool paused);
+    void freezeToggled(bool paused);
     void zoomRequested(double factor);
-    void resetRequested();
+    void zoomResetRequested();
     void exportPngRequested();
     void exportCsvRequested();
 
@@ -41,8 +41,8 @@ private:
     QToolButton* makeMoreButton();
 
     std::map<ChartKind, QAction*> m_chartActions;
-    QWidget* m_chips;        ///< a button for each chart
-    QToolButton* m_chooser;  ///< menu that replaces m_chips in a narrow bar
+    QWidget* m_chips;        ///< Holds a toggle button for each chart.
+    QToolButton* m_chooser;  ///< The menu button that replaces m_chips in a narrow toolbar.
     QComboBox* m_mode;
     QToolButton* m_pause;
 };

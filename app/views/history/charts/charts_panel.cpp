@@ -68,16 +68,16 @@ ChartsPanel::ChartsPanel(const TraceIndex& index, ViewState& state, QWidget* par
 }
 
 void ChartsPanel::connectBar() {
-    connect(m_bar, &ChartsBar::toggled, this, &ChartsPanel::setChartSelected);
+    connect(m_bar, &ChartsBar::chartToggled, this, &ChartsPanel::setChartSelected);
     connect(m_bar, &ChartsBar::modeSelected, this, &ChartsPanel::setMode);
-    connect(m_bar, &ChartsBar::pauseToggled, this, &ChartsPanel::setFrozen);
+    connect(m_bar, &ChartsBar::freezeToggled, this, &ChartsPanel::setFrozen);
     connect(m_bar, &ChartsBar::zoomRequested, this, [this](double factor) {
-        const TimeSpan shown = span();
+        const TimeSpan shown = visibleSpan();
         m_window.zoom(factor, VirtualTime{(shown.from.us + shown.to.us) / 2}, latestTime());
         windowMoved();
     });
-    connect(m_bar, &ChartsBar::resetRequested, this, [this] {
-        m_window.reset();
+    connect(m_bar, &ChartsBar::zoomResetRequested, this, [this] {
+        m_window.resetZoom();
         windowMoved();
     });
     connect(m_bar, &ChartsBar::exportPngRequested, this, [this] {
@@ -121,21 +121,21 @@ TimeChart* ChartsPanel::chartOf(ChartKind kind) {
     chart = new TimeChart(kind, m_area);
     chart->setTheme(m_theme);
     PlotView& plot = chart->plot();
-    connect(&plot, &PlotView::clicked, this, &ChartsPanel::seekTo);
-    connect(&plot, &PlotView::selected, this, [this](double from, double to) {
-        m_window.select(fromSeconds(from), fromSeconds(to), latestTime());
+    connect(&plot, &PlotView::timeClicked, this, &ChartsPanel::seekTo);
+    connect(&plot, &PlotView::rangeSelected, this, [this](double from, double to) {
+        m_window.zoomToRange(fromSeconds(from), fromSeconds(to), latestTime());
         windowMoved();
     });
-    connect(&plot, &PlotView::zoomed, this, [this](double factor, double about) {
+    connect(&plot, &PlotView::zoomRequested, this, [this](double factor, double about) {
         m_window.zoom(factor, fromSeconds(about), latestTime());
         windowMoved();
     });
-    connect(&plot, &PlotView::panned, this, [this](double fraction) {
+    connect(&plot, &PlotView::panRequested, this, [this](double fraction) {
         m_window.pan(fraction, latestTime());
         windowMoved();
     });
-    connect(&plot, &PlotView::resetRequested, this, [this] {
-        m_window.reset();
+    connect(&plot, &PlotView::zoomResetRequested, this, [this] {
+        m_window.resetZoom();
         windowMoved();
     });
     return chart;
@@ -153,13 +153,13 @@ void ChartsPanel::showSelectedCharts() {
         m_row->addWidget(chart, 1);
         chart->show();
     }
-    m_bar->setSelected(m_selectedCharts);
+    m_bar->setSelectedCharts(m_selectedCharts);
     refreshNow();
 }
 
 // --- Time range ---
 
-TimeSpan ChartsPanel::span() const {
+TimeSpan ChartsPanel::visibleSpan() const {
     return m_window.span(latestTime());
 }
 
@@ -177,7 +177,7 @@ void ChartsPanel::setMode(TimeWindow::Mode mode) {
 
 void ChartsPanel::setFrozen(bool frozen) {
     m_frozenAt.reset();
-    if (frozen) m_frozenAt = m_index.live().now();
+    if (frozen) m_frozenAt = m_index.liveState().now();
     windowMoved();
 }
 
@@ -188,7 +188,7 @@ void ChartsPanel::windowMoved() {
 
 void ChartsPanel::seekTo(double second) {
     const VirtualTime at = fromSeconds(second);
-    if (at >= m_index.live().now()) {
+    if (at >= m_index.liveState().now()) {
         m_state.setCursor({});
     } else {
         m_state.setCursor(Cursor{at});
@@ -209,14 +209,14 @@ void ChartsPanel::scheduleRefresh() {
 }
 
 void ChartsPanel::refreshNow() {
-    const TimeSpan shown = span();
+    const TimeSpan shown = visibleSpan();
     const Activity& activity = m_index.activity();
-    const QList<FaultBand> faults = faultsIn(activity, shown, latestTime());
+    const QList<FaultBand> faults = faultBandsIn(activity, shown, latestTime());
     std::optional<double> cursorTime;
     if (!m_index.isLive()) cursorTime = static_cast<double>(m_index.now().us) / 1e6;
     for (const ChartKind kind : m_selectedCharts) {
         TimeChart* chart = chartOf(kind);
-        chart->setContent(contentOf(kind, activity, shown, latestTime()), faults, shown);
+        chart->setContent(chartContentOf(kind, activity, shown, latestTime()), faults, shown);
         chart->plot().setCursorTime(cursorTime);
     }
     alignHeadings();
@@ -263,7 +263,7 @@ void ChartsPanel::savePng(const QString& file) {
 }
 
 void ChartsPanel::saveCsv(const QString& file) {
-    const QString problem = saveFile(file, csvOf(m_index.activity(), m_index.live().now()));
+    const QString problem = saveFile(file, activityToCsv(m_index.activity(), m_index.liveState().now()));
     emit statusMessage(problem.isEmpty() ? tr("Exported the run's metrics to %1").arg(file)
                                          : tr("Could not save %1").arg(problem));
 }

@@ -31,7 +31,7 @@ public:
 
     /// Returns the visible charts in display order.
     QList<ChartKind> selectedCharts() const;
-    TimeSpan span() const;
+    TimeSpan visibleSpan() const;
     /// Saves the charts as an image and reports the result through statusMessage().
     void savePng(const QString& file);
     /// Exports the activity of the whole run (see chart_csv.h) and reports the result through statusMessage().
@@ -58,7 +58,7 @@ private:
     void askForFile(const QString& title, const QString& filter, const QString& suggestedName,
                     void (ChartsPanel::*save)(const QString&));
     /// Returns the latest time that the charts show.
-    VirtualTime latestTime() const { return m_frozenAt.value_or(m_index.live().now()); }
+    VirtualTime latestTime() const { return m_frozenAt.value_or(m_index.liveState().now()); }
 
     const TraceIndex& m_index;
     ViewState& m_state;

@@ -30,13 +30,13 @@ QFont smallFont(const QFont& base) {
 }  // namespace
 
 QString faultSummary(const QList<FaultBand>& faults) {
-    if (faults.size() == 1) return ChartText::fault(faults.first());
+    if (faults.size() == 1) return ChartText::faultBandLabel(faults.first());
     std::set<double> cuts;
     QStringList names;
     for (const FaultBand& fault : faults) {
         if (fault.kind == FaultKind::Cut) {
             cuts.insert(fault.begin);
-        } else if (const QString name = ChartText::fault(fault); !names.contains(name)) {
+        } else if (const QString name = ChartText::faultBandLabel(fault); !names.contains(name)) {
             names << name;
         }
     }
@@ -87,7 +87,7 @@ void PlotView::setCursorTime(std::optional<double> second) {
     viewport()->update();
 }
 
-double PlotView::secondAt(const QPoint& inViewport) const {
+double PlotView::timeInSecondsAt(const QPoint& inViewport) const {
     const QRectF plot = chart()->plotArea();
     const double part = (inViewport.x() - plot.left()) / std::max(plot.width(), 1.0);
     return m_from + std::clamp(part, 0.0, 1.0) * (m_to - m_from);
@@ -130,7 +130,7 @@ void PlotView::paintFaults(QPainter& p, const QRectF& plot) const {
         const QRectF textRect = where.intersected(plot).adjusted(3, 2, -3, 0);
         const QString text = faultSummary(interval.faults);
         if (textRect.width() < p.fontMetrics().horizontalAdvance(text)) continue;
-        p.setPen(m_theme.muted);
+        p.setPen(m_theme.mutedText);
         p.drawText(textRect, Qt::AlignTop | Qt::AlignLeft, text);
     }
 }
@@ -148,7 +148,7 @@ void PlotView::paintLanes(QPainter& p, const QRectF& plot) const {
         for (const ServiceLane::Interval& interval : lane.intervals) {
             const double left = xOf(interval.from);
             const QRectF where(left, row.center().y() - bar / 2, std::max(xOf(interval.to) - left, 1.0), bar);
-            paintService(p, where, interval.service, m_theme);
+            paintServiceState(p, where, interval.service, m_theme);
         }
         if (i % every != 0) continue;
         p.setPen(m_theme.text);
@@ -174,7 +174,7 @@ void PlotView::drawForeground(QPainter* p, const QRectF& rect) {
     QColor fine = m_theme.leading;
     fine.setAlphaF(0.45F);
     p->setPen(QPen(fine, 1, Qt::DashLine));
-    for (const double mark : m_content.marks)
+    for (const double mark : m_content.electionTimes)
         p->drawLine(QPointF(xOf(mark), plot.top()), QPointF(xOf(mark), plot.bottom()));
     if (m_cursorTime && *m_cursorTime >= m_from && *m_cursorTime <= m_to) {
         const double x = xOf(*m_cursorTime);
@@ -184,7 +184,7 @@ void PlotView::drawForeground(QPainter* p, const QRectF& rect) {
         p->drawPolygon(QPolygonF({{x - 5, plot.top() - 4}, {x + 5, plot.top() - 4}, {x, plot.top() + 4}}));
         p->setBrush(Qt::NoBrush);
     }
-    if (m_content.empty) {
+    if (m_content.isEmpty) {
         const QRectF textRect = plot.adjusted(8, faultLabelHeight(), -8, -2);
         const int wrapped = Qt::AlignCenter | Qt::TextWordWrap;
         const bool fits = p->boundingRect(textRect, wrapped, m_placeholder).height() <= textRect.height();
@@ -193,7 +193,7 @@ void PlotView::drawForeground(QPainter* p, const QRectF& rect) {
             fits ? m_placeholder
                  : p->fontMetrics().elidedText(m_placeholder, Qt::ElideRight, static_cast<int>(textRect.width()));
         p->fillRect(p->boundingRect(textRect, flags, text).adjusted(-4, 0, 4, 0), palette().window());
-        p->setPen(m_theme.muted);
+        p->setPen(m_theme.mutedText);
         p->drawText(textRect, flags, text);
     }
     paintDrag(*p, plot);
@@ -224,9 +224,9 @@ void PlotView::mouseReleaseEvent(QMouseEvent* event) {
     m_pressedAt.reset();
     viewport()->update();
     if (std::abs(event->pos().x() - pressed) < QApplication::startDragDistance()) {
-        emit clicked(secondAt(event->pos()));
+        emit timeClicked(timeInSecondsAt(event->pos()));
     } else {
-        emit selected(secondAt({pressed, 0}), secondAt(event->pos()));
+        emit rangeSelected(timeInSecondsAt({pressed, 0}), timeInSecondsAt(event->pos()));
     }
 }
 
@@ -235,9 +235,9 @@ void PlotView::wheelEvent(QWheelEvent* event) {
     const bool sideways = event->modifiers().testFlag(Qt::ShiftModifier) || std::abs(delta.x()) > std::abs(delta.y());
     const double notches = (delta.x() != 0 && sideways ? delta.x() : delta.y()) / 120.0;
     if (sideways) {
-        emit panned(-notches * PanStep);
+        emit panRequested(-notches * PanStep);
     } else {
-        emit zoomed(std::pow(ZoomStep, notches), secondAt(event->position().toPoint()));
+        emit zoomRequested(std::pow(ZoomStep, notches), timeInSecondsAt(event->position().toPoint()));
     }
     event->accept();
 }
@@ -247,15 +247,15 @@ void PlotView::keyPressEvent(QKeyEvent* event) {
     switch (event->key()) {
         case Qt::Key_Plus:
         case Qt::Key_Equal:
-            return emit zoomed(ZoomStep, middle);
+            return emit zoomRequested(ZoomStep, middle);
         case Qt::Key_Minus:
-            return emit zoomed(1 / ZoomStep, middle);
+            return emit zoomRequested(1 / ZoomStep, middle);
         case Qt::Key_Left:
-            return emit panned(-PanStep);
+            return emit panRequested(-PanStep);
         case Qt::Key_Right:
-            return emit panned(PanStep);
+            return emit panRequested(PanStep);
         case Qt::Key_0:
-            return emit resetRequested();
+            return emit zoomResetRequested();
         default:
             // Do not pass keys to the base class, which would scroll the view.
             event->ignore();
@@ -267,7 +267,7 @@ QString PlotView::toolTipAtTime(double second) const {
     for (const ServiceLane& lane : m_content.lanes) {
         for (const ServiceLane::Interval& interval : lane.intervals) {
             if (second < interval.from || second >= interval.to) continue;
-            lines << tr("%1: %2").arg(ChartText::nodeName(lane.node), ChartText::service(interval.service));
+            lines << tr("%1: %2").arg(ChartText::nodeName(lane.node), ChartText::serviceLabel(interval.service));
         }
     }
     for (const Curve& curve : m_content.curves) {
@@ -279,7 +279,7 @@ QString PlotView::toolTipAtTime(double second) const {
     }
     for (const FaultInterval& interval : m_faults) {
         for (const FaultBand& fault : interval.faults) {
-            if (second >= fault.begin && second < fault.end) lines << ChartText::fault(fault);
+            if (second >= fault.begin && second < fault.end) lines << ChartText::faultBandLabel(fault);
         }
     }
     return lines.join(u'\n');
@@ -288,7 +288,7 @@ QString PlotView::toolTipAtTime(double second) const {
 bool PlotView::viewportEvent(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QChartView::viewportEvent(event);
     const auto* help = static_cast<QHelpEvent*>(event);
-    QToolTip::showText(help->globalPos(), toolTipAtTime(secondAt(help->pos())), this);
+    QToolTip::showText(help->globalPos(), toolTipAtTime(timeInSecondsAt(help->pos())), this);
     return true;
 }
 

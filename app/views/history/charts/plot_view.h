@@ -32,17 +32,17 @@ public:
     /// Draws a vertical line at the cursor time. Pass nullopt in live mode to hide the line.
     void setCursorTime(std::optional<double> second);
 
-    double secondAt(const QPoint& inViewport) const;
+    double timeInSecondsAt(const QPoint& inViewport) const;
     double xOf(double second) const;
 
     static constexpr double ZoomStep = 0.7;  ///< Zoom factor per key press or wheel notch.
 
 signals:
-    void clicked(double second);
-    void selected(double from, double to);
-    void zoomed(double factor, double anchor);
-    void panned(double fraction);
-    void resetRequested();
+    void timeClicked(double second);
+    void rangeSelected(double from, double to);
+    void zoomRequested(double factor, double anchor);
+    void panRequested(double fraction);
+    void zoomResetRequested();
 
 protected:
     void drawBackground(QPainter* p, const QRectF& rect) override;

@@ -134,7 +134,7 @@ void TimeChart::updateTimeAxis(const TimeSpan& span) {
     const double step = niceStep(length, maxTicks);
     m_time->setRange(inSeconds(span.from), inSeconds(span.to));
     m_time->setTickInterval(step);
-    m_time->setLabelFormat(u"%.%1f s"_s.arg(decimalsOf(step)));
+    m_time->setLabelFormat(u"%.%1f s"_s.arg(decimalPlacesFor(step)));
     m_view->setSpan(inSeconds(span.from), inSeconds(span.to));
 }
 
@@ -156,25 +156,25 @@ void TimeChart::syncSeries() {
 QString TimeChart::legend(bool brief, bool widest) const {
     QStringList parts;
     for (const Curve& curve : m_content.curves) {
-        if (curve.isContinued) continue;
+        if (curve.continuesInNextCurve) continue;
         const QPen pen = penOf(curve.style, m_theme);
-        const QString value = curve.points.isEmpty() ? u"–"_s : m_descriptor.text(curve.points.last().y());
+        const QString value = curve.points.isEmpty() ? u"–"_s : m_descriptor.formatValue(curve.points.last().y());
         const QString latest = widest ? u"00000"_s : value;
         const bool isOnlyCurve = curve.name.isEmpty();
         const QString name = isOnlyCurve ? latest : brief ? curve.shortName : tr("%1 %2").arg(curve.name, latest);
         // <nobr> keeps the symbol of a curve and its name on one line.
-        parts << u"<nobr>%1 %2</nobr>"_s.arg(colored(pen.color(), glyphOf(pen)), name.toHtmlEscaped());
+        parts << u"<nobr>%1 %2</nobr>"_s.arg(colored(pen.color(), legendSymbolOf(pen)), name.toHtmlEscaped());
     }
     if (m_content.lanes.isEmpty()) return parts.join(u"&nbsp; "_s);
-    for (const Service service :
-         {Service::Serving, Service::NotServing, Service::ReadOnly, Service::Frozen, Service::Down}) {
+    for (const ServiceState service : {ServiceState::Serving, ServiceState::NotServing, ServiceState::ReadOnly,
+                                       ServiceState::Frozen, ServiceState::Down}) {
         const bool occurs = std::any_of(m_content.lanes.begin(), m_content.lanes.end(), [&](const ServiceLane& lane) {
             return std::any_of(lane.intervals.begin(), lane.intervals.end(),
                                [&](const ServiceLane::Interval& stretch) { return stretch.service == service; });
         });
         if (!occurs) continue;
-        parts << u"<nobr>%1 %2</nobr>"_s.arg(colored(colorOf(service, m_theme), glyphOf(service)),
-                                             ChartText::service(service));
+        parts << u"<nobr>%1 %2</nobr>"_s.arg(colored(colorOf(service, m_theme), legendSymbolOf(service)),
+                                             ChartText::serviceLabel(service));
     }
     return parts.join(u"&nbsp; "_s);
 }
@@ -182,7 +182,7 @@ QString TimeChart::legend(bool brief, bool widest) const {
 void TimeChart::applyPalette() {
     const QFont small = scaledFont(font(), 0.85);
     for (QValueAxis* axis : {m_time, m_value}) {
-        axis->setLabelsBrush(m_theme.muted);
+        axis->setLabelsBrush(m_theme.mutedText);
         axis->setGridLineColor(m_theme.grid);
         axis->setLinePenColor(m_theme.border);
         axis->setLabelsFont(small);

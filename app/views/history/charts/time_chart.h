@@ -49,12 +49,12 @@ private:
     ChartContent m_content;
     TimeSpan m_span{};
     WrappedLabel* m_heading;
-    /// The widest heading and the chart size for which the next two fields were computed.
+    /// Cache key for m_brief and m_maxHeadingHeight: the widest heading text and the chart size.
     std::pair<QString, QSize> m_layoutKey;
     bool m_brief = false;  ///< True if the heading uses short names.
     /// Height of the widest heading. Reserved so that changing values do not shift the plot.
     int m_maxHeadingHeight = 0;
-    QSpacerItem* m_gap;  ///< space between heading and plot
+    QSpacerItem* m_gap;  ///< The space between the heading and the plot.
     QChart* m_chart;
     PlotView* m_view;
     QValueAxis* m_time;

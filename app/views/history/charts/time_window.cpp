@@ -52,7 +52,7 @@ void TimeWindow::pan(double fraction, VirtualTime now) {
     setZoomed({m_zoomed.from + by, m_zoomed.to + by}, now);
 }
 
-void TimeWindow::select(VirtualTime a, VirtualTime b, VirtualTime now) {
+void TimeWindow::zoomToRange(VirtualTime a, VirtualTime b, VirtualTime now) {
     const auto [from, to] = std::minmax(a, b);
     setZoomed({from, to}, now);
 }

@@ -29,14 +29,14 @@ public:
     void showLastMinute() { follow(Mode::LastMinute); }
     void showWholeRun() { follow(Mode::WholeRun); }
     /// Resets the zoom and returns to the previous mode.
-    void reset() { m_mode = m_unzoomedMode; }
+    void resetZoom() { m_mode = m_unzoomedMode; }
     /// Scales the range by `factor`, keeping `anchor` at the same relative position. Switches to WholeRun if the range
     /// would cover the whole run.
     void zoom(double factor, VirtualTime anchor, VirtualTime now);
     /// Moves a zoomed span by a fraction of its length, within the run. Does nothing in the other modes.
     void pan(double fraction, VirtualTime now);
     /// Zooms to the range between `a` and `b`, given in either order.
-    void select(VirtualTime a, VirtualTime b, VirtualTime now);
+    void zoomToRange(VirtualTime a, VirtualTime b, VirtualTime now);
 
 private:
     void follow(Mode mode);

@@ -196,7 +196,7 @@ QString CommandConsole::statusText() const {
     QStringList out;
     for (const auto& [id, node] : m_index.nodes()) {
         out << QString::fromStdString(
-            trace::formatNodeStatus(id, node.zab.role, node.zab.epoch, node.logged, node.serving, node.frozen));
+            trace::formatNodeStatus(id, node.zab.role, node.zab.epoch, node.lastLoggedZxid, node.serving, node.frozen));
     }
     return out.join(u'\n');
 }
@@ -209,7 +209,7 @@ void CommandConsole::showError(const QString& problem) {
 /// Appends all new lines in one batch, because a run at full speed produces thousands per second.
 void CommandConsole::flushLog() {
     m_flushTimer.stop();
-    const auto& lines = m_live.lines();
+    const auto& lines = m_live.consoleLines();
     const quint64 fresh = std::min<quint64>(m_live.totalLineCount() - m_written, lines.size());
     m_written = m_live.totalLineCount();
     if (fresh == 0) return;
@@ -219,7 +219,8 @@ void CommandConsole::flushLog() {
 
 bool CommandConsole::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::ShortcutOverride && m_line->text().isEmpty()) {
-        // When the input is empty, leave the undo and redo shortcuts to the main window, which uses them for faults.
+        // When the input is empty, leave the undo and redo shortcuts to the main window, where they undo and redo
+        // faults.
         const auto* key = static_cast<QKeyEvent*>(event);
         return key->matches(QKeySequence::Undo) || key->matches(QKeySequence::Redo);
     }
@@ -250,8 +251,8 @@ bool CommandConsole::handleKey(int key) {
 }
 
 void CommandConsole::complete() {
-    Vocabulary vocabulary;
-    vocabulary.protocol = m_index.setting().protocol;
+    CompletionVocabulary vocabulary;
+    vocabulary.protocol = m_index.settings().protocol;
     for (const auto& [id, node] : m_index.nodes())
         vocabulary.nodes.append(QString::fromStdString(toString(id)));
     for (const QString& line : m_history) {
@@ -261,16 +262,16 @@ void CommandConsole::complete() {
         if (!vocabulary.clients.contains(name)) vocabulary.clients.append(name);
     }
     if (m_requests) {
-        for (const PlacedClient& client : clientsAt(m_index.live(), *m_requests))
-            if (command::isClientName(client.name)) vocabulary.clients.append(QString::fromStdString(client.name));
+        for (const PlacedClient& client : clientsAt(m_index.liveState(), *m_requests))
+            if (command::isValidClientName(client.name)) vocabulary.clients.append(QString::fromStdString(client.name));
     }
-    for (const auto& [name, fault] : m_index.live().clientFaults())
+    for (const auto& [name, fault] : m_index.liveState().clientFaults())
         vocabulary.clients.append(QString::fromStdString(name));
     vocabulary.clients.removeDuplicates();
     const NodeId shown = m_index.leader() ? m_index.leader() : m_index.nodes().begin()->first;
     addPaths(m_index.node(shown).tree, "/", vocabulary.paths);
     const Completions found = completionsOf(m_line->text(), m_line->cursorPosition(), vocabulary);
-    m_completedFrom = found.from;
+    m_completedFrom = found.wordStart;
     m_completer->popup()->hide();
     if (found.candidates.isEmpty()) return;
     if (found.candidates.size() == 1) return applyCompletion(found.candidates.first());

@@ -1,5 +1,5 @@
-// A command line with completion and history, below a log of all commands (typed or clicked) and their responses from
-// LiveStatus. A command with a syntax error is not sent, and the error is shown below the input.
+// The console: a command line with completion and history. A log above it shows all commands (typed or clicked) and
+// their responses. A command with a syntax error is not sent, and the error is shown below the input.
 #pragma once
 
 #include <QPointer>
@@ -28,7 +28,7 @@ public:
     CommandConsole(const TraceIndex& index, CommandSink& sink, LiveStatus& live, QWidget* parent = nullptr);
 
     /// Enables tab completion for the names of all clients in the run. `requests` must outlive the console.
-    void setClients(const RequestTracker& requests) { m_requests = &requests; }
+    void setRequestTracker(const RequestTracker& requests) { m_requests = &requests; }
     /// Copies the unsubmitted input from another console.
     void copyInputFrom(const CommandConsole& other);
     /// Focuses the input field. Pressing Esc restores the previous focus.
@@ -56,14 +56,14 @@ private:
     LiveStatus& m_live;
     const RequestTracker* m_requests = nullptr;  ///< If null, only client names that were typed are completed.
     QLineEdit* m_line;
-    QPointer<QWidget> m_previousFocus;  ///< widget that had the focus before focusInput()
+    QPointer<QWidget> m_previousFocus;  ///< The widget that had focus before focusInput().
     QLabel* m_response;
     LongLineEdit* m_log;
     QToolButton* m_more;
     QStringListModel* m_candidates;
     QCompleter* m_completer;
     qsizetype m_completedFrom = 0;
-    quint64 m_written = 0;  ///< How many of LiveStatus::totalLineCount() have been appended to the log or skipped.
+    quint64 m_written = 0;  ///< Number of LiveStatus lines that have been appended to the log or skipped.
     QTimer m_flushTimer;
     QStringList m_history;
     qsizetype m_historyIndex = 0;  ///< Equals m_history.size() while a new command is being edited.

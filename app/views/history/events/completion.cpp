@@ -44,11 +44,11 @@ bool isOneOf(const QString& verb, const QStringList& verbs) {
 
 class Completer {
 public:
-    Completer(const QStringList& previousWords, const QString& prefix, const Vocabulary& vocabulary)
+    Completer(const QStringList& previousWords, const QString& prefix, const CompletionVocabulary& vocabulary)
         : m_previousWords(previousWords), m_prefix(prefix), m_vocabulary(vocabulary) {}
 
     QStringList candidates() const {
-        if (m_previousWords.isEmpty()) return supported(command::KeywordKind::Verb, verbs());
+        if (m_previousWords.isEmpty()) return supported(command::KeywordKind::CommandVerb, verbs());
         const QString& verb = m_previousWords.first();
         if (verb == u"recipe") return recipe();
         if (isOneOf(verb, {u"kill"_s, u"freeze"_s, u"thaw"_s}) && m_previousWords.size() > 1 &&
@@ -87,10 +87,12 @@ private:
         });
         return words;
     }
-    QStringList nodes() const { return supported(command::KeywordKind::Nodes, nodeSetKeywords()) + m_vocabulary.nodes; }
+    QStringList nodes() const {
+        return supported(command::KeywordKind::NodeRoleSelector, nodeSetKeywords()) + m_vocabulary.nodes;
+    }
     QStringList nodesThen(const QStringList& then) const { return m_previousWords.size() == 1 ? nodes() : then; }
 
-    /// Returns `words` if the current argument is a node list, and nothing otherwise.
+    /// Returns `words` while the first argument is being completed, and an empty list otherwise.
     QStringList nodesOnly(const QStringList& words) const {
         return m_previousWords.size() == 1 ? words : QStringList();
     }
@@ -178,17 +180,17 @@ private:
 
     const QStringList& m_previousWords;
     const QString& m_prefix;
-    const Vocabulary& m_vocabulary;
+    const CompletionVocabulary& m_vocabulary;
 };
 
 }  // namespace
 
-Completions completionsOf(const QString& line, qsizetype cursor, const Vocabulary& vocabulary) {
+Completions completionsOf(const QString& line, qsizetype cursor, const CompletionVocabulary& vocabulary) {
     const QString upTo = line.left(cursor);
     Completions out;
-    out.from = upTo.lastIndexOf(u' ') + 1;
-    const QString prefix = upTo.mid(out.from);
-    const QStringList previousWords = upTo.left(out.from).split(u' ', Qt::SkipEmptyParts);
+    out.wordStart = upTo.lastIndexOf(u' ') + 1;
+    const QString prefix = upTo.mid(out.wordStart);
+    const QStringList previousWords = upTo.left(out.wordStart).split(u' ', Qt::SkipEmptyParts);
     for (const QString& word : Completer(previousWords, prefix, vocabulary).candidates())
         if (word.startsWith(prefix, Qt::CaseInsensitive) && word != prefix) out.candidates.append(word);
     return out;

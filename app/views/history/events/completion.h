@@ -8,18 +8,18 @@
 namespace qs::app {
 
 /// Names that can appear in a command, in addition to the keywords.
-struct Vocabulary {
+struct CompletionVocabulary {
     QStringList nodes;                          ///< Node IDs.
-    QStringList clients;                        ///< names of simulated clients, from earlier commands
-    QStringList paths;                          ///< paths of known znodes; at most a few hundred
+    QStringList clients;                        ///< Names of simulated clients, taken from earlier commands.
+    QStringList paths;                          ///< Paths of known znodes, at most a few hundred.
     qs::Protocol protocol = qs::Protocol::Zab;  ///< Keywords of other protocols are not suggested.
 };
 
 struct Completions {
-    qsizetype from = 0;      ///< Offset in the line of the word being completed.
-    QStringList candidates;  ///< Candidates that start with that word.
+    qsizetype wordStart = 0;  ///< Offset in the line of the word being completed.
+    QStringList candidates;   ///< Candidates that start with the word being completed.
 };
 /// Returns the completions for the word that ends at `cursor`.
-Completions completionsOf(const QString& line, qsizetype cursor, const Vocabulary& vocabulary);
+Completions completionsOf(const QString& line, qsizetype cursor, const CompletionVocabulary& vocabulary);
 
 }  // namespace qs::app

@@ -131,7 +131,7 @@ EventList::EventList(const RecordStore& records, EventLogModel& model, ViewState
         m_state.selectRecord(seq);
         m_state.setCursor(Cursor{m_records.at(seq).at, seq});
     });
-    connect(&m_state, &ViewState::changed, this, &EventList::syncSelection);
+    connect(&m_state, &ViewState::selectionChanged, this, &EventList::syncSelection);
     connect(&m_state, &ViewState::cursorChanged, this, [this] {
         if (!m_state.cursor()) followLatest();
     });
@@ -151,7 +151,7 @@ void EventList::updatePlaceholder() {
     m_empty->setText(m_filter->text().trimmed().isEmpty() ? tr("No events yet.") : tr("No events match the filter."));
 }
 
-void EventList::find() {
+void EventList::focusSearchField() {
     m_filter->setFocus(Qt::ShortcutFocusReason);
     m_filter->selectAll();
 }
@@ -167,7 +167,7 @@ void EventList::showRecord(quint64 seq) {
         m_filter->clear();
         m_all->setChecked(true);
         applyFilter();
-        m_model.readTo(seq);
+        m_model.readUpTo(seq);
         row = exactRow();
     }
     if (row < 0) return;

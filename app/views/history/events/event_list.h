@@ -20,12 +20,12 @@ namespace qs::app {
 class EventList : public QWidget, public Searchable {
     Q_OBJECT
 public:
-    /// `model` must be a model over `records`.
+    /// `model` must present the records in `records`.
     EventList(const RecordStore& records, EventLogModel& model, ViewState& state, QWidget* parent = nullptr);
 
-    /// Selects the record's row and scrolls to it. Clears the filter first if it hides the record.
+    /// Selects the record's row and scrolls to it. If the filter hides the record, clears the filter first.
     void showRecord(quint64 seq);
-    void find() override;
+    void focusSearchField() override;
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

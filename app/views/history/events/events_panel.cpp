@@ -7,11 +7,11 @@
 
 namespace qs::app {
 
-EventsPanel::EventsPanel(const Context& context, QWidget* parent)
+EventsPanel::EventsPanel(const ViewContext& context, QWidget* parent)
     : QWidget(parent),
-      m_list(new EventList(context.run.index.records(), context.run.log, context.run.state, this)),
+      m_list(new EventList(context.run.index.records(), context.run.eventLog, context.run.viewState, this)),
       m_console(new CommandConsole(context.run.index, context.sink, context.live, this)) {
-    m_console->setClients(context.run.clients.requests);
+    m_console->setRequestTracker(context.run.clients.requests);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);

@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "app/model/run/context.h"
+#include "app/model/run/view_context.h"
 
 namespace qs::app {
 
@@ -13,7 +13,7 @@ class EventList;
 class EventsPanel : public QWidget {
     Q_OBJECT
 public:
-    explicit EventsPanel(const Context& context, QWidget* parent = nullptr);
+    explicit EventsPanel(const ViewContext& context, QWidget* parent = nullptr);
 
     EventList& list() { return *m_list; }
     CommandConsole& console() { return *m_console; }

@@ -62,10 +62,10 @@ ServerLogPanel::ServerLogPanel(std::map<NodeId, QString> logs, ViewState& state,
     connect(m_filter, &QLineEdit::textChanged, this, &ServerLogPanel::rebuildView);
     connect(open, &QPushButton::clicked, this,
             [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(QFileInfo(m_path).absolutePath())); });
-    connect(&m_state, &ViewState::changed, this, &ServerLogPanel::followSelection);
+    connect(&m_state, &ViewState::selectionChanged, this, &ServerLogPanel::followSelection);
     m_timer.setInterval(PollIntervalMs);
     connect(&m_timer, &QTimer::timeout, this, [this] {
-        if (isVisible()) readNow();
+        if (isVisible()) readNewLogOutput();
     });
     m_timer.start();
     showServer(currentServer());
@@ -89,7 +89,7 @@ void ServerLogPanel::showServer(NodeId server) {
     m_partial.clear();
     m_lines.clear();
     m_view->clear();
-    readNow();
+    readNewLogOutput();
 }
 
 void ServerLogPanel::setTheme(const Theme& theme) {
@@ -97,12 +97,12 @@ void ServerLogPanel::setTheme(const Theme& theme) {
     rebuildView();
 }
 
-void ServerLogPanel::find() {
+void ServerLogPanel::focusSearchField() {
     m_filter->setFocus(Qt::ShortcutFocusReason);
     m_filter->selectAll();
 }
 
-void ServerLogPanel::readNow() {
+void ServerLogPanel::readNewLogOutput() {
     QFile file(m_path);
     const qint64 size = file.size();
     if (size < m_offset) {  // The log was truncated or replaced.

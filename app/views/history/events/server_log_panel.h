@@ -27,9 +27,9 @@ public:
     ServerLogPanel(std::map<NodeId, QString> logs, ViewState& state, QWidget* parent = nullptr);
 
     void setTheme(const Theme& theme);
-    void find() override;
+    void focusSearchField() override;
     /// Reads any new log output. A visible panel does this automatically twice per second.
-    void readNow();
+    void readNewLogOutput();
 
 private:
     void followSelection();

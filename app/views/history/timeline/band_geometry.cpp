@@ -2,14 +2,14 @@
 
 namespace qs::app {
 
-QRectF BandGeometry::thinRow(int lane) const {
-    const QRectF row = barRow();
+QRectF BandGeometry::laneRect(int lane) const {
+    const QRectF row = barRowRect();
     const double height = std::round(row.height() * 0.7);
     return {row.left(), row.top() - 2 + lane * (height + 2), row.width(), height};
 }
 
-double BandGeometry::endOf(const LeaderSpan& span) const {
-    return toView(span.until.isNever() ? band.length() : band.positionOf(span.until, end, span.last));
+double BandGeometry::rightEdgeOf(const LeaderSpan& span) const {
+    return toView(span.until.isNever() ? band.length() : band.positionOf(span.until, endTime, span.endSeq));
 }
 
 const LeaderSpan* BandGeometry::leaderSpanAt(QPointF point) const {
@@ -17,12 +17,12 @@ const LeaderSpan* BandGeometry::leaderSpanAt(QPointF point) const {
     const auto& leaderSpans = band.leaderSpans();
     if (position > band.length()) return nullptr;
     for (auto span = leaderSpans.rbegin(); span != leaderSpans.rend(); ++span) {
-        if (band.events()[span->startEvent].x > position) continue;
+        if (band.events()[span->startEventIndex].x > position) continue;
         const bool precedesBallots = !span->ballot && leaderSpans.back().ballot;  // The span before the first ballot.
-        if (precedesBallots && position > band.events()[leaderSpans[1].startEvent].x) return nullptr;
+        if (precedesBallots && position > band.events()[leaderSpans[1].startEventIndex].x) return nullptr;
         if (!span->ballot) return &*span;
-        const QRectF bar = thinRow(span->lane);
-        if (point.y() >= bar.top() && point.y() <= bar.bottom() && point.x() <= endOf(*span)) return &*span;
+        const QRectF bar = laneRect(span->lane);
+        if (point.y() >= bar.top() && point.y() <= bar.bottom() && point.x() <= rightEdgeOf(*span)) return &*span;
     }
     return nullptr;
 }

@@ -1,4 +1,5 @@
-// Converts between the positions of a BandIndex and widget coordinates, and finds the mark or bar at a point.
+// Converts between BandIndex positions and widget coordinates for the time band (the timeline at the bottom of the
+// window), and finds the mark or bar at a point.
 #pragma once
 
 #include <QRectF>
@@ -12,19 +13,21 @@ namespace qs::app {
 struct BandGeometry {
     const BandIndex& band;
     QSize size;
-    double left = 0;  ///< The position at the left edge of the widget.
-    VirtualTime end;  ///< The newest time in the trace.
+    double left = 0;      ///< The position at the left edge of the widget.
+    VirtualTime endTime;  ///< The newest time in the trace.
 
     double toView(double position) const { return (position - left) * fontScale(); }
     double toPosition(double x) const { return x / fontScale() + left; }
     /// Returns the vertical center of the marks.
     double marksY() const { return size.height() * 0.24; }
     /// Returns the row of the leader bars.
-    QRectF barRow() const { return {QPointF(0, std::round(size.height() * 0.52)), QSizeF(size.width(), scaled(20))}; }
-    /// Ballots and lock holders may overlap, so they use two thin rows instead. `lane` is 0 or 1.
-    QRectF thinRow(int lane) const;
+    QRectF barRowRect() const {
+        return {QPointF(0, std::round(size.height() * 0.52)), QSizeF(size.width(), scaled(20))};
+    }
+    /// Returns one of the two thin rows used for ballots and lock holders, whose bars may overlap. `lane` is 0 or 1.
+    QRectF laneRect(int lane) const;
     /// Returns the right end of the bar.
-    double endOf(const LeaderSpan& span) const;
+    double rightEdgeOf(const LeaderSpan& span) const;
     /// Returns the leader span whose bar is at the point, or null.
     const LeaderSpan* leaderSpanAt(QPointF point) const;
     /// Returns the mark nearest to `x`, or null if none is close.

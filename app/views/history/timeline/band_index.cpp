@@ -23,7 +23,7 @@ constexpr int MaxConsecutiveCommits = 4;
 double widthOf(VirtualTime passed) {
     constexpr double Unit = 50'000;  // Microseconds after which the distance first doubles.
     if (passed.us <= 0) return 0;
-    return std::min(BandIndex::MaxGap, MinGap + MinGap * std::log2(1 + static_cast<double>(passed.us) / Unit));
+    return std::min(BandIndex::MaxEventSpacing, MinGap + MinGap * std::log2(1 + static_cast<double>(passed.us) / Unit));
 }
 
 /// Returns the distance from the latest mark at or before the event, capped at StepLabelWidth.
@@ -56,7 +56,8 @@ bool BandIndex::readNewRecords() {
 void BandIndex::apply(const trace::Record& r) {
     trackFaults(r);
     trackClientFault(r);
-    if (r.node && m_membership.all().contains(r.node) && m_intervals.spanAt(r.node, r.seq).seq == r.seq) trackLeader(r);
+    if (r.node && m_membership.allMembers().contains(r.node) && m_intervals.spanAt(r.node, r.seq).seq == r.seq)
+        trackLeader(r);
     if (trace::as<trace::Committed>(r)) trackCommit(r);
     if (trace::as<trace::ValueChosen>(r)) add(BandEvent::Kind::Committed, r);
     trackBallot(r);
@@ -70,37 +71,38 @@ void BandIndex::apply(const trace::Record& r) {
     const auto* gaveUp = trace::as<trace::RequestAbandoned>(r);
     if (!gaveUp) return;
     const std::size_t before = m_events.size();
-    const bool isUnknown = gaveUp->outcome == trace::AbandonReason::Unknown;
-    BandEvent& event = add(isUnknown ? BandEvent::Kind::Unknown : BandEvent::Kind::Refused, r);
+    const bool isUnknown = gaveUp->outcome == trace::AbandonReason::OutcomeUnknown;
+    BandEvent& event = add(isUnknown ? BandEvent::Kind::OutcomeUnknown : BandEvent::Kind::Refused, r);
     if (m_events.size() == before) ++event.count;
 }
 
-/// Adds an event, or merges the record into the last event if the kind and time match. Also merges consecutive
-/// proposals without a quorum, consecutive failed requests, and nearly simultaneous faults (such as the cuts of a ring)
-/// unless separate commands caused different kinds of fault. Ballots, chosen values and client faults stay separate if
-/// the user stepped manually between them.
+/// Adds an event, or merges the record into the last event if the kind and time match.
+///
+/// Consecutive proposals without a quorum and consecutive failed requests are always merged. Nearly simultaneous faults
+/// are merged unless separate commands caused different kinds of fault. Ballots, chosen values and client faults stay
+/// separate if the user stepped manually between them.
 BandEvent& BandIndex::add(BandEvent::Kind kind, const trace::Record& r, FaultKind fault) {
     m_changed = true;
     const BandEvent& last = m_events.back();
     const bool isFault = kind == BandEvent::Kind::Fault || kind == BandEvent::Kind::Recovered;
-    const bool isFailure =
-        kind == BandEvent::Kind::NoQuorum || kind == BandEvent::Kind::Refused || kind == BandEvent::Kind::Unknown;
+    const bool isFailure = kind == BandEvent::Kind::NoQuorum || kind == BandEvent::Kind::Refused ||
+                           kind == BandEvent::Kind::OutcomeUnknown;
     const bool joins = isFailure || (isFault && r.at - last.until < MergeWindow);
-    const bool isOtherFault = isFault && last.kind == kind && last.fault != fault && last.seq < r.cause;
-    const bool isStep = last.at == r.at && last.seq < m_command;
+    const bool isOtherFault = isFault && last.kind == kind && last.fault != fault && last.lastSeq < r.cause;
+    const bool isStep = last.at == r.at && last.lastSeq < m_command;
     const bool keepSeparate =
-        isOtherFault || (isStep && (kind == BandEvent::Kind::Leader || kind == BandEvent::Kind::Committed ||
+        isOtherFault || (isStep && (kind == BandEvent::Kind::LeaderChanged || kind == BandEvent::Kind::Committed ||
                                     kind == BandEvent::Kind::Client));
     if (last.kind != kind || (last.at != r.at && !joins) || keepSeparate) {
         BandEvent next;
         next.kind = kind;
         next.at = r.at;
-        next.isStep = isStep;
-        next.first = r.seq;
+        next.isManualStep = isStep;
+        next.firstSeq = r.seq;
         next.x = last.x + distance(m_events.size() - 1, next);
         m_events.push_back(next);
     }
-    m_events.back().seq = r.seq;
+    m_events.back().lastSeq = r.seq;
     m_events.back().until = r.at;
     m_events.back().fault = fault;
     return m_events.back();
@@ -108,11 +110,11 @@ BandEvent& BandIndex::add(BandEvent::Kind kind, const trace::Record& r, FaultKin
 
 double BandIndex::distance(std::size_t last, const BandEvent& next) const {
     const BandEvent& from = m_events[last];
-    const auto later = std::ranges::upper_bound(m_leaderSpans, last, {}, &LeaderSpan::startEvent);
-    const bool nobodyLed = from.kind == BandEvent::Kind::Leader && !std::prev(later)->leader;
-    const bool needsLabel = from.isMark() && next.isMark() && (from.at != next.at || next.isStep);
-    const double minDistance = nobodyLed || needsLabel ? LabelWidth : next.isStep ? MinGap : 0;
-    const double stepDistance = next.isStep && next.isMark() ? StepLabelWidth - sinceMark(m_events, last) : 0;
+    const auto later = std::ranges::upper_bound(m_leaderSpans, last, {}, &LeaderSpan::startEventIndex);
+    const bool nobodyLed = from.kind == BandEvent::Kind::LeaderChanged && !std::prev(later)->leader;
+    const bool needsLabel = from.isMark() && next.isMark() && (from.at != next.at || next.isManualStep);
+    const double minDistance = nobodyLed || needsLabel ? LabelWidth : next.isManualStep ? MinGap : 0;
+    const double stepDistance = next.isManualStep && next.isMark() ? StepLabelWidth - sinceMark(m_events, last) : 0;
     return std::max({widthOf(next.at - from.at), minDistance, stepDistance});
 }
 
@@ -121,8 +123,8 @@ double BandIndex::tail() const {
     constexpr double BallotLabelWidth = 76;
     const BandEvent& last = m_events.back();
     if (last.kind == BandEvent::Kind::Pinned) return 0;
-    return last.isStep ? std::max(BallotLabelWidth, StepLabelWidth - sinceMark(m_events, m_events.size() - 1))
-                       : TailWidth;
+    return last.isManualStep ? std::max(BallotLabelWidth, StepLabelWidth - sinceMark(m_events, m_events.size() - 1))
+                             : TailWidth;
 }
 
 void BandIndex::pin(VirtualTime now) {
@@ -130,7 +132,7 @@ void BandIndex::pin(VirtualTime now) {
     m_pinnedIndex = m_events.size();
     BandEvent event;
     event.kind = BandEvent::Kind::Pinned;
-    event.first = event.seq = m_events.back().seq;
+    event.firstSeq = event.lastSeq = m_events.back().lastSeq;
     event.at = event.until = std::max(now, m_events.back().until);
     event.x = length();
     m_events.push_back(event);
@@ -143,7 +145,7 @@ void BandIndex::unpin() {
     const auto next = m_events.erase(m_events.begin() + static_cast<std::ptrdiff_t>(index));
     if (next == m_events.end()) return;
     for (LeaderSpan& span : m_leaderSpans)
-        if (span.startEvent > index) --span.startEvent;
+        if (span.startEventIndex > index) --span.startEventIndex;
     const double moved = m_events[index - 1].x + distance(index - 1, *next) - next->x;
     for (auto event = next; event != m_events.end(); ++event)
         event->x += moved;
@@ -151,10 +153,10 @@ void BandIndex::unpin() {
 
 // --- Leaders -------------------------------------------------------------------------------------------------------
 
-/// If there are several leaders, the one with the highest epoch wins. Frozen leaders are ignored.
+/// Tracks the current leader. If there are several, uses the one with the highest epoch. Frozen leaders are ignored.
 void BandIndex::trackLeader(const trace::Record& r) {
     LeaderSpan now{0, {}, {}};
-    for (const NodeId id : m_membership.all().nodes()) {
+    for (const NodeId id : m_membership.allMembers().nodes()) {
         const NodeSpan& node = m_intervals.spanAt(id, r.seq);
         const bool leads = node.serving && !node.frozen && node.role == trace::Role::Leading;
         if (leads && (!now.leader || node.epoch > now.epoch)) now = {0, id, node.epoch};
@@ -162,8 +164,8 @@ void BandIndex::trackLeader(const trace::Record& r) {
     const LeaderSpan& last = m_leaderSpans.back();
     if (last.ballot) return;  // A Paxos ensemble has no leader.
     if (last.leader == now.leader && last.epoch == now.epoch) return;
-    add(BandEvent::Kind::Leader, r);
-    now.startEvent = m_events.size() - 1;
+    add(BandEvent::Kind::LeaderChanged, r);
+    now.startEventIndex = m_events.size() - 1;
     m_leaderSpans.push_back(now);
 }
 
@@ -177,7 +179,7 @@ void BandIndex::trackBallot(const trace::Record& r) {
         if (m_ballots.size() == Lanes)
             endBallot(std::ranges::min_element(m_ballots, {}, [](const auto& each) { return each.second; })->first, r);
         const int lane = m_ballots.empty() ? 0 : 1 - m_leaderSpans[m_ballots.begin()->second].lane;
-        add(BandEvent::Kind::Leader, r);
+        add(BandEvent::Kind::LeaderChanged, r);
         m_ballots[r.node] = m_leaderSpans.size();
         m_leaderSpans.push_back({m_events.size() - 1, r.node, {}, begun->ballot, {}, lane});
     } else if (trace::as<trace::BallotAbandoned>(r) || trace::as<trace::ValueLearned>(r)) {
@@ -194,7 +196,7 @@ void BandIndex::endBallot(NodeId proposer, const trace::Record& r) {
     const auto open = m_ballots.find(proposer);
     if (open == m_ballots.end()) return;
     m_leaderSpans[open->second].until = r.at;
-    m_leaderSpans[open->second].last = r.seq;
+    m_leaderSpans[open->second].endSeq = r.seq;
     m_ballots.erase(open);
     m_changed = true;
 }
@@ -213,9 +215,9 @@ void BandIndex::trackLockHolder(const trace::Record& r) {
 }
 
 void BandIndex::endHolderSpan(trace::TextRef client, const trace::Record& r) {
-    for (HolderSpan& each : m_holderSpans) {
-        if (each.last != 0 || m_records.tables().text(each.client) != m_records.tables().text(client)) continue;
-        each.last = r.seq;
+    for (LockHolderSpan& each : m_holderSpans) {
+        if (each.endSeq != 0 || m_records.tables().text(each.client) != m_records.tables().text(client)) continue;
+        each.endSeq = r.seq;
         each.until = r.at;
         m_changed = true;
     }
@@ -234,7 +236,7 @@ void BandIndex::trackCommit(const trace::Record& r) {
     if (joins) {
         m_changed = true;
         ++last.count;
-        last.seq = r.seq;
+        last.lastSeq = r.seq;
         last.until = r.at;
         last.txn = txn;
         return;
@@ -245,8 +247,8 @@ void BandIndex::trackCommit(const trace::Record& r) {
 
 void BandIndex::trackSessionExpiry(const trace::Record& r) {
     const BandEvent& last = m_events.back();
-    const int before = last.kind == BandEvent::Kind::Expired && last.at == r.at ? last.count : 0;
-    add(BandEvent::Kind::Expired, r).count = before + 1;
+    const int before = last.kind == BandEvent::Kind::SessionExpired && last.at == r.at ? last.count : 0;
+    add(BandEvent::Kind::SessionExpired, r).count = before + 1;
 }
 
 bool BandIndex::reachesQuorum(NodeId leader) const {
@@ -261,11 +263,12 @@ bool BandIndex::reachesQuorum(NodeId leader) const {
 
 void BandIndex::trackFaults(const trace::Record& r) {
     for (const FaultSpan& fault : m_intervals.faultsChangedBy(r.seq)) {
-        if (fault.injected == 0 || fault.injected > r.seq) continue;
-        BandEvent& event = add(fault.end == r.seq ? BandEvent::Kind::Recovered : BandEvent::Kind::Fault, r, fault.kind);
+        if (fault.injectedSeq == 0 || fault.injectedSeq > r.seq) continue;
+        BandEvent& event =
+            add(fault.endSeq == r.seq ? BandEvent::Kind::Recovered : BandEvent::Kind::Fault, r, fault.kind);
         for (const NodeId node : {fault.from, fault.to})
             if (node) event.nodes.insert(node);
-        if (fault.kind == FaultKind::Cut) event.sides = sides();
+        if (fault.kind == FaultKind::Cut) event.sideSizes = sides();
     }
 }
 
@@ -281,7 +284,7 @@ void BandIndex::trackClientFault(const trace::Record& r) {
     if (const auto* link = trace::as<trace::ClientLinkChanged>(r)) {
         const std::string& client = tables.text(link->client);
         const auto fault = link->cutFrom != 0 ? Cut : link->delay.us != 0 ? Delayed : Recovered;
-        const bool wasFaulty = m_intervals.clientFault(client, r.seq - 1).any();
+        const bool wasFaulty = m_intervals.clientFault(client, r.seq - 1).isActive();
         if ((fault != Recovered || wasFaulty) && !isCausedByRename(r, m_records)) mark(fault, client);
     } else if (const auto* changed = trace::as<trace::ClientChanged>(r)) {
         const bool runs = changed->state == trace::ClientProcessState::Running;
@@ -297,7 +300,7 @@ void BandIndex::trackClientFault(const trace::Record& r) {
 
 /// Returns the sizes of the groups of nodes that cannot reach each other in either direction, even indirectly.
 std::vector<int> BandIndex::sides() const {
-    std::vector<NodeId> left = m_membership.all().nodes();
+    std::vector<NodeId> left = m_membership.allMembers().nodes();
     std::vector<int> out;
     while (!left.empty()) {
         std::vector<NodeId> side{left.back()};
@@ -320,7 +323,7 @@ std::vector<int> BandIndex::sides() const {
 
 double BandIndex::positionOf(VirtualTime time, VirtualTime end, std::uint64_t seq) const {
     const auto next = std::partition_point(m_events.begin(), m_events.end(), [time, seq](const BandEvent& event) {
-        return event.at < time || (event.at == time && event.first <= seq);
+        return event.at < time || (event.at == time && event.firstSeq <= seq);
     });
     if (next == m_events.begin()) return 0;
     const BandEvent& last = *std::prev(next);

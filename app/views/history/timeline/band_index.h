@@ -1,7 +1,7 @@
 // Indexes a run for the time band: leadership changes, committed znode changes, and faults. BandIndex reads each record
 // once, in order, and maps times to pixel positions. The scale is not linear: the distance between two events grows
-// with the time between them, up to BandIndex::MaxGap at about two seconds. While the user views history, the positions
-// of all earlier times stay fixed.
+// with the time between them, up to BandIndex::MaxEventSpacing at about two seconds. While the user views history, the
+// positions of all earlier times stay fixed.
 #pragma once
 
 #include <map>
@@ -17,60 +17,60 @@ namespace qs::app {
 /// An event on the time band, and its position.
 struct BandEvent {
     enum class Kind : std::uint8_t {
-        Leader,     ///< The leader changed, or there is no longer a leader.
-        Committed,  ///< `count` znode changes were committed, the last being `txn`. In Paxos, a value was chosen.
-        NoQuorum,   ///< A leader made a proposal but cannot reach a quorum.
-        Refused,    ///< `count` requests were abandoned before any server accepted them.
-        Unknown,    ///< `count` requests got no response, so their outcome is unknown.
-        Expired,    ///< The leader expired `count` sessions.
-        Fault,      ///< A fault of type `fault` started.
-        Recovered,  ///< A fault of type `fault` ended.
-        Client,     ///< A fault of `client` started or ended. See `clientFault`.
-        Pinned,     ///< Not a real event. Marks the end of the range whose positions are fixed.
+        LeaderChanged,   ///< The leader changed, or there is no longer a leader.
+        Committed,       ///< `count` znode changes were committed, the last being `txn`. In Paxos, a value was chosen.
+        NoQuorum,        ///< A leader made a proposal but cannot reach a quorum.
+        Refused,         ///< `count` requests were abandoned before any server accepted them.
+        OutcomeUnknown,  ///< `count` requests got no response, so their outcome is unknown.
+        SessionExpired,  ///< The leader expired `count` sessions.
+        Fault,           ///< A fault of type `fault` started.
+        Recovered,       ///< A fault of type `fault` ended.
+        Client,          ///< A fault of `client` started or ended. See `clientFault`.
+        Pinned,          ///< Not a real event. Marks the end of the range whose positions are fixed.
     };
     enum class ClientFault : std::uint8_t { ConnectionReset, Cut, Delayed, Frozen, Dead, Recovered };
-    Kind kind = Kind::Leader;
-    std::uint64_t first = 0;  ///< Sequence number of the first record.
-    std::uint64_t seq = 0;    ///< Sequence number of the last record.
-    VirtualTime at;           ///< Time of the first record.
-    VirtualTime until;        ///< Time of the last record.
-    double x = 0;             ///< Position of `at`, in unscaled pixels from the start of the run.
+    Kind kind = Kind::LeaderChanged;
+    std::uint64_t firstSeq = 0;  ///< Sequence number of the first record.
+    std::uint64_t lastSeq = 0;   ///< Sequence number of the last record.
+    VirtualTime at;              ///< Time of the first record.
+    VirtualTime until;           ///< Time of the last record.
+    double x = 0;                ///< Position of `at`, in unscaled pixels from the start of the run.
     int count = 1;
     trace::TxnRef txn = {};
     FaultKind fault{};
-    NodeSet nodes = {};           ///< The faulty nodes, or the endpoints of the faulty links.
-    std::vector<int> sides = {};  ///< For Cut faults, the sizes of the partition's sides, largest first.
-    /// True if a user command was issued since the previous event but no time passed. This happens when the user steps
-    /// manually, or issues commands for different faults.
-    bool isStep = false;
+    NodeSet nodes = {};               ///< The faulty nodes, or the endpoints of the faulty links.
+    std::vector<int> sideSizes = {};  ///< For Cut faults, the sizes of the partition's sides, largest first.
+    /// True if the user issued a command since the previous event but no virtual time passed. This happens during
+    /// manual stepping, or when the user injects several faults while paused.
+    bool isManualStep = false;
     ClientFault clientFault{};
     /// For Client events, the client's name at that time. Empty if the command named a connection.
     std::string client = {};
-    bool isMark() const { return kind != Kind::Leader && kind != Kind::Pinned; }
+    bool isMark() const { return kind != Kind::LeaderChanged && kind != Kind::Pinned; }
 };
 
 /// A period with one leader or none, which lasts until the next span starts. In Paxos, it is the lifetime of a ballot
 /// and may overlap other spans.
 struct LeaderSpan {
-    std::size_t startEvent = 0;  ///< Index of the event that started the span.
-    NodeId leader;               ///< Unset if there was no leader. In Paxos, the proposer of `ballot`.
+    std::size_t startEventIndex = 0;  ///< Index of the event that started the span.
+    NodeId leader;                    ///< Unset if there was no leader. In Paxos, the proposer of `ballot`.
     Epoch epoch;
     // The remaining fields apply only to Paxos.
     Ballot ballot = {};
     trace::TextRef value = {};                 ///< The proposed value, or 0 if there is none yet.
     int lane = 0;                              ///< The row of the bar: 0 or 1.
     VirtualTime until = VirtualTime::never();  ///< When the proposer abandoned the ballot or learned the outcome.
-    std::uint64_t last = 0;                    ///< Sequence number of the record at `until`.
+    std::uint64_t endSeq = 0;                  ///< Sequence number of the record at `until`.
 };
 
 /// A period in which a built-in client believed that it held a lock. Spans overlap if a client has lost the lock
 /// without knowing it.
-struct HolderSpan {
+struct LockHolderSpan {
     trace::TextRef client;
     Zxid token;
-    std::uint64_t first = 0;  ///< Sequence number of the record that started the span.
+    std::uint64_t startSeq = 0;  ///< Sequence number of the record that started the span.
     VirtualTime from;
-    std::uint64_t last = 0;  ///< Sequence number of the record that ended the span, or 0 if it is still open.
+    std::uint64_t endSeq = 0;  ///< Sequence number of the record that ended the span, or 0 if it is still open.
     VirtualTime until = VirtualTime::never();
 };
 
@@ -78,7 +78,7 @@ class BandIndex final : private Projection {
 public:
     /// Pixels between the last event and the live position, except when stepping manually.
     static constexpr double TailWidth = 150;
-    static constexpr double MaxGap = 168;  ///< Maximum distance between two events, in pixels.
+    static constexpr double MaxEventSpacing = 168;  ///< Maximum distance between two events, in pixels.
     /// An idle period at least this long is drawn as a break in the bars, labeled with its duration.
     static constexpr VirtualTime MinIdleTime = VirtualTime::ofMs(4000);
 
@@ -95,7 +95,7 @@ public:
     const std::vector<BandEvent>& events() const { return m_events; }
     const std::vector<LeaderSpan>& leaderSpans() const { return m_leaderSpans; }
     /// Sorted by start time.
-    const std::vector<HolderSpan>& holderSpans() const { return m_holderSpans; }
+    const std::vector<LockHolderSpan>& holderSpans() const { return m_holderSpans; }
     /// Returns the position of `time`. `end` is the latest time. `seq` is the last record before `time`, and
     /// distinguishes manual steps that share a timestamp.
     double positionOf(VirtualTime time, VirtualTime end, std::uint64_t seq = UINT64_MAX) const;
@@ -131,7 +131,7 @@ private:
     std::uint64_t m_read = 0;  ///< The record that was applied last, or is being applied.
     std::vector<BandEvent> m_events;
     std::vector<LeaderSpan> m_leaderSpans;
-    std::vector<HolderSpan> m_holderSpans;
+    std::vector<LockHolderSpan> m_holderSpans;
     std::size_t m_pinnedIndex = 0;  ///< Index of the Pinned event, or 0 if there is none.
     /// Maps each proposer with an open ballot to its index in m_leaderSpans.
     std::map<NodeId, std::size_t> m_ballots;

@@ -37,10 +37,10 @@ Icon iconOf(BandEvent::ClientFault fault) {
 
 Icon iconOf(const BandEvent& event) {
     if (event.kind == BandEvent::Kind::NoQuorum) return Icon::Warning;
-    if (event.kind == BandEvent::Kind::Refused || event.kind == BandEvent::Kind::Unknown) return Icon::Close;
+    if (event.kind == BandEvent::Kind::Refused || event.kind == BandEvent::Kind::OutcomeUnknown) return Icon::Close;
     if (isRecovery(event)) return Icon::Heal;
     if (event.kind == BandEvent::Kind::Client) return iconOf(event.clientFault);
-    if (event.kind == BandEvent::Kind::Expired) return Icon::Clock;
+    if (event.kind == BandEvent::Kind::SessionExpired) return Icon::Clock;
     switch (event.fault) {
         case FaultKind::Cut:
             return Icon::Partition;
@@ -83,7 +83,7 @@ BandPainter::BandPainter(const TraceIndex& index, const BandGeometry& geometry, 
     }
 }
 
-void BandPainter::paint(QPainter& p, const std::vector<HolderBar>& holders) const {
+void BandPainter::paint(QPainter& p, const std::vector<LockHolderBar>& holders) const {
     p.setRenderHint(QPainter::Antialiasing);
     p.setFont(uiFont(FontSize::Small));
     if (m_band.leaderSpans().back().ballot) {
@@ -104,7 +104,7 @@ void BandPainter::paintLeaderSpans(QPainter& p) const {
     auto gap = m_folds.begin();
     double right = m_geometry.toView(m_band.length());
     for (auto it = leaderSpans.rbegin(); it != leaderSpans.rend() && right > 0; ++it) {
-        const double left = m_geometry.toView(m_band.events()[it->startEvent].x);
+        const double left = m_geometry.toView(m_band.events()[it->startEventIndex].x);
         std::vector<QLineF> pieces;  // from right to left
         for (; gap != m_folds.end() && gap->left > left; ++gap) {
             pieces.emplace_back(gap->right, 0, right, 0);
@@ -120,24 +120,24 @@ void BandPainter::paintLeaderSpans(QPainter& p) const {
 void BandPainter::paintBallots(QPainter& p) const {
     for (const LeaderSpan& span : m_band.leaderSpans()) {
         if (!span.ballot) continue;
-        const int number = m_index.live().paxos().indexOf(span.value);
+        const int number = m_index.liveState().paxos().indexOf(span.value);
         const bool isOpen = span.value.index == 0;
-        paintThinBar(p, span.lane, m_geometry.toView(m_band.events()[span.startEvent].x), m_geometry.endOf(span),
-                     isOpen ? m_theme.following : valueColor(number, m_theme),
+        paintThinBar(p, span.lane, m_geometry.toView(m_band.events()[span.startEventIndex].x),
+                     m_geometry.rightEdgeOf(span), isOpen ? m_theme.following : valueColor(number, m_theme),
                      isOpen ? m_theme.followingSoft : valueFill(number, m_theme),
                      {m_text.spanLabel(span), toQString(span.ballot)});
     }
     paintThinFolds(p);
 }
 
-void BandPainter::paintHolders(QPainter& p, const std::vector<HolderBar>& bars) const {
+void BandPainter::paintHolders(QPainter& p, const std::vector<LockHolderBar>& bars) const {
     const QSizeF size = m_geometry.size;
     const double first = std::clamp(m_geometry.toView(bars.front().left), 0.0, size.width());
     p.save();
     p.setClipRect(QRectF(0, 0, first, size.height()));
     paintLeaderSpans(p);
     p.setClipRect(QRectF(QPointF(first, 0), size));
-    for (const HolderBar& bar : bars)
+    for (const LockHolderBar& bar : bars)
         paintThinBar(p, bar.lane, m_geometry.toView(bar.left), m_geometry.toView(bar.right),
                      bar.isStale ? m_theme.looking : m_theme.good,
                      bar.isStale ? fillOf(m_theme.looking, m_theme) : m_theme.goodSoft, {bar.label, bar.holder});
@@ -148,7 +148,7 @@ void BandPainter::paintHolders(QPainter& p, const std::vector<HolderBar>& bars) 
 void BandPainter::paintThinBar(QPainter& p, int lane, double left, double right, const QColor& color,
                                const QColor& fill, const QStringList& labels) const {
     if (right < 0 || left > m_geometry.size.width()) return;
-    const QRectF row = m_geometry.thinRow(lane);
+    const QRectF row = m_geometry.laneRect(lane);
     const QRectF bar =
         paintBar(p, {left, row.top(), std::max(4.5, right - left), row.height()}, {color, fill, false, 1.3});
     std::vector<QRectF> areas{bar.adjusted(std::max(0.0, -bar.left()), 0, 0, 0)};  // The parts between the folds.
@@ -165,9 +165,9 @@ void BandPainter::paintThinBar(QPainter& p, int lane, double left, double right,
 }
 
 void BandPainter::paintThinFolds(QPainter& p) const {
-    const double top = m_geometry.thinRow(0).top() - 1;
+    const double top = m_geometry.laneRect(0).top() - 1;
     for (const Fold& fold : m_folds) {
-        p.fillRect(QRectF(QPointF(fold.left, top), QPointF(fold.right, m_geometry.thinRow(1).bottom() + 1)),
+        p.fillRect(QRectF(QPointF(fold.left, top), QPointF(fold.right, m_geometry.laneRect(1).bottom() + 1)),
                    m_background);
         paintFold(p, fold);
     }
@@ -175,10 +175,10 @@ void BandPainter::paintThinFolds(QPainter& p) const {
 
 /// `pieces` are the parts of the bar between the folds, from right to left.
 void BandPainter::paintLeaderSpan(QPainter& p, const LeaderSpan& span, const std::vector<QLineF>& pieces) const {
-    const bool isLeaderless = m_index.live().isLeaderless();
+    const bool isLeaderless = m_index.liveState().isLeaderless();
     const QColor color = isLeaderless ? m_theme.following : span.leader ? m_theme.leading : m_theme.looking;
     const BarStyle style{color, fillOf(color, m_theme), !span.leader && !isLeaderless};
-    const QRectF row = m_geometry.barRow();
+    const QRectF row = m_geometry.barRowRect();
     std::vector<QRectF> areas;
     for (auto piece = pieces.rbegin(); piece != pieces.rend(); ++piece) {
         if (piece->x2() < 0.75 || piece->x1() > m_geometry.size.width() - 0.75) continue;
@@ -192,13 +192,13 @@ void BandPainter::paintLeaderSpan(QPainter& p, const LeaderSpan& span, const std
 }
 
 void BandPainter::paintFold(QPainter& p, const Fold& fold) const {
-    const QRectF bar = m_geometry.barRow();
+    const QRectF bar = m_geometry.barRowRect();
     const QRectF gap(fold.left, bar.top(), fold.right - fold.left, bar.height());
-    p.setPen(QPen(m_theme.muted, 1.5));
+    p.setPen(QPen(m_theme.mutedText, 1.5));
     for (const int x : {8, 14})
         p.drawLine(QPointF(gap.left() + scaled(x), gap.bottom()), QPointF(gap.left() + scaled(x + 6), gap.top()));
     const auto seconds = fold.duration.ms() / 1000;
-    p.setPen(m_theme.muted);
+    p.setPen(m_theme.mutedText);
     p.drawText(gap.adjusted(scaled(24), 0, 0, 0), Qt::AlignCenter,
                seconds < 120 ? tr("%1 s").arg(seconds) : tr("%1 min").arg(seconds / 60));
 }
@@ -222,7 +222,7 @@ void BandPainter::paintMarks(QPainter& p) const {
         const QString label = metrics.elidedText(m_text.markLabel(*event, isBrief), Qt::ElideMiddle, limit - from);
         if (x < m_geometry.size.width() + half) {
             paintSymbol(p, *event, x);
-            p.setPen(newest ? m_theme.text : m_theme.muted);
+            p.setPen(newest ? m_theme.text : m_theme.mutedText);
             if (limit - from > scaled(24))
                 p.drawText(QRectF(from, m_geometry.marksY() - half, limit - from + 1, 2 * half), Qt::AlignVCenter,
                            label);
@@ -234,10 +234,12 @@ void BandPainter::paintMarks(QPainter& p) const {
 
 void BandPainter::paintSymbol(QPainter& p, const BandEvent& event, double x) const {
     const bool good = event.kind == BandEvent::Kind::Committed || isRecovery(event);
-    const QColor color = good ? m_theme.good : event.kind == BandEvent::Kind::Unknown ? m_theme.looking : m_theme.bad;
+    const QColor color = good                                            ? m_theme.good
+                         : event.kind == BandEvent::Kind::OutcomeUnknown ? m_theme.looking
+                                                                         : m_theme.bad;
     const QPointF middle(x, m_geometry.marksY());
     p.setPen(QPen(color, 1.5));
-    p.drawLine(middle, QPointF(x, m_geometry.barRow().top()));
+    p.drawLine(middle, QPointF(x, m_geometry.barRowRect().top()));
     if (event.kind == BandEvent::Kind::Committed) {
         const double r = scaled(DiamondRadius);
         p.setPen(Qt::NoPen);
@@ -255,15 +257,16 @@ void BandPainter::paintSymbol(QPainter& p, const BandEvent& event, double x) con
 
 /// While history is displayed, a thin line also marks the live position.
 void BandPainter::paintPlayhead(QPainter& p) const {
-    const double bottom = m_geometry.barRow().bottom() + scaled(7);
+    const double bottom = m_geometry.barRowRect().bottom() + scaled(7);
     const double liveX = m_geometry.toView(m_band.length());
     if (!m_index.isLive()) {
-        p.setPen(QPen(m_theme.edge, 1));
+        p.setPen(QPen(m_theme.controlBorder, 1));
         p.drawLine(QPointF(liveX, 4), QPointF(liveX, bottom));
     }
-    const double x = m_index.isLive()
-                         ? liveX
-                         : m_geometry.toView(m_band.positionOf(m_index.now(), m_geometry.end, m_index.shown().seq()));
+    const double x =
+        m_index.isLive()
+            ? liveX
+            : m_geometry.toView(m_band.positionOf(m_index.now(), m_geometry.endTime, m_index.shownState().seq()));
     const double wing = scaled(7);
     p.setPen(QPen(m_theme.accent, 2));
     p.drawLine(QPointF(x, 4), QPointF(x, bottom));

@@ -15,8 +15,9 @@ public:
     BandPainter(const TraceIndex& index, const BandGeometry& geometry, const BandText& text, const Theme& theme,
                 const QColor& background);
 
-    /// Lock holders, if there are any, replace the leader bars from the first holder on.
-    void paint(QPainter& p, const std::vector<HolderBar>& holders) const;
+    /// Paints the band. If `holders` is not empty, lock holder bars replace the leader bars, starting at the first
+    /// holder.
+    void paint(QPainter& p, const std::vector<LockHolderBar>& holders) const;
 
 private:
     /// A gap in the bars that represents an idle period.
@@ -29,7 +30,7 @@ private:
     void paintLeaderSpans(QPainter& p) const;
     void paintLeaderSpan(QPainter& p, const LeaderSpan& span, const std::vector<QLineF>& pieces) const;
     void paintBallots(QPainter& p) const;
-    void paintHolders(QPainter& p, const std::vector<HolderBar>& bars) const;
+    void paintHolders(QPainter& p, const std::vector<LockHolderBar>& bars) const;
     void paintThinBar(QPainter& p, int lane, double left, double right, const QColor& color, const QColor& fill,
                       const QStringList& labels) const;
     void paintThinFolds(QPainter& p) const;

@@ -10,7 +10,7 @@ namespace qs::app {
 
 QString BandText::commitLabel(const BandEvent& event) const {
     constexpr std::size_t MaxDataLength = 12;
-    if (const auto* chosen = trace::as<trace::ValueChosen>(m_index.records().at(event.seq)))
+    if (const auto* chosen = trace::as<trace::ValueChosen>(m_index.records().at(event.lastSeq)))
         return tr("chosen: %1").arg(toQString(m_index.tables().text(chosen->value)));
     if (event.count > 1) return tr("%n write(s)", nullptr, event.count);
     const tree::TxnBody& body = m_index.tables().txn(event.txn)->body;
@@ -26,7 +26,7 @@ QString BandText::commitLabel(const BandEvent& event) const {
 }
 
 QString BandText::faultLabel(const BandEvent& event, bool isBrief) const {
-    const bool isPaxos = m_index.setting().protocol == Protocol::Paxos;
+    const bool isPaxos = m_index.settings().protocol == Protocol::Paxos;
     constexpr int MaxListedNodes = 2;  // A brief label shows a count if there are more nodes than this.
     const QString numbers = isBrief && event.nodes.size() > MaxListedNodes
                                 ? tr("%n node(s)", nullptr, event.nodes.size())
@@ -37,10 +37,10 @@ QString BandText::faultLabel(const BandEvent& event, bool isBrief) const {
     const bool begins = event.kind == BandEvent::Kind::Fault;
     switch (event.fault) {
         case FaultKind::Cut: {
-            if (event.sides.size() < 2)
+            if (event.sideSizes.size() < 2)
                 return !begins ? tr("healed") : event.nodes.size() > 2 ? tr("links cut") : tr("link cut");
             QStringList sizes;
-            for (const int size : event.sides)
+            for (const int size : event.sideSizes)
                 sizes << QString::number(size);
             return tr("partition %1").arg(sizes.join(QStringLiteral(" | ")));
         }
@@ -66,7 +66,8 @@ QString BandText::faultLabel(const BandEvent& event, bool isBrief) const {
 /// The brief form is only the name, because the icon shows the fault.
 QString BandText::clientFaultLabel(const BandEvent& event, bool isBrief) const {
     if (event.client.empty()) return tr("connection reset");
-    QString who = clientListName(m_clients ? m_clients->requests.currentName(event.client, event.seq) : event.client);
+    QString who =
+        clientListName(m_clients ? m_clients->requests.currentName(event.client, event.lastSeq) : event.client);
     if (isBrief) return who;
     switch (event.clientFault) {
         case BandEvent::ClientFault::ConnectionReset:
@@ -86,7 +87,7 @@ QString BandText::clientFaultLabel(const BandEvent& event, bool isBrief) const {
 }
 
 QString BandText::expiryLabel(const BandEvent& event, bool isBrief) const {
-    const SessionId session = std::get<trace::SessionExpired>(m_index.records().at(event.seq).event).session;
+    const SessionId session = std::get<trace::SessionExpired>(m_index.records().at(event.lastSeq).event).session;
     if (event.count > 1 || !m_clients || m_clients->requests.nameOf(session).empty())
         return tr("%n session(s) expired", nullptr, event.count);
     const QString who = clientListName(session, m_clients->requests);
@@ -100,17 +101,17 @@ QString BandText::markLabel(const BandEvent& event, bool isBrief) const {
         case BandEvent::Kind::NoQuorum:
             return tr("no quorum");
         case BandEvent::Kind::Refused:
-            return event.count > 1 ? tr("%n rejected", nullptr, event.count) : tr("rejected");
-        case BandEvent::Kind::Unknown:
+            return event.count > 1 ? tr("%n refused", nullptr, event.count) : tr("refused");
+        case BandEvent::Kind::OutcomeUnknown:
             return tr("no response");
-        case BandEvent::Kind::Expired:
+        case BandEvent::Kind::SessionExpired:
             return expiryLabel(event, isBrief);
         case BandEvent::Kind::Client:
             return clientFaultLabel(event, isBrief);
         case BandEvent::Kind::Fault:
         case BandEvent::Kind::Recovered:
             return faultLabel(event, isBrief);
-        case BandEvent::Kind::Leader:
+        case BandEvent::Kind::LeaderChanged:
         case BandEvent::Kind::Pinned:
             break;
     }
@@ -118,9 +119,9 @@ QString BandText::markLabel(const BandEvent& event, bool isBrief) const {
 }
 
 QString BandText::spanLabel(const LeaderSpan& span) const {
-    if (m_index.setting().protocol == Protocol::Paxos)
+    if (m_index.settings().protocol == Protocol::Paxos)
         return span.ballot ? tr("ballot %1").arg(toQString(span.ballot)) : tr("no ballot yet");
-    if (m_index.live().isLeaderless()) return tr("leaderless");
+    if (m_index.liveState().isLeaderless()) return tr("leaderless");
     return span.leader ? tr("node %1 leads, epoch %2").arg(toQString(span.leader), toQString(span.epoch))
                        : tr("no leader");
 }

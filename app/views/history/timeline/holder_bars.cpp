@@ -23,48 +23,48 @@ QString holderLabel(const QString& holder, Zxid token) {
 
 /// Adds the bars of the simulator's built-in clients. If two believe that they hold the lock, the one with the older
 /// token is stale.
-void addBuiltInClientBars(std::vector<HolderBar>& out, const BandIndex& band, const TraceIndex& index) {
-    const VirtualTime end = index.live().now();
-    const std::vector<HolderSpan>& holderSpans = band.holderSpans();
+void addBuiltInClientBars(std::vector<LockHolderBar>& out, const BandIndex& band, const TraceIndex& index) {
+    const VirtualTime end = index.liveState().now();
+    const std::vector<LockHolderSpan>& holderSpans = band.holderSpans();
     for (auto each = holderSpans.begin(); each != holderSpans.end(); ++each) {
         const QString holder = toQString(index.tables().text(each->client));
         const auto next = std::next(each);
         out.push_back({holder, holderLabel(holder, each->token), each->token,
-                       band.positionOf(each->from, end, each->first),
-                       each->last == 0 ? band.length() : band.positionOf(each->until, end, each->last),
+                       band.positionOf(each->from, end, each->startSeq),
+                       each->endSeq == 0 ? band.length() : band.positionOf(each->until, end, each->endSeq),
                        next != holderSpans.end() && next->from < each->until});
     }
 }
 
-void addExternalClientBars(std::vector<HolderBar>& out, const std::string& path, const BandIndex& band,
+void addExternalClientBars(std::vector<LockHolderBar>& out, const std::string& path, const BandIndex& band,
                            const TraceIndex& index, const ClientInfo& clients) {
-    const VirtualTime end = index.live().now();
+    const VirtualTime end = index.liveState().now();
     const auto positionOf = [&](VirtualTime at) { return at >= end ? band.length() : band.positionOf(at, end); };
     const std::vector<LockHold>& holds = clients.locks.lockHolds();
     const std::size_t limit = out.size() + MaxExternalBars;
     for (auto each = holds.rbegin(); each != holds.rend() && out.size() < limit; ++each) {
-        if (each->path != path || index.live().recipes().clientOf(each->session)) continue;
-        const QString holder = holderOf(*each, clients.requests);
-        out.push_back(
-            {holder, holderLabel(holder, each->token), each->token, positionOf(each->from), positionOf(each->until)});
-        if (!each->isLost) continue;
+        if (each->path != path || index.liveState().recipes().clientOf(each->session)) continue;
+        const QString holder = lockHolderName(*each, clients.requests);
+        out.push_back({holder, holderLabel(holder, each->token), each->token, positionOf(each->acquiredAt),
+                       positionOf(each->deletedAt)});
+        if (!each->isLostToSessionExpiry) continue;
         const VirtualTime over =
-            std::min(assumedHeldUntil(*each, clients), each->until + ExpiryTracker::ReconnectTimeout);
-        if (over <= each->until) continue;
+            std::min(assumedHeldUntil(*each, clients), each->deletedAt + ExpiryTracker::ReconnectTimeout);
+        if (over <= each->deletedAt) continue;
         const QString label =
-            HolderBars::tr("%1 may be unaware", "the argument is a client that has lost the lock").arg(holder);
-        out.push_back({holder, label, each->token, positionOf(each->until), positionOf(over), true});
+            HolderBars::tr("%1 may be unaware of loss", "the argument is a client that has lost the lock").arg(holder);
+        out.push_back({holder, label, each->token, positionOf(each->deletedAt), positionOf(over), true});
     }
 }
 
-/// A new holder reuses the previous holder's row, unless the two bars overlap. If both rows are occupied, it gets the
-/// row of the older bar.
-void assignLanes(std::vector<HolderBar>& bars) {
-    std::array<const HolderBar*, 2> last{};
-    const HolderBar* before = nullptr;
-    for (HolderBar& bar : bars) {
+/// Assigns each bar to a row. A bar uses the previous holder's row unless the two bars overlap. If both rows are
+/// occupied, the bar uses the row of the older bar.
+void assignLanes(std::vector<LockHolderBar>& bars) {
+    std::array<const LockHolderBar*, 2> last{};
+    const LockHolderBar* before = nullptr;
+    for (LockHolderBar& bar : bars) {
         const auto isTaken = [&](int lane) {
-            const HolderBar* other = last.at(static_cast<std::size_t>(lane));
+            const LockHolderBar* other = last.at(static_cast<std::size_t>(lane));
             return other && other->token != bar.token && other->right > bar.left;
         };
         const int lane = before ? before->lane : 0;
@@ -75,13 +75,13 @@ void assignLanes(std::vector<HolderBar>& bars) {
 
 }  // namespace
 
-std::vector<HolderBar> holderBarsOf(const std::string& path, const BandIndex& band, const TraceIndex& index,
-                                    const ClientInfo& clients) {
-    std::vector<HolderBar> out;
-    const trace::RecipeChanged* own = index.live().recipes().group(command::Recipe::Lock);
+std::vector<LockHolderBar> lockHolderBarsOf(const std::string& path, const BandIndex& band, const TraceIndex& index,
+                                            const ClientInfo& clients) {
+    std::vector<LockHolderBar> out;
+    const trace::RecipeChanged* own = index.liveState().recipes().recipeConfig(command::Recipe::Lock);
     if (own && index.tables().text(own->path) == path) addBuiltInClientBars(out, band, index);
     addExternalClientBars(out, path, band, index, clients);
-    std::ranges::stable_sort(out, {}, &HolderBar::token);
+    std::ranges::stable_sort(out, {}, &LockHolderBar::token);
     assignLanes(out);
     return out;
 }

@@ -1,6 +1,6 @@
 // Computes the time band's bars for the holders of one lock. Built-in clients report when they believe that they hold
-// the lock. For an external client, the bar lasts as long as its znode is first in the queue. If that client loses the
-// lock through session expiry, a second bar covers the time in which it may be unaware of the loss.
+// the lock. An external client's bar lasts as long as its znode is first in the queue. If an external client's session
+// expires, a second bar covers the period in which the client may not know that it has lost the lock.
 #pragma once
 
 #include <QString>
@@ -11,7 +11,7 @@
 
 namespace qs::app {
 
-struct HolderBar {
+struct LockHolderBar {
     QString holder;
     QString label;
     Zxid token;
@@ -23,7 +23,7 @@ struct HolderBar {
 
 /// Returns the bars for the lock at `path`, sorted by fencing token. Only the most recent bars of external clients are
 /// included.
-std::vector<HolderBar> holderBarsOf(const std::string& path, const BandIndex& band, const TraceIndex& index,
-                                    const ClientInfo& clients);
+std::vector<LockHolderBar> lockHolderBarsOf(const std::string& path, const BandIndex& band, const TraceIndex& index,
+                                            const ClientInfo& clients);
 
 }  // namespace qs::app

@@ -35,17 +35,17 @@ void OverviewStrip::goTo(double x) {
 void OverviewStrip::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.fillRect(rect(), m_theme.background);
-    const TimelineIndex& timeline = m_view.timeline();
+    const TimelineIndex& timeline = m_view.timelineIndex();
     const TimeAxis& axis = m_view.axis();
     const double perPixel = axis.length() / std::max(1, width());
     std::uint64_t before = 1;
     for (int x = 0; x < width(); x += ColumnWidth) {
-        const std::uint64_t after = axis.firstAt((x + ColumnWidth) * perPixel);
+        const std::uint64_t after = axis.firstSeqAt((x + ColumnWidth) * perPixel);
         std::uint32_t all = 0;
         std::uint32_t faults = 0;
         for (std::size_t lane = 0; lane < timeline.lanes().size(); ++lane) {
-            const CategoryCounts from = timeline.countBefore(lane, before);
-            const CategoryCounts to = timeline.countBefore(lane, after);
+            const CategoryCounts from = timeline.categoryCountsBefore(lane, before);
+            const CategoryCounts to = timeline.categoryCountsBefore(lane, after);
             for (std::size_t mark = 0; mark < from.size(); ++mark)
                 all += to[mark] - from[mark];
             constexpr auto Fault = static_cast<std::size_t>(RecordCategory::Fault);

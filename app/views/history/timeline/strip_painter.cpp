@@ -85,7 +85,7 @@ void StripPainter::paint(QPainter& p, double left, double right) const {
         return;
     }
     for (const MessageLine& message : messagesIn(left, right)) {
-        if (message.ended) paintMessage(p, message);
+        if (message.hasEnded) paintMessage(p, message);
     }
     paintEvents(p, left, right);
 }
@@ -94,23 +94,23 @@ void StripPainter::paint(QPainter& p, double left, double right) const {
 
 void StripPainter::paintFaults(QPainter& p, double left, double right, bool finished) const {
     for (const FaultSpan& fault : m_index.faults()) {
-        const bool ended = fault.end != 0;
+        const bool ended = fault.endSeq != 0;
         if (ended == finished) paintFault(p, fault, left, right);
     }
 }
 
 void StripPainter::paintFault(QPainter& p, const FaultSpan& fault, double left, double right) const {
-    const double from = pixelOf(fault.begin);
+    const double from = pixelOf(fault.beginSeq);
     double to = endPixel();
-    if (fault.end != 0) {
-        to = pixelOf(fault.end);
+    if (fault.endSeq != 0) {
+        to = pixelOf(fault.endSeq);
     } else if (!fault.endAt.isNever()) {
         to = std::min(to, m_axis.pixelOf(fault.endAt));
     }
     if (to < left || from > right) return;
     const QColor color = colorOf(fault.kind, m_theme);
     const double y = yOf(fault.from);
-    const double half = m_layout.pitch / 2 - 2;
+    const double half = m_layout.laneSpacing / 2 - 2;
     if (!fault.to) {
         p.fillRect(QRectF(from, y - half, std::max(1.0, to - from), 2 * half), withAlpha(color, 34));
         return;
@@ -138,8 +138,8 @@ void StripPainter::paintStateSpan(QPainter& p, const StateSpan& span, QRectF str
 
 void StripPainter::paintStates(QPainter& p, double left, double right) const {
     const double end = std::min(right, endPixel());
-    for (const Lane& lane : m_index.lanes()) {
-        if (lane.kind != Lane::Kind::Node) continue;
+    for (const TimelineLane& lane : m_index.lanes()) {
+        if (lane.kind != TimelineLane::Kind::Node) continue;
         const double y = yOf(lane.node);
         const auto& all = m_index.stateSpans(lane.node);
         const auto pixel = [&](const StateSpan& s) { return m_axis.pixelOf(s.from, s.seq); };
@@ -161,24 +161,24 @@ void StripPainter::paintStates(QPainter& p, double left, double right) const {
 // --- Messages ------------------------------------------------------------------------------------------------------
 
 bool StripPainter::isDense(double left, double right) const {
-    const std::uint64_t first = m_axis.firstAt(left);
-    const std::uint64_t after = m_axis.firstAt(right);
+    const std::uint64_t first = m_axis.firstSeqAt(left);
+    const std::uint64_t after = m_axis.firstSeqAt(right);
     return static_cast<double>(after - first) > DensePerPixel * (right - left);
 }
 
 MessageLine StripPainter::lineOf(std::uint64_t sent) const {
     const trace::Record& r = m_index.records().at(sent);
     const auto& message = std::get<trace::MessageSent>(r.event);
-    const std::uint64_t end = m_index.endOf(sent);
+    const std::uint64_t end = m_index.messageEndSeq(sent);
     MessageLine out;
-    out.sent = sent;
-    out.ended = end != 0;
+    out.sentSeq = sent;
+    out.hasEnded = end != 0;
     const QPointF from(m_axis.pixelOf(r), yOf(r.node));
     QPointF to(end != 0 ? pixelOf(end) : endPixel(), yOf(message.to));
     const auto* dropped = end != 0 ? trace::as<trace::MessageDropped>(m_index.records().at(end)) : nullptr;
-    out.dropped = dropped != nullptr;
+    out.isDropped = dropped != nullptr;
     // The line of an undelivered message stops short of the receiver.
-    if (out.dropped || !out.ended) to.setY(from.y() + (to.y() - from.y()) * 0.7);
+    if (out.isDropped || !out.hasEnded) to.setY(from.y() + (to.y() - from.y()) * 0.7);
     out.line = QLineF(from, to);
     return out;
 }
@@ -186,13 +186,13 @@ MessageLine StripPainter::lineOf(std::uint64_t sent) const {
 std::vector<MessageLine> StripPainter::messagesIn(double left, double right) const {
     std::vector<MessageLine> out;
     const RecordStore& records = m_index.records();
-    const std::uint64_t first = m_axis.firstAt(left);
-    const std::uint64_t after = m_axis.firstAt(right);
-    if (first > records.size() && m_index.inFlight().empty()) return out;
+    const std::uint64_t first = m_axis.firstSeqAt(left);
+    const std::uint64_t after = m_axis.firstSeqAt(right);
+    if (first > records.size() && m_index.inFlightMessages().empty()) return out;
     const auto addIfVisible = [&](std::uint64_t seq) {
         const auto* sent = trace::as<trace::MessageSent>(records.at(seq));
         if (!sent || !m_state.isShown(sent->kind)) return;
-        const std::uint64_t end = m_index.endOf(seq);
+        const std::uint64_t end = m_index.messageEndSeq(seq);
         if (end != 0 && end < first) return;
         out.push_back(lineOf(seq));
     };
@@ -206,25 +206,25 @@ std::vector<MessageLine> StripPainter::messagesIn(double left, double right) con
 }
 
 void StripPainter::paintMessage(QPainter& p, const MessageLine& message) const {
-    const auto& sent = std::get<trace::MessageSent>(m_index.records().at(message.sent).event);
-    const QColor color = app::colorOf(shapeOf(sent.kind), m_theme);
-    p.setPen(QPen(color, MessageWidth, message.ended && !message.dropped ? Qt::SolidLine : Qt::DashLine));
+    const auto& sent = std::get<trace::MessageSent>(m_index.records().at(message.sentSeq).event);
+    const QColor color = app::colorOf(messageShapeOf(sent.kind), m_theme);
+    p.setPen(QPen(color, MessageWidth, message.hasEnded && !message.isDropped ? Qt::SolidLine : Qt::DashLine));
     p.drawLine(message.line);
-    if (message.dropped) {
+    if (message.isDropped) {
         const QPointF c = message.line.p2();
         p.setPen(QPen(m_theme.bad, 1.6));
         p.drawLine(c + QPointF(-3, -3), c + QPointF(3, 3));
         p.drawLine(c + QPointF(-3, 3), c + QPointF(3, -3));
-    } else if (message.ended && message.line.length() >= MinArrowLength) {
+    } else if (message.hasEnded && message.line.length() >= MinArrowLength) {
         const auto head = arrowHead(message.line);
         p.drawLines(head.data(), static_cast<int>(head.size()));
     }
 }
 
-void StripPainter::paintUnfinished(QPainter& p, double left, double right) const {
+void StripPainter::paintActiveFaultsAndMessages(QPainter& p, double left, double right) const {
     paintFaults(p, left, right, false);
     if (isDense(left, right)) return;
-    for (const std::uint32_t seq : m_index.inFlight()) {
+    for (const std::uint32_t seq : m_index.inFlightMessages()) {
         const auto& sent = std::get<trace::MessageSent>(m_index.records().at(seq).event);
         if (m_state.isShown(sent.kind) && pixelOf(seq) <= right) paintMessage(p, lineOf(seq));
     }
@@ -234,29 +234,29 @@ void StripPainter::paintUnfinished(QPainter& p, double left, double right) const
 /// is logarithmic in its record count.
 void StripPainter::paintDensity(QPainter& p, double left, double right) const {
     const std::array<QColor, 4> colors{m_theme.ack, m_theme.commit, m_theme.request, m_theme.bad};
-    const double half = m_layout.pitch / 2 - 3;
+    const double half = m_layout.laneSpacing / 2 - 3;
     p.setRenderHint(QPainter::Antialiasing, false);
     const double end = std::min(right, endPixel());
-    const std::uint64_t first = m_axis.firstAt(left);
+    const std::uint64_t first = m_axis.firstSeqAt(left);
     // Counts are available only per block of records, so a column must cover at least one block on average.
-    const auto records = static_cast<double>(std::max<std::uint64_t>(1, m_axis.firstAt(right) - first));
+    const auto records = static_cast<double>(std::max<std::uint64_t>(1, m_axis.firstSeqAt(right) - first));
     const double width =
         std::max(MinColumnWidth, (right - left) * static_cast<double>(TimelineIndex::BlockSize) / records);
     std::array<std::vector<QRect>, static_cast<std::size_t>(RecordCategory::Count)> bars;
     std::vector<CategoryCounts> before;
     for (std::size_t lane = 0; lane < m_index.lanes().size(); ++lane)
-        before.push_back(m_index.countBefore(lane, first));
+        before.push_back(m_index.categoryCountsBefore(lane, first));
     for (double x = left; x < end; x += width) {
-        const std::uint64_t after = m_axis.firstAt(x + width);
+        const std::uint64_t after = m_axis.firstSeqAt(x + width);
         for (std::size_t lane = 0; lane < before.size(); ++lane) {
-            const CategoryCounts from = std::exchange(before[lane], m_index.countBefore(lane, after));
+            const CategoryCounts from = std::exchange(before[lane], m_index.categoryCountsBefore(lane, after));
             double base = half;
             for (std::size_t mark = 0; mark < from.size(); ++mark) {
                 const std::uint32_t count = before[lane][mark] - from[mark];
                 if (count == 0) continue;
                 const double height = std::min(half, 2.0 + 3.0 * std::log2(1.0 + count));
                 const double top = std::max(-half, base - height);
-                const double y = m_layout.y[lane];
+                const double y = m_layout.laneCenters[lane];
                 bars[mark].emplace_back(QPoint(qRound(x - left), qRound(y + top)),
                                         QPoint(qRound(x + width - left) - 1, qRound(y + base) - 1));
                 base = top;
@@ -276,8 +276,8 @@ void StripPainter::paintDensity(QPainter& p, double left, double right) const {
 // --- Events --------------------------------------------------------------------------------------------------------
 
 void StripPainter::paintEvents(QPainter& p, double left, double right) const {
-    const std::uint64_t first = m_axis.firstAt(left - 8);
-    const std::uint64_t after = m_axis.firstAt(right + 8);
+    const std::uint64_t first = m_axis.firstSeqAt(left - 8);
+    const std::uint64_t after = m_axis.firstSeqAt(right + 8);
     for (std::uint64_t seq = first; seq < after; ++seq)
         paintEvent(p, m_index.records().at(seq));
 }
@@ -300,7 +300,7 @@ void StripPainter::paintEvent(QPainter& p, const trace::Record& r) const {
     } else if (trace::as<trace::VoteChanged>(r)) {
         put(m_theme.vote);
         p.drawPolygon(QPolygonF{at + QPointF(0, -6), at + QPointF(5.5, 5), at + QPointF(-5.5, 5)});
-    } else if (const auto* disk = trace::as<trace::Persisted>(r); disk && disk->what == trace::DurableKind::Txn) {
+    } else if (const auto* disk = trace::as<trace::Persisted>(r); disk && disk->what == trace::PersistedKind::Txn) {
         p.setPen(QPen(m_theme.text, 1.4));
         p.drawLine(at + QPointF(0, -LaneLayout::StripHalfHeight), at + QPointF(0, LaneLayout::StripHalfHeight));
     } else if (trace::as<trace::NodeKilled>(r)) {
@@ -316,7 +316,7 @@ void StripPainter::paintEvent(QPainter& p, const trace::Record& r) const {
     } else if (const std::size_t lane = m_index.laneOf(r); lane != 0) {
         const bool isRequest = trace::as<trace::ClientCall>(r) != nullptr;
         const QColor color = trace::as<trace::WatchFired>(r) ? m_theme.sync : m_theme.request;
-        const double y = m_layout.y[lane];
+        const double y = m_layout.laneCenters[lane];
         p.setPen(QPen(withAlpha(color, 120), 1, isRequest ? Qt::SolidLine : Qt::DotLine));
         p.drawLine(at, QPointF(at.x(), y));
         put(color);

@@ -16,10 +16,10 @@ namespace qs::app {
 
 /// The line that represents a message.
 struct MessageLine {
-    std::uint64_t sent = 0;
+    std::uint64_t sentSeq = 0;
     QLineF line;  ///< x is in pixels from the start of the run. y is in LaneLayout coordinates.
-    bool ended = false;
-    bool dropped = false;
+    bool hasEnded = false;
+    bool isDropped = false;
 };
 
 class StripPainter {
@@ -28,7 +28,8 @@ public:
                  const Theme& theme)
         : m_index(index), m_state(state), m_axis(axis), m_layout(layout), m_theme(theme) {}
 
-    /// Paints the strip between two run coordinates. The painter's x origin must be the start of the run.
+    /// Paints the strip from `left` to `right`, in pixels from the start of the run. The painter's x origin must be the
+    /// start of the run.
     void paint(QPainter& p, double left, double right) const;
     /// Returns true if the strip has too many records to draw individually.
     bool isDense(double left, double right) const;
@@ -37,12 +38,12 @@ public:
     MessageLine lineOf(std::uint64_t sent) const;
     void paintMessage(QPainter& p, const MessageLine& message) const;
     /// Paints what may still change: active faults and in-flight messages.
-    void paintUnfinished(QPainter& p, double left, double right) const;
+    void paintActiveFaultsAndMessages(QPainter& p, double left, double right) const;
 
     double pixelOf(std::uint64_t seq) const { return m_axis.pixelOf(m_index.records().at(seq)); }
     /// Returns the x coordinate of the latest time.
     double endPixel() const { return m_axis.length(); }
-    double yOf(NodeId node) const { return m_layout.y[node ? m_index.laneOf(node) : 0]; }
+    double yOf(NodeId node) const { return m_layout.laneCenters[node ? m_index.laneOf(node) : 0]; }
 
 private:
     void paintFaults(QPainter& p, double left, double right, bool finished) const;

@@ -26,7 +26,7 @@ double TimeAxis::pixelOf(VirtualTime at, std::uint64_t seq) const {
 
 double TimeAxis::pixelOf(VirtualTime time) const {
     if (m_mode == AxisMode::Time) return static_cast<double>(time.us) * m_scale;
-    return static_cast<double>(m_records->lastAt(time)) * m_scale;
+    return static_cast<double>(m_records->lastSeqAt(time)) * m_scale;
 }
 
 VirtualTime TimeAxis::timeAt(double pixel) const {
@@ -39,21 +39,21 @@ VirtualTime TimeAxis::timeAt(double pixel) const {
     return m_records->at(std::min(static_cast<std::uint64_t>(seq), m_records->size())).at;
 }
 
-std::uint64_t TimeAxis::firstAt(double pixel) const {
+std::uint64_t TimeAxis::firstSeqAt(double pixel) const {
     if (m_mode == AxisMode::Events) {
         const double seq = std::ceil(pixel / m_scale);
         return static_cast<std::uint64_t>(std::clamp(seq, 1.0, static_cast<double>(m_records->size() + 1)));
     }
     const auto us = static_cast<std::int64_t>(std::ceil(pixel / m_scale));
-    return m_records->lastAt(VirtualTime{us - 1}) + 1;
+    return m_records->lastSeqAt(VirtualTime{us - 1}) + 1;
 }
 
 void TimeAxis::setMode(AxisMode mode) {
     if (mode == m_mode) return;
     const double middle = m_left + m_width / 2;
     const VirtualTime time = timeAt(middle);
-    const double from = static_cast<double>(firstAt(m_left));
-    const double to = static_cast<double>(firstAt(m_left + m_width));
+    const double from = static_cast<double>(firstSeqAt(m_left));
+    const double to = static_cast<double>(firstSeqAt(m_left + m_width));
     const double span = static_cast<double>((timeAt(m_left + m_width) - timeAt(m_left)).us);
     m_mode = mode;
     m_scale = m_width / std::max(1.0, mode == AxisMode::Events ? to - from : span);
@@ -71,7 +71,7 @@ void TimeAxis::scrollTo(double left) {
     m_left = std::clamp(left, 0.0, std::max(0.0, length() + EndMargin - m_width));
 }
 
-void TimeAxis::fit() {
+void TimeAxis::zoomToFit() {
     m_scale = minScale();
     scrollTo(0);
 }

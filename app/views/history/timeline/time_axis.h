@@ -24,11 +24,11 @@ public:
     void setWidth(double width) { m_width = width; }
     double width() const { return m_width; }
     /// Sets the latest time, which may be after the last record.
-    void setEnd(VirtualTime end) { m_end = end; }
+    void setEndTime(VirtualTime end) { m_end = end; }
 
     /// Pixels per microsecond (AxisMode::Time) or per record (AxisMode::Events).
     double scale() const { return m_scale; }
-    /// Returns the run coordinate at the left edge of the view.
+    /// Returns the position of the view's left edge, in pixels from the start of the run.
     double left() const { return m_left; }
     /// Width of the whole run in pixels.
     double length() const;
@@ -41,13 +41,13 @@ public:
     VirtualTime timeAt(double pixel) const;
     /// Returns the sequence number of the first record at or after `pixel`, or the record count plus 1 if there is
     /// none.
-    std::uint64_t firstAt(double pixel) const;
+    std::uint64_t firstSeqAt(double pixel) const;
 
     /// Multiplies the scale by `factor`, within limits, keeping the time at view coordinate `x` in place.
     void zoom(double factor, double x);
     void scrollTo(double left);
     /// Scales the whole run to the width of the view.
-    void fit();
+    void zoomToFit();
     bool isAtEnd() const { return m_left >= length() + EndMargin - m_width - 1; }
     void scrollToEnd() { scrollTo(length() + EndMargin - m_width); }
 

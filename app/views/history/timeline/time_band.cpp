@@ -30,16 +30,16 @@ TimeBand::TimeBand(const TraceIndex& index, ViewState& state, QWidget* parent)
     connect(&index, &TraceIndex::updated, this, &TimeBand::readRecords);
     connect(&index, &TraceIndex::cursorChanged, this, &TimeBand::ensureCursorVisible);
     // The selected lock may have changed.
-    connect(&state, &ViewState::changed, this, qOverload<>(&QWidget::update));
+    connect(&state, &ViewState::selectionChanged, this, qOverload<>(&QWidget::update));
 }
 
-void TimeBand::setShowHolders(bool on) {
+void TimeBand::setShowLockHolders(bool on) {
     if (std::exchange(m_showsHolders, on) != on) update();
 }
 
-std::vector<HolderBar> TimeBand::holders() const {
-    return m_showsHolders ? holderBarsOf(m_state.selectedLock(), m_band, m_index, *m_clients)
-                          : std::vector<HolderBar>();
+std::vector<LockHolderBar> TimeBand::holderBars() const {
+    return m_showsHolders ? lockHolderBarsOf(m_state.selectedLock(), m_band, m_index, *m_clients)
+                          : std::vector<LockHolderBar>();
 }
 
 /// A short run starts at the left edge. A longer run shows its newest part, unless the user has scrolled back.
@@ -50,7 +50,7 @@ BandGeometry TimeBand::bandGeometry() const {
 void TimeBand::paintEvent(QPaintEvent*) {
     QPainter p(this);
     const Theme theme = themeOf(palette());
-    BandPainter(m_index, bandGeometry(), text(), theme, palette().color(backgroundRole())).paint(p, holders());
+    BandPainter(m_index, bandGeometry(), text(), theme, palette().color(backgroundRole())).paint(p, holderBars());
     if (!m_showsFocus) return;
     p.setPen(QPen(theme.accent, 2));
     p.setBrush(Qt::NoBrush);
@@ -61,11 +61,11 @@ void TimeBand::paintEvent(QPaintEvent*) {
 void TimeBand::readRecords() {
     if (!isVisible()) return;
     const double before = m_band.length();
-    // External clients' bars start and end between events, where positions shift over time. Repainting once per second
-    // is enough.
-    const bool hasExternalHolders = m_showsHolders && !m_state.selectedLock().empty() &&
-                                    !m_clients->locks.lockHolds().empty() &&
-                                    !m_index.live().recipes().clientOf(m_clients->locks.lockHolds().back().session);
+    // The bars of external clients start and end between events, so their positions shift as time passes. Repainting
+    // once per second is enough.
+    const bool hasExternalHolders =
+        m_showsHolders && !m_state.selectedLock().empty() && !m_clients->locks.lockHolds().empty() &&
+        !m_index.liveState().recipes().clientOf(m_clients->locks.lockHolds().back().session);
     std::size_t stamp = m_clients ? m_clients->requests.renameCount() : 0;
     if (hasExternalHolders) stamp += m_clients->expiries.noticeCount() + static_cast<std::size_t>(end().ms() / 1000);
     if (std::exchange(m_stamp, stamp) != stamp) update();
@@ -99,7 +99,7 @@ void TimeBand::ensureCursorVisible() {
         return scrollTo(0);
     }
     m_band.pin(end());
-    const double position = m_band.positionOf(m_index.now(), end(), m_index.shown().seq());
+    const double position = m_band.positionOf(m_index.now(), end(), m_index.shownState().seq());
     const double viewWidth = width() / fontScale();
     const double margin = std::min(60.0, viewWidth / 4);
     const double x = bandGeometry().toView(position) / fontScale();
@@ -117,8 +117,8 @@ void TimeBand::scrollTo(double scrollOffset) {
 // --- Input ---------------------------------------------------------------------------------------------------------
 
 void TimeBand::seekToEvent(const BandEvent& bandEvent) {
-    m_state.selectRecord(bandEvent.seq);
-    m_state.setCursor(Cursor{bandEvent.until, bandEvent.seq});
+    m_state.selectRecord(bandEvent.lastSeq);
+    m_state.setCursor(Cursor{bandEvent.until, bandEvent.lastSeq});
 }
 
 void TimeBand::seek(double x) {
@@ -150,11 +150,11 @@ void TimeBand::wheelEvent(QWheelEvent* event) {
 /// Seeks to the next mark, or to the previous one if `marks` is -1. Going past the last mark returns to live mode.
 void TimeBand::seekByMarks(int marks) {
     const auto& events = m_band.events();
-    const std::uint64_t shown = m_index.shown().seq();
+    const std::uint64_t shown = m_index.shownState().seq();
     const auto isNext = [&](const BandEvent& bandEvent) {
         return bandEvent.isMark() &&
-               (marks > 0 ? bandEvent.seq > shown
-                          : bandEvent.seq < shown || (m_index.isLive() && bandEvent.seq == shown));
+               (marks > 0 ? bandEvent.lastSeq > shown
+                          : bandEvent.lastSeq < shown || (m_index.isLive() && bandEvent.lastSeq == shown));
     };
     if (marks > 0) {
         const auto next = std::find_if(events.begin(), events.end(), isNext);
@@ -186,14 +186,14 @@ void TimeBand::keyPressEvent(QKeyEvent* event) {
 
 QString TimeBand::toolTipAt(QPointF point) const {
     const BandGeometry geometry = bandGeometry();
-    if (const BandEvent* mark = geometry.markAt(point.x()); mark && point.y() < geometry.barRow().top())
+    if (const BandEvent* mark = geometry.markAt(point.x()); mark && point.y() < geometry.barRowRect().top())
         return tr("%1 at %2").arg(labelOf(*mark), toQString(mark->at));
-    if (!holders().empty())
+    if (!holderBars().empty())
         return tr("Clients that believed they held the lock. Where two bars overlap, one client was wrong.");
     const LeaderSpan* span = geometry.leaderSpanAt(point);
     if (!span) return {};
-    return tr("%1, since %2").arg(text().spanLabel(*span), toQString(m_band.events()[span->startEvent].at)) + u'\n' +
-           tr("Click to go to this time. Double-click to open the sequence diagram.");
+    return tr("%1, since %2").arg(text().spanLabel(*span), toQString(m_band.events()[span->startEventIndex].at)) +
+           u'\n' + tr("Click to go to this time. Double-click to open the sequence diagram.");
 }
 
 }  // namespace qs::app

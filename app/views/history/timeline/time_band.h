@@ -20,17 +20,17 @@ class TimeBand : public TimeStrip {
 public:
     TimeBand(const TraceIndex& index, ViewState& state, QWidget* parent = nullptr);
 
-    const BandIndex& band() const { return m_band; }
+    const BandIndex& bandIndex() const { return m_band; }
     /// Enables labeling clients with their current names. `clients` must outlive the band.
     void setClients(const ClientInfo& clients) { m_clients = &clients; }
     /// Shows the holders of the selected lock instead of the leaders. Call setClients() first.
-    void setShowHolders(bool on);
+    void setShowLockHolders(bool on);
     /// Returns the label of a mark.
     QString labelOf(const BandEvent& bandEvent, bool isBrief = false) const {
         return text().markLabel(bandEvent, isBrief);
     }
     /// Returns the lock holder bars, sorted by fencing token. Empty if none are shown.
-    std::vector<HolderBar> holders() const;
+    std::vector<LockHolderBar> holderBars() const;
     /// Returns the x coordinate of `time`, which may be outside the widget.
     double pixelOf(VirtualTime time) const { return bandGeometry().toView(m_band.positionOf(time, end())); }
 
@@ -51,7 +51,7 @@ protected:
 private:
     BandGeometry bandGeometry() const;
     BandText text() const { return {m_index, m_clients}; }
-    VirtualTime end() const { return m_index.live().now(); }
+    VirtualTime end() const { return m_index.liveState().now(); }
     void readRecords();
     void ensureCursorVisible();
     void scrollTo(double scrollOffset);

@@ -60,12 +60,12 @@ ConnectionId connectionOf(const trace::Record& r) {
 
 TimelineIndex::TimelineIndex(const RecordStore& records, const IntervalIndex& intervals, const Membership& membership)
     : m_records(records), m_intervals(intervals), m_inFlightAtChunk(1) {
-    addLane({Lane::Kind::Ensemble, {}, {}});
-    for (const NodeId node : membership.all().nodes())
-        m_laneOfNode[node] = addLane({Lane::Kind::Node, node, {}});
+    addLane({TimelineLane::Kind::Ensemble, {}, {}});
+    for (const NodeId node : membership.allMembers().nodes())
+        m_laneOfNode[node] = addLane({TimelineLane::Kind::Node, node, {}});
 }
 
-std::size_t TimelineIndex::addLane(const Lane& lane) {
+std::size_t TimelineIndex::addLane(const TimelineLane& lane) {
     m_lanes.push_back(lane);
     m_totals.emplace_back();
     m_totals.back().firstBlock = static_cast<std::size_t>(m_read / BlockSize);
@@ -87,7 +87,7 @@ std::uint64_t TimelineIndex::readNewRecords() {
 void TimelineIndex::apply(const trace::Record& r) {
     trackClient(r);
     for (const FaultSpan& fault : m_intervals.faultsChangedBy(r.seq))
-        if (fault.end == r.seq) m_changedFrom = std::min(m_changedFrom, fault.begin);
+        if (fault.endSeq == r.seq) m_changedFrom = std::min(m_changedFrom, fault.beginSeq);
     if (trace::as<trace::MessageSent>(r)) m_inFlight.push_back(static_cast<std::uint32_t>(r.seq));
     const auto* received = trace::as<trace::MessageReceived>(r);
     const auto* dropped = trace::as<trace::MessageDropped>(r);
@@ -117,7 +117,7 @@ void TimelineIndex::trackClient(const trace::Record& r) {
     if (lane < m_lanes.size()) {
         m_lanes[lane].session = opened->session;
     } else if (m_lanes.size() <= m_laneOfNode.size() + MaxClientLanes) {
-        addLane({Lane::Kind::Client, {}, opened->session});
+        addLane({TimelineLane::Kind::Client, {}, opened->session});
     } else {
         m_lanes[--lane].session = {};
     }
@@ -127,7 +127,7 @@ void TimelineIndex::trackClient(const trace::Record& r) {
 std::size_t TimelineIndex::laneOfProgram(SessionId session) const {
     const std::string program = m_programOf(session);
     if (program.empty()) return m_lanes.size();
-    const auto isSameProgram = [&](const Lane& lane) { return m_programOf(lane.session) == program; };
+    const auto isSameProgram = [&](const TimelineLane& lane) { return m_programOf(lane.session) == program; };
     return static_cast<std::size_t>(std::ranges::find_if(m_lanes, isSameProgram) - m_lanes.begin());
 }
 
@@ -164,7 +164,7 @@ void TimelineIndex::countRecord(const trace::Record& r) {
         ++m_totals[laneOf(r)].now[static_cast<std::size_t>(category)];
 }
 
-CategoryCounts TimelineIndex::countBefore(std::size_t lane, std::uint64_t seq) const {
+CategoryCounts TimelineIndex::categoryCountsBefore(std::size_t lane, std::uint64_t seq) const {
     const Totals& totals = m_totals.at(lane);
     const std::uint64_t block = seq == 0 ? 0 : (seq - 1) / BlockSize;
     if (block <= totals.firstBlock || totals.atBlock.empty()) return {};

@@ -17,7 +17,7 @@
 namespace qs::app {
 
 /// A lane of the diagram: the whole ensemble (for commands), a replica, or a client.
-struct Lane {
+struct TimelineLane {
     enum class Kind { Ensemble, Node, Client };
     Kind kind = Kind::Ensemble;
     NodeId node;
@@ -26,8 +26,8 @@ struct Lane {
 
 using StateSpan = NodeSpan;
 
-/// Where there are more records than pixels, the diagram shows only a count per category. Count is the number of
-/// categories, and also denotes an uncategorized record.
+/// The categories in which the diagram counts records when there are too many to draw individually. `Count` is the
+/// number of categories, and also denotes an uncategorized record.
 enum class RecordCategory : std::uint8_t { Message, Transaction, Client, Fault, Count };
 using CategoryCounts = std::array<std::uint32_t, static_cast<std::size_t>(RecordCategory::Count)>;
 
@@ -41,14 +41,14 @@ public:
     /// Starting with the next readNewRecords(), all sessions of a program share one lane.
     void setProgramLookup(ProgramLookup programOf) { m_programOf = std::move(programOf); }
 
-    /// Reads the records appended since the last call. Returns the first sequence number affected: that of the first
-    /// new record, or of an earlier message or fault that has now ended.
+    /// Reads the records appended since the last call. Returns the lowest sequence number that needs repainting. This
+    /// is the first new record, or an earlier message or fault that has now ended.
     std::uint64_t readNewRecords();
 
     const RecordStore& records() const { return m_records; }
     /// Returns the ensemble lane, the replica lanes, and the client lanes in order of arrival. If there are too many
     /// clients, the last lane holds the overflow.
-    const std::vector<Lane>& lanes() const { return m_lanes; }
+    const std::vector<TimelineLane>& lanes() const { return m_lanes; }
     std::size_t laneOf(NodeId node) const { return m_laneOfNode.at(node); }
     /// Returns the lane of the record's client session, or 0 if there is none or it is not known yet.
     std::size_t laneOf(const trace::Record& r) const;
@@ -57,20 +57,20 @@ public:
     const std::vector<FaultSpan>& faults() const { return m_intervals.faults(); }
     /// Returns the sequence number of the record that received or dropped the message. Returns 0 if the message is in
     /// flight or `sent` is not a message.
-    std::uint64_t endOf(std::uint64_t sent) const { return sent < m_end.size() ? m_end[sent] : 0; }
+    std::uint64_t messageEndSeq(std::uint64_t sent) const { return sent < m_end.size() ? m_end[sent] : 0; }
     /// Returns the sorted sequence numbers of the MessageSent records of all messages now in flight.
-    const std::vector<std::uint32_t>& inFlight() const { return m_inFlight; }
-    /// Returns the sorted messages that were in flight at the start of the chunk containing `seq`. Any message in
-    /// flight at `seq` is one of these or was sent later in that chunk. Uses the latest chunk if that chunk has not
-    /// been read yet.
+    const std::vector<std::uint32_t>& inFlightMessages() const { return m_inFlight; }
+    /// Returns the sorted sequence numbers of the messages in flight at the start of the chunk that contains `seq`. Any
+    /// message in flight at `seq` is one of these or was sent later in that chunk. If the chunk has not been read yet,
+    /// uses the latest chunk.
     const std::vector<std::uint32_t>& inFlightAtChunkOf(std::uint64_t seq) const {
         return m_inFlightAtChunk[std::min<std::uint64_t>(seq / ChunkSize, m_inFlightAtChunk.size() - 1)];
     }
     /// Returns the lane's record count per category before `seq`, which is rounded down to a block boundary.
-    CategoryCounts countBefore(std::size_t lane, std::uint64_t seq) const;
+    CategoryCounts categoryCountsBefore(std::size_t lane, std::uint64_t seq) const;
 
     static constexpr std::uint64_t ChunkSize = 4096;  ///< Records per chunk in inFlightAtChunkOf().
-    static constexpr std::uint64_t BlockSize = 64;    ///< Records per block in countBefore().
+    static constexpr std::uint64_t BlockSize = 64;    ///< Records per block in categoryCountsBefore().
 
 private:
     /// Running totals of a lane, and their values at the end of each block.
@@ -86,18 +86,19 @@ private:
     std::size_t laneOfProgram(SessionId session) const;
     void mergeLanes(std::size_t lane, std::size_t earlier);
     void countRecord(const trace::Record& r);
-    std::size_t addLane(const Lane& lane);
+    std::size_t addLane(const TimelineLane& lane);
 
     const RecordStore& m_records;
     const IntervalIndex& m_intervals;
     ProgramLookup m_programOf = [](SessionId) { return std::string(); };
     std::uint64_t m_read = 0;
     std::uint64_t m_changedFrom = 1;
-    std::vector<Lane> m_lanes;
+    std::vector<TimelineLane> m_lanes;
     std::map<NodeId, std::size_t> m_laneOfNode;
     std::map<SessionId, std::size_t> m_laneOfSession;
     std::map<ConnectionId, SessionId> m_sessions;
-    std::deque<std::uint32_t> m_end;  ///< Backs endOf(). Indexed by the sequence number of the MessageSent record.
+    std::deque<std::uint32_t>
+        m_end;  ///< Backs messageEndSeq(). Indexed by the sequence number of the MessageSent record.
     std::vector<std::uint32_t> m_inFlight;
     std::vector<std::vector<std::uint32_t>> m_inFlightAtChunk;
     std::vector<Totals> m_totals;  ///< Indexed by lane.

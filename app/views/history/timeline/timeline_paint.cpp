@@ -49,7 +49,7 @@ void TimelineView::paintEvent(QPaintEvent*) {
     const int scrolled = verticalScrollBar()->value();
     p.setClipRect(QRectF(m_headerWidth, 0, viewport()->width() - m_headerWidth, viewport()->height()));
     p.setPen(QPen(m_theme.grid, 1));
-    for (const double y : m_layout.y)
+    for (const double y : m_layout.laneCenters)
         p.drawLine(QPointF(m_headerWidth, y - scrolled), QPointF(viewport()->width(), y - scrolled));
     const double right = m_axis.left() + m_axis.width();
     for (int i = static_cast<int>(m_axis.left() / StripWidth); static_cast<double>(i) * StripWidth < right; ++i)
@@ -57,7 +57,7 @@ void TimelineView::paintEvent(QPaintEvent*) {
     p.save();
     p.setRenderHint(QPainter::Antialiasing);
     p.translate(toView(0), -scrolled);
-    painter().paintUnfinished(p, m_axis.left(), right);
+    painter().paintActiveFaultsAndMessages(p, m_axis.left(), right);
     paintSelection(p);
     p.restore();
     paintLabels(p);
@@ -80,7 +80,7 @@ void TimelineView::paintRuler(QPainter& p) const {
         const double x = toView(pixel);
         p.setPen(m_theme.border);
         p.drawLine(QPointF(x, LaneLayout::RulerHeight - 5), QPointF(x, LaneLayout::RulerHeight));
-        p.setPen(m_theme.muted);
+        p.setPen(m_theme.mutedText);
         const QString text =
             byTime ? timeLabel(unit, step)
                    : tr("#%1 at %2").arg(unit, 0, 'f', 0).arg(QString::fromStdString(toString(m_axis.timeAt(pixel))));
@@ -91,13 +91,13 @@ void TimelineView::paintRuler(QPainter& p) const {
 }
 
 QString TimelineView::laneName(std::size_t at) const {
-    const Lane& lane = m_timeline.lanes()[at];
+    const TimelineLane& lane = m_timeline.lanes()[at];
     switch (lane.kind) {
-        case Lane::Kind::Ensemble:
+        case TimelineLane::Kind::Ensemble:
             return tr("Commands");
-        case Lane::Kind::Node:
+        case TimelineLane::Kind::Node:
             return tr("node %1").arg(lane.node.value);
-        case Lane::Kind::Client: {
+        case TimelineLane::Kind::Client: {
             if (!lane.session) return tr("others");
             const QString name = m_clients ? clientName(lane.session, m_clients->requests) : QString();
             return name.isEmpty() ? tr("client %1").arg(at - m_index.nodes().size()) : name;
@@ -112,11 +112,11 @@ void TimelineView::paintHeader(QPainter& p) const {
     p.drawLine(QPointF(m_headerWidth, 0), QPointF(m_headerWidth, viewport()->height()));
     p.setClipRect(QRectF(0, LaneLayout::RulerHeight, m_headerWidth, viewport()->height()));
     for (std::size_t i = 0; i < m_timeline.lanes().size(); ++i) {
-        const Lane& lane = m_timeline.lanes()[i];
-        const QRectF box(10, m_layout.y[i] - verticalScrollBar()->value() - m_layout.pitch / 2, m_headerWidth - 14,
-                         m_layout.pitch);
-        const bool selected = lane.kind == Lane::Kind::Node && lane.node == m_state.selectedNode();
-        p.setPen(lane.kind == Lane::Kind::Node ? m_theme.text : m_theme.muted);
+        const TimelineLane& lane = m_timeline.lanes()[i];
+        const QRectF box(10, m_layout.laneCenters[i] - verticalScrollBar()->value() - m_layout.laneSpacing / 2,
+                         m_headerWidth - 14, m_layout.laneSpacing);
+        const bool selected = lane.kind == TimelineLane::Kind::Node && lane.node == m_state.selectedNode();
+        p.setPen(lane.kind == TimelineLane::Kind::Node ? m_theme.text : m_theme.mutedText);
         QFont name = font();
         name.setBold(selected);
         p.setFont(name);
@@ -150,8 +150,8 @@ void TimelineView::paintLabels(QPainter& p) const {
     const double left = m_axis.left();
     const double right = left + m_axis.width();
     int drawn = 0;
-    for (const Lane& lane : m_timeline.lanes()) {
-        if (lane.kind != Lane::Kind::Node) continue;
+    for (const TimelineLane& lane : m_timeline.lanes()) {
+        if (lane.kind != TimelineLane::Kind::Node) continue;
         const auto& all = m_timeline.stateSpans(lane.node);
         const auto pixel = [&](const StateSpan& s) { return m_axis.pixelOf(s.from, s.seq); };
         auto it = std::partition_point(all.begin(), all.end(), [&](const StateSpan& s) { return pixel(s) <= left; });
@@ -164,7 +164,7 @@ void TimelineView::paintLabels(QPainter& p) const {
             const QString text = labelOf(*it);
             const double width = metrics.horizontalAdvance(text);
             if (width > to - from - 3) continue;
-            const double y = m_layout.y[m_timeline.laneOf(lane.node)] - verticalScrollBar()->value();
+            const double y = m_layout.laneCenters[m_timeline.laneOf(lane.node)] - verticalScrollBar()->value();
             QColor chip = m_theme.surface;
             chip.setAlpha(215);
             const QRectF box(toView(from) - 2, y - LaneLayout::StripHalfHeight - 2 - metrics.height(), width + 4,
@@ -200,7 +200,7 @@ void TimelineView::paintSelection(QPainter& p) const {
 
 void TimelineView::paintCursor(QPainter& p) const {
     const double x = toView(m_index.isLive() ? m_axis.length() : m_axis.pixelOf(m_index.now()));
-    const QColor color = m_index.isLive() ? m_theme.muted : m_theme.bad;
+    const QColor color = m_index.isLive() ? m_theme.mutedText : m_theme.bad;
     p.setPen(QPen(color, m_index.isLive() ? 1 : 1.6));
     p.drawLine(QPointF(x, 0), QPointF(x, viewport()->height()));
     p.setPen(Qt::NoPen);
@@ -213,15 +213,15 @@ void TimelineView::paintCursor(QPainter& p) const {
 QString TimelineView::recordToolTip(quint64 seq) const {
     const RecordStore& records = m_index.records();
     const trace::Record& r = records.at(seq);
-    QString out = RecordText::line(r, records.tables(), m_clients);
-    if (const std::uint64_t end = m_timeline.endOf(seq); end != 0) {
+    QString out = RecordText::describeLine(r, records.tables(), m_clients);
+    if (const std::uint64_t end = m_timeline.messageEndSeq(seq); end != 0) {
         out += u'\n' + tr("%1 after %2")
                            .arg(trace::as<trace::MessageDropped>(records.at(end)) ? tr("dropped") : tr("received"),
                                 spanText(records.at(end).at - r.at));
     }
     const quint64 selected = m_state.selectedRecord();
     if (selected != seq && records.contains(selected)) {
-        out += u'\n' + tr("%1 from the selected event").arg(spanText(r.at - records.at(selected).at));
+        out += u'\n' + tr("%1 relative to the selected event").arg(spanText(r.at - records.at(selected).at));
     }
     return out;
 }
@@ -231,8 +231,8 @@ QString TimelineView::laneToolTip(QPointF point) const {
     if (point.x() >= m_headerWidth) return {};
     const double y = point.y() + verticalScrollBar()->value();
     for (std::size_t i = 0; i < m_timeline.lanes().size(); ++i) {
-        const Lane& lane = m_timeline.lanes()[i];
-        if (std::abs(m_layout.y[i] - y) > m_layout.pitch / 2 || !lane.session) continue;
+        const TimelineLane& lane = m_timeline.lanes()[i];
+        if (std::abs(m_layout.laneCenters[i] - y) > m_layout.laneSpacing / 2 || !lane.session) continue;
         return tr("session 0x%1").arg(static_cast<quint64>(lane.session.value), 0, 16);
     }
     return {};
@@ -272,7 +272,7 @@ void TimelineView::contextMenuEvent(QContextMenuEvent* event) {
     }
     menu.addAction(tr("Zoom in"), this, [this] { zoomBy(2); });
     menu.addAction(tr("Zoom out"), this, [this] { zoomBy(0.5); });
-    menu.addAction(tr("Fit whole run"), this, &TimelineView::fit);
+    menu.addAction(tr("Fit whole run"), this, &TimelineView::zoomToFit);
     menu.exec(byKeyboard ? mapToGlobal(QPoint(40, 40)) : event->globalPos());
 }
 

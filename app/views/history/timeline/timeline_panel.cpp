@@ -37,7 +37,7 @@ TimelinePanel::TimelinePanel(const TraceIndex& index, ViewState& state, QWidget*
     column->addWidget(m_view, 1);
     column->addLayout(foot);
     connect(m_view, &TimelineView::axisChanged, this, &TimelinePanel::refresh);
-    connect(&m_state, &ViewState::changed, this, &TimelinePanel::showSelected);
+    connect(&m_state, &ViewState::selectionChanged, this, &TimelinePanel::showSelected);
     setFocusProxy(m_view);
     refresh();
     showSelected();
@@ -75,8 +75,8 @@ void TimelinePanel::makeTools() {
     connect(m_byEvents, &QToolButton::clicked, m_view, [this] { m_view->setAxisMode(AxisMode::Events); });
     connect(out, &QToolButton::clicked, m_view, [this] { m_view->zoomBy(0.5); });
     connect(in, &QToolButton::clicked, m_view, [this] { m_view->zoomBy(2); });
-    connect(all, &QToolButton::clicked, m_view, &TimelineView::fit);
-    connect(m_follow, &QToolButton::clicked, m_view, &TimelineView::setFollow);
+    connect(all, &QToolButton::clicked, m_view, &TimelineView::zoomToFit);
+    connect(m_follow, &QToolButton::clicked, m_view, &TimelineView::setFollowing);
     connect(m_cause, &QToolButton::clicked, m_view, &TimelineView::selectCause);
     connect(m_effect, &QToolButton::clicked, m_view, &TimelineView::selectEffect);
 }
@@ -124,7 +124,7 @@ void TimelinePanel::setClients(const ClientInfo& clients) {
     showSelected();
 }
 
-void TimelinePanel::toggleAxis() {
+void TimelinePanel::toggleAxisMode() {
     m_view->setAxisMode(m_view->axis().mode() == AxisMode::Time ? AxisMode::Events : AxisMode::Time);
 }
 
@@ -140,7 +140,7 @@ void TimelinePanel::showSelected() {
     const bool any = records.contains(seq);
     m_cause->setEnabled(any && records.at(seq).cause != 0);
     m_effect->setEnabled(any && !records.effectsOf(seq).empty());
-    const QString text = any ? RecordText::line(records.at(seq), records.tables(), m_clients)
+    const QString text = any ? RecordText::describeLine(records.at(seq), records.tables(), m_clients)
                              : tr("Click an event to see what caused it.");
     m_selected->setText(text);
 }

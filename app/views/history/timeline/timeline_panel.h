@@ -27,9 +27,9 @@ public:
     void setTheme(const Theme& theme);
     /// Enables labeling clients by name. `clients` must outlive the panel.
     void setClients(const ClientInfo& clients);
-    void toggleAxis();
+    void toggleAxisMode();
     /// Returns the toolbar for the axis, zoom, message filter and causality. The caller adds it to a layout.
-    QWidget* tools() const { return m_tools; }
+    QWidget* toolBar() const { return m_tools; }
     TimelineView& view() { return *m_view; }
 
 private:

@@ -34,14 +34,14 @@ TimelineView::TimelineView(const TraceIndex& index, ViewState& state, QWidget* p
     viewport()->setMouseTracking(true);
     connect(&index, &TraceIndex::updated, this, &TimelineView::onUpdated);
     connect(&state, &ViewState::cursorChanged, this, [this] {
-        if (!m_state.cursor()) setFollow(true);  // Going live also scrolls to the latest time.
+        if (!m_state.cursor()) setFollowing(true);  // Going live also scrolls to the latest time.
     });
     connect(&index, &TraceIndex::cursorChanged, viewport(), qOverload<>(&QWidget::update));
-    connect(&state, &ViewState::changed, this, [this] {
+    connect(&state, &ViewState::selectionChanged, this, [this] {
         const quint64 selected = m_state.selectedRecord();
         // False if a node or znode was selected instead.
         const bool another = std::exchange(m_revealed, selected) != selected;
-        if (another && selected != 0 && m_index.records().contains(selected)) reveal(selected);
+        if (another && selected != 0 && m_index.records().contains(selected)) scrollToRecord(selected);
         viewport()->update();
     });
     connect(&state, &ViewState::filterChanged, this, &TimelineView::invalidateStrips);
@@ -55,8 +55,8 @@ void TimelineView::setTheme(const Theme& theme) {
 }
 
 int TimelineView::heightFor(int maxReplicas) const {
-    const int lanes = 1 + std::min(maxReplicas, m_index.membership().all().size());
-    return static_cast<int>(LaneLayout::RulerHeight + LaneLayout::MinPitch * lanes);
+    const int lanes = 1 + std::min(maxReplicas, m_index.membership().allMembers().size());
+    return static_cast<int>(LaneLayout::RulerHeight + LaneLayout::MinLaneSpacing * lanes);
 }
 
 // --- Following the run ---------------------------------------------------------------------------------------------
@@ -72,7 +72,7 @@ void TimelineView::loadNewRecords() {
     const double oldEnd = m_axis.length();
     const std::size_t lanes = m_timeline.lanes().size();
     const std::uint64_t from = m_timeline.readNewRecords();
-    m_axis.setEnd(m_index.live().now());
+    m_axis.setEndTime(m_index.liveState().now());
     double dirty = oldEnd;
     if (m_index.records().contains(from)) dirty = std::min(dirty, painter().pixelOf(from));
     invalidateStripsFrom(dirty);
@@ -94,7 +94,7 @@ void TimelineView::invalidateStripsFrom(double pixel) {
 void TimelineView::setClients(const ClientInfo& clients) {
     m_clients = &clients;
     m_timeline.setProgramLookup(
-        [&clients](SessionId session) { return programOf(clients.requests.externalName(session)); });
+        [&clients](SessionId session) { return programNameOf(clients.requests.externalName(session)); });
     relayout();
 }
 
@@ -134,7 +134,7 @@ void TimelineView::axisMoved() {
     emit axisChanged();
 }
 
-void TimelineView::setFollow(bool follow) {
+void TimelineView::setFollowing(bool follow) {
     if (follow == m_follow) return;
     m_follow = follow;
     if (follow) m_axis.scrollToEnd();
@@ -154,8 +154,8 @@ void TimelineView::zoomBy(double factor) {
     axisMoved();
 }
 
-void TimelineView::fit() {
-    m_axis.fit();
+void TimelineView::zoomToFit() {
+    m_axis.zoomToFit();
     invalidateStrips();
     axisMoved();
 }
@@ -166,11 +166,11 @@ void TimelineView::scrollToPixel(double left) {
     axisMoved();
 }
 
-void TimelineView::reveal(quint64 seq) {
+void TimelineView::scrollToRecord(quint64 seq) {
     const double pixel = painter().pixelOf(seq);
     const double margin = std::min(60.0, m_axis.width() / 4);
     if (pixel < m_axis.left() + margin || pixel > m_axis.left() + m_axis.width() - margin) {
-        if (pixel >= m_axis.length() - margin) return setFollow(true);
+        if (pixel >= m_axis.length() - margin) return setFollowing(true);
         scrollToPixel(pixel - m_axis.width() / 2);
     }
 }
@@ -203,7 +203,7 @@ void TimelineView::selectNeighbor(int step) {
     const RecordStore& records = m_index.records();
     if (records.size() == 0) return;
     const quint64 selected = m_state.selectedRecord();
-    if (!records.contains(selected)) return select(std::max<quint64>(1, m_axis.firstAt(m_axis.left()) - 1));
+    if (!records.contains(selected)) return select(std::max<quint64>(1, m_axis.firstSeqAt(m_axis.left()) - 1));
     const NodeId node = records.at(selected).node;
     for (quint64 seq = selected + static_cast<quint64>(step); records.contains(seq);
          seq += static_cast<quint64>(step)) {
@@ -213,7 +213,7 @@ void TimelineView::selectNeighbor(int step) {
 
 void TimelineView::moveCursor(double x) {
     const VirtualTime time = m_axis.timeAt(toRun(x));
-    if (time >= m_index.live().now()) {
+    if (time >= m_index.liveState().now()) {
         m_state.setCursor({});
     } else {
         m_state.setCursor(Cursor{time, 0});
@@ -238,14 +238,14 @@ quint64 TimelineView::recordAt(QPointF point) const {
         best = seq;
         bestDistance = distance;
     };
-    const std::uint64_t after = m_axis.firstAt(x + HitRadius);
-    for (std::uint64_t seq = m_axis.firstAt(x - HitRadius); seq < after; ++seq) {
+    const std::uint64_t after = m_axis.firstSeqAt(x + HitRadius);
+    for (std::uint64_t seq = m_axis.firstSeqAt(x - HitRadius); seq < after; ++seq) {
         const trace::Record& r = m_index.records().at(seq);
         if (!isDrawn(seq)) continue;
         const double y = strips.yOf(r.node);
         const std::size_t lane = m_timeline.laneOf(r);
         double distance = std::hypot(m_axis.pixelOf(r) - at.x(), y - at.y());
-        if (lane != 0) distance = std::min(distance, std::abs(m_layout.y[lane] - at.y()) + 2);
+        if (lane != 0) distance = std::min(distance, std::abs(m_layout.laneCenters[lane] - at.y()) + 2);
         // Prefer other events over messages at the same position.
         consider(seq,
                  trace::as<trace::MessageSent>(r) || trace::as<trace::MessageReceived>(r) ? distance + 2 : distance);
@@ -255,7 +255,7 @@ quint64 TimelineView::recordAt(QPointF point) const {
         const QLineF& l = message.line;
         const double along = std::clamp(
             QPointF::dotProduct(at - l.p1(), l.p2() - l.p1()) / std::max(1.0, l.length() * l.length()), 0.0, 1.0);
-        consider(message.sent, QLineF(at, l.pointAt(along)).length());
+        consider(message.sentSeq, QLineF(at, l.pointAt(along)).length());
     }
     return best;
 }
@@ -335,7 +335,7 @@ void TimelineView::wheelEvent(QWheelEvent* event) {
     event->accept();
 }
 
-/// Overrides the window's shortcuts for the cause and effect keys.
+/// Handles Ctrl+Left (cause) and Ctrl+Right (effect) here instead of as window shortcuts.
 bool TimelineView::event(QEvent* event) {
     if (event->type() == QEvent::ShortcutOverride) {
         const auto* key = static_cast<QKeyEvent*>(event);
@@ -361,7 +361,7 @@ void TimelineView::keyPressEvent(QKeyEvent* event) {
         case Qt::Key_Home:
             return scrollToPixel(0);
         case Qt::Key_End:
-            return setFollow(true);
+            return setFollowing(true);
         case Qt::Key_PageUp:
             return scrollToPixel(m_axis.left() - m_axis.width());
         case Qt::Key_PageDown:

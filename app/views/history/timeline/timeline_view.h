@@ -26,17 +26,17 @@ public:
     /// Enables labeling clients by name. `clients` must outlive the view.
     void setClients(const ClientInfo& clients);
     const TimeAxis& axis() const { return m_axis; }
-    const TimelineIndex& timeline() const { return m_timeline; }
+    const TimelineIndex& timelineIndex() const { return m_timeline; }
     /// Returns true if the view scrolls automatically to the latest time.
     bool isFollowing() const { return m_follow; }
-    void setFollow(bool follow);
+    void setFollowing(bool follow);
     void setAxisMode(AxisMode mode);
     void zoomBy(double factor);
-    void fit();
+    void zoomToFit();
     void scrollToPixel(double left);
     /// Scrolls the record into view. If the record is near the latest time, scrolls to the end instead and starts
     /// following the run.
-    void reveal(quint64 seq);
+    void scrollToRecord(quint64 seq);
     /// Selects the record that caused the selected one.
     void selectCause();
     /// Selects the first record caused by the selected one, skipping timers and hidden message types.
@@ -113,7 +113,8 @@ private:
     bool m_follow = true;
     quint64 m_revealed = 0;  ///< The most recently selected record.
     bool m_scrubbing = false;
-    double m_panFrom = -1;  ///< The run coordinate kept under the mouse while panning. Negative when not panning.
+    /// The position under the mouse while panning, in pixels from the start of the run. Negative when not panning.
+    double m_panFrom = -1;
 };
 
 }  // namespace qs::app

@@ -35,7 +35,7 @@ BallotGrid::BallotGrid(const TraceIndex& index, ViewState& state, QWidget* paren
     });
     connect(&index, &TraceIndex::cursorChanged, this, &BallotGrid::refresh);
     connect(m_view, &QTableView::activated, this, [this, &index, &state](const QModelIndex& cell) {
-        const std::uint64_t record = m_table.recordOf(cell);
+        const std::uint64_t record = m_table.recordSeqOf(cell);
         if (record == 0) return;
         state.selectRecord(record);
         state.setCursor(Cursor{index.records().at(record).at, record});

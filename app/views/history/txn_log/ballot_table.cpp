@@ -10,15 +10,15 @@
 namespace qs::app {
 
 BallotTable::BallotTable(const TraceIndex& index, QObject* parent)
-    : QAbstractTableModel(parent), m_index(index), m_acceptors(index.setting().paxos.acceptors.nodes()) {
+    : QAbstractTableModel(parent), m_index(index), m_acceptors(index.settings().paxosRules.acceptors.nodes()) {
     refresh();
 }
 
 std::vector<BallotTable::Column> BallotTable::currentColumns() const {
-    const PaxosState& paxos = m_index.shown().paxos();
+    const PaxosState& paxos = m_index.shownState().paxos();
     std::vector<Column> out;
     for (const auto& [ballot, votes] : paxos.ballots())
-        out.push_back({ballot, votes, votes.value.index != 0 && paxos.rules().isQuorum(votes.accepted)});
+        out.push_back({ballot, votes, votes.value.index != 0 && paxos.rules().isQuorum(votes.acceptedBy)});
     return out;
 }
 
@@ -39,11 +39,11 @@ void BallotTable::setTheme(const Theme& theme) {
     endResetModel();
 }
 
-std::uint64_t BallotTable::recordOf(const QModelIndex& cell) const {
+std::uint64_t BallotTable::recordSeqOf(const QModelIndex& cell) const {
     const RecordStore& records = m_index.records();
     const Ballot ballot = at(cell.column()).ballot;
     std::uint64_t promised = 0;
-    for (std::uint64_t seq = m_index.shown().seq(); seq > 0; --seq) {
+    for (std::uint64_t seq = m_index.shownState().seq(); seq > 0; --seq) {
         const trace::Record& record = records.at(seq);
         const auto* begun = trace::as<trace::BallotStarted>(record);
         if (begun && begun->ballot == ballot) break;
@@ -64,9 +64,10 @@ int BallotTable::columnCount(const QModelIndex& parent) const {
     return parent.isValid() ? 0 : static_cast<int>(m_columns.size());
 }
 
-ValueItem BallotTable::valueOf(const Column& column) const {
+IndexedPaxosValue BallotTable::valueOf(const Column& column) const {
     if (column.votes.value.index == 0) return {};
-    return {toQString(m_index.tables().text(column.votes.value)), m_index.shown().paxos().indexOf(column.votes.value)};
+    return {toQString(m_index.tables().text(column.votes.value)),
+            m_index.shownState().paxos().indexOf(column.votes.value)};
 }
 
 QVariant BallotTable::valueIcon(const Column& column) const {
@@ -76,19 +77,19 @@ QVariant BallotTable::valueIcon(const Column& column) const {
     out.fill(Qt::transparent);
     QPainter p(&out);
     p.setRenderHint(QPainter::Antialiasing);
-    const int number = valueOf(column).number;
+    const int number = valueOf(column).index;
     paintValueMark(p, number, QPointF(side, side) / 2, side * 0.36, valueColor(number, m_theme));
     return out;
 }
 
 QString BallotTable::cellText(const Column& column, NodeId acceptor) const {
-    if (column.votes.accepted.contains(acceptor)) return valueOf(column).name;
-    return column.votes.promised.contains(acceptor) ? tr("promised") : QString();
+    if (column.votes.acceptedBy.contains(acceptor)) return valueOf(column).name;
+    return column.votes.promisedBy.contains(acceptor) ? tr("promised") : QString();
 }
 
 QString BallotTable::toolTipFor(const Column& column) const {
     const QString proposer = nodePhrase(column.ballot.proposer(), m_index.tables());
-    const ValueItem value = valueOf(column);
+    const IndexedPaxosValue value = valueOf(column);
     if (!value) return tr("Ballot %1 from %2 has no value yet.").arg(toQString(column.ballot), proposer);
     return (column.isChosen ? tr("Ballot %1 from %2: a quorum has accepted %3.")
                             : tr("Ballot %1 from %2: %3 has not been accepted by a quorum."))
@@ -99,7 +100,7 @@ QVariant BallotTable::data(const QModelIndex& cell, int role) const {
     if (!cell.isValid()) return {};
     const Column& column = at(cell.column());
     const NodeId acceptor = acceptorOf(cell.row());
-    const bool hasAccepted = column.votes.accepted.contains(acceptor);
+    const bool hasAccepted = column.votes.acceptedBy.contains(acceptor);
     switch (role) {
         case Qt::DisplayRole:
             return cellText(column, acceptor);
@@ -108,9 +109,9 @@ QVariant BallotTable::data(const QModelIndex& cell, int role) const {
         case Qt::DecorationRole:
             return hasAccepted ? valueIcon(column) : QVariant();
         case Qt::ForegroundRole:
-            return hasAccepted ? valueColor(valueOf(column).number, m_theme) : m_theme.muted;
+            return hasAccepted ? valueColor(valueOf(column).index, m_theme) : m_theme.mutedText;
         case Qt::BackgroundRole:
-            return hasAccepted && column.isChosen ? valueFill(valueOf(column).number, m_theme) : QVariant();
+            return hasAccepted && column.isChosen ? valueFill(valueOf(column).index, m_theme) : QVariant();
         default:
             return {};
     }
@@ -120,7 +121,7 @@ QVariant BallotTable::headerData(int section, Qt::Orientation orientation, int r
     const int count = orientation == Qt::Vertical ? rowCount() : columnCount();
     if (section < 0 || section >= count) return {};
     if (orientation == Qt::Vertical)
-        return role == Qt::DisplayRole ? nameOf(acceptorOf(section), m_index.tables()) : QVariant();
+        return role == Qt::DisplayRole ? nodeDisplayName(acceptorOf(section), m_index.tables()) : QVariant();
     const Column& column = at(section);
     if (role == Qt::DisplayRole)
         return column.isChosen ? tr("%1 chosen", "a ballot").arg(toQString(column.ballot)) : toQString(column.ballot);

@@ -1,5 +1,5 @@
 // A table model of the Paxos votes at the cursor, with one row per acceptor and one column per ballot. A cell shows the
-// value that the acceptor accepted in that ballot, or that it made a promise.
+// value that the acceptor accepted in that ballot, or "promised" if the acceptor only made a promise.
 #pragma once
 
 #include <QAbstractTableModel>
@@ -21,7 +21,7 @@ public:
     void refresh();
     /// Returns the sequence number of the record in which the acceptor accepted the cell's ballot or, failing that,
     /// promised it. Returns 0 if it did neither.
-    std::uint64_t recordOf(const QModelIndex& cell) const;
+    std::uint64_t recordSeqOf(const QModelIndex& cell) const;
 
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;
@@ -38,7 +38,7 @@ private:
     std::vector<Column> currentColumns() const;
     NodeId acceptorOf(int row) const { return m_acceptors[static_cast<std::size_t>(row)]; }
     const Column& at(int column) const { return m_columns[static_cast<std::size_t>(column)]; }
-    ValueItem valueOf(const Column& column) const;
+    IndexedPaxosValue valueOf(const Column& column) const;
     QVariant valueIcon(const Column& column) const;
     QString cellText(const Column& column, NodeId acceptor) const;
     QString toolTipFor(const Column& column) const;

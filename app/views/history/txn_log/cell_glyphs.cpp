@@ -13,8 +13,8 @@ namespace {
 constexpr int ShapeSize = 13;
 constexpr int Margin = 2;
 
-constexpr EntryStep AllSteps[] = {EntryStep::Logged,    EntryStep::Durable, EntryStep::Acked,
-                                  EntryStep::Committed, EntryStep::Applied, EntryStep::Removed};
+constexpr EntryStage AllSteps[] = {EntryStage::Logged,    EntryStage::Durable, EntryStage::Acked,
+                                   EntryStage::Committed, EntryStage::Applied, EntryStage::Removed};
 
 void paintCheckmark(QPainter& p, QRectF box, const QColor& color) {
     p.setPen(QPen(color, 1.8, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
@@ -23,53 +23,53 @@ void paintCheckmark(QPainter& p, QRectF box, const QColor& color) {
     p.drawPolyline(QPolygonF{at(0.24, 0.54), at(0.43, 0.74), at(0.78, 0.3)});
 }
 
-/// Height of the bar for a step, as a fraction of the cell.
-qreal barHeightOf(EntryStep step) {
+/// Returns the height of the bar for a stage, as a fraction of the cell height.
+qreal barHeightOf(EntryStage step) {
     switch (step) {
-        case EntryStep::Absent:
+        case EntryStage::Absent:
             return 0;
-        case EntryStep::Logged:
+        case EntryStage::Logged:
             return 0.2;
-        case EntryStep::Durable:
+        case EntryStage::Durable:
             return 0.4;
-        case EntryStep::Acked:
+        case EntryStage::Acked:
             return 0.6;
-        case EntryStep::Committed:
+        case EntryStage::Committed:
             return 0.8;
-        case EntryStep::Applied:
-        case EntryStep::Removed:
+        case EntryStage::Applied:
+        case EntryStage::Removed:
             return 1;
     }
     return 0;
 }
 
-void paintBar(QPainter& p, EntryMark mark, QRectF box, const Theme& theme) {
-    const QColor color = colorOf(mark.step, theme);
-    const qreal height = box.height() * barHeightOf(mark.step);
+void paintBar(QPainter& p, EntryStatus mark, QRectF box, const Theme& theme) {
+    const QColor color = colorOf(mark.stage, theme);
+    const qreal height = box.height() * barHeightOf(mark.stage);
     const QRectF bar(box.x(), box.bottom() - height, box.width(), height);
     if (mark.durable) {
         p.fillRect(bar, color);
         return;
     }
-    p.fillRect(bar, QBrush(color, mark.step == EntryStep::Removed ? Qt::BDiagPattern : Qt::Dense5Pattern));
+    p.fillRect(bar, QBrush(color, mark.stage == EntryStage::Removed ? Qt::BDiagPattern : Qt::Dense5Pattern));
 }
 
 }  // namespace
 
-QColor colorOf(EntryStep step, const Theme& theme) {
+QColor colorOf(EntryStage step, const Theme& theme) {
     switch (step) {
-        case EntryStep::Absent:
+        case EntryStage::Absent:
             break;
-        case EntryStep::Logged:
-            return theme.muted;
-        case EntryStep::Durable:
+        case EntryStage::Logged:
+            return theme.mutedText;
+        case EntryStage::Durable:
             return theme.proposal;
-        case EntryStep::Acked:
+        case EntryStage::Acked:
             return theme.ack;
-        case EntryStep::Committed:
-        case EntryStep::Applied:
+        case EntryStage::Committed:
+        case EntryStage::Applied:
             return theme.commit;
-        case EntryStep::Removed:
+        case EntryStage::Removed:
             return theme.bad;
     }
     return theme.grid;
@@ -86,24 +86,24 @@ void CellGlyphs::reset(const Theme& theme, const QFont& font, qreal devicePixelR
 int CellGlyphs::labeledCellWidth(const QFont& font) {
     const QFontMetrics metrics(font);
     int widest = 0;
-    for (const EntryStep step : AllSteps)
-        widest = std::max(widest, metrics.horizontalAdvance(GridText::step(step)));
+    for (const EntryStage step : AllSteps)
+        widest = std::max(widest, metrics.horizontalAdvance(GridText::stageName(step)));
     return widest + ShapeSize + 4 * Margin + 10;
 }
 
-const QPixmap& CellGlyphs::glyph(EntryMark mark) {
-    const int key = static_cast<int>(mark.step) * 2 + (mark.durable ? 1 : 0);
+const QPixmap& CellGlyphs::glyph(EntryStatus mark) {
+    const int key = static_cast<int>(mark.stage) * 2 + (mark.durable ? 1 : 0);
     auto it = m_cache.find(key);
     if (it == m_cache.end()) it = m_cache.insert(key, draw(mark));
     return *it;
 }
 
-/// Paints the shape of a step: a hollow square for Logged, a half-filled square for Durable, a filled square for Acked,
-/// a diamond for Committed, a circle with a checkmark for Applied, and a cross for Removed. If the transaction is not
-/// durable, the shape is hollow with a dashed outline. Squares never have a checkmark, which would make them look like
-/// check boxes.
-void CellGlyphs::paintShape(QPainter& p, EntryMark mark, QRectF box, const Theme& theme) {
-    const QColor color = colorOf(mark.step, theme);
+/// Paints the shape of a stage: a hollow square for Logged, a half-filled square for Durable, a filled square for
+/// Acked, a diamond for Committed, a circle with a checkmark for Applied, and a cross for Removed. If the transaction
+/// is not durable, the shape is hollow with a dashed outline. Squares never have a checkmark, which would make them
+/// look like check boxes.
+void CellGlyphs::paintShape(QPainter& p, EntryStatus mark, QRectF box, const Theme& theme) {
+    const QColor color = colorOf(mark.stage, theme);
     QPen rim(color, 1.5);
     if (!mark.durable) rim.setDashPattern({2, 1.6});
     const QRectF square = box.adjusted(1, 1, -1, -1);
@@ -112,20 +112,20 @@ void CellGlyphs::paintShape(QPainter& p, EntryMark mark, QRectF box, const Theme
         p.setBrush(fill);
         p.drawRoundedRect(square, 2, 2);
     };
-    switch (mark.step) {
-        case EntryStep::Absent:
+    switch (mark.stage) {
+        case EntryStage::Absent:
             break;
-        case EntryStep::Logged:
+        case EntryStage::Logged:
             outline(Qt::NoBrush);
             break;
-        case EntryStep::Durable:
+        case EntryStage::Durable:
             p.fillRect(QRectF(square.x(), square.center().y(), square.width(), square.height() / 2), color);
             outline(Qt::NoBrush);
             break;
-        case EntryStep::Acked:
+        case EntryStage::Acked:
             outline(mark.durable ? QBrush(color) : QBrush(Qt::NoBrush));
             break;
-        case EntryStep::Committed: {
+        case EntryStage::Committed: {
             const QPointF c = box.center();
             const qreal r = box.width() / 2;
             p.setPen(Qt::NoPen);
@@ -133,13 +133,13 @@ void CellGlyphs::paintShape(QPainter& p, EntryMark mark, QRectF box, const Theme
             p.drawPolygon(QPolygonF{c - QPointF(0, r), c + QPointF(r, 0), c + QPointF(0, r), c - QPointF(r, 0)});
             break;
         }
-        case EntryStep::Applied:
+        case EntryStage::Applied:
             p.setPen(rim);
             p.setBrush(mark.durable ? QBrush(color) : QBrush(Qt::NoBrush));
             p.drawEllipse(box.adjusted(0.5, 0.5, -0.5, -0.5));
             paintCheckmark(p, square, mark.durable ? theme.surface : color);
             break;
-        case EntryStep::Removed:
+        case EntryStage::Removed:
             p.setPen(QPen(color, 1.8));
             p.drawLine(square.topLeft(), square.bottomRight());
             p.drawLine(square.topRight(), square.bottomLeft());
@@ -147,11 +147,11 @@ void CellGlyphs::paintShape(QPainter& p, EntryMark mark, QRectF box, const Theme
     }
 }
 
-QPixmap CellGlyphs::draw(EntryMark mark) const {
+QPixmap CellGlyphs::draw(EntryStatus mark) const {
     QPixmap pixmap((QSizeF(m_cell) * m_ratio).toSize());
     pixmap.setDevicePixelRatio(m_ratio);
     pixmap.fill(Qt::transparent);
-    if (mark.step == EntryStep::Absent) return pixmap;
+    if (mark.stage == EntryStage::Absent) return pixmap;
     QPainter p(&pixmap);
     const QRectF cell(QPointF(0, 0), QSizeF(m_cell));
     if (m_cell.width() < MinShapeWidth) {
@@ -160,8 +160,8 @@ QPixmap CellGlyphs::draw(EntryMark mark) const {
     }
     p.setRenderHint(QPainter::Antialiasing);
     const QRectF chip = cell.adjusted(1, Margin, -1, -Margin);
-    QColor tint = colorOf(mark.step, m_theme);
-    tint.setAlpha(mark.step == EntryStep::Logged ? 16 : 34);
+    QColor tint = colorOf(mark.stage, m_theme);
+    tint.setAlpha(mark.stage == EntryStage::Logged ? 16 : 34);
     p.setPen(Qt::NoPen);
     p.setBrush(tint);
     p.drawRoundedRect(chip, 4, 4);
@@ -171,8 +171,9 @@ QPixmap CellGlyphs::draw(EntryMark mark) const {
     paintShape(p, mark, shape, m_theme);
     if (!showLabel) return pixmap;
     p.setFont(m_font);
-    p.setPen(mark.step == EntryStep::Removed ? m_theme.bad : m_theme.text);
-    p.drawText(chip.adjusted(ShapeSize + 12, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, GridText::step(mark.step));
+    p.setPen(mark.stage == EntryStage::Removed ? m_theme.bad : m_theme.text);
+    p.drawText(chip.adjusted(ShapeSize + 12, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter,
+               GridText::stageName(mark.stage));
     return pixmap;
 }
 

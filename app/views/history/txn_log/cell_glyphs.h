@@ -1,5 +1,6 @@
-// Cached glyphs for the cells of the log grid. Each step has a distinct shape, with a label if the cell is wide enough.
-// Narrow cells show a bar instead, whose height and fill indicate the step.
+// Cached glyphs for the cells of the log grid. Each transaction stage (logged, durable, and so on) has a distinct
+// shape, with a label if the cell is wide enough. Narrow cells show a bar instead, whose height and fill indicate the
+// stage.
 #pragma once
 
 #include <QHash>
@@ -10,7 +11,7 @@
 
 namespace qs::app {
 
-QColor colorOf(EntryStep step, const Theme& theme);
+QColor colorOf(EntryStage step, const Theme& theme);
 
 class CellGlyphs {
 public:
@@ -19,13 +20,13 @@ public:
 
     void reset(const Theme& theme, const QFont& font, qreal devicePixelRatio, QSize cell);
     /// Returns the cell-sized glyph for `mark`.
-    const QPixmap& glyph(EntryMark mark);
+    const QPixmap& glyph(EntryStatus mark);
     /// Returns the cell width in pixels that fits a shape and the longest label.
     static int labeledCellWidth(const QFont& font);
-    static void paintShape(QPainter& p, EntryMark mark, QRectF box, const Theme& theme);
+    static void paintShape(QPainter& p, EntryStatus mark, QRectF box, const Theme& theme);
 
 private:
-    QPixmap draw(EntryMark mark) const;
+    QPixmap draw(EntryStatus mark) const;
 
     Theme m_theme = lightTheme();
     QFont m_font;

@@ -4,17 +4,17 @@
 
 namespace qs::app {
 
-QRect GridGeometry::body() const {
+QRect GridGeometry::bodyRect() const {
     return {metrics.gutterWidth, metrics.headerHeight, std::max(0, viewport.width() - metrics.gutterWidth),
             std::max(0, viewport.height() - metrics.headerHeight - metrics.footerHeight)};
 }
 
 int GridGeometry::maxScrollX() const {
-    return std::max(0, contentWidth() - body().width());
+    return std::max(0, contentWidth() - bodyRect().width());
 }
 
 int GridGeometry::maxScrollY() const {
-    return std::max(0, contentHeight() - body().height());
+    return std::max(0, contentHeight() - bodyRect().height());
 }
 
 QRect GridGeometry::cellRect(GridCell cell) const {
@@ -24,29 +24,30 @@ QRect GridGeometry::cellRect(GridCell cell) const {
 }
 
 std::optional<GridCell> GridGeometry::cellAt(QPoint point) const {
-    if (!body().contains(point)) return std::nullopt;
+    if (!bodyRect().contains(point)) return std::nullopt;
     const GridCell cell{static_cast<std::size_t>((point.y() - metrics.headerHeight + scrollY) / metrics.rowHeight),
                         static_cast<std::size_t>((point.x() - metrics.gutterWidth + scrollX) / metrics.cellWidth)};
-    if (cell.row >= rows || cell.column >= columns) return std::nullopt;
+    if (cell.row >= rowCount || cell.column >= columnCount) return std::nullopt;
     return cell;
 }
 
 std::pair<std::size_t, std::size_t> GridGeometry::visibleColumns() const {
     const int width = metrics.cellWidth;
-    const auto first = std::min(columns, static_cast<std::size_t>(scrollX / width));
-    const auto last = std::min(columns, static_cast<std::size_t>((scrollX + body().width() + width - 1) / width));
+    const auto first = std::min(columnCount, static_cast<std::size_t>(scrollX / width));
+    const auto last =
+        std::min(columnCount, static_cast<std::size_t>((scrollX + bodyRect().width() + width - 1) / width));
     return {first, last};
 }
 
 QRect GridGeometry::headerRect(std::size_t first, std::size_t last) const {
-    const int left = std::max(cellRect({0, first}).x(), body().x());
-    const int right = std::min(cellRect({0, last}).x(), body().x() + body().width());
+    const int left = std::max(cellRect({0, first}).x(), bodyRect().x());
+    const int right = std::min(cellRect({0, last}).x(), bodyRect().x() + bodyRect().width());
     return {left, 0, std::max(0, right - left), metrics.headerHeight};
 }
 
-QPoint GridGeometry::scrolledTo(GridCell cell) const {
+QPoint GridGeometry::scrollPositionFor(GridCell cell) const {
     const QRect rect = cellRect(cell);
-    const QRect area = body();
+    const QRect area = bodyRect();
     int x = scrollX + std::max(0, rect.x() + rect.width() - area.x() - area.width());
     int y = scrollY + std::max(0, rect.y() + rect.height() - area.y() - area.height());
     x -= std::max(0, area.x() - (rect.x() - (x - scrollX)));

@@ -27,28 +27,28 @@ struct GridMetrics {
 struct GridGeometry {
     GridMetrics metrics;
     QSize viewport;
-    std::size_t rows = 0;
-    std::size_t columns = 0;
+    std::size_t rowCount = 0;
+    std::size_t columnCount = 0;
     int scrollX = 0;
     int scrollY = 0;
 
     /// The part of the viewport that shows cells.
-    QRect body() const;
-    int contentWidth() const { return static_cast<int>(columns) * metrics.cellWidth; }
-    int contentHeight() const { return static_cast<int>(rows) * metrics.rowHeight; }
+    QRect bodyRect() const;
+    int contentWidth() const { return static_cast<int>(columnCount) * metrics.cellWidth; }
+    int contentHeight() const { return static_cast<int>(rowCount) * metrics.rowHeight; }
     int maxScrollX() const;
     int maxScrollY() const;
-    /// Returns the cell's rectangle in viewport coordinates. It may be outside body().
+    /// Returns the cell's rectangle in viewport coordinates. It may be outside bodyRect().
     QRect cellRect(GridCell cell) const;
-    /// Returns the cell at a viewport position, or nullopt if the position is outside body() or past the last row or
-    /// column.
+    /// Returns the cell at a viewport position, or nullopt if the position is outside bodyRect() or past the last row
+    /// or column.
     std::optional<GridCell> cellAt(QPoint point) const;
     /// Returns the half-open range of columns that are at least partly visible.
     std::pair<std::size_t, std::size_t> visibleColumns() const;
     /// Returns the visible part of the header above the columns [first, last). The range must not be empty.
     QRect headerRect(std::size_t first, std::size_t last) const;
     /// Returns the nearest scroll position at which the whole cell is visible.
-    QPoint scrolledTo(GridCell cell) const;
+    QPoint scrollPositionFor(GridCell cell) const;
 };
 
 /// Returns the horizontal scroll position that keeps the content at viewport coordinate `x` in place when the cell

@@ -20,24 +20,24 @@ constexpr qreal DimmedOpacity = 0.3;
 
 void GridPainter::paintColumns(QPainter& p, CellGlyphs& glyphs) const {
     p.fillRect(QRect({}, m_grid.viewport), m_theme.surface);
-    p.setClipRect(QRect(m_grid.body().x(), 0, m_grid.body().width(), m_grid.viewport.height()));
+    p.setClipRect(QRect(m_grid.bodyRect().x(), 0, m_grid.bodyRect().width(), m_grid.viewport.height()));
     paintRows(p);
     paintColumnHeaders(p);
-    p.setClipRect(m_grid.body());
+    p.setClipRect(m_grid.bodyRect());
     paintCells(p, glyphs);
 }
 
 /// Shades alternate epochs and draws the row separators.
 void GridPainter::paintRows(QPainter& p) const {
-    const QRect body = m_grid.body();
+    const QRect body = m_grid.bodyRect();
     const auto [first, last] = m_grid.visibleColumns();
     for (std::size_t column = first; column < last; ++column) {
         if (m_index.tables().zxid(txnAt(column)).epoch().value % 2 != 0) continue;
         const QRect cell = m_grid.cellRect({0, column});
-        p.fillRect(QRect(cell.x(), 0, cell.width(), body.y() + body.height()), m_theme.raised);
+        p.fillRect(QRect(cell.x(), 0, cell.width(), body.y() + body.height()), m_theme.raisedSurface);
     }
     p.setPen(m_theme.grid);
-    for (std::size_t row = 0; row <= m_grid.rows; ++row) {
+    for (std::size_t row = 0; row <= m_grid.rowCount; ++row) {
         const int y = m_grid.cellRect({row, 0}).y();
         if (y >= body.y()) p.drawLine(body.x(), y, m_grid.viewport.width(), y);
     }
@@ -51,8 +51,10 @@ std::vector<EpochHeader> GridPainter::epochHeaders() const {
     for (std::size_t begin = first, end = first; begin < last; begin = end) {
         while (end < last && epochAt(end) == epochAt(begin))
             ++end;
-        EpochHeader head{
-            epochAt(begin), m_grid.headerRect(begin, end), {}, m_logIndex.knownAt(txnAt(begin), m_index.shown().seq())};
+        EpochHeader head{epochAt(begin),
+                         m_grid.headerRect(begin, end),
+                         {},
+                         m_logIndex.isKnownAt(txnAt(begin), m_index.shownState().seq())};
         for (const QString& label : {tr("epoch %1").arg(head.epoch.value), QString::number(head.epoch.value)}) {
             const int available =
                 end == m_logIndex.columns().size() ? m_grid.viewport.width() - head.rect.x() : head.rect.width();
@@ -70,9 +72,9 @@ void GridPainter::paintEpochs(QPainter& p) const {
     const QFontMetrics metrics(m_font);
     for (const EpochHeader& head : epochHeaders()) {
         p.setPen(m_theme.border);
-        if (head.rect.x() > m_grid.body().x())
-            p.drawLine(head.rect.x(), 0, head.rect.x(), m_grid.body().y() + m_grid.body().height());
-        p.setPen(head.known ? m_theme.text : m_theme.down);
+        if (head.rect.x() > m_grid.bodyRect().x())
+            p.drawLine(head.rect.x(), 0, head.rect.x(), m_grid.bodyRect().y() + m_grid.bodyRect().height());
+        p.setPen(head.existsAtCursor ? m_theme.text : m_theme.down);
         p.drawText(head.rect.x() + EpochGap, metrics.ascent() + 3, head.label);
     }
 }
@@ -82,22 +84,22 @@ void GridPainter::paintEpochs(QPainter& p) const {
 void GridPainter::paintColumnHeaders(QPainter& p) const {
     paintEpochs(p);
     const QFontMetrics metrics(m_font);
-    const std::uint64_t seq = m_index.shown().seq();
+    const std::uint64_t seq = m_index.shownState().seq();
     const int lineHeight = metrics.height() + 2;
     const auto [first, last] = m_grid.visibleColumns();
-    int counterFree = m_grid.body().x();
+    int counterFree = m_grid.bodyRect().x();
     for (std::size_t column = first; column < last; ++column) {
         const trace::TxnRef txn = txnAt(column);
         const Zxid zxid = m_index.tables().zxid(txn);
         const QRect cell = m_grid.cellRect({0, column});
-        const bool known = m_logIndex.knownAt(txn, seq);
+        const bool known = m_logIndex.isKnownAt(txn, seq);
         // Text is measured only where it may fit, because measuring is slow.
         if (cell.center().x() >= counterFree) {
             const QString counter = QString::number(zxid.counter());
             const int width = metrics.horizontalAdvance(counter);
-            const int left = std::max(cell.center().x() - width / 2, m_grid.body().x());
+            const int left = std::max(cell.center().x() - width / 2, m_grid.bodyRect().x());
             if (left >= counterFree) {
-                p.setPen(!known ? m_theme.down : isDimmed(txn) ? m_theme.muted : m_theme.text);
+                p.setPen(!known ? m_theme.down : isDimmed(txn) ? m_theme.mutedText : m_theme.text);
                 p.drawText(left, lineHeight + metrics.ascent() + 2, counter);
                 counterFree = left + width + 8;
             }
@@ -105,18 +107,18 @@ void GridPainter::paintColumnHeaders(QPainter& p) const {
         if (!known) continue;
         const QRect band(cell.x() + (cell.width() > 8 ? 1 : 0), m_grid.metrics.headerHeight - BandHeight - 1,
                          cell.width() - (cell.width() > 8 ? 2 : 0), BandHeight);
-        const bool committed = m_logIndex.committedAt(txn, seq) != 0;
+        const bool committed = m_logIndex.commitRecordSeqOf(txn, seq) != 0;
         p.fillRect(band, committed ? QBrush(m_theme.commit) : QBrush(m_theme.proposal, Qt::Dense5Pattern));
     }
 }
 
 void GridPainter::paintCells(QPainter& p, CellGlyphs& glyphs) const {
-    const TxnLogIndex::CursorState cursorState = m_logIndex.stateAt(m_index.shown().seq());
+    const TxnLogIndex::CursorState cursorState = m_logIndex.stateAt(m_index.shownState().seq());
     const auto [first, last] = m_grid.visibleColumns();
-    for (std::size_t row = 0; row < m_grid.rows; ++row) {
+    for (std::size_t row = 0; row < m_grid.rowCount; ++row) {
         for (std::size_t column = first; column < last; ++column) {
-            const EntryMark mark = m_logIndex.mark(cursorState, row, txnAt(column));
-            if (mark.step == EntryStep::Absent) continue;
+            const EntryStatus mark = m_logIndex.entryStatus(cursorState, row, txnAt(column));
+            if (mark.stage == EntryStage::Absent) continue;
             p.setOpacity(isDimmed(txnAt(column)) ? DimmedOpacity : 1);
             p.drawPixmap(m_grid.cellRect({row, column}).topLeft(), glyphs.glyph(mark));
         }
@@ -124,11 +126,11 @@ void GridPainter::paintCells(QPainter& p, CellGlyphs& glyphs) const {
     p.setOpacity(1);
 }
 
-void GridPainter::paintCurrent(QPainter& p, GridCell current, bool hasFocus) const {
+void GridPainter::paintCurrentCell(QPainter& p, GridCell current, bool hasFocus) const {
     QColor shade = m_theme.accent;
     shade.setAlpha(26);
     const QRect cell = m_grid.cellRect(current);
-    p.fillRect(QRect(cell.x(), m_grid.body().y(), cell.width(), m_grid.contentHeight()), shade);
+    p.fillRect(QRect(cell.x(), m_grid.bodyRect().y(), cell.width(), m_grid.contentHeight()), shade);
     p.setRenderHint(QPainter::Antialiasing);
     p.setPen(QPen(m_theme.accent, hasFocus ? 2 : 1));
     p.setBrush(Qt::NoBrush);
@@ -137,15 +139,15 @@ void GridPainter::paintCurrent(QPainter& p, GridCell current, bool hasFocus) con
 }
 
 void GridPainter::paintGutter(QPainter& p, NodeId selected) const {
-    const QRect body = m_grid.body();
+    const QRect body = m_grid.bodyRect();
     p.setClipRect(QRect(0, body.y(), body.x(), body.height()));
     QFont bold = m_font;
     bold.setBold(true);
-    for (std::size_t row = 0; row < m_grid.rows; ++row) {
+    for (std::size_t row = 0; row < m_grid.rowCount; ++row) {
         const NodeState& node = m_index.node(m_logIndex.replicas()[row]);
         const QRect cell = m_grid.cellRect({row, 0});
         const QRect box(0, cell.y(), body.x(), cell.height());
-        if (node.id == selected) p.fillRect(box, m_theme.soft);
+        if (node.id == selected) p.fillRect(box, m_theme.selectionBackground);
         p.setFont(bold);
         p.setPen(m_theme.text);
         p.drawText(box.adjusted(10, 0, 0, 0), Qt::AlignVCenter, QString::number(node.id.value));
@@ -165,12 +167,12 @@ void GridPainter::paintGutter(QPainter& p, NodeId selected) const {
 void GridPainter::paintCorner(QPainter& p) const {
     const QFontMetrics metrics = p.fontMetrics();
     const auto draw = [&](const QString& label, int baseline) {
-        p.drawText(m_grid.body().x() - 2 * EpochGap - metrics.horizontalAdvance(label), baseline, label);
+        p.drawText(m_grid.bodyRect().x() - 2 * EpochGap - metrics.horizontalAdvance(label), baseline, label);
     };
     const std::vector<EpochHeader> heads = epochHeaders();
     const bool isBare = std::ranges::any_of(
         heads, [](const EpochHeader& head) { return head.label == QString::number(head.epoch.value); });
-    p.setPen(m_theme.muted);
+    p.setPen(m_theme.mutedText);
     if (isBare) draw(tr("epoch"), metrics.ascent() + 3);
     if (!heads.empty()) draw(tr("write"), metrics.height() + metrics.ascent() + 4);
 }
@@ -183,12 +185,13 @@ void GridPainter::paintLegend(QPainter& p, const std::vector<QRect>& items) cons
     p.drawLine(foot.topLeft(), foot.topRight());
     p.setRenderHint(QPainter::Antialiasing);
     for (std::size_t i = 0; i < items.size(); ++i) {
-        const auto step = static_cast<EntryStep>(i + static_cast<std::size_t>(EntryStep::Logged));
+        const auto step = static_cast<EntryStage>(i + static_cast<std::size_t>(EntryStage::Logged));
         const QRect item = items[i].translated(foot.topLeft());
-        const EntryMark mark{step, step != EntryStep::Logged && step != EntryStep::Removed};
+        const EntryStatus mark{step, step != EntryStage::Logged && step != EntryStage::Removed};
         CellGlyphs::paintShape(p, mark, QRectF(item.x(), item.center().y() - 6, 13, 13), m_theme);
-        p.setPen(m_theme.muted);
-        p.drawText(item.adjusted(LegendShapeWidth, 0, 0, 0), Qt::AlignVCenter | Qt::TextDontClip, GridText::step(step));
+        p.setPen(m_theme.mutedText);
+        p.drawText(item.adjusted(LegendShapeWidth, 0, 0, 0), Qt::AlignVCenter | Qt::TextDontClip,
+                   GridText::stageName(step));
     }
 }
 

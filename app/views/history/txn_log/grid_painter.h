@@ -14,8 +14,8 @@ namespace qs::app {
 struct EpochHeader {
     Epoch epoch;
     QRect rect;
-    QString label;       ///< "epoch 2", "2" or empty, whichever fits. The last heading may extend past its columns.
-    bool known = false;  ///< Whether the first visible transaction existed at the displayed time.
+    QString label;  ///< "epoch 2", "2" or empty, whichever fits. The last heading may extend past its columns.
+    bool existsAtCursor = false;  ///< Whether the first visible transaction existed at the displayed time.
 };
 
 class GridPainter {
@@ -31,14 +31,14 @@ public:
     /// Paints the background, the column headers and the cells, and leaves the painter clipped to the cells.
     void paintColumns(QPainter& p, CellGlyphs& glyphs) const;
     /// Frames the current cell and shades its column.
-    void paintCurrent(QPainter& p, GridCell current, bool hasFocus) const;
+    void paintCurrentCell(QPainter& p, GridCell current, bool hasFocus) const;
     /// Paints the row headers.
     void paintGutter(QPainter& p, NodeId selected) const;
-    /// `items` holds the rectangle of each step, starting with Logged, relative to the footer.
+    /// `items` holds the legend rectangle of each stage, starting with Logged, relative to the footer.
     void paintLegend(QPainter& p, const std::vector<QRect>& items) const;
 
 private:
-    /// Session creation is painted fainter than a write.
+    /// Returns true for session creation, which is painted fainter than a write.
     bool isDimmed(trace::TxnRef txn) const { return opensSession(txn, m_index.tables()); }
     trace::TxnRef txnAt(std::size_t column) const { return m_logIndex.columns()[column]; }
     void paintRows(QPainter& p) const;

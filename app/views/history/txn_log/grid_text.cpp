@@ -8,21 +8,21 @@
 
 namespace qs::app {
 
-QString GridText::step(EntryStep step) {
-    switch (step) {
-        case EntryStep::Absent:
+QString GridText::stageName(EntryStage stageName) {
+    switch (stageName) {
+        case EntryStage::Absent:
             break;
-        case EntryStep::Logged:
+        case EntryStage::Logged:
             return tr("logged");
-        case EntryStep::Durable:
+        case EntryStage::Durable:
             return tr("durable");
-        case EntryStep::Acked:
+        case EntryStage::Acked:
             return tr("acked");
-        case EntryStep::Committed:
+        case EntryStage::Committed:
             return tr("committed");
-        case EntryStep::Applied:
+        case EntryStage::Applied:
             return tr("applied");
-        case EntryStep::Removed:
+        case EntryStage::Removed:
             return tr("removed");
     }
     return {};
@@ -37,7 +37,7 @@ QString GridText::title(trace::TxnRef txn) const {
 /// has no earlier proposal.
 QString GridText::timeSinceProposal(std::uint64_t seq, trace::TxnRef txn) const {
     const VirtualTime at = m_records.at(seq).at;
-    const std::uint64_t proposed = m_records.proposedAt(txn);
+    const std::uint64_t proposed = m_records.proposalSeqOf(txn);
     if (proposed == 0 || proposed > seq) return tr("at %1").arg(toQString(at));
     const double ms = static_cast<double>((at - m_records.at(proposed).at).us) / 1000.0;
     return tr("+%1 ms").arg(QString::number(ms, 'f', ms < 10 ? 1 : 0));
@@ -46,27 +46,27 @@ QString GridText::timeSinceProposal(std::uint64_t seq, trace::TxnRef txn) const 
 QString GridText::removalReason(std::uint64_t seq) const {
     const trace::Record& r = m_records.at(seq);
     if (const auto* e = trace::as<trace::Persisted>(r)) {
-        return e->what == trace::DurableKind::Truncation ? tr("truncated (not in the leader's history)")
-                                                         : tr("replaced by a snapshot that does not contain it");
+        return e->what == trace::PersistedKind::Truncation ? tr("truncated (not in the leader's history)")
+                                                           : tr("discarded when a snapshot was installed");
     }
     if (trace::as<trace::DiskLost>(r)) return tr("lost in a disk failure");
     return tr("lost in a crash before it was synced");
 }
 
 QList<GridText::Line> GridText::history(std::uint64_t seq, std::size_t row, trace::TxnRef txn) const {
-    const EntryHistory seqs = m_logIndex.seqs(seq, row, txn);
+    const EntryHistory seqs = m_logIndex.entryHistory(seq, row, txn);
     QList<Line> lines;
     const auto add = [&](std::uint64_t recordSeq, const QString& what) {
         if (recordSeq != 0) lines.append({tr("%1 %2").arg(what, timeSinceProposal(recordSeq, txn)), recordSeq});
     };
-    add(seqs.logged, tr("appended to the log"));
-    const auto* durable = seqs.durable == 0 ? nullptr : trace::as<trace::Persisted>(m_records.at(seqs.durable));
-    const bool snapshot = durable && durable->what == trace::DurableKind::Snapshot;
-    add(seqs.durable, snapshot ? tr("persisted in a snapshot") : tr("synced to disk"));
-    add(seqs.acked, tr("ACK received by the leader"));
-    add(seqs.committed, tr("committed by the leader"));
-    add(seqs.applied, tr("applied to the data tree"));
-    if (seqs.removed != 0) add(seqs.removed, removalReason(seqs.removed));
+    add(seqs.loggedSeq, tr("appended to the log"));
+    const auto* durable = seqs.durableSeq == 0 ? nullptr : trace::as<trace::Persisted>(m_records.at(seqs.durableSeq));
+    const bool snapshot = durable && durable->what == trace::PersistedKind::Snapshot;
+    add(seqs.durableSeq, snapshot ? tr("persisted in a snapshot") : tr("synced to disk"));
+    add(seqs.ackedSeq, tr("ACK received by the leader"));
+    add(seqs.committedSeq, tr("committed by the leader"));
+    add(seqs.appliedSeq, tr("applied to the data tree"));
+    if (seqs.removedSeq != 0) add(seqs.removedSeq, removalReason(seqs.removedSeq));
     std::stable_sort(lines.begin(), lines.end(), [](const Line& a, const Line& b) { return a.seq < b.seq; });
     return lines;
 }
@@ -78,7 +78,7 @@ QString GridText::toolTip(std::uint64_t seq, std::size_t row, trace::TxnRef txn)
         lines << tr("A client opened a session. This is logged as a transaction but does not change any znode.");
     const QList<Line> events = history(seq, row, txn);
     const bool here = std::any_of(events.begin(), events.end(),
-                                  [&](const Line& line) { return line.seq != m_logIndex.committedAt(txn, seq); });
+                                  [&](const Line& line) { return line.seq != m_logIndex.commitRecordSeqOf(txn, seq); });
     lines << (here ? tr("On node %1:").arg(node) : tr("Node %1 does not have this transaction.").arg(node));
     for (const Line& line : events)
         lines << line.text;

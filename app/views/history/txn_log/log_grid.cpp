@@ -20,7 +20,7 @@ namespace qs::app {
 
 namespace {
 
-/// Pixels per zoom level. 0 means wide enough for the labels.
+/// Cell width in pixels for each zoom level. 0 means wide enough for the labels.
 constexpr std::array<int, 4> CellWidths{4, 10, 26, 0};
 
 constexpr int LegendMargin = 10;
@@ -36,7 +36,7 @@ LogGrid::LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
     : QAbstractScrollArea(parent),
       m_index(index),
       m_state(state),
-      m_logIndex(index.records(), index.intervals(), index.setting()) {
+      m_logIndex(index.records(), index.intervals(), index.settings()) {
     setFocusPolicy(Qt::StrongFocus);
     setFrameShape(QFrame::NoFrame);
     setAccessibleName(tr("Transaction log"));
@@ -49,7 +49,7 @@ LogGrid::LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
     connect(&m_catchUpTimer, &QTimer::timeout, this, &LogGrid::onUpdated);
     connect(&index, &TraceIndex::updated, this, &LogGrid::onUpdated);
     connect(&index, &TraceIndex::cursorChanged, this, &LogGrid::onCursorMoved);
-    connect(&state, &ViewState::changed, this, &LogGrid::syncSelection);
+    connect(&state, &ViewState::selectionChanged, this, &LogGrid::syncSelection);
     connect(&state, &ViewState::cursorChanged, this, [this] {
         if (!m_state.cursor()) m_txn = {};  // Going live clears the cell selected in history.
     });
@@ -66,13 +66,13 @@ void LogGrid::paintEvent(QPaintEvent*) {
     const GridPainter painter = gridPainter();
     QPainter p(viewport());
     painter.paintColumns(p, m_glyphs);
-    if (const auto current = currentCell()) painter.paintCurrent(p, *current, hasFocus());
+    if (const auto current = currentCell()) painter.paintCurrentCell(p, *current, hasFocus());
     painter.paintGutter(p, m_state.selectedNode());
     painter.paintLegend(p, m_legend);
     if (!m_logIndex.columns().empty()) return;
-    p.setPen(m_theme.muted);
+    p.setPen(m_theme.mutedText);
     constexpr int TextInset = 8;
-    p.drawText(gridGeometry().body().adjusted(TextInset, 0, -TextInset, 0), Qt::AlignCenter | Qt::TextWordWrap,
+    p.drawText(gridGeometry().bodyRect().adjusted(TextInset, 0, -TextInset, 0), Qt::AlignCenter | Qt::TextWordWrap,
                tr("No transactions yet. Each one will appear as a column."));
 }
 
@@ -113,13 +113,13 @@ QSize LogGrid::minimumSizeHint() const {
 
 /// Arranges the legend in equal-width columns, using as few rows as the view width allows.
 void LogGrid::updateLegendLayout() {
-    constexpr int Steps = static_cast<int>(EntryStep::Removed) - static_cast<int>(EntryStep::Logged) + 1;
+    constexpr int Steps = static_cast<int>(EntryStage::Removed) - static_cast<int>(EntryStage::Logged) + 1;
     const QFontMetrics metrics(font());
     const int line = metrics.height() + 6;
     int widest = 0;
     for (int i = 0; i < Steps; ++i) {
-        const auto step = static_cast<EntryStep>(i + static_cast<int>(EntryStep::Logged));
-        widest = std::max(widest, metrics.horizontalAdvance(GridText::step(step)));
+        const auto step = static_cast<EntryStage>(i + static_cast<int>(EntryStage::Logged));
+        widest = std::max(widest, metrics.horizontalAdvance(GridText::stageName(step)));
     }
     const int pitch = GridPainter::LegendShapeWidth + widest + LegendGap;
     const int inLine = std::clamp((viewport()->width() - 2 * LegendMargin + LegendGap) / pitch, 1, Steps);
@@ -134,19 +134,19 @@ void LogGrid::updateLegendLayout() {
 void LogGrid::updateScrollBars() {
     const GridGeometry grid = gridGeometry();
     horizontalScrollBar()->setRange(0, grid.maxScrollX());
-    horizontalScrollBar()->setPageStep(std::max(1, grid.body().width()));
+    horizontalScrollBar()->setPageStep(std::max(1, grid.bodyRect().width()));
     horizontalScrollBar()->setSingleStep(std::max(16, m_metrics.cellWidth));
     verticalScrollBar()->setRange(0, grid.maxScrollY());
-    verticalScrollBar()->setPageStep(std::max(1, grid.body().height()));
+    verticalScrollBar()->setPageStep(std::max(1, grid.bodyRect().height()));
     verticalScrollBar()->setSingleStep(m_metrics.rowHeight);
     if (m_follow) followLatest();
 }
 
 void LogGrid::followLatest() {
-    const std::size_t known = m_logIndex.columnsKnownAt(shownSeq());
+    const std::size_t known = m_logIndex.columnCountAt(shownSeq());
     GridGeometry grid = gridGeometry();
     const int end = static_cast<int>(known) * m_metrics.cellWidth;
-    horizontalScrollBar()->setValue(std::clamp(end - grid.body().width(), 0, grid.maxScrollX()));
+    horizontalScrollBar()->setValue(std::clamp(end - grid.bodyRect().width(), 0, grid.maxScrollX()));
     m_follow = true;
 }
 
@@ -164,8 +164,8 @@ void LogGrid::zoomBy(int steps, int x) {
 
 void LogGrid::scrollContentsBy(int, int) {
     const GridGeometry grid = gridGeometry();
-    const int newest = static_cast<int>(m_logIndex.columnsKnownAt(shownSeq())) * m_metrics.cellWidth;
-    m_follow = grid.scrollX >= std::min(newest - grid.body().width(), grid.maxScrollX());
+    const int newest = static_cast<int>(m_logIndex.columnCountAt(shownSeq())) * m_metrics.cellWidth;
+    m_follow = grid.scrollX >= std::min(newest - grid.bodyRect().width(), grid.maxScrollX());
     viewport()->update();
 }
 
@@ -217,9 +217,9 @@ std::optional<GridCell> LogGrid::currentCell() const {
 }
 
 std::uint64_t LogGrid::recordOf(GridCell cell) const {
-    const EntryHistory f = m_logIndex.seqs(shownSeq(), cell.row, txnAt(cell.column));
-    const std::uint64_t own = std::max({f.logged, f.durable, f.acked, f.applied, f.removed});
-    return f.applied > f.removed || f.removed == 0 ? own : f.removed;
+    const EntryHistory f = m_logIndex.entryHistory(shownSeq(), cell.row, txnAt(cell.column));
+    const std::uint64_t own = std::max({f.loggedSeq, f.durableSeq, f.ackedSeq, f.appliedSeq, f.removedSeq});
+    return f.appliedSeq > f.removedSeq || f.removedSeq == 0 ? own : f.removedSeq;
 }
 
 // --- Mouse and keyboard --------------------------------------------------------------------------------------------
@@ -227,7 +227,7 @@ std::uint64_t LogGrid::recordOf(GridCell cell) const {
 void LogGrid::setCurrent(GridCell cell) {
     m_row = cell.row;
     m_txn = txnAt(cell.column);
-    const QPoint scroll = gridGeometry().scrolledTo(cell);
+    const QPoint scroll = gridGeometry().scrollPositionFor(cell);
     horizontalScrollBar()->setValue(scroll.x());
     verticalScrollBar()->setValue(scroll.y());
     setAccessibleDescription(GridText(m_logIndex, m_index.records()).toolTip(shownSeq(), m_row, m_txn));
@@ -237,7 +237,7 @@ void LogGrid::setCurrent(GridCell cell) {
 void LogGrid::moveCurrent(int rows, int columns) {
     const auto cell = currentCell();
     if (!cell) {
-        const std::size_t known = m_logIndex.columnsKnownAt(shownSeq());
+        const std::size_t known = m_logIndex.columnCountAt(shownSeq());
         if (known != 0) setCurrent({0, known - 1});
     } else {
         const auto moved = [](std::size_t at, int by, std::size_t count) {
@@ -290,7 +290,7 @@ void LogGrid::wheelEvent(QWheelEvent* event) {
 }
 
 void LogGrid::keyPressEvent(QKeyEvent* event) {
-    const auto page = static_cast<int>(gridGeometry().body().width() / m_metrics.cellWidth);
+    const auto page = static_cast<int>(gridGeometry().bodyRect().width() / m_metrics.cellWidth);
     const int middle = viewport()->width() / 2;
     switch (event->key()) {
         case Qt::Key_Left:
@@ -325,7 +325,7 @@ void LogGrid::keyPressEvent(QKeyEvent* event) {
 
 void LogGrid::fillMenu(QMenu& menu, GridCell cell) {
     const GridText gridText(m_logIndex, m_index.records());
-    menu.addSection(buttonText(gridText.title(txnAt(cell.column))));
+    menu.addSection(toButtonText(gridText.title(txnAt(cell.column))));
     for (const GridText::Line& line : gridText.history(shownSeq(), cell.row, txnAt(cell.column)))
         menu.addAction(tr("Go to: %1").arg(line.text), this, [this, seq = line.seq] { goTo(seq); });
     menu.addSeparator();

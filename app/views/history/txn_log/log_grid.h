@@ -26,8 +26,8 @@ public:
     GridGeometry gridGeometry() const;
     /// Returns true if the grid scrolls automatically to the latest transaction at the cursor.
     bool isFollowing() const { return m_follow; }
-    /// Makes the cells wider (+1) or narrower (-1). Keeps the content at viewport coordinate `x` in place or, while
-    /// following, keeps the latest transaction in view.
+    /// Makes the cells wider (+1) or narrower (-1), keeping the content at viewport coordinate `x` in place. If
+    /// isFollowing() is true, keeps the latest transaction in view instead.
     void zoomBy(int steps, int x);
     std::vector<EpochHeader> epochHeaders() const { return gridPainter().epochHeaders(); }
     /// Returns the cell with keyboard focus, or nullopt if none has been selected.
@@ -67,7 +67,7 @@ private:
     /// replica, or 0 if there is none. The commit is excluded because it is not specific to one replica.
     std::uint64_t recordOf(GridCell cell) const;
     trace::TxnRef txnAt(std::size_t column) const { return m_logIndex.columns()[column]; }
-    std::uint64_t shownSeq() const { return m_index.shown().seq(); }
+    std::uint64_t shownSeq() const { return m_index.shownState().seq(); }
     GridPainter gridPainter() const { return {m_index, m_logIndex, gridGeometry(), m_theme, font()}; }
 
     const TraceIndex& m_index;
@@ -77,7 +77,7 @@ private:
     Theme m_theme = lightTheme();
     CellGlyphs m_glyphs;
     GridMetrics m_metrics;
-    /// The legend rectangle of each step, starting with Logged, relative to the footer.
+    /// The legend rectangle of each stage, starting with Logged, relative to the footer.
     std::vector<QRect> m_legend;
     int m_zoom = 2;
     bool m_follow = true;

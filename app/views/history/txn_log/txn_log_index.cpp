@@ -83,9 +83,9 @@ std::optional<std::size_t> TxnLogIndex::columnOf(TxnRef txn) const {
     return static_cast<std::size_t>(it - m_columns.begin());
 }
 
-std::size_t TxnLogIndex::columnsKnownAt(std::uint64_t seq) const {
+std::size_t TxnLogIndex::columnCountAt(std::uint64_t seq) const {
     const auto after =
-        std::partition_point(m_columns.begin(), m_columns.end(), [&](TxnRef txn) { return knownAt(txn, seq); });
+        std::partition_point(m_columns.begin(), m_columns.end(), [&](TxnRef txn) { return isKnownAt(txn, seq); });
     return static_cast<std::size_t>(after - m_columns.begin());
 }
 
@@ -93,7 +93,7 @@ TxnRef TxnLogIndex::proposalOf(NodeId leader, Zxid zxid) const {
     const auto first = std::partition_point(m_columns.begin(), m_columns.end(),
                                             [&](TxnRef txn) { return m_records.tables().zxid(txn) < zxid; });
     for (auto it = first; it != m_columns.end() && m_records.tables().zxid(*it) == zxid; ++it) {
-        const std::uint64_t proposed = m_records.proposedAt(*it);
+        const std::uint64_t proposed = m_records.proposalSeqOf(*it);
         if (proposed != 0 && m_records.at(proposed).node == leader) return *it;
     }
     return {};
@@ -107,7 +107,7 @@ TxnRef TxnLogIndex::transactionOf(const trace::Record& r) const {
             [](const trace::Proposed& e) { return e.txn; },
             [](const trace::Committed& e) { return e.txn; },
             [](const trace::Applied& e) { return e.txn; },
-            // This and the next three refer to a whole history.
+            // This event and the next three refer to a whole history, not to a single transaction.
             [](const trace::SnapshotStarted&) { return TxnRef{}; },
             [](const trace::TreeReset&) { return TxnRef{}; },
             [](const trace::ServingStarted&) { return TxnRef{}; },
@@ -150,9 +150,9 @@ void TxnLogIndex::applyToDisk(Replica& row, const trace::Record& r) {
     if (const auto* e = trace::as<trace::TxnLogged>(r)) {
         write(row, e->txn, seq);
     } else if (const auto* persisted = trace::as<trace::Persisted>(r)) {
-        if (persisted->what == trace::DurableKind::Txn) persist(row, persisted->txn, seq);
-        if (persisted->what == trace::DurableKind::Truncation) truncate(row, persisted->zxid, seq);
-        if (persisted->what == trace::DurableKind::Snapshot) installSnapshot(row, persisted->txn, seq);
+        if (persisted->what == trace::PersistedKind::Txn) persist(row, persisted->txn, seq);
+        if (persisted->what == trace::PersistedKind::Truncation) truncate(row, persisted->zxid, seq);
+        if (persisted->what == trace::PersistedKind::Snapshot) installSnapshot(row, persisted->txn, seq);
     } else if (trace::as<trace::DiskLost>(r)) {
         loseAll(row, seq);
     } else if (trace::as<trace::DiskRead>(r)) {
@@ -254,7 +254,7 @@ void TxnLogIndex::commitHistory(TxnRef txn, std::uint32_t seq) {
 
 // --- Queries ---
 
-std::uint64_t TxnLogIndex::committedAt(TxnRef txn, std::uint64_t seq) const {
+std::uint64_t TxnLogIndex::commitRecordSeqOf(TxnRef txn, std::uint64_t seq) const {
     return ifReached(m_committed.at(txn.index), seq);
 }
 
@@ -263,7 +263,7 @@ TxnLogIndex::CursorState TxnLogIndex::stateAt(std::uint64_t seq) const {
     for (const Replica& row : m_rows) {
         const auto after =
             std::partition_point(row.tree.begin(), row.tree.end(), [&](const Position& p) { return p.seq <= seq; });
-        out.applied.push_back(after == row.tree.begin() ? TxnRef{} : std::prev(after)->txn);
+        out.lastApplied.push_back(after == row.tree.begin() ? TxnRef{} : std::prev(after)->txn);
     }
     return out;
 }
@@ -283,21 +283,22 @@ TxnLogIndex::Lifetime TxnLogIndex::lifetimeAt(const Replica& row, TxnRef txn, st
 
 /// Returns true if the replica committed the transaction as leader and has not crashed since.
 bool TxnLogIndex::hasCommitted(std::size_t row, TxnRef txn, std::uint64_t seq) const {
-    const std::uint64_t committed = committedAt(txn, seq);
+    const std::uint64_t committed = commitRecordSeqOf(txn, seq);
     if (committed == 0 || m_records.at(committed).node != m_replicas[row]) return false;
     const FaultSpan* crash = m_intervals.lastFault(FaultKind::Dead, m_replicas[row], {}, seq);
-    return !crash || crash->begin < committed;
+    return !crash || crash->beginSeq < committed;
 }
 
-EntryMark TxnLogIndex::mark(const CursorState& state, std::size_t row, TxnRef txn) const {
+EntryStatus TxnLogIndex::entryStatus(const CursorState& state, std::size_t row, TxnRef txn) const {
     const Lifetime lifetime = lifetimeAt(m_rows[row], txn, state.seq);
     const bool durable = lifetime.durable != 0 && lifetime.removed == 0;
-    if (state.applied[row] && m_branches.contains(state.applied[row], txn)) return {EntryStep::Applied, durable};
-    if (lifetime.removed != 0) return {EntryStep::Removed, false};
+    if (state.lastApplied[row] && m_branches.contains(state.lastApplied[row], txn))
+        return {EntryStage::Applied, durable};
+    if (lifetime.removed != 0) return {EntryStage::Removed, false};
     if (lifetime.begin() == 0) return {};
-    if (!durable) return {EntryStep::Logged, false};
-    if (hasCommitted(row, txn, state.seq)) return {EntryStep::Committed, true};
-    return {lifetime.acked != 0 ? EntryStep::Acked : EntryStep::Durable, true};
+    if (!durable) return {EntryStage::Logged, false};
+    if (hasCommitted(row, txn, state.seq)) return {EntryStage::Committed, true};
+    return {lifetime.acked != 0 ? EntryStage::Acked : EntryStage::Durable, true};
 }
 
 /// Returns the sequence number of the record that added the transaction to the replica's tree as of `seq`: either the
@@ -312,11 +313,14 @@ std::uint64_t TxnLogIndex::appliedSince(const Replica& row, TxnRef txn, std::uin
     return std::partition_point(from, after, [&](const Position& p) { return !m_branches.contains(p.txn, txn); })->seq;
 }
 
-EntryHistory TxnLogIndex::seqs(std::uint64_t seq, std::size_t row, TxnRef txn) const {
+EntryHistory TxnLogIndex::entryHistory(std::uint64_t seq, std::size_t row, TxnRef txn) const {
     const Lifetime lifetime = lifetimeAt(m_rows[row], txn, seq);
-    return {
-        lifetime.logged, lifetime.durable, lifetime.acked, committedAt(txn, seq), appliedSince(m_rows[row], txn, seq),
-        lifetime.removed};
+    return {lifetime.logged,
+            lifetime.durable,
+            lifetime.acked,
+            commitRecordSeqOf(txn, seq),
+            appliedSince(m_rows[row], txn, seq),
+            lifetime.removed};
 }
 
 }  // namespace qs::app

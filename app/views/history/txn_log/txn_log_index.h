@@ -16,32 +16,33 @@
 namespace qs::app {
 
 /// State of a transaction on a replica.
-enum class EntryStep : std::uint8_t {
+enum class EntryStage : std::uint8_t {
     Absent,
     Logged,   ///< Appended to the log but not yet durable.
     Durable,  ///< Synced to disk, or included in a snapshot.
     Acked,    ///< Durable, and the leader has counted the ACK.
-    /// Durable on the leader that committed it. A learner only learns of the commit when it applies it.
+    /// Durable on the leader that committed the transaction. Followers and observers skip this stage, because they
+    /// apply a transaction as soon as they learn of the commit.
     Committed,
     Applied,  ///< Applied to the in-memory data tree.
     Removed,  ///< Removed by a truncation, a snapshot, a crash or a disk failure.
 };
 
-struct EntryMark {
-    EntryStep step = EntryStep::Absent;
+struct EntryStatus {
+    EntryStage stage = EntryStage::Absent;
     bool durable = false;
-    bool operator==(const EntryMark&) const = default;
+    bool operator==(const EntryStatus&) const = default;
 };
 
 /// The sequence number of each state change of a transaction on a replica. 0 means that the change has not happened
 /// yet.
 struct EntryHistory {
-    std::uint64_t logged = 0;
-    std::uint64_t durable = 0;
-    std::uint64_t acked = 0;
-    std::uint64_t committed = 0;  ///< The commit by any leader.
-    std::uint64_t applied = 0;
-    std::uint64_t removed = 0;
+    std::uint64_t loggedSeq = 0;
+    std::uint64_t durableSeq = 0;
+    std::uint64_t ackedSeq = 0;
+    std::uint64_t committedSeq = 0;  ///< The commit by any leader.
+    std::uint64_t appliedSeq = 0;
+    std::uint64_t removedSeq = 0;
 };
 
 class TxnLogIndex final : private Projection {
@@ -60,21 +61,21 @@ public:
     std::optional<std::size_t> columnOf(trace::TxnRef txn) const;
     /// Returns how many leading columns existed at `seq`. The result is approximate if a column was later inserted
     /// between others.
-    std::size_t columnsKnownAt(std::uint64_t seq) const;
-    bool knownAt(trace::TxnRef txn, std::uint64_t seq) const { return m_seen.at(txn.index) <= seq; }
+    std::size_t columnCountAt(std::uint64_t seq) const;
+    bool isKnownAt(trace::TxnRef txn, std::uint64_t seq) const { return m_seen.at(txn.index) <= seq; }
     /// Returns the transaction that the record refers to, or 0 if there is none.
     trace::TxnRef transactionOf(const trace::Record& record) const;
 
-    /// The state after record `seq`, precomputed for repeated calls to mark().
+    /// The state after record `seq`, precomputed for repeated calls to entryStatus().
     struct CursorState {
         std::uint64_t seq = 0;
-        std::vector<trace::TxnRef> applied;  ///< The last applied transaction of each row.
+        std::vector<trace::TxnRef> lastApplied;  ///< The last applied transaction of each row.
     };
     CursorState stateAt(std::uint64_t seq) const;
-    EntryMark mark(const CursorState& state, std::size_t row, trace::TxnRef txn) const;
-    EntryHistory seqs(std::uint64_t seq, std::size_t row, trace::TxnRef txn) const;
+    EntryStatus entryStatus(const CursorState& state, std::size_t row, trace::TxnRef txn) const;
+    EntryHistory entryHistory(std::uint64_t seq, std::size_t row, trace::TxnRef txn) const;
     /// Returns the sequence number of the record that committed the transaction, or 0 if it was not committed at `seq`.
-    std::uint64_t committedAt(trace::TxnRef txn, std::uint64_t seq) const;
+    std::uint64_t commitRecordSeqOf(trace::TxnRef txn, std::uint64_t seq) const;
 
 private:
     /// One lifetime of a transaction in a replica's log, from append to removal. Logging a removed transaction again
@@ -97,7 +98,7 @@ private:
         std::map<trace::TxnRef, std::vector<Lifetime>> earlier;  ///< Previous lifetimes, oldest first.
         std::vector<trace::TxnRef> unsynced;                     ///< Transactions that are logged but not durable.
         std::vector<Position> tree;                              ///< The last applied transaction as of each `seq`.
-        /// Indices into `tree` where the transaction does not follow the previous one.
+        /// Indices into `tree` at which the applied history jumps, as after a snapshot or a crash.
         std::vector<std::size_t> jumps;
         bool isRecovering = false;  ///< True while a starting server reports the transactions on its disk.
     };
@@ -130,8 +131,10 @@ private:
     std::vector<NodeId> m_replicas;
     std::vector<Replica> m_rows;
     std::vector<trace::TxnRef> m_columns;
-    std::vector<std::uint32_t> m_seen;       ///< By TxnRef::index, the record that added the column, or 0.
-    std::vector<std::uint32_t> m_committed;  ///< By TxnRef::index, the record that committed the transaction, or 0.
+    /// The sequence number of the record that added each column, or 0. Indexed by TxnRef::index.
+    std::vector<std::uint32_t> m_seen;
+    /// The sequence number of the record that committed each transaction, or 0. Indexed by TxnRef::index.
+    std::vector<std::uint32_t> m_committed;
     std::uint64_t m_read = 0;
 };
 

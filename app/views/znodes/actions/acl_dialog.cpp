@@ -52,7 +52,7 @@ bool grants(const tree::Acl& entry, tree::Perm perm) {
 
 }  // namespace
 
-QStringList usersOf(const QStringList& identities) {
+QStringList userNamesOf(const QStringList& identities) {
     QStringList out;
     for (const QString& identity : identities)
         out << identity.section(u':', 0, 0);
@@ -89,7 +89,7 @@ AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringL
                                   "requires the Delete permission on its parent."),
                                this);
     note->setForegroundRole(QPalette::PlaceholderText);
-    auto* buttons = dialogButtons(this);
+    auto* buttons = makeDialogButtons(this);
     m_save = named(buttons->addButton(tr("&Save"), QDialogButtonBox::AcceptRole), u"aclSave"_s);
     vbox(this, {m_errorLabel,
                 {makeTable(), 1},
@@ -162,7 +162,8 @@ QWidget* AclDialog::makeIdentity() {
     auto* add = named(new QPushButton(tr("Add to A&CL"), bar), u"aclAddUser"_s);
     add->setToolTip(tr("The ACL stores a hash of the password"));
     auto* signIn = named(new QPushButton(tr("S&ign in"), bar), u"aclSignIn"_s);
-    signIn->setToolTip(tr("Send your requests as this user: %1").arg(GuiClient::text(authRequest("USER:PASSWORD"))));
+    signIn->setToolTip(
+        tr("Send your requests as this user: %1").arg(GuiClient::requestText(authRequest("USER:PASSWORD"))));
     hbox(bar, NoMargins, {label, m_user, second, m_password, add, signIn});
     const auto refresh = [this, add, signIn] {
         add->setEnabled(hasCredentials());
@@ -197,14 +198,14 @@ QWidget* AclDialog::makeUsers() {
 void AclDialog::showUsers() {
     m_signInStatus->setText(m_identities.isEmpty()
                                 ? tr("Not signed in.")
-                                : tr("You are signed in as %1.").arg(usersOf(m_identities).join(u", "_s)));
+                                : tr("You are signed in as %1.").arg(userNamesOf(m_identities).join(u", "_s)));
     m_signOut->setEnabled(!m_identities.isEmpty());
 }
 
 /// The servers expand the auth scheme to every identity of the session, including any with a mistyped password. If a
 /// user has signed in with several passwords, list only each user's latest identity instead.
 std::vector<tree::Acl> AclDialog::creatorOnlyAcl() const {
-    const QStringList users = usersOf(m_identities);
+    const QStringList users = userNamesOf(m_identities);
     if (users.size() == m_identities.size()) return {{tree::AllPerms, "auth", ""}};
     std::vector<tree::Acl> out;
     for (const QString& user : users) {
@@ -223,8 +224,8 @@ bool AclDialog::eventFilter(QObject* watched, QEvent* event) {
     return true;
 }
 
-/// Returns true if a user name and a password have been entered. Using them clears the password, so a double-click acts
-/// only once.
+/// Returns true if a user name and a password have been entered. Signing in or adding the user clears the password, so
+/// a double-click acts only once.
 bool AclDialog::hasCredentials() const {
     return !m_user->text().isEmpty() && !m_user->text().contains(u':') && !m_password->text().isEmpty();
 }
@@ -252,7 +253,7 @@ void AclDialog::signIn() {
         m_hint->setText(tr("The password for %1 matches the ACL.").arg(who));
     } else if (std::ranges::any_of(all, names)) {
         m_hint->setText(
-            tr("\u26a0 Wrong password for %1. Signing in always succeeds, but the password does not match the ACL.")
+            tr("\u26a0 The password for %1 does not match the ACL. Signing in succeeds even with a wrong password.")
                 .arg(who));
     } else {
         m_hint->setText(tr("The ACL has no entry for %1.").arg(who));
@@ -344,15 +345,16 @@ QString AclDialog::hintText() const {
     };
     if (hasAuth && m_identities.isEmpty())
         return tr("\u26a0 Sign in first. The auth scheme refers to the users you are signed in as.");
-    if (hasAuth && usersOf(m_identities).size() < m_identities.size())
+    if (hasAuth && userNamesOf(m_identities).size() < m_identities.size())
         return tr(
-            "\u26a0 You entered several passwords for one user, and auth accepts all of them. Click \"Only me\" to use "
-            "just the last one.");
+            "\u26a0 You entered several passwords for one user, and the auth scheme accepts all of them. Click \"Only "
+            "me\" to use only the last password.");
     if (std::ranges::none_of(all, [](const tree::Acl& entry) { return grants(entry, tree::Perm::Admin); }))
         return tr("\u26a0 No entry has Admin permission, so nobody will be able to change this ACL.");
     if (world != all.end() && std::ranges::any_of(all, addsNothing))
         return tr(
-            "\u26a0 Anyone still has access without a password. Remove the world entry or reduce its permissions.");
+            "\u26a0 Anyone can still access this znode without a password. Remove the world entry or reduce its "
+            "permissions.");
     if (locksOut()) return tr("\u26a0 You may lose access, because you are not signed in as a user listed in the ACL.");
     return QString::fromStdString(acl());
 }
@@ -365,8 +367,8 @@ void AclDialog::accept() {
             "them. A mistyped password cannot be corrected later.");
     if (isRecursive())
         warnings << tr(
-            "This replaces the ACL of %n descendant(s), even where it is stricter. Znodes are updated one at a time, "
-            "stopping at the first error. This cannot be undone.",
+            "This replaces the ACL of %n descendant(s), even if the existing ACL is stricter. Znodes are updated one "
+            "at a time, and the operation stops at the first error. This cannot be undone.",
             nullptr, m_descendantCount);
     if (warnings.isEmpty()) return QDialog::accept();
     auto* box =
@@ -394,8 +396,9 @@ command::ClientRequest AclDialog::request() const {
     return setAclRequest(m_path, acl(), m_aversion);
 }
 
-void AclDialog::showFailure(const QString& reason, bool isKnown, const tree::Znode* current) {
-    QString message = (isKnown ? tr("\u26a0 Not saved: %1.") : tr("\u26a0 May not have been saved: %1.")).arg(reason);
+void AclDialog::showFailure(const QString& reason, bool isOutcomeKnown, const tree::Znode* current) {
+    QString message =
+        (isOutcomeKnown ? tr("\u26a0 Not saved: %1.") : tr("\u26a0 May not have been saved: %1.")).arg(reason);
     if (current && (current->aversion != m_aversion || current->czxid != m_czxid)) {
         m_czxid = current->czxid;
         m_aversion = current->aversion;
@@ -408,7 +411,7 @@ void AclDialog::showFailure(const QString& reason, bool isKnown, const tree::Zno
     validate();
 }
 
-QString AclDialog::checkSameZnode(const tree::Znode* current) const {
+QString AclDialog::znodeMismatchError(const tree::Znode* current) const {
     return current && current->czxid != m_czxid ? tr("the znode has since been deleted and recreated") : QString();
 }
 
@@ -435,7 +438,7 @@ void AclDialog::validate() {
     const bool good = !all.empty() && parsed && *parsed == all;
     const bool isComplete = std::ranges::all_of(all, hasValidIdentity) && m_password->text().isEmpty();
     m_save->setEnabled(good && isComplete && (text != m_originalAcl || isRecursive()));
-    m_save->setToolTip(good && isComplete ? GuiClient::text(request()) : QString());
+    m_save->setToolTip(good && isComplete ? GuiClient::requestText(request()) : QString());
     if (m_table->rowCount() == 0) {
         m_hint->setText(tr("An ACL needs at least one entry."));
     } else if (!good) {
@@ -444,7 +447,9 @@ void AclDialog::validate() {
     } else if (!m_password->text().isEmpty()) {
         m_hint->setText(tr("Add this user to the ACL or sign in before saving."));
     } else if (!isComplete) {
-        m_hint->setText(tr("An entry has no identity. Enter an address for ip, or a user and password for digest."));
+        m_hint->setText(
+            tr("An entry has no identity. Enter an address for the ip scheme, or a user name and password for the "
+               "digest scheme."));
     } else {
         m_hint->setText(hintText());
     }

@@ -17,7 +17,7 @@ class QTableWidget;
 namespace qs::app {
 
 /// Returns the distinct user names of identities in the form "user:HASH".
-QStringList usersOf(const QStringList& identities);
+QStringList userNamesOf(const QStringList& identities);
 /// Appends the digest identity for "user:password" to the list, removing any earlier occurrence.
 void addIdentity(QStringList& identities, const std::string& userAndPassword);
 
@@ -30,11 +30,11 @@ public:
     /// Returns the edited ACL in canonical text form (see tree/acl_text.h).
     std::string acl() const;
     command::ClientRequest request() const override;
-    /// Also shows the znode's current ACL, and bases the next request on it.
-    void showFailure(const QString& reason, bool isKnown, const tree::Znode* current) override;
+    /// Also shows the znode's current ACL and uses its version for the next request.
+    void showFailure(const QString& reason, bool isOutcomeKnown, const tree::Znode* current) override;
     /// Returns an error if `current` is not the znode whose ACL was read, or an empty string otherwise. The servers
     /// compare only the ACL version, which a recreated znode may share.
-    QString checkSameZnode(const tree::Znode* current) const;
+    QString znodeMismatchError(const tree::Znode* current) const;
     /// Shows an option to apply the same ACL to the znode's `count` descendants.
     void enableRecursiveOption(int count);
     bool isRecursive() const;

@@ -55,8 +55,8 @@ void BatchProgressBar::refresh() {
     if (!m_batch.isRunning()) return;
     m_label->setText(m_batch.title());
     m_bar->setToolTip(tr("%1 (waiting for the ensemble)").arg(m_batch.title()));
-    m_bar->setRange(0, m_batch.total());
-    m_bar->setValue(m_batch.completed());
+    m_bar->setRange(0, m_batch.totalCount());
+    m_bar->setValue(m_batch.completedCount());
 }
 
 }  // namespace qs::app

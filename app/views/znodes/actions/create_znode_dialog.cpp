@@ -44,7 +44,7 @@ CreateZnodeDialog::CreateZnodeDialog(const std::string& parentPath, QWidget* par
     m_data->setTabChangesFocus(true);
     m_data->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_acl->setPlaceholderText(u"world:anyone:cdrwa"_s);
-    auto* buttons = dialogButtons(this);
+    auto* buttons = makeDialogButtons(this);
     m_create = buttons->addButton(tr("&Create"), QDialogButtonBox::AcceptRole);
     m_create->setDefault(true);
     m_later->setToolTip(tr("Close this dialog for now. To reopen it, click the path after \"Not saved\"."));
@@ -78,7 +78,7 @@ void CreateZnodeDialog::fillModes() {
     add(tr("Ephemeral: deleted when your session ends"), CreateMode::Ephemeral);
     add(tr("Ephemeral sequential"), CreateMode::EphemeralSequential);
     add(tr("Container: deleted with its last child"), CreateMode::Container);
-    add(tr("TTL: expires if unmodified and without children"), CreateMode::Ttl);
+    add(tr("TTL: expires if unmodified and childless"), CreateMode::Ttl);
     add(tr("TTL sequential"), CreateMode::TtlSequential);
 }
 
@@ -86,7 +86,7 @@ CreateMode CreateZnodeDialog::mode() const {
     return static_cast<CreateMode>(m_mode->currentData().toInt());
 }
 
-bool CreateZnodeDialog::sequential() const {
+bool CreateZnodeDialog::isSequential() const {
     return mode() == CreateMode::PersistentSequential || mode() == CreateMode::EphemeralSequential ||
            mode() == CreateMode::TtlSequential;
 }
@@ -111,18 +111,18 @@ command::ClientRequest CreateZnodeDialog::request() const {
 
 QString CreateZnodeDialog::validationError() const {
     // A sequential znode may have an empty name, in which case the sequence number is the name.
-    const std::string checkedPath = sequential() ? path() + "0000000000" : path();
-    if (m_name->text().isEmpty() && !sequential()) return tr("Enter a name.");
+    const std::string checkedPath = isSequential() ? path() + "0000000000" : path();
+    if (m_name->text().isEmpty() && !isSequential()) return tr("Enter a name.");
     if (const char* bad = tree::validatePath(checkedPath)) return tr("Invalid path: %1.").arg(QString::fromUtf8(bad));
-    if (!data()) return tr("Invalid hex data. Use pairs of the digits 0-9 and a-f.");
+    if (!data()) return tr("Invalid hex data. Enter two hex digits (0-9, a-f) per byte.");
     if (!acl()) return tr("Invalid ACL. Use comma-separated entries such as world:anyone:r or auth::cdrwa.");
     return {};
 }
 
-void CreateZnodeDialog::showFailure(const QString& reason, bool isKnown, const tree::Znode*) {
+void CreateZnodeDialog::showFailure(const QString& reason, bool isOutcomeKnown, const tree::Znode*) {
     m_later->show();
     m_hint->setText(
-        (isKnown ? tr("\u26a0 Not created: %1.") : tr("\u26a0 May not have been created: %1.")).arg(reason));
+        (isOutcomeKnown ? tr("\u26a0 Not created: %1.") : tr("\u26a0 May not have been created: %1.")).arg(reason));
 }
 
 void CreateZnodeDialog::reject() {
@@ -135,13 +135,13 @@ void CreateZnodeDialog::validate() {
     m_ttl->setEnabled(mode() == CreateMode::Ttl || mode() == CreateMode::TtlSequential);
     const QString error = validationError();
     m_create->setEnabled(error.isEmpty());
-    const QString command = error.isEmpty() ? GuiClient::text(request()) : QString();
+    const QString command = error.isEmpty() ? GuiClient::requestText(request()) : QString();
     m_create->setToolTip(command);
     if (!error.isEmpty()) {
         m_hint->setText(error);
     } else {
         m_hint->setText(
-            sequential()
+            isSequential()
                 ? tr("Creates %1 with a 10-digit sequence number appended.").arg(QString::fromStdString(path()))
                 : tr("Creates %1.").arg(QString::fromStdString(path())));
     }

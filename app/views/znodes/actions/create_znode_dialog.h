@@ -26,9 +26,9 @@ public:
 
     /// Returns the full path as entered. For a sequential znode, the leader appends the sequence number.
     std::string path() const;
-    bool sequential() const;
+    bool isSequential() const;
     command::ClientRequest request() const override;
-    void showFailure(const QString& reason, bool isKnown, const tree::Znode* current) override;
+    void showFailure(const QString& reason, bool isOutcomeKnown, const tree::Znode* current) override;
     void reject() override;
 
 private:

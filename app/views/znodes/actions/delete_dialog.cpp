@@ -15,21 +15,21 @@ using namespace Qt::StringLiterals;
 namespace {
 
 QString atomicityText(const WritePlan& plan) {
-    if (plan.deletes == 1) return DeleteDialog::tr("The znode is deleted only if its version has not changed.");
-    if (plan.atomic()) {
+    if (plan.deleteCount == 1) return DeleteDialog::tr("The znode is deleted only if its version has not changed.");
+    if (plan.isAtomic()) {
         return DeleteDialog::tr(
             "The znodes are deleted in one transaction. If any of them has changed, none are deleted.");
     }
     return DeleteDialog::tr(
-        "There are too many znodes to delete atomically, so this takes %n transaction(s), children first. It stops at "
-        "the first error, without restoring what was already deleted.",
+        "There are too many znodes to delete atomically, so the deletion uses %n transaction(s), children first. An "
+        "error stops the deletion, and znodes that were already deleted are not restored.",
         nullptr, static_cast<int>(plan.requests.size()));
 }
 
 }  // namespace
 
 DeleteDialog::DeleteDialog(const QStringList& paths, const WritePlan& plan, QWidget* parent)
-    : QDialog(parent), m_count(plan.deletes) {
+    : QDialog(parent), m_count(plan.deleteCount) {
     setWindowTitle(tr("Delete"));
     constexpr int MaxListedNames = 5;
     QString names = QStringList(paths.mid(0, MaxListedNames)).join(u", "_s);
@@ -45,7 +45,7 @@ DeleteDialog::DeleteDialog(const QStringList& paths, const WritePlan& plan, QWid
     question->setFont(bold);
     auto* how = wrappingLabel(tr("%1 A committed deletion cannot be undone.").arg(atomicityText(plan)), this);
     auto* column = vbox(this, {question, how});
-    if (m_count >= LargeCount) {
+    if (m_count >= TypedConfirmationThreshold) {
         auto* ask = new Label(tr("&Type the number of znodes (%1) to confirm:").arg(m_count), this);
         m_typed = named(new QLineEdit(this), u"deleteCount"_s);
         ask->setBuddy(m_typed);
@@ -53,9 +53,9 @@ DeleteDialog::DeleteDialog(const QStringList& paths, const WritePlan& plan, QWid
         column->addWidget(m_typed);
         connect(m_typed, &QLineEdit::textChanged, this, &DeleteDialog::validate);
     }
-    auto* buttons = dialogButtons(this);
+    auto* buttons = makeDialogButtons(this);
     m_delete = named(buttons->addButton(tr("&Delete"), QDialogButtonBox::AcceptRole), u"deleteConfirm"_s);
-    m_delete->setToolTip(GuiClient::text(plan.requests.front()));
+    m_delete->setToolTip(GuiClient::requestText(plan.requests.front()));
     m_delete->setAutoDefault(false);
     // When a count must be typed, Enter triggers Delete, and does nothing until the count is correct.
     buttons->button(QDialogButtonBox::Cancel)->setAutoDefault(!m_typed);

@@ -15,7 +15,7 @@ class DeleteDialog : public QDialog {
     Q_OBJECT
 public:
     /// To delete this many znodes or more, the user must confirm by typing the count.
-    static constexpr int LargeCount = 20;
+    static constexpr int TypedConfirmationThreshold = 20;
 
     DeleteDialog(const QStringList& paths, const WritePlan& plan, QWidget* parent = nullptr);
 

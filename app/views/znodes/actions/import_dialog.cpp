@@ -23,11 +23,11 @@ ImportDialog::ImportDialog(SubtreeFile file, const std::string& target, const tr
                          u"importEphemerals"_s)),
       m_summary(named(wrappingLabel(this), u"importSummary"_s)) {
     setWindowTitle(tr("Import znodes"));
-    auto* from =
-        wrappingLabel(tr("%n znode(s) from %1, as of zxid %2", nullptr, static_cast<int>(m_file->znodes.size()))
-                          .arg(QString::fromStdString(m_file->root), QString::fromStdString(toString(m_file->zxid))),
-                      this);
-    auto* buttons = dialogButtons(this);
+    auto* from = wrappingLabel(
+        tr("%n znode(s) from %1, as of zxid %2", nullptr, static_cast<int>(m_file->znodes.size()))
+            .arg(QString::fromStdString(m_file->rootPath), QString::fromStdString(toString(m_file->zxid))),
+        this);
+    auto* buttons = makeDialogButtons(this);
     m_import = named(buttons->addButton(tr("&Import"), QDialogButtonBox::AcceptRole), u"importConfirm"_s);
     auto* form = new QFormLayout(this);
     form->addRow(tr("From"), from);
@@ -47,14 +47,14 @@ ImportDialog::~ImportDialog() {
     destroyAsync(std::move(m_file));
 }
 
-std::string ImportDialog::target() const {
+std::string ImportDialog::targetPath() const {
     return m_target->text().trimmed().toStdString();
 }
 
 QString ImportDialog::validationError() const {
-    const std::string path = target();
+    const std::string path = targetPath();
     if (const char* bad = tree::validatePath(path)) return tr("Invalid path: %1.").arg(QString::fromUtf8(bad));
-    if (ownedByServer(path)) return tr("/zookeeper is reserved for the server.");
+    if (isReservedPath(path)) return tr("/zookeeper is reserved for the server.");
     if (path != "/" && !m_tree.find(tree::parentPath(path))) {
         return tr("The parent znode %1 does not exist.")
             .arg(QString::fromStdString(std::string(tree::parentPath(path))));
@@ -67,9 +67,10 @@ void ImportDialog::replan() {
     const auto ephemerals = m_ephemerals->isChecked() ? EphemeralPolicy::MakePersistent : EphemeralPolicy::Skip;
     const ImportPolicy policy{m_overwrite->isChecked(), ephemerals};
     if (validationError().isEmpty()) {
-        m_plan.submit(m_file->znodes.size() > LargeSubtreeSize, [file = m_file, to = target(), tree = m_tree, policy] {
-            return createPlan(file->znodes, to, tree, policy);
-        });
+        m_plan.submit(m_file->znodes.size() > LargeSubtreeSize,
+                      [file = m_file, to = targetPath(), tree = m_tree, policy] {
+                          return planCreation(file->znodes, to, tree, policy);
+                      });
     }
     showPlan();
 }
@@ -79,11 +80,12 @@ void ImportDialog::showPlan() {
     const std::optional<WritePlan>& plan = m_plan.result();
     m_import->setEnabled(plan && !plan->requests.empty());
     if (!plan) return m_summary->setText(error.isEmpty() ? tr("Scanning znodes…") : error);
-    m_summary->setText(tr("Creates %1, overwrites %2 and skips %3, using %n request(s). Stops at the first error.",
+    m_summary->setText(tr("Znodes to create: %1, to overwrite: %2, to skip: %3. The import sends %n request(s) and "
+                          "stops at the first error.",
                           nullptr, static_cast<int>(plan->requests.size()))
-                           .arg(plan->creates)
-                           .arg(plan->sets)
-                           .arg(plan->skipped));
+                           .arg(plan->createCount)
+                           .arg(plan->updateCount)
+                           .arg(plan->skippedCount));
 }
 
 }  // namespace qs::app

@@ -17,12 +17,12 @@ namespace qs::app {
 class ImportDialog : public QDialog {
     Q_OBJECT
 public:
-    /// `target` is the suggested path. `tree` is the current tree, used to check which znodes exist. The dialog copies
-    /// it, because the replica keeps changing.
+    /// `target` is the suggested path. `tree` is used to check which znodes exist. The dialog copies the tree, because
+    /// the replica keeps changing.
     ImportDialog(SubtreeFile file, const std::string& target, const tree::Tree& tree, QWidget* parent = nullptr);
     ~ImportDialog() override;
 
-    std::string target() const;
+    std::string targetPath() const;
     /// Call only after the dialog has been accepted.
     WritePlan takePlan() { return m_plan.take(); }
 

@@ -10,9 +10,9 @@ class InputMonitor : public QObject {
 public:
     explicit InputMonitor(const QWidget& panel, QObject* parent = nullptr) : QObject(parent), m_panel(panel) {}
 
-    void begin();
-    /// Returns true if, since begin(), the user has not typed anywhere or clicked in the panel. Shortcuts are ignored,
-    /// so that the user can resume the run. Returns false before the first begin().
+    void startMonitoring();
+    /// Returns true if the user has not typed anywhere or clicked in the panel since startMonitoring(). Shortcuts are
+    /// ignored, so that the user can resume the run. Returns false before the first startMonitoring().
     bool isIdle() const { return m_isIdle; }
 
 protected:

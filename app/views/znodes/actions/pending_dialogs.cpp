@@ -32,8 +32,8 @@ void PendingDialogs::track(RequestDialog* dialog) {
         ignoreSecondClick();
         forget(dialog);
         m_entries.push_back({dialog, dialog->request()});
-        m_input.begin();
-        emit changed();
+        m_input.startMonitoring();
+        emit pathsChanged();
         emit submitted(*dialog);
     });
 }
@@ -45,10 +45,10 @@ void PendingDialogs::takeFrom(PendingDialogs& other) {
         track(entry.dialog);
         m_entries.push_back(std::move(entry));
     }
-    emit changed();
+    emit pathsChanged();
 }
 
-void PendingDialogs::handleResponse(const command::ClientRequest& request, const QString& reason, bool isKnown,
+void PendingDialogs::handleResponse(const command::ClientRequest& request, const QString& reason, bool isOutcomeKnown,
                                     const tree::Znode* current) {
     const auto entry = std::ranges::find_if(m_entries, [&request](const Entry& each) {
         return !each.hasResponse && each.sent.verb == request.verb && each.sent.path == request.path;
@@ -63,7 +63,7 @@ void PendingDialogs::handleResponse(const command::ClientRequest& request, const
         forget(dialog);
         return emit succeeded(*dialog);
     }
-    dialog->showFailure(reason, isKnown, current);
+    dialog->showFailure(reason, isOutcomeKnown, current);
     if (dialog != m_entries.back().dialog) return;
     // The response may arrive before the dialog has closed.
     QTimer::singleShot(0, this, [this, dialog = QPointer(dialog)] {
@@ -88,7 +88,8 @@ bool PendingDialogs::reopen(const std::string& path) {
 }
 
 void PendingDialogs::forget(const RequestDialog* dialog) {
-    if (std::erase_if(m_entries, [dialog](const Entry& entry) { return entry.dialog == dialog; }) > 0) emit changed();
+    if (std::erase_if(m_entries, [dialog](const Entry& entry) { return entry.dialog == dialog; }) > 0)
+        emit pathsChanged();
 }
 
 }  // namespace qs::app

@@ -1,5 +1,5 @@
-// Keeps dialogs that send a request alive, with all their input, until the request succeeds. If the request fails, the
-// dialog reopens: immediately if the user is still waiting, otherwise on demand.
+// Keeps each dialog and its input alive until the dialog's request succeeds. If the request fails, the dialog reopens
+// immediately if the user is still waiting, and otherwise on demand.
 #pragma once
 
 #include <QDialog>
@@ -19,9 +19,9 @@ public:
 
     /// Call only after the dialog has been accepted.
     virtual command::ClientRequest request() const = 0;
-    /// Shows why the request failed or, if `isKnown` is false, why its outcome is unknown. `current` is the znode with
-    /// its current ACL, or null if unavailable.
-    virtual void showFailure(const QString& reason, bool isKnown, const tree::Znode* current) = 0;
+    /// Shows why the request failed or, if `isOutcomeKnown` is false, why its outcome is unknown. `current` is the
+    /// znode with its current ACL, or null if unavailable.
+    virtual void showFailure(const QString& reason, bool isOutcomeKnown, const tree::Znode* current) = 0;
     /// Opens the dialog without focusing any field, so that stray key presses, such as a second Enter, have no effect.
     void reopenUnfocused();
 
@@ -41,7 +41,7 @@ public:
     void takeFrom(PendingDialogs& other);
     /// Handles the response to a request. The arguments match showFailure(), and an empty `reason` means success. Does
     /// nothing unless a dialog is waiting for this request.
-    void handleResponse(const command::ClientRequest& request, const QString& reason, bool isKnown = true,
+    void handleResponse(const command::ClientRequest& request, const QString& reason, bool isOutcomeKnown = true,
                         const tree::Znode* current = nullptr);
 
     /// Returns the znode paths of the dialogs that are waiting for a response or for the user.
@@ -55,7 +55,7 @@ signals:
     void submitted(const qs::app::RequestDialog& dialog);
     void succeeded(const qs::app::RequestDialog& dialog);
     /// Emitted when paths() changes.
-    void changed();
+    void pathsChanged();
 
 private:
     struct Entry {

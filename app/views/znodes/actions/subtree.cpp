@@ -101,7 +101,7 @@ std::string childPath(const std::string& parent, std::string_view name) {
     return path;
 }
 
-bool ownedByServer(const std::string& path) {
+bool isReservedPath(const std::string& path) {
     return path == "/zookeeper" || path.starts_with("/zookeeper/");
 }
 
@@ -115,8 +115,8 @@ std::vector<SubtreeZnode> subtreeOf(const tree::Tree& tree, const std::string& p
     return out;
 }
 
-WritePlan createPlan(const std::vector<SubtreeZnode>& znodes, const std::string& target, const tree::Tree& tree,
-                     ImportPolicy policy) {
+WritePlan planCreation(const std::vector<SubtreeZnode>& znodes, const std::string& target, const tree::Tree& tree,
+                       ImportPolicy policy) {
     WritePlan plan;
     Planner planner;
     for (const SubtreeZnode& znode : znodes) {
@@ -125,9 +125,9 @@ WritePlan createPlan(const std::vector<SubtreeZnode>& znodes, const std::string&
         const bool ephemeral = znode.kind == tree::ZnodeKind::Ephemeral;
         if (existing && policy.overwrite && *existing->data != *znode.data) {
             planner.add(part(ClientVerb::Set, path, std::string(*znode.data), existing->version));
-            ++plan.sets;
-        } else if (existing || (ephemeral && policy.ephemerals == EphemeralPolicy::Skip)) {
-            ++plan.skipped;
+            ++plan.updateCount;
+        } else if (existing || (ephemeral && policy.ephemeralPolicy == EphemeralPolicy::Skip)) {
+            ++plan.skippedCount;
         } else {
             const CreateMode mode = modeOf(znode.kind);
             if (mode == CreateMode::Persistent && hasOpenAcl(znode)) {
@@ -136,14 +136,14 @@ WritePlan createPlan(const std::vector<SubtreeZnode>& znodes, const std::string&
                 const std::string acl = hasOpenAcl(znode) ? std::string() : tree::formatAcl(*znode.acl);
                 planner.add(createRequest(path, std::string(*znode.data), mode, znode.ttlMs, acl));
             }
-            ++plan.creates;
+            ++plan.createCount;
         }
     }
     plan.requests = planner.take();
     return plan;
 }
 
-WritePlan deletePlan(const tree::Tree& tree, const std::vector<std::string>& paths) {
+WritePlan planDeletion(const tree::Tree& tree, const std::vector<std::string>& paths) {
     std::vector<SubtreeZnode> all;  // Parents first, with absolute paths.
     const std::set<std::string, std::less<>> selected(paths.begin(), paths.end());
     for (const std::string& path : selected) {
@@ -161,7 +161,7 @@ WritePlan deletePlan(const tree::Tree& tree, const std::vector<std::string>& pat
         for (auto znode = all.rbegin(); znode != all.rend(); ++znode)
             planner.add(part(ClientVerb::Delete, znode->path, {}, znode->version));
     }
-    plan.deletes = static_cast<int>(all.size());
+    plan.deleteCount = static_cast<int>(all.size());
     plan.requests = planner.take();
     return plan;
 }
@@ -177,7 +177,7 @@ std::vector<ClientRequest> recursiveAclRequests(const tree::Tree& tree, const st
     return out;
 }
 
-WritePlan movePlan(const tree::Tree& tree, const std::string& path, const std::string& target) {
+WritePlan planMove(const tree::Tree& tree, const std::string& path, const std::string& target) {
     const std::vector<SubtreeZnode> znodes = subtreeOf(tree, path);
     const auto movable = [](const SubtreeZnode& z) { return hasOpenAcl(z) && z.kind == tree::ZnodeKind::Persistent; };
     if (znodes.size() * 2 > MaxMultiOps || !std::all_of(znodes.begin(), znodes.end(), movable)) return {};
@@ -185,14 +185,14 @@ WritePlan movePlan(const tree::Tree& tree, const std::string& path, const std::s
     Planner planner;
     for (const SubtreeZnode& znode : znodes) {
         planner.add(part(ClientVerb::Create, resolvePath(target, znode.path), std::string(*znode.data), -1));
-        ++plan.creates;
+        ++plan.createCount;
     }
     for (auto znode = znodes.rbegin(); znode != znodes.rend(); ++znode) {
         planner.add(part(ClientVerb::Delete, resolvePath(path, znode->path), {}, znode->version));
-        ++plan.deletes;
+        ++plan.deleteCount;
     }
     plan.requests = planner.take();
-    return plan.atomic() ? plan : WritePlan();
+    return plan.isAtomic() ? plan : WritePlan();
 }
 
 }  // namespace qs::app

@@ -14,7 +14,7 @@ namespace qs::app {
 std::string childPath(const std::string& parent, std::string_view name);
 
 /// Returns true for /zookeeper and its descendants.
-bool ownedByServer(const std::string& path);
+bool isReservedPath(const std::string& path);
 
 struct SubtreeZnode {
     std::string path;  ///< Relative to the subtree root: "" for the root itself, "/a/b" for a descendant.
@@ -37,30 +37,30 @@ std::vector<SubtreeZnode> subtreeOf(const tree::Tree& tree, const std::string& p
 enum class EphemeralPolicy { Skip, MakePersistent };
 struct ImportPolicy {
     bool overwrite = false;  ///< Whether to replace the data of existing znodes.
-    EphemeralPolicy ephemerals = EphemeralPolicy::Skip;
+    EphemeralPolicy ephemeralPolicy = EphemeralPolicy::Skip;
 };
 struct WritePlan {
     std::vector<command::ClientRequest> requests;
-    int creates = 0;  ///< Number of znodes to create.
-    int sets = 0;     ///< Number of znodes to update.
-    int deletes = 0;  ///< Number of znodes to delete.
-    int skipped = 0;  ///< Number of znodes skipped because they already exist or are ephemeral.
+    int createCount = 0;   ///< Number of znodes to create.
+    int updateCount = 0;   ///< Number of znodes to update.
+    int deleteCount = 0;   ///< Number of znodes to delete.
+    int skippedCount = 0;  ///< Number of znodes skipped because they already exist or are ephemeral.
     /// Returns true if the plan is a single request and therefore applies atomically.
-    bool atomic() const { return requests.size() == 1; }
+    bool isAtomic() const { return requests.size() == 1; }
 };
 /// Returns a plan that writes the subtree `znodes` rooted at `target`. `tree` is the current tree, used to check which
 /// znodes exist.
-WritePlan createPlan(const std::vector<SubtreeZnode>& znodes, const std::string& target, const tree::Tree& tree,
-                     ImportPolicy policy);
+WritePlan planCreation(const std::vector<SubtreeZnode>& znodes, const std::string& target, const tree::Tree& tree,
+                       ImportPolicy policy);
 /// Returns a plan that deletes the znodes recursively, children first. Each deletion is conditional on the znode's
 /// version in `tree`.
-WritePlan deletePlan(const tree::Tree& tree, const std::vector<std::string>& paths);
+WritePlan planDeletion(const tree::Tree& tree, const std::vector<std::string>& paths);
 /// Returns requests that set this ACL on all descendants of `path`, children first. Each is conditional on the ACL
 /// version in `tree`.
 std::vector<command::ClientRequest> recursiveAclRequests(const tree::Tree& tree, const std::string& path,
                                                          const std::string& acl);
-/// Returns a plan that moves the subtree at `path` to `target` in one multi. The plan is empty if the subtree is too
-/// large for one multi, or contains a znode that is not persistent or does not have the open ACL.
-WritePlan movePlan(const tree::Tree& tree, const std::string& path, const std::string& target);
+/// Returns a plan that moves the subtree at `path` to `target` in one multi request. The plan is empty if the subtree
+/// is too large for one request. It is also empty unless all znodes are persistent and have the open ACL.
+WritePlan planMove(const tree::Tree& tree, const std::string& path, const std::string& target);
 
 }  // namespace qs::app

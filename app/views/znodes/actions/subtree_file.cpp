@@ -131,20 +131,20 @@ Result<std::vector<SubtreeZnode>> readZnodes(const QJsonArray& array) {
 
 }  // namespace
 
-QByteArray writeSubtree(const SubtreeFile& file) {
+QByteArray serializeSubtree(const SubtreeFile& file) {
     QJsonArray znodes;
     for (const SubtreeZnode& znode : file.znodes) {
         znodes.append(znodeValue(znode));
     }
     const QJsonObject document{{u"format"_s, QString(FormatName)},
                                {u"version"_s, 1},
-                               {u"root"_s, QString::fromStdString(file.root)},
+                               {u"root"_s, QString::fromStdString(file.rootPath)},
                                {u"zxid"_s, QString::fromStdString(toString(file.zxid))},
                                {u"znodes"_s, znodes}};
     return QJsonDocument(document).toJson();
 }
 
-Result<SubtreeFile> readSubtree(const QByteArray& bytes) {
+Result<SubtreeFile> parseSubtree(const QByteArray& bytes) {
     QJsonParseError error;
     const QJsonObject document = QJsonDocument::fromJson(bytes, &error).object();
     if (error.error != QJsonParseError::NoError) {
@@ -155,8 +155,8 @@ Result<SubtreeFile> readSubtree(const QByteArray& bytes) {
         return Error{"line 1", "not a version 1 znode export file"};
     }
     SubtreeFile out;
-    out.root = document.value("root"_L1).toString().toStdString();
-    if (tree::validatePath(out.root)) return Error{"root", "expected a valid znode path"};
+    out.rootPath = document.value("root"_L1).toString().toStdString();
+    if (tree::validatePath(out.rootPath)) return Error{"root", "expected a valid znode path"};
     out.zxid = parseZxid(document.value("zxid"_L1).toString().toStdString()).value_or(Zxid{});
     auto znodes = readZnodes(document.value("znodes"_L1).toArray());
     if (!znodes) return znodes.error();
@@ -164,7 +164,7 @@ Result<SubtreeFile> readSubtree(const QByteArray& bytes) {
     if (out.znodes.empty()) return Error{"znodes", "expected at least one znode"};
     // The file stores the root path once, but an import repeats it in the request for every znode.
     constexpr std::size_t MaxRootMiB = 64;
-    if (out.root.size() * out.znodes.size() > MaxRootMiB << 20U)
+    if (out.rootPath.size() * out.znodes.size() > MaxRootMiB << 20U)
         return Error{"root", "the expanded paths exceed the limit of " + std::to_string(MaxRootMiB) + " MiB"};
     return out;
 }

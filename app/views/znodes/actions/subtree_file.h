@@ -10,14 +10,14 @@
 namespace qs::app {
 
 struct SubtreeFile {
-    std::string root;                  ///< The path from which the subtree was exported.
+    std::string rootPath;              ///< The path from which the subtree was exported.
     Zxid zxid;                         ///< The last transaction applied by the source replica.
     std::vector<SubtreeZnode> znodes;  ///< Parents before children. Never empty.
 };
 
-QByteArray writeSubtree(const SubtreeFile& file);
+QByteArray serializeSubtree(const SubtreeFile& file);
 /// On failure, the error location is "line N" for malformed JSON, "line 1" for an unsupported format or version, and
 /// otherwise the invalid field, such as "root" or "znodes[3]".
-Result<SubtreeFile> readSubtree(const QByteArray& bytes);
+Result<SubtreeFile> parseSubtree(const QByteArray& bytes);
 
 }  // namespace qs::app

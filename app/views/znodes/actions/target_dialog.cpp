@@ -24,7 +24,7 @@ TargetDialog::TargetDialog(Purpose purpose, const std::string& path, const tree:
     const bool moves = purpose == Purpose::Move;
     setWindowTitle(moves ? tr("Move %1").arg(abbreviated(from)) : tr("Duplicate %1").arg(abbreviated(from)));
     m_target->setText(moves ? from : from + u"-copy"_s);
-    auto* buttons = dialogButtons(this);
+    auto* buttons = makeDialogButtons(this);
     m_confirmButton = named(buttons->addButton(moves ? tr("&Move") : tr("&Duplicate"), QDialogButtonBox::AcceptRole),
                             u"targetConfirm"_s);
     auto* form = new QFormLayout(this);
@@ -36,12 +36,12 @@ TargetDialog::TargetDialog(Purpose purpose, const std::string& path, const tree:
     replan();
 }
 
-std::string TargetDialog::target() const {
+std::string TargetDialog::targetPath() const {
     return m_target->text().trimmed().toStdString();
 }
 
 QString TargetDialog::validationError() const {
-    const std::string path = target();
+    const std::string path = targetPath();
     if (const char* bad = tree::validatePath(path)) return tr("Invalid path: %1.").arg(QString::fromUtf8(bad));
     if (m_tree.find(path)) return tr("This znode already exists.");
     if (path.starts_with(m_path + "/")) return tr("The new path cannot be inside the source subtree.");
@@ -53,9 +53,9 @@ void TargetDialog::replan() {
     m_plan.clear();
     const bool moves = m_purpose == Purpose::Move;
     if (validationError().isEmpty()) {
-        m_plan.submit(isLargeSubtree(m_tree, m_path), [moves, tree = m_tree, path = m_path, to = target()] {
-            return moves ? movePlan(tree, path, to)
-                         : createPlan(subtreeOf(tree, path), to, tree, {false, EphemeralPolicy::MakePersistent});
+        m_plan.submit(isLargeSubtree(m_tree, m_path), [moves, tree = m_tree, path = m_path, to = targetPath()] {
+            return moves ? planMove(tree, path, to)
+                         : planCreation(subtreeOf(tree, path), to, tree, {false, EphemeralPolicy::MakePersistent});
         });
     }
     showPlan();
@@ -70,14 +70,14 @@ void TargetDialog::showPlan() {
         m_hint->setText(error.isEmpty() ? tr("Scanning znodes…") : error);
     } else if (plan->requests.empty()) {
         m_hint->setText(
-            tr("This subtree cannot be moved atomically. A move supports at most 250 znodes, and no ephemeral, "
-               "container or TTL znodes or custom ACLs. Duplicate it and delete the original instead."));
+            tr("This subtree cannot be moved atomically. A move supports at most 250 znodes, all of which must be "
+               "persistent and have the open ACL. Duplicate the subtree and delete the original instead."));
     } else {
         m_hint->setText(
-            moves ? tr("%n znode(s) will be moved atomically in one multi, with new zxids and versions.", nullptr,
-                       plan->creates)
-                  : tr("%n znode(s) will be created. Ephemeral znodes become persistent.", nullptr, plan->creates));
-        m_confirmButton->setToolTip(GuiClient::text(plan->requests.front()));
+            moves ? tr("%n znode(s) will be moved atomically in one transaction, with new zxids and versions.", nullptr,
+                       plan->createCount)
+                  : tr("%n znode(s) will be created. Ephemeral znodes become persistent.", nullptr, plan->createCount));
+        m_confirmButton->setToolTip(GuiClient::requestText(plan->requests.front()));
     }
 }
 

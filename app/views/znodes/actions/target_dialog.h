@@ -19,7 +19,7 @@ public:
 
     TargetDialog(Purpose purpose, const std::string& path, const tree::Tree& tree, QWidget* parent = nullptr);
 
-    std::string target() const;
+    std::string targetPath() const;
     /// Call only after the dialog has been accepted.
     WritePlan takePlan() { return m_plan.take(); }
 

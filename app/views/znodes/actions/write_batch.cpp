@@ -71,7 +71,7 @@ void WriteBatch::handleResponse(const RequestOutcome& response) {
 void WriteBatch::cancel() {
     if (!isRunning()) return;
     stop(false, tr("%1: stopped after %2 of %3 steps. The request in flight may still be applied.")
-                    .arg(m_title, QString::number(completed()), QString::number(total())));
+                    .arg(m_title, QString::number(completedCount()), QString::number(totalCount())));
 }
 
 void WriteBatch::stop(bool ok, const QString& message) {

@@ -35,10 +35,11 @@ public:
 
     bool isRunning() const { return m_next > 0; }
     const QString& title() const { return m_title; }
-    /// Appends the remainder of a running batch to `unsaved`, a description of what closing the window would lose.
+    /// `unsaved` describes what would be lost if the window closed. Returns that description with the remainder of any
+    /// running batch appended.
     QString appendRemainingWork(const QString& unsaved) const;
-    int completed() const { return static_cast<int>(m_next) - 1; }
-    int total() const { return static_cast<int>(m_requests.size()); }
+    int completedCount() const { return static_cast<int>(m_next) - 1; }
+    int totalCount() const { return static_cast<int>(m_requests.size()); }
 
 signals:
     void changed();

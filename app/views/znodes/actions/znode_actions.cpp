@@ -35,7 +35,7 @@ constexpr qsizetype LargeFileBytes = qsizetype{256} * 1024;  ///< Reading a larg
 /// Returns the contents of an export file and the number of znodes in it.
 std::pair<QByteArray, int> exportOf(const tree::Tree& tree, const std::string& path) {
     const SubtreeFile subtree{path, tree.lastZxid(), subtreeOf(tree, path)};
-    return {writeSubtree(subtree), static_cast<int>(subtree.znodes.size())};
+    return {serializeSubtree(subtree), static_cast<int>(subtree.znodes.size())};
 }
 
 }  // namespace
@@ -113,11 +113,11 @@ void ZnodeActions::makeWatchMenu() {
     for (const auto kind : {DataWatch, ExistsWatch, ChildWatch, Persistent, PersistentRecursive}) {
         QAction* one = m_watchMenu.addAction(u"&%1  %2"_s.arg(++number).arg(watchTypeText(kind)), this,
                                              [this, kind] { emit watchRequested(kind); });
-        one->setToolTip(GuiClient::text(watchRequest("PATH", kind)));
+        one->setToolTip(GuiClient::requestText(watchRequest("PATH", kind)));
     }
     m_watchMenu.addSeparator();
     QAction* stop = m_watchMenu.addAction(tr("&Stop watching"), this, [this] { emit unwatchRequested(); });
-    stop->setToolTip(GuiClient::text(unwatchRequest("PATH")));
+    stop->setToolTip(GuiClient::requestText(unwatchRequest("PATH")));
     m_all.append(m_watchMenu.menuAction());
 }
 
@@ -127,17 +127,17 @@ const tree::Znode* ZnodeActions::znode() const {
 
 bool ZnodeActions::canDelete() const {
     return !m_paths.empty() && std::ranges::all_of(m_paths, [this](const std::string& path) {
-        return path != "/" && !ownedByServer(path) && m_tree().find(path);
+        return path != "/" && !isReservedPath(path) && m_tree().find(path);
     });
 }
 
-void ZnodeActions::setPaths(const std::string& path, std::vector<std::string> all) {
+void ZnodeActions::setSelection(const std::string& path, std::vector<std::string> all) {
     m_path = path;
     m_paths = std::move(all);
     refresh();
 }
 
-void ZnodeActions::setSavable(bool savable) {
+void ZnodeActions::setSaveEnabled(bool savable) {
     m_savable = savable;
     refresh();
 }
@@ -156,24 +156,25 @@ void ZnodeActions::updateWriteAction(QAction* action, bool possible, const QStri
 void ZnodeActions::refresh() {
     const tree::Znode* node = znode();
     const bool exists = node != nullptr;
-    const bool isUserZnode = exists && !ownedByServer(m_path);
+    const bool isUserZnode = exists && !isReservedPath(m_path);
     const bool notRoot = isUserZnode && m_path != "/";
     const std::string path = m_path.empty() ? "PATH" : m_path;
     const std::string child = childPath(path, "NAME");
     const std::int32_t version = node ? node->version : -1;
     updateWriteAction(
         m_create, isUserZnode && node->kind != tree::ZnodeKind::Ephemeral,
-        tr("New child (Ctrl+N): %1").arg(GuiClient::text(createRequest(child, "DATA", CreateMode::Persistent))));
+        tr("New child (Ctrl+N): %1").arg(GuiClient::requestText(createRequest(child, "DATA", CreateMode::Persistent))));
     updateWriteAction(m_save, m_savable,
-                      tr("Save (Ctrl+S): %1").arg(GuiClient::text(setRequest(path, "DATA", version))));
+                      tr("Save (Ctrl+S): %1").arg(GuiClient::requestText(setRequest(path, "DATA", version))));
     updateWriteAction(m_duplicate, notRoot, tr("client you: multi create …"));
     updateWriteAction(m_move, notRoot, tr("client you: multi create …; delete …"));
     updateWriteAction(m_import, exists, tr("client you: multi create …"));
     updateWriteAction(m_pasteTree, isUserZnode, tr("Paste znodes copied from this or another ensemble"));
     updateWriteAction(m_fromFile, exists, tr("Load the file into the editor for review before saving"));
-    updateWriteAction(m_acl, exists, GuiClient::text(setAclRequest(path, "ACL", node ? node->aversion : -1)));
+    updateWriteAction(m_acl, exists, GuiClient::requestText(setAclRequest(path, "ACL", node ? node->aversion : -1)));
     updateWriteAction(m_watchMenu.menuAction(), exists, tr("Set a watch to be notified of changes"));
-    updateWriteAction(m_delete, canDelete(), tr("Delete (Del): %1").arg(GuiClient::text(deleteRequest(path, version))));
+    updateWriteAction(m_delete, canDelete(),
+                      tr("Delete (Del): %1").arg(GuiClient::requestText(deleteRequest(path, version))));
     m_copyPath->setEnabled(hasSelection());
     m_history->setEnabled(hasSelection());
     for (QAction* action : m_readActions)
@@ -190,7 +191,7 @@ void ZnodeActions::send(const RequestDialog& dialog) {
     const command::ClientRequest request = dialog.request();
     if (const auto* access = qobject_cast<const AclDialog*>(&dialog)) {
         const tree::Znode* current = m_tree().find(request.path);
-        const QString reason = access->checkSameZnode(current);
+        const QString reason = access->znodeMismatchError(current);
         if (!reason.isEmpty()) return m_dialogs.handleResponse(request, reason, true, current);
     }
     if (request.verb == command::ClientVerb::Create && !request.sequential) emit aboutToCreate(request.path);
@@ -209,7 +210,7 @@ void ZnodeActions::deleteSelected() {
     const QStringList paths = selectedPaths();
     const auto isLarge = [this](const std::string& path) { return isLargeSubtree(m_tree(), path); };
     auto plan = runWithProgress(m_window, m_paths.size() > LargeSubtreeSize || std::ranges::any_of(m_paths, isLarge),
-                                [tree = m_tree(), all = m_paths] { return deletePlan(tree, all); });
+                                [tree = m_tree(), all = m_paths] { return planDeletion(tree, all); });
     if (!plan) return;
     DeleteDialog dialog(paths, *plan, m_window);
     if (dialog.exec() != QDialog::Accepted) return destroyAsync(std::move(plan));
@@ -219,18 +220,18 @@ void ZnodeActions::deleteSelected() {
 void ZnodeActions::duplicate() {
     TargetDialog dialog(TargetDialog::Purpose::Duplicate, m_path, m_tree(), m_window);
     if (dialog.exec() != QDialog::Accepted) return;
-    emit aboutToCreate(dialog.target());
+    emit aboutToCreate(dialog.targetPath());
     m_batch.start(tr("Duplicating %1").arg(QString::fromStdString(m_path)), dialog.takePlan().requests);
 }
 
 void ZnodeActions::move() {
     TargetDialog dialog(TargetDialog::Purpose::Move, m_path, m_tree(), m_window);
     if (dialog.exec() != QDialog::Accepted) return;
-    emit aboutToCreate(dialog.target());
+    emit aboutToCreate(dialog.targetPath());
     connect(
         &m_batch, &WriteBatch::finished, this,
-        [this, from = m_path, to = dialog.target()](bool ok) {
-            if (ok) emit moved(from, to);
+        [this, from = m_path, to = dialog.targetPath()](bool ok) {
+            if (ok) emit subtreeMoved(from, to);
         },
         Qt::SingleShotConnection);
     m_batch.start(tr("Moving %1").arg(QString::fromStdString(m_path)), dialog.takePlan().requests);
@@ -240,7 +241,7 @@ QStringList ZnodeActions::identities() const {
     return m_signedIn == guiClientName(m_requests) ? m_identities : QStringList();
 }
 
-void ZnodeActions::takeOver(ZnodeActions& other) {
+void ZnodeActions::takeStateFrom(ZnodeActions& other) {
     m_identities = other.m_identities;
     m_signedIn = other.m_signedIn;
     m_dialogs.takeFrom(other.m_dialogs);
@@ -253,7 +254,7 @@ void ZnodeActions::editAcl() {
     if (!node) return;
     auto* dialog = new AclDialog(m_path, *node, identities(), m_window);
     const int ofServer = m_path == "/" ? 1 + m_tree().descendantCount("/zookeeper") : 0;
-    const int below = ownedByServer(m_path) ? 0 : m_tree().descendantCount(m_path) - ofServer;
+    const int below = isReservedPath(m_path) ? 0 : m_tree().descendantCount(m_path) - ofServer;
     if (below > 0) dialog->enableRecursiveOption(below);
     connectAuthSignals(*dialog);
     m_dialogs.track(dialog);
@@ -345,7 +346,7 @@ void ZnodeActions::copySubtree() {
 void ZnodeActions::pasteSubtree() {
     const QMimeData* mime = QGuiApplication::clipboard()->mimeData();
     const QByteArray bytes = mime ? mime->data(SubtreeMime) : QByteArray();
-    auto read = runWithProgress(m_window, bytes.size() > LargeFileBytes, [bytes] { return readSubtree(bytes); });
+    auto read = runWithProgress(m_window, bytes.size() > LargeFileBytes, [bytes] { return parseSubtree(bytes); });
     if (!read) return;
     auto& subtree = *read;
     if (!subtree) {
@@ -353,7 +354,7 @@ void ZnodeActions::pasteSubtree() {
                                  tr("First select a znode in this or another ensemble and click \"Copy subtree\"."));
         return;
     }
-    const std::string name(tree::baseName(subtree->root));
+    const std::string name(tree::baseName(subtree->rootPath));
     const std::string target = name.empty() ? m_path : childPath(m_path, name);
     importInto(target, std::move(subtree).value());
 }
@@ -374,7 +375,7 @@ void ZnodeActions::exportTo(const QString& file) {
     if (!content) return;
     const auto problem =
         runWithProgress(m_window, isLong, [file, bytes = content->first] { return saveFile(file, bytes); });
-    if (!problem) return emit statusMessage(tr("Export canceled, but %1 may still be written.").arg(file));
+    if (!problem) return emit statusMessage(tr("Export canceled, but the file %1 may still be written.").arg(file));
     if (!problem->isEmpty()) return void(QMessageBox::warning(m_window, tr("Export failed"), *problem));
     emit statusMessage(tr("%n znode(s) exported to %1.", nullptr, content->second).arg(file));
 }
@@ -389,7 +390,7 @@ void ZnodeActions::importFrom(const QString& file) {
     auto read = runWithProgress(m_window, QFileInfo(file).size() > LargeFileBytes, [file]() -> Result<SubtreeFile> {
         const auto bytes = io::readFile(file.toStdString(), MaxFileBytes);
         if (!bytes) return Error{{}, bytes.error().text};
-        return readSubtree(QByteArray::fromRawData(bytes->data(), static_cast<qsizetype>(bytes->size())));
+        return parseSubtree(QByteArray::fromRawData(bytes->data(), static_cast<qsizetype>(bytes->size())));
     });
     if (!read) return;
     auto& subtree = *read;
@@ -398,15 +399,15 @@ void ZnodeActions::importFrom(const QString& file) {
         QMessageBox::warning(m_window, tr("Import failed"), tr("%1: %2").arg(file, reason));
         return;
     }
-    const std::string target = subtree->root;
+    const std::string target = subtree->rootPath;
     importInto(target, std::move(subtree).value());
 }
 
 void ZnodeActions::importInto(const std::string& target, SubtreeFile subtree) {
     ImportDialog dialog(std::move(subtree), target, m_tree(), m_window);
     if (dialog.exec() != QDialog::Accepted) return;
-    emit aboutToCreate(dialog.target());
-    m_batch.start(tr("Importing into %1").arg(QString::fromStdString(dialog.target())), dialog.takePlan().requests);
+    emit aboutToCreate(dialog.targetPath());
+    m_batch.start(tr("Importing into %1").arg(QString::fromStdString(dialog.targetPath())), dialog.takePlan().requests);
 }
 
 }  // namespace qs::app

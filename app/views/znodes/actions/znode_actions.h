@@ -30,18 +30,18 @@ public:
 
     /// `path` is the current znode, or empty if there is none. `all` lists the selected znodes, which can be deleted
     /// together.
-    void setPaths(const std::string& path, std::vector<std::string> all);
-    void setSavable(bool savable);
+    void setSelection(const std::string& path, std::vector<std::string> all);
+    void setSaveEnabled(bool savable);
     /// Returns the create and ACL dialogs that are waiting for a response or for the user.
-    PendingDialogs& dialogs() { return m_dialogs; }
+    PendingDialogs& pendingDialogs() { return m_dialogs; }
     /// Takes over the dialogs and signed-in identities of an instance that is about to be deleted.
-    void takeOver(ZnodeActions& other);
+    void takeStateFrom(ZnodeActions& other);
     /// Disables writes and uses `reason` as the explanation. An empty string enables writes.
     void setReadOnly(const QString& reason);
 
-    QAction* create() const { return m_create; }
+    QAction* createAction() const { return m_create; }
     /// All actions and separators, in the order of the menus.
-    const QList<QAction*>& all() const { return m_all; }
+    const QList<QAction*>& allActions() const { return m_all; }
 
     /// Exports the selected subtree to `file`.
     void exportTo(const QString& file);
@@ -59,7 +59,7 @@ signals:
     /// Emitted before a request that creates `path` is sent, so that the znode can be selected when it appears.
     void aboutToCreate(const std::string& path);
     /// Emitted after the subtree at `from` has been moved to `to`.
-    void moved(const std::string& from, const std::string& to);
+    void subtreeMoved(const std::string& from, const std::string& to);
     /// Emitted with the contents of a file that the user chose as the selected znode's data.
     void dataImported(const std::string& bytes);
     /// A message for the status line.
@@ -106,8 +106,9 @@ private:
     /// A path and the requests that apply its ACL to its descendants.
     LatestAsyncResult<std::pair<std::string, std::vector<command::ClientRequest>>> m_recursiveAcl{
         [this] { applyRecursiveAcl(); }};
-    QStringList m_identities;  ///< The identities of the client m_signedIn, as maintained by addIdentity().
-    std::string m_signedIn;    ///< The name of the GUI's client. Its identities last only as long as its session.
+    /// The identities of the client named by m_signedIn, as maintained by addIdentity().
+    QStringList m_identities;
+    std::string m_signedIn;  ///< The name of the GUI's client. Its identities last only as long as its session.
     std::string m_path;
     std::vector<std::string> m_paths;
     bool m_savable = false;

@@ -78,7 +78,7 @@ HistoryModel::HistoryModel(const trace::Tables& tables, QObject* parent)
     connect(&m_timer, &QTimer::timeout, this, &HistoryModel::step);
 }
 
-void HistoryModel::setSource(const std::string& path, trace::TxnRef head) {
+void HistoryModel::setPathAndHead(const std::string& path, trace::TxnRef head) {
     if (path == m_path && head == m_head) return;
     if (path == m_path && !isScanning() && extendsHistory(head)) {
         m_end = m_head;
@@ -137,7 +137,7 @@ void HistoryModel::step() {
         m_insertAt += count;
     }
     if (m_at == m_end || !m_at) m_timer.stop();
-    emit progressed();
+    emit scanProgressed();
 }
 
 int HistoryModel::rowOf(Zxid zxid) const {
@@ -157,11 +157,11 @@ QString HistoryModel::describe(const ZnodeChange& change) const {
         case ZnodeChange::Kind::Deleted:
             return change.sessionEnded ? tr("deleted (session ended)") : tr("deleted");
         case ZnodeChange::Kind::ChildCreated:
-            return tr("child %1 created").arg(QString::fromStdString(change.child));
+            return tr("child %1 created").arg(QString::fromStdString(change.childName));
         case ZnodeChange::Kind::ChildDeleted:
             return change.sessionEnded
-                       ? tr("child %1 deleted (session ended)").arg(QString::fromStdString(change.child))
-                       : tr("child %1 deleted").arg(QString::fromStdString(change.child));
+                       ? tr("child %1 deleted (session ended)").arg(QString::fromStdString(change.childName))
+                       : tr("child %1 deleted").arg(QString::fromStdString(change.childName));
     }
     return {};
 }
@@ -183,7 +183,7 @@ QVariant HistoryModel::data(const QModelIndex& index, int role) const {
         case Change:
             return describe(row.change);
         case Value:
-            return previewOf(row.change.data);
+            return dataPreviewText(row.change.data);
         case Author:
             return actor(row);
     }

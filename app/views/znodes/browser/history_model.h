@@ -17,7 +17,7 @@ struct ZnodeChange {
     enum class Kind { Created, DataSet, AclSet, Deleted, ChildCreated, ChildDeleted };
     Kind kind = Kind::Created;
     tree::Data data;            ///< The data written, for Created and DataSet.
-    std::string child;          ///< The child's name, for ChildCreated and ChildDeleted.
+    std::string childName;      ///< The child's name, for ChildCreated and ChildDeleted.
     std::int32_t version = 0;   ///< The new version, for DataSet and AclSet.
     bool sessionEnded = false;  ///< True if an ephemeral znode was deleted because its session ended.
 };
@@ -31,12 +31,13 @@ public:
 
     explicit HistoryModel(const trace::Tables& tables, QObject* parent = nullptr);
 
-    /// `head` is the last transaction that the replica has applied. An empty `path` clears the model.
-    void setSource(const std::string& path, trace::TxnRef head);
+    /// Shows the history of `path` up to `head`, the last transaction that the replica has applied. An empty `path`
+    /// clears the model.
+    void setPathAndHead(const std::string& path, trace::TxnRef head);
     /// Sets whether the creation and deletion of children is listed.
     void setIncludeChildren(bool include);
     /// `names` provides the Author column's text for a session. It must remain callable for the lifetime of the model.
-    void setNameLookup(std::function<QString(SessionId)> names) { m_names = std::move(names); }
+    void setSessionNameLookup(std::function<QString(SessionId)> names) { m_names = std::move(names); }
     bool isScanning() const { return m_timer.isActive(); }
 
     trace::TxnRef txnAt(int row) const { return m_rows.at(static_cast<std::size_t>(row)).txn; }
@@ -48,7 +49,7 @@ public:
     QVariant data(const QModelIndex& index, int role) const override;
 
 signals:
-    void progressed();
+    void scanProgressed();
 
 private:
     struct Row {

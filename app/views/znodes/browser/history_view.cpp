@@ -35,9 +35,9 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientInfo& clients, Vie
       m_compare(named(new QPushButton(tr("Compare…"), this), u"historyCompare"_s)),
       m_editButton(named(new QPushButton(tr("&Edit"), this), u"historyTake"_s)),
       m_goToButton(named(new QPushButton(tr("G&o to write"), this), u"historyGo"_s)) {
-    m_model->setNameLookup([this](SessionId session) {
-        return isGuiClient(m_clients.requests.clientOf(session)) ? tr("you")
-                                                                 : shortSessionName(session, m_clients.requests);
+    m_model->setSessionNameLookup([this](SessionId session) {
+        return isGuiClient(m_clients.requests.builtInClientOf(session)) ? tr("you")
+                                                                        : shortSessionName(session, m_clients.requests);
     });
     m_view->setAccessibleName(tr("Znode history"));
     m_view->setModel(m_model);
@@ -48,12 +48,12 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientInfo& clients, Vie
     m_view->header()->moveSection(m_view->header()->visualIndex(HistoryModel::Time), HistoryModel::Author);
     m_compare->setToolTip(tr("Compare this version's data with the current data"));
     m_editButton->setToolTip(tr("Load this version's data into the editor to view or restore it"));
-    m_goToButton->setToolTip(tr("Go to the proposal of this write (Enter)"));
+    m_goToButton->setToolTip(tr("Go to the proposal for this write (Enter)"));
     auto* head = hbox({{m_summary, 1}, m_children});
     auto* bar = hbox({Spacer{1}, m_compare, m_editButton, m_goToButton});
     vbox(this, {0, 4, 0, 0}, {head, {m_view, 1}, bar})->setSpacing(2);
     connect(m_children, &QCheckBox::toggled, m_model, &HistoryModel::setIncludeChildren);
-    connect(m_model, &HistoryModel::progressed, this, &HistoryView::updateControls);
+    connect(m_model, &HistoryModel::scanProgressed, this, &HistoryView::updateControls);
     connect(m_view, &QTreeView::activated, this, &HistoryView::goToProposal);
     connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, &HistoryView::updateControls);
     connect(m_goToButton, &QPushButton::clicked, this, &HistoryView::goToProposal);
@@ -73,11 +73,11 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientInfo& clients, Vie
 
 void HistoryView::refresh(const std::string& path, trace::TxnRef head) {
     m_path = path;
-    m_model->setSource(path, head);
+    m_model->setPathAndHead(path, head);
     updateControls();
 }
 
-void HistoryView::select(Zxid zxid, bool isChildChange) {
+void HistoryView::selectChange(Zxid zxid, bool isChildChange) {
     if (isChildChange) m_children->setChecked(true);
     m_pendingZxid = zxid;
     updateControls();
@@ -116,7 +116,7 @@ const tree::Data* HistoryView::selectedData() const {
 void HistoryView::goToProposal() {
     const QModelIndex row = m_view->currentIndex();
     if (!row.isValid()) return;
-    const std::uint64_t record = m_records.proposedAt(m_model->txnAt(row.row()));
+    const std::uint64_t record = m_records.proposalSeqOf(m_model->txnAt(row.row()));
     if (record != 0) m_state.selectRecord(record);
 }
 

@@ -1,5 +1,5 @@
-// Shows the history of the selected znode, newest change first. Activating a change selects its proposal. The data
-// written by a change can be compared with the current data or loaded into the editor.
+// Shows the history of the selected znode, newest change first. Activating a change selects the record of its proposal.
+// The data written by a change can be compared with the current data or loaded into the editor.
 #pragma once
 
 #include <QWidget>
@@ -22,9 +22,9 @@ public:
     HistoryView(const TraceIndex& index, const ClientInfo& clients, ViewState& state, QWidget* parent = nullptr);
 
     void refresh(const std::string& path, trace::TxnRef head);
-    /// Selects the change made by transaction `zxid`, and its proposal, as soon as the change is listed. If
-    /// `isChildChange` is true, also turns on the listing of child changes.
-    void select(Zxid zxid, bool isChildChange);
+    /// As soon as the change made by transaction `zxid` is listed, selects the change and its proposal. If
+    /// `isChildChange` is true, also enables listing changes to children.
+    void selectChange(Zxid zxid, bool isChildChange);
 
 signals:
     /// Requests that earlier data be loaded into the editor, where it can be saved again.

@@ -46,7 +46,8 @@ void PathBar::showError(const QString& message) {
     selectAll();
 }
 
-/// Completes `typed` with the children of the znode before the last slash whose names start with the text after it.
+/// Suggests completions for `typed`. The text before the last slash is the parent path, and the rest is a prefix of the
+/// child's name.
 void PathBar::complete(const QString& typed) {
     const auto slash = typed.lastIndexOf(u'/');
     const std::string folder = slash <= 0 ? "/" : typed.left(slash).toStdString();

@@ -18,8 +18,8 @@ ReplicaBar::ReplicaBar(const TraceIndex& index, QWidget* parent)
       m_replica(named(new QComboBox(this), u"znodeReplica"_s)),
       m_other(named(new QComboBox(this), u"znodeOther"_s)),
       m_count(named(new Label(this), u"znodeDifferences"_s)),
-      m_previous(toolButton(u"znodePreviousDifference"_s, u"\u25b2"_s, tr("Previous difference (Shift+F8)"), this)),
-      m_next(toolButton(u"znodeNextDifference"_s, u"\u25bc"_s, tr("Next difference (F8)"), this)),
+      m_previous(makeToolButton(u"znodePreviousDifference"_s, u"\u25b2"_s, tr("Previous difference (Shift+F8)"), this)),
+      m_next(makeToolButton(u"znodeNextDifference"_s, u"\u25bc"_s, tr("Next difference (F8)"), this)),
       m_topRow(hbox({m_replica})) {
     m_replica->setAccessibleName(tr("Node to show"));
     m_replica->setToolTip(tr("Node to show"));
@@ -35,10 +35,10 @@ ReplicaBar::ReplicaBar(const TraceIndex& index, QWidget* parent)
     connect(m_replica, &QComboBox::activated, this, &ReplicaBar::selectionChanged);
     connect(m_other, &QComboBox::activated, this, &ReplicaBar::selectionChanged);
     m_other->hide();
-    connect(m_next, &QToolButton::clicked, this, &ReplicaBar::nextRequested);
-    connect(m_previous, &QToolButton::clicked, this, &ReplicaBar::previousRequested);
+    connect(m_next, &QToolButton::clicked, this, &ReplicaBar::nextDifferenceRequested);
+    connect(m_previous, &QToolButton::clicked, this, &ReplicaBar::previousDifferenceRequested);
     refresh();
-    setDifferences(0, 0);
+    setDifferenceCounter(0, 0);
 }
 
 QString ReplicaBar::replicaLabel(const NodeState& node) const {
@@ -75,12 +75,12 @@ void ReplicaBar::refresh() {
     }
 }
 
-NodeId ReplicaBar::replica() const {
+NodeId ReplicaBar::selectedReplica() const {
     const int id = m_replica->currentData().toInt();
     return id == 0 ? m_index.leader() : NodeId{static_cast<std::uint8_t>(id)};
 }
 
-NodeId ReplicaBar::other() const {
+NodeId ReplicaBar::comparedReplica() const {
     return NodeId::fromByte(static_cast<std::uint8_t>(m_other->currentData().toInt()));
 }
 
@@ -90,9 +90,9 @@ void ReplicaBar::openComparison() {
     m_other->showPopup();
 }
 
-void ReplicaBar::setDifferences(std::optional<int> found, int current) {
+void ReplicaBar::setDifferenceCounter(std::optional<int> found, int current) {
     const int count = found.value_or(0);
-    const bool comparing = other() != NodeId{};
+    const bool comparing = comparedReplica() != NodeId{};
     if (comparing || !m_other->view()->isVisible()) m_other->setVisible(comparing);
     m_count->setVisible(comparing);
     m_previous->setVisible(comparing);

@@ -23,12 +23,12 @@ public:
     void refresh();
     /// Returns the selected replica. For the "Leader" item, returns the current leader, or an unset ID if there is
     /// none.
-    NodeId replica() const;
+    NodeId selectedReplica() const;
     /// Returns the replica to compare with, or an unset ID if comparison is off.
-    NodeId other() const;
+    NodeId comparedReplica() const;
     /// `found` is the number of differences, or nullopt if it is not known yet. `current` is the 1-based index of the
     /// selected difference, or 0 if none is selected.
-    void setDifferences(std::optional<int> found, int current);
+    void setDifferenceCounter(std::optional<int> found, int current);
     /// Opens the list of replicas to compare with. That combo box is hidden while comparison is off.
     void openComparison();
     /// Adds a widget next to the replica selector.
@@ -36,8 +36,8 @@ public:
 
 signals:
     void selectionChanged();
-    void nextRequested();
-    void previousRequested();
+    void nextDifferenceRequested();
+    void previousDifferenceRequested();
 
 private:
     QString replicaLabel(const NodeState& node) const;

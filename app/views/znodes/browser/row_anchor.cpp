@@ -28,7 +28,7 @@ private:
     void restore() {
         QScrollBar& bar = *m_view.verticalScrollBar();
         const QModelIndex row = std::exchange(m_row, {});
-        // The view has been scrolled deliberately in the meantime.
+        // Do not restore the position if the view has been scrolled since the anchor was captured.
         if (std::exchange(m_scrolled, 0) != bar.value()) return;
         const QRect now = m_view.visualRect(row);
         if (now.height() <= 0) return;

@@ -56,7 +56,7 @@ private:
             isPaused = m_isStopped || slice.hasExpired();
             m_next = path;
             if (!isPaused && (levels == 0 || tree::ancestorAtDepth(path, levels) == m_root))
-                emit visited(m_next, znode);
+                emit znodeVisited(m_next, znode);
             return !isPaused;
         });
         if (m_isStopped) return;
@@ -92,7 +92,8 @@ void TraceZnodeSource::setTrees(const tree::Tree& tree, const std::optional<tree
 
 bool TraceZnodeSource::reportChanges(const tree::Tree& before, const tree::Tree& now) {
     std::vector<std::string> paths;
-    std::size_t seen = 0;  // The trees of two replicas share no nodes, so every znode would be visited.
+    // Limits the traversal. Trees from different replicas share no structure, so every znode would be visited.
+    std::size_t seen = 0;
     now.forEachDifference(before, [&](std::string_view path, const tree::Znode* was, const tree::Znode* is) {
         if (!was || !is || was->mzxid != is->mzxid || was->childCount != is->childCount) paths.emplace_back(path);
         return ++seen <= PageSize;
@@ -109,7 +110,7 @@ void TraceZnodeSource::clear() {
     m_comparison.clear();
 }
 
-void TraceZnodeSource::setReplicas(const QString& here, const QString& there) {
+void TraceZnodeSource::setReplicaNames(const QString& here, const QString& there) {
     if (here != m_here || there != m_there) m_comparison.clear();
     m_here = here;
     m_there = there;
@@ -149,18 +150,18 @@ std::optional<ZnodeSource::Page> TraceZnodeSource::children(const std::string& p
     return page;
 }
 
-ZnodeWalk* TraceZnodeSource::walk(const std::string& root, bool, QObject* parent) {
+ZnodeWalk* TraceZnodeSource::startWalk(const std::string& root, bool, QObject* parent) {
     return new SnapshotWalk(m_tree, root, parent);
 }
 
-QStringList TraceZnodeSource::columns() const {
+QStringList TraceZnodeSource::columnTitles() const {
     return {tr("Znode"), tr("Difference"), tr("Data")};
 }
 
 QVariant TraceZnodeSource::data(const std::string& path, int column, int role) const {
-    if (column == Name) return nameData(path, role);
+    if (column == NameColumn) return nameData(path, role);
     const bool isText = role == Qt::DisplayRole || role == Qt::ToolTipRole;
-    if (column == Content) return isText ? preview(path) : QVariant();
+    if (column == DataColumn) return isText ? preview(path) : QVariant();
     if (m_other && isText) return markText(path);
     return m_other && role == Qt::ForegroundRole ? markColor(path) : QVariant();
 }
@@ -192,7 +193,7 @@ QString TraceZnodeSource::markText(const std::string& path) const {
         case DifferenceKind::None:
             break;
     }
-    const int below = m_comparison.diff().countBelow(path);
+    const int below = m_comparison.diff().differenceCountBelow(path);
     constexpr int Many = 1000;  // The column is too narrow for both a long number and the word.
     if (below >= Many) return QStringLiteral("\u2193 %1").arg(below);
     return below > 0 ? tr("\u2193 %n below", nullptr, below) : QString();
@@ -205,7 +206,7 @@ QColor TraceZnodeSource::markColor(const std::string& path) const {
         case DifferenceKind::OnlyRight:
             return m_theme.bad;
         case DifferenceKind::None:
-            return m_theme.muted;
+            return m_theme.mutedText;
         default:
             return m_theme.leading;
     }
@@ -215,8 +216,8 @@ QVariant TraceZnodeSource::preview(const std::string& path) const {
     const tree::Znode* znode = find(path);
     if (!znode) return {};
     const tree::Znode* there = m_other ? m_other->find(path) : nullptr;
-    if (!there || m_comparison.diff().kindOf(path) != DifferenceKind::Data) return previewOf(znode->data);
-    return tr("%1 | %2").arg(previewOf(znode->data), previewOf(there->data));
+    if (!there || m_comparison.diff().kindOf(path) != DifferenceKind::Data) return dataPreviewText(znode->data);
+    return tr("%1 | %2").arg(dataPreviewText(znode->data), dataPreviewText(there->data));
 }
 
 }  // namespace qs::app

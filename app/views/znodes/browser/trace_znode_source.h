@@ -11,8 +11,8 @@ namespace qs::app {
 class TraceZnodeSource : public ZnodeSource {
     Q_OBJECT
 public:
-    /// The Marked column is empty unless two trees are compared.
-    enum Column { Name, Marked, Content };
+    /// DifferenceColumn is empty unless two trees are compared.
+    enum Column { NameColumn, DifferenceColumn, DataColumn };
 
     explicit TraceZnodeSource(QObject* parent = nullptr);
 
@@ -21,12 +21,13 @@ public:
     void setTrees(const tree::Tree& tree, const std::optional<tree::Tree>& other = std::nullopt);
     /// Removes all znodes, including the root.
     void clear();
-    /// Sets the replica names that the marks use. Changing a name removes the marks until the next setTrees().
-    void setReplicas(const QString& here, const QString& there);
+    /// Sets the replica names used in the Difference column. Changing a name clears that column until the next
+    /// setTrees().
+    void setReplicaNames(const QString& here, const QString& there);
     void setTheme(const Theme& theme);
 
     const tree::Tree& tree() const { return m_tree; }
-    bool comparing() const { return m_other.has_value(); }
+    bool isComparing() const { return m_other.has_value(); }
     const TreeComparison& comparison() const { return m_comparison; }
     /// Returns the znode from the shown tree, otherwise from the other tree, or null if neither contains it.
     const tree::Znode* find(std::string_view path) const;
@@ -34,8 +35,8 @@ public:
     bool isRemote() const override { return false; }
     std::optional<Entry> entry(const std::string& path) const override;
     std::optional<Page> children(const std::string& path, const std::string& from) override;
-    ZnodeWalk* walk(const std::string& root, bool withData, QObject* parent) override;
-    QStringList columns() const override;
+    ZnodeWalk* startWalk(const std::string& root, bool withData, QObject* parent) override;
+    QStringList columnTitles() const override;
     QVariant data(const std::string& path, int column, int role) const override;
 
 private:

@@ -21,7 +21,7 @@ DifferenceKind compare(const tree::Znode& a, const tree::Znode& b) {
 
 }  // namespace
 
-bool rowLess(std::string_view a, std::string_view b) {
+bool pathLessInTreeOrder(std::string_view a, std::string_view b) {
     return std::lexicographical_compare(a.begin(), a.end(), b.begin(), b.end(), [](char x, char y) {
         // A slash ends a name, so it sorts before every character of a name.
         const auto weight = [](char c) { return c == '/' ? 0 : 1 + static_cast<unsigned char>(c); };
@@ -42,11 +42,11 @@ TreeDiff::TreeDiff(const tree::Tree& left, const tree::Tree& right) {
         if (kind != DifferenceKind::None) m_all.push_back({std::string(path), kind});
         return true;
     });
-    std::ranges::sort(m_all, rowLess, &Difference::path);
+    std::ranges::sort(m_all, pathLessInTreeOrder, &ZnodeDifference::path);
 }
 
-std::vector<Difference>::const_iterator TreeDiff::lowerBound(std::string_view path) const {
-    return std::ranges::lower_bound(m_all, path, rowLess, &Difference::path);
+std::vector<ZnodeDifference>::const_iterator TreeDiff::lowerBound(std::string_view path) const {
+    return std::ranges::lower_bound(m_all, path, pathLessInTreeOrder, &ZnodeDifference::path);
 }
 
 DifferenceKind TreeDiff::kindOf(std::string_view path) const {
@@ -55,10 +55,10 @@ DifferenceKind TreeDiff::kindOf(std::string_view path) const {
 }
 
 /// In row order, a znode's descendants immediately follow it.
-int TreeDiff::countBelow(std::string_view path) const {
+int TreeDiff::differenceCountBelow(std::string_view path) const {
     const std::string start = path == "/" ? "/" : std::string(path) + "/";
     const auto first = lowerBound(path) + (kindOf(path) == DifferenceKind::None ? 0 : 1);
-    const auto isBelow = [&start](const Difference& each) { return each.path.starts_with(start); };
+    const auto isBelow = [&start](const ZnodeDifference& each) { return each.path.starts_with(start); };
     return static_cast<int>(std::partition_point(first, m_all.end(), isBelow) - first);
 }
 

@@ -19,7 +19,7 @@ enum class DifferenceKind {
     Stat,  ///< The data and ACL are equal but were written by different transactions.
 };
 
-struct Difference {
+struct ZnodeDifference {
     std::string path;
     DifferenceKind kind = DifferenceKind::None;
 };
@@ -29,28 +29,28 @@ public:
     TreeDiff() = default;
     TreeDiff(const tree::Tree& left, const tree::Tree& right);
 
-    /// All differences in row order (rowLess).
-    const std::vector<Difference>& all() const { return m_all; }
+    /// Returns all differences, sorted with pathLessInTreeOrder().
+    const std::vector<ZnodeDifference>& differences() const { return m_all; }
     DifferenceKind kindOf(std::string_view path) const;
     /// Number of differences below `path`, at any depth.
-    int countBelow(std::string_view path) const;
-    /// Returns the index in all() of the first difference after `path` in row order, wrapping around at the end.
-    /// Returns -1 if there are no differences.
-    int next(std::string_view path) const { return step(path, true); }
-    int previous(std::string_view path) const { return step(path, false); }
+    int differenceCountBelow(std::string_view path) const;
+    /// Returns the index in differences() of the first difference after `path` in row order, wrapping around at the
+    /// end. Returns -1 if there are no differences.
+    int nextDifferenceIndex(std::string_view path) const { return step(path, true); }
+    int previousDifferenceIndex(std::string_view path) const { return step(path, false); }
 
 private:
     /// Returns the first difference at or after `path`.
-    std::vector<Difference>::const_iterator lowerBound(std::string_view path) const;
+    std::vector<ZnodeDifference>::const_iterator lowerBound(std::string_view path) const;
     int step(std::string_view path, bool forward) const;
 
-    std::vector<Difference> m_all;
+    std::vector<ZnodeDifference> m_all;
 };
 
 /// Returns true if the trees have the same last zxid, digest and size. Does not traverse them.
 bool haveSameFingerprint(const tree::Tree& a, const tree::Tree& b);
 
 /// Orders paths like the rows of a tree view: parents before children, and siblings by name.
-bool rowLess(std::string_view a, std::string_view b);
+bool pathLessInTreeOrder(std::string_view a, std::string_view b);
 
 }  // namespace qs::app

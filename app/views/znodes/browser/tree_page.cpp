@@ -64,13 +64,13 @@ TreePage::TreePage(QWidget* parent)
     m_view->setTextElideMode(Qt::ElideMiddle);
     m_view->setMinimumHeight(fontMetrics().height() * MinRows);
     m_view->header()->setStretchLastSection(true);
-    m_view->header()->resizeSection(TraceZnodeSource::Name, NameWidth);
-    m_view->setColumnHidden(TraceZnodeSource::Marked, true);
+    m_view->header()->resizeSection(TraceZnodeSource::NameColumn, NameWidth);
+    m_view->setColumnHidden(TraceZnodeSource::DifferenceColumn, true);
     for (QTreeView* view : {m_view, m_results}) {
         view->setContextMenuPolicy(Qt::ActionsContextMenu);
         view->setSelectionMode(QAbstractItemView::ExtendedSelection);
-        connect(view->selectionModel(), &QItemSelectionModel::currentChanged, this, &TreePage::pathChanged);
-        connect(view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &TreePage::pathChanged);
+        connect(view->selectionModel(), &QItemSelectionModel::currentChanged, this, &TreePage::currentPathChanged);
+        connect(view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &TreePage::currentPathChanged);
     }
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setForegroundRole(QPalette::PlaceholderText);
@@ -80,7 +80,7 @@ TreePage::TreePage(QWidget* parent)
 
     connect(m_view, &QTreeView::activated, this, &TreePage::activated);
     connect(m_results, &QTreeView::activated, this, [this](const QModelIndex& row) {
-        goTo(m_search->pathOf(row));
+        goToPath(m_search->pathOf(row));
         m_view->setFocus();
     });
     connect(this, &ZnodeBrowser::currentAboutToBeRemoved, this, [this](const QModelIndex& parentRow) {
@@ -88,7 +88,7 @@ TreePage::TreePage(QWidget* parent)
     });
     connect(this, &ZnodeBrowser::findBarClosed, this, &TreePage::closeFind);
     connect(m_find, &FindBar::queryChanged, this, &TreePage::applyFilter);
-    connect(m_find, &FindBar::resultsRequested, this, &TreePage::focusFirstMatch);
+    connect(m_find, &FindBar::focusResultsRequested, this, &TreePage::focusFirstMatch);
     connect(m_model, &ZnodeTreeModel::pagesLoaded, this, [this] {
         if (m_keepCurrentVisible) scrollToCurrent();
         showFilterCount();
@@ -112,17 +112,17 @@ void TreePage::resizeEvent(QResizeEvent* event) {
 
 /// Names take priority when space is tight, because the selected znode's data is also shown below the tree.
 void TreePage::fitColumns() {
-    const bool comparing = source().comparing();
+    const bool comparing = source().isComparing();
     const bool hasData = width() >= scaled(MinWidthForData) * (comparing ? 2 : 1);
     QHeaderView& header = *m_view->header();
-    if (hasData && header.isSectionHidden(TraceZnodeSource::Content))
-        header.resizeSection(TraceZnodeSource::Name, NameWidth);
-    m_view->setColumnHidden(TraceZnodeSource::Marked, !comparing);
-    m_view->setColumnHidden(TraceZnodeSource::Content, !hasData);
+    if (hasData && header.isSectionHidden(TraceZnodeSource::DataColumn))
+        header.resizeSection(TraceZnodeSource::NameColumn, NameWidth);
+    m_view->setColumnHidden(TraceZnodeSource::DifferenceColumn, !comparing);
+    m_view->setColumnHidden(TraceZnodeSource::DataColumn, !hasData);
     if (!comparing) return;
-    header.resizeSection(TraceZnodeSource::Marked, scaled(MarkWidth));
+    header.resizeSection(TraceZnodeSource::DifferenceColumn, scaled(MarkWidth));
     const int available = width() - m_view->verticalScrollBar()->sizeHint().width() - 2 * m_view->frameWidth();
-    header.resizeSection(TraceZnodeSource::Name,
+    header.resizeSection(TraceZnodeSource::NameColumn,
                          (hasData ? available / 2 : available) - contentsMargins().right() - scaled(MarkWidth));
 }
 
@@ -134,7 +134,7 @@ void TreePage::addActions(const QList<QAction*>& actions) {
 void TreePage::setTrees(const tree::Tree& tree, const std::optional<tree::Tree>& other) {
     const bool first = m_model->rowCount() == 0;
     source().setTrees(tree, other);
-    if (other.has_value() == m_view->isColumnHidden(TraceZnodeSource::Marked)) fitColumns();
+    if (other.has_value() == m_view->isColumnHidden(TraceZnodeSource::DifferenceColumn)) fitColumns();
     if (first) m_view->expand(m_model->index(0, 0));
     if (m_stack->currentWidget() == m_empty) m_stack->setCurrentWidget(m_view);
     showFilterCount();
@@ -146,7 +146,7 @@ void TreePage::clear(const QString& message) {
     m_stack->setCurrentWidget(m_empty);
 }
 
-std::string TreePage::path() const {
+std::string TreePage::currentPath() const {
     const QModelIndex hit = isShowingResults() ? m_results->currentIndex() : QModelIndex();
     return hit.isValid() ? m_search->pathOf(hit) : m_model->pathOf(m_view->currentIndex());
 }
@@ -165,7 +165,7 @@ void TreePage::clearSelection() {
     m_view->clearSelection();
 }
 
-bool TreePage::goTo(const std::string& path) {
+bool TreePage::goToPath(const std::string& path) {
     if (!source().find(path)) return false;
     QModelIndex index = m_model->loadPath(path);
     if (!index.isValid() || isShowingResults()) {
@@ -185,7 +185,7 @@ void TreePage::scrollToCurrent() {
 }
 
 void TreePage::selectIfVisible(const std::string& path) {
-    if (path.empty() || path == this->path()) return;
+    if (path.empty() || path == this->currentPath()) return;
     const QModelIndex index = m_model->loadPath(path);
     if (index.isValid()) m_view->setCurrentIndex(index);
 }
@@ -222,11 +222,11 @@ void TreePage::showFilterCount() {
     if (!m_find->isVisible() || m_find->mode() != FindBar::Mode::Filter) return;
     const tree::Znode* folder = source().find(m_folder);
     const int all = folder ? folder->childCount : 0;
-    m_find->setState(tr("%1 of %n child(ren)", nullptr, all).arg(m_model->filteredCount()), false);
+    m_find->setStatus(tr("%1 of %n child(ren)", nullptr, all).arg(m_model->filteredCount()), false);
 }
 
 void TreePage::closeFind() {
-    const std::string selected = path();
+    const std::string selected = currentPath();
     m_model->setFilter({}, {});
     m_model->rowCount() > 0 ? showTree() : m_search->clear();
     selectIfVisible(selected);
@@ -244,8 +244,8 @@ void TreePage::focusFirstMatch() {
 
 void TreePage::goToDifference(bool forward) {
     const TreeDiff& diff = source().comparison().diff();
-    const int next = forward ? diff.next(path()) : diff.previous(path());
-    if (next >= 0 && goTo(diff.all().at(static_cast<std::size_t>(next)).path)) focusTree();
+    const int next = forward ? diff.nextDifferenceIndex(currentPath()) : diff.previousDifferenceIndex(currentPath());
+    if (next >= 0 && goToPath(diff.differences().at(static_cast<std::size_t>(next)).path)) focusTree();
 }
 
 }  // namespace qs::app

@@ -24,14 +24,14 @@ public:
     /// Adds the actions to the view's context menu, with their shortcuts.
     void addActions(const QList<QAction*>& actions);
 
-    /// Returns the path of the current znode in the search results if they are shown, or else in the tree. Empty if
-    /// there is none.
-    std::string path() const;
+    /// Returns the path of the current search result if results are shown, or else of the current tree row. Returns an
+    /// empty string if there is no current row.
+    std::string currentPath() const;
     /// Returns the paths of all selected znodes in row order.
     std::vector<std::string> selectedPaths() const;
     /// Selects the row of `path` and expands its ancestors, closing any filter or search that hides it. Returns false
     /// if the znode does not exist.
-    bool goTo(const std::string& path);
+    bool goToPath(const std::string& path);
     /// Selects the row of `path` unless the filter hides it. Does not close the filter or the search.
     void selectIfVisible(const std::string& path);
     void openFilter();
@@ -40,7 +40,7 @@ public:
     void clearSelection();
 
 signals:
-    void pathChanged();
+    void currentPathChanged();
     /// Emitted when the user presses Enter in the tree or double-clicks a row.
     void activated();
     /// A message for the status line.

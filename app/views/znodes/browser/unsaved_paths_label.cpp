@@ -56,7 +56,7 @@ void UnsavedPathsLabel::showAllPathsMenu() {
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     for (const std::string& path : m_paths)
-        menu->addAction(buttonText(QString::fromStdString(path)), this, [this, path] { emit pathClicked(path); });
+        menu->addAction(toButtonText(QString::fromStdString(path)), this, [this, path] { emit pathClicked(path); });
     menu->popup(mapToGlobal(rect().topLeft()));
 }
 

@@ -23,14 +23,14 @@ void ActiveWatchModel::refresh(const std::string& path) {
         const ConnectionSpan* span = path.empty() ? nullptr : m_clients.sessions.connection(id);
         if (!span) continue;
         for (const WatchSpan& watch : span->watches) {
-            const auto tables = watch.at(now);
+            const auto tables = watch.watchTablesAt(now);
             if (!tables) continue;
             const std::string& on = m_index.tables().text(watch.path);
             const bool recursive = watch.kind == tree::WatchKind::PersistentRecursive;
             const bool covers = recursive && (on == "/" || path.starts_with(on + "/"));
             if (on != path && !covers) continue;
             rows.push_back(
-                {client.session, client.node, watch.kind, *tables, on == path ? std::string() : on, watch.set});
+                {client.session, client.node, watch.kind, *tables, on == path ? std::string() : on, watch.setSeq});
         }
     }
     if (rows == m_rows) return;
@@ -58,7 +58,7 @@ bool FiredWatchModel::isShown(const WatchEvent& event) const {
 }
 
 void FiredWatchModel::refresh(const std::string& onlyPath) {
-    const std::vector<WatchEvent>& events = m_clients.sessions.fired();
+    const std::vector<WatchEvent>& events = m_clients.sessions.watchEvents();
     const VirtualTime now = m_index.now();
     const bool needsReset = onlyPath != m_onlyPath || now < m_upTo;
     m_upTo = now;
@@ -82,7 +82,7 @@ void FiredWatchModel::refresh(const std::string& onlyPath) {
 }
 
 const WatchEvent& FiredWatchModel::eventAt(int row) const {
-    return m_clients.sessions.fired().at(m_rows.at(m_rows.size() - 1 - static_cast<std::size_t>(row)));
+    return m_clients.sessions.watchEvents().at(m_rows.at(m_rows.size() - 1 - static_cast<std::size_t>(row)));
 }
 
 QVariant FiredWatchModel::data(const QModelIndex& index, int role) const {

@@ -17,8 +17,8 @@ public:
     ActiveWatchModel(const TraceIndex& index, const ClientInfo& clients, QObject* parent = nullptr);
     /// Shows the watches on `path` and the recursive watches on its ancestors, as of the cursor.
     void refresh(const std::string& path);
-    /// Sequence number of the WatchSet record behind the row.
-    std::uint64_t recordAt(int row) const { return m_rows.at(static_cast<std::size_t>(row)).set; }
+    /// Returns the sequence number of the row's WatchSet record.
+    std::uint64_t recordSeqAt(int row) const { return m_rows.at(static_cast<std::size_t>(row)).set; }
 
     std::size_t size() const override { return m_rows.size(); }
     QVariant data(const QModelIndex& index, int role) const override;

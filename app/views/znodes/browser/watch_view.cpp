@@ -30,7 +30,7 @@ WatchView::WatchView(const TraceIndex& index, const ClientInfo& clients, ViewSta
     vbox(this, {0, 4, 0, 0}, {makeWatchControls(), m_placeholder, {m_holdersView, 1}, m_onlyThis, {m_firedView, 1}});
     connect(m_onlyThis, &QCheckBox::toggled, this, [this] { refresh(m_path); });
     connect(m_holdersView, &QTreeView::activated, this,
-            [this](const QModelIndex& row) { m_state.selectRecord(m_holders->recordAt(row.row())); });
+            [this](const QModelIndex& row) { m_state.selectRecord(m_holders->recordSeqAt(row.row())); });
     connect(m_firedView, &QTreeView::activated, this,
             [this](const QModelIndex& row) { m_state.selectRecord(m_fired->eventAt(row.row()).seq); });
     refresh({});
@@ -97,8 +97,8 @@ void WatchView::refreshButtons() {
     const auto kind = static_cast<tree::WatchKind>(m_kind->currentData().toInt());
     m_addButton->setEnabled(possible);
     m_removeButton->setEnabled(possible);
-    m_addButton->setToolTip(m_readOnly.isEmpty() ? GuiClient::text(watchRequest(path, kind)) : m_readOnly);
-    m_removeButton->setToolTip(m_readOnly.isEmpty() ? GuiClient::text(unwatchRequest(path)) : m_readOnly);
+    m_addButton->setToolTip(m_readOnly.isEmpty() ? GuiClient::requestText(watchRequest(path, kind)) : m_readOnly);
+    m_removeButton->setToolTip(m_readOnly.isEmpty() ? GuiClient::requestText(unwatchRequest(path)) : m_readOnly);
 }
 
 }  // namespace qs::app

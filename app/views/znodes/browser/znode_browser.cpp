@@ -49,9 +49,9 @@ ZnodeBrowser::ZnodeBrowser(ZnodeSource* source, QTreeView* view, QWidget* parent
     connect(m_find, &FindBar::queryChanged, this, &ZnodeBrowser::onQueryChanged);
     connect(m_find, &FindBar::startRequested, this, &ZnodeBrowser::startSearch);
     connect(m_find, &FindBar::stopRequested, m_search, &ZnodeSearch::cancel);
-    connect(m_find, &FindBar::resultsRequested, this, &ZnodeBrowser::focusResults);
+    connect(m_find, &FindBar::focusResultsRequested, this, &ZnodeBrowser::focusResults);
     connect(m_find, &FindBar::closed, this, &ZnodeBrowser::findBarClosed);
-    connect(m_search, &ZnodeSearch::progressed, this, &ZnodeBrowser::showSearchState);
+    connect(m_search, &ZnodeSearch::searchProgressed, this, &ZnodeBrowser::showSearchState);
 }
 
 void ZnodeBrowser::openSearch() {
@@ -66,7 +66,7 @@ void ZnodeBrowser::openSearch() {
 void ZnodeBrowser::setSearchRoot(const std::string& path, const QString& label) {
     m_searchRoot = path;
     m_searchRootLabel = label;
-    m_find->setFolder(label);
+    m_find->setScopePath(label);
 }
 
 void ZnodeBrowser::showTree() {
@@ -89,16 +89,16 @@ void ZnodeBrowser::onQueryChanged() {
 
 void ZnodeBrowser::startSearch() {
     m_isQueryStarted = true;
-    m_search->start(m_searchRoot, m_find->text(), m_find->inData());
-    m_results->setColumnHidden(ZnodeSearch::Content, m_model->source().isRemote() && !m_find->inData());
+    m_search->start(m_searchRoot, m_find->text(), m_find->includesData());
+    m_results->setColumnHidden(ZnodeSearch::Content, m_model->source().isRemote() && !m_find->includesData());
     m_stack->setCurrentWidget(m_results);
 }
 
 void ZnodeBrowser::showSearchState() {
     if (m_find->mode() == FindBar::Mode::Filter) return;
     const bool awaitsRequest = m_model->source().isRemote() && !m_isQueryStarted;
-    m_find->setState(
-        awaitsRequest ? tr("Press Enter to search. This sends a request for each znode.") : m_search->statusText(),
+    m_find->setStatus(
+        awaitsRequest ? tr("Press Enter to search. Searching sends one request per znode.") : m_search->statusText(),
         m_search->isRunning());
 }
 

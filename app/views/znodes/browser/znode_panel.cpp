@@ -41,10 +41,10 @@ constexpr int HistoryTab = 2;
 constexpr int MinDetailsLines = 4;  ///< Minimum height of the details, in lines of text.
 constexpr int RefreshMs = 120;
 constexpr int HiddenRefreshMs = 1000;  ///< A hidden panel's menu actions still need a current tree.
-/// After a refresh, the panel waits this many times as long as the refresh took, so that a znode with many children
-/// does not block the UI.
+/// Ratio of the pause after a refresh to the duration of that refresh. Keeps a znode with many children from blocking
+/// the UI.
 constexpr int BackoffFactor = 8;
-/// Above this width, in average characters, the details are beside the tree instead of below it.
+/// If the panel is wider than this many average characters, the details appear beside the tree instead of below it.
 constexpr int WideInCharacters = 90;
 
 /// Formats the ACL and the stat fields in which replicas can differ, one per line, using ZooKeeper's names.
@@ -65,7 +65,7 @@ bool isUndoKey(const QKeyEvent& event) {
 
 /// Returns true for keys that the panel handles instead of the main window.
 bool isPanelKey(const QKeyEvent& event) {
-    if (isUndoKey(event)) return true;  // The main window would undo a fault.
+    if (isUndoKey(event)) return true;  // Otherwise, the main window would undo a fault.
     const auto modifiers = event.modifiers() & ~Qt::KeypadModifier;
     switch (event.key()) {
         case Qt::Key_F:
@@ -109,7 +109,7 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientIn
     column->setSpacing(8);
     auto* strip = new BatchProgressBar(m_batch, this);
     column->addWidget(strip);
-    // The main window shows status messages, but a floating panel (whose window has a parent) may cover them.
+    // Repeat status messages in a floating panel, because the panel may cover the main window's status line.
     connect(this, &ZnodePanel::statusMessage, strip, [this, strip](const QString& message) {
         if (window()->parentWidget()) strip->showResult(message);
     });
@@ -143,7 +143,7 @@ QWidget* ZnodePanel::makeTree() {
 QTabWidget* ZnodePanel::makeDetails() {
     m_details = named(new QTabWidget(this), u"znodeDetails"_s);
     m_details->setDocumentMode(true);
-    m_details->setUsesScrollButtons(false);  // the panel is never narrower than its tabs
+    m_details->setUsesScrollButtons(false);  // The panel is never narrower than its tabs.
     m_details->addTab(m_editor, tr("&Data"));
     m_details->addTab(m_stat, tr("St&at"));
     addDetailsPage(m_history, tr("Histor&y"));
@@ -173,22 +173,22 @@ void ZnodePanel::showHistory() {
 
 /// Creates the toolbar with the selected znode's path and its actions.
 QHBoxLayout* ZnodePanel::makeTools() {
-    m_tree->addActions(m_actions->all());
-    addActions({m_actions->create()});
+    m_tree->addActions(m_actions->allActions());
+    addActions({m_actions->createAction()});
     auto* create = new QToolButton(this);
-    create->setDefaultAction(m_actions->create());
+    create->setDefaultAction(m_actions->createAction());
     create->setFocusPolicy(Qt::TabFocus);
-    auto* search = toolButton(u"znodeSearch"_s, {},
-                              tr("Search all znodes (Ctrl+Shift+F) or filter one znode's children (Ctrl+F)"), this);
+    auto* search = makeToolButton(u"znodeSearch"_s, {},
+                                  tr("Search all znodes (Ctrl+Shift+F) or filter one znode's children (Ctrl+F)"), this);
     search->setIcon(lineIcon(Icon::Search));
     search->setAccessibleName(tr("Search all znodes"));
     connect(search, &QToolButton::clicked, m_tree, &TreePage::openSearch);
-    auto* more = toolButton(u"znodeMore"_s, u"\u22ee"_s, tr("Znode actions"), this);
+    auto* more = makeToolButton(u"znodeMore"_s, u"\u22ee"_s, tr("Znode actions"), this);
     more->setAccessibleName(more->toolTip());
     more->setPopupMode(QToolButton::InstantPopup);
     auto* menu = new QMenu(more);
     menu->setToolTipsVisible(true);
-    menu->addActions(m_actions->all());
+    menu->addActions(m_actions->allActions());
     more->setMenu(menu);
     auto* line = hbox({{m_path, 1}, search, create, more});
     line->setSpacing(8);
@@ -204,20 +204,20 @@ void ZnodePanel::connectTree() {
     connect(&m_timer, &QTimer::timeout, this, &ZnodePanel::refreshNow);
     connect(&m_index, &TraceIndex::updated, this, &ZnodePanel::scheduleRefresh);
     connect(&m_index, &TraceIndex::cursorChanged, this, &ZnodePanel::scheduleRefresh);
-    connect(&m_state, &ViewState::changed, this, &ZnodePanel::syncSelection);
+    connect(&m_state, &ViewState::selectionChanged, this, &ZnodePanel::syncSelection);
     connect(m_replicas, &ReplicaBar::selectionChanged, this, [this] {
         m_shown = {};
         refreshNow();
     });
-    connect(m_replicas, &ReplicaBar::nextRequested, this, [this] { m_tree->goToDifference(true); });
-    connect(m_replicas, &ReplicaBar::previousRequested, this, [this] { m_tree->goToDifference(false); });
+    connect(m_replicas, &ReplicaBar::nextDifferenceRequested, this, [this] { m_tree->goToDifference(true); });
+    connect(m_replicas, &ReplicaBar::previousDifferenceRequested, this, [this] { m_tree->goToDifference(false); });
     connect(&m_tree->source().comparison(), &TreeComparison::changed, this, &ZnodePanel::showDifferences);
-    connect(m_tree, &TreePage::pathChanged, this, &ZnodePanel::showSelectedZnode);
+    connect(m_tree, &TreePage::currentPathChanged, this, &ZnodePanel::showSelectedZnode);
     connect(m_tree, &TreePage::activated, this, &ZnodePanel::compareData);
     connect(m_tree, &TreePage::statusMessage, this, &ZnodePanel::statusMessage);
     connect(m_path, &PathBar::pathEntered, this, &ZnodePanel::goTo);
     connect(m_unsaved, &UnsavedPathsLabel::pathClicked, this, [this](const std::string& path) {
-        if (!m_actions->dialogs().reopen(path)) goTo(path);
+        if (!m_actions->pendingDialogs().reopen(path)) goTo(path);
     });
     connect(m_path, &PathBar::escapePressed, m_tree, &TreePage::focusTree);
 }
@@ -232,22 +232,22 @@ void ZnodePanel::connectDetails() {
     connect(m_actions, &ZnodeActions::dataImported, this, editBytes);
     connect(m_history, &HistoryView::editRequested, this, editBytes);
     connect(m_history, &HistoryView::comparisonRequested, this, [this](const QString& title, const std::string& bytes) {
-        const tree::Znode* now = m_tree->source().find(m_tree->path());
+        const tree::Znode* now = m_tree->source().find(m_tree->currentPath());
         if (!now) return;
-        showDiffDialog(QString::fromStdString(m_tree->path()), {title, bytes},
+        showDiffDialog(QString::fromStdString(m_tree->currentPath()), {title, bytes},
                        {tr("Current: version %1").arg(now->version), std::string(*now->data)}, this);
     });
     connect(m_actions, &ZnodeActions::watchRequested, m_watches, &WatchView::addWatch);
     connect(m_actions, &ZnodeActions::unwatchRequested, m_watches, &WatchView::removeWatches);
     connect(m_actions, &ZnodeActions::aboutToCreate, this, [this](const std::string& path) {
         m_pendingPath = path;
-        m_input.begin();
+        m_input.startMonitoring();
     });
-    connect(&m_actions->dialogs(), &PendingDialogs::changed, this, &ZnodePanel::showUnsaved);
+    connect(&m_actions->pendingDialogs(), &PendingDialogs::pathsChanged, this, &ZnodePanel::showUnsaved);
     connect(m_actions, &ZnodeActions::statusMessage, this, &ZnodePanel::statusMessage);
     connect(m_editor, &ZnodeEditor::statusMessage, this, &ZnodePanel::statusMessage);
-    connect(m_actions, &ZnodeActions::moved, m_editor, &ZnodeEditor::moveDrafts);
-    connect(m_editor, &ZnodeEditor::stateChanged, this, [this] { m_actions->setSavable(m_editor->canSave()); });
+    connect(m_actions, &ZnodeActions::subtreeMoved, m_editor, &ZnodeEditor::moveDrafts);
+    connect(m_editor, &ZnodeEditor::stateChanged, this, [this] { m_actions->setSaveEnabled(m_editor->canSave()); });
     connect(m_editor, &ZnodeEditor::saveRequested, this,
             [this](const std::string& path, const std::string& bytes, std::int32_t version) {
                 m_client.send(setRequest(path, bytes, version));
@@ -256,10 +256,10 @@ void ZnodePanel::connectDetails() {
             [this](const std::string& path, const std::string& bytes, const std::string& acl) {
                 m_client.send(createRequest(path, bytes, CreateMode::Persistent, 0, acl));
             });
-    connect(m_stat, &StatView::sessionClicked, this, &ZnodePanel::sessionRequested);
+    connect(m_stat, &StatView::sessionClicked, this, &ZnodePanel::showSessionRequested);
     connect(m_stat, &StatView::zxidClicked, this, [this](Zxid zxid, bool isChildChange) {
         showHistory();
-        m_history->select(zxid, isChildChange);
+        m_history->selectChange(zxid, isChildChange);
     });
     connect(&m_batch, &WriteBatch::finished, this, [this](bool ok, const QString& message) {
         if (!ok) m_pendingPath.clear();
@@ -280,7 +280,7 @@ void ZnodePanel::connectNavigationActions() {
 }
 
 QList<QAction*> ZnodePanel::znodeActions() const {
-    return m_actions->all();
+    return m_actions->allActions();
 }
 
 void ZnodePanel::setTheme(const Theme& theme) {
@@ -289,12 +289,12 @@ void ZnodePanel::setTheme(const Theme& theme) {
 
 void ZnodePanel::takeUnsavedEditsFrom(ZnodePanel& other) {
     m_editor->takeDraftsFrom(*other.m_editor);
-    m_actions->takeOver(*other.m_actions);
+    m_actions->takeStateFrom(*other.m_actions);
 }
 
 QString ZnodePanel::unsavedChangesText() const {
     return m_batch.appendRemainingWork(
-        formatPathList(unionOfPaths(m_editor->exactUnsavedPaths(), m_actions->dialogs().paths())));
+        formatPathList(unionOfPaths(m_editor->exactUnsavedPaths(), m_actions->pendingDialogs().paths())));
 }
 
 void ZnodePanel::setReadOnly(const QString& reason) {
@@ -374,15 +374,15 @@ void ZnodePanel::refreshNow() {
     showSelectedZnode();
     if (!m_input.isIdle()) m_pendingPath.clear();
     if (!m_pendingPath.empty() && m_tree->source().tree().find(m_pendingPath))
-        expandTo(std::exchange(m_pendingPath, {}));
+        revealZnode(std::exchange(m_pendingPath, {}));
     const auto rest = static_cast<int>(cost.elapsed()) * BackoffFactor;
     if (rest > RefreshMs) m_timer.start(rest);
 }
 
-/// Shows the current tree of the selected replica. If that replica is down, or "Leader" is selected and there is no
-/// leader, the last tree remains. If there is no last tree, a message explains why.
+/// Shows the current tree of the selected replica. If the replica is unavailable (it is down, or there is no leader),
+/// keeps the previous tree. If there is no previous tree, shows an explanation.
 void ZnodePanel::refreshTrees() {
-    const NodeId wanted = m_replicas->replica();
+    const NodeId wanted = m_replicas->selectedReplica();
     if (!wanted || !m_index.node(wanted).alive) {
         if (m_shown) return;
         m_tree->clear(wanted ? tr("Node %1 has crashed. Restart it or select another node.").arg(toQString(wanted))
@@ -390,23 +390,25 @@ void ZnodePanel::refreshTrees() {
         return;
     }
     m_shown = wanted;
-    const NodeId other = m_replicas->other();
+    const NodeId other = m_replicas->comparedReplica();
     const tree::Tree& here = m_index.node(wanted).tree;
     const auto there = other ? std::optional(m_index.node(other).tree) : std::nullopt;
     for (const std::string& path : m_editor->unsavedPaths())
         if (const tree::Znode* znode = here.find(path)) m_editor->recordAcl(path, znode->acl);
-    const std::string edited = m_editor->isInUse() ? m_editor->path() : std::string();
-    // Otherwise, the tree would select the deleted znode's parent and replace the text that the user is editing.
+    const std::string edited = m_editor->isDirtyOrFocused() ? m_editor->path() : std::string();
+    // Clear the selection. Otherwise, the tree would select the deleted znode's parent and replace the text that the
+    // user is editing.
     if (!edited.empty() && !here.find(edited) && !(there && there->find(edited))) m_tree->clearSelection();
-    m_tree->source().setReplicas(toQString(wanted), toQString(other));
+    m_tree->source().setReplicaNames(toQString(wanted), toQString(other));
     const bool isFirst = m_tree->model().rowCount() == 0;
     m_tree->setTrees(here, there);
     if (isFirst) m_tree->selectIfVisible(edited.empty() ? "/" : edited);
-    if (!edited.empty() && !m_tree->source().find(edited) && m_tree->path() != edited) showDraftOfDeletedZnode(edited);
+    if (!edited.empty() && !m_tree->source().find(edited) && m_tree->currentPath() != edited)
+        showDraftOfDeletedZnode(edited);
 }
 
 void ZnodePanel::showPosition() {
-    const NodeId wanted = m_replicas->replica();
+    const NodeId wanted = m_replicas->selectedReplica();
     QString position;
     if (!wanted) {
         position = tr("No leader. Showing the last state of node %1.").arg(toQString(m_shown));
@@ -424,20 +426,20 @@ void ZnodePanel::showPosition() {
 void ZnodePanel::showDifferences() {
     const TreeComparison& comparison = m_tree->source().comparison();
     const TreeDiff& diff = comparison.diff();
-    const std::string path = m_tree->path();
+    const std::string path = m_tree->currentPath();
     const bool isAtDifference = diff.kindOf(path) != DifferenceKind::None;
-    const int next = isAtDifference ? diff.next(path) : 0;
-    const auto count = static_cast<int>(diff.all().size());
+    const int next = isAtDifference ? diff.nextDifferenceIndex(path) : 0;
+    const auto count = static_cast<int>(diff.differences().size());
     const int current = !isAtDifference ? 0 : next == 0 ? count : next;
-    m_replicas->setDifferences(comparison.hasResult() ? std::optional(count) : std::nullopt, current);
+    m_replicas->setDifferenceCounter(comparison.hasResult() ? std::optional(count) : std::nullopt, current);
 }
 
 void ZnodePanel::syncSelection() {
-    m_tree->selectIfVisible(m_state.znodePath().toStdString());
+    m_tree->selectIfVisible(m_state.selectedZnode().toStdString());
 }
 
-void ZnodePanel::expandTo(const std::string& path) {
-    m_tree->goTo(path);
+void ZnodePanel::revealZnode(const std::string& path) {
+    m_tree->goToPath(path);
 }
 
 /// Shows the user's unsaved edits to a znode that has since been deleted.
@@ -452,14 +454,14 @@ void ZnodePanel::showDraftOfDeletedZnode(const std::string& path) {
 void ZnodePanel::showUnsaved() {
     std::vector<std::string> elsewhere = m_editor->unsavedPaths();
     std::erase(elsewhere, m_editor->path());
-    m_unsaved->setPaths(unionOfPaths(std::move(elsewhere), m_actions->dialogs().paths()));
+    m_unsaved->setPaths(unionOfPaths(std::move(elsewhere), m_actions->pendingDialogs().paths()));
 }
 
 /// If the selected znode differs between the two replicas, shows both side by side: the data if it differs, or else the
 /// ACL and versions.
 void ZnodePanel::compareData() {
-    const std::string path = m_tree->path();
-    const NodeId other = m_replicas->other();
+    const std::string path = m_tree->currentPath();
+    const NodeId other = m_replicas->comparedReplica();
     const DifferenceKind kind = m_tree->source().comparison().diff().kindOf(path);
     if (!other || kind == DifferenceKind::None) return;
     const auto side = [&](NodeId node, const tree::Znode* znode) -> TitledValue {
@@ -474,7 +476,7 @@ void ZnodePanel::compareData() {
 
 void ZnodePanel::goTo(const std::string& path) {
     const std::vector<std::string> unsaved = m_editor->unsavedPaths();
-    if (m_tree->goTo(path)) {
+    if (m_tree->goToPath(path)) {
         m_tree->focusTree();
     } else if (std::ranges::find(unsaved, path) != unsaved.end()) {
         showDraftOfDeletedZnode(path);
@@ -484,7 +486,7 @@ void ZnodePanel::goTo(const std::string& path) {
 }
 
 void ZnodePanel::showSelectedZnode() {
-    const std::string path = m_tree->path();
+    const std::string path = m_tree->currentPath();
     const std::string edited = path.empty() ? m_editor->path() : path;
     if (!path.empty()) m_state.selectZnode(QString::fromStdString(path));
     if (!edited.empty()) {
@@ -494,27 +496,28 @@ void ZnodePanel::showSelectedZnode() {
     }
     m_path->showPath(QString::fromStdString(edited));
     showUnsaved();
-    m_actions->setPaths(path, m_tree->selectedPaths());
+    m_actions->setSelection(path, m_tree->selectedPaths());
     showDifferences();
     showDetails();
 }
 
 /// Updates only the visible details tab.
 void ZnodePanel::showDetails() {
-    const std::string path = m_tree->path();
+    const std::string path = m_tree->currentPath();
     const QWidget* shown = currentDetailsPage();
     if (shown == m_stat) {
         const tree::Znode* znode = path.empty() ? nullptr : m_tree->source().find(path);
         m_stat->setZnode(path, znode, znode ? clientName(znode->owner, m_clients.requests) : QString());
     }
     if (shown == m_watches) m_watches->refresh(path);
-    if (shown == m_history) m_history->refresh(path, m_shown ? m_index.node(m_shown).history : trace::TxnRef{});
+    if (shown == m_history) m_history->refresh(path, m_shown ? m_index.node(m_shown).lastAppliedTxn : trace::TxnRef{});
 }
 
 // --- Responses and events ---
 
 void ZnodePanel::setPaused(bool paused) {
-    m_editor->setDelayReason(paused ? tr("The run is paused. Your changes will be saved when it resumes.") : QString());
+    m_editor->setSaveDelayReason(paused ? tr("The run is paused. Your changes will be saved when you resume.")
+                                        : QString());
 }
 
 void ZnodePanel::handleCommandResult(const QString& command, bool ok, const QString& text) {
@@ -524,7 +527,7 @@ void ZnodePanel::handleCommandResult(const QString& command, bool ok, const QStr
     if (!request || !isGuiClient(request->client)) return;
     m_batch.handleRejection(*request, text);
     m_editor->handleResponse(request->path, request->data, text);
-    m_actions->dialogs().handleResponse(*request, text);
+    m_actions->pendingDialogs().handleResponse(*request, text);
 }
 
 void ZnodePanel::onResponse(const RequestOutcome& response) {
@@ -540,17 +543,18 @@ void ZnodePanel::onResponse(const RequestOutcome& response) {
     if (isSave || response.request.verb == command::ClientVerb::Create)
         m_editor->handleResponse(path, response.request.data, reason, response.isOutcomeKnown);
     const NodeId leader = m_index.leader();
-    m_actions->dialogs().handleResponse(response.request, reason, response.isOutcomeKnown,
-                                        leader ? m_index.node(leader).tree.find(path) : nullptr);
+    m_actions->pendingDialogs().handleResponse(response.request, reason, response.isOutcomeKnown,
+                                               leader ? m_index.node(leader).tree.find(path) : nullptr);
     if (reason.isEmpty()) return;
     if (path == m_pendingPath) m_pendingPath.clear();
-    if (inBatch) return;                     // The batch reports its own result.
-    if (!m_client.hasSentRequest()) return;  // Background servers also replay the responses to earlier GUI instances.
+    if (inBatch) return;  // The batch reports its own result.
+    // Ignore responses to earlier GUI instances, which are replayed after reattaching to a cluster.
+    if (!m_client.hasSentRequest()) return;
     if (isSave) {
         const QString format = refused ? tr("%1 was not saved: %2.") : tr("%1 may not have been saved: %2.");
         return emit statusMessage(format.arg(QString::fromStdString(path), reason));
     }
-    const QString what = GuiClient::text(response.request).left(120).section(u": "_s, 1);
+    const QString what = GuiClient::requestText(response.request).left(120).section(u": "_s, 1);
     emit statusMessage(refused ? tr("%1 failed: %2").arg(what, reason)
                                : tr("The outcome of %1 is unknown: %2").arg(what, reason));
 }
@@ -559,9 +563,9 @@ void ZnodePanel::onResponse(const RequestOutcome& response) {
 /// earlier GUI instance are ignored.
 void ZnodePanel::reportFiredWatches(std::size_t firstNew) {
     if (!m_client.hasSentRequest()) return;
-    const std::vector<WatchEvent>& fired = m_clients.sessions.fired();
+    const std::vector<WatchEvent>& fired = m_clients.sessions.watchEvents();
     for (std::size_t i = firstNew; i < fired.size(); ++i) {
-        if (!isGuiClient(m_clients.requests.clientOf(fired[i].session))) continue;
+        if (!isGuiClient(m_clients.requests.builtInClientOf(fired[i].session))) continue;
         emit statusMessage(
             tr("Watch fired: %1 on %2.")
                 .arg(toQString(tree::toString(fired[i].type)), toQString(m_index.tables().text(fired[i].path))));

@@ -41,7 +41,7 @@ public:
     QList<QAction*> znodeActions() const;
     /// Refreshes immediately. Otherwise, the panel refreshes a few times per second.
     void refreshNow();
-    void expandTo(const std::string& path);
+    void revealZnode(const std::string& path);
     void setTheme(const Theme& theme);
     /// Takes over the unsaved edits of a panel that is about to be deleted.
     void takeUnsavedEditsFrom(ZnodePanel& other);
@@ -56,8 +56,8 @@ public:
     void handleCommandResult(const QString& command, bool ok, const QString& text);
 
 signals:
-    /// Requests that the session that owns a znode be shown.
-    void sessionRequested(SessionId session);
+    /// Requests that the owner session of an ephemeral znode be shown.
+    void showSessionRequested(SessionId session);
     /// Emitted when a menu action needs the panel but the panel is hidden.
     void showRequested();
     /// A message for the status line: the result of an action in this panel, or a fired watch of the GUI's client.

@@ -33,14 +33,14 @@ void ZnodeSearch::start(const std::string& root, const QString& text, bool inDat
     }
     m_inData = inData;
     m_state = State::Running;
-    m_walk = m_source.walk(root, inData, this);
-    connect(m_walk, &ZnodeWalk::visited, this, &ZnodeSearch::visit);
+    m_walk = m_source.startWalk(root, inData, this);
+    connect(m_walk, &ZnodeWalk::znodeVisited, this, &ZnodeSearch::visit);
     connect(m_walk, &ZnodeWalk::progressed, this, &ZnodeSearch::report);
     connect(m_walk, &ZnodeWalk::finished, this, [this](const QString& problem) {
         m_problem = problem;
         finish(problem.isEmpty() ? State::Done : State::Stopped);
     });
-    emit progressed();
+    emit searchProgressed();
 }
 
 void ZnodeSearch::finish(State state) {
@@ -52,7 +52,7 @@ void ZnodeSearch::finish(State state) {
 
 void ZnodeSearch::stopWalk() {
     if (!m_walk) return;
-    m_skipped = m_walk->skipped();
+    m_skipped = m_walk->skippedCount();
     m_walk->stop();
     std::exchange(m_walk, nullptr)->deleteLater();
 }
@@ -68,7 +68,7 @@ void ZnodeSearch::clear() {
     m_skipped = 0;
     m_problem.clear();
     m_state = State::None;
-    emit progressed();
+    emit searchProgressed();
 }
 
 bool ZnodeSearch::matches(const QString& path, std::string_view bytes) const {
@@ -91,7 +91,7 @@ void ZnodeSearch::visit(const std::string& path, const tree::Znode& znode) {
     if (path == "/") return;
     ++m_visited;
     const QString text = QString::fromStdString(path);
-    if (matches(text, *znode.data)) m_found.push_back({text, previewOf(znode.data)});
+    if (matches(text, *znode.data)) m_found.push_back({text, dataPreviewText(znode.data)});
     if (m_found.size() == MaxMatches) finish(State::Done);
 }
 
@@ -101,7 +101,7 @@ void ZnodeSearch::report() {
         m_rows = found;
         endInsertRows();
     }
-    emit progressed();
+    emit searchProgressed();
 }
 
 QString ZnodeSearch::statusText() const {
@@ -109,7 +109,7 @@ QString ZnodeSearch::statusText() const {
     const QString counts = isRunning()                 ? tr("%1 found, %2 searched…")
                            : m_state == State::Stopped ? tr("Stopped: %1 found, %2 searched.")
                                                        : tr("%1 found, %2 searched.");
-    QStringList sentences{m_rows == MaxMatches ? tr("First %1 matches. Refine the search.").arg(m_rows)
+    QStringList sentences{m_rows == MaxMatches ? tr("Showing the first %1 matches. Refine your search.").arg(m_rows)
                                                : counts.arg(m_rows).arg(m_visited)};
     if (m_skipped > 0) sentences << tr("%1 skipped (access denied).").arg(m_skipped);
     if (!m_problem.isEmpty()) sentences << m_problem;

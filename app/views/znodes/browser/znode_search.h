@@ -21,8 +21,10 @@ public:
     explicit ZnodeSearch(ZnodeSource& source, QObject* parent = nullptr);
 
     /// Searches the subtree at `root` for paths that contain every word of `text`, ignoring case. At least one word
-    /// must match the znode's own name. If `inData` is true, a word may instead match the data, which is decompressed
-    /// if it is gzip. Only ASCII case is ignored in data. `text` must contain a word.
+    /// must match the znode's own name. `text` must not be blank.
+    ///
+    /// If `includesData` is true, a word may match the data instead. Gzip data is decompressed first. In data, case is
+    /// ignored only for ASCII letters.
     void start(const std::string& root, const QString& text, bool inData);
     /// Stops the search and keeps the matches found so far.
     void cancel() { finish(State::Stopped); }
@@ -41,7 +43,7 @@ public:
 
 signals:
     /// Emitted when more znodes have been searched or the search has ended.
-    void progressed();
+    void searchProgressed();
 
 private:
     enum class State { None, Running, Stopped, Done };
@@ -56,7 +58,7 @@ private:
 
     void visit(const std::string& path, const tree::Znode& znode);
     bool matches(const QString& path, std::string_view bytes) const;
-    /// Adds rows for the new matches and emits progressed().
+    /// Adds rows for the new matches and emits searchProgressed().
     void report();
     void finish(State state);
     void stopWalk();
@@ -69,7 +71,7 @@ private:
     std::vector<Hit> m_found;
     int m_rows = 0;  ///< Number of leading entries of m_found that are exposed as rows.
     int m_visited = 0;
-    int m_skipped = 0;  ///< ZnodeWalk::skipped() of the finished walk.
+    int m_skipped = 0;  ///< ZnodeWalk::skippedCount() of the finished walk.
     QString m_problem;  ///< The error that ended the walk, if any.
 };
 

@@ -21,10 +21,10 @@ public:
     /// Ends the walk without emitting finished().
     void stop() { m_isStopped = true; }
     /// Returns the number of znodes whose data or children were skipped because an ACL denied access.
-    int skipped() const { return m_skipped; }
+    int skippedCount() const { return m_skipped; }
 
 signals:
-    void visited(const std::string& path, const qs::tree::Znode& znode);
+    void znodeVisited(const std::string& path, const qs::tree::Znode& znode);
     /// Emitted periodically, at a rate that is suitable for updating a view.
     void progressed();
     /// `problem` is an error message, or an empty string if the walk is complete.
@@ -50,8 +50,8 @@ public:
         std::int32_t childCount = UnknownCount;
     };
     struct Page {
-        std::vector<Entry> entries;       ///< Sorted by name.
-        std::optional<std::string> next;  ///< The first name of the next page, or nullopt on the last page.
+        std::vector<Entry> entries;                ///< Sorted by name.
+        std::optional<std::string> nextPageStart;  ///< The first name of the next page, or nullopt on the last page.
     };
 
     using QObject::QObject;
@@ -64,16 +64,16 @@ public:
     /// fetched first, in which case childrenFetched() or fetchFailed() follows.
     virtual std::optional<Page> children(const std::string& path, const std::string& from) = 0;
     /// Starts a walk of the subtree at `root`. The walk may omit znode data unless `withData` is true.
-    virtual ZnodeWalk* walk(const std::string& root, bool withData, QObject* parent) = 0;
+    virtual ZnodeWalk* startWalk(const std::string& root, bool withData, QObject* parent) = 0;
 
     /// Returns the column titles. The number of columns is constant.
-    virtual QStringList columns() const = 0;
+    virtual QStringList columnTitles() const = 0;
     /// Returns the item data for a cell in the row of `path`.
     virtual QVariant data(const std::string& path, int column, int role) const = 0;
 
 signals:
-    /// The entries of `paths`, which are in tree order, were added, removed or changed. If `isComplete` is false, any
-    /// other entry may have changed too.
+    /// Emitted when the entries at `paths` have been added, removed or changed. The paths are in tree order. If
+    /// `isComplete` is false, any other entry may have changed too.
     void entriesChanged(const std::vector<std::string>& paths, bool isComplete);
     /// A new list of the children of `path` is available from children().
     void childrenFetched(const std::string& path);

@@ -11,10 +11,12 @@ namespace qs::app {
 
 namespace {
 
-/// Each insertion or removal makes the view recompute its layout. After this many, rows are replaced in bulk.
+/// Maximum number of row-range insertions and removals (runs) per update, each of which makes the view recompute its
+/// layout. Beyond this limit, rows are replaced in bulk.
 constexpr std::size_t MaxRuns = 200;
 
-/// An insertion or removal shifts all later rows, so it counts as one extra run per this many rows in its folder.
+/// An insertion or removal shifts all later rows. To account for that cost, it counts as one extra run for every
+/// RowsPerRun siblings.
 constexpr std::size_t RowsPerRun = 60'000;
 
 }  // namespace
@@ -46,13 +48,13 @@ struct ZnodeTreeModel::Splice {
     std::size_t at = 0;
     std::size_t removed = 0;
     std::vector<Entry> added;
-    std::size_t runs = 0;  ///< The cost of all changes so far, in the unit of MaxRuns.
+    std::size_t runs = 0;  ///< The cost of all changes so far, to be compared with MaxRuns.
 };
 
 ZnodeTreeModel::ZnodeTreeModel(ZnodeSource& source, QObject* parent)
     : QAbstractItemModel(parent),
       m_source(source),
-      m_columnCount(static_cast<int>(source.columns().size())),
+      m_columnCount(static_cast<int>(source.columnTitles().size())),
       m_top(std::make_unique<Item>()) {
     m_nextPage.setSingleShot(true);
     connect(&m_nextPage, &QTimer::timeout, this, &ZnodeTreeModel::continuePasses);
@@ -152,15 +154,15 @@ void ZnodeTreeModel::mergePage(Item& folder, const std::string& path, const std:
     if (!page) return void(m_passes.erase(path));
     folder.state = LoadState::Loaded;
     std::erase_if(page->entries, [&](const Entry& entry) { return !passesFilter(path, entry.name); });
-    if (page->next) {
-        m_passes[path].next = *page->next;
+    if (page->nextPageStart) {
+        m_passes[path].next = *page->nextPageStart;
     } else if (const auto ended = m_passes.extract(path); ended && ended.mapped().isStale) {
         m_passes[path] = {};
     }
-    const std::size_t tail = page->next ? folder.children.size() - folder.rowOf(*page->next) : 0;
+    const std::size_t tail = page->nextPageStart ? folder.children.size() - folder.rowOf(*page->nextPageStart) : 0;
     mergeRows(folder, page->entries, folder.rowOf(from), tail);
     if (isLoadingPages()) m_nextPage.start();
-    if (!page->next && folder.childCount == ZnodeSource::UnknownCount) finishFetch(folder, path);
+    if (!page->nextPageStart && folder.childCount == ZnodeSource::UnknownCount) finishFetch(folder, path);
 }
 
 void ZnodeTreeModel::mergeRows(Item& folder, std::span<Entry> entries, std::size_t at, std::size_t tail) {
@@ -376,7 +378,7 @@ void ZnodeTreeModel::multiData(const QModelIndex& index, QModelRoleDataSpan role
 
 QVariant ZnodeTreeModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    return m_source.columns().value(section);
+    return m_source.columnTitles().value(section);
 }
 
 }  // namespace qs::app

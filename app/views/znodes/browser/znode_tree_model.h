@@ -48,9 +48,9 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 signals:
-    /// Another page of each large folder was loaded.
+    /// Emitted after another page of children has been loaded for each large znode.
     void pagesLoaded();
-    /// An asynchronous fetch of the children of `path` has failed, or all of its rows are loaded.
+    /// Emitted when an asynchronous fetch of the children of `path` has completed or failed.
     void fetchFinished(const std::string& path);
 
 private:

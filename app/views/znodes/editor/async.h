@@ -1,4 +1,4 @@
-// Runs work that would block the UI in the thread pool.
+// Helpers that move slow work to the thread pool, so that it does not block the UI.
 #pragma once
 
 #include <QFuture>
@@ -22,7 +22,7 @@ void startTask(Task task) {
     QThreadPool::globalInstance()->start(std::move(run));
 }
 
-/// `work` must own all data that it reads.
+/// Runs `work` in the thread pool and returns a future for its result. `work` must own all data that it reads.
 template <class Work>
 auto runAsync(Work work) {
     const auto promise = std::make_shared<QPromise<decltype(work())>>();

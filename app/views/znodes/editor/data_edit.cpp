@@ -11,7 +11,7 @@ namespace {
 
 constexpr int DebounceMs = 400;
 
-std::optional<SyntaxError> syntaxErrorIn(const QString& text, DataView view) {
+std::optional<SyntaxError> syntaxErrorIn(const QString& text, DataDisplayOptions view) {
     constexpr qsizetype MaxValidatedLength = 4 << 20;  // No znode is larger, even as hex.
     return text.size() > MaxValidatedLength ? std::nullopt : findSyntaxError(text, view.format);
 }
@@ -31,8 +31,8 @@ DataEdit::DataEdit(QWidget* parent) : LongLineEdit(parent) {
     connect(this, &LongLineEdit::textChanged, this, &DataEdit::onTextChanged);
 }
 
-DataEdit::Origin DataEdit::originOf(const std::string& bytes, DataView view) {
-    return {view, bytes, view.formatted || (view.format == DataFormat::Json && canBeFormatted(bytes))};
+DataEdit::Origin DataEdit::originOf(const std::string& bytes, DataDisplayOptions view) {
+    return {view, bytes, view.isPrettyPrinted || (view.format == DataFormat::Json && isSingleLineJson(bytes))};
 }
 
 /// Replaces the text and clears the undo history. If the text is unchanged, the cursor is preserved.
@@ -54,18 +54,18 @@ void DataEdit::setConverted(const QString& text, const std::optional<std::string
     scheduleConversion(0);
 }
 
-void DataEdit::showBytes(const std::string& bytes, DataView view) {
+void DataEdit::showBytes(const std::string& bytes, DataDisplayOptions view) {
     const QString text = toDisplayText(bytes, view);
     resetText(text, originOf(bytes, view));
     setConverted(text, bytes);
 }
 
 void DataEdit::showDraft(const DataDraft& draft) {
-    resetText(draft.text, originOf(draft.originalBytes, draft.view));
+    resetText(draft.text, originOf(draft.originalBytes, draft.displayOptions));
     setConverted(draft.text, draft.bytes);
 }
 
-void DataEdit::editBytes(const std::string& bytes, DataView view) {
+void DataEdit::editBytes(const std::string& bytes, DataDisplayOptions view) {
     const QString text = toDisplayText(bytes, view);
     if (text != (m_isConverted ? m_conversion.text : this->text())) {
         const QSignalBlocker quiet(this);
@@ -78,12 +78,12 @@ void DataEdit::editBytes(const std::string& bytes, DataView view) {
 }
 
 DataDraft DataEdit::draft() const {
-    convertNow();
-    return {m_conversion.text, view(), origin().bytes, m_conversion.bytes};
+    convertTextToBytes();
+    return {m_conversion.text, displayOptions(), origin().bytes, m_conversion.bytes};
 }
 
 void DataEdit::markSaved(const std::string& bytes) {
-    m_origins.insert_or_assign(m_tag, originOf(bytes, view()));
+    m_origins.insert_or_assign(m_tag, originOf(bytes, displayOptions()));
     m_conversion.bytes = bytes;
 }
 
@@ -101,7 +101,7 @@ void DataEdit::invalidate() {
     m_isAsyncConversionCurrent = false;
 }
 
-DataEdit::Validation DataEdit::validateText(const QString& text, DataView view) {
+DataEdit::Validation DataEdit::validateText(const QString& text, DataDisplayOptions view) {
     const auto syntaxError = syntaxErrorIn(text, view);
     return {syntaxError, view.format == DataFormat::Xml && !syntaxError ? formattedXml(text) : QString()};
 }
@@ -109,34 +109,34 @@ DataEdit::Validation DataEdit::validateText(const QString& text, DataView view) 
 void DataEdit::scheduleConversion(int delayMs) {
     if (document()->characterCount() > LargeTextThreshold) return m_debounceTimer.start(delayMs);
     m_debounceTimer.stop();
-    convertNow();
-    m_validation = validateText(m_conversion.text, view());
+    convertTextToBytes();
+    m_validation = validateText(m_conversion.text, displayOptions());
 }
 
 void DataEdit::convertAsync() {
     m_isAsyncConversionCurrent = true;
     m_asyncConversion.setFuture(
         runAsync([isConverted = m_isConverted, text = m_isConverted ? m_conversion.text : text(), from = origin()] {
-            const auto bytes = isConverted ? std::nullopt : fromDisplayText(text, from.view, from.bytes);
-            return std::pair(Conversion{text, bytes}, validateText(text, from.view));
+            const auto bytes = isConverted ? std::nullopt : fromDisplayText(text, from.displayOptions, from.bytes);
+            return std::pair(Conversion{text, bytes}, validateText(text, from.displayOptions));
         }));
 }
 
-void DataEdit::convertNow() const {
+void DataEdit::convertTextToBytes() const {
     if (std::exchange(m_isConverted, true)) return;
     m_conversion.text = text();
-    m_conversion.bytes = fromDisplayText(m_conversion.text, view(), origin().bytes);
+    m_conversion.bytes = fromDisplayText(m_conversion.text, displayOptions(), origin().bytes);
 }
 
 const std::optional<std::string>& DataEdit::bytes() const {
-    convertNow();
+    convertTextToBytes();
     return m_conversion.bytes;
 }
 
 std::optional<SyntaxError> DataEdit::syntaxError() const {
-    convertNow();
-    if (view().format == DataFormat::Hex && m_conversion.bytes) return std::nullopt;
-    return m_validation ? m_validation->syntaxError : syntaxErrorIn(m_conversion.text, view());
+    convertTextToBytes();
+    if (displayOptions().format == DataFormat::Hex && m_conversion.bytes) return std::nullopt;
+    return m_validation ? m_validation->syntaxError : syntaxErrorIn(m_conversion.text, displayOptions());
 }
 
 }  // namespace qs::app

@@ -19,30 +19,29 @@ class DataEdit : public LongLineEdit {
 public:
     explicit DataEdit(QWidget* parent = nullptr);
 
-    /// Shows the bytes, which must be valid input for shownText() in this view.
-    void showBytes(const std::string& bytes, DataView view);
+    /// Shows the bytes, which must be valid input for toDisplayText() with this view.
+    void showBytes(const std::string& bytes, DataDisplayOptions view);
     /// Like showBytes(), but undoable. Emits changed().
-    void editBytes(const std::string& bytes, DataView view);
+    void editBytes(const std::string& bytes, DataDisplayOptions view);
     void showDraft(const DataDraft& draft);
     DataDraft draft() const;
     /// Records that the current text has been saved. `bytes` must equal bytes().
     void markSaved(const std::string& bytes);
 
-    DataView view() const { return origin().view; }
+    DataDisplayOptions displayOptions() const { return origin().displayOptions; }
     /// Returns true if the text is JSON that is, or can be, pretty-printed.
-    bool canFormat() const { return origin().canFormat; }
-    /// Returns false if long text has changed and has not been converted yet, in which case bytes() is slow.
-    bool isConverted() const { return m_isConverted; }
-    void convertNow() const;
+    bool canPrettyPrint() const { return origin().canPrettyPrint; }
+    /// Returns false while a change to long text is waiting to be converted. Calling bytes() is slow in that state.
+    bool areBytesUpToDate() const { return m_isConverted; }
+    void convertTextToBytes() const;
     /// Returns the bytes that the text represents, or nullopt for invalid hex.
     const std::optional<std::string>& bytes() const;
-    /// Returns false if long text is new or changed and has not been validated yet, in which case syntaxError() is
-    /// slow.
+    /// Returns false while long text is waiting to be validated. Calling syntaxError() is slow in that state.
     bool isValidated() const { return m_validation.has_value(); }
     /// Returns the first syntax error in the text.
     std::optional<SyntaxError> syntaxError() const;
     /// Returns the result of formattedXml(), or an empty string if the text is not XML or has not been validated.
-    QString formatted() const { return m_validation ? m_validation->formatted : QString(); }
+    QString prettyXml() const { return m_validation ? m_validation->prettyXml : QString(); }
 
 signals:
     /// Emitted when the user changes the text.
@@ -52,9 +51,9 @@ signals:
 
 private:
     struct Origin {
-        DataView view;
+        DataDisplayOptions displayOptions;
         std::string bytes;
-        bool canFormat = false;
+        bool canPrettyPrint = false;
     };
     struct Conversion {
         QString text;
@@ -62,14 +61,14 @@ private:
     };
     struct Validation {
         std::optional<SyntaxError> syntaxError;
-        QString formatted;
+        QString prettyXml;
     };
-    static Validation validateText(const QString& text, DataView view);
+    static Validation validateText(const QString& text, DataDisplayOptions view);
     /// Converts and validates short text immediately, and long text after `delayMs`.
     void scheduleConversion(int delayMs);
     void convertAsync();
     void invalidate();
-    static Origin originOf(const std::string& bytes, DataView view);
+    static Origin originOf(const std::string& bytes, DataDisplayOptions view);
     const Origin& origin() const { return m_origins.at(m_tag); }
     void resetText(const QString& text, Origin origin);
     void setConverted(const QString& text, const std::optional<std::string>& bytes);

@@ -37,7 +37,7 @@ QString withLineEndingsOf(const QString& text, const std::string& before) {
     for (QStringView& line : bare)
         if (line.endsWith(u'\r')) line.chop(1);
     const TextLines lines = linesOf(text);
-    const std::vector<int> origins = originsOf(lines, bare);
+    const std::vector<int> origins = originalLineIndices(lines, bare);
     std::vector<bool> isThere(static_cast<std::size_t>(old.size()), false);
     for (const int origin : origins)
         if (origin >= 0) isThere[static_cast<std::size_t>(origin)] = true;
@@ -65,12 +65,12 @@ SyntaxError errorAt(const QString& text, qsizetype offset, const QString& messag
 
 std::optional<SyntaxError> jsonSyntaxError(const QString& text) {
     const QByteArray bytes = text.toUtf8();
-    const auto error = jsonErrorIn({bytes.data(), static_cast<std::size_t>(bytes.size())});
+    const auto error = findJsonError({bytes.data(), static_cast<std::size_t>(bytes.size())});
     if (!error) return std::nullopt;
     return errorAt(text, QString::fromUtf8(bytes.first(error->offset)).size(), error->errorString());
 }
 
-/// Qt limits the expansion of each entity reference, but not the number of references. This limits their sum.
+/// Limits the total expansion of entity references. Qt limits each expansion, but not the number of references.
 void limitEntities(QXmlStreamReader& reader, const QString& text) {
     constexpr qsizetype MaxExpansion = 1 << 20;
     const qsizetype each = MaxExpansion / (text.count(u'&') + 1);
@@ -110,7 +110,7 @@ bool isEditableText(const std::string& bytes) {
            isPlainText(withoutCarriageReturns(bytes));
 }
 
-QString previewOf(const tree::Data& data) {
+QString dataPreviewText(const tree::Data& data) {
     constexpr std::size_t SampleBytes = 4096;
     std::string head(utf8Prefix(*data, SampleBytes));
     if (head.size() < data.size() && head.ends_with('\r')) head.pop_back();
@@ -121,7 +121,7 @@ bool isOneLine(const std::string& bytes) {
     return !QByteArrayView(bytes).trimmed().contains('\n');
 }
 
-bool canBeFormatted(const std::string& bytes) {
+bool isSingleLineJson(const std::string& bytes) {
     return isOneLine(bytes) && detectFormat(bytes) == DataFormat::Json;
 }
 
@@ -129,20 +129,20 @@ DataFormat detectFormat(const std::string& bytes) {
     if (!isEditableText(bytes)) return DataFormat::Hex;
     const auto first = bytes.find_first_not_of(" \t\r\n");
     if (first == std::string::npos) return DataFormat::Text;
-    if (!jsonErrorIn(bytes)) return DataFormat::Json;
+    if (!findJsonError(bytes)) return DataFormat::Json;
     if (bytes[first] == '<' && isXml(bytes)) return DataFormat::Xml;
     return DataFormat::Text;
 }
 
-QString toDisplayText(const std::string& bytes, DataView view) {
+QString toDisplayText(const std::string& bytes, DataDisplayOptions view) {
     if (view.format == DataFormat::Hex) return toHexText(bytes);
-    return QString::fromStdString(view.formatted ? formattedJson(bytes) : withoutCarriageReturns(bytes));
+    return QString::fromStdString(view.isPrettyPrinted ? formattedJson(bytes) : withoutCarriageReturns(bytes));
 }
 
-std::optional<std::string> fromDisplayText(const QString& text, DataView view, const std::string& before) {
+std::optional<std::string> fromDisplayText(const QString& text, DataDisplayOptions view, const std::string& before) {
     if (view.format == DataFormat::Hex) return fromHexText(text);
     if (text.isEmpty()) return std::string();
-    if (view.formatted) return withWhitespaceOf(text.toStdString(), before);
+    if (view.isPrettyPrinted) return restoreJsonWhitespace(text.toStdString(), before);
     if (before.find('\r') == std::string::npos) return text.toStdString();
     return withLineEndingsOf(text, before).toStdString();
 }

@@ -13,16 +13,16 @@ namespace qs::app {
 enum class DataFormat { Text, Json, Xml, Hex };
 
 /// Describes how data is displayed as text.
-struct DataView {
+struct DataDisplayOptions {
     DataFormat format = DataFormat::Text;
     /// If true, single-line JSON is pretty-printed with one value per line. Whitespace typed by the user is ignored.
-    bool formatted = false;
+    bool isPrettyPrinted = false;
 };
 
-/// A possibly incomplete text with the state that is needed to resume editing it.
+/// Text that is being edited, with the state needed to resume editing it.
 struct DataDraft {
     QString text;
-    DataView view;
+    DataDisplayOptions displayOptions;
     std::string originalBytes;         ///< The bytes from which the text was created.
     std::optional<std::string> bytes;  ///< The bytes that the text represents, or nullopt for invalid hex.
 };
@@ -30,21 +30,22 @@ struct DataDraft {
 /// Returns true if the bytes can be edited as text, meaning that they satisfy isPlainText() (see znode_text.h) apart
 /// from CRLF line endings.
 bool isEditableText(const std::string& bytes);
-/// Returns contentPreview() (see znode_text.h) of only the start of the data, which is fast for large values. Accepts
-/// CRLF line endings.
-QString previewOf(const tree::Data& data);
-/// Ignores leading and trailing whitespace.
+/// Like contentPreview() (see znode_text.h), but reads only the start of the data, so it is fast for large values.
+/// Accepts CRLF line endings.
+QString dataPreviewText(const tree::Data& data);
+/// Returns true if the bytes form a single line, ignoring leading and trailing whitespace.
 bool isOneLine(const std::string& bytes);
 /// Returns true if the bytes are single-line JSON, which can be pretty-printed.
-bool canBeFormatted(const std::string& bytes);
+bool isSingleLineJson(const std::string& bytes);
 /// Returns the most suitable format for the bytes.
 DataFormat detectFormat(const std::string& bytes);
 
-/// The bytes must satisfy isEditableText() unless the format is Hex, and canBeFormatted() if `view` is formatted.
-QString toDisplayText(const std::string& bytes, DataView view);
+/// Converts bytes to editor text. Unless the format is Hex, the bytes must satisfy isEditableText(). For
+/// pretty-printing, they must also satisfy isSingleLineJson().
+QString toDisplayText(const std::string& bytes, DataDisplayOptions view);
 /// The inverse of toDisplayText(). Unedited parts keep the line endings and JSON whitespace of `before`, the bytes from
 /// which the text was created. Returns nullopt if the format is Hex and `text` is not valid hex.
-std::optional<std::string> fromDisplayText(const QString& text, DataView view, const std::string& before);
+std::optional<std::string> fromDisplayText(const QString& text, DataDisplayOptions view, const std::string& before);
 
 struct SyntaxError {
     int line = 1;    ///< 1-based.

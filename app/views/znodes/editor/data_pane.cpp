@@ -29,7 +29,7 @@ constexpr int MinLines = 3;  ///< The minimum height of the text.
 /// Returns the maximum size of the data in a setData request for `path`.
 std::size_t maxDataSize(const std::string& path) {
     constexpr std::size_t OtherFields = 20;
-    return codec::MaxFrame - OtherFields - std::min(path.size(), codec::MaxFrame - OtherFields);
+    return codec::MaxRequestFrameBytes - OtherFields - std::min(path.size(), codec::MaxRequestFrameBytes - OtherFields);
 }
 
 }  // namespace
@@ -37,8 +37,8 @@ std::size_t maxDataSize(const std::string& path) {
 DataPane::DataPane(QWidget* button, QWidget* notice, QWidget* parent)
     : QWidget(parent),
       m_formatBox(named(new QComboBox(this), u"znodeFormat"_s)),
-      m_pretty(toolButton(u"znodePretty"_s, tr("Pretty"),
-                          tr("Show one value or element per line. Unedited parts are saved unchanged."), this)),
+      m_pretty(makeToolButton(u"znodePretty"_s, tr("Pretty"),
+                              tr("Show one value or element per line. Unedited parts are saved unchanged."), this)),
       m_stack(new QStackedWidget(this)),
       m_text(named(new DataEdit(m_stack), u"znodeData"_s)),
       m_prettyText(named(new LongLineEdit(m_stack), u"znodePrettyData"_s)),
@@ -73,8 +73,8 @@ DataPane::DataPane(QWidget* button, QWidget* notice, QWidget* parent)
     connect(m_problem, &QLabel::linkActivated, this, &DataPane::goToProblem);
 }
 
-bool DataPane::isTooLong() const {
-    return m_text->isConverted() && m_text->bytes() && m_text->bytes()->size() > maxDataSize(m_path);
+bool DataPane::exceedsSizeLimit() const {
+    return m_text->areBytesUpToDate() && m_text->bytes() && m_text->bytes()->size() > maxDataSize(m_path);
 }
 
 void DataPane::reset(const std::string& path) {
@@ -89,7 +89,7 @@ void DataPane::load(const std::string& bytes) {
     const auto saved = m_formats.find(m_path);
     const bool hasSavedFormat = saved != m_formats.end();
     const bool isEdited = hasSavedFormat && saved->second < FirstReadOnlyFormat;
-    const DataView view = isEdited ? viewFor(bytes, static_cast<DataFormat>(saved->second)) : viewFor(bytes);
+    const DataDisplayOptions view = isEdited ? viewFor(bytes, static_cast<DataFormat>(saved->second)) : viewFor(bytes);
     m_text->showBytes(bytes, view);
     m_readOnlyFormat.reset();
     if (hasSavedFormat) {
@@ -113,7 +113,7 @@ void DataPane::editBytes(const std::string& bytes) {
 }
 
 void DataPane::replaceBytes(const std::string& bytes) {
-    m_text->showBytes(bytes, viewFor(bytes, m_text->view().format));
+    m_text->showBytes(bytes, viewFor(bytes, m_text->displayOptions().format));
 }
 
 void DataPane::showPreview(const tree::Znode& znode, const DataDraft* draft) {
@@ -130,11 +130,11 @@ void DataPane::refresh(bool canChangeFormat) {
 }
 
 void DataPane::selectSearchTerms() {
-    if (!m_readOnlyFormat || !m_isDecompressing) selectNext(currentEditor(), std::exchange(m_searchTerms, {}), 0);
+    if (!m_readOnlyFormat || !m_isDecompressing) selectNextMatch(currentEditor(), std::exchange(m_searchTerms, {}), 0);
 }
 
 /// Returns the view for the `wanted` format, or for the most suitable format. Binary data is always shown as hex.
-DataView DataPane::viewFor(const std::string& bytes, std::optional<DataFormat> wanted) const {
+DataDisplayOptions DataPane::viewFor(const std::string& bytes, std::optional<DataFormat> wanted) const {
     const DataFormat best = wanted == DataFormat::Hex ? DataFormat::Hex : detectFormat(bytes);
     if (best == DataFormat::Hex) return {DataFormat::Hex};
     const DataFormat format = wanted.value_or(best);
@@ -172,7 +172,7 @@ void DataPane::showDecompressed() {
 
 /// The setting applies to all znodes that have the current format.
 void DataPane::changePretty(bool on) {
-    if (m_text->view().format == DataFormat::Xml) {
+    if (m_text->displayOptions().format == DataFormat::Xml) {
         m_prettyXml = on;
     } else if (const std::optional<std::string> bytes = m_text->bytes()) {
         m_prettyJson = on;
@@ -184,7 +184,7 @@ void DataPane::changePretty(bool on) {
 void DataPane::changeFormat() {
     const int choice = m_formatBox->currentIndex();
     const std::optional<std::string> bytes = m_text->bytes();
-    if (!bytes) return rejectFormat(tr("Invalid hex data. Use pairs of the digits 0-9 and a-f."));
+    if (!bytes) return rejectFormat(tr("Invalid hex data. Enter two hex digits (0-9, a-f) per byte."));
     const bool isRead = showReadOnlyFormat(*bytes, choice);
     if (!isRead && choice >= FirstReadOnlyFormat) return rejectFormat(tr("The data cannot be shown in this format."));
     if (!isRead && choice != static_cast<int>(DataFormat::Hex) && !isEditableText(*bytes))
@@ -204,19 +204,19 @@ void DataPane::rejectFormat(const QString& reason) {
 
 void DataPane::showFormat() {
     const QSignalBlocker quiet(m_formatBox);
-    const DataView view = m_text->view();
+    const DataDisplayOptions view = m_text->displayOptions();
     const bool isListed = m_readOnlyFormat && m_readOnlyFormat != ReadOnlyFormat::Plain;
     m_formatBox->setCurrentIndex(isListed           ? FirstReadOnlyFormat + static_cast<int>(*m_readOnlyFormat)
                                  : m_readOnlyFormat ? static_cast<int>(DataFormat::Text)
                                                     : static_cast<int>(view.format));
-    m_pretty->setChecked(view.formatted || (view.format == DataFormat::Xml && m_prettyXml));
-    m_pretty->setVisible(!m_readOnlyFormat && (view.format == DataFormat::Xml || m_text->canFormat()));
+    m_pretty->setChecked(view.isPrettyPrinted || (view.format == DataFormat::Xml && m_prettyXml));
+    m_pretty->setVisible(!m_readOnlyFormat && (view.format == DataFormat::Xml || m_text->canPrettyPrint()));
 }
 
 void DataPane::showPretty() {
-    const bool isXml = !m_readOnlyFormat && m_text->view().format == DataFormat::Xml && m_pretty->isChecked();
-    const bool pretty = isXml && !m_text->formatted().isEmpty();
-    if (pretty && m_prettyText->text() != m_text->formatted()) m_prettyText->setText(m_text->formatted());
+    const bool isXml = !m_readOnlyFormat && m_text->displayOptions().format == DataFormat::Xml && m_pretty->isChecked();
+    const bool pretty = isXml && !m_text->prettyXml().isEmpty();
+    if (pretty && m_prettyText->text() != m_text->prettyXml()) m_prettyText->setText(m_text->prettyXml());
     const bool isTable = m_readOnlyFormat == ReadOnlyFormat::HexDump;  // Wrapping would misalign its columns.
     m_prettyText->setLineWrapMode(isTable ? LongLineEdit::NoWrap : LongLineEdit::WidgetWidth);
     m_stack->setCurrentWidget(pretty || m_readOnlyFormat || m_previewed ? m_prettyText : m_text);
@@ -224,23 +224,24 @@ void DataPane::showPretty() {
 
 /// Shows a syntax error or explains why the text is read-only.
 void DataPane::showProblem() {
-    if (!m_text->isConverted()) return;  // DataEdit::validated() triggers another refresh.
+    if (!m_text->areBytesUpToDate()) return;  // DataEdit::validated() triggers another refresh.
     const auto problem = !m_readOnlyFormat && m_text->isValidated() ? m_text->syntaxError() : std::nullopt;
     m_pretty->setEnabled(!problem);
     QString message;
-    if (isTooLong()) {
+    if (exceedsSizeLimit()) {
         message = tr("\u26a0 Too large to save: %1 bytes (the limit for this znode is %2).")
                       .arg(locale().toString(qulonglong(m_text->bytes()->size())),
                            locale().toString(qulonglong(maxDataSize(m_path))));
     } else if (m_previewed) {
-        message =
-            tr("Preview of %1 bytes. Click to load.").arg(locale().toString(qulonglong(m_previewed->data.size())));
+        message = tr("Preview (%1 bytes total). Click to load all.")
+                      .arg(locale().toString(qulonglong(m_previewed->data.size())));
     } else if (m_readOnlyFormat == ReadOnlyFormat::Plain) {
         message =
-            tr("Read-only: the data is not UTF-8, or has whitespace that editing would change. Select Hex to edit it.");
+            tr("Read-only: the data is not UTF-8, or contains whitespace that the text editor cannot preserve. Select "
+               "Hex to edit the data.");
     } else if (m_readOnlyFormat == ReadOnlyFormat::Decompressed) {
-        message = tr("Read-only: the editor cannot compress. Select Hex to edit the compressed bytes.");
-    } else if (m_readOnlyFormat && m_text->view().format == DataFormat::Hex) {
+        message = tr("Read-only: the editor cannot recompress the data. Select Hex to edit the compressed bytes.");
+    } else if (m_readOnlyFormat && m_text->displayOptions().format == DataFormat::Hex) {
         message = tr("Read-only. Select Hex to edit the data.");
     } else if (m_readOnlyFormat) {
         message = tr("Read-only. Select Text or Hex to edit the data.");
@@ -248,7 +249,7 @@ void DataPane::showProblem() {
         message = tr("\u26a0 <a href=\"problem\">Line %1, column %2</a>: %3")
                       .arg(problem->line)
                       .arg(problem->column)
-                      .arg(wrappable(problem->message, 4 * MaxNameLength).toHtmlEscaped());
+                      .arg(toWrappableText(problem->message, 4 * MaxNameLength).toHtmlEscaped());
     }
     m_problem->setText(message);
     m_problem->setVisible(!message.isEmpty());
@@ -257,7 +258,7 @@ void DataPane::showProblem() {
 void DataPane::goToProblem() {
     const std::optional<SyntaxError> error = m_text->syntaxError();
     if (!error) return;
-    m_text->goTo(error->line, error->column);
+    m_text->moveCursorTo(error->line, error->column);
     m_text->setFocus();
 }
 
@@ -271,7 +272,7 @@ void DataPane::openFind() {
         static_cast<QBoxLayout*>(layout())->insertWidget(layout()->indexOf(m_stack), m_find);
         connect(m_find, &FindBar::queryChanged, this,
                 [this] { findFrom(currentEditor().textCursor().selectionStart()); });
-        connect(m_find, &FindBar::resultsRequested, this,
+        connect(m_find, &FindBar::focusResultsRequested, this,
                 [this] { findFrom(currentEditor().textCursor().selectionEnd()); });
         connect(m_find, &FindBar::closed, this, [this] { currentEditor().setFocus(); });
     }
@@ -280,8 +281,8 @@ void DataPane::openFind() {
 
 void DataPane::findFrom(int position) {
     emit fullDataRequested();
-    const bool isMissing = !m_find->text().isEmpty() && !selectNext(currentEditor(), {m_find->text()}, position);
-    m_find->setState(isMissing ? tr("No matches.") : QString(), false);
+    const bool isMissing = !m_find->text().isEmpty() && !selectNextMatch(currentEditor(), {m_find->text()}, position);
+    m_find->setStatus(isMissing ? tr("No matches.") : QString(), false);
 }
 
 /// Handles Ctrl+F, overriding the shortcut of the window.

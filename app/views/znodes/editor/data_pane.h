@@ -25,11 +25,11 @@ public:
     /// Places `button` beside the format selector and `notice` above the text, and takes ownership of both.
     DataPane(QWidget* button, QWidget* notice, QWidget* parent = nullptr);
 
-    DataEdit& text() const { return *m_text; }
-    /// Returns true if the text does not fit into a request for the current path.
-    bool isTooLong() const;
+    DataEdit& editor() const { return *m_text; }
+    /// Returns true if the data is too large for a write request to the current path.
+    bool exceedsSizeLimit() const;
 
-    /// Clears the pane and sets the path of the data that it shows next.
+    /// Clears the pane and sets the path of the znode to be shown next.
     void reset(const std::string& path);
     /// Shows `bytes` in the format that the user selected for this path, or else in the most suitable format.
     void load(const std::string& bytes);
@@ -42,9 +42,9 @@ public:
     /// while the user steps through a list of znodes.
     void showPreview(const tree::Znode& znode, const DataDraft* draft);
     /// Returns the znode that is shown as a preview.
-    const std::optional<tree::Znode>& previewed() const { return m_previewed; }
-    void setPreviewed(std::optional<tree::Znode> znode) { m_previewed = std::move(znode); }
-    /// Updates the controls. Call this after any change to the text or to the state above.
+    const std::optional<tree::Znode>& previewedZnode() const { return m_previewed; }
+    void setPreviewedZnode(std::optional<tree::Znode> znode) { m_previewed = std::move(znode); }
+    /// Updates the controls. Call this after changing the text, the format or the preview.
     void refresh(bool canChangeFormat);
 
     void setSearchTerms(const QStringList& terms) { m_searchTerms = terms; }
@@ -69,7 +69,7 @@ private:
     /// The index of the first ReadOnlyFormat in the format selector. The editable formats precede it.
     static constexpr int FirstReadOnlyFormat = 4;
 
-    DataView viewFor(const std::string& bytes, std::optional<DataFormat> wanted = {}) const;
+    DataDisplayOptions viewFor(const std::string& bytes, std::optional<DataFormat> wanted = {}) const;
     /// Shows `bytes` read-only if `choice`, an index in the format selector, is a ReadOnlyFormat that applies to them.
     /// Otherwise, returns false and changes nothing.
     bool showReadOnlyFormat(const std::string& bytes, int choice);
@@ -101,7 +101,7 @@ private:
     FindBar* m_find = nullptr;  ///< Created on first use.
     QStackedWidget* m_stack;
     DataEdit* m_text;
-    LongLineEdit* m_prettyText;  ///< Shows everything that is read-only.
+    LongLineEdit* m_prettyText;  ///< Shows previews, pretty-printed XML and read-only formats.
     QLabel* m_problem;
 };
 

@@ -35,7 +35,7 @@ QTextCharFormat markFormat(const QPalette& palette, bool isStrong) {
 /// Moves the cursor to the 0-based `line` and `column` and centers it in the pane.
 void centerOn(LongLineEdit& edit, int line, int column) {
     QScrollBar* across = edit.horizontalScrollBar();
-    edit.goTo(line + 1, column + 1);
+    edit.moveCursorTo(line + 1, column + 1);
     edit.centerCursor();
     const int x = across->value() + edit.cursorRect().x();
     const int width = edit.viewport()->width();
@@ -44,14 +44,14 @@ void centerOn(LongLineEdit& edit, int line, int column) {
 
 }  // namespace
 
-DiffView::DiffView(const std::vector<const std::string*>& values, DataView wanted, QWidget* parent)
+DiffView::DiffView(const std::vector<const std::string*>& values, DataDisplayOptions wanted, QWidget* parent)
     : QWidget(parent),
       m_view(wanted),
       m_count(named(new Label(this), u"differenceCount"_s)),
       m_splitter(new QSplitter(this)) {
     for (const std::string* value : values) {
         if (!isEditableText(*value)) m_view = {DataFormat::Hex};
-        m_view.formatted = m_view.formatted && canBeFormatted(*value);
+        m_view.isPrettyPrinted = m_view.isPrettyPrinted && isSingleLineJson(*value);
         m_isLong = m_isLong || value->size() > LongLineEdit::LargeTextThreshold;
     }
     m_splitter->setChildrenCollapsible(false);
@@ -88,7 +88,7 @@ LongLineEdit* DiffView::addPane(const QString& title, const QString& name) {
     edit->setReadOnly(true);
     edit->setTabChangesFocus(true);
     edit->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
-    // Long text is wrapped. Otherwise, each row would be a whole chunk to lay out and paint.
+    // Wrap long text. Otherwise, Qt would have to lay out and paint a whole chunk for each visible row.
     if (!m_isLong) edit->setLineWrapMode(LongLineEdit::NoWrap);
     label->setBuddy(edit);
     vbox(box, NoMargins, {label, {edit, 1}});
@@ -102,7 +102,7 @@ LongLineEdit* DiffView::addPane(const QString& title, const QString& name) {
     return edit;
 }
 
-void DiffView::enqueue(std::function<void()> step) {
+void DiffView::enqueueLoadingStep(std::function<void()> step) {
     if (!m_isLong) return step();
     m_steps.push_back(std::move(step));
     m_next.start();
@@ -129,20 +129,20 @@ std::size_t DiffView::paneIndexOf(const LongLineEdit* edit) const {
 void DiffView::compareWith(const LongLineEdit* base) {
     m_base = paneIndexOf(base);
     for (std::size_t i = 0; i < m_panes.size(); ++i)
-        enqueue([this, i] { read((m_base + i) % m_panes.size()); });
-    enqueue([this] { findDifferences(); });
+        enqueueLoadingStep([this, i] { read((m_base + i) % m_panes.size()); });
+    enqueueLoadingStep([this] { findDifferences(); });
     addMarkingSteps();
-    enqueue([this] { stepDifference(0); });
+    enqueueLoadingStep([this] { stepDifference(0); });
 }
 
-/// Short texts are compared before their panes have a size.
+/// Scrolls to the current difference, because short texts are compared before their panes have a size.
 void DiffView::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     if (!event->spontaneous()) stepDifference(0);
 }
 
 void DiffView::recompare(const LongLineEdit* edited) {
-    enqueue([this, edited] {
+    enqueueLoadingStep([this, edited] {
         read(paneIndexOf(edited));
         findDifferences();
     });
@@ -152,7 +152,7 @@ void DiffView::recompare(const LongLineEdit* edited) {
 /// Do not call this from a step. The new steps would run after later steps that expect the marks to exist.
 void DiffView::addMarkingSteps() {
     for (std::size_t i = 0; i < m_panes.size(); ++i)
-        enqueue([this, i] { findMarks(i); });
+        enqueueLoadingStep([this, i] { findMarks(i); });
 }
 
 /// The base must be read before any other pane.
@@ -160,7 +160,7 @@ void DiffView::read(std::size_t pane) {
     Pane& own = m_panes[pane];
     own.text = own.edit->text();
     own.lines = linesOf(own.text);
-    m_origins[pane] = originsOf(own.lines, m_panes[m_base].lines);
+    m_origins[pane] = originalLineIndices(own.lines, m_panes[m_base].lines);
 }
 
 /// Keeps the current difference at the same position in the base.
@@ -197,7 +197,7 @@ DiffView::Span DiffView::visibleSpanOf(const LongLineEdit& edit) {
     return {edit.cursorForPosition({}).block().position(), last.position() + last.length()};
 }
 
-/// Passes only the visible marks to the editor, because it lays out the text of each one.
+/// Passes only the visible marks to the editor, because the editor lays out the text of every mark.
 void DiffView::showMarks(Pane& pane) const {
     QTextDocument* document = pane.edit->document();
     pane.visibleSpan = visibleSpanOf(*pane.edit);
@@ -256,8 +256,8 @@ void showDiffDialog(const QString& path, const TitledValue& before, const Titled
     auto* panes = new DiffView({&before.bytes, &now.bytes}, {DataFormat::Json, true}, dialog);
     LongLineEdit* left = panes->addPane(before.title, u"comparedBefore"_s);
     LongLineEdit* right = panes->addPane(now.title, u"comparedNow"_s);
-    panes->enqueue([=] { left->setText(toDisplayText(before.bytes, panes->view())); });
-    panes->enqueue([=] { right->setText(toDisplayText(now.bytes, panes->view())); });
+    panes->enqueueLoadingStep([=] { left->setText(toDisplayText(before.bytes, panes->displayOptions())); });
+    panes->enqueueLoadingStep([=] { right->setText(toDisplayText(now.bytes, panes->displayOptions())); });
     panes->compareWith(left);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, dialog);
     QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);

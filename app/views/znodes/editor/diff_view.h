@@ -24,14 +24,14 @@ class DiffView : public QWidget {
     Q_DECLARE_TR_FUNCTIONS(DiffView)
 public:
     /// `values` is the data to be shown. The `wanted` view is used if it suits all values.
-    DiffView(const std::vector<const std::string*>& values, DataView wanted, QWidget* parent);
+    DiffView(const std::vector<const std::string*>& values, DataDisplayOptions wanted, QWidget* parent);
 
-    DataView view() const { return m_view; }
-    bool isLong() const { return m_isLong; }
+    DataDisplayOptions displayOptions() const { return m_view; }
+    bool hasLongText() const { return m_isLong; }
     /// Adds an empty, read-only pane with the object name `name`.
     LongLineEdit* addPane(const QString& title, const QString& name);
-    /// Queues a loading step. It runs immediately, or in a later event loop iteration if isLong() is true.
-    void enqueue(std::function<void()> step);
+    /// Queues a loading step. The step runs immediately, or in a later event loop iteration if hasLongText() is true.
+    void enqueueLoadingStep(std::function<void()> step);
     void runPendingSteps();
     /// Queues the steps that compare all panes with `base` and show the first difference.
     void compareWith(const LongLineEdit* base);
@@ -74,13 +74,14 @@ private:
     int firstColumn() const;
     void showCount();
 
-    DataView m_view;
+    DataDisplayOptions m_view;
     bool m_isLong = false;
     QLabel* m_count;
     QSplitter* m_splitter;
     std::vector<Pane> m_panes;
-    std::size_t m_base = 0;                   ///< Index of the pane that the others are compared with.
-    std::vector<std::vector<int>> m_origins;  ///< For each pane, the result of originsOf() against the base.
+    std::size_t m_base = 0;  ///< Index of the pane that the others are compared with.
+    /// For each pane, the result of originalLineIndices() against the base.
+    std::vector<std::vector<int>> m_origins;
     std::vector<TextDifference> m_differences;
     std::size_t m_current = 0;  ///< Index of the current difference. Valid whenever there are any differences.
     std::deque<std::function<void()>> m_steps;

@@ -11,8 +11,8 @@ void askToDiscard(QWidget& dialog, const QString& question, const QString& detai
     auto* box =
         new QMessageBox(QMessageBox::Question, question, question, QMessageBox::Discard | QMessageBox::Cancel, &dialog);
     box->setInformativeText(details);
-    // Discard has no mnemonic. In a message box, a plain letter triggers its button, even if it was meant for the
-    // editor.
+    // Remove the mnemonic from Discard. In a message box, typing a mnemonic letter triggers the button, even if the
+    // keystroke was meant for the editor.
     box->button(QMessageBox::Discard)->setText(QCoreApplication::translate("DiscardQuestion", "Discard"));
     box->button(QMessageBox::Cancel)->setText(QCoreApplication::translate("DiscardQuestion", "Keep editing"));
     box->setAttribute(Qt::WA_DeleteOnClose);

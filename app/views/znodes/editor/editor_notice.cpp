@@ -16,7 +16,7 @@ EditorNotice::EditorNotice(QWidget* parent) : QWidget(parent), m_label(named(wra
         return button;
     };
     m_merge = addButton(tr("Merge…"), u"znodeMerge"_s, &EditorNotice::mergeRequested);
-    m_merge->setToolTip(tr("Show your version, their version and the common base side by side"));
+    m_merge->setToolTip(tr("Show your version, the other client's version and the base version side by side"));
     m_theirs = addButton(tr("Discard mine…"), u"znodeTheirs"_s,
                          [this] { emit discardRequested(tr("The other client's version will be loaded instead.")); });
     m_create = addButton(tr("Recreate"), u"znodeCreateAgain"_s, &EditorNotice::createRequested);
@@ -26,29 +26,29 @@ EditorNotice::EditorNotice(QWidget* parent) : QWidget(parent), m_label(named(wra
     vbox(this, NoMargins, {m_label, hbox({m_merge, m_theirs, m_create, m_discard, Spacer{1}})});
 }
 
-void EditorNotice::showMessage(const QString& text, Offer offer, Kind kind) {
+void EditorNotice::showMessage(const QString& text, OfferedAction offer, Kind kind) {
     m_kind = kind;
     m_age.start();
     m_label->setText(text);
     setVisible(!text.isEmpty());
-    m_merge->setVisible(offer == Offer::Merge);
-    m_theirs->setVisible(offer == Offer::Merge);
-    m_create->setVisible(offer == Offer::Create);
-    m_discard->setVisible(offer == Offer::Create || offer == Offer::Discard);
+    m_merge->setVisible(offer == OfferedAction::Merge);
+    m_theirs->setVisible(offer == OfferedAction::Merge);
+    m_create->setVisible(offer == OfferedAction::Create);
+    m_discard->setVisible(offer == OfferedAction::Create || offer == OfferedAction::Discard);
 }
 
-void EditorNotice::showSent() {
-    showMessage(m_delayReason.isEmpty() ? tr("Saving… Waiting for a quorum to acknowledge.") : m_delayReason,
-                Offer::None, Kind::Sent);
+void EditorNotice::showSaveInProgress() {
+    showMessage(m_delayReason.isEmpty() ? tr("Saving… Waiting for quorum acknowledgment.") : m_delayReason,
+                OfferedAction::None, Kind::Sent);
 }
 
-void EditorNotice::showSyntaxWarning(Offer offer) {
+void EditorNotice::showSyntaxWarning(OfferedAction offer) {
     showMessage(tr("The text has a syntax error (see below). Click Save again to save it anyway."), offer,
                 Kind::SyntaxWarning);
 }
 
-void EditorNotice::setDelayReason(const QString& reason) {
-    if (std::exchange(m_delayReason, reason) != reason && m_kind == Kind::Sent) showSent();
+void EditorNotice::setSaveDelayReason(const QString& reason) {
+    if (std::exchange(m_delayReason, reason) != reason && m_kind == Kind::Sent) showSaveInProgress();
 }
 
 void EditorNotice::setActionsEnabled(bool canMerge, bool canTakeTheirs) {

@@ -12,19 +12,19 @@ namespace qs::app {
 class EditorNotice : public QWidget {
     Q_OBJECT
 public:
-    enum class Offer { None, Merge, Create, Discard };
+    enum class OfferedAction { None, Merge, Create, Discard };
     enum class Kind { Other, Sent, Saved, SyntaxWarning };
 
     explicit EditorNotice(QWidget* parent = nullptr);
 
     /// Replaces the message. An empty `text` hides the widget.
-    void showMessage(const QString& text, Offer offer = Offer::None, Kind kind = Kind::Other);
+    void showMessage(const QString& text, OfferedAction offer = OfferedAction::None, Kind kind = Kind::Other);
     void clear() { showMessage({}); }
     /// Reports that a save is in flight.
-    void showSent();
-    void showSyntaxWarning(Offer offer);
-    /// Sets the text that showSent() uses while saves are delayed. An empty string restores the default.
-    void setDelayReason(const QString& reason);
+    void showSaveInProgress();
+    void showSyntaxWarning(OfferedAction offer);
+    /// Sets the text that showSaveInProgress() uses while saves are delayed. An empty string restores the default.
+    void setSaveDelayReason(const QString& reason);
     void setActionsEnabled(bool canMerge, bool canTakeTheirs);
 
     QString text() const;

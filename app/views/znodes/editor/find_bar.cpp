@@ -20,7 +20,7 @@ FindBar::FindBar(QWidget* parent)
       m_edit(named(new QLineEdit(this), u"znodeFind"_s)),
       m_data(named(new QCheckBox(tr("&Include data"), this), u"znodeFindData"_s)),
       m_state(named(new Label(this), u"znodeFindState"_s)),
-      m_start(toolButton(u"znodeFindStart"_s, tr("Search"), {}, this)),
+      m_start(makeToolButton(u"znodeFindStart"_s, tr("Search"), {}, this)),
       m_stop(named(new QToolButton(this), u"znodeFindStop"_s)) {
     m_edit->setClearButtonEnabled(true);
     m_edit->installEventFilter(this);
@@ -52,13 +52,13 @@ FindBar::FindBar(QWidget* parent)
         ignoreSecondClick();
         emit stopRequested();
     });
-    setState({}, false);
+    setStatus({}, false);
     hide();
 }
 
 void FindBar::open(Mode mode, const QString& folder) {
     m_mode = mode;
-    setFolder(folder);
+    setScopePath(folder);
     m_scopeLabel->setVisible(mode == Mode::Filter || mode == Mode::Subtree);
     updatePlaceholder();
     m_data->setVisible(mode == Mode::Search || mode == Mode::Subtree);
@@ -70,7 +70,7 @@ void FindBar::open(Mode mode, const QString& folder) {
     emit queryChanged();
 }
 
-void FindBar::setFolder(const QString& folder) {
+void FindBar::setScopePath(const QString& folder) {
     const QString description = m_mode == Mode::Search    ? tr("Search all znodes")
                                 : m_mode == Mode::Subtree ? tr("Search the subtree at %1").arg(folder)
                                 : m_mode == Mode::Value   ? tr("Find in this value")
@@ -83,7 +83,7 @@ void FindBar::setFolder(const QString& folder) {
 void FindBar::updatePlaceholder() {
     m_edit->setPlaceholderText(m_mode == Mode::Filter  ? tr("Filter by name")
                                : m_mode == Mode::Value ? tr("Find text (Enter for next)")
-                               : inData()              ? tr("Search paths and data")
+                               : includesData()        ? tr("Search paths and data")
                                                        : tr("Search paths"));
 }
 
@@ -91,11 +91,11 @@ QString FindBar::text() const {
     return m_edit->text();
 }
 
-bool FindBar::inData() const {
+bool FindBar::includesData() const {
     return m_data->isChecked();
 }
 
-void FindBar::setState(const QString& status, bool stoppable) {
+void FindBar::setStatus(const QString& status, bool stoppable) {
     m_state->setText(status);
     m_state->setVisible(!status.isEmpty());
     m_start->setEnabled(!stoppable && !text().trimmed().isEmpty());
@@ -121,7 +121,7 @@ bool FindBar::eventFilter(QObject* watched, QEvent* event) {
         const int key = static_cast<QKeyEvent*>(event)->key();
         if (key == Qt::Key_Down || key == Qt::Key_Return || key == Qt::Key_Enter) {
             const bool starts = m_mode == Mode::Subtree && m_isChanged && key != Qt::Key_Down;
-            starts ? m_start->click() : emit resultsRequested();
+            starts ? m_start->click() : emit focusResultsRequested();
             return true;
         }
     }

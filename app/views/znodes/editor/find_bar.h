@@ -22,13 +22,13 @@ public:
     /// Shows and focuses the bar for the znode at `folder`.
     void open(Mode mode, const QString& folder);
     /// Changes the znode to which the bar applies.
-    void setFolder(const QString& folder);
+    void setScopePath(const QString& folder);
     Mode mode() const { return m_mode; }
     QString text() const;
-    bool inData() const;
+    bool includesData() const;
     /// `status` is the result so far, such as "12 of 340". If `stoppable` is true, a search is running and the button
     /// stops it instead of closing the bar.
-    void setState(const QString& status, bool stoppable);
+    void setStatus(const QString& status, bool stoppable);
 
 signals:
     /// Emitted when the text or the data check box changes, or when the bar opens.
@@ -37,7 +37,7 @@ signals:
     void startRequested();
     void stopRequested();
     /// Emitted when Down or Enter is pressed, so that the focus can move to the matches.
-    void resultsRequested();
+    void focusResultsRequested();
     void closed();
 
 protected:

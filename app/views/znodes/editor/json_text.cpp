@@ -167,7 +167,7 @@ private:
 
 }  // namespace
 
-std::optional<QJsonParseError> jsonErrorIn(std::string_view text) {
+std::optional<QJsonParseError> findJsonError(std::string_view text) {
     JsonTokenizer tokenizer(text);
     auto error = tokenizer.kind() == JsonKind::Value ? QJsonParseError::IllegalValue : errorInValue(tokenizer, 0);
     if (!error && tokenizer.kind() != JsonKind::End) error = QJsonParseError::GarbageAtEnd;
@@ -205,7 +205,7 @@ std::string formattedJson(std::string_view text) {
 }
 
 /// The leading and trailing tokens that both texts share are copied from `before`, including their whitespace.
-std::string withWhitespaceOf(std::string_view text, std::string_view before) {
+std::string restoreJsonWhitespace(std::string_view text, std::string_view before) {
     JsonTokenizer now(text);
     JsonTokenizer old(before);
     JsonKind last = JsonKind::End;

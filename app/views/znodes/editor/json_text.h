@@ -9,12 +9,12 @@
 namespace qs::app {
 
 /// Returns the first error and its byte offset, or nullopt if `text` is a valid JSON object or array.
-std::optional<QJsonParseError> jsonErrorIn(std::string_view text);
+std::optional<QJsonParseError> findJsonError(std::string_view text);
 /// Pretty-prints valid JSON with one value per line. Only whitespace between tokens changes. Indentation is capped at
 /// 16 levels.
 std::string formattedJson(std::string_view text);
 /// The inverse of formattedJson(). Returns the tokens of `text`, which may be invalid JSON, with the whitespace of
 /// `before`.
-std::string withWhitespaceOf(std::string_view text, std::string_view before);
+std::string restoreJsonWhitespace(std::string_view text, std::string_view before);
 
 }  // namespace qs::app

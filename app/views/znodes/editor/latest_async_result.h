@@ -65,8 +65,9 @@ private:
     std::function<void()> m_changed;
     std::optional<Value> m_result;
     std::function<Value()> m_pending;  ///< The task to run after m_work finishes, or null.
-    /// The result is moved out through the pointer. QFuture::takeResult() would reset the future, which its promise
-    /// then finishes a second time. The pointer is untyped so that all values share one instantiation of QFuture.
+    /// Holds a pointer through which the result is moved out. QFuture::takeResult() cannot be used, because it resets
+    /// the future and the promise would then finish it again. The pointer is untyped so that all value types share one
+    /// instantiation of QFuture.
     QFutureWatcher<std::shared_ptr<void>> m_work;
     bool m_isWorking = false;
     bool m_isWanted = false;  ///< True if m_work is running and clear() has not been called since it started.

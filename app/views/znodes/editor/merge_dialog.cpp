@@ -16,7 +16,7 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-MergeDialog::MergeDialog(const QString& path, MergeSides sides, DataView view, QWidget* parent)
+MergeDialog::MergeDialog(const QString& path, MergeInputs sides, DataDisplayOptions view, QWidget* parent)
     : QDialog(parent),
       m_sides(std::move(sides)),
       m_panes(new DiffView({&m_sides.base, &m_sides.mine, &m_sides.theirs}, view, this)),
@@ -29,7 +29,8 @@ MergeDialog::MergeDialog(const QString& path, MergeSides sides, DataView view, Q
     auto* theirs = named(buttons->addButton(tr("&Discard mine…"), QDialogButtonBox::ActionRole), u"mergeTheirs"_s);
     auto* cancel = buttons->addButton(QDialogButtonBox::Cancel);
     auto* overwrite = named(new QPushButton(tr("&Overwrite theirs with mine"), this), u"mergeOverwrite"_s);
-    overwrite->setToolTip(tr("Save your text from before the merge, discarding all of their changes"));
+    overwrite->setToolTip(
+        tr("Save your text as it was before the merge, and discard all of the other client's changes"));
     for (QPushButton* button : {m_save, theirs, cancel, overwrite})
         button->setAutoDefault(false);
     vbox(this, {m_hint, {m_panes, 1}, m_newer, hbox({{buttons, 1}, overwrite})});
@@ -40,8 +41,8 @@ MergeDialog::MergeDialog(const QString& path, MergeSides sides, DataView view, Q
     });
     connect(overwrite, &QPushButton::clicked, this, [this] {
         if (!isEdited()) return finish(Choice::Overwrite);
-        askToDiscard(*this, tr("Discard their changes and your edits to the merge?"),
-                     tr("Your text from before the merge will overwrite their version."),
+        askToDiscard(*this, tr("Discard the other client's changes and your merge edits?"),
+                     tr("The other client's version will be overwritten with your pre-merge text."),
                      [this] { finish(Choice::Overwrite); });
     });
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
@@ -55,36 +56,38 @@ void MergeDialog::fillPanes() {
     m_mine = m_panes->addPane(tr("Merge result"), u"mergeMine"_s);
     m_theirs = m_panes->addPane(tr("Theirs (version %1)").arg(m_sides.theirVersion), u"mergeTheirText"_s);
     m_base = m_panes->addPane(tr("Base (version %1)").arg(m_sides.baseVersion), u"mergeBaseText"_s);
-    m_panes->enqueue([this] { m_base->setText(m_baseText = toDisplayText(m_sides.base, m_panes->view())); });
-    m_panes->enqueue([this] { m_theirs->setText(m_theirText = toDisplayText(m_sides.theirs, m_panes->view())); });
-    m_panes->enqueue([this] { merge(); });
-    m_panes->enqueue([this] { m_mine->setText(m_merged); });
+    m_panes->enqueueLoadingStep(
+        [this] { m_base->setText(m_baseText = toDisplayText(m_sides.base, m_panes->displayOptions())); });
+    m_panes->enqueueLoadingStep(
+        [this] { m_theirs->setText(m_theirText = toDisplayText(m_sides.theirs, m_panes->displayOptions())); });
+    m_panes->enqueueLoadingStep([this] { merge(); });
+    m_panes->enqueueLoadingStep([this] { m_mine->setText(m_merged); });
     m_panes->compareWith(m_base);
-    m_panes->enqueue([this] {
+    m_panes->enqueueLoadingStep([this] {
         m_mine->setReadOnly(false);
         connect(m_mine, &LongLineEdit::textChanged, this, [this] {
             constexpr int TypingPauseMs = 400;
-            m_panes->isLong() ? m_debounceTimer.start(TypingPauseMs) : onMineEdited();
+            m_panes->hasLongText() ? m_debounceTimer.start(TypingPauseMs) : onMineEdited();
         });
     });
 }
 
 void MergeDialog::merge() {
-    const QString mine = toDisplayText(m_sides.mine, m_panes->view());
+    const QString mine = toDisplayText(m_sides.mine, m_panes->displayOptions());
     MergeResult merged = mergeLines(m_baseText, mine, m_theirText);
-    if (merged.conflicts > 0 && m_panes->view().format == DataFormat::Json) {
+    if (merged.conflictCount > 0 && m_panes->displayOptions().format == DataFormat::Json) {
         MergeResult json = mergeJsonLines(m_baseText, mine, m_theirText);
-        if (json.conflicts == 0 && !findSyntaxError(json.text, DataFormat::Json)) merged = std::move(json);
+        if (json.conflictCount == 0 && !findSyntaxError(json.text, DataFormat::Json)) merged = std::move(json);
     }
     m_merged = merged.text;
-    m_hint->setText(merged.conflicts == 0
-                        ? tr("The changes do not conflict, and the text on the left includes both. It will be saved "
-                             "only if the znode is still at version %1.")
+    m_hint->setText(merged.conflictCount == 0
+                        ? tr("The changes do not conflict. The merge result includes both sets of changes and will be "
+                             "saved only if the znode is still at version %1.")
                               .arg(m_sides.theirVersion)
                         : tr("\u26a0 %n conflict(s), starting at line %1. Where both sides changed the same lines, the "
-                             "text on the left uses yours, so saving it will overwrite theirs.",
-                             nullptr, merged.conflicts)
-                              .arg(merged.firstConflict));
+                             "merge result uses your changes. Saving will overwrite theirs.",
+                             nullptr, merged.conflictCount)
+                              .arg(merged.firstConflictLine));
 }
 
 void MergeDialog::showOutdatedWarning(const QString& reason) {
@@ -94,17 +97,17 @@ void MergeDialog::showOutdatedWarning(const QString& reason) {
 }
 
 void MergeDialog::onMineEdited() {
-    m_panes->enqueue([this] { m_save->setEnabled(canSave()); });
+    m_panes->enqueueLoadingStep([this] { m_save->setEnabled(canSave()); });
     m_panes->recompare(m_mine);
 }
 
 bool MergeDialog::canSave() const {
-    return m_panes->view().format != DataFormat::Hex || fromHexText(m_mine->text());
+    return m_panes->displayOptions().format != DataFormat::Hex || fromHexText(m_mine->text());
 }
 
 std::string MergeDialog::bytes() const {
     if (m_choice == Choice::Overwrite) return m_sides.mine;
-    return fromDisplayText(m_mine->text(), m_panes->view(), m_sides.mine).value_or(m_sides.mine);
+    return fromDisplayText(m_mine->text(), m_panes->displayOptions(), m_sides.mine).value_or(m_sides.mine);
 }
 
 /// There is no default button, so that Enter cannot overwrite a change that the user has not reviewed.
@@ -115,7 +118,7 @@ void MergeDialog::keyPressEvent(QKeyEvent* event) {
 
 void MergeDialog::reject() {
     if (!isEdited()) return QDialog::reject();
-    askToDiscard(*this, tr("Discard the merge?"), tr("You have edited the merged text."),
+    askToDiscard(*this, tr("Discard the merge?"), tr("Your edits to the merge result will be lost."),
                  [this] { QDialog::reject(); });
 }
 

@@ -17,7 +17,7 @@ namespace qs::app {
 class LongLineEdit;
 class DiffView;
 
-struct MergeSides {
+struct MergeInputs {
     std::string base;
     std::string mine;
     std::string theirs;
@@ -30,7 +30,7 @@ class MergeDialog : public QDialog {
 public:
     enum class Choice { None, SaveMerged, TakeTheirs, Overwrite };
 
-    MergeDialog(const QString& path, MergeSides sides, DataView view, QWidget* parent = nullptr);
+    MergeDialog(const QString& path, MergeInputs sides, DataDisplayOptions view, QWidget* parent = nullptr);
 
     Choice choice() const { return m_choice; }
     /// Returns the data to save. choice() must be SaveMerged or Overwrite.
@@ -51,7 +51,7 @@ private:
     bool isEdited() const;
     void finish(Choice choice);
 
-    MergeSides m_sides;
+    MergeInputs m_sides;
     DiffView* m_panes;
     Choice m_choice = Choice::None;
     QString m_baseText;

@@ -98,7 +98,7 @@ QString formatContent(const std::string& bytes) {
     if (isEditableText(bytes)) {
         const DataFormat format = detectFormat(bytes);
         if (format == DataFormat::Xml) return formattedXml(toDisplayText(bytes, {format}));
-        return toDisplayText(bytes, {format, canBeFormatted(bytes)});
+        return toDisplayText(bytes, {format, isSingleLineJson(bytes)});
     }
     return isPlain(bytes) ? plain(bytes) : hexDump(bytes);
 }
@@ -164,7 +164,7 @@ std::optional<QString> formatReadOnly(const std::string& bytes, ReadOnlyFormat f
         case ReadOnlyFormat::Decompressed:
             if (const auto content = decompress(bytes)) return formatContent(*content);
             break;
-        case ReadOnlyFormat::Decoded:
+        case ReadOnlyFormat::Base64Decoded:
             if (const std::string content = decodeBase64(bytes); !content.empty()) return formatContent(content);
             break;
         case ReadOnlyFormat::Numbers:

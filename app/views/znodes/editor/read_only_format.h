@@ -10,9 +10,9 @@
 namespace qs::app {
 
 enum class ReadOnlyFormat {
-    HexDump,       ///< Offsets, hex bytes and characters.
-    Decompressed,  ///< The contents of gzip data.
-    Decoded,       ///< Decoded Base64.
+    HexDump,        ///< Offsets, hex bytes and characters.
+    Decompressed,   ///< The contents of gzip data.
+    Base64Decoded,  ///< Decoded Base64.
     /// A decimal number, or a 32-bit or 64-bit integer in both byte orders, with its value as a timestamp if plausible.
     Numbers,
     Plain,  ///< Text that is not UTF-8, or has line endings or spaces that an editor would change.

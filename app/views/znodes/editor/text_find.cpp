@@ -6,7 +6,7 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-bool selectNext(LongLineEdit& edit, const QStringList& terms, int position) {
+bool selectNextMatch(LongLineEdit& edit, const QStringList& terms, int position) {
     if (terms.isEmpty()) return false;
     const QString chunkBoundary = u"(?:%1\\n?)?"_s.arg(LongLineEdit::ContinuationMark);
     QStringList patterns;

@@ -9,6 +9,6 @@ namespace qs::app {
 
 /// Selects the first case-insensitive match of any of `terms` at or after `position`, wrapping around. Returns false if
 /// there is no match.
-bool selectNext(LongLineEdit& edit, const QStringList& terms, int position);
+bool selectNextMatch(LongLineEdit& edit, const QStringList& terms, int position);
 
 }  // namespace qs::app

@@ -71,7 +71,8 @@ struct Change {
 
 /// A range that is replaced by the same number of lines counts as one change per line.
 void addChanges(std::vector<Change>& out, const TextLines& base, const TextLines& side, bool isMine) {
-    for (const TextDifference& difference : differencesOf({originsOf(base, base), originsOf(side, base)})) {
+    for (const TextDifference& difference :
+         differencesOf({originalLineIndices(base, base), originalLineIndices(side, base)})) {
         const Lines replacement = partOf(side, difference[1]);
         if (std::ssize(replacement) != difference[0].end - difference[0].begin) {
             out.push_back({difference[0], replacement, isMine});
@@ -84,7 +85,7 @@ void addChanges(std::vector<Change>& out, const TextLines& base, const TextLines
     }
 }
 
-/// Overlapping changes, of which only one side's can be applied, and the base lines that they cover.
+/// A group of overlapping changes and the base lines that they cover. Only one side's changes can be applied.
 struct ChangeGroup {
     std::span<const Change> changes;
     LineRange baseRange;
@@ -133,7 +134,7 @@ TextLines linesOf(const QString& text) {
     return out;
 }
 
-std::vector<int> originsOf(const TextLines& lines, const TextLines& before) {
+std::vector<int> originalLineIndices(const TextLines& lines, const TextLines& before) {
     const TextLines& a = lines;
     const TextLines& b = before;
     std::vector<int> out(static_cast<std::size_t>(a.size()), -1);
@@ -205,9 +206,9 @@ MergeResult mergeLines(const QString& base, const QString& mine, const QString& 
         others.resize(0);
         appendSide(others, b, group, false);
         if (others == QStringView(text).sliced(begin)) continue;
-        if (result.conflicts == 0)
-            result.firstConflict = 1 + static_cast<int>(QStringView(text).first(begin).count(u'\n'));
-        if (std::exchange(lastConflict, group.baseRange.end) != group.baseRange.begin) ++result.conflicts;
+        if (result.conflictCount == 0)
+            result.firstConflictLine = 1 + static_cast<int>(QStringView(text).first(begin).count(u'\n'));
+        if (std::exchange(lastConflict, group.baseRange.end) != group.baseRange.begin) ++result.conflictCount;
     }
     append(text, partOf(b, {done, static_cast<int>(b.size())}));
     text.chop(1);

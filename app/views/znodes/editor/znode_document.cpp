@@ -9,25 +9,25 @@ void ZnodeDocument::load(const tree::Znode& znode) {
     cancelSaves();
 }
 
-ZnodeDocument::Update ZnodeDocument::update(const tree::Znode& znode, const Text& text) {
+ZnodeDocument::UpdateResult ZnodeDocument::update(const tree::Znode& znode, const EditedBytes& text) {
     const bool hadConflict = !m_latest || hasConflict();
     const std::string_view data = *znode.data;
     m_latest = znode;
     if (text == data) {
         const bool wasUnsaved = isModified(text) || m_inFlight;
         load(znode);
-        return wasUnsaved ? Update::Saved : Update::SameAsText;
+        return wasUnsaved ? UpdateResult::Saved : UpdateResult::MatchesUnmodifiedText;
     }
     if (m_inFlight == data) {
         rebase(znode);
-        return Update::EarlierTextSaved;
+        return UpdateResult::EarlierTextSaved;
     }
     if (data == *m_base->data) {
         m_base = znode;
-        return hadConflict && !m_inFlight ? Update::ConflictResolved : Update::SameAsBase;
+        return hadConflict && !m_inFlight ? UpdateResult::ConflictResolved : UpdateResult::SameAsBase;
     }
     cancelSaves();
-    return isModified(text) ? Update::Conflict : Update::Outdated;
+    return isModified(text) ? UpdateResult::Conflict : UpdateResult::Outdated;
 }
 
 void ZnodeDocument::markDeleted() {

@@ -22,7 +22,7 @@ ZnodeEditor::ZnodeEditor(QWidget* parent)
       m_save(named(new QPushButton(tr("Save"), this), u"znodeSave"_s)),
       m_notice(new EditorNotice(this)),
       m_pane(new DataPane(m_save, m_notice, this)),
-      m_text(m_pane->text()) {
+      m_text(m_pane->editor()) {
     m_save->setAutoDefault(false);
     vbox(this, {0, 4, 0, 0}, {m_empty, {m_pane, 1}});
 
@@ -65,9 +65,9 @@ void ZnodeEditor::setZnode(const std::string& path, const tree::Znode* znode) {
     }
     if (znode && znode->acl) recordAcl(path, znode->acl);
     if (!znode) {
-        if (!m_document.base()) restoreDraft(nullptr);
-        if (m_document.latest() || !m_document.base()) showDeleted();
-    } else if (m_document.base()) {
+        if (!m_document.baseZnode()) restoreDraft(nullptr);
+        if (m_document.latestZnode() || !m_document.baseZnode()) showDeleted();
+    } else if (m_document.baseZnode()) {
         applyUpdate(*znode);
     } else if (!tryPreview(*znode) && !restoreDraft(znode)) {
         load(*znode);
@@ -83,27 +83,28 @@ void ZnodeEditor::recordAcl(const std::string& path, const tree::AclList& acl) {
 }
 
 void ZnodeEditor::showUnsavedText(const std::string& path) {
-    if (path == m_document.path() && m_document.base()) return;
+    if (path == m_document.path() && m_document.baseZnode()) return;
     storeDraft();
     reset(path);
     restoreDraft(nullptr);
 }
 
 void ZnodeEditor::setHistoricalZnode(const std::string& path, const tree::Znode* znode) {
-    if (m_isHistorical && path == m_document.path() && (znode ? m_document.isLatest(*znode) : !m_document.latest()))
+    if (m_isHistorical && path == m_document.path() &&
+        (znode ? m_document.isLatest(*znode) : !m_document.latestZnode()))
         return;
     storeDraft();
     reset(path);
     znode ? load(*znode) : showDeleted();
-    if (m_drafts.contains(path)) m_notice->showMessage(tr("Go to live to return to your unsaved changes."));
+    if (m_drafts.contains(path)) m_notice->showMessage(tr("Click \"Go to live\" to return to your unsaved changes."));
     m_isHistorical = true;
     refreshState();
 }
 
 void ZnodeEditor::storeDraft() {
-    if (m_isHistorical || !m_document.base()) return;
-    m_text.convertNow();
-    if (isDirty() || m_document.inFlight()) (m_drafts[path()] = m_document).suspend(m_text.draft());
+    if (m_isHistorical || !m_document.baseZnode()) return;
+    m_text.convertTextToBytes();
+    if (isDirty() || m_document.inFlightData()) (m_drafts[path()] = m_document).suspend(m_text.draft());
 }
 
 bool ZnodeEditor::restoreDraft(const tree::Znode* znode) {
@@ -111,8 +112,8 @@ bool ZnodeEditor::restoreDraft(const tree::Znode* znode) {
     if (!stored) return false;
     m_document = std::move(stored.mapped());
     m_pane->showDraft(m_document.resume());
-    if (m_document.inFlight()) {
-        m_notice->showSent();
+    if (m_document.inFlightData()) {
+        m_notice->showSaveInProgress();
     } else {
         m_notice->showMessage(tr("Restored your unsaved changes."), Offer::Discard);
     }
@@ -124,7 +125,8 @@ bool ZnodeEditor::restoreDraft(const tree::Znode* znode) {
 void ZnodeEditor::reload() {
     if (path().empty() || m_isHistorical) return;
     const std::string shown = path();
-    const std::optional<tree::Znode> latest = m_pane->previewed() ? m_pane->previewed() : m_document.latest();
+    const std::optional<tree::Znode> latest =
+        m_pane->previewedZnode() ? m_pane->previewedZnode() : m_document.latestZnode();
     reset(shown);
     setZnode(shown, latest ? &*latest : nullptr);
 }
@@ -157,11 +159,11 @@ void ZnodeEditor::load(const tree::Znode& znode) {
 
 bool ZnodeEditor::tryPreview(const tree::Znode& znode) {
     constexpr std::size_t LargeBytes = std::size_t{32} * 1024;
-    const std::optional<tree::Znode>& previewed = m_pane->previewed();
+    const std::optional<tree::Znode>& previewed = m_pane->previewedZnode();
     const bool isBrowsing = previewed || qobject_cast<QAbstractItemView*>(QApplication::focusWidget());
     if (znode.data.size() <= LargeBytes || !isBrowsing) return false;
     if (previewed && previewed->data == znode.data) {
-        m_pane->setPreviewed(znode);
+        m_pane->setPreviewedZnode(znode);
         return true;
     }
     const auto stored = m_drafts.find(path());
@@ -173,7 +175,7 @@ bool ZnodeEditor::tryPreview(const tree::Znode& znode) {
 }
 
 void ZnodeEditor::loadPreviewed() {
-    const std::optional<tree::Znode> znode = m_pane->previewed();
+    const std::optional<tree::Znode> znode = m_pane->previewedZnode();
     if (znode && !restoreDraft(&*znode)) load(*znode);
 }
 
@@ -183,19 +185,19 @@ void ZnodeEditor::loadPreviewed() {
 /// typing.
 void ZnodeEditor::applyUpdate(const tree::Znode& znode) {
     if (m_document.isLatest(znode)) return;
-    using enum ZnodeDocument::Update;
+    using enum ZnodeDocument::UpdateResult;
     switch (m_document.update(znode, m_text.bytes())) {
         case Saved:
             m_text.markSaved(std::string(*znode.data));
             m_notice->showMessage(tr("Saved as version %1.").arg(znode.version), Offer::None,
                                   EditorNotice::Kind::Saved);
             break;
-        case SameAsText:
+        case MatchesUnmodifiedText:
             m_text.markSaved(std::string(*znode.data));
             m_notice->clear();
             break;
         case EarlierTextSaved:
-            m_notice->showMessage(tr("Saved as version %1, without your later changes.").arg(znode.version),
+            m_notice->showMessage(tr("Saved as version %1. Your later edits are not saved.").arg(znode.version),
                                   Offer::None, EditorNotice::Kind::Saved);
             if (!m_document.hasQueuedSave()) break;
             m_document.beginQueuedSave();
@@ -218,10 +220,10 @@ void ZnodeEditor::applyUpdate(const tree::Znode& znode) {
 
 void ZnodeEditor::showDeleted() {
     m_document.markDeleted();
-    m_pane->setPreviewed(std::nullopt);
+    m_pane->setPreviewedZnode(std::nullopt);
     if (isDirty()) {
-        const QString acl = m_acls.contains(path()) ? tr("Recreating it will use the last known ACL.")
-                                                    : tr("Recreating it will use the open ACL.");
+        const QString acl = m_acls.contains(path()) ? tr("The znode can be recreated with its last known ACL.")
+                                                    : tr("The znode can be recreated with the open ACL.");
         m_notice->showMessage(tr("This znode was deleted. Your changes have been kept. %1").arg(acl), Offer::Create);
     } else {
         m_notice->showMessage(tr("This znode no longer exists on the selected node."));
@@ -233,26 +235,27 @@ void ZnodeEditor::showConflict() {
     const QString message =
         m_document.isRecreated()
             ? tr("This znode was deleted and recreated with different data. Your changes have been kept.")
-            : tr("Another client saved version %1 while you edited version %2. Your changes have been kept.")
-                  .arg(m_document.latest()->version)
-                  .arg(m_document.base()->version);
+            : tr("Another client saved version %1 while you were editing version %2. Your changes have been kept.")
+                  .arg(m_document.latestZnode()->version)
+                  .arg(m_document.baseZnode()->version);
     m_notice->showMessage(message, Offer::Merge);
 }
 
 void ZnodeEditor::onTextChecked() {
-    m_document.base() && !m_document.latest() && !m_document.inFlight() ? showDeleted() : refreshState();
+    m_document.baseZnode() && !m_document.latestZnode() && !m_document.inFlightData() ? showDeleted() : refreshState();
 }
 
 void ZnodeEditor::refreshState() {
     const bool isOpen = m_document.isOpen();
-    const bool hasText = isOpen || isInUse();  // The text outlives a deleted znode.
+    const bool hasText = isOpen || isDirtyOrFocused();  // The text outlives a deleted znode.
     m_text.setReadOnly(!hasText || m_isHistorical || !m_readOnly.isEmpty());
     m_text.setEnabled(hasText);
     m_pane->refresh(isOpen);
     m_save->setEnabled(canSave());
-    m_notice->setActionsEnabled(isOpen && m_readOnly.isEmpty() && (!m_text.isConverted() || m_text.bytes()), isOpen);
+    m_notice->setActionsEnabled(isOpen && m_readOnly.isEmpty() && (!m_text.areBytesUpToDate() || m_text.bytes()),
+                                isOpen);
     const QString command =
-        isOpen ? GuiClient::text(setRequest(path(), "DATA", m_document.base()->version)) : QString();
+        isOpen ? GuiClient::requestText(setRequest(path(), "DATA", m_document.baseZnode()->version)) : QString();
     m_save->setToolTip(!m_readOnly.isEmpty() ? m_readOnly
                        : isOpen              ? tr("Save (Ctrl+S): %1").arg(command)
                                              : tr("Save (Ctrl+S)"));
@@ -267,7 +270,8 @@ void ZnodeEditor::setReadOnly(const QString& reason) {
 }
 
 bool ZnodeEditor::isDirty() const {
-    return m_document.base() && !m_isHistorical && (!m_text.isConverted() || m_document.isModified(m_text.bytes()));
+    return m_document.baseZnode() && !m_isHistorical &&
+           (!m_text.areBytesUpToDate() || m_document.isModified(m_text.bytes()));
 }
 
 std::vector<std::string> ZnodeEditor::unsavedPaths() const {
@@ -279,16 +283,16 @@ std::vector<std::string> ZnodeEditor::unsavedPaths() const {
 }
 
 std::vector<std::string> ZnodeEditor::exactUnsavedPaths() const {
-    m_text.convertNow();
+    m_text.convertTextToBytes();
     return unsavedPaths();
 }
 
 // --- Saving --------------------------------------------------------------------------------------------------------
 
 bool ZnodeEditor::canSave() const {
-    if (m_pane->previewed()) return m_readOnly.isEmpty() && m_drafts.contains(path());
-    if (!canEdit() || !isDirty() || m_pane->isTooLong()) return false;
-    return !m_text.isConverted() || (m_text.bytes() && m_text.bytes() != m_document.inFlight());
+    if (m_pane->previewedZnode()) return m_readOnly.isEmpty() && m_drafts.contains(path());
+    if (!canEdit() || !isDirty() || m_pane->exceedsSizeLimit()) return false;
+    return !m_text.areBytesUpToDate() || (m_text.bytes() && m_text.bytes() != m_document.inFlightData());
 }
 
 void ZnodeEditor::save() {
@@ -296,21 +300,21 @@ void ZnodeEditor::save() {
     const std::optional<std::string> bytes = m_text.bytes();
     if (!canSave()) return refreshState();
     if (m_document.isRecreated()) return showConflict();
-    const bool isSlowToCheck = !m_text.isValidated() && m_text.view().format == DataFormat::Xml;
-    if (isSlowToCheck && !m_document.inFlight() && m_notice->kind() != EditorNotice::Kind::SyntaxWarning) {
+    const bool isSlowToCheck = !m_text.isValidated() && m_text.displayOptions().format == DataFormat::Xml;
+    if (isSlowToCheck && !m_document.inFlightData() && m_notice->kind() != EditorNotice::Kind::SyntaxWarning) {
         // Parsing long XML would block the GUI thread, so hold the save while another thread checks it.
         releaseHeldSave();
         m_document.beginSave(*bytes);
         m_held = m_document.currentSave();
         m_isMalformed.setFuture(
             runAsync([text = m_text.draft().text] { return findSyntaxError(text, DataFormat::Xml).has_value(); }));
-        m_notice->showSent();
+        m_notice->showSaveInProgress();
         return refreshState();
     }
     if (!confirmSyntax()) return;
-    if (m_document.inFlight()) {
+    if (m_document.inFlightData()) {
         m_document.queueSave(*bytes);
-        return m_notice->showMessage(tr("Your latest changes will be saved next."));
+        return m_notice->showMessage(tr("Your latest changes will be saved after the current save."));
     }
     m_document.beginSave(*bytes);
     send(m_document.currentSave());
@@ -321,63 +325,67 @@ bool ZnodeEditor::confirmSyntax() {
     // The second click of a double-click does not confirm, because the user has not read the warning yet.
     if (m_notice->kind() == EditorNotice::Kind::SyntaxWarning)
         return m_notice->ageMs() >= QApplication::doubleClickInterval();
-    m_notice->showSyntaxWarning(m_document.latest() ? Offer::None : Offer::Create);
+    m_notice->showSyntaxWarning(m_document.latestZnode() ? Offer::None : Offer::Create);
     return false;
 }
 
 void ZnodeEditor::releaseHeldSave() {
-    std::optional<ZnodeDocument::Save> held = std::exchange(m_held, std::nullopt);
+    std::optional<ZnodeDocument::SaveRequest> held = std::exchange(m_held, std::nullopt);
     if (!held) return;
     if (!m_isMalformed.result()) return emit saveRequested(held->path, held->bytes, held->version, held->czxid);
-    const bool isShown = held->path == path() && m_document.inFlight() == held->bytes;
+    const bool isShown = held->path == path() && m_document.inFlightData() == held->bytes;
     if (isShown && m_document.hasQueuedSave()) {
         m_document.beginQueuedSave();
-        held->bytes = *m_document.inFlight();
+        held->bytes = *m_document.inFlightData();
         return send(*held);
     }
     handleResponse(held->path, held->bytes, tr("the text has a syntax error"));
     if (!isShown)
         return emit statusMessage(
             tr("%1 was not saved because its text has a syntax error.").arg(QString::fromStdString(held->path)));
-    if (m_text.bytes() == held->bytes) m_notice->showSyntaxWarning(m_document.latest() ? Offer::None : Offer::Create);
+    if (m_text.bytes() == held->bytes)
+        m_notice->showSyntaxWarning(m_document.latestZnode() ? Offer::None : Offer::Create);
 }
 
-void ZnodeEditor::send(const ZnodeDocument::Save& save) {
-    m_notice->showSent();
+void ZnodeEditor::send(const ZnodeDocument::SaveRequest& save) {
+    m_notice->showSaveInProgress();
     refreshState();
     emit saveRequested(save.path, save.bytes, save.version, save.czxid);
 }
 
 void ZnodeEditor::handleResponse(const std::string& path, const std::string& bytes, const QString& problem,
-                                 bool isKnown) {
+                                 bool isOutcomeKnown) {
     if (const auto stored = m_drafts.find(path); stored != m_drafts.end()) {
         ZnodeDocument& document = stored->second;
-        if (document.inFlight() != bytes) return;
+        if (document.inFlightData() != bytes) return;
         if (!problem.isEmpty()) {
             document.cancelSaves();
         } else if (document.hasQueuedSave()) {
             document.assumeCommitted();
             document.beginQueuedSave();
-            const ZnodeDocument::Save next = document.currentSave();
+            const ZnodeDocument::SaveRequest next = document.currentSave();
             emit saveRequested(next.path, next.bytes, next.version, next.czxid);
         } else if (document.draft().bytes == bytes) {
             m_drafts.erase(stored);
         }
         return;
     }
-    // A successful save of the shown znode ends in applyUpdate(), when the selected replica has the data.
-    if (path != m_document.path() || m_document.inFlight() != bytes || problem.isEmpty()) return;
+    // For the shown znode, applyUpdate() completes a successful save once the selected replica has the data.
+    if (path != m_document.path() || m_document.inFlightData() != bytes || problem.isEmpty()) return;
     m_document.cancelSaves();
-    const Offer offer = !m_document.latest() ? Offer::Create : m_document.hasConflict() ? Offer::Merge : Offer::None;
-    m_notice->showMessage((isKnown ? tr("Not saved: %1") : tr("May not have been saved: %1")).arg(problem), offer);
+    const Offer offer = !m_document.latestZnode()  ? Offer::Create
+                        : m_document.hasConflict() ? Offer::Merge
+                                                   : Offer::None;
+    m_notice->showMessage((isOutcomeKnown ? tr("Not saved: %1") : tr("May not have been saved: %1")).arg(problem),
+                          offer);
     refreshState();
 }
 
 void ZnodeEditor::recreate() {
     const std::optional<std::string> bytes = m_text.bytes();
-    if (!bytes || m_document.latest() || !confirmSyntax()) return;
+    if (!bytes || m_document.latestZnode() || !confirmSyntax()) return;
     m_document.beginSave(*bytes);
-    m_notice->showSent();
+    m_notice->showSaveInProgress();
     const auto acl = m_acls.find(path());
     emit createRequested(path(), *bytes, acl == m_acls.end() ? std::string() : tree::formatAcl(*acl->second));
 }
@@ -388,14 +396,14 @@ void ZnodeEditor::openMerge() {
     const std::optional<std::string> mine = m_text.bytes();
     if (!mine || !m_document.isOpen()) return;
     const std::string mergedPath = path();
-    const tree::Znode base = *m_document.base();
-    const tree::Znode theirs = *m_document.latest();
+    const tree::Znode base = *m_document.baseZnode();
+    const tree::Znode theirs = *m_document.latestZnode();
     MergeDialog dialog(QString::fromStdString(mergedPath),
                        {std::string(*base.data), *mine, std::string(*theirs.data), base.version, theirs.version},
-                       m_text.view(), this);
+                       m_text.displayOptions(), this);
     connect(this, &ZnodeEditor::stateChanged, &dialog, [&] {
         if (m_document.isLatest(theirs)) return;
-        const std::optional<tree::Znode>& now = m_document.latest();
+        const std::optional<tree::Znode>& now = m_document.latestZnode();
         dialog.showOutdatedWarning(!now ? tr("The znode has since been deleted.")
                                    : now->czxid != theirs.czxid
                                        ? tr("The znode has since been deleted and recreated.")
@@ -404,9 +412,10 @@ void ZnodeEditor::openMerge() {
     if (dialog.exec() != QDialog::Accepted || mergedPath != path()) return;
     if (dialog.choice() == MergeDialog::Choice::TakeTheirs) return reload();
     m_document.rebase(theirs);
-    // Undo must not restore the text from before the merge. Saving it would now overwrite theirs without a warning.
+    // Clear the undo history. Otherwise, the user could restore the pre-merge text and overwrite the other client's
+    // changes without a warning.
     m_pane->replaceBytes(dialog.bytes());
-    if (!m_document.latest()) return showDeleted();
+    if (!m_document.latestZnode()) return showDeleted();
     refreshState();
     if (!m_document.isLatest(theirs)) return showConflict();
     m_notice->clear();
@@ -415,15 +424,15 @@ void ZnodeEditor::openMerge() {
 
 void ZnodeEditor::editBytes(const std::string& bytes) {
     m_pane->editBytes(bytes);
-    m_notice->showMessage(tr("Not saved yet. Press Ctrl+Z to undo before leaving this znode."));
+    m_notice->showMessage(tr("Not saved yet. You can undo with Ctrl+Z until you leave this znode."));
 }
 
 void ZnodeEditor::editBytesWithConfirmation(const std::string& bytes) {
     loadPreviewed();
     if (!canEdit()) return;
-    m_text.convertNow();
+    m_text.convertTextToBytes();
     if (!isDirty()) return editBytes(bytes);
-    confirmDiscard(tr("They will be replaced by the new data."), [this, bytes] {
+    confirmDiscard(tr("The new data will replace your changes."), [this, bytes] {
         if (canEdit()) editBytes(bytes);
     });
 }

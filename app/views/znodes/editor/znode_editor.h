@@ -37,12 +37,14 @@ public:
     /// Moves the drafts of the subtree at `from` to the subtree at `to`.
     void moveDrafts(const std::string& from, const std::string& to);
     /// Handles the response to saveRequested() or createRequested(). `problem` is an error message, or an empty string
-    /// on success. After an error the text counts as unsaved again. `isKnown` is false if the outcome is unknown.
-    void handleResponse(const std::string& path, const std::string& bytes, const QString& problem, bool isKnown = true);
+    /// on success. After an error, the text counts as unsaved again. `isOutcomeKnown` is false if the write may have
+    /// been applied.
+    void handleResponse(const std::string& path, const std::string& bytes, const QString& problem,
+                        bool isOutcomeKnown = true);
     /// Disables writes and uses `reason` as the explanation. An empty string enables writes.
     void setReadOnly(const QString& reason);
     /// Sets the explanation for why saves are delayed. An empty string means that they are sent immediately.
-    void setDelayReason(const QString& reason) { m_notice->setDelayReason(reason); }
+    void setSaveDelayReason(const QString& reason) { m_notice->setSaveDelayReason(reason); }
     /// Selects the first match of these terms in the data that is loaded next.
     void setSearchTerms(const QStringList& terms) { m_pane->setSearchTerms(terms); }
 
@@ -50,7 +52,7 @@ public:
     /// Returns true if the text differs from its base. Long text counts as dirty until it has been compared.
     bool isDirty() const;
     /// Returns true if the text is dirty or has focus.
-    bool isInUse() const { return isDirty() || (m_document.base() && m_text.hasFocus()); }
+    bool isDirtyOrFocused() const { return isDirty() || (m_document.baseZnode() && m_text.hasFocus()); }
     /// Returns the paths whose text is not known to be saved. The shown path is included if isDirty().
     std::vector<std::string> unsavedPaths() const;
     /// Like unsavedPaths(), but compares long text first.
@@ -66,8 +68,8 @@ public slots:
     void editBytesWithConfirmation(const std::string& bytes);
 
 signals:
-    /// `version` and `created` (czxid) identify the znode that the text is based on.
-    void saveRequested(const std::string& path, const std::string& bytes, std::int32_t version, qs::Zxid created);
+    /// `version` and `czxid` identify the znode that the text is based on.
+    void saveRequested(const std::string& path, const std::string& bytes, std::int32_t version, qs::Zxid czxid);
     /// Requests that a deleted znode be recreated. `acl` is its last known ACL, or empty for the open ACL.
     void createRequested(const std::string& path, const std::string& bytes, const std::string& acl);
     /// A status message about a znode that is no longer shown.
@@ -75,7 +77,7 @@ signals:
     void stateChanged();
 
 private:
-    using Offer = EditorNotice::Offer;
+    using Offer = EditorNotice::OfferedAction;
 
     /// Starts an empty document for `path`. Discards the text unless storeDraft() was called first.
     void reset(std::string path);
@@ -96,9 +98,10 @@ private:
 
     /// Returns true if the text is well formed, or if the user has been warned. Otherwise shows the warning.
     bool confirmSyntax();
-    /// Waits for the check of the held save. Sends the save if its text is well formed, and otherwise withdraws it.
+    /// Waits for the syntax check of the held save. Sends the save if the text is well formed, and cancels it
+    /// otherwise.
     void releaseHeldSave();
-    void send(const ZnodeDocument::Save& save);
+    void send(const ZnodeDocument::SaveRequest& save);
     void recreate();
     void openMerge();
     /// Calls `onConfirmed` if the user confirms and the same znode is still shown.
@@ -106,8 +109,10 @@ private:
 
     ZnodeDocument m_document;
     std::map<std::string, ZnodeDocument> m_drafts;  ///< Suspended documents that are not known to be saved, by path.
-    std::map<std::string, tree::AclList> m_acls;    ///< The last known ACL of each shown znode, unless it was open.
-    std::optional<ZnodeDocument::Save> m_held;      ///< A save that counts as in flight but waits for m_isMalformed.
+    /// The last known ACL of each znode that has been shown. Znodes with the open ACL are omitted.
+    std::map<std::string, tree::AclList> m_acls;
+    /// A save that is treated as in flight but is not sent until its syntax check (m_isMalformed) finishes.
+    std::optional<ZnodeDocument::SaveRequest> m_held;
     QFutureWatcher<bool> m_isMalformed;
     bool m_isHistorical = false;  ///< See setHistoricalZnode().
     QString m_readOnly;

@@ -16,7 +16,7 @@ namespace {
 /// Returns the response to `restart all` when none of the 63 servers starts.
 Text errorsForAllServers() {
     Text out = makeText<Phrase::ServerFailedToStart>(NodeId{1}, "no program");
-    for (std::uint16_t server = 2; server <= NodeId::MaxTraced; ++server)
+    for (std::uint16_t server = 2; server <= NodeId::MaxTraceableId; ++server)
         out = makeText<Phrase::JoinedErrors>(out, makeText<Phrase::ServerFailedToStart>(NodeId{server}, "no program"));
     return out;
 }
@@ -26,10 +26,10 @@ const std::vector<daemon_protocol::Message>& examples() {
         daemon_protocol::Hello{},
         daemon_protocol::Trace{VirtualTime::ofMs(1234), QByteArray("\0QS\n", 4)},
         daemon_protocol::Response{false, errorsForAllServers()},
-        daemon_protocol::Endpoints{{{NodeId{1}, 2181}, {NodeId{2}, 0}}},
-        daemon_protocol::Leader{NodeId{3}},
-        daemon_protocol::Rate{12.5},
-        daemon_protocol::Usage{{{NodeId{1}, {0.25, 7'000'000}}}},
+        daemon_protocol::EndpointsUpdate{{{NodeId{1}, 2181}, {NodeId{2}, 0}}},
+        daemon_protocol::LeaderUpdate{NodeId{3}},
+        daemon_protocol::RecordRate{12.5},
+        daemon_protocol::UsageReport{{{NodeId{1}, {0.25, 7'000'000}}}},
         daemon_protocol::LogLine{"仲裁"},
         daemon_protocol::TraceUnavailable{makeText<Phrase::JoinedErrors>("too much", makeText<Phrase::Paused>())},
         daemon_protocol::ClusterFailed{"it ends"},
@@ -75,7 +75,7 @@ private slots:
         QByteArray longer = daemon_protocol::encode(daemon_protocol::Shutdown{});
         longer[3] = 2;
         longer += '\0';
-        QByteArray many = daemon_protocol::encode(daemon_protocol::Endpoints{});
+        QByteArray many = daemon_protocol::encode(daemon_protocol::EndpointsUpdate{});
         many[5] = '\x7f';  // declares more endpoints than the message contains
         QTest::newRow("zero length") << QByteArray(4, '\0');
         QTest::newRow("too long") << QByteArray("\x7f\0\0\0\1", 5);

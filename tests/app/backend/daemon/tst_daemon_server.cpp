@@ -74,7 +74,7 @@ class TstDaemonServer : public QObject {
     void startDaemon(qint64 maxBytes = DaemonServer::MaxTraceBytes) {
         m_handle = std::make_unique<BackendHandle>(std::make_unique<IdleBackend>());
         m_dispatcher = std::make_unique<CommandDispatcher>(*m_handle);
-        m_server = std::make_unique<DaemonServer>(m_directory.path(), settingOf(m_options), *m_handle, *m_dispatcher,
+        m_server = std::make_unique<DaemonServer>(m_directory.path(), settingsOf(m_options), *m_handle, *m_dispatcher,
                                                   maxBytes);
         m_batches = std::make_unique<test::Batches>();
         QVERIFY(m_server->listen().empty());
@@ -318,7 +318,7 @@ private slots:
     }
     void rejectsSecondDaemonForDirectory() {
         feedRecords(1);
-        DaemonServer another(m_directory.path(), settingOf(m_options), *m_handle, *m_dispatcher);
+        DaemonServer another(m_directory.path(), settingsOf(m_options), *m_handle, *m_dispatcher);
         QVERIFY(another.listen().phrase == Phrase::ClusterAlreadyRunning);
         QVERIFY(isDaemonRunning(m_directory.path()));
     }

@@ -15,8 +15,8 @@ struct Fixture {
     std::set<qint64> exited;  ///< IDs of processes that have exited
     std::map<std::string, command::ClientFault> faults;
     ExternalClientNames names{ProgramNames([this](qint64 process) { return !exited.contains(process); })};
-    const ProgramNames::UseOf useOf = [this](const std::string& name) {
-        return command::ClientNameStatus{false, names.has(name), faults[name]};
+    const ProgramNames::NameStatusLookup useOf = [this](const std::string& name) {
+        return command::ClientNameStatus{false, names.contains(name), faults[name]};
     };
     trace::Tables tables;
     std::uint32_t last = 0;
@@ -43,12 +43,12 @@ struct Fixture {
         names.update(batch, tables);
     }
     void cut(const std::string& name) {
-        faults[name].cutFrom.insert(NodeId{1});
+        faults[name].unreachableNodes.insert(NodeId{1});
         trace::Batch batch;
         batch.texts.push_back(name);
         tables.append(batch.texts, batch.txns);
         const trace::TextRef client{static_cast<std::uint32_t>(tables.textCount() - 1)};
-        add(batch, trace::ClientLinkChanged{client, faults[name].cutFrom.bits(), {}});
+        add(batch, trace::ClientLinkChanged{client, faults[name].unreachableNodes.bits(), {}});
         names.update(batch, tables);
     }
     static void add(trace::Batch& batch, const trace::Event& event) {

@@ -44,14 +44,14 @@ private slots:
         const qint64 self = QCoreApplication::applicationPid();
         const auto first = monitor.sample(self);
         QVERIFY(first);
-        QCOMPARE(first->cores, 0.0);
-        QVERIFY(first->bytes > (qint64{1} << 20));
+        QCOMPARE(first->cpuCores, 0.0);
+        QVERIFY(first->residentBytes > (qint64{1} << 20));
         burn(std::chrono::milliseconds(60));
         const auto second = monitor.sample(self);
-        QVERIFY(second && second->cores > 0);
-        const QString coresText = QString::number(second->cores);
+        QVERIFY(second && second->cpuCores > 0);
+        const QString coresText = QString::number(second->cpuCores);
         // This thread used at most one core between the two calls. Other threads of the process may add some.
-        QVERIFY2(second->cores < 2, qPrintable(coresText));
+        QVERIFY2(second->cpuCores < 2, qPrintable(coresText));
     }
 
     void resetsBaselineForDifferentProcess() {
@@ -59,7 +59,7 @@ private slots:
         QVERIFY(monitor.sample(QCoreApplication::applicationPid()));
         const auto other = monitor.sample(1);
         QVERIFY(other);
-        QCOMPARE(other->cores, 0.0);
+        QCOMPARE(other->cpuCores, 0.0);
     }
 
     void returnsNothingForMissingProcess() { QVERIFY(!ProcessMonitor().sample(0)); }

@@ -63,13 +63,13 @@ private slots:
         const auto files = ServerFiles::open(directory, plan(3, 1));
         QVERIFY2(files.ok(), files.ok() ? "" : files.error().message().c_str());
         for (int id = 1; id <= 4; ++id) {
-            const QString path = files->servers().at(NodeId{static_cast<std::uint8_t>(id)}).config;
+            const QString path = files->servers().at(NodeId{static_cast<std::uint8_t>(id)}).configPath;
             QCOMPARE(path, u"%1/%2/zoo.cfg"_s.arg(directory).arg(id));
             const auto config = config::parseZooConfig(textOf(path).toStdString(), path.toStdString());
             QVERIFY2(config.ok(), config.ok() ? "" : config.error().message().c_str());
             QCOMPARE(config->ensemble.membership().voters.size(), 3);
             QVERIFY(config->ensemble.membership().observers.contains(NodeId{4}));
-            QCOMPARE(int(config->client->port), 2180 + id);
+            QCOMPARE(int(config->clientAddress->port), 2180 + id);
             QCOMPARE(QString::fromStdString(config->dataDir), u"%1/%2/data"_s.arg(directory).arg(id));
             QCOMPARE(textOf(QString::fromStdString(config->dataDir) + u"/myid"_s), u"%1\n"_s.arg(id));
         }
@@ -87,10 +87,10 @@ private slots:
         {
             const auto files = ServerFiles::open(home.path(), withLines);
             QVERIFY(files.ok());
-            const QString path = files->servers().at(NodeId{2}).config;
+            const QString path = files->servers().at(NodeId{2}).configPath;
             const auto config = config::parseZooConfig(textOf(path).toStdString(), path.toStdString());
             QVERIFY2(config.ok(), config.ok() ? "" : config.error().message().c_str());
-            QCOMPARE(config->tick.ms(), 200);
+            QCOMPARE(config->tickTime.ms(), 200);
             QCOMPARE(config->snapCount, std::size_t{77});
         }
         const auto held = ServerFiles::readClusterInfo(home.path());

@@ -45,12 +45,12 @@ private slots:
         QCOMPARE(set.limits.tick.ms(), 2000);
         QCOMPARE(set.limits.initLimit, 5);
         const ServerEntry& seven = set.servers.at(NodeId{7});
-        QCOMPARE(seven.config, m_home->filePath(u"seven/conf/mine.cfg"_s));
-        QCOMPARE(seven.data, m_home->filePath(u"data7"_s));
-        QCOMPARE(seven.log, m_home->filePath(u"data7/quorumscope.log"_s));
-        QCOMPARE(int(seven.ports.client), 2183);
-        QCOMPARE(int(seven.ports.quorum), 2890);
-        QCOMPARE(int(seven.ports.election), 3890);
+        QCOMPARE(seven.configPath, m_home->filePath(u"seven/conf/mine.cfg"_s));
+        QCOMPARE(seven.dataDir, m_home->filePath(u"data7"_s));
+        QCOMPARE(seven.logPath, m_home->filePath(u"data7/quorumscope.log"_s));
+        QCOMPARE(int(seven.ports.clientPort), 2183);
+        QCOMPARE(int(seven.ports.quorumPort), 2890);
+        QCOMPARE(int(seven.ports.electionPort), 3890);
     }
 
     void findsStandaloneServer() {
@@ -67,7 +67,7 @@ private slots:
         server(u"2/zoo.cfg"_s, 2, servers, "");
         const auto found = findServerSet(m_home->path());
         QVERIFY2(found.ok() && found->has_value(), found.ok() ? "" : found.error().message().c_str());
-        QCOMPARE(int((*found)->servers.at(NodeId{2}).ports.client), 2182);
+        QCOMPARE(int((*found)->servers.at(NodeId{2}).ports.clientPort), 2182);
     }
 
     void readsWeightsAndGroups() {

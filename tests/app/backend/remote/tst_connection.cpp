@@ -2,7 +2,7 @@
 #include <QSettings>
 #include <QTest>
 
-#include "app/backend/remote/connection.h"
+#include "app/backend/remote/saved_connection.h"
 #include "tests/support/temporary_settings.h"
 
 namespace tst_connection {
@@ -16,21 +16,21 @@ class TstConnection : public QObject {
 private slots:
     void listsMostRecentFirstAndKeepsNamedEntries() {
         const TlsFiles tls{true, u"ca.pem"_s, u"own.pem"_s, u"own.key"_s, false};
-        saveConnection({u"a:1"_s, u"Production"_s, Connection::Color::Red, tls});
+        saveConnection({u"a:1"_s, u"Production"_s, SavedConnection::Color::Red, tls});
         for (int i = 0; i < 20; ++i)
             saveConnection({u"host:%1"_s.arg(i + 1)});
-        const QList<Connection> saved = savedConnections();
+        const QList<SavedConnection> saved = savedConnections();
         QCOMPARE(saved.size(), 11);
         QCOMPARE(saved.first().address, u"host:20"_s);
-        const Connection found = connectionTo(u"a:1"_s);
+        const SavedConnection found = connectionFor(u"a:1"_s);
         QCOMPARE(found.title(), u"Production"_s);
-        QVERIFY(found.color == Connection::Color::Red && found.shade().isValid());
+        QVERIFY(found.color == SavedConnection::Color::Red && found.backgroundColor().isValid());
         QVERIFY(found.tls == tls);
         saveConnection({u"a:1"_s, u"Test"_s});
         QCOMPARE(savedConnections().size(), 11);
         QCOMPARE(savedConnections().first().title(), u"Test"_s);
         forgetConnection(u"a:1"_s);
-        QCOMPARE(connectionTo(u"a:1"_s).title(), u"a:1"_s);
+        QCOMPARE(connectionFor(u"a:1"_s).title(), u"a:1"_s);
     }
 
 private:

@@ -21,10 +21,10 @@ private slots:
         const ConnectedClient& client = clients.first();
         QCOMPARE(client.address, u"0:0:0:0:0:0:0:1:39326"_s);
         QVERIFY(client.session == SessionId{0x100019db9f00000});
-        QCOMPARE(client.requests, qint64{24});
+        QCOMPARE(client.requestCount, qint64{24});
         QCOMPARE(client.lastOperation, u"SETD"_s);
-        QCOMPARE(client.latencyMs, 7.0);
-        const Owners owners = parseOwners(
+        QCOMPARE(client.meanLatencyMs, 7.0);
+        const EphemeralsBySession owners = parseEphemerals(
             "SessionTracker dump:\nGlobal Sessions(2):\n0x100019db9f00000\t10000ms\n0x200019db9ea0000\t10000ms\n"
             "ephemeral nodes dump:\nSessions with Ephemerals (1):\n0x200019db9ea0000:\n\t/app/x1\n\t/app/s1\n"
             "Connections dump:\n");
@@ -39,7 +39,7 @@ private slots:
                 "secure_connections": [], "command": "connections", "error": null})");
         QVERIFY(clients && clients->size() == 1);
         QVERIFY(clients->first().session == SessionId{144116965016469504});
-        const auto owners = parseAdminOwners(
+        const auto owners = parseAdminEphemerals(
             R"({"session_id_to_ephemeral_paths": {"144116965016469504": ["/a", "/b"]}, "command": "dump",
                 "error": null})");
         QVERIFY(owners && owners->at(SessionId{144116965016469504}).size() == 2);
@@ -48,10 +48,10 @@ private slots:
     /// A different service may be listening on the AdminServer port.
     void rejectsOtherResponses() {
         QVERIFY(parseConnections("cons is not executed because it is not in the whitelist.\n").isEmpty());
-        QVERIFY(parseOwners("").empty());
+        QVERIFY(parseEphemerals("").empty());
         for (const char* other : {"", "<html></html>", "[]", "{}", R"({"command": "connections", "error": "no"})"})
             QVERIFY2(!parseAdminConnections(other), other);
-        QVERIFY(!parseAdminOwners(R"({"command": "connections", "error": null})"));
+        QVERIFY(!parseAdminEphemerals(R"({"command": "connections", "error": null})"));
     }
 };
 

@@ -25,11 +25,11 @@ struct LiveRun {
         if (!response) qFatal("%s: %s", text.c_str(), response.error().message().c_str());
     }
     void pass(int millis) { run.runUntil(run.simulator().now() + VirtualTime::ofMs(millis)); }
-    std::string text() { return run.log().text({"saved"}, run.end()); }
+    std::string text() { return run.commandLog().toScenarioText({"saved"}, run.currentPosition()); }
     void collect() { append(all, run.takeBatch()); }
     std::uint64_t hash() {
         collect();
-        trace::StreamHash out(run.simulator().setting());
+        trace::StreamHash out(run.simulator().ensembleSettings());
         out.add(all);
         return out.value();
     }
@@ -60,7 +60,7 @@ void verifyReplay(LiveRun& live) {
     QVERIFY2(!runner.failure(), (runner.failure() ? runner.failure()->message() + "\n" + text : "").c_str());
     QCOMPARE(runner.simulator().now().us, live.run.simulator().now().us);
     QCOMPARE(runner.simulator().eventsHandled(), live.run.simulator().eventsHandled());
-    trace::StreamHash hash(runner.simulator().setting());
+    trace::StreamHash hash(runner.simulator().ensembleSettings());
     hash.add(runner.takeBatch());
     QCOMPARE(hash.value(), live.hash());
 }
@@ -126,7 +126,7 @@ private slots:
     void omitsRejectedCommand() {
         LiveRun live{SimulatorRun(testConfig())};
         live.pass(3000);
-        live.run.log().setRecording(true);
+        live.run.commandLog().setRecording(true);
         QVERIFY(!live.run.execute(command::parse("thaw 1").value(), trace::CommandSource::User, false));
         QVERIFY(live.text().find("thaw") == std::string::npos);
         QVERIFY(live.text().find("recording") == std::string::npos);
@@ -141,10 +141,10 @@ private slots:
             QVERIFY(live.run.execute(command, trace::CommandSource::ExternalClient, keepAlive).ok());
             live.run.runUntil(live.run.simulator().now());
         };
-        executeExternal(command::ConnectionOpen{c, NodeId{1}}, false);
-        executeExternal(command::ConnectionSend{c, "ruok"}, false);
+        executeExternal(command::OpenClientConnection{c, NodeId{1}}, false);
+        executeExternal(command::SendClientBytes{c, "ruok"}, false);
         live.pass(200);
-        executeExternal(command::ConnectionClose{c}, true);
+        executeExternal(command::CloseClientConnection{c}, true);
         live.executeAsUser("kill 1");
         verifyReplay(live);
         QVERIFY(live.text().find("close  # keep-alive\n") != std::string::npos);
@@ -163,7 +163,7 @@ private slots:
     /// The window title and menu entry of an unnamed run use the file name.
     void unnamedRunStaysUnnamed() {
         const CommandLog log{sim::SimulatorConfig{}};
-        const auto saved = scenario::parse(log.text({}, {}), "f");
+        const auto saved = scenario::parse(log.toScenarioText({}, {}), "f");
         QVERIFY(saved.ok());
         QVERIFY(saved->name.text.empty());
     }
@@ -214,10 +214,10 @@ private slots:
         live.pass(2000);
         live.executeAsUser("freeze 1");
         live.pass(2000);
-        live.run.log().setRecording(true);
+        live.run.commandLog().setRecording(true);
         live.executeAsUser("thaw 1");
         QVERIFY(live.text().find("freeze 1\n# recording starts here\nat 4s\nthaw 1\n") != std::string::npos);
-        live.run.log().setRecording(false);
+        live.run.commandLog().setRecording(false);
         QVERIFY(live.text().find("recording") == std::string::npos);
     }
 
@@ -241,7 +241,7 @@ private slots:
             QVERIFY2(narrations[0].message == live.all.narrations[0].message, std::to_string(times).c_str());
             QCOMPARE(narrations[1].message.text, live.all.narrations[1].message.text);
             QCOMPARE(narrations[1].at.us, live.all.narrations[1].at.us);
-            text = again.log().text({"again", "再来"}, again.end());
+            text = again.commandLog().toScenarioText({"again", "再来"}, again.currentPosition());
         }
         verifyReplay(live);
     }

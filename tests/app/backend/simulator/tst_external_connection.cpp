@@ -54,9 +54,9 @@ std::string reply(std::int32_t xid, std::int64_t zxid) {
 std::string forwarded(ExternalConnection& connection) {
     std::string out;
     for (const ExternalCommand& each : connection.takeCommands()) {
-        if (std::holds_alternative<command::ConnectionOpen>(each.command)) out += "<open>";
-        if (std::holds_alternative<command::ConnectionClose>(each.command)) out += "<close>";
-        if (const auto* send = std::get_if<command::ConnectionSend>(&each.command)) {
+        if (std::holds_alternative<command::OpenClientConnection>(each.command)) out += "<open>";
+        if (std::holds_alternative<command::CloseClientConnection>(each.command)) out += "<close>";
+        if (const auto* send = std::get_if<command::SendClientBytes>(&each.command)) {
             out += each.keepAlive ? std::string("<ping>") : send->bytes;
         }
     }
@@ -65,9 +65,9 @@ std::string forwarded(ExternalConnection& connection) {
 
 ExternalConnection established() {
     ExternalConnection c(Id, Node, Start);
-    c.fromClient(ConnectRequest, Start);
+    c.onClientBytes(ConnectRequest, Start);
     c.takeCommands();
-    c.fromReplica(connectResponse(TimeoutMs, 0x1234), false, Start, {});
+    c.onReplicaBytes(connectResponse(TimeoutMs, 0x1234), false, Start, {});
     c.takeOutput();
     return c;
 }
@@ -81,25 +81,26 @@ private slots:
         ExternalConnection c(Id, Node, Start);
         for (const char byte : ConnectRequest) {
             QVERIFY(!c.hasCommands());
-            c.fromClient({&byte, 1}, Start);
+            c.onClientBytes({&byte, 1}, Start);
         }
         const auto commands = c.takeCommands();
         QCOMPARE(commands.size(), std::size_t{2});
-        QVERIFY(std::get<command::ConnectionOpen>(commands[0].command) == (command::ConnectionOpen{Id, Node}));
-        QVERIFY(std::get<command::ConnectionSend>(commands[1].command) ==
-                (command::ConnectionSend{Id, ConnectRequest}));
+        QVERIFY(std::get<command::OpenClientConnection>(commands[0].command) ==
+                (command::OpenClientConnection{Id, Node}));
+        QVERIFY(std::get<command::SendClientBytes>(commands[1].command) ==
+                (command::SendClientBytes{Id, ConnectRequest}));
     }
 
     void fourLetterWordPassesAsFourBytes() {
         ExternalConnection c(Id, Node, Start);
-        c.fromClient("ruok\n", Start);
+        c.onClientBytes("ruok\n", Start);
         QVERIFY(forwarded(c) == "<open>ruok");
-        c.fromReplica("imok", false, Start, {});
-        c.fromReplica("", true, Start, {});
+        c.onReplicaBytes("imok", false, Start, {});
+        c.onReplicaBytes("", true, Start, {});
         QVERIFY(c.takeOutput() == "imok");
         QVERIFY(c.finished());
-        QVERIFY(!c.abortive());
-        QVERIFY(!c.hasCommands());  // no ConnectionClose: the replica has closed the connection already
+        QVERIFY(!c.isAbortiveClose());
+        QVERIFY(!c.hasCommands());  // no CloseClientConnection: the replica has closed the connection already
     }
 
     /// The simulator stores every byte in the run, so it gets a hash instead of the password.
@@ -109,25 +110,25 @@ private slots:
             return frame(int32(-4) + int32(100) + int32(0) + text(scheme) + text(who));
         };
         ExternalConnection c = established();
-        c.fromClient(auth("digest", "ada:secret") + request(1), Start);
+        c.onClientBytes(auth("digest", "ada:secret") + request(1), Start);
         QVERIFY(forwarded(c) == auth("hashed", tree::digestIdentity("ada:secret")) + request(1));
-        c.fromClient(auth("ip", "10.0.0.1"), Start);
+        c.onClientBytes(auth("ip", "10.0.0.1"), Start);
         QVERIFY(forwarded(c) == auth("ip", "10.0.0.1"));
-        c.fromClient(auth("ldap", "ada:secret"), Start);
+        c.onClientBytes(auth("ldap", "ada:secret"), Start);
         QVERIFY(forwarded(c) == auth("ldap", ""));
-        c.fromClient(auth("hashed", tree::digestIdentity("ada:secret")), Start);
+        c.onClientBytes(auth("hashed", tree::digestIdentity("ada:secret")), Start);
         QVERIFY(forwarded(c) == auth("unknown", ""));
-        c.fromClient(frame(int32(2) + int32(102) + int32(6) + "secret"), Start);  // SASL
+        c.onClientBytes(frame(int32(2) + int32(102) + int32(6) + "secret"), Start);  // SASL
         QVERIFY(forwarded(c) == frame(int32(2) + int32(102) + int32(0)));
-        c.fromClient(frame(int32(3) + int32(102) + int32(7) + "secret"), Start);
+        c.onClientBytes(frame(int32(3) + int32(102) + int32(7) + "secret"), Start);
         QVERIFY(forwarded(c) == frame(int32(3) + int32(102)));
     }
 
     void queuesRequestsUntilSessionOpens() {
         ExternalConnection c(Id, Node, Start);
-        c.fromClient(ConnectRequest + request(1) + request(2), Start);
+        c.onClientBytes(ConnectRequest + request(1) + request(2), Start);
         QVERIFY(forwarded(c) == "<open>" + ConnectRequest);
-        c.fromReplica(connectResponse(TimeoutMs, 5), false, Start, {});
+        c.onReplicaBytes(connectResponse(TimeoutMs, 5), false, Start, {});
         QVERIFY(forwarded(c) == request(1) + request(2));
         QVERIFY(c.session() == SessionId{5});
         QCOMPARE(c.timeoutMs(), TimeoutMs);
@@ -135,9 +136,9 @@ private slots:
 
     void forwardsSessionRejection() {
         ExternalConnection c(Id, Node, Start);
-        c.fromClient(ConnectRequest, Start);
+        c.onClientBytes(ConnectRequest, Start);
         c.takeCommands();
-        c.fromReplica(connectResponse(0, 0), true, Start, {});
+        c.onReplicaBytes(connectResponse(0, 0), true, Start, {});
         QVERIFY(c.takeOutput() == connectResponse(0, 0));
         QVERIFY(c.finished());
         QVERIFY(c.closeReason().empty());
@@ -145,27 +146,27 @@ private slots:
 
     void repliesToPingLocallyWithLastZxid() {
         ExternalConnection c = established();
-        c.fromClient(request(1), Start);
-        c.fromReplica(reply(1, 0x100000007), false, Start, {});
+        c.onClientBytes(request(1), Start);
+        c.onReplicaBytes(reply(1, 0x100000007), false, Start, {});
         c.takeOutput();
         c.takeCommands();
-        c.fromClient(Ping, Start);
+        c.onClientBytes(Ping, Start);
         QVERIFY(c.takeOutput() == pingReply(0x100000007));
         QVERIFY(!c.hasCommands());
     }
 
     void notificationZxidIsNotRemembered() {
         ExternalConnection c = established();
-        c.fromReplica(reply(-1, -1), false, Start, {});
+        c.onReplicaBytes(reply(-1, -1), false, Start, {});
         QVERIFY(c.takeOutput() == reply(-1, -1));
-        c.fromClient(Ping, Start);
+        c.onClientBytes(Ping, Start);
         QVERIFY(c.takeOutput() == pingReply(0));
     }
 
     void defersPingRepliesWhileReplicaIsFrozen() {
         ExternalConnection c = established();
         c.setFrozen(true);
-        c.fromClient(Ping + Ping, Start);
+        c.onClientBytes(Ping + Ping, Start);
         QVERIFY(c.takeOutput().empty());
         c.setFrozen(false);
         QVERIFY(c.takeOutput() == pingReply(0) + pingReply(0));
@@ -174,20 +175,20 @@ private slots:
     void pingsInVirtualTimeEveryThirdOfTheTimeout() {
         ExternalConnection c = established();
         // immediately, because the reply contains the server's last zxid.
-        QCOMPARE(c.nextPing().ms(), std::int64_t{0});
+        QCOMPARE(c.nextPingAt().ms(), std::int64_t{0});
         c.tick(Start, {});
         QVERIFY(forwarded(c) == "<ping>");
-        QCOMPARE(c.nextPing().ms(), std::int64_t{2000});
+        QCOMPARE(c.nextPingAt().ms(), std::int64_t{2000});
         c.tick(Start, VirtualTime::ofMs(1999));
         QVERIFY(!c.hasCommands());
         c.tick(Start, VirtualTime::ofMs(2000));
         QVERIFY(forwarded(c) == "<ping>");
-        QCOMPARE(c.nextPing().ms(), std::int64_t{4000});
+        QCOMPARE(c.nextPingAt().ms(), std::int64_t{4000});
     }
 
     void requestsReplaceTheNextPing() {
         ExternalConnection c = established();
-        c.fromClient(request(1), Start);
+        c.onClientBytes(request(1), Start);
         c.takeCommands();
         c.tick(Start, VirtualTime::ofMs(2000));
         QVERIFY(!c.hasCommands());
@@ -197,16 +198,16 @@ private slots:
 
     void discardsRepliesToInjectedPings() {
         ExternalConnection c = established();
-        c.fromReplica(pingReply(9) + reply(3, 9), false, Start, {});
+        c.onReplicaBytes(pingReply(9) + reply(3, 9), false, Start, {});
         QVERIFY(c.takeOutput() == reply(3, 9));
     }
 
     void reassemblesFragmentedReplies() {
         ExternalConnection c = established();
         const std::string bytes = reply(1, 2);
-        c.fromReplica(bytes.substr(0, 3), false, Start, {});
+        c.onReplicaBytes(bytes.substr(0, 3), false, Start, {});
         QVERIFY(c.takeOutput().empty());
-        c.fromReplica(bytes.substr(3), false, Start, {});
+        c.onReplicaBytes(bytes.substr(3), false, Start, {});
         QVERIFY(c.takeOutput() == bytes);
     }
 
@@ -217,7 +218,7 @@ private slots:
         c.takeCommands();
         c.tick(Start + TimeoutMs + 1, {});
         QVERIFY(c.finished());
-        QVERIFY(c.abortive());
+        QVERIFY(c.isAbortiveClose());
         QVERIFY(forwarded(c) == "<close>");
         QVERIFY(c.closeReason().english.find("no data received") != std::string::npos);
     }
@@ -225,7 +226,7 @@ private slots:
     void clientPingsKeepItAlive() {
         ExternalConnection c = established();
         for (WallMs now = Start; now < Start + 5 * TimeoutMs; now += 2000) {
-            c.fromClient(Ping, now);
+            c.onClientBytes(Ping, now);
             c.tick(now, {});
         }
         QVERIFY(!c.finished());
@@ -233,11 +234,11 @@ private slots:
 
     void doesNotTimeOutWhileWaitingForSession() {
         ExternalConnection c(Id, Node, Start);
-        c.fromClient(ConnectRequest, Start);
+        c.onClientBytes(ConnectRequest, Start);
         c.takeCommands();
         const WallMs later = Start + 100 * TimeoutMs;
         c.tick(later, {});
-        c.fromReplica(connectResponse(TimeoutMs, 1), false, later, {});
+        c.onReplicaBytes(connectResponse(TimeoutMs, 1), false, later, {});
         c.tick(later + 1, {});
         QVERIFY(!c.finished());
     }
@@ -251,22 +252,22 @@ private slots:
 
     void disconnectSendsClose() {
         ExternalConnection c = established();
-        c.tcpClosed();
+        c.onSocketClosed();
         QVERIFY(forwarded(c) == "<close>");
         QVERIFY(c.closeReason().empty());
     }
 
     void disconnectBeforeOpenSendsNoCommands() {
         ExternalConnection c(Id, Node, Start);
-        c.fromClient(ConnectRequest, Start);  // the simulator is paused and takes no commands
-        c.tcpClosed();
+        c.onClientBytes(ConnectRequest, Start);  // the simulator is paused and takes no commands
+        c.onSocketClosed();
         QVERIFY(!c.hasCommands());
     }
 
     void reportsDisconnectInMiddleOfFrame() {
         ExternalConnection c = established();
-        c.fromClient(request(1).substr(0, 9), Start);
-        c.tcpClosed();
+        c.onClientBytes(request(1).substr(0, 9), Start);
+        c.onSocketClosed();
         QVERIFY(c.closeReason().english.find("middle of a frame") != std::string::npos);
         QVERIFY(forwarded(c) == "<close>");
     }
@@ -282,9 +283,9 @@ private slots:
     void rejectsInvalidFirstBytes() {
         QFETCH(QByteArray, bytes);
         ExternalConnection c(Id, Node, Start);
-        c.fromClient({bytes.constData(), static_cast<std::size_t>(bytes.size())}, Start);
+        c.onClientBytes({bytes.constData(), static_cast<std::size_t>(bytes.size())}, Start);
         QVERIFY(c.finished());
-        QVERIFY(c.abortive());
+        QVERIFY(c.isAbortiveClose());
         QVERIFY(!c.hasCommands());
         QVERIFY(!c.closeReason().empty());
     }
@@ -298,22 +299,22 @@ private slots:
     void rejectsInvalidFrameLengthInSession() {
         QFETCH(int, length);
         ExternalConnection c = established();
-        c.fromClient(request(1) + int32(length) + std::string(7, 'x'), Start);
+        c.onClientBytes(request(1) + int32(length) + std::string(7, 'x'), Start);
         QVERIFY(c.finished());
         QVERIFY(forwarded(c) == request(1) + "<close>");
     }
 
     void acceptsMaxSizeFrame() {
         ExternalConnection c = established();
-        const std::string longest = frame(int32(1) + int32(1) + std::string(codec::MaxFrame - 8, 'x'));
-        c.fromClient(longest, Start);
+        const std::string longest = frame(int32(1) + int32(1) + std::string(codec::MaxRequestFrameBytes - 8, 'x'));
+        c.onClientBytes(longest, Start);
         QVERIFY(!c.finished());
         QVERIFY(forwarded(c) == longest);
     }
 
     void handshakeTimesOut() {
         ExternalConnection c(Id, Node, Start);
-        c.fromClient(ConnectRequest.substr(0, 20), Start + 9000);
+        c.onClientBytes(ConnectRequest.substr(0, 20), Start + 9000);
         c.tick(Start + ExternalConnection::HandshakeTimeoutMs, {});
         QVERIFY(!c.finished());
         c.tick(Start + ExternalConnection::HandshakeTimeoutMs + 1, {});
@@ -323,23 +324,24 @@ private slots:
 
     void limitsOutstandingRequests() {
         ExternalConnection c = established();
-        for (int i = 1; i <= 100; ++i) {  // with short replies, only MaxOutstanding limits the requests in flight
-            c.fromClient(request(i), Start);
+        for (int i = 1; i <= 100;
+             ++i) {  // with short replies, only MaxOutstandingRequests limits the requests in flight
+            c.onClientBytes(request(i), Start);
             forwarded(c);
-            c.fromReplica(reply(i, 1), false, Start, {});
+            c.onReplicaBytes(reply(i, 1), false, Start, {});
         }
-        constexpr int Limit = ExternalConnection::MaxOutstanding;
+        constexpr int Limit = ExternalConnection::MaxOutstandingRequests;
         std::string sent;
         std::string expected;
         for (int i = 0; i < Limit + 2; ++i) {
             sent += request(i + 1);
             if (i < Limit) expected += request(i + 1);
         }
-        c.fromClient(sent, Start);
+        c.onClientBytes(sent, Start);
         QVERIFY(forwarded(c) == expected);
         c.tick(Start + 10 * TimeoutMs, {});
         QVERIFY(!c.finished());  // the client is throttled, so it does not time out
-        c.fromReplica(reply(1, 1), false, Start, {});
+        c.onReplicaBytes(reply(1, 1), false, Start, {});
         QVERIFY(forwarded(c) == request(Limit + 1));
     }
 
@@ -348,20 +350,20 @@ private slots:
         std::string sent;
         for (int i = 1; i <= 20; ++i)
             sent += request(i);
-        c.fromClient(sent, Start);
+        c.onClientBytes(sent, Start);
         std::string first;
         for (int i = 1; i <= 16; ++i)
             first += request(i);
-        // Until the first reply arrives, each is assumed to use 1/16 of ResponseBudget.
+        // Until the first reply arrives, each is assumed to use 1/16 of ResponseBudgetBytes.
         QVERIFY(forwarded(c) == first);
         const std::string longReply =
-            frame(int32(1) + int64(1) + int32(0) + std::string(ExternalConnection::ResponseBudget - 100, 'x'));
+            frame(int32(1) + int64(1) + int32(0) + std::string(ExternalConnection::ResponseBudgetBytes - 100, 'x'));
         for (int i = 1; i < 16; ++i) {
-            c.fromReplica(longReply, false, Start, {});
+            c.onReplicaBytes(longReply, false, Start, {});
             QVERIFY(!c.hasCommands());
         }
         for (int i = 17; i <= 20; ++i) {
-            c.fromReplica(longReply, false, Start, {});
+            c.onReplicaBytes(longReply, false, Start, {});
             QVERIFY(forwarded(c) == request(i));
         }
     }
@@ -369,7 +371,7 @@ private slots:
     void throttlesClientThatDoesNotRead() {
         ExternalConnection c = established();
         c.setOutputFull(true);
-        c.fromClient(request(1), Start);
+        c.onClientBytes(request(1), Start);
         QVERIFY(!c.hasCommands());
         c.setOutputFull(false);
         QVERIFY(forwarded(c) == request(1));
@@ -379,7 +381,7 @@ private slots:
         ExternalConnection c = established();
         const std::string large = frame(int32(1) + int32(1) + std::string(1000000, 'x'));
         for (int i = 0; i < 3; ++i)
-            c.fromClient(large, Start);
+            c.onClientBytes(large, Start);
         QVERIFY(!c.wantsInput());
         c.takeCommands();
         QVERIFY(c.wantsInput());
@@ -387,12 +389,12 @@ private slots:
 
     void replicaCrashAbortsConnection() {
         ExternalConnection c = established();
-        c.fromClient(request(1), Start);
+        c.onClientBytes(request(1), Start);
         c.abort({});
         QVERIFY(c.finished());
-        QVERIFY(c.abortive());
+        QVERIFY(c.isAbortiveClose());
         QVERIFY(!c.hasCommands());
-        QVERIFY(c.nextPing().isNever());
+        QVERIFY(c.nextPingAt().isNever());
     }
 };
 

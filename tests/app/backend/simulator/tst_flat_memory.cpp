@@ -41,7 +41,7 @@ private slots:
                     command("client a: set /x hello");
                 run.runUntil(run.simulator().now() + VirtualTime::ofMs(100));
                 QVERIFY(run.takeBatch().violations.empty());
-                for (const client::NamedResponse& answer : run.takeResponses())
+                for (const client::ResponseWithClientName& answer : run.takeResponses())
                     answered += answer.error == tree::ErrorCode::Ok ? 1 : 0;
             }
         };
@@ -61,16 +61,17 @@ private slots:
         const auto visit = [&](int count) {
             for (int i = 0; i < count; ++i) {
                 const NodeId server{static_cast<std::uint8_t>(1 + i % 3)};
-                const command::Command commands[] = {command::ConnectionOpen{connection, server},
+                const command::Command commands[] = {command::OpenClientConnection{connection, server},
                                                      command::NameClient{connection, "visitor"},
-                                                     command::ConnectionSend{connection, test::handshake()},
-                                                     command::ConnectionSend{connection, closeSession}};
+                                                     command::SendClientBytes{connection, test::handshake()},
+                                                     command::SendClientBytes{connection, closeSession}};
                 for (const command::Command& each : commands) {
                     QVERIFY(run.execute(each, trace::CommandSource::ExternalClient, false).ok());
                     run.runUntil(run.simulator().now() + VirtualTime::ofMs(60));
                 }
                 // The server may have closed the connection already.
-                (void)run.execute(command::ConnectionClose{connection}, trace::CommandSource::ExternalClient, false);
+                (void)run.execute(command::CloseClientConnection{connection}, trace::CommandSource::ExternalClient,
+                                  false);
                 run.runUntil(run.simulator().now() + VirtualTime::ofMs(60));
                 QVERIFY(run.takeBatch().violations.empty());
                 run.simulator().takeClientOutput();

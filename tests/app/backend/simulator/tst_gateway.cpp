@@ -19,7 +19,7 @@ constexpr quint16 Base = 24310;
 
 /// Listens on the first free port range at or above Base. Returns the first port of the range.
 quint16 listening(Gateway& gateway) {
-    return gateway.listen(Base, BusyPortPolicy::NextBlock).first;
+    return gateway.listen(Base, BusyPortPolicy::NextBlock).firstPort;
 }
 
 void connectTo(QTcpSocket& socket, quint16 port) {
@@ -74,16 +74,16 @@ private slots:
         Gateway gateway(Replicas);
         const PortBlock block = gateway.listen(first, static_cast<BusyPortPolicy>(whenBusy));
         QCOMPARE(block.busyPort, static_cast<quint16>(first + 1));
-        QVERIFY(block.nextFree >= first + 2);
-        QCOMPARE(block.first,
-                 static_cast<BusyPortPolicy>(whenBusy) == BusyPortPolicy::Fail ? quint16{0} : block.nextFree);
+        QVERIFY(block.nextFreePort >= first + 2);
+        QCOMPARE(block.firstPort,
+                 static_cast<BusyPortPolicy>(whenBusy) == BusyPortPolicy::Fail ? quint16{0} : block.nextFreePort);
     }
 
     /// If the port range would exceed 65535, the simulator opens no ports at all.
     void rejectsRangeBeyondLastPort() {
         QVERIFY(portRangeError(MaxPort - 2, 3).empty());
         SimulatorBackendOptions options;
-        options.simulator.voters = 9;
+        options.config.voters = 9;
         options.clientPort = MaxPort - 4;
         for (const BusyPortPolicy whenBusy : {BusyPortPolicy::Fail, BusyPortPolicy::NextBlock}) {
             options.busyPortPolicy = whenBusy;
@@ -109,10 +109,10 @@ private slots:
         connectTo(socket, static_cast<quint16>(listening(gateway) + 1));
         socket.write("ruok");
         QTRY_VERIFY(!waiting.isEmpty());
-        QCOMPARE(gateway.pendingCount(), 1);
+        QCOMPARE(gateway.pendingConnectionCount(), 1);
         const auto commands = gateway.takeCommands();
         QCOMPARE(commands.size(), std::size_t{2});
-        const auto open = std::get<command::ConnectionOpen>(commands[0].command);
+        const auto open = std::get<command::OpenClientConnection>(commands[0].command);
         QVERIFY(open.node == NodeId{2});
         gateway.deliver({{open.connection, "imok", true}}, {});
         QTRY_COMPARE(socket.state(), QAbstractSocket::UnconnectedState);
@@ -136,14 +136,14 @@ private slots:
         QTcpSocket socket;
         connectTo(socket, port);
         QTRY_COMPARE(gateway.clients().size(), 1);
-        gateway.setNode(NodeId{1}, false, false);
+        gateway.setNodeState(NodeId{1}, false, false);
         QTRY_COMPARE(socket.state(), QAbstractSocket::UnconnectedState);
         QCOMPARE(gateway.endpoints().first().port, quint16{0});
         QTcpSocket late;
         late.connectToHost(QHostAddress(QHostAddress::LocalHost), port);
         QVERIFY(!late.waitForConnected(2000));
         QCOMPARE(late.error(), QAbstractSocket::ConnectionRefusedError);
-        gateway.setNode(NodeId{1}, true, false);
+        gateway.setNodeState(NodeId{1}, true, false);
         QCOMPARE(gateway.endpoints().first().port, port);
         connectTo(late, port);
     }
@@ -153,9 +153,9 @@ private slots:
         QTcpSocket socket;
         connectTo(socket, listening(gateway));
         QTRY_COMPARE(gateway.clients().size(), 1);
-        gateway.setNode(NodeId{1}, false, true);
+        gateway.setNodeState(NodeId{1}, false, true);
         QCOMPARE(gateway.clients().size(), 1);
-        gateway.setNode(NodeId{1}, true, false);
+        gateway.setNodeState(NodeId{1}, true, false);
         QTRY_COMPARE(socket.state(), QAbstractSocket::UnconnectedState);
     }
 
@@ -202,9 +202,10 @@ private slots:
         QTcpSocket socket;
         connectTo(socket, listening(gateway));
         socket.write("srvr");
-        QTRY_COMPARE(gateway.pendingCount(), 1);
+        QTRY_COMPARE(gateway.pendingConnectionCount(), 1);
         const auto commands = gateway.takeCommands();
-        gateway.rejectConnection(std::get<command::ConnectionOpen>(commands[0].command).connection, "node 2 is down");
+        gateway.rejectConnection(std::get<command::OpenClientConnection>(commands[0].command).connection,
+                                 "node 2 is down");
         QTRY_COMPARE(socket.state(), QAbstractSocket::UnconnectedState);
         QVERIFY(gateway.takeCommands().empty());
     }

@@ -34,7 +34,7 @@ QString digest(const trace::Batch& batch, const trace::EnsembleSettings& setting
     hash.add(batch);
     QString out = QString::number(hash.value());
     for (const trace::Narration& each : batch.narrations)
-        out += u" %1 %2 %3"_s.arg(each.at.us).arg(each.after).arg(QString::fromStdString(each.message.text));
+        out += u" %1 %2 %3"_s.arg(each.at.us).arg(each.precedingSeq).arg(QString::fromStdString(each.message.text));
     return out;
 }
 
@@ -46,14 +46,14 @@ class TstSavedRuns : public QObject {
     /// Saves the run, reopens the file and replays it. Returns the difference, or an empty string if there is none.
     QString replayDifference(SimulatorRun& run, const QString& live) {
         const QString file = m_directory.filePath(u"run.scenario"_s);
-        const QString saved = QString::fromStdString(run.log().text({"run"}, run.end()));
+        const QString saved = QString::fromStdString(run.commandLog().toScenarioText({"run"}, run.currentPosition()));
         if (const auto problem = writeScenario(file, saved)) return QString::fromStdString(problem->message());
         const auto opened = readScenario(file);
         if (!opened) return QString::fromStdString(opened.error().message()) + u'\n' + saved;
         scenario::Runner runner(*opened);
         runner.run();
         if (runner.failure()) return QString::fromStdString(runner.failure()->message()) + u'\n' + saved;
-        const QString played = digest(runner.takeBatch(), runner.simulator().setting());
+        const QString played = digest(runner.takeBatch(), runner.simulator().ensembleSettings());
         if (played == live && runner.simulator().now() == run.simulator().now()) return {};
         return u"trace mismatch: got %1, expected %2\n"_s.arg(played, live) + saved;
     }
@@ -93,7 +93,7 @@ private slots:
         QVERIFY((reads == std::vector{tree::ErrorCode::NoAuth, tree::ErrorCode::Ok}));
         for (const Text& text : all.texts)
             QVERIFY2(text.english.find("secret") == std::string::npos, text.english.c_str());
-        const QString difference = replayDifference(run, digest(all, run.simulator().setting()));
+        const QString difference = replayDifference(run, digest(all, run.simulator().ensembleSettings()));
         QVERIFY2(difference.isEmpty(), qPrintable(difference));
         QFile saved(m_directory.filePath(u"run.scenario"_s));
         QVERIFY(saved.open(QIODevice::ReadOnly));
@@ -106,7 +106,7 @@ private slots:
         const int runs = qEnvironmentVariableIsSet("QS_RUNS") ? qEnvironmentVariableIntValue("QS_RUNS") : 300;
         for (std::uint64_t seed = first; seed < first + static_cast<std::uint64_t>(runs); ++seed) {
             LiveRun live(seed);
-            const QString trace = digest(live.all, live.random.run.simulator().setting());
+            const QString trace = digest(live.all, live.random.run.simulator().ensembleSettings());
             QString difference = replayDifference(live.random.run, trace);
             QVERIFY2(difference.isEmpty(), qPrintable(u"QS_RUN_SEED=%1 QS_RUNS=1: %2"_s.arg(seed).arg(difference)));
             SimulatorRun again(*readScenario(m_directory.filePath(u"run.scenario"_s)));

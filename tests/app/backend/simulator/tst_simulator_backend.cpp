@@ -62,7 +62,7 @@ public:
         connect(backend, &Backend::logged, this, [this](const Text& line) { log.append(english(line)); });
         connect(backend, &Backend::statusReported, this, [this](const QString& text) { statuses.append(text); });
         connect(backend, &Backend::goalReached, this, [this](quint64 record) { goals.append(record); });
-        connect(backend, &Backend::runReported, this, [this](const QString& text) { runs.append(text); });
+        connect(backend, &Backend::runScenarioReady, this, [this](const QString& text) { runs.append(text); });
         connect(backend, &Backend::rateMeasured, this, [this](double records, double) { rates.append(records); });
         connect(backend, &Backend::lessonAdvanced, this, [this](const LessonPosition& now) { lesson = now; });
         connect(backend, &Backend::externalClientDelayed, this, [this](bool on) { waits.append(on); });
@@ -82,7 +82,7 @@ public:
         trace::Batch all;
         for (const auto& batch : batches)
             append(all, *batch);
-        trace::StreamHash out(settingOf(options));
+        trace::StreamHash out(settingsOf(options));
         out.add(all);
         return out.value();
     }
@@ -162,7 +162,7 @@ private slots:
         Consumer consumer(quick());
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
         QVERIFY(std::any_of(consumer.batches.begin(), consumer.batches.end(),
-                            [](const auto& batch) { return !batch->checkers.empty(); }));
+                            [](const auto& batch) { return !batch->checkerStatuses.empty(); }));
     }
 
     void waitsForAConsumerThatIsBehind() {
@@ -464,8 +464,8 @@ private slots:
 
     void failedCheckStopsOnlyThisBackendAndWritesReport() {
         SimulatorBackendOptions impossible = quick();
-        impossible.simulator.voters = 12;  // the engine supports at most 9
-        impossible.simulator.seed = 4711;
+        impossible.config.voters = 12;  // the engine supports at most 9
+        impossible.config.seed = 4711;
         Consumer healthy(quick());
         Consumer consumer(impossible);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.failures.size(), 1, WaitTimeoutMs);
@@ -487,7 +487,7 @@ private slots:
         Consumer consumer(paused());
         RunGoal goal;
         goal.kind = RunGoal::Kind::Event;
-        goal.event = trace::Event(trace::EpochEstablished{}).index();
+        goal.eventTypeIndex = trace::Event(trace::EpochEstablished{}).index();
         consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
         QCOMPARE(consumer.speeds.last(), QStringLiteral("paused"));
@@ -536,7 +536,7 @@ private slots:
     void phaseChangeIsNotRoleChange() {
         const auto meets = [](trace::Role role, trace::Phase phase) {
             const trace::RoleChanged changed{role, phase, NodeId{1}, Epoch{1}, {}};
-            return RunGoal{RunGoal::Kind::RoleChange}.metBy({1, {}, 0, NodeId{1}, trace::Event{changed}});
+            return RunGoal{RunGoal::Kind::RoleChange}.isMetBy({1, {}, 0, NodeId{1}, trace::Event{changed}});
         };
         QVERIFY(meets(trace::Role::Looking, trace::Phase::Election));
         QVERIFY(meets(trace::Role::Following, trace::Phase::Discovery));
@@ -552,7 +552,7 @@ private slots:
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
         for (int i = 1; i <= 20; ++i) {
-            RunGoal goal = next<trace::ClientConnected>();
+            RunGoal goal = nextEventGoal<trace::ClientConnected>();
             goal.fullSpeed = false;
             consumer.handle.call(&TimeControl::runUntil, goal);
             QTcpSocket socket;
@@ -601,7 +601,7 @@ private slots:
             "expect leader\nask \"Q\"\n  right \"R\"\n  wrong \"W\" because \"B\"\ntask \"T\"\n  kill leader\n"
             "expect leader not 3\nexplain \"E\"\n",
             "s");
-        options.page = 1;
+        options.lessonPage = 1;
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPosition{1, Stage::Question}), WaitTimeoutMs);
         consumer.catchUp();
@@ -627,7 +627,7 @@ private slots:
                                                "expect leader\nexplain \"E\"\n",
                                            "s")
                                .value();
-        options.page = 1;
+        options.lessonPage = 1;
         Consumer consumer(options);
         consumer.handle.stop();
         QCoreApplication::processEvents();
@@ -639,7 +639,7 @@ private slots:
     /// A saved run reproduces the original trace, both in a scenario::Runner and in a backend that replays it.
     void savedRunReproducesTrace() {
         SimulatorBackendOptions options = quick();
-        options.simulator.seed = 5;
+        options.config.seed = 5;
         Consumer live(options);
         QTRY_VERIFY_WITH_TIMEOUT(live.leader, WaitTimeoutMs);
         live.executeAsUser("kill leader");
@@ -656,7 +656,7 @@ private slots:
         live.executeAsUser("hold timers all");
         live.handle.call(&TimeControl::stepMessage);
         live.executeAsUser("restart all");
-        live.handle.call(&RunRecorder::reportRun, {"saved \"here\""});
+        live.handle.call(&RunRecorder::requestRunScenario, {"saved \"here\""});
         live.handle.stop();
         QCoreApplication::sendPostedEvents();
         QCOMPARE(live.runs.size(), 1);
@@ -668,14 +668,14 @@ private slots:
         scenario::Runner runner(*saved);
         runner.run();
         QVERIFY(!runner.failure());
-        trace::StreamHash played(runner.simulator().setting());
+        trace::StreamHash played(runner.simulator().ensembleSettings());
         played.add(runner.takeBatch());
         QCOMPARE(played.value(), live.hash(options));
         QCOMPARE(runner.simulator().now().us, live.upTo().us);
 
         SimulatorBackendOptions again = quick();
         again.scenario = *saved;
-        again.replay = true;
+        again.isReplay = true;
         Consumer repeated(again);
         repeated.executeAsUser("kill 1");  // rejected during a replay
         QTRY_COMPARE_WITH_TIMEOUT(repeated.goals.size(), 1, WaitTimeoutMs);
@@ -688,7 +688,7 @@ private slots:
     /// Paxos nodes do not serve clients.
     void paxosOpensNoPorts() {
         SimulatorBackendOptions options = quick();
-        options.simulator.protocol = Protocol::Paxos;
+        options.config.protocol = Protocol::Paxos;
         options.clientPort = 21'390;
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime{}, WaitTimeoutMs);

@@ -14,9 +14,9 @@ using namespace qs::app;
 
 namespace {
 
-constexpr sim::Activity Nothing{};
-constexpr sim::Activity Write{sim::Activity::Kind::Writing, 1};
-constexpr sim::Activity Election{sim::Activity::Kind::Electing, 2};
+constexpr sim::SimulatorActivity Nothing{};
+constexpr sim::SimulatorActivity Write{sim::SimulatorActivity::Kind::Replicating, 1};
+constexpr sim::SimulatorActivity Election{sim::SimulatorActivity::Kind::Electing, 2};
 
 SimulatorClock slowMotionClock() {
     SimulatorClock clock;
@@ -51,22 +51,22 @@ private slots:
     void runsAtFixedSpeed() {
         SimulatorClock clock;
         clock.setSpeed(app::Speed{false, false, 2.5});
-        clock.grant(4000);
-        for (const sim::Activity& activity : {Nothing, Write, Election}) {
+        clock.addBudget(4000);
+        for (const sim::SimulatorActivity& activity : {Nothing, Write, Election}) {
             clock.updateSpeed(activity, {});
-            QCOMPARE(clock.reachableTime({}).us, std::int64_t{10000});
+            QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{10000});
         }
     }
 
     void slowMotionDependsOnActivity() {
         SimulatorClock clock = slowMotionClock();
-        clock.grant(4000);
+        clock.addBudget(4000);
         clock.updateSpeed(Nothing, {});
-        QCOMPARE(clock.reachableTime({}).us, std::int64_t{4000});
+        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{4000});
         clock.updateSpeed(Write, {});
-        QCOMPARE(clock.reachableTime({}).us, std::int64_t{50});  // 10 ms of latency takes 0.8 s
+        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{50});  // 10 ms of latency takes 0.8 s
         clock.updateSpeed(Election, {});
-        QCOMPARE(clock.reachableTime({}).us, std::int64_t{33});  // 1.2 s during an election
+        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{33});  // 1.2 s during an election
     }
 
     /// The first thing shown in a class, with three and five nodes: a write through a follower, then through the
@@ -118,11 +118,11 @@ private slots:
         QVERIFY2(seconds < 40, qPrintable(QString::number(seconds)));
         SimulatorClock clock = slowMotionClock();
         clock.updateSpeed(Write, {});
-        double before = clock.factor();
+        double before = clock.speedFactor();
         for (int ms = 1; ms < 500; ++ms) {
             clock.updateSpeed(Write, VirtualTime::ofMs(ms));
-            QVERIFY(clock.factor() >= before && clock.factor() < before * 1.1);
-            before = clock.factor();
+            QVERIFY(clock.speedFactor() >= before && clock.speedFactor() < before * 1.1);
+            before = clock.speedFactor();
         }
     }
 
@@ -147,20 +147,20 @@ private slots:
         SimulatorClock clock = slowMotionClock();
         clock.updateSpeed(Write, {});
         clock.observe({&commit, 1});
-        clock.grant(slow_motion::CommitUs);
-        QCOMPARE(clock.reachableTime({}).us, std::int64_t{0});
-        clock.grant(8000);
-        QCOMPARE(clock.reachableTime({}).us, std::int64_t{100});
+        clock.addBudget(slow_motion::CommitPauseUs);
+        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{0});
+        clock.addBudget(8000);
+        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{100});
         clock.observe({&commit, 1});
-        QCOMPARE(clock.reachableTime({}).us, std::int64_t{100});
-        clock.grant(SimulatorClock::MinHoldIntervalUs);
+        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{100});
+        clock.addBudget(SimulatorClock::MinAutoPauseIntervalUs);
         clock.observe({&commit, 1});
-        clock.grant(8000);
-        QCOMPARE(clock.reachableTime({}).us, std::int64_t{0});
+        clock.addBudget(8000);
+        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{0});
         clock.setSpeed(app::Speed{false, false, 1.0});
         clock.observe({&commit, 1});
-        clock.grant(8000);
-        QCOMPARE(clock.reachableTime({}).us, std::int64_t{8000});
+        clock.addBudget(8000);
+        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{8000});
     }
 
     /// Without a pause, the next messages would immediately replace the caption that explains Paxos.
@@ -171,32 +171,32 @@ private slots:
         const trace::Record adopted{2, {}, 0, NodeId{2}, proposed};
         SimulatorClock clock = slowMotionClock();
         clock.observe({&own, 1});
-        clock.grant(4000);
-        QCOMPARE(clock.reachableTime({}).us, std::int64_t{4000});
+        clock.addBudget(4000);
+        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{4000});
         clock.observe({&adopted, 1});
-        clock.grant(slow_motion::ValueAdoptedUs);
-        QCOMPARE(clock.reachableTime({}).us, std::int64_t{0});
-        clock.grant(4000);
-        QCOMPARE(clock.reachableTime({}).us, std::int64_t{4000});
+        clock.addBudget(slow_motion::ValueAdoptedPauseUs);
+        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{0});
+        clock.addBudget(4000);
+        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{4000});
     }
 
     void spendsBudgetAcrossSpeedChange() {
         SimulatorClock clock = slowMotionClock();
-        clock.grant(4000);
+        clock.addBudget(4000);
         clock.updateSpeed(Write, {});
-        clock.spend(VirtualTime{25});  // costs 2000 us of wall time
+        clock.spendBudget(VirtualTime{25});  // costs 2000 us of wall time
         clock.updateSpeed(Nothing, {});
-        QCOMPARE(clock.reachableTime({}).us, std::int64_t{2000});
+        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{2000});
     }
 
     void carriesOverRemainders() {
         SimulatorClock clock = slowMotionClock();
         std::int64_t now = 0;
         for (int i = 0; i < 1000; ++i) {  // 7 us of wall time is 0.0875 us of virtual time
-            clock.grant(7);
+            clock.addBudget(7);
             clock.updateSpeed(Write, VirtualTime{now});
-            const VirtualTime until = clock.reachableTime(VirtualTime{now});
-            clock.spend(VirtualTime{until.us - now});
+            const VirtualTime until = clock.budgetEndTime(VirtualTime{now});
+            clock.spendBudget(VirtualTime{until.us - now});
             now = until.us;
         }
         QVERIFY(now >= 86 && now <= 87);
@@ -204,24 +204,24 @@ private slots:
 
     void debtIsBounded() {
         SimulatorClock clock = slowMotionClock();
-        clock.grant(60'000'000);
-        QCOMPARE(clock.reachableTime({}).us, std::int64_t{SimulatorClock::MaxBudgetUs});
+        clock.addBudget(60'000'000);
+        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{SimulatorClock::MaxBudgetUs});
         clock.discardBudget();
-        QCOMPARE(clock.reachableTime({}).us, std::int64_t{0});
+        QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{0});
     }
 
     void reportsSpeedAndReason() {
         SimulatorClock clock = slowMotionClock();
-        QCOMPARE(clock.report(16'000).reason.english, std::string("1x"));
+        QCOMPARE(clock.speedReport(16'000).reason.english, std::string("1x"));
         clock.updateSpeed(Write, {});
-        QCOMPARE(clock.report(16'000).reason.english, std::string("slow motion: messages in flight"));
-        QCOMPARE(clock.report(0).speed, 1.0 / 80);
+        QCOMPARE(clock.speedReport(16'000).reason.english, std::string("slow motion: messages in flight"));
+        QCOMPARE(clock.speedReport(0).speed, 1.0 / 80);
         clock.updateSpeed(Nothing, {});
-        QCOMPARE(clock.report(16'000).reason.english, std::string("slow motion: messages in flight"));
-        QCOMPARE(clock.report(SimulatorClock::IdleDelayUs).reason.english, std::string("1x"));
+        QCOMPARE(clock.speedReport(16'000).reason.english, std::string("slow motion: messages in flight"));
+        QCOMPARE(clock.speedReport(SimulatorClock::IdleDelayUs).reason.english, std::string("1x"));
         clock.setSpeed(app::Speed{true, true, 1.0});
-        QCOMPARE(clock.report(0).reason.english, std::string("paused"));
-        QCOMPARE(clock.report(0).speed, 0.0);
+        QCOMPARE(clock.speedReport(0).reason.english, std::string("paused"));
+        QCOMPARE(clock.speedReport(0).speed, 0.0);
     }
 };
 

@@ -50,9 +50,9 @@ private slots:
         b.ensemble.responds = false;
         b.ensemble.run("client ada: create /a x");
         b.run("client bob: create /b x");
-        QCOMPARE(b.tracker.clientOf(b.ensemble.sessionOf("ada")), std::string("ada"));
-        QCOMPARE(b.tracker.clientOf(b.ensemble.sessionOf("bob")), std::string("bob"));
-        QCOMPARE(b.tracker.clientOf(SessionId{99}), std::string());
+        QCOMPARE(b.tracker.builtInClientOf(b.ensemble.sessionOf("ada")), std::string("ada"));
+        QCOMPARE(b.tracker.builtInClientOf(b.ensemble.sessionOf("bob")), std::string("bob"));
+        QCOMPARE(b.tracker.builtInClientOf(SessionId{99}), std::string());
     }
 
     /// An idle client also has a name, so views never have to show its session ID instead.
@@ -70,9 +70,9 @@ private slots:
         open(2, 0x71);
         open(4, 0x72);
         open(6, 0x73);
-        QCOMPARE(b.tracker.clientOf(SessionId{0x71}), std::string("carl"));
-        QCOMPARE(b.tracker.clientOf(SessionId{0x72}), std::string("ben"));
-        QCOMPARE(b.tracker.clientOf(SessionId{0x73}), std::string());
+        QCOMPARE(b.tracker.builtInClientOf(SessionId{0x71}), std::string("carl"));
+        QCOMPARE(b.tracker.builtInClientOf(SessionId{0x72}), std::string("ben"));
+        QCOMPARE(b.tracker.builtInClientOf(SessionId{0x73}), std::string());
     }
 
     void distinguishesIdenticalConcurrentRequests() {
@@ -82,8 +82,8 @@ private slots:
              {"client bob at 1", "client ada at 1", "client bob: create /a x", "client ada: create /a x"})
             b.ensemble.run(text);
         b.ensemble.flush();
-        QCOMPARE(b.tracker.clientOf(b.ensemble.sessionOf("ada")), std::string("ada"));
-        QCOMPARE(b.tracker.clientOf(b.ensemble.sessionOf("bob")), std::string("bob"));
+        QCOMPARE(b.tracker.builtInClientOf(b.ensemble.sessionOf("ada")), std::string("ada"));
+        QCOMPARE(b.tracker.builtInClientOf(b.ensemble.sessionOf("bob")), std::string("bob"));
     }
 
     /// Client ada opens a second session while a request of the first one is still pending.
@@ -98,10 +98,10 @@ private slots:
         b.ensemble.record(b.ensemble.Leader, trace::ClientConnected{connection, false});
         b.ensemble.record(b.ensemble.Leader, trace::SessionOpened{connection, session, 4000, false});
         b.ensemble.flush();
-        QCOMPARE(b.tracker.clientOf(session), std::string("ada-2"));
+        QCOMPARE(b.tracker.builtInClientOf(session), std::string("ada-2"));
         b.ensemble.record(b.ensemble.Leader, trace::ClientCall{connection, session, 1, 4, b.ensemble.text("/a")});
         b.ensemble.flush();
-        QCOMPARE(b.tracker.clientOf(session), std::string("ada-2"));
+        QCOMPARE(b.tracker.builtInClientOf(session), std::string("ada-2"));
     }
 
     /// A leaderless store has no global history. A client reads what its node has on disk, including all siblings.
@@ -113,10 +113,10 @@ private slots:
         b.ensemble.record(b.ensemble.Leader, trace::VersionStored{writes[0], {}});
         b.ensemble.record(b.ensemble.Follower, trace::VersionStored{writes[2], {}});
         b.run("client ada: get /a");
-        QCOMPARE(b.responses.back().read->data, std::optional<std::string>("1"));
+        QCOMPARE(b.responses.back().getResult->data, std::optional<std::string>("1"));
         b.ensemble.record(b.ensemble.Leader, trace::VersionStored{writes[1], {}});
         b.run("client ada: get /a");
-        QCOMPARE(b.responses.back().read->data, std::optional<std::string>("2\n1"));
+        QCOMPARE(b.responses.back().getResult->data, std::optional<std::string>("2\n1"));
     }
 
     void reportsErrorOfFailedMulti() {
@@ -190,9 +190,9 @@ private slots:
         b.ensemble.record(b.ensemble.Leader,
                           trace::ClientReturn{connection, session, 1, 4, tree::ErrorCode::Ok, {}, 0});
         b.ensemble.flush();
-        const auto last = b.tracker.history().last("billing", VirtualTime::ofMs(1));
+        const auto last = b.tracker.history().lastRequest("billing", VirtualTime::ofMs(1));
         QCOMPARE(last->request.path, std::string("/a"));
-        QVERIFY(!last->at.isNever());
+        QVERIFY(!last->respondedAt.isNever());
         QVERIFY(b.responses.empty());
     }
 
@@ -204,9 +204,9 @@ private slots:
         b.ensemble.record(b.ensemble.Leader, trace::ClientDisconnected{b.ensemble.connectionOf("ada"), {}, {}});
         b.ensemble.flush();
         const RequestHistory& history = b.tracker.history();
-        QVERIFY(history.last("ada", VirtualTime::ofMs(999))->at.isNever());
-        QVERIFY(!history.last("ada", VirtualTime::ofMs(1000))->isOutcomeKnown);
-        QVERIFY(!history.last("bob", VirtualTime::ofMs(1000)));
+        QVERIFY(history.lastRequest("ada", VirtualTime::ofMs(999))->respondedAt.isNever());
+        QVERIFY(!history.lastRequest("ada", VirtualTime::ofMs(1000))->isOutcomeKnown);
+        QVERIFY(!history.lastRequest("bob", VirtualTime::ofMs(1000)));
     }
 };
 

@@ -24,8 +24,8 @@ Zxid zxid(std::uint32_t counter) {
     return Zxid::of(Epoch{1}, counter);
 }
 
-std::vector<Bucket> everything(const Activity& activity) {
-    return activity.between({}, activity.end(), BucketWidth, All);
+std::vector<ActivityBucket> everything(const Activity& activity) {
+    return activity.bucketsBetween({}, activity.end(), BucketWidth, All);
 }
 
 struct Fixture {
@@ -60,7 +60,7 @@ private slots:
         QCOMPARE(histogram.count(), std::int64_t{5000});
         for (const int percent : {1, 50, 90, 99, 100}) {
             const double exact = double(samples[static_cast<std::size_t>(5000 * percent / 100 - 1)]);
-            const double got = double(histogram.quantileUs(percent));
+            const double got = double(histogram.percentileUs(percent));
             QVERIFY2(std::abs(got - exact) <= exact / 15 + 1, qPrintable(QString::number(percent)));
         }
         QCOMPARE(histogram.maxUs(), samples.back());
@@ -70,8 +70,8 @@ private slots:
         LatencyHistogram histogram;
         for (int i = 0; i < 3; ++i)
             histogram.add(20'000);
-        QCOMPARE(histogram.quantileUs(50), std::int64_t{20'000});
-        QCOMPARE(histogram.quantileUs(99), std::int64_t{20'000});
+        QCOMPARE(histogram.percentileUs(50), std::int64_t{20'000});
+        QCOMPARE(histogram.percentileUs(99), std::int64_t{20'000});
     }
 
     void countsCommitsPerBucket() {
@@ -82,9 +82,9 @@ private slots:
         }
         const auto buckets = everything(f.activity());
         QCOMPARE(buckets.size(), std::size_t{3});
-        QCOMPARE(buckets[0].committed, 2);
-        QCOMPARE(buckets[1].committed, 0);
-        QCOMPARE(buckets[2].committed, 1);
+        QCOMPARE(buckets[0].commitCount, 2);
+        QCOMPARE(buckets[1].commitCount, 0);
+        QCOMPARE(buckets[2].commitCount, 1);
     }
 
     void measuresWriteLatencyAndIgnoresReads() {
@@ -94,15 +94,15 @@ private slots:
         f.b.add(ms(30), 2, trace::ClientReturn{ConnectionId{1}, {}, 1, 1, {}, {}, 0});
         f.b.add(ms(40), 2, trace::ClientReturn{ConnectionId{1}, {}, 2, 4, {}, {}, 0});
         const auto buckets = everything(f.activity());
-        QCOMPARE(buckets[0].writes.count(), std::int64_t{1});
-        QCOMPARE(buckets[0].writes.quantileUs(99), std::int64_t{30'000});
+        QCOMPARE(buckets[0].writeLatency.count(), std::int64_t{1});
+        QCOMPARE(buckets[0].writeLatency.percentileUs(99), std::int64_t{30'000});
     }
 
     void countsReconfigAsWrite() {
         Fixture f;
         f.b.add(ms(0), 2, trace::ClientCall{ConnectionId{1}, {}, 1, 16, {}});
         f.b.add(ms(30), 2, trace::ClientReturn{ConnectionId{1}, {}, 1, 16, {}, {}, 0});
-        QCOMPARE(everything(f.activity())[0].writes.count(), std::int64_t{1});
+        QCOMPARE(everything(f.activity())[0].writeLatency.count(), std::int64_t{1});
     }
 
     void writeWithoutResponseHasNoLatency() {
@@ -113,7 +113,7 @@ private slots:
         f.b.add(ms(30), 3, trace::ClientCall{ConnectionId{2}, {}, 1, 1, {}});
         f.b.add(ms(40), 3, trace::NodeKilled{1});
         f.b.add(ms(50), 3, trace::ClientReturn{ConnectionId{2}, {}, 1, 1, {}, {}, 0});
-        QCOMPARE(everything(f.activity())[0].writes.count(), std::int64_t{0});
+        QCOMPARE(everything(f.activity())[0].writeLatency.count(), std::int64_t{0});
     }
 
     void lagCountsCommittedButUnappliedTxns() {
@@ -150,15 +150,15 @@ private slots:
         f.b.add(ms(0), 1, f.b.message(2, trace::MessageKind::Ping, {}, ms(700)));
         f.b.add(ms(100), 1, trace::Proposed{f.b.create(zxid(1), "/a"), zxid(1)});
         f.b.add(ms(700), 2, trace::MessageReceived{sent, NodeId{1}, trace::MessageKind::Proposal, {}});
-        f.b.add(ms(800), 1, trace::MessageDropped{lost, trace::DropReason::Lost});
+        f.b.add(ms(800), 1, trace::MessageDropped{lost, trace::DropReason::DroppedByCommand});
         f.b.add(ms(900), 1, trace::NodeKilled{1});
         f.upTo(ms(1500));
         const auto buckets = everything(f.activity());
-        QCOMPARE(buckets[0].nodes[1].inFlight, 2);
-        QCOMPARE(buckets[1].nodes[1].inFlight, 2);
-        QCOMPARE(buckets.back().nodes[1].inFlight, 0);
-        QCOMPARE(buckets[1].outstanding, 1);
-        QCOMPARE(buckets.back().outstanding, 0);
+        QCOMPARE(buckets[0].nodes[1].inFlightCount, 2);
+        QCOMPARE(buckets[1].nodes[1].inFlightCount, 2);
+        QCOMPARE(buckets.back().nodes[1].inFlightCount, 0);
+        QCOMPARE(buckets[1].outstandingProposals, 1);
+        QCOMPARE(buckets.back().outstandingProposals, 0);
     }
 
     void longRunStaysBoundedAndKeepsTotals() {
@@ -170,29 +170,30 @@ private slots:
         }
         const Activity& activity = f.activity();
         const auto buckets = everything(activity);
-        QVERIFY(buckets.size() <= Activity::MaxOld + Activity::MaxRecent);
+        QVERIFY(buckets.size() <= Activity::MaxOldBuckets + Activity::MaxRecentBuckets);
         std::int64_t committed = 0;
         VirtualTime reached;
-        for (const Bucket& bucket : buckets) {
+        for (const ActivityBucket& bucket : buckets) {
             QCOMPARE(bucket.begin.us, reached.us);
             reached = bucket.end();
-            committed += bucket.committed;
+            committed += bucket.commitCount;
         }
         QCOMPARE(committed, std::int64_t{Seconds});
         QCOMPARE(buckets.back().width.us, BucketWidth.us);
-        const auto few = activity.between({}, activity.end(), BucketWidth, 100);
+        const auto few = activity.bucketsBetween({}, activity.end(), BucketWidth, 100);
         QVERIFY(few.size() <= 100);
-        QCOMPARE(std::accumulate(few.begin(), few.end(), std::int64_t{0},
-                                 [](std::int64_t sum, const Bucket& bucket) { return sum + bucket.committed; }),
-                 std::int64_t{Seconds});
+        QCOMPARE(
+            std::accumulate(few.begin(), few.end(), std::int64_t{0},
+                            [](std::int64_t sum, const ActivityBucket& bucket) { return sum + bucket.commitCount; }),
+            std::int64_t{Seconds});
     }
 
     void slidingWindowKeepsBucketBoundaries() {
         Fixture f;
         f.upTo(ms(100'000));
         const Activity& activity = f.activity();
-        const auto first = activity.between(ms(10'100), ms(70'100), ms(1000), 300);
-        const auto second = activity.between(ms(10'900), ms(70'900), ms(1000), 300);
+        const auto first = activity.bucketsBetween(ms(10'100), ms(70'100), ms(1000), 300);
+        const auto second = activity.bucketsBetween(ms(10'900), ms(70'900), ms(1000), 300);
         QCOMPARE(first.front().begin.us, ms(10'000).us);
         QCOMPARE(second.front().begin.us, first.front().begin.us);
         QCOMPARE(first.front().width.us, ms(1000).us);
@@ -212,7 +213,7 @@ private slots:
         f.b.add(ms(2100), 3, trace::NodeStarted{2});
         f.upTo(ms(3000));
         const Activity& d = f.activity();
-        const auto faults = d.faults().between({}, ms(3000));
+        const auto faults = d.faults().bandsBetween({}, ms(3000));
         const auto spanOf = [&](FaultKind kind) {
             const auto it =
                 std::find_if(faults.begin(), faults.end(), [&](const auto& x) { return x.key.kind == kind; });
@@ -224,13 +225,15 @@ private slots:
         QCOMPARE(spanOf(FaultKind::Dead), std::pair(1400L, 2100L));
         QCOMPARE(faults.size(), std::size_t{4});
         QStringList outages;
-        for (const auto& outage : d.outages().between({}, ms(3000))) {
+        for (const auto& outage : d.outages().bandsBetween({}, ms(3000))) {
             if (outage.key.from != NodeId{3}) continue;
             outages << QStringLiteral("%1 %2").arg(int(outage.key.kind)).arg(outage.begin.ms());
         }
-        const auto text = [](Service service, int at) { return QStringLiteral("%1 %2").arg(int(service)).arg(at); };
-        QCOMPARE(outages, QStringList({text(Service::NotServing, 0), text(Service::Frozen, 1200),
-                                       text(Service::Down, 1400), text(Service::NotServing, 2100)}));
+        const auto text = [](ServiceState service, int at) {
+            return QStringLiteral("%1 %2").arg(int(service)).arg(at);
+        };
+        QCOMPARE(outages, QStringList({text(ServiceState::NotServing, 0), text(ServiceState::Frozen, 1200),
+                                       text(ServiceState::Down, 1400), text(ServiceState::NotServing, 2100)}));
     }
 
     void mergesOldShortFaults() {
@@ -241,11 +244,11 @@ private slots:
             bands.open(key, ms(i * 1000));
             bands.close(key, ms(i * 1000 + 400));
         }
-        const auto all = bands.between({}, ms(Count * 1000));
-        QVERIFY(all.size() <= BandList<FaultKind>::MaxClosed);
+        const auto all = bands.bandsBetween({}, ms(Count * 1000));
+        QVERIFY(all.size() <= BandList<FaultKind>::MaxClosedBands);
         QCOMPARE(all.front().begin.us, std::int64_t{0});
         QCOMPARE(all.back().begin.us, ms((Count - 1) * 1000).us);
-        const auto recent = bands.between(ms((Count - 60) * 1000), ms(Count * 1000));
+        const auto recent = bands.bandsBetween(ms((Count - 60) * 1000), ms(Count * 1000));
         QCOMPARE(recent.size(), std::size_t{60});
     }
 };

@@ -25,7 +25,7 @@ const auto Z1 = Zxid::of(Epoch{1}, 1);
 const auto Z2 = Zxid::of(Epoch{1}, 2);
 
 QString sentence(const TraceIndex& index) {
-    return statusSentence(index.shown(), index.membership());
+    return statusSentence(index.shownState(), index.membership());
 }
 
 /// Returns a run of many small batches with messages, commits, cut links, restarts and tree resets.
@@ -86,16 +86,16 @@ private slots:
             b.add(VirtualTime::ofMs(10), 1, b.message(2, trace::MessageKind::Ack, Z1, VirtualTime::ofMs(20)));
         index.append(b.take());
         QCOMPARE(index.inFlightMessages().size(), std::size_t{1});
-        QCOMPARE(index.inFlightMessages().at(sent).fraction(VirtualTime::ofMs(15)), 0.5);
+        QCOMPARE(index.inFlightMessages().at(sent).progressAt(VirtualTime::ofMs(15)), 0.5);
         b.add(VirtualTime::ofMs(16), 1, trace::LinkChanged{NodeId{1}, NodeId{2}, trace::LinkState::Cut});
         b.add(VirtualTime::ofMs(16), 1, trace::MessageHeld{sent});
         index.append(b.take());
-        QVERIFY(index.linkCut(NodeId{1}, NodeId{2}));
-        QVERIFY(!index.linkCut(NodeId{2}, NodeId{1}));
-        QCOMPARE(index.inFlightMessages().at(sent).fraction(VirtualTime::ofMs(900)), 0.6);
+        QVERIFY(index.isLinkCut(NodeId{1}, NodeId{2}));
+        QVERIFY(!index.isLinkCut(NodeId{2}, NodeId{1}));
+        QCOMPARE(index.inFlightMessages().at(sent).progressAt(VirtualTime::ofMs(900)), 0.6);
         b.add(VirtualTime::ofMs(1000), 1, trace::MessageReleased{sent, VirtualTime::ofMs(1010)});
         index.append(b.take());
-        QCOMPARE(index.inFlightMessages().at(sent).fraction(VirtualTime::ofMs(1005)), 0.8);
+        QCOMPARE(index.inFlightMessages().at(sent).progressAt(VirtualTime::ofMs(1005)), 0.8);
         b.add(VirtualTime::ofMs(1010), 2, trace::MessageReceived{sent, NodeId{1}, trace::MessageKind::Ack, {}});
         index.append(b.take());
         QVERIFY(index.inFlightMessages().empty());
@@ -129,11 +129,11 @@ private slots:
         b.add({}, 1, trace::ProposalAcked{NodeId{2}, Z1});
         index.append(b.take());
         QCOMPARE(index.proposals().size(), std::size_t{1});
-        QVERIFY(index.proposals().front().acked.contains(NodeId{2}));
-        QVERIFY(!index.proposals().front().committed);
+        QVERIFY(index.proposals().front().ackedBy.contains(NodeId{2}));
+        QVERIFY(!index.proposals().front().isCommitted);
         b.add(VirtualTime::ofMs(5), 1, trace::Committed{txn, Z1, 6});
         index.append(b.take());
-        QVERIFY(index.proposals().front().committed);
+        QVERIFY(index.proposals().front().isCommitted);
         b.add(VirtualTime::ofMs(5000), 1, trace::TimerFired{});
         index.append(b.take());
         QCOMPARE(index.proposals().size(), std::size_t{1});  // the newest proposal stays visible
@@ -148,7 +148,7 @@ private slots:
         b.add(VirtualTime::ofMs(9000), 1, trace::TimerFired{});
         index.append(b.take());
         QVERIFY(index.proposals().empty());
-        QCOMPARE(index.activity().between({}, VirtualTime::ofMs(250), {}, 10).front().committed, 1);
+        QCOMPARE(index.activity().bucketsBetween({}, VirtualTime::ofMs(250), {}, 10).front().commitCount, 1);
     }
 
     void statusDescribesWriteAvailability() {
@@ -177,7 +177,7 @@ private slots:
         std::map<std::uint64_t, QString> summaries;  // state after each batch, keyed by the seq of its last record
         for (const trace::Batch& batch : run) {
             index.append(batch);
-            summaries.emplace(index.shown().seq(), test::summaryOf(index.shown()));
+            summaries.emplace(index.shownState().seq(), test::summaryOf(index.shownState()));
         }
         QVERIFY(index.records().size() > 3 * 4096);
         QVERIFY(index.isLive());
@@ -194,11 +194,11 @@ private slots:
                 index.seekToTime(time);
             }
             QVERIFY(!index.isLive());
-            QCOMPARE(test::summaryOf(index.shown()), it->second);
+            QCOMPARE(test::summaryOf(index.shownState()), it->second);
         }
         QVERIFY(moved.count() > 200);
         index.goLive();
-        QCOMPARE(test::summaryOf(index.shown()), std::prev(summaries.end())->second);
+        QCOMPARE(test::summaryOf(index.shownState()), std::prev(summaries.end())->second);
     }
 
     void findsRecordsByCauseAndTime() {
@@ -211,9 +211,9 @@ private slots:
         records.append(batch);
         QCOMPARE(records.effectsOf(1), (std::vector<std::uint64_t>{2, 4}));
         QCOMPARE(records.effectsOf(4), std::vector<std::uint64_t>{});
-        QCOMPARE(records.lastAt(VirtualTime::ofMs(3)), std::uint64_t{3});
-        QCOMPARE(records.lastAt(VirtualTime::ofMs(4)), std::uint64_t{3});
-        QCOMPARE(records.lastAt(VirtualTime::ofMs(-1)), std::uint64_t{0});
+        QCOMPARE(records.lastSeqAt(VirtualTime::ofMs(3)), std::uint64_t{3});
+        QCOMPARE(records.lastSeqAt(VirtualTime::ofMs(4)), std::uint64_t{3});
+        QCOMPARE(records.lastSeqAt(VirtualTime::ofMs(-1)), std::uint64_t{0});
     }
 
     void rejectsCommandsWhileViewingHistory() {
@@ -290,11 +290,11 @@ private slots:
         for (const char* text : {"client ada: create /a x", "client bob: create /b x"})
             ensemble.run(text);
         ensemble.settle();
-        run.log.setFilter(QStringLiteral("client ada"));
+        run.eventLog.setFilter(QStringLiteral("client ada"));
         test::finishSlicedWork();
         QStringList rows;
-        for (int row = 0; row < run.log.rowCount(); ++row)
-            rows << run.log.index(row, EventLogModel::Description).data().toString();
+        for (int row = 0; row < run.eventLog.rowCount(); ++row)
+            rows << run.eventLog.index(row, EventLogModel::Description).data().toString();
         const auto has = [&rows](const char* text) {
             return std::ranges::any_of(rows, [text](const QString& row) { return row.endsWith(QLatin1String(text)); });
         };
@@ -368,7 +368,7 @@ private slots:
         QCOMPARE(model.rowCount(), 15);
     }
 
-    /// The run is too long to read in one time slice. readTo() reads up to a given record immediately, and the model
+    /// The run is too long to read in one time slice. readUpTo() reads up to a given record immediately, and the model
     /// reads the rest in later event loop iterations.
     void longRunsAreReadInSlices() {
         RecordStore records;
@@ -380,7 +380,7 @@ private slots:
         for (int i = 0; i < Many; ++i)
             b.add({}, 1, trace::NodeFrozen{});
         records.append(b.take());
-        model.readTo(Many / 2);
+        model.readUpTo(Many / 2);
         QCOMPARE(model.rowCount(), Many / 2);
         QCOMPARE(model.rowOf(Many / 2), Many / 2 - 1);
         model.setFilter(QStringLiteral("matches no record"));

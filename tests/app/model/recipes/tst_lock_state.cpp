@@ -76,7 +76,7 @@ struct Fixture {
         ensemble.record(test::SmallEnsemble::Leader,
                         trace::ClientCall{connection, session, 1, opcode, ensemble.text(path)});
     }
-    QString lossSummary() { return describeLoss(lockState().lost.at(0)); }
+    QString lossSummary() { return describeLoss(lockState().recentLosses.at(0)); }
     LockState lockState() {
         ensemble.flush();
         return lockStateOf("/lock", ensemble.index, clients);
@@ -104,7 +104,7 @@ private slots:
         b.watch("b", "/lock/ffe__lock__0000000000");
         b.watch("c", "/lock/7bd__lock__0000000001");
         const LockState lock = b.lockState();
-        QVERIFY(lock.isLock);
+        QVERIFY(lock.isLockQueue);
         QCOMPARE(Fixture::holders(lock), QStringList{u"ada"_s});
         QCOMPARE(lock.queue[1].clientLabel, u"bob"_s);
         QCOMPARE(lock.queue[1].watchedEntry, std::optional<std::size_t>(0));
@@ -150,7 +150,7 @@ private slots:
         }
         const LockState lock = b.lockState();
         QCOMPARE(lock.wakeupCount, 2);
-        QVERIFY(!lock.isHerd);
+        QVERIFY(!lock.hasHerdEffect);
     }
 
     /// Each library considers only znodes that follow its own naming scheme.
@@ -160,11 +160,11 @@ private slots:
         b.join("b", "_c_1-lock-0000000001", "bob");
         b.join("c", "0aa__lock__0000000002", "cem");
         const LockState lock = b.lockState();
-        QVERIFY(lock.isSplit);
+        QVERIFY(lock.hasMixedLibraries);
         QCOMPARE(Fixture::holders(lock), (QStringList{u"ada"_s, u"bob"_s}));
         QStringList lockHolders;
         for (const LockHold& each : b.clients.locks.lockHolds())
-            lockHolders << holderOf(each, b.clients.requests);
+            lockHolders << lockHolderName(each, b.clients.requests);
         QCOMPARE(lockHolders, Fixture::holders(lock));
     }
 
@@ -186,9 +186,9 @@ private slots:
         Fixture b;
         b.join("a", "member-0000000000");
         b.join("b", "member-0000000001");
-        QVERIFY(!b.lockState().isLock);
+        QVERIFY(!b.lockState().isLockQueue);
         b.watch("b", "/lock/member-0000000000");
-        QVERIFY(b.lockState().isLock);
+        QVERIFY(b.lockState().isLockQueue);
     }
 
     void showsSessionIdForUnnamedHolder() {
@@ -214,7 +214,7 @@ private slots:
         for (int i = 0; i < 250; ++i)
             b.join("a", "x__lock__" + QString::number(i).rightJustified(10, u'0').toStdString());
         const LockState lock = b.lockState();
-        QCOMPARE(lock.length, std::size_t{250});
+        QCOMPARE(lock.queueLength, std::size_t{250});
         QCOMPARE(lock.queue.size(), LockState::MaxEntries);
     }
 
@@ -224,14 +224,14 @@ private slots:
         for (const char* client : {"a", "b", "c"})
             b.join(client, std::string(client) + "__lock__000000000" + std::to_string(client[0] - 'a'), client);
         b.expire(b.ensemble.sessionOf("b"));
-        QVERIFY(b.lockState().lost.empty());
+        QVERIFY(b.lockState().recentLosses.empty());
         b.expire(b.ensemble.sessionOf("a"));
         const LockState lock = b.lockState();
         QCOMPARE(lock.queue.size(), std::size_t{1});
-        QCOMPARE(lock.lost.at(0).clientLabel, u"a"_s);
-        QVERIFY(lock.lost.at(0).token < lock.queue.front().token);
+        QCOMPARE(lock.recentLosses.at(0).clientLabel, u"a"_s);
+        QVERIFY(lock.recentLosses.at(0).token < lock.queue.front().token);
         b.join("d", "a__lock__0000000003", "a");  // the program reconnects, but the loss stays on record
-        QCOMPARE(b.lockState().lost.size(), std::size_t{1});
+        QCOMPARE(b.lockState().recentLosses.size(), std::size_t{1});
     }
 
     void reportsLateExpiryNotification() {
@@ -243,14 +243,14 @@ private slots:
         const QString notNotified =
             u"The client's session expired at 3.0 s. It has not been notified and may still be "
             u"working. Meanwhile, b acquired the lock."_s;
-        QCOMPARE(describeLoss(b.lockState().lost.at(0)), notNotified);
+        QCOMPARE(describeLoss(b.lockState().recentLosses.at(0)), notNotified);
         b.ensemble.pass(12'000);
         b.notifyExpired();
-        QCOMPARE(describeLoss(b.lockState().lost.at(0)),
+        QCOMPARE(describeLoss(b.lockState().recentLosses.at(0)),
                  u"The client's session expired at 3.0 s. It was notified at 15.0 s and must stop on "
                  u"its own. It may have kept working for 12.0 s after b acquired the lock."_s);
         b.ensemble.index.seekToTime(VirtualTime::ofMs(9000));
-        QCOMPARE(describeLoss(b.lockState().lost.at(0)), notNotified);
+        QCOMPARE(describeLoss(b.lockState().recentLosses.at(0)), notNotified);
     }
 
     void expiredHolderMayWorkUntilShownOtherwise_data() {
@@ -299,9 +299,9 @@ private slots:
         b.notifyExpired();  // only b can have reconnected
         b.notifyExpired();  // b's second attempt
         const LockState lock = b.lockState();
-        QVERIFY(lock.lost.at(0).notice.kind == ExpiryNotice::Kind::Notified);
+        QVERIFY(lock.recentLosses.at(0).notice.kind == ExpiryNotice::Kind::Notified);
         QVERIFY(b.clients.expiries.rejectedSession(b.ensemble.index.records().size()) == next);
-        QVERIFY(describeLoss(lock.lost.at(1)).contains(u"probably exited"_s));
+        QVERIFY(describeLoss(lock.recentLosses.at(1)).contains(u"probably exited"_s));
     }
 
     void waiterThatExitedHasNotLostLock() {
@@ -316,9 +316,9 @@ private slots:
         b.ensemble.pass(500);
         b.expire(waiter);
         const LockState lock = b.lockState();
-        QCOMPARE(lock.lost.size(), std::size_t{1});
-        QCOMPARE(lock.lost[0].clientLabel, u"a"_s);
-        QVERIFY(lock.lost[0].next.isEmpty());
+        QCOMPARE(lock.recentLosses.size(), std::size_t{1});
+        QCOMPARE(lock.recentLosses[0].clientLabel, u"a"_s);
+        QVERIFY(lock.recentLosses[0].nextHolder.isEmpty());
     }
 
     /// Client libraries close a connection on which they receive nothing.
@@ -348,9 +348,9 @@ private slots:
         }
         const auto notices = [&b] {
             const LockState lock = b.lockState();
-            return std::pair(lock.lost.at(1).notice.kind, lock.lost.at(0).notice.kind);
+            return std::pair(lock.recentLosses.at(1).notice.kind, lock.recentLosses.at(0).notice.kind);
         };
-        QVERIFY(b.lockState().isLock && b.lockState().queue.empty());
+        QVERIFY(b.lockState().isLockQueue && b.lockState().queue.empty());
         QVERIFY(notices() == std::pair(None, None));
         b.notifyExpired();
         QVERIFY(notices() == std::pair(Unknown, Unknown));

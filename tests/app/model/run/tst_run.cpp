@@ -28,7 +28,7 @@ private slots:
         ensemble.settle();
         QVERIFY(run.hasUnsavedChanges());
         run.markSaved();
-        run.markAutomatic(command::RunRecipe{command::Recipe::Lock, "/lock"});
+        run.markCommandAsAutomatic(command::RunRecipe{command::Recipe::Lock, "/lock"});
         ensemble.run("recipe lock /lock");
         ensemble.settle();
         QVERIFY(!run.hasUnsavedChanges());
@@ -67,8 +67,8 @@ private slots:
         ensemble.observer = [&run](const trace::Batch& batch) { run.append(batch); };
         bool answered = false;
         connect(&run.index, &TraceIndex::updated, this, [&] {
-            const auto last = run.clients.requests.history().last("ada", run.index.now());
-            answered = last && !last->at.isNever();
+            const auto last = run.clients.requests.history().lastRequest("ada", run.index.now());
+            answered = last && !last->respondedAt.isNever();
         });
         ensemble.run("client ada: create /a");
         ensemble.flush();

@@ -72,11 +72,11 @@ private slots:
         f.apply(trace::WatchSet{Connection, Session, WatchKind::DataWatch, f.text("/b")});
         f.apply(trace::WatchFired{Connection, Session, tree::WatchEventType::NodeDeleted, f.text("/a")});
         const std::vector<WatchSpan>& watches = f.index.connection(Connection)->watches;
-        QVERIFY(watches[0].at(f.now) == tree::WatcherType::ChildWatches);
-        QVERIFY(!watches[1].at(f.now));
+        QVERIFY(watches[0].watchTablesAt(f.now) == tree::WatcherType::ChildWatches);
+        QVERIFY(!watches[1].watchTablesAt(f.now));
         f.apply(trace::WatchRemoved{Connection, Session, tree::WatcherType::AnyWatches, f.text("/a")});
-        QVERIFY(!watches[0].at(f.now));
-        QVERIFY(watches[2].at(f.now) == tree::WatcherType::DataWatches);
+        QVERIFY(!watches[0].watchTablesAt(f.now));
+        QVERIFY(watches[2].watchTablesAt(f.now) == tree::WatcherType::DataWatches);
     }
 
     void discardsWatchesAndClosedConnections() {
@@ -86,13 +86,13 @@ private slots:
         f.apply(trace::WatchSet{Connection, Session, WatchKind::DataWatch, f.text("/a")});
         f.apply(trace::WatchFired{Connection, Session, tree::WatchEventType::NodeDeleted, f.text("/a")});
         QVERIFY(f.index.connection(Connection)->watches.empty());
-        QVERIFY(f.index.fired().empty());
+        QVERIFY(f.index.watchEvents().empty());
 
         f.apply(trace::ClientDisconnected{Connection, Session, {}});
         QVERIFY(!f.index.connection(Connection));
         f.apply(trace::SessionExpired{Session});
         QVERIFY(f.index.connection(ConnectionId{2})->hasExpired);
-        QVERIFY(f.index.expired().empty());
+        QVERIFY(f.index.expiredSessions().empty());
         f.apply(trace::NodeKilled{});
         QVERIFY(!f.index.connection(ConnectionId{2}));
         QVERIFY(!f.index.connectionOf(Session, f.now));

@@ -22,11 +22,11 @@ struct PlayedScenario {
               scenario::expandBranches(
                   scenario::parse("scenario \"x\"\nensemble paxos " + settings + "\n" + steps + "\n", "test").value())
                   .front()),
-          index(runner.simulator().setting()) {
+          index(runner.simulator().ensembleSettings()) {
         runner.run();
         index.append(runner.takeBatch());
     }
-    QString headline() const { return paxosStatus(index.shown(), index.tables()).text; }
+    QString headline() const { return paxosStatus(index.shownState(), index.tables()).text; }
     /// Returns the run's headlines without consecutive duplicates.
     QStringList headlines() {
         QStringList out;
@@ -79,7 +79,7 @@ private slots:
         const QStringList headlines = run.headlines();
         QCOMPARE(headlines.first(4),
                  (QStringList{u"No proposals yet: any value can be chosen"_s,
-                              u"Nothing is chosen yet: any value can still win"_s, u"Only tea can be chosen now"_s,
+                              u"Nothing is chosen yet: any value is possible"_s, u"Only tea can be chosen now"_s,
                               u"tea is chosen, but no node knows it yet"_s}));
         QVERIFY(headlines.last().startsWith(u"tea is chosen, and "_s) ||
                 headlines.last().startsWith(u"tea is chosen and "_s));
@@ -172,7 +172,7 @@ private slots:
         for (const Caption* caption = &*learned; caption;) {
             const std::uint64_t cause = causeOf(*caption, log, run.index.records());
             if (cause == 0 || trace::as<trace::CommandIssued>(run.index.records().at(cause))) break;
-            caption = log.at(cause);
+            caption = log.captionAt(cause);
             titles << captionText(*caption, run.index, {}).title;
         }
         QVERIFY2(titles.contains(u"P2 must propose tea"_s), qPrintable(titles.join(u'\n')));
@@ -189,14 +189,14 @@ private slots:
             return learned ? learned->ballot : Ballot{};
         };
         const auto spansTwoBallots = [&](const Caption& each) {
-            return ballotOf(each.record.seq) && ballotOf(each.first) != ballotOf(each.record.seq);
+            return ballotOf(each.record.seq) && ballotOf(each.firstSeq) != ballotOf(each.record.seq);
         };
         const auto learned = std::ranges::find_if(log.captions(), spansTwoBallots);
         QVERIFY2(learned != log.captions().end(), qPrintable(run.captions().join(u'\n')));
         QStringList titles;
         for (const Caption* caption = &*learned; caption && titles.size() < 3;) {
             const std::uint64_t cause = causeOf(*caption, log, run.index.records());
-            caption = log.at(cause);
+            caption = log.captionAt(cause);
             if (caption) titles << captionText(*caption, run.index, {}).title;
         }
         QVERIFY2(titles.contains(u"P1 must propose coffee"_s), qPrintable(titles.join(u'\n')));
@@ -280,18 +280,18 @@ private slots:
     /// An acceptor rejects lower ballots before its promise is durable, and the state reflects that bound.
     void promiseTakesEffectBeforeItIsDurable() {
         PlayedScenario run("disk A1 hold\npropose P2 tea\nwait 100ms");
-        const PaxosNodeState& acceptor = run.index.shown().paxos().node(NodeId{3});
+        const PaxosNodeState& acceptor = run.index.shownState().paxos().node(NodeId{3});
         QVERIFY(!acceptor.promised);
         QVERIFY(acceptor.minBallot() == Ballot::of(1, NodeId{2}));
         PlayedScenario done("disk A1 hold\npropose P2 tea\nwait 100ms\ndisk A1 ok\nwait 100ms");
-        QVERIFY(!done.index.shown().paxos().node(NodeId{3}).pendingPromise);
-        QVERIFY(done.index.shown().paxos().node(NodeId{3}).promised);
+        QVERIFY(!done.index.shownState().paxos().node(NodeId{3}).pendingPromise);
+        QVERIFY(done.index.shownState().paxos().node(NodeId{3}).promised);
     }
 
     void wipedDiskIsEmptyImmediately() {
         PlayedScenario run("propose P1 tea\nexpect learned tea on L1\nkill A1\ndisk A1 wipe");
         QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
-        QVERIFY(run.index.shown().paxos().node(NodeId{3}).accepted == trace::TextRef{});
+        QVERIFY(run.index.shownState().paxos().node(NodeId{3}).acceptedValue == trace::TextRef{});
     }
 
     void reportsQueuedValue() {
@@ -317,7 +317,7 @@ private slots:
                 add(acceptor, trace::BallotPromised{ballot});
         }
         QCOMPARE(state.ballots().size(), PaxosState::MaxBallots);
-        QVERIFY(state.choosableValues(tables).isKnown && state.choosableValues(tables).any);
+        QVERIFY(state.choosableValues(tables).isKnown && state.choosableValues(tables).allowsAnyValue);
     }
 };
 

@@ -168,7 +168,7 @@ private slots:
         for (const int id : {1, 2})
             f.startLooking(id, trace::TimerFired{trace::TimerKind::LeaderTimeout});
         QCOMPARE(f.last().title, u"Nodes 1 and 2 are looking for a leader"_s);
-        QCOMPARE(f.captions().back().count, 2);
+        QCOMPARE(f.captions().back().recordCount, 2);
     }
 
     void stepDownLeavesProposalsInDoubt() {
@@ -192,14 +192,14 @@ private slots:
         f.at = ms(12'000);
         // Nodes 1 and 2 have the first two of the four transactions; only the old leader has the others.
         f.add(2, trace::EpochEstablished{Epoch{2}, txns[1], set({1, 2}).bits()});
-        QCOMPARE(f.captions().back().uncommitted, 1);
-        QCOMPARE(f.captions().back().dropped, 2);
+        QCOMPARE(f.captions().back().uncommittedCount, 1);
+        QCOMPARE(f.captions().back().droppedCount, 2);
         QVERIFY(f.last().explanation.contains(u"This commits 1 pending write(s)"_s));
         QVERIFY(f.last().explanation.contains(u"2 pending write(s) not in that history"_s));
         // The caption of the next epoch does not count these proposals again.
         f.at = ms(14'000);
         f.add(2, trace::EpochEstablished{Epoch{3}, txns[1], set({1, 2}).bits()});
-        QCOMPARE(f.captions().back().uncommitted + f.captions().back().dropped, 0);
+        QCOMPARE(f.captions().back().uncommittedCount + f.captions().back().droppedCount, 0);
     }
 
     void disconnectLeavesPendingWritesUnknown() {
@@ -232,11 +232,11 @@ private slots:
             f.at = f.at + ms(1000);
             f.add(0, trace::MessageDropped{f.add(3, f.b.message(1, kind, Z1, f.at)), reason});
         };
-        drop(trace::MessageKind::Proposal, trace::DropReason::Lost);
+        drop(trace::MessageKind::Proposal, trace::DropReason::DroppedByCommand);
         QCOMPARE(f.kind(), CaptionKind::MessageLost);
         QVERIFY(f.last().summary.startsWith(u"PROPOSAL was dropped on 3→1"_s));
         QVERIFY(f.last().explanation.contains(u"outside the fault model"_s));
-        drop(trace::MessageKind::Notification, trace::DropReason::Lost);
+        drop(trace::MessageKind::Notification, trace::DropReason::DroppedByCommand);
         QVERIFY(!f.last().explanation.contains(u"outside the fault model"_s));
         const auto before = f.captions().size();
         drop(trace::MessageKind::Proposal, trace::DropReason::ConnectionBroken);
@@ -313,7 +313,7 @@ private slots:
         QVERIFY(f.last().title.startsWith(u"50 "_s));
         // The caption covers 50 commits and is attached to the record of the last one.
         QCOMPARE(f.captions().back().record.at.us, f.at.us);
-        QCOMPARE(f.index.captions().at(f.captions().back().record.seq - 1)->kind, CaptionKind::FirstProposal);
+        QCOMPARE(f.index.captions().captionAt(f.captions().back().record.seq - 1)->kind, CaptionKind::FirstProposal);
     }
 
     void splitsLongBurstIntoSeveralCaptions() {
@@ -336,7 +336,7 @@ private slots:
         QCOMPARE(f.last().explanation, u"The leader commits it once 2 of 3 nodes confirm it is on disk."_s);
         f.at = ms(10'010);
         for (const int node : {1, 3}) {
-            f.add(node, trace::Persisted{trace::DurableKind::Txn, {}, txn, Z1});
+            f.add(node, trace::Persisted{trace::PersistedKind::Txn, {}, txn, Z1});
             f.add(3, trace::ProposalAcked{n(node), Z1});
         }
         f.add(3, trace::Committed{txn, Z1, set({1, 3}).bits()});
@@ -359,24 +359,24 @@ private slots:
         Fixture f;
         const auto txn = f.txn(tree::CreateTxn{"/a", {}, tree::openAcl()}, Z1);
         f.add(3, trace::Proposed{txn, Z1});
-        trace::Persisted has{trace::DurableKind::Txn, {}, txn, Z1};
+        trace::Persisted has{trace::PersistedKind::Txn, {}, txn, Z1};
         for (const int node : {1, 3}) {
             f.add(node, has);
             f.add(3, trace::ProposalAcked{n(node), Z1});
         }
         f.add(3, trace::Committed{txn, Z1, set({1, 3}).bits()});
         QVERIFY2(f.last().summary.endsWith(u"2 of 3 nodes acknowledged it (1 and 3)."_s), qPrintable(f.last().summary));
-        if (snapshot) has.what = trace::DurableKind::Snapshot;
+        if (snapshot) has.what = trace::PersistedKind::Snapshot;
         f.add(2, has);
         QVERIFY2(f.last().summary.contains(u"2 of 3"_s), qPrintable(f.last().summary));
         const trace::MessageSent ack =
             f.b.message(3, trace::MessageKind::Ack, snapshot ? Zxid::of(Epoch{1}, 0) : Z1, f.at);
         f.add(3, trace::MessageReceived{f.add(2, ack), n(2), ack.kind, ack.channel});
         QVERIFY2(f.last().summary.endsWith(u"all 3 nodes acknowledged it."_s), qPrintable(f.last().summary));
-        QCOMPARE(f.index.proposals().back().durable.size(), 3);
+        QCOMPARE(f.index.proposals().back().persistedBy.size(), 3);
         f.add(2, trace::DiskLost{});
         f.index.append(f.b.take());
-        QCOMPARE(f.index.proposals().back().durable, set({1, 3}));
+        QCOMPARE(f.index.proposals().back().persistedBy, set({1, 3}));
     }
 
     void failedWriteChangesNothing() {
@@ -445,7 +445,7 @@ private slots:
         };
         QCOMPARE(refuse(1, trace::AbandonReason::NoLeader), std::uint64_t{0});
         const std::uint64_t killed = f.add(2, trace::NodeKilled{});
-        QCOMPARE(refuse(2, trace::AbandonReason::NoServer), killed);
+        QCOMPARE(refuse(2, trace::AbandonReason::ServerUnresponsive), killed);
         QCOMPARE(refuse(1, trace::AbandonReason::NoLeader), killed);
         f.add(2, trace::NodeStarted{2});
         QCOMPARE(refuse(1, trace::AbandonReason::NoLeader), std::uint64_t{0});
@@ -597,7 +597,7 @@ private slots:
         QCOMPARE(f.last().summary, u"This deleted 1 ephemeral znode(s): /lock."_s);
         QCOMPARE(f.last().explanation, why);
         for (const Caption& caption : f.captions())
-            if (caption.expired) QCOMPARE(causeOf(caption, f.index.captions(), f.index.records()), cause);
+            if (caption.isExpired) QCOMPARE(causeOf(caption, f.index.captions(), f.index.records()), cause);
     }
 
     /// If the user expires a session, the caption names the command and links to it.
@@ -624,7 +624,7 @@ private slots:
             f.add(id, trace::WatchFired{ConnectionId{static_cast<std::uint32_t>(id)}, SessionId{id},
                                         tree::WatchEventType::NodeDataChanged, path});
         }
-        QCOMPARE(f.captions().back().count, 2);
+        QCOMPARE(f.captions().back().recordCount, 2);
         QVERIFY(f.last().summary.contains(u"NodeDataChanged"_s));
         QVERIFY(f.last().title.contains(u"/config"_s));
         QVERIFY(f.last().explanation.contains(u"must read"_s));
@@ -638,16 +638,16 @@ private slots:
             QCOMPARE(f.kind(), kind);
             QVERIFY(!f.last().summary.isEmpty());
         };
-        check(0, trace::HoldChanged{n(1), n(2), true, true, {}, {}, {}}, CaptionKind::Held);
+        check(0, trace::HoldChanged{n(1), n(2), true, true, {}, {}, {}}, CaptionKind::HoldStarted);
         check(0, trace::HoldChanged{n(1), n(2), false, true, {}, {}, {}}, CaptionKind::HoldEnded);
-        check(0, trace::LinkClogged{n(1), n(2), ms(99'000)}, CaptionKind::Slowed);
+        check(0, trace::LinkClogged{n(1), n(2), ms(99'000)}, CaptionKind::TimingFault);
         check(0, trace::LinkDelayed{n(1), n(2), {}, {}}, CaptionKind::FaultCleared);
-        check(1, trace::NodeSlowed{ms(5)}, CaptionKind::Slowed);
+        check(1, trace::NodeSlowed{ms(5)}, CaptionKind::TimingFault);
         check(1, trace::NodeSlowed{{}}, CaptionKind::FaultCleared);
-        check(1, trace::ClockChanged{ms(5), 1000}, CaptionKind::Slowed);
+        check(1, trace::ClockChanged{ms(5), 1000}, CaptionKind::TimingFault);
         QVERIFY(f.last().explanation.contains(u"do not depend on clocks"_s));
         check(1, trace::ClockChanged{{}, 1000}, CaptionKind::FaultCleared);
-        check(1, trace::TimersHeld{true}, CaptionKind::Slowed);
+        check(1, trace::TimersHeld{true}, CaptionKind::TimingFault);
         QVERIFY(f.last().title.contains(u"timers are paused"_s));
         check(1, trace::TimersHeld{false}, CaptionKind::FaultCleared);
         check(1, trace::ReadOnlyChanged{true, Z1}, CaptionKind::ReadOnly);
@@ -662,13 +662,13 @@ private slots:
         f.add(1, trace::NodeStarted{2});
         const auto& captions = f.captions();
         const std::uint64_t last = captions.back().record.seq;
-        QCOMPARE(log.at(last)->kind, CaptionKind::Restarted);
-        QCOMPARE(log.at(last - 1)->kind, CaptionKind::Killed);
-        QCOMPARE(log.at(log.before(last)->record)->kind, CaptionKind::Killed);
-        QCOMPARE(log.at(log.after(last - 1)->record)->kind, CaptionKind::Restarted);
-        QVERIFY(!log.after(last));
-        QVERIFY(!log.at(0));
-        QVERIFY(!log.before(captions.front().record.seq));
+        QCOMPARE(log.captionAt(last)->kind, CaptionKind::Restarted);
+        QCOMPARE(log.captionAt(last - 1)->kind, CaptionKind::Killed);
+        QCOMPARE(log.captionAt(log.previousCaptionCursor(last)->recordSeq)->kind, CaptionKind::Killed);
+        QCOMPARE(log.captionAt(log.nextCaptionCursor(last - 1)->recordSeq)->kind, CaptionKind::Restarted);
+        QVERIFY(!log.nextCaptionCursor(last));
+        QVERIFY(!log.captionAt(0));
+        QVERIFY(!log.previousCaptionCursor(captions.front().record.seq));
     }
 
     /// Narration stays valid until the user changes something. The scenario's own commands do not invalidate it.
@@ -681,13 +681,13 @@ private slots:
         f.at = ms(60'000);
         const auto heals = f.add(0, trace::CommandIssued{trace::CommandSource::Scenario, {}});
         f.captions();
-        QVERIFY(f.index.captions().narration(heals));
+        QVERIFY(f.index.captions().narrationAt(heals));
         const auto acts = f.add(0, trace::CommandIssued{trace::CommandSource::User, {}});
         f.captions();
-        QVERIFY(f.index.captions().narration(heals));
-        QVERIFY(!f.index.captions().narration(acts));
-        QVERIFY(!f.index.captions().isUserInControl(heals));
-        QVERIFY(f.index.captions().isUserInControl(acts));
+        QVERIFY(f.index.captions().narrationAt(heals));
+        QVERIFY(!f.index.captions().narrationAt(acts));
+        QVERIFY(!f.index.captions().isLastCommandFromUser(heals));
+        QVERIFY(f.index.captions().isLastCommandFromUser(acts));
     }
 
     /// Narration is replaced by the event that the scenario's next command causes.
@@ -701,8 +701,8 @@ private slots:
         const auto command = f.add(0, trace::CommandIssued{trace::CommandSource::Scenario, {}});
         const auto killed = f.add(1, trace::NodeKilled{1}, command);
         f.captions();
-        QVERIFY(f.index.captions().narration(command));
-        QVERIFY(!f.index.captions().narration(killed));
+        QVERIFY(f.index.captions().narrationAt(command));
+        QVERIFY(!f.index.captions().narrationAt(killed));
     }
 
     /// Writes from built-in clients are never merged, however close together they are in virtual time.
@@ -822,14 +822,14 @@ private slots:
         f.at = ms(20'000);
         f.add(1, trace::NodeStarted{2});
         const std::uint64_t started = f.captions().back().record.seq;
-        QVERIFY(!log.narration(killed));
-        QCOMPARE(log.narration(quiet)->message.text, std::string("second"));
-        QVERIFY(log.narration(started));
-        QCOMPARE(log.before(started)->record, quiet);
-        QCOMPARE(log.before(quiet)->record, killed);
-        QCOMPARE(log.after(killed)->record, quiet);
-        QCOMPARE(log.after(quiet)->record, started);
-        QVERIFY(!log.after(started));
+        QVERIFY(!log.narrationAt(killed));
+        QCOMPARE(log.narrationAt(quiet)->message.text, std::string("second"));
+        QVERIFY(log.narrationAt(started));
+        QCOMPARE(log.previousCaptionCursor(started)->recordSeq, quiet);
+        QCOMPARE(log.previousCaptionCursor(quiet)->recordSeq, killed);
+        QCOMPARE(log.nextCaptionCursor(killed)->recordSeq, quiet);
+        QCOMPARE(log.nextCaptionCursor(quiet)->recordSeq, started);
+        QVERIFY(!log.nextCaptionCursor(started));
     }
 };
 

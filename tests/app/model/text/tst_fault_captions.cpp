@@ -17,7 +17,7 @@ namespace {
 
 struct Fixture {
     sim::Simulator simulator;
-    TraceIndex index{simulator.setting()};
+    TraceIndex index{simulator.ensembleSettings()};
     RequestTracker requests;
 
     explicit Fixture(Protocol protocol = Protocol::Zab) : simulator(configOf(protocol)) { pass(3000); }
@@ -39,7 +39,7 @@ struct Fixture {
         return captions.empty() ? CaptionText() : captionText(captions.back(), index, requests);
     }
     QString title(const char* command) { return execute(command).title; }
-    QString status() const { return statusSentence(index.shown(), index.membership()); }
+    QString status() const { return statusSentence(index.shownState(), index.membership()); }
 };
 
 }  // namespace
@@ -64,7 +64,7 @@ private slots:
 
     void slowNodesDelayCommitsOnlyWithoutFastQuorum() {
         Fixture b;
-        QCOMPARE(b.execute("slow 1 5ms").explanation, u"Commits are not delayed, but its own clients are."_s);
+        QCOMPARE(b.execute("slow 1 5ms").explanation, u"Its clients are delayed, but commits are not."_s);
         QCOMPARE(b.execute("slow 2 5ms").explanation,
                  u"Every quorum includes a slow node, so every decision is delayed."_s);
         b.execute("slow 1,2 ok");

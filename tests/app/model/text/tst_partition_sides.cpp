@@ -122,7 +122,7 @@ private slots:
         addSides(b, nodes);
         index.append(b.take());
         QStringList titles;
-        for (const PartitionSide& side : partitionSides(index.shown(), membership))
+        for (const PartitionSide& side : partitionSides(index.shownState(), membership))
             titles << sideTitle(side, membership);
         QTEST(titles, "titles");
     }
@@ -143,8 +143,8 @@ private slots:
         for (const auto& [from, to] : cuts)
             b.add(VirtualTime::ofMs(7), 0, trace::LinkChanged{id(from), id(to), trace::LinkState::Cut});
         index.append(b.take());
-        QVERIFY(partitionSides(index.shown(), index.membership()).empty());
-        QCOMPARE(index.shown().cutAt().us, VirtualTime::ofMs(7).us);
+        QVERIFY(partitionSides(index.shownState(), index.membership()).empty());
+        QCOMPARE(index.shownState().lastCutTime().us, VirtualTime::ofMs(7).us);
     }
 
     void crashedNodeIsNotBridge() {
@@ -157,7 +157,7 @@ private slots:
         }
         index.append(b.take());
         QStringList titles;
-        for (const PartitionSide& side : partitionSides(index.shown(), index.membership()))
+        for (const PartitionSide& side : partitionSides(index.shownState(), index.membership()))
             titles << sideTitle(side, index.membership());
         QCOMPARE(titles, QStringList({u"2 of 5: no quorum"_s, u"2 of 5: no quorum"_s, u"0 of 5: no quorum"_s}));
     }
@@ -200,7 +200,7 @@ private slots:
             if (!word.startsWith(u'>')) b.add({}, 0, trace::LinkChanged{id(other), id(one), trace::LinkState::Cut});
         }
         index.append(b.take());
-        const Connectivity reach = connectivityOf(index.shown(), index.membership()).value_or(Connectivity());
+        const Connectivity reach = connectivityOf(index.shownState(), index.membership()).value_or(Connectivity());
         QTEST(reach.title, "title");
         QTEST(reach.quorumSummary, "whoLeads");
     }

@@ -33,7 +33,7 @@ constexpr Zxid At = Zxid::of(Epoch{2}, 5);
 const std::map<QString, QString>& exceptions() {
     static const std::map<QString, QString> list{
         {u"disk fault: nofiles"_s, u"is out of file descriptors"_s},
-        {u"disk fault: short"_s, u"disk is making partial writes"_s},
+        {u"disk fault: short"_s, u"disk is performing partial writes"_s},
     };
     return list;
 }
@@ -156,7 +156,7 @@ private:
         add(trace::MessageHeld{9});
         add(trace::MessageReleased{9, {}});
         add(trace::MessageReceived{9, One, MessageKind::Commit, trace::Channel::Quorum});
-        for (const auto reason : upTo(trace::DropReason::Lost))
+        for (const auto reason : upTo(trace::DropReason::DroppedByCommand))
             add(trace::MessageDropped{9, reason});
         add(trace::MessageDuplicated{9, 11});
         add(trace::ConnectionOpened{Two, trace::Channel::Quorum, 1});
@@ -223,9 +223,9 @@ private:
 
     void disks() {
         add(trace::TxnLogged{txn(), At});
-        for (const auto what : upTo(trace::DurableKind::CurrentEpoch))
+        for (const auto what : upTo(trace::PersistedKind::CurrentEpoch))
             add(trace::Persisted{what, Epoch{3}, txn(), At});
-        add(trace::Persisted{trace::DurableKind::Txn, {}, {}, {}});
+        add(trace::Persisted{trace::PersistedKind::Txn, {}, {}, {}});
         add(trace::SnapshotStarted{At});
         for (const Zxid snapshot : {Zxid{}, At})
             for (const Zxid last : {Zxid{}, At})
@@ -281,7 +281,7 @@ private:
         add(authenticated);
         add(trace::ResponseReceived{Session, tree::ErrorCode::Ok, At});
         using enum trace::AbandonReason;
-        for (const auto outcome : {Unknown, NoServer, NoQuorum, NoLeader})
+        for (const auto outcome : {OutcomeUnknown, ServerUnresponsive, NoQuorum, NoLeader})
             add(trace::RequestAbandoned{text("ada"), 2, outcome});
     }
     void sessionsAndWatches() {
@@ -353,7 +353,7 @@ private slots:
                 QCOMPARE(RecordText::describe(record, samples.tables), expectedText(record, samples.tables));
             }
         }
-        QCOMPARE(kinds.size(), trace::EventTypeSet::Count);
+        QCOMPARE(kinds.size(), trace::EventTypeSet::EventTypeCount);
     }
 
     void everyExceptionOccurs() {
@@ -373,16 +373,17 @@ private slots:
     void lineIncludesTimeAndNode() {
         const trace::Tables tables;
         const trace::Record ofNode{1, VirtualTime::ofMs(12345), 0, NodeId{3}, trace::NodeFrozen{}};
-        QCOMPARE(RecordText::line(ofNode, tables), u"12.345 s  node 3  was frozen"_s);
+        QCOMPARE(RecordText::describeLine(ofNode, tables), u"12.345 s  node 3  was frozen"_s);
         const trace::Record ofNone{1, VirtualTime::ofMs(12345), 0, {}, trace::LinkChanged{One, Two, {}}};
-        QCOMPARE(RecordText::line(ofNone, tables), QString::fromStdString(trace::transcriptLine(ofNone, tables)));
+        QCOMPARE(RecordText::describeLine(ofNone, tables),
+                 QString::fromStdString(trace::transcriptLine(ofNone, tables)));
     }
 
     void usesNamesOfPaxosNodes() {
         trace::Tables tables;
-        tables.setRoles(PaxosRules::withSeparateRoles(1, 3, 1));
+        tables.setPaxosRoles(PaxosRules::withSeparateRoles(1, 3, 1));
         const trace::Record record{1, {}, 0, Two, trace::MessageReceived{9, One, MessageKind::Prepare, {}}};
-        QCOMPARE(RecordText::line(record, tables), u"0.000 s  A1  received PREPARE from P1"_s);
+        QCOMPARE(RecordText::describeLine(record, tables), u"0.000 s  A1  received PREPARE from P1"_s);
     }
 
     void formsEnglishPlurals() {

@@ -53,7 +53,7 @@ private slots:
         for (int y = 0; y < image.height(); ++y)
             for (int x = 0; x < image.width(); ++x)
                 lightest = std::max(lightest, qGray(image.pixel(x, y)));
-        QVERIFY(lightest > qGray(theme.raised.rgb()));  // there is text
+        QVERIFY(lightest > qGray(theme.raisedSurface.rgb()));  // there is text
         QVERIFY2(lightest <= qGray(theme.down.rgb()) + 4, qPrintable(QString::number(lightest)));
     }
 
@@ -70,7 +70,7 @@ private slots:
         int dark = 0;
         for (int y = 0; y < image.height(); ++y) {
             for (int x = 0; x < image.width(); ++x) {
-                light += contrast(image.pixelColor(x, y), theme.onAccent) < 1.5;
+                light += contrast(image.pixelColor(x, y), theme.textOnAccent) < 1.5;
                 dark += contrast(image.pixelColor(x, y), theme.text) < 1.5;
             }
         }
@@ -180,9 +180,10 @@ private slots:
     void textAndLinesHaveEnoughContrast() {
         for (const Theme& t : {lightTheme(), darkTheme()}) {
             for (const QColor& foreground :
-                 {t.text, t.muted, t.leading, t.following, t.looking, t.down, t.frozen, t.good, t.bad})
+                 {t.text, t.mutedText, t.leading, t.following, t.looking, t.down, t.frozen, t.good, t.bad})
                 for (const QColor& background :
-                     {t.background, t.surface, t.raised, t.soft, t.goodSide, t.lookingSide, t.badSide})
+                     {t.background, t.surface, t.raisedSurface, t.selectionBackground, t.quorumSideBackground,
+                      t.electingSideBackground, t.noQuorumSideBackground})
                     QVERIFY2(contrast(foreground, background) >= 4.5,
                              qPrintable(QStringLiteral("%1 on %2: %3")
                                             .arg(foreground.name(), background.name())

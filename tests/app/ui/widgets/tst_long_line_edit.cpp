@@ -83,12 +83,12 @@ private slots:
         LongLineEdit edit;
         const QString line(LongLineEdit::ChunkLength * 2, u'x');
         edit.setText(line);
-        edit.goTo(1, LongLineEdit::ChunkLength + 1);
+        edit.moveCursorTo(1, LongLineEdit::ChunkLength + 1);
         for (int i = 0; i < 6; ++i)
             QTest::keyClick(&edit, Qt::Key_Backspace);
         QCOMPARE(edit.text(), line.chopped(6));
         edit.setText(line);
-        edit.goTo(1, LongLineEdit::ChunkLength - 1);
+        edit.moveCursorTo(1, LongLineEdit::ChunkLength - 1);
         for (int i = 0; i < 6; ++i)
             QTest::keyClick(&edit, Qt::Key_Delete);
         QCOMPARE(edit.text(), line.chopped(6));
@@ -114,7 +114,7 @@ private slots:
         LongLineEdit edit;
         const QString piece(LongLineEdit::ChunkLength, u'x');
         edit.setText(piece + piece);
-        edit.goTo(1, 3);
+        edit.moveCursorTo(1, 3);
         edit.moveCursor(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
         QTest::keyClick(&edit, Qt::Key_Delete);
         QCOMPARE(edit.text(), u"xx"_s + piece);
@@ -150,12 +150,12 @@ private slots:
         LongLineEdit edit;
         edit.show();
         edit.setText(numberedLines());
-        edit.goTo(30'001, 3);
+        edit.moveCursorTo(30'001, 3);
         const QPoint point = edit.cursorRect().center();
         QTest::mouseDClick(edit.viewport(), Qt::LeftButton, {}, point);
         QTest::mouseClick(edit.viewport(), Qt::LeftButton, {}, point);
         QCOMPARE(edit.textCursor().selectedText(), u"30000"_s);
-        edit.goTo(30'001, 3);
+        edit.moveCursorTo(30'001, 3);
         QTest::keyClick(&edit, Qt::Key_End);
         QTest::keyClick(&edit, Qt::Key_Exclam);
         QVERIFY(edit.text().contains(u"\n30000!\n30001\n"_s));
@@ -170,10 +170,10 @@ private slots:
     void goesToLineAndColumn() {
         LongLineEdit edit;
         edit.setText(u"one\n"_s + QString(1500, u'a') + u"B\nlast"_s);
-        edit.goTo(2, 1501);
+        edit.moveCursorTo(2, 1501);
         QTest::keyClick(&edit, Qt::Key_Delete);
         QCOMPARE(edit.text(), u"one\n"_s + QString(1500, u'a') + u"\nlast"_s);
-        edit.goTo(9, 9);
+        edit.moveCursorTo(9, 9);
         QTest::keyClick(&edit, Qt::Key_Exclam);
         QVERIFY(edit.text().endsWith(u"last!"_s));
     }

@@ -33,7 +33,7 @@ struct Fixture {
         ensemble.run("client ada: create -e /e x");
         ensemble.settle();
         live.setEndpoints({{NodeId{1}, 2181}});
-        panel = std::make_unique<ClientsPanel>(Context{run, ensemble, live}, u"127.0.0.1"_s);
+        panel = std::make_unique<ClientsPanel>(ViewContext{run, ensemble, live}, u"127.0.0.1"_s);
         panel->show();
         sessions = panel->findChild<QTreeView*>(u"sessionTree"_s);
     }
@@ -61,7 +61,7 @@ private slots:
         test::SmallEnsemble ensemble;
         for (const int page : {1, 0}) {
             b.panel->setCurrentIndex(page);
-            QCOMPARE(ClientsPanel(Context{next, ensemble, b.live}, u"127.0.0.1"_s).currentIndex(), page);
+            QCOMPARE(ClientsPanel(ViewContext{next, ensemble, b.live}, u"127.0.0.1"_s).currentIndex(), page);
         }
     }
 
@@ -73,7 +73,7 @@ private slots:
         QCOMPARE(b.panel->currentIndex(), 0);
         QTest::keyClick(b.sessions, Qt::Key_Down);
         QTest::keyClick(b.sessions, Qt::Key_Return);
-        QCOMPARE(b.run.state.selectedNode().value, 1);
+        QCOMPARE(b.run.viewState.selectedNode().value, 1);
         QTest::keyClick(b.sessions, Qt::Key_Down);
         QTest::keyClick(b.sessions, Qt::Key_Return);
         QCOMPARE(chosen.size(), 1);

@@ -56,7 +56,7 @@ private slots:
         QCOMPARE(b.details(0),
                  (QStringList{u"connection 2 | on node 1"_s, u"/e | ephemeral"_s, u"/e | watch: one-time data"_s}));
         QCOMPARE(b.stateText(0), u"connected"_s);
-        QVERIFY(!b.model.index(0, SessionModel::StateColumn).data(SessionModel::FractionRole).isValid());
+        QVERIFY(!b.model.index(0, SessionModel::StateColumn).data(SessionModel::TimeoutFractionRole).isValid());
     }
 
     void firedWatchMovesFromSessionToFiredList() {
@@ -140,7 +140,7 @@ private slots:
         b.ensemble.record(b.ensemble.Leader, trace::TimerFired{});
         b.refresh();
         QVERIFY2(b.stateText(0).contains(u"2.5 s"_s), qPrintable(b.stateText(0)));
-        const QVariant fraction = b.model.index(0, SessionModel::StateColumn).data(SessionModel::FractionRole);
+        const QVariant fraction = b.model.index(0, SessionModel::StateColumn).data(SessionModel::TimeoutFractionRole);
         QVERIFY(qAbs(fraction.toDouble() - 0.625) < 0.001);
         b.ensemble.pass(9000);
         const SessionId session = b.ensemble.sessionOf("ada");

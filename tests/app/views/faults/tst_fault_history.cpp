@@ -63,11 +63,11 @@ public:
                            .arg(n.alive)
                            .arg(off)
                            .arg(n.frozen)
-                           .arg(n.cost.us)
+                           .arg(n.processingDelay.us)
                            .arg(n.clockOffset.us)
-                           .arg(n.clockPerMille) +
+                           .arg(n.clockRatePerMille) +
                        (n.timersHeld ? u" timers"_s : QString());
-            for (const trace::DiskChanged& fault : n.disk.changes())
+            for (const trace::DiskChanged& fault : n.disk.toEvents())
                 out.last() += u", disk %1 %2"_s.arg(static_cast<int>(fault.state)).arg(fault.factor);
         }
         const auto link = [&out](const char* what, NodeId from, NodeId to, std::int64_t more) {
@@ -82,7 +82,7 @@ public:
             if (until > index.now()) link("clog", pair.first, pair.second, until.us);
         for (const trace::HoldChanged& hold : index.holds())
             link(hold.anyKind ? "hold" : "hold a kind", hold.from, hold.to, static_cast<std::int64_t>(hold.path.index));
-        for (const auto& [name, fault] : index.live().clientFaults())
+        for (const auto& [name, fault] : index.liveState().clientFaults())
             out << u"client %1: cut off from %2, %3 later"_s.arg(QString::fromStdString(name))
                        .arg(fault.cutFrom)
                        .arg(fault.delay.us);
@@ -91,7 +91,7 @@ public:
     }
 
     sim::Simulator simulator{sim::SimulatorConfig{}};
-    TraceIndex index{simulator.setting()};
+    TraceIndex index{simulator.ensembleSettings()};
     ClientInfo clients{index};
     FaultHistory history{*this, index.records(), clients.requests};
     QStringList lines;
@@ -157,8 +157,8 @@ class TstFaultHistory : public QObject {
 
 private slots:
     void labelContainsActionNameAndCommand() {
-        QCOMPARE(commandLabel(QStringLiteral("kill leader")), QStringLiteral("crash (kill leader)"));
-        QCOMPARE(commandLabel(QStringLiteral("fire init 1")), QStringLiteral("fire init 1"));
+        QCOMPARE(labelForCommand(QStringLiteral("kill leader")), QStringLiteral("crash (kill leader)"));
+        QCOMPARE(labelForCommand(QStringLiteral("fire init 1")), QStringLiteral("fire init 1"));
     }
 
     void hasNothingToUndoInitially() {
@@ -193,12 +193,12 @@ private slots:
         b.submitAsUser("delay 2->3 70ms exp");
         b.submitAsUser("hold timers 3");
         b.submitAsUser("heal all");
-        QVERIFY(!b.simulator.linkCut(NodeId{1}, NodeId{2}) && b.index.holds().empty());
+        QVERIFY(!b.simulator.isLinkCut(NodeId{1}, NodeId{2}) && b.index.holds().empty());
         b.undo();
         for (const auto& [from, to] : {std::pair{1, 2}, {2, 1}, {3, 1}})
             QVERIFY(
-                b.simulator.linkCut(NodeId{static_cast<std::uint8_t>(from)}, NodeId{static_cast<std::uint8_t>(to)}));
-        QVERIFY(!b.simulator.linkCut(NodeId{1}, NodeId{3}));
+                b.simulator.isLinkCut(NodeId{static_cast<std::uint8_t>(from)}, NodeId{static_cast<std::uint8_t>(to)}));
+        QVERIFY(!b.simulator.isLinkCut(NodeId{1}, NodeId{3}));
         QCOMPARE(b.index.holds().size(), std::size_t{1});
         QCOMPARE(b.index.delays().at({NodeId{2}, NodeId{3}}).by.ms(), 70);
         QVERIFY(b.index.delays().at({NodeId{2}, NodeId{3}}).distribution == trace::LatencyDistribution::Exponential);
@@ -214,24 +214,24 @@ private slots:
         b.submitAsUser("disk 3 slow 4");
         b.submitAsUser("disk 3 full");
         const auto disk = [&b] { return b.index.node(NodeId{3}).disk; };
-        QVERIFY(disk().has(trace::DiskState::Full) && disk().factor() == 4);
+        QVERIFY(disk().has(trace::DiskState::Full) && disk().slowdownFactor() == 4);
         b.undo();
-        QVERIFY(!disk().has(trace::DiskState::Full) && disk().factor() == 4);
+        QVERIFY(!disk().has(trace::DiskState::Full) && disk().slowdownFactor() == 4);
         b.undo();
-        QVERIFY(!disk().any());
+        QVERIFY(!disk().hasAnyFault());
         b.undo();
-        QCOMPARE(b.index.node(NodeId{1}).clockPerMille, std::uint32_t{1000});
+        QCOMPARE(b.index.node(NodeId{1}).clockRatePerMille, std::uint32_t{1000});
         QCOMPARE(b.index.node(NodeId{1}).clockOffset.ms(), 3000);
         b.undo();
         QCOMPARE(b.index.node(NodeId{1}).clockOffset.us, 0);
         b.undo();
-        QCOMPARE(b.index.node(NodeId{2}).cost.ms(), 5);
+        QCOMPARE(b.index.node(NodeId{2}).processingDelay.ms(), 5);
         b.undo();
-        QCOMPARE(b.index.node(NodeId{2}).cost.us, 0);
+        QCOMPARE(b.index.node(NodeId{2}).processingDelay.us, 0);
         for (int i = 0; i < 6; ++i)
             b.redo();
-        QCOMPARE(b.index.node(NodeId{2}).cost.ms(), 20);
-        QVERIFY(disk().has(trace::DiskState::Full) && disk().factor() == 4);
+        QCOMPARE(b.index.node(NodeId{2}).processingDelay.ms(), 20);
+        QVERIFY(disk().has(trace::DiskState::Full) && disk().slowdownFactor() == 4);
     }
 
     void groupsCommandsOfOneClickIntoOneEntry() {
@@ -239,7 +239,7 @@ private slots:
         b.history.submitAll({command::parse("cut 1<->2").value(), command::parse("freeze 3").value()});
         b.observe();
         b.undo();
-        QVERIFY(!b.simulator.linkCut(NodeId{1}, NodeId{2}) && !b.simulator.frozen(NodeId{3}));
+        QVERIFY(!b.simulator.isLinkCut(NodeId{1}, NodeId{2}) && !b.simulator.frozen(NodeId{3}));
         QVERIFY(!b.history.canUndo());
         QCOMPARE(b.lines.mid(2), (QStringList{u"thaw 3"_s, u"heal 1<->2"_s}));
     }
@@ -299,7 +299,7 @@ private slots:
         b.undo();
         b.redo();
         QCOMPARE(b.lines.mid(3), (QStringList{u"thaw client x"_s, u"freeze client x"_s}));
-        QVERIFY(b.simulator.linkCut(NodeId{1}, NodeId{2}));
+        QVERIFY(b.simulator.isLinkCut(NodeId{1}, NodeId{2}));
     }
 
     /// A killed client cannot be restarted, so undo reverts the previous fault instead.
@@ -333,9 +333,9 @@ private slots:
         QCOMPARE(b.lines.last(), u"delay 1->2 ok"_s);
         b.undo();
         QCOMPARE(b.lines.mid(b.lines.size() - 2), (QStringList{u"disk 2 ok"_s, u"restart 2"_s}));
-        QVERIFY(b.simulator.alive(NodeId{2}) && !b.index.node(NodeId{2}).disk.any() && !b.history.canUndo());
+        QVERIFY(b.simulator.alive(NodeId{2}) && !b.index.node(NodeId{2}).disk.hasAnyFault() && !b.history.canUndo());
         b.redo();
-        QVERIFY(!b.simulator.alive(NodeId{2}) && b.index.node(NodeId{2}).disk.any());
+        QVERIFY(!b.simulator.alive(NodeId{2}) && b.index.node(NodeId{2}).disk.hasAnyFault());
     }
 
     /// Renaming a client is not a fault. The client's faults carry over to its new name.
@@ -350,13 +350,13 @@ private slots:
         b.undo();
         b.undo();
         QCOMPARE(b.lines.mid(5), (QStringList{u"heal client joe at 2"_s, u"delay client joe ok"_s}));
-        QVERIFY(b.index.live().clientFaults().empty() && !b.history.canUndo());
+        QVERIFY(b.index.liveState().clientFaults().empty() && !b.history.canUndo());
         b.redo();
-        QCOMPARE(b.index.live().clientFaults().at("joe").delay.ms(), 300);
+        QCOMPARE(b.index.liveState().clientFaults().at("joe").delay.ms(), 300);
         b.undo();
         b.submitAsUser("name conn 51 mary");
         b.redo();
-        QCOMPARE(b.index.live().clientFaults().at("mary").delay.ms(), 300);
+        QCOMPARE(b.index.liveState().clientFaults().at("mary").delay.ms(), 300);
     }
 
     void followsRenameOnSecondConnection() {
@@ -365,8 +365,8 @@ private slots:
         request.timeoutMs = 4000;
         const auto connect = [&](ConnectionId connection) {
             for (const command::Command& each : std::vector<command::Command>{
-                     command::ConnectionOpen{connection, NodeId{1}}, command::NameClient{connection, "python3"},
-                     command::ConnectionSend{connection, codec::encodeConnectRequest(request)}})
+                     command::OpenClientConnection{connection, NodeId{1}}, command::NameClient{connection, "python3"},
+                     command::SendClientBytes{connection, codec::encodeConnectRequest(request)}})
                 QVERIFY(b.simulator.execute(each, trace::CommandSource::ExternalClient));
             b.runFor(500);
         };
@@ -423,7 +423,7 @@ private slots:
         QCOMPARE(b.history.undoText(), u"disk 3 crash 900"_s);
         b.undo();
         QCOMPARE(b.lines.mid(3), (QStringList{u"disk 3 ok"_s, u"disk 3 slow 4"_s}));
-        QVERIFY(b.simulator.frozen(NodeId{2}) && b.index.node(NodeId{3}).disk.factor() == 4);
+        QVERIFY(b.simulator.frozen(NodeId{2}) && b.index.node(NodeId{3}).disk.slowdownFactor() == 4);
         b.redo();
         QCOMPARE(b.lines.last(), u"disk 3 crash 900"_s);
     }

@@ -64,7 +64,7 @@ struct Fixture : SimulatorFixture {
     bool linked(int a, int b) const {
         const NodeId x{static_cast<std::uint8_t>(a)};
         const NodeId y{static_cast<std::uint8_t>(b)};
-        return !simulator.linkCut(x, y) && !simulator.linkCut(y, x);
+        return !simulator.isLinkCut(x, y) && !simulator.isLinkCut(y, x);
     }
 };
 
@@ -94,7 +94,7 @@ private slots:
     void offersPaxosNodesByRoleAndName() {
         sim::SimulatorConfig config;
         config.protocol = Protocol::Paxos;
-        config.paxos.rules = PaxosRules::withSeparateRoles(2, 3, 1);
+        config.paxosSettings.rules = PaxosRules::withSeparateRoles(2, 3, 1);
         SimulatorFixture bench(config);
         FaultPalette palette(bench.index, bench.view, bench);
         const auto* to = palette.findChild<QComboBox*>(u"faultTo"_s);
@@ -105,7 +105,7 @@ private slots:
         QCOMPARE(text->text(), u"cut A2<->all"_s);
         palette.findChild<QPushButton*>(u"faultApply"_s)->click();
         QCOMPARE(bench.rejections, QStringList());
-        QVERIFY(bench.index.linkCut(NodeId{1}, NodeId{4}));
+        QVERIFY(bench.index.isLinkCut(NodeId{1}, NodeId{4}));
     }
 
     void cutsLinks() {

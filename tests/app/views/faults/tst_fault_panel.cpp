@@ -5,7 +5,7 @@
 #include <QSignalSpy>
 #include <QTest>
 
-#include "app/views/faults/fault_panel.h"
+#include "app/views/faults/active_fault_list.h"
 #include "app/views/faults/network_shapes.h"
 #include "tests/support/batches.h"
 #include "tests/support/recording_sink.h"
@@ -19,13 +19,13 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-command::Selection node(std::uint8_t n) {
+command::NodeSelection node(std::uint8_t n) {
     return {command::NodeSelector::of(NodeId{n})};
 }
 
 struct Fixture {
     RecordingSink sink;
-    FaultPanel panel{sink};
+    ActiveFaultList panel{sink};
     QLabel* none = panel.findChild<QLabel*>(u"noFaults"_s);
     QPushButton* healAll = panel.findChild<QPushButton*>(u"healAll"_s);
     QPushButton* restartAll = panel.findChild<QPushButton*>(u"restartAll"_s);
@@ -110,7 +110,7 @@ private slots:
     void networkShapeIsOneFault() {
         for (const NetworkShape shape : {NetworkShape::Bridge, NetworkShape::Ring, NetworkShape::Chain}) {
             SimulatorFixture b(5);
-            for (const command::Command& each : planShape(shape, b.index, b).commands)
+            for (const command::Command& each : planNetworkShape(shape, b.index, b).commands)
                 b.submit(each);
             const auto faults = activeFaults(b.index);
             QCOMPARE(faults.size(), 1);
@@ -119,7 +119,7 @@ private slots:
         }
         for (const char* more : {"cut 1<->2", "cut 2->3"}) {
             SimulatorFixture ring(5);
-            for (const command::Command& each : planShape(NetworkShape::Ring, ring.index, ring).commands)
+            for (const command::Command& each : planNetworkShape(NetworkShape::Ring, ring.index, ring).commands)
                 ring.submit(each);
             ring.executeCommand(more);
             const auto faults = activeFaults(ring.index);
@@ -159,7 +159,7 @@ private slots:
 
     void armedTriggerHasItsOwnRow() {
         Fixture b;
-        const QSignalSpy disarmed(&b.panel, &FaultPanel::disarmRequested);
+        const QSignalSpy disarmed(&b.panel, &ActiveFaultList::disarmRequested);
         b.panel.setArmedTrigger(u"The leader will crash on its next ACK."_s);
         auto* row = b.panel.findChild<QWidget*>(u"trap"_s);
         QVERIFY(row->isVisible() && !b.none->isVisible());

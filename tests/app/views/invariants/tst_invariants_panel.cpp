@@ -37,13 +37,13 @@ class TstInvariantsPanel : public QObject {
 private slots:
     void neverApplicableIsNotTestedYet() {
         Fixture b;
-        b.panel.setChecks({status(500, 0, 0)});
+        b.panel.setCheckerStatuses({status(500, 0, 0)});
         QCOMPARE(b.stateText(), u"not tested yet"_s);
     }
 
     void applicableWithoutViolationHolds() {
         Fixture b;
-        b.panel.setChecks({status(500, 20, 0)});
+        b.panel.setCheckerStatuses({status(500, 20, 0)});
         QCOMPARE(b.stateText(), u"holds"_s);
         QVERIFY(b.message().contains(u"20"_s));
     }
@@ -51,7 +51,7 @@ private slots:
     void violationShowsMessageAndJumpsToFirstRecord() {
         Fixture b;
         QSignalSpy jumps(&b.panel, &InvariantsPanel::jumpRequested);
-        b.panel.setChecks({status(500, 20, 2)});
+        b.panel.setCheckerStatuses({status(500, 20, 2)});
         b.panel.addViolations({{"Z-03", 41, "2 delivered 1:5 twice"}, {"Z-03", 99, "a later one"}});
         QCOMPARE(b.stateText(), u"violated"_s);
         QCOMPARE(b.message(), u"2 delivered 1:5 twice"_s);
@@ -64,7 +64,7 @@ private slots:
         Fixture b;
         trace::CheckerStatus other = status(9, 0, 0);
         other.id = "Z-01";
-        b.panel.setChecks({other, status(9, 9, 0)});
+        b.panel.setCheckerStatuses({other, status(9, 9, 0)});
         const auto summary = [&] {
             return QTextDocumentFragment::fromHtml(b.panel.findChild<QLabel*>(u"invariantSummary"_s)->text())
                 .toPlainText();
@@ -85,7 +85,7 @@ private slots:
     void followsRunWhenCreatedLate() {
         TraceIndex index{{Membership::ofSize(3, 0)}};
         trace::Batch batch;
-        batch.checkers = {status(500, 20, 0)};
+        batch.checkerStatuses = {status(500, 20, 0)};
         index.append(batch);
         Fixture b;
         b.panel.setTraceIndex(index);
@@ -100,7 +100,7 @@ private slots:
         Fixture b;
         trace::CheckerStatus other = status(9, 0, 0);
         other.id = "Z-01";
-        b.panel.setChecks({other, status(9, 9, 0)});
+        b.panel.setCheckerStatuses({other, status(9, 9, 0)});
         const auto shown = [&b] {
             const auto rows = b.panel.findChildren<InvariantRow*>();
             return std::count_if(rows.begin(), rows.end(), [](const InvariantRow* row) { return row->isVisible(); });
@@ -110,15 +110,15 @@ private slots:
         QCOMPARE(shown(), 2);
         QTest::mouseClick(b.panel.findChild<QToolButton*>(u"invariantsUntested"_s), Qt::LeftButton);
         QCOMPARE(shown(), 1);
-        other.premiseTrue = 1;
-        b.panel.setChecks({other});
+        other.exercisedCount = 1;
+        b.panel.setCheckerStatuses({other});
         QCOMPARE(shown(), 2);
     }
 
     /// Unlike other panels, this panel does not follow the cursor, and its summary says so.
     void showsCountsForEntireRunWhileViewingHistory() {
         Fixture b;
-        b.panel.setChecks({status(9, 9, 0)});
+        b.panel.setCheckerStatuses({status(9, 9, 0)});
         const auto summary = [&] { return b.panel.findChild<QLabel*>(u"invariantSummary"_s)->text(); };
         b.panel.setViewingHistory(true);
         QCOMPARE(summary(), u"Entire run: 1 hold"_s);
@@ -128,14 +128,14 @@ private slots:
 
     void hasOneRowPerInvariant() {
         Fixture b;
-        b.panel.setChecks({status(1, 1, 0)});
-        b.panel.setChecks({status(2, 2, 0)});
+        b.panel.setCheckerStatuses({status(1, 1, 0)});
+        b.panel.setCheckerStatuses({status(2, 2, 0)});
         QCOMPARE(b.panel.findChildren<InvariantRow*>().size(), 1);
     }
 
     void accessibleNameIncludesState() {
         Fixture b;
-        b.panel.setChecks({status(1, 1, 0)});
+        b.panel.setCheckerStatuses({status(1, 1, 0)});
         QCOMPARE(b.panel.findChild<InvariantRow*>()->accessibleName(), u"Agreement: holds"_s);
     }
 };

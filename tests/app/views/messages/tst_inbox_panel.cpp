@@ -79,7 +79,7 @@ private slots:
         const quint64 sent = b.index.inFlightMessages().begin()->first;
         b.view.selectRecord(sent);
         const InboxItem* item = b.model().itemAt(b.tree->currentIndex());
-        QVERIFY(item && item->sent == sent);
+        QVERIFY(item && item->sentSeq == sent);
         QVERIFY(!b.view.selectedNode());
     }
 
@@ -99,7 +99,9 @@ private slots:
                 const auto now = inboxOf(b.index, model.nodeAt(parent), b.view);
                 const QModelIndexList rows = rowsOf(model, parent);
                 QCOMPARE(static_cast<std::size_t>(rows.size()), now.size());
-                const auto keyOf = [](const InboxItem& item) { return std::tuple(item.node, item.sent, item.timer); };
+                const auto keyOf = [](const InboxItem& item) {
+                    return std::tuple(item.node, item.sentSeq, item.timerKind);
+                };
                 for (const InboxItem& item : now)
                     QCOMPARE(std::ranges::count(rows, keyOf(item), [&](auto& at) { return keyOf(*model.itemAt(at)); }),
                              1);
@@ -135,7 +137,7 @@ private slots:
         for (const auto& [id, node] : b.index.nodes()) {
             std::vector<TimerKind> kinds;
             for (const InboxItem& item : inboxOf(b.index, id, b.view))
-                if (item.isTimer()) kinds.push_back(item.timer);
+                if (item.isTimer()) kinds.push_back(item.timerKind);
             if (id != leader) QCOMPARE(kinds, std::vector{TimerKind::LeaderTimeout});
             QVERIFY(!kinds.empty());
             QCOMPARE(std::count(kinds.begin(), kinds.end(), TimerKind::Notification), std::ptrdiff_t{0});
@@ -157,14 +159,14 @@ private slots:
         b.pass(1200);
         const InboxItem* first = b.select(InboxItem::State::Held);
         QVERIFY(first);
-        const std::uint64_t sent = first->sent;
+        const std::uint64_t sent = first->sentSeq;
         QVERIFY(b.button(u"inboxDeliver"_s)->isEnabled());
         QVERIFY(b.button(u"inboxDeliver"_s)->toolTip().startsWith(u"deliver PING "_s));
         const InboxItem* behind = b.select(InboxItem::State::BehindHeld);
         QVERIFY(behind);
         QVERIFY(!b.button(u"inboxDeliver"_s)->isEnabled());
         QVERIFY(b.button(u"inboxDeliver"_s)->toolTip().contains(u"Connections are FIFO"_s));
-        b.select([&](const InboxItem& item) { return item.sent == sent; });
+        b.select([&](const InboxItem& item) { return item.sentSeq == sent; });
         QTest::mouseClick(b.button(u"inboxDeliver"_s), Qt::LeftButton);
         b.pass(0);
         QVERIFY(b.rejections.isEmpty());
@@ -183,13 +185,13 @@ private slots:
             b.simulator.step(), b.observe();
         const InboxItem* item = b.select(inFlight);
         QVERIFY(item);
-        const std::uint64_t sent = item->sent;
+        const std::uint64_t sent = item->sentSeq;
         QVERIFY(b.button(u"inboxDeliver"_s)->isEnabled());
         QVERIFY(b.button(u"inboxHold"_s)->toolTip().contains(u"zxid=1:"_s));
         QTest::mouseClick(b.button(u"inboxHold"_s), Qt::LeftButton);
         b.pass(500);
         QVERIFY(b.index.inFlightMessages().at(sent).held);
-        b.select([&](const InboxItem& each) { return each.sent == sent; });
+        b.select([&](const InboxItem& each) { return each.sentSeq == sent; });
         QCOMPARE(b.view.selectedRecord(), quint64{sent});
         QTest::mouseClick(b.button(u"inboxRelease"_s), Qt::LeftButton);
         b.pass(500);
@@ -209,7 +211,7 @@ private slots:
                 [&](const InboxItem& item) { return isProposal(item) && item.state == InboxItem::State::InFlight; });
         }
         QVERIFY(proposal);
-        const std::uint64_t sent = proposal->sent;
+        const std::uint64_t sent = proposal->sentSeq;
         const VirtualTime then = b.simulator.now();
         QTest::mouseClick(b.button(u"inboxDeliver"_s), Qt::LeftButton);
         QVERIFY2(b.rejections.isEmpty(), qPrintable(b.rejections.join(u'\n')));
@@ -271,7 +273,7 @@ private slots:
         const InboxItem* vote = b.select(isVote);
         QVERIFY(vote);
         const QString drop = b.button(u"inboxDrop"_s)->toolTip();
-        QVERIFY2(drop.contains(u"sent=%1"_s.arg(vote->sent)), qPrintable(drop));
+        QVERIFY2(drop.contains(u"sent=%1"_s.arg(vote->sentSeq)), qPrintable(drop));
     }
 
     void cutLinkOffersHealInsteadOfDeliver() {
@@ -280,7 +282,7 @@ private slots:
         b.executeCommand("cut 1<->3");
         b.executeCommand("cut 2<->3");
         b.pass(700);
-        const InboxItem* item = b.select(InboxItem::State::Cut);
+        const InboxItem* item = b.select(InboxItem::State::OnCutLink);
         QVERIFY(item);
         QVERIFY(!b.button(u"inboxDeliver"_s)->isEnabled());
         QVERIFY(b.button(u"inboxRelease"_s)->toolTip().startsWith(u"heal "_s));

@@ -31,17 +31,17 @@ struct Fixture {
         QObject::connect(&playback, &PlaybackController::speedRequested, [this] { goal.reset(); });
     }
 
-    NodeId leader() const { return bench.index.live().leader(); }
+    NodeId leader() const { return bench.index.liveState().leader(); }
     void runFor(int millis) {
         const VirtualTime end = bench.simulator.now() + VirtualTime::ofMs(millis);
-        while (!playback.pace().paused && bench.simulator.now() < end && bench.simulator.step())
+        while (!playback.speedSetting().paused && bench.simulator.now() < end && bench.simulator.step())
             observe();
     }
     void observe() {
         const trace::Batch batch = bench.simulator.takeBatch();
         bench.index.append(batch);
         for (const trace::Record& record : batch.records) {
-            if (!goal || !goal->metBy(record)) continue;
+            if (!goal || !goal->isMetBy(record)) continue;
             goal.reset();
             metAt = record.seq;
             playback.handleGoalReached();
@@ -81,20 +81,20 @@ private slots:
         QVERIFY(!s.bench.simulator.alive(leader));
         QVERIFY(!s.trigger.isArmed());
         QVERIFY(s.live.armedTrigger().isEmpty());
-        QVERIFY2(!s.playback.pace().paused, "the run must resume automatically");
+        QVERIFY2(!s.playback.speedSetting().paused, "the run must resume automatically");
     }
 
     void withheldVoteLetsAnotherCandidateWin() {
         Fixture s;
         QCOMPARE(int(s.leader().value), 3);
-        s.trigger.withholdBestVote();
+        s.trigger.holdBestCandidateVotes();
         QCOMPARE(s.bench.lines, (QStringList{u"hold NOTIFICATION 3->all"_s, u"reset 3<->all"_s}));
         s.runFor(5000);
         QCOMPARE(s.bench.lines.last(), u"release NOTIFICATION 3->all"_s);
         QVERIFY(s.bench.rejections.isEmpty());
         QCOMPARE(int(s.leader().value), 2);
-        QVERIFY(s.bench.index.live().node(NodeId{3}).zab.role == trace::Role::Following);
-        QVERIFY(s.bench.index.live().holds().empty());
+        QVERIFY(s.bench.index.liveState().node(NodeId{3}).zab.role == trace::Role::Following);
+        QVERIFY(s.bench.index.liveState().holds().empty());
     }
 
     void bestCandidateHasMostRecentLog() {
@@ -108,7 +108,7 @@ private slots:
         s.bench.pass(500);
         s.bench.executeCommand("kill 1,2");
         s.bench.executeCommand("restart all");
-        s.trigger.withholdBestVote();
+        s.trigger.holdBestCandidateVotes();
         QCOMPARE(s.bench.lines.first(), u"hold NOTIFICATION 2->all"_s);
     }
 
@@ -124,14 +124,14 @@ private slots:
         s.bench.executeCommand("client ada: create /x \"1\"");
         s.runFor(2000);
         QVERIFY(s.leader());
-        s.trigger.withholdBestVote();
+        s.trigger.holdBestCandidateVotes();
         emit s.live.disarmRequested();
-        QVERIFY(s.bench.index.live().holds().empty());
+        QVERIFY(s.bench.index.liveState().holds().empty());
     }
 
     void triggerSurvivesPause() {
         Fixture s;
-        s.trigger.withholdBestVote();
+        s.trigger.holdBestCandidateVotes();
         s.playback.setPaused(true);
         QVERIFY(!s.goal);
         QVERIFY(s.trigger.isArmed());
@@ -145,8 +145,8 @@ private slots:
     void triggerArmedWhilePausedWaitsForResume() {
         Fixture s;
         s.playback.setPaused(true);
-        s.trigger.withholdBestVote();
-        QVERIFY2(s.playback.pace().paused && !s.goal, "the run must stay paused");
+        s.trigger.holdBestCandidateVotes();
+        QVERIFY2(s.playback.speedSetting().paused && !s.goal, "the run must stay paused");
         s.playback.setPaused(false);
         QTRY_VERIFY(s.goal);
     }
@@ -154,13 +154,13 @@ private slots:
     void triggerFiresWhileStepping() {
         Fixture s;
         s.playback.setPaused(true);
-        s.trigger.withholdBestVote();
+        s.trigger.holdBestCandidateVotes();
         for (int i = 0; i < 100'000 && s.trigger.isArmed(); ++i) {
             s.bench.simulator.step();
             s.bench.observe();
         }
         QVERIFY(!s.trigger.isArmed());
-        QVERIFY2(s.playback.pace().paused, "stepping must leave the run paused");
+        QVERIFY2(s.playback.speedSetting().paused, "stepping must leave the run paused");
     }
 
     void unrelatedGoalEndsInPause() {
@@ -172,14 +172,14 @@ private slots:
         s.bench.executeCommand("kill leader");
         s.runFor(5000);
         QVERIFY(s.metAt > 0);
-        QVERIFY(s.playback.pace().paused);
+        QVERIFY(s.playback.speedSetting().paused);
     }
 
     void doesNotArmWithoutLeaderOrVoters() {
         Fixture s;
         s.bench.executeCommand("kill all");
         s.trigger.killLeaderAtNextAck();
-        s.trigger.withholdBestVote();
+        s.trigger.holdBestCandidateVotes();
         QVERIFY(!s.trigger.isArmed());
         QCOMPARE(s.notices.size(), 2);
         QVERIFY(s.bench.lines.isEmpty());

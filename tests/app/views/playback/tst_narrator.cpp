@@ -57,19 +57,19 @@ bool holds(const Caption& c, const ClusterState& p, const Membership& membership
         case CaptionKind::LeaderElected:
             return node->zab.role == trace::Role::Leading && !node->serving;
         case CaptionKind::EpochEstablished:
-            return c.quorum == membership.isQuorum(c.nodes) && node->zab.role == trace::Role::Leading;
-        case CaptionKind::Joined:
+            return c.hasQuorum == membership.isQuorum(c.nodes) && node->zab.role == trace::Role::Leading;
+        case CaptionKind::LearnersJoined:
             return all(c.nodes, p, [&](const NodeState& n) { return n.serving && n.zab.leader == c.otherNode; });
         case CaptionKind::FirstProposal:
         case CaptionKind::ProposalWithoutQuorum: {
             const ProposalState* proposal = proposalOf(std::get<trace::Proposed>(c.record.event).txn, p);
             const bool linked = membership.isQuorum(reachableVoters(c.node, p, p.cuts()));
-            return proposal && !proposal->committed && linked == (c.kind == CaptionKind::FirstProposal);
+            return proposal && !proposal->isCommitted && linked == (c.kind == CaptionKind::FirstProposal);
         }
         case CaptionKind::Committed:
         case CaptionKind::SessionClosed: {
             const ProposalState* proposal = proposalOf(std::get<trace::Committed>(c.record.event).txn, p);
-            return proposal && proposal->committed && c.quorum == membership.isQuorum(c.nodes);
+            return proposal && proposal->isCommitted && c.hasQuorum == membership.isQuorum(c.nodes);
         }
         case CaptionKind::SessionExpired:
             return node->zab.role == trace::Role::Leading;
@@ -84,9 +84,9 @@ bool holds(const Caption& c, const ClusterState& p, const Membership& membership
         case CaptionKind::LinksCut:
             return std::all_of(c.links.begin(), c.links.end(), cut);
         case CaptionKind::LinksHealed:
-            return std::none_of(c.links.begin(), c.links.end(), cut) && c.quorum == p.cuts().empty();
+            return std::none_of(c.links.begin(), c.links.end(), cut) && c.hasQuorum == p.cuts().empty();
         case CaptionKind::DiskFault:
-            return node->disk.any();
+            return node->disk.hasAnyFault();
         default:
             return true;
     }
@@ -138,17 +138,17 @@ struct Fixture {
         b.add(VirtualTime::ofMs(11'000), 1, trace::NodeStarted{2});
         b.add(VirtualTime::ofMs(20'000), 2, trace::TimerFired{});
         run.append(b.take());
-        narrator = std::make_unique<Narrator>(Context{run, sink, live});
-        QObject::connect(&run.state, &ViewState::cursorChanged, &run.index, [this] {
-            if (run.state.cursor()) {
-                run.index.seekToRecord(run.state.cursor()->record);
+        narrator = std::make_unique<Narrator>(ViewContext{run, sink, live});
+        QObject::connect(&run.viewState, &ViewState::cursorChanged, &run.index, [this] {
+            if (run.viewState.cursor()) {
+                run.index.seekToRecord(run.viewState.cursor()->recordSeq);
             } else {
                 run.index.goLive();
             }
         });
     }
     QString captionText() const {
-        const Narrator::Text& text = narrator->captionText();
+        const Narrator::CaptionParts& text = narrator->captionText();
         return text.title + u' ' + text.description + u' ' + text.explanation;
     }
 };
@@ -178,7 +178,7 @@ private slots:
         for (const scenario::Scenario& branch : scenario::expandBranches(*parsed)) {
             scenario::Runner runner(branch);
             runner.run();
-            TraceIndex index(runner.simulator().setting());
+            TraceIndex index(runner.simulator().ensembleSettings());
             index.append(runner.takeBatch());
             const auto& captions = index.captions().captions();
             QVERIFY(captions.size() >= 4);
@@ -190,7 +190,7 @@ private slots:
                 const CaptionText text = captionText(caption, index, {});
                 const QString whole = text.title + u" | "_s + text.summary + u" | "_s + text.explanation;
                 const QString context = u"#%1 at %2: %3"_s.arg(previous).arg(caption.record.at.ms()).arg(whole);
-                QVERIFY2(holds(caption, index.shown(), index.membership()), qPrintable(context));
+                QVERIFY2(holds(caption, index.shownState(), index.membership()), qPrintable(context));
                 QVERIFY2(caption.kind != CaptionKind::ElectionStarted || reasonHolds(caption, index),
                          qPrintable(context));
                 QVERIFY2(!text.title.isEmpty() && !text.summary.isEmpty(), qPrintable(context));
@@ -213,7 +213,7 @@ private slots:
         QVERIFY(b.captionText().contains(u"crashed"_s));
         QVERIFY(!b.run.index.isLive());
         QVERIFY(!b.run.index.node(NodeId{1}).alive);
-        QCOMPARE(b.run.state.selectedRecord(), quint64(4));
+        QCOMPARE(b.run.viewState.selectedRecord(), quint64(4));
         QVERIFY(!b.narrator->backAction()->isEnabled());
         b.narrator->forwardAction()->trigger();
         QVERIFY(b.captionText().contains(u"restarted"_s));
@@ -227,9 +227,9 @@ private slots:
 
     void showsCaptionAtCursor() {
         Fixture b;
-        b.run.state.setCursor(Cursor{VirtualTime::ofMs(1000), 4});
+        b.run.viewState.setCursor(Cursor{VirtualTime::ofMs(1000), 4});
         QVERIFY(b.captionText().contains(u"crashed"_s));
-        b.run.state.setCursor(Cursor{VirtualTime{}, 1});
+        b.run.viewState.setCursor(Cursor{VirtualTime{}, 1});
         QVERIFY(b.captionText().contains(u"Nothing has happened"_s));
     }
 
@@ -246,7 +246,7 @@ private slots:
         QVERIFY(!b.captionText().contains(u"now?"_s));
         b.narrator->forwardAction()->trigger();
         QVERIFY(b.captionText().contains(u"now?"_s));
-        b.run.state.setCursor({});
+        b.run.viewState.setCursor({});
         // The node freezes without a user command, so the narration stays and the event appears below it.
         b.b.add(VirtualTime::ofMs(40'000), 2, trace::NodeFrozen{});
         b.run.append(b.b.take());
@@ -267,7 +267,7 @@ private slots:
         b.run.append(found);
         b.narrator->refreshNow();
         QVERIFY(b.narrator->captionText().explanation.contains(u"two leaders"_s));
-        b.run.state.setCursor(Cursor{VirtualTime::ofMs(1000), 4});
+        b.run.viewState.setCursor(Cursor{VirtualTime::ofMs(1000), 4});
         QVERIFY(!b.narrator->captionText().explanation.contains(u"two leaders"_s));
     }
 
@@ -295,13 +295,13 @@ private slots:
 
     /// These three sentences take more than three seconds to read. The explanation counts only if it has changed.
     void longerCaptionGetsMoreReadingTime() {
-        const Narrator::Text forced{
+        const Narrator::CaptionParts forced{
             u"P2 must propose tea."_s, u"A2 accepted it in ballot 1.1 and reported it in its promise."_s,
             u"P2 cannot rule out that it is already chosen, so it drops its own value, coffee."_s};
-        const int whole = Narrator::readingMs(forced, {});
+        const int whole = Narrator::readingTimeMs(forced, {});
         QVERIFY2(whole > 5000 && whole < 8000, qPrintable(QString::number(whole)));
-        QVERIFY(Narrator::readingMs(forced, forced) < whole - 2000);
-        QVERIFY(Narrator::readingMs({u"Chosen."_s, {}, {}}, forced) < 1500);
+        QVERIFY(Narrator::readingTimeMs(forced, forced) < whole - 2000);
+        QVERIFY(Narrator::readingTimeMs({u"Chosen."_s, {}, {}}, forced) < 1500);
     }
 
     /// Adopting a reported value is the key step in Paxos, so no earlier caption may delay it.
@@ -309,10 +309,10 @@ private slots:
         sim::SimulatorConfig config;
         config.protocol = Protocol::Paxos;
         sim::Simulator simulator(config);
-        Run run(simulator.setting());
+        Run run(simulator.ensembleSettings());
         RecordingSink sink;
         LiveStatus live;
-        const Narrator narrator(Context{run, sink, live});
+        const Narrator narrator(ViewContext{run, sink, live});
         const auto isAdoption = [](const trace::Record& r) {
             const auto* proposed = trace::as<trace::ValueProposed>(r);
             return proposed && proposed->reporter;
@@ -341,9 +341,9 @@ private slots:
     void reportsPaxosViolationAsSafetyViolation() {
         sim::SimulatorConfig config;
         config.protocol = Protocol::Paxos;
-        config.variant = config.paxos.rules.variant = ProtocolVariant::IgnoreAccepted;
+        config.variant = config.paxosSettings.rules.variant = ProtocolVariant::IgnoreAccepted;
         sim::Simulator simulator(config);
-        Run run(simulator.setting());
+        Run run(simulator.ensembleSettings());
         RecordingSink sink;
         LiveStatus live;
         for (const char* commandText : {"propose P1 tea", "propose P2 coffee"}) {
@@ -353,7 +353,7 @@ private slots:
         trace::Batch batch = simulator.takeBatch();
         batch.violations.push_back({"P-06", 1, "P2 proposes coffee"});
         run.append(batch);
-        const Narrator narrator(Context{run, sink, live});
+        const Narrator narrator(ViewContext{run, sink, live});
         const QString why = narrator.captionText().explanation;
         QVERIFY2(why.startsWith(u"Safety violated: "_s) && why.endsWith(u'.'), qPrintable(why));
     }
@@ -406,10 +406,10 @@ private slots:
         b.b.add(VirtualTime::ofMs(23'000), 2, trace::Committed{txn, zxid, 0}, proposed);
         b.run.append(b.b.take());
         b.narrator->refreshNow();
-        QVERIFY2(b.narrator->whyAction()->isEnabled(), qPrintable(b.captionText()));
-        b.narrator->whyAction()->trigger();
-        QCOMPARE(b.run.state.selectedRecord(), quint64{proposed});
-        QVERIFY(!b.narrator->whyAction()->isEnabled());
+        QVERIFY2(b.narrator->explainAction()->isEnabled(), qPrintable(b.captionText()));
+        b.narrator->explainAction()->trigger();
+        QCOMPARE(b.run.viewState.selectedRecord(), quint64{proposed});
+        QVERIFY(!b.narrator->explainAction()->isEnabled());
     }
 
     /// Every causal chain in a partition ends at the command that caused it, or at node startup.
@@ -417,7 +417,7 @@ private slots:
         sim::SimulatorConfig config;
         config.voters = 7;
         sim::Simulator simulator(config);
-        Run run(simulator.setting());
+        Run run(simulator.ensembleSettings());
         RecordingSink sink;
         LiveStatus live;
         const auto runFor = [&](int millis) { simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis)); };
@@ -433,20 +433,20 @@ private slots:
         execute("heal all");
         runFor(10'000);
         run.append(simulator.takeBatch());
-        Narrator narrator(Context{run, sink, live});
-        QObject::connect(&run.state, &ViewState::cursorChanged, &run.index, [&run] {
-            if (run.state.cursor()) run.index.seekToRecord(run.state.cursor()->record);
+        Narrator narrator(ViewContext{run, sink, live});
+        QObject::connect(&run.viewState, &ViewState::cursorChanged, &run.index, [&run] {
+            if (run.viewState.cursor()) run.index.seekToRecord(run.viewState.cursor()->recordSeq);
         });
         int ends = 0;
         for (const Caption& caption : run.index.captions().captions()) {
             if (caption.record.at < VirtualTime::ofMs(3000)) continue;
-            run.state.setCursor(Cursor{caption.record.at, caption.record.seq});
+            run.viewState.setCursor(Cursor{caption.record.at, caption.record.seq});
             const QString event = narrator.captionText().title;
             quint64 at = caption.record.seq;
-            while (narrator.whyAction()->isEnabled()) {
-                narrator.whyAction()->trigger();
-                QVERIFY2(run.state.selectedRecord() < at, qPrintable(event));
-                at = run.state.selectedRecord();
+            while (narrator.explainAction()->isEnabled()) {
+                narrator.explainAction()->trigger();
+                QVERIFY2(run.viewState.selectedRecord() < at, qPrintable(event));
+                at = run.viewState.selectedRecord();
             }
             QVERIFY2(at != caption.record.seq, qPrintable(event));
             QVERIFY2(trace::as<trace::CommandIssued>(run.index.records().at(at)), qPrintable(event));
@@ -470,8 +470,8 @@ private slots:
             if (!isCommitted && each.kind != CaptionKind::FirstProposal) continue;
             ++captionCount;
             const Cursor moment = log.cursorFor(each);
-            bench.index.seekToRecord(moment.record);
-            QCOMPARE(log.at(moment.record)->record.seq, each.record.seq);
+            bench.index.seekToRecord(moment.recordSeq);
+            QCOMPARE(log.captionAt(moment.recordSeq)->record.seq, each.record.seq);
             const MessageKind kind = isCommitted ? MessageKind::Commit : MessageKind::Proposal;
             const auto hasKind = [kind](const auto& flight) { return flight.second.message.kind == kind; };
             QCOMPARE(std::ranges::count_if(bench.index.inFlightMessages(), hasKind), 2);
@@ -498,7 +498,7 @@ private slots:
     void describesUserCommands() {
         QFETCH(QByteArray, command);
         sim::Simulator simulator(sim::SimulatorConfig{});
-        Run run(simulator.setting());
+        Run run(simulator.ensembleSettings());
         RecordingSink sink;
         LiveStatus live;
         for (const std::string& commandText : {std::string("client amy at 1"), command.toStdString()}) {
@@ -507,20 +507,20 @@ private slots:
         }
         simulator.runUntil(simulator.now() + VirtualTime::ofMs(60));
         run.append(simulator.takeBatch());
-        Narrator narrator(Context{run, sink, live});
+        Narrator narrator(ViewContext{run, sink, live});
         QTEST(narrator.captionText().title, "title");
-        QObject::connect(&run.state, &ViewState::cursorChanged, &run.index, [&run] {
-            if (run.state.cursor()) run.index.seekToRecord(run.state.cursor()->record);
+        QObject::connect(&run.viewState, &ViewState::cursorChanged, &run.index, [&run] {
+            if (run.viewState.cursor()) run.index.seekToRecord(run.viewState.cursor()->recordSeq);
         });
-        while (narrator.whyAction()->isEnabled())
-            narrator.whyAction()->trigger();
-        const Narrator::Text& text = narrator.captionText();
+        while (narrator.explainAction()->isEnabled())
+            narrator.explainAction()->trigger();
+        const Narrator::CaptionParts& text = narrator.captionText();
         QTEST(QStringList({text.title, text.description, text.explanation}).join(u' '), "cause");
     }
 
     void showsBackendFailure() {
         Fixture b;
-        b.live.setFailure(u"port 2181 is busy"_s);
+        b.live.setFailureReason(u"port 2181 is busy"_s);
         b.narrator->refreshNow();
         QVERIFY(b.captionText().contains(u"Port 2181 is busy."_s));
     }

@@ -72,7 +72,7 @@ private slots:
         b.playback.changeSpeed(1);
         b.playback.step();
         b.playback.runUntil(RunGoal{RunGoal::Kind::RoleChange});
-        QVERIFY(!b.playback.pace().paused);
+        QVERIFY(!b.playback.speedSetting().paused);
         QVERIFY(b.speeds.isEmpty() && b.goals.isEmpty());
     }
 
@@ -81,12 +81,12 @@ private slots:
         const int width = b.pause->width();
         QCOMPARE(b.pause->text(), u"Pause"_s);
         b.click(b.pause);
-        QVERIFY(b.playback.pace().paused);
+        QVERIFY(b.playback.speedSetting().paused);
         QCOMPARE(b.pause->text(), u"Resume"_s);
         QCOMPARE(b.pause->width(), width);
         QVERIFY(b.pause->sizeHint().width() <= width);
         b.click(b.pause);
-        QVERIFY(!b.playback.pace().paused);
+        QVERIFY(!b.playback.speedSetting().paused);
         QCOMPARE(b.speeds.size(), 2);
         QCOMPARE(b.speeds.first().first().value<app::Speed>(), (app::Speed{true, true, 1.0}));
     }
@@ -95,7 +95,7 @@ private slots:
         Fixture b;
         const QSignalSpy messages(&b.playback, &PlaybackController::stepMessageRequested);
         b.click(b.step);
-        QVERIFY(b.playback.pace().paused);
+        QVERIFY(b.playback.speedSetting().paused);
         QCOMPARE(messages.size(), 0);
         b.click(b.step);
         QCOMPARE(messages.size(), 1);
@@ -128,7 +128,7 @@ private slots:
         bench.view.selectRecord(last);
         playback.step();
         QVERIFY2(bench.lines.last().endsWith(u"sent=%1"_s.arg(last)), qPrintable(bench.lines.last()));
-        live.setHintedStep(u"propose P2 coffee"_s);  // a hint overrides the default step
+        live.setHintedCommand(u"propose P2 coffee"_s);  // a hint overrides the default step
         playback.step();
         QCOMPARE(bench.lines.last(), u"propose P2 coffee"_s);
     }
@@ -142,7 +142,7 @@ private slots:
         b.selectSpeed(u"&Real time"_s);
         QCOMPARE(b.speed->text(), u"real time"_s);
         b.selectSpeed(u"Slow &motion while messages are in flight"_s);
-        QVERIFY(b.playback.pace().automatic);
+        QVERIFY(b.playback.speedSetting().automatic);
         QCOMPARE(b.speeds.size(), 3);
     }
 
@@ -167,15 +167,15 @@ private slots:
         Fixture b;
         for (const QString& other : {u"Slow &motion while messages are in flight"_s, u"&Real time"_s}) {
             b.selectSpeed(u"Manual delivery: &hold every message"_s);
-            QVERIFY(b.playback.pace().manualDelivery && b.playback.pace().paused);
+            QVERIFY(b.playback.speedSetting().manualDelivery && b.playback.speedSetting().paused);
             QCOMPARE(b.speed->text(), u"manual"_s);
             QCOMPARE(b.pause->text(), u"Resume"_s);
             b.selectSpeed(other);
-            QVERIFY(!b.playback.pace().manualDelivery && !b.playback.pace().paused);
+            QVERIFY(!b.playback.speedSetting().manualDelivery && !b.playback.speedSetting().paused);
         }
         b.playback.setManualDelivery(true);
         b.click(b.pause);
-        QVERIFY(!b.playback.pace().manualDelivery && !b.playback.pace().paused);
+        QVERIFY(!b.playback.speedSetting().manualDelivery && !b.playback.speedSetting().paused);
         QCOMPARE(b.speed->text(), u"real time"_s);
     }
 
@@ -185,20 +185,20 @@ private slots:
         QWidget window;
         PlaybackController playback(bench.index, bench.view, live, window);
         bench.executeCommand("kill 1");
-        QVERIFY(!playback.pace().paused);
+        QVERIFY(!playback.speedSetting().paused);
         live.setSpeedSetting({false, true, 1, false, true});
         bench.pass(1000);
         live.setSpeedSetting({false, true, 1, false, true});
         bench.pass(1000);
-        QVERIFY(!playback.pace().paused);  // no new caption
+        QVERIFY(!playback.speedSetting().paused);  // no new caption
         bench.executeCommand("freeze 2");
-        QVERIFY(playback.pace().paused);
+        QVERIFY(playback.speedSetting().paused);
         playback.setPaused(false);
         bench.pass(10);
-        QVERIFY(!playback.pace().paused);
+        QVERIFY(!playback.speedSetting().paused);
         playback.runUntil(RunGoal{});
         bench.executeCommand("thaw 2");
-        QVERIFY(!playback.pace().paused);  // a caption does not interrupt a run to a goal
+        QVERIFY(!playback.speedSetting().paused);  // a caption does not interrupt a run to a goal
     }
 
     /// This lets the user read each caption of a crash before the next one appears.
@@ -209,15 +209,15 @@ private slots:
         PlaybackController playback(bench.index, bench.view, live, window);
         playback.setPaused(true);
         emit live.nextCaptionRequested();
-        QVERIFY(!playback.pace().paused && playback.pace().pausesAtCaptions);
+        QVERIFY(!playback.speedSetting().paused && playback.speedSetting().pausesAtCaptions);
         bench.executeCommand("kill 1");
-        QVERIFY(playback.pace().paused && !playback.pace().pausesAtCaptions);
+        QVERIFY(playback.speedSetting().paused && !playback.speedSetting().pausesAtCaptions);
         playback.setPaused(false);
         bench.executeCommand("freeze 2");
-        QVERIFY(!playback.pace().paused);  // the request applied to only one caption
+        QVERIFY(!playback.speedSetting().paused);  // the request applied to only one caption
         emit live.nextCaptionRequested();
         playback.setPaused(true);
-        QVERIFY(!playback.pace().pausesAtCaptions);
+        QVERIFY(!playback.speedSetting().pausesAtCaptions);
     }
 
     /// The user must not miss events while viewing history.
@@ -232,19 +232,19 @@ private slots:
         b.index.append(batch);
         const Cursor past{VirtualTime::ofMs(1000), 0};
         b.state.setCursor(past);
-        QVERIFY(b.playback.pace().paused);
+        QVERIFY(b.playback.speedSetting().paused);
         b.state.setCursor({});
-        QVERIFY(!b.playback.pace().paused);
+        QVERIFY(!b.playback.speedSetting().paused);
         b.state.setCursor(past);
         b.playback.setPaused(false);
-        QVERIFY(!b.playback.pace().paused && b.index.isLive());
+        QVERIFY(!b.playback.speedSetting().paused && b.index.isLive());
         b.playback.setPaused(true);
         b.state.setCursor(past);
         b.state.setCursor({});
-        QVERIFY(b.playback.pace().paused);  // it was paused before
+        QVERIFY(b.playback.speedSetting().paused);  // it was paused before
         b.state.setCursor(past);
         b.click(b.step);
-        QVERIFY(b.playback.pace().paused && b.index.isLive());
+        QVERIFY(b.playback.speedSetting().paused && b.index.isLive());
         QSignalSpy steps(&b.playback, &PlaybackController::stepEventRequested);
         b.state.setCursor(past);
         b.window.findChild<QAction*>(u"transportStepEvent"_s)->trigger();
@@ -260,14 +260,14 @@ private slots:
         connect(&bench.view, &ViewState::cursorChanged, &bench.index, [&bench] {
             const auto& cursor = bench.view.cursor();
             if (!cursor) return bench.index.goLive();
-            if (cursor->record) return bench.index.seekToRecord(cursor->record);
+            if (cursor->recordSeq) return bench.index.seekToRecord(cursor->recordSeq);
             bench.index.seekToTime(cursor->time);
         });
         const VirtualTime written = bench.simulator.now();
         bench.executeCommand("client ada at 3");
         bench.executeCommand("client ada: create /a");
         bench.pass(60'000);
-        const std::uint64_t end = bench.index.live().seq();
+        const std::uint64_t end = bench.index.liveState().seq();
         HistoryPlayer past(bench.index, bench.view, live, &window);
         bench.view.setCursor(Cursor{written, 0});
         QVERIFY(live.speedSetting().paused);
@@ -277,8 +277,8 @@ private slots:
         int inFlightMs = 0;  // how long a proposal is shown in flight
         std::uint64_t seq = 0;
         for (; !bench.index.isLive() && wallMs < 60'000; wallMs += 20) {
-            QVERIFY(bench.index.shown().seq() >= seq);
-            seq = bench.index.shown().seq();
+            QVERIFY(bench.index.shownState().seq() >= seq);
+            seq = bench.index.shownState().seq();
             const auto isProposal = [](const auto& each) {
                 return each.second.message.kind == MessageKind::Proposal && !each.second.message.opensSession;
             };
@@ -289,7 +289,7 @@ private slots:
                  qPrintable(QString::number(wallMs)));  // the idle minute afterwards is compressed
         QVERIFY2(inFlightMs > 600 && inFlightMs < 1500, qPrintable(QString::number(inFlightMs)));
         QVERIFY(!past.isPlaying());
-        QCOMPARE(bench.index.shown().seq(), end);
+        QCOMPARE(bench.index.shownState().seq(), end);
         QVERIFY(!live.speedSetting().paused);  // the run itself resumes
 
         live.setSpeedSetting({false, true, 1, false, true});  // pause at each caption
@@ -298,9 +298,9 @@ private slots:
         for (int i = 0; i < 1000 && past.isPlaying(); ++i)
             past.advance(20'000);
         QVERIFY(!past.isPlaying() && !bench.index.isLive());
-        const Caption* caption = bench.index.captions().at(bench.index.shown().seq());
+        const Caption* caption = bench.index.captions().captionAt(bench.index.shownState().seq());
         QVERIFY(caption);
-        QCOMPARE(bench.index.shown().seq(), bench.index.captions().cursorFor(*caption).record);
+        QCOMPARE(bench.index.shownState().seq(), bench.index.captions().cursorFor(*caption).recordSeq);
     }
 
     /// The button and its shortcut control the replay, and the label and tooltip reflect this.
@@ -319,15 +319,15 @@ private slots:
         b.click(b.pause);
         QCOMPARE(b.pause->text(), u"Pause"_s);
         QTRY_VERIFY(b.index.now() > VirtualTime::ofMs(1020));
-        QVERIFY(!b.index.isLive() && b.playback.pace().paused);
+        QVERIFY(!b.index.isLive() && b.playback.speedSetting().paused);
         b.click(b.pause);
         QCOMPARE(b.pause->text(), u"Resume"_s);
         b.state.setCursor({});
-        QVERIFY(b.playback.pace().paused);
+        QVERIFY(b.playback.speedSetting().paused);
         b.state.setCursor(Cursor{VirtualTime::ofMs(4990), 0});
         b.click(b.pause);
         QTRY_VERIFY(b.index.isLive());
-        QVERIFY(!b.playback.pace().paused);
+        QVERIFY(!b.playback.speedSetting().paused);
     }
 
     /// An external client would lose its session while the user views history.
@@ -336,9 +336,9 @@ private slots:
         trace::Batch batch;
         batch.endTime = VirtualTime::ofMs(5000);
         b.index.append(batch);
-        b.live.setClients({{ConnectionId{1}, NodeId{1}, u"127.0.0.1:51034"_s}});
+        b.live.setExternalClients({{ConnectionId{1}, NodeId{1}, u"127.0.0.1:51034"_s}});
         b.state.setCursor(Cursor{VirtualTime::ofMs(1000), 0});
-        QVERIFY(!b.playback.pace().paused);
+        QVERIFY(!b.playback.speedSetting().paused);
     }
 
     void runThatEndedWhileViewingHistoryStaysPaused() {
@@ -349,7 +349,7 @@ private slots:
         b.state.setCursor(Cursor{VirtualTime::ofMs(1000), 0});
         b.playback.handleGoalReached();
         b.state.setCursor({});
-        QVERIFY(b.playback.pace().paused);
+        QVERIFY(b.playback.speedSetting().paused);
     }
 
     /// While running, the text updates immediately and then once per second.
@@ -374,7 +374,7 @@ private slots:
         b.live.setExternalClientWaiting(true);
         QCOMPARE(b.speed->text(), u"use real time"_s);  // the label shows the action, not the current speed
         b.click(b.speed);
-        QCOMPARE(b.playback.pace(), (app::Speed{false, false, 1.0}));
+        QCOMPARE(b.playback.speedSetting(), (app::Speed{false, false, 1.0}));
         b.live.setExternalClientWaiting(false);
         QVERIFY(b.speed->menu());
     }
@@ -382,19 +382,19 @@ private slots:
     void speedFollows125SeriesAndClamps() {
         Fixture b;
         b.playback.changeSpeed(1);
-        QCOMPARE(b.playback.pace().factor, 2.0);
+        QCOMPARE(b.playback.speedSetting().factor, 2.0);
         for (const auto& [direction, wanted] : {std::pair(1, 5.0), std::pair(-1, 2.0)}) {
             b.live.setSpeedSetting({false, false, 3.0});
             b.playback.changeSpeed(direction);
-            QCOMPARE(b.playback.pace().factor, wanted);
+            QCOMPARE(b.playback.speedSetting().factor, wanted);
         }
         for (int i = 0; i < 50; ++i)
             b.playback.changeSpeed(-1);
-        QCOMPARE(b.playback.pace().factor, 0.01);
+        QCOMPARE(b.playback.speedSetting().factor, 0.01);
         QCOMPARE(b.speed->text(), u"1/100x"_s);
         for (int i = 0; i < 50; ++i)
             b.playback.changeSpeed(1);
-        QCOMPARE(b.playback.pace().factor, 1000.0);
+        QCOMPARE(b.playback.speedSetting().factor, 1000.0);
     }
 
     void menuGoalResumesPausedRun() {
@@ -403,15 +403,15 @@ private slots:
         auto* menu = b.window.findChild<QMenu*>(u"transportUntilMenu"_s);
         for (QAction* action : menu->actions())
             if (!action->isSeparator() && action != menu->actions().last()) action->trigger();
-        QVERIFY(!b.playback.pace().paused);
+        QVERIFY(!b.playback.speedSetting().paused);
         QCOMPARE(b.goals.size(), 9);
         const auto goal = [&](int i) { return b.goals.at(i).first().value<RunGoal>(); };
-        QVERIFY(goal(0).metBy({1, {}, 0, NodeId{1}, trace::EpochEstablished{}}));
-        QVERIFY(!goal(0).metBy({1, {}, 0, NodeId{1}, trace::Committed{}}));
+        QVERIFY(goal(0).isMetBy({1, {}, 0, NodeId{1}, trace::EpochEstablished{}}));
+        QVERIFY(!goal(0).isMetBy({1, {}, 0, NodeId{1}, trace::Committed{}}));
         QCOMPARE(goal(5).kind, RunGoal::Kind::Violation);
         QCOMPARE(goal(7).time.ms(), 10'000);
         b.playback.handleGoalReached();
-        QVERIFY(b.playback.pace().paused);
+        QVERIFY(b.playback.speedSetting().paused);
     }
 
     void dialogAcceptsCustomGoal() {

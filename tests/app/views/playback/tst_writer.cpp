@@ -6,7 +6,7 @@
 #include <QTest>
 
 #include "app/model/clients/placed_clients.h"
-#include "app/views/faults/fault_panel.h"
+#include "app/views/faults/active_fault_list.h"
 #include "tests/support/writer_fixture.h"
 
 namespace tst_writer {
@@ -20,20 +20,20 @@ class TstWriter : public QObject {
 
 private slots:
     void generatesSuccessiveValues() {
-        QCOMPARE(valueAfter(""), std::string("a"));
-        QCOMPARE(valueAfter("a"), std::string("b"));
-        QCOMPARE(valueAfter("z"), std::string("aa"));
-        QCOMPARE(valueAfter("az"), std::string("ba"));
-        QCOMPARE(valueAfter("some text"), std::string("a"));
+        QCOMPARE(nextAlphabeticValue(""), std::string("a"));
+        QCOMPARE(nextAlphabeticValue("a"), std::string("b"));
+        QCOMPARE(nextAlphabeticValue("z"), std::string("aa"));
+        QCOMPARE(nextAlphabeticValue("az"), std::string("ba"));
+        QCOMPARE(nextAlphabeticValue("some text"), std::string("a"));
     }
 
     void eachClickWritesNextValue() {
         WriterFixture b;
-        b.writer.writeNext();
-        b.writer.writeNext();  // before the first one is committed
+        b.writer.writeNextValue();
+        b.writer.writeNextValue();  // before the first one is committed
         b.pass(1000);
         QCOMPARE(b.hello(), std::string("b"));
-        b.writer.writeNext();
+        b.writer.writeNextValue();
         b.pass(1000);
         QCOMPARE(b.hello(), std::string("c"));
     }
@@ -43,8 +43,8 @@ private slots:
         b.executeCommand("client amy at 1");
         b.executeCommand("client amy: create /hello \"some text\"");
         b.pass(1000);
-        b.writer.writeNext();
-        b.writer.writeNext();
+        b.writer.writeNextValue();
+        b.writer.writeNextValue();
         b.pass(1000);
         QCOMPARE(b.hello(), std::string("b"));
     }
@@ -52,16 +52,16 @@ private slots:
     /// The server crashes, and the client sends a write before it notices. No server ever receives the request.
     void writeToJustCrashedServerHasUnknownOutcome() {
         WriterFixture b;
-        b.writer.writeNext();
+        b.writer.writeNextValue();
         b.pass(1000);
         std::vector<bool> known;
         connect(&b.run.clients, &ClientInfo::responseReceived, &b.window,
                 [&](const RequestOutcome& response) { known.push_back(response.isOutcomeKnown); });
         b.executeCommand("kill 1");  // the writer connects to node 1
-        b.writer.writeNext();
+        b.writer.writeNextValue();
         b.pass(3000);
         QCOMPARE(known, std::vector<bool>{false});
-        b.writer.writeNext();
+        b.writer.writeNextValue();
         b.pass(1000);
         QCOMPARE(known, (std::vector<bool>{false, true}));
         QCOMPARE(b.hello(), std::string("c"));
@@ -70,9 +70,9 @@ private slots:
     /// A write at a node uses that node's client, which is started only once.
     void writeAtNodeUsesPinnedClient() {
         WriterFixture b;
-        b.writer.writeNextAt(NodeId{2});
+        b.writer.writeNextValueToNode(NodeId{2});
         b.pass(1000);
-        b.writer.writeNextAt(NodeId{2});
+        b.writer.writeNextValueToNode(NodeId{2});
         b.pass(1000);
         QCOMPARE(b.lines, (QStringList{u"client ben at 2 readonly send-timeout 1s"_s,
                                        u"client ben: create /hello \"a\""_s, u"client ben: set /hello \"b\""_s}));
@@ -82,16 +82,16 @@ private slots:
     /// The next write creates the znode, because the rejected write did not.
     void withdrawsRejectedWrite() {
         WriterFixture b(5);
-        const NodeId node = b.simulator.nodes(command::parseSelection("minority").value()).front();
+        const NodeId node = b.simulator.selectNodes(command::parseSelection("minority").value()).front();
         b.executeCommand("cut minority<->majority");
         b.pass(3000);
-        b.writer.writeNextAt(node);
+        b.writer.writeNextValueToNode(node);
         b.pass(3000);
-        QVERIFY(b.lastAt(node).canceled == trace::AbandonReason::NoQuorum);
+        QVERIFY(b.lastAt(node).cancelReason == trace::AbandonReason::NoQuorum);
         b.executeCommand("heal all");
         b.pass(5000);
         QCOMPARE(b.hello(), std::string());
-        b.writer.writeNext();
+        b.writer.writeNextValue();
         b.pass(1000);
         QCOMPARE(b.hello(), std::string("b"));
     }
@@ -106,9 +106,9 @@ private slots:
             return out;
         };
         QCOMPARE(offered(), u"any node"_s);
-        b.writer.writeNext();
+        b.writer.writeNextValue();
         b.pass(1000);
-        const NodeId node = nodeOf(GuiClient::ClientName, b.run.index.live(), b.run.clients.requests);
+        const NodeId node = servingNodeOf(GuiClient::ClientName, b.run.index.liveState(), b.run.clients.requests);
         QVERIFY(node);
         QCOMPARE(offered(), u"node %1"_s.arg(node.value));
     }
@@ -116,22 +116,22 @@ private slots:
     void proposedWriteIsNotWithdrawn() {
         WriterFixture b(5);
         const NodeId leader = b.simulator.leader();
-        b.writer.addClientAt(leader);
+        b.writer.addPinnedClient(leader);
         b.pass(500);
         b.executeCommand("cut minority<->majority");
-        b.writer.writeNextAt(leader);
+        b.writer.writeNextValueToNode(leader);
         b.pass(100);
-        QVERIFY(b.lastAt(leader).at.isNever());
+        QVERIFY(b.lastAt(leader).respondedAt.isNever());
         b.pass(4000);
         QVERIFY(!b.lastAt(leader).isOutcomeKnown);
-        QVERIFY(!b.lastAt(leader).canceled);
+        QVERIFY(!b.lastAt(leader).cancelReason);
     }
 
     /// Uses only the client's context menu to write, inject faults and close the session, which deletes its ephemeral
     /// znodes.
     void clientMenuOffersRequestsAndFaults() {
         WriterFixture b;
-        b.writer.addClientAt(NodeId{2});
+        b.writer.addPinnedClient(NodeId{2});
         b.pass(500);
         b.executeCommand("client ben: create -e /lock");
         b.pass(500);
@@ -146,7 +146,7 @@ private slots:
         trigger(u"Write"_s);
         QCOMPARE(b.hello(), std::string("a"));
         trigger(u"Read"_s);
-        QCOMPARE(b.lastAt(NodeId{2}).read->data, std::optional<std::string>("a"));
+        QCOMPARE(b.lastAt(NodeId{2}).getResult->data, std::optional<std::string>("a"));
         trigger(u"Break connection"_s);
         QVERIFY(holdsLock());
         trigger(u"Freeze"_s);
@@ -173,7 +173,7 @@ private slots:
             const auto found = std::ranges::find(actions, text, &QAction::text);
             return found != actions.end() && (*found)->isEnabled();
         };
-        b.writer.addClientAt(NodeId{2});
+        b.writer.addPinnedClient(NodeId{2});
         b.executeCommand("recipe lock /locks clients=2");
         b.pass(2000);
         QVERIFY(offers("ben", u"Close session"_s));
@@ -189,7 +189,7 @@ private slots:
     /// request.
     void expiredClientAcceptsRequestImmediately() {
         WriterFixture b;
-        b.writer.addClientAt(NodeId{2});
+        b.writer.addPinnedClient(NodeId{2});
         b.pass(500);
         b.executeCommand("freeze client ben");
         b.pass(20'000);
@@ -198,18 +198,18 @@ private slots:
         b.executeCommand("client ben: close");
         b.pass(3000);
         QVERIFY(b.run.clients.requests.clients().at("ben").isClosing);
-        const auto last = b.run.clients.requests.history().last("ben", b.run.index.now());
-        QVERIFY(last && !last->canceled && last->isOutcomeKnown && last->error == tree::ErrorCode::Ok);
+        const auto last = b.run.clients.requests.history().lastRequest("ben", b.run.index.now());
+        QVERIFY(last && !last->cancelReason && last->isOutcomeKnown && last->error == tree::ErrorCode::Ok);
     }
 
     /// After the session of the GUI's client is closed, the GUI writes through a new client.
     void replacesGuiClientAfterClose() {
         WriterFixture b;
-        b.writer.writeNext();
+        b.writer.writeNextValue();
         b.pass(1000);
         b.submit(closeRequest(GuiClient::ClientName));
         b.pass(1);
-        b.writer.writeNext();  // before the session is closed
+        b.writer.writeNextValue();  // before the session is closed
         b.pass(1000);
         QCOMPARE(b.hello(), std::string("b"));
         QCOMPARE(b.lines.last(), u"client you-2: set /hello \"b\""_s);
@@ -231,10 +231,10 @@ private slots:
         b.pass(20'000);
         b.executeCommand("client ada: get /a");
         b.pass(1000);
-        const auto clients = clientsAt(b.run.index.live(), b.run.clients.requests);
+        const auto clients = clientsAt(b.run.index.liveState(), b.run.clients.requests);
         QCOMPARE(clients.size(), std::size_t{1});
         QCOMPARE(clients.front().name, std::string("ada"));
-        QVERIFY(clients.front().node == NodeId{2} && clients.front().last->read);
+        QVERIFY(clients.front().node == NodeId{2} && clients.front().lastRequest->getResult);
     }
 
     /// An isolated node keeps serving reads until it detects the partition.
@@ -242,26 +242,26 @@ private slots:
         WriterFixture b;
         const NodeId follower{b.simulator.leader() == NodeId{2} ? NodeId{3}
                                                                 : NodeId{2}};  // the writer connects to node 1
-        b.writer.writeNext();
-        b.writer.addClientAt(follower);
+        b.writer.writeNextValue();
+        b.writer.addPinnedClient(follower);
         b.pass(500);
         b.executeCommand(("cut " + toString(follower) + "<->all").c_str());
-        b.writer.writeNext();
-        b.writer.writeNext();
+        b.writer.writeNextValue();
+        b.writer.writeNextValue();
         b.pass(200);
-        b.writer.readAt(follower);
+        b.writer.readFromNode(follower);
         b.pass(100);
-        const auto read = b.lastAt(follower).read;
+        const auto read = b.lastAt(follower).getResult;
         QVERIFY(read);
         QCOMPARE(read->data, std::optional<std::string>("a"));
-        QCOMPARE(read->missedWrites, 2);
+        QCOMPARE(read->unappliedWriteCount, 2);
     }
 
     /// Each additional client on a node gets a unique name, and requests use the newest client.
     void clientsStayPinnedToTheirNode() {
         WriterFixture b;
         QMenu menu;
-        b.writer.fillMenu(menu, NodeId{3});
+        b.writer.fillNodeMenu(menu, NodeId{3});
         for (int i = 0; i < 2; ++i) {
             menu.actions().at(2)->trigger();
             b.pass(500);
@@ -269,15 +269,15 @@ private slots:
         b.executeCommand("kill 3");
         b.pass(500);
         std::vector<std::string> names;
-        for (const PlacedClient& client : clientsAt(b.run.index.live(), b.run.clients.requests)) {
+        for (const PlacedClient& client : clientsAt(b.run.index.liveState(), b.run.clients.requests)) {
             QVERIFY(client.node == NodeId{3});
             names.push_back(client.name);
         }
         QCOMPARE(names, (std::vector<std::string>{"cleo", "cleo-2"}));
-        b.writer.readAt(NodeId{3});
+        b.writer.readFromNode(NodeId{3});
         QCOMPARE(b.lines.last(), u"client cleo-2: get /hello"_s);
         b.pass(2000);
-        QVERIFY(b.lastAt(NodeId{3}).canceled == trace::AbandonReason::NoServer);
+        QVERIFY(b.lastAt(NodeId{3}).cancelReason == trace::AbandonReason::ServerUnresponsive);
     }
 };
 

@@ -21,20 +21,20 @@ PlacedClient client(const std::string& name, VirtualTime respondedAt = Now) {
     last.request.path = "/hello";
     last.request.data = "c";
     last.requestedAt = VirtualTime::ofMs(1000);
-    last.at = respondedAt;
+    last.respondedAt = respondedAt;
     PlacedClient out{NodeId{4}, name, ConnectionId{2}};
-    out.last = last;
+    out.lastRequest = last;
     return out;
 }
 
 std::vector<ClientCard> cardsOf(std::vector<PlacedClient> clients, NodeId selected = {}) {
-    return takeCards(clients, {Now}, selected);
+    return extractClientCards(clients, {Now}, selected);
 }
 
 /// Returns the bounding boxes of the nodes.
 std::vector<QRectF> boxesOf(const Layout& layout) {
     std::vector<QRectF> out;
-    for (const auto& [id, center] : layout.centers) {
+    for (const auto& [id, center] : layout.nodeCenters) {
         const qreal r = layout.nodeRadius;
         out.emplace_back(center - QPointF(r, r), QSizeF(2 * r, 2 * r));
     }
@@ -51,10 +51,10 @@ private slots:
     void showsCardForFaultyLink() {
         PlacedClient quiet{NodeId{4}, "ada", ConnectionId{2}};
         QVERIFY(cardsOf({quiet}).empty());
-        quiet.link = ClientLink::Cut;
-        QCOMPARE(cardsOf({quiet}).at(0).client, u"client ada, cut off from node 4"_s);
-        quiet.link = ClientLink::Delayed;
-        QCOMPARE(cardsOf({quiet}).at(0).client, u"client ada, on node 4, delayed"_s);
+        quiet.link = ClientLinkState::Cut;
+        QCOMPARE(cardsOf({quiet}).at(0).title, u"client ada, cut off from node 4"_s);
+        quiet.link = ClientLinkState::Delayed;
+        QCOMPARE(cardsOf({quiet}).at(0).title, u"client ada, on node 4, delayed"_s);
     }
 
     void describesResponses_data() {
@@ -76,16 +76,16 @@ private slots:
         QFETCH(QString, text);
         QFETCH(int, sign);
         PlacedClient ada = client("ada");
-        RequestOutcome& last = *ada.last;
-        if (what == 1) last.at = VirtualTime::never();
+        RequestOutcome& last = *ada.lastRequest;
+        if (what == 1) last.respondedAt = VirtualTime::never();
         if (what == 2) last.isOutcomeKnown = false;
-        if (what == 3) last.canceled = trace::AbandonReason::NoQuorum;
-        if (what == 4) last.canceled = trace::AbandonReason::NoServer;
-        if (what == 5) last.read = ReadResult{"a", 2};
+        if (what == 3) last.cancelReason = trace::AbandonReason::NoQuorum;
+        if (what == 4) last.cancelReason = trace::AbandonReason::ServerUnresponsive;
+        if (what == 5) last.getResult = ReadResult{"a", 2};
         const ClientCard card = cardsOf({ada}).at(0);
-        QCOMPARE(card.client, u"client ada, on node 4"_s);
-        QCOMPARE(card.request, u"set /hello \"c\""_s);
-        QCOMPARE(card.response, text);
+        QCOMPARE(card.title, u"client ada, on node 4"_s);
+        QCOMPARE(card.requestText, u"set /hello \"c\""_s);
+        QCOMPARE(card.responseText, text);
         QCOMPARE(static_cast<int>(card.status), sign);
     }
 
@@ -98,48 +98,48 @@ private slots:
     void labelsWriteCommittedBeforeCut() {
         const VirtualTime cutAt = Now - VirtualTime::ofMs(500);
         std::vector before{client("ada", Now - VirtualTime::ofMs(1000))};
-        QCOMPARE(takeCards(before, {Now, false, {}, cutAt}, {}).at(0).response, u"committed before cut"_s);
+        QCOMPARE(extractClientCards(before, {Now, false, {}, cutAt}, {}).at(0).responseText, u"committed before cut"_s);
         std::vector after{client("ada")};
-        QCOMPARE(takeCards(after, {Now, false, {}, cutAt}, {}).at(0).response, u"committed"_s);
+        QCOMPARE(extractClientCards(after, {Now, false, {}, cutAt}, {}).at(0).responseText, u"committed"_s);
     }
 
     void showsRefusalUntilClientIsServedAgain() {
         PlacedClient amy = client("amy", VirtualTime::ofMs(2000));
-        amy.last->canceled = trace::AbandonReason::NoQuorum;
+        amy.lastRequest->cancelReason = trace::AbandonReason::NoQuorum;
         QCOMPARE(cardsOf({amy}).size(), std::size_t{1});
-        QCOMPARE(cardsOf({amy}).at(0).response, u"refused: no quorum"_s);
-        amy.since = VirtualTime::ofMs(13'000);
+        QCOMPARE(cardsOf({amy}).at(0).responseText, u"refused: no quorum"_s);
+        amy.connectedSince = VirtualTime::ofMs(13'000);
         QCOMPARE(cardsOf({amy}).size(), std::size_t{1});
-        QCOMPARE(cardsOf({amy}).at(0).response, u"was refused: no quorum"_s);
-        amy.since = VirtualTime::ofMs(11'000);
+        QCOMPARE(cardsOf({amy}).at(0).responseText, u"was refused: no quorum"_s);
+        amy.connectedSince = VirtualTime::ofMs(11'000);
         QVERIFY(cardsOf({amy}).empty());
-        amy.last->canceled.reset();
-        amy.last->isOutcomeKnown = false;
+        amy.lastRequest->cancelReason.reset();
+        amy.lastRequest->isOutcomeKnown = false;
         QCOMPARE(cardsOf({amy}).size(), std::size_t{1});  // an unknown outcome never resolves by itself
         PlacedClient external = client("python3", VirtualTime::ofMs(2000));
-        external.external = true;
-        external.last->error = tree::ErrorCode::NoNode;
+        external.isExternal = true;
+        external.lastRequest->error = tree::ErrorCode::NoNode;
         QVERIFY(cardsOf({external}).empty());
     }
 
     void showsLostSessionUntilClientIsServedAgain() {
         PlacedClient ada = client("ada", VirtualTime::ofMs(2000));
         QVERIFY(cardsOf({ada}).empty());
-        ada.lostAt = VirtualTime::ofMs(8000);
+        ada.sessionLostAt = VirtualTime::ofMs(8000);
         const ClientCard card = cardsOf({ada}).at(0);
-        QCOMPARE(card.response, u"committed; session lost"_s);
+        QCOMPARE(card.responseText, u"committed; session lost"_s);
         QCOMPARE(static_cast<int>(card.status), static_cast<int>(ResponseStatus::Failure));
-        ada.since = VirtualTime::ofMs(11'000);
+        ada.connectedSince = VirtualTime::ofMs(11'000);
         QVERIFY(cardsOf({ada}).empty());
     }
 
     void clientsOnOneNodeShareCardOfMostRecent() {
         std::vector<PlacedClient> clients{client("ada", VirtualTime::ofMs(19'000)), client("bob"),
                                           client("old", VirtualTime::ofMs(2000))};
-        const auto cards = takeCards(clients, {Now}, {});
+        const auto cards = extractClientCards(clients, {Now}, {});
         QCOMPARE(cards.size(), std::size_t{1});
-        QCOMPARE(cards[0].client, u"client bob, on node 4"_s);
-        QCOMPARE(cards[0].otherClients, 1);
+        QCOMPARE(cards[0].title, u"client bob, on node 4"_s);
+        QCOMPARE(cards[0].otherClientCount, 1);
         QCOMPARE(clients.size(), std::size_t{2});  // the others keep their symbols
     }
 
@@ -163,7 +163,7 @@ private slots:
             for (const NodeId id : membership.voters.nodes())
                 sides[id.value * 2 > voters ? 0 : 1].insert(id);
         }
-        const Layout layout = layoutOf(membership, sides, size);
+        const Layout layout = computeLayout(membership, sides, size);
         std::vector<ClientCard> cards;
         for (const NodeId id : {NodeId{1}, NodeId{2}}) {
             ClientCard card;
@@ -191,8 +191,8 @@ private slots:
     /// Only a narrow card fits next to node 1, while a wide one would fit at the right edge of the scene.
     void prefersNarrowCardNearbyToWideCardFarAway() {
         const QSizeF size(1200, 700);
-        const Layout layout = layoutOf(Membership::ofSize(3, 0), {}, size);
-        const QPointF node = layout.centers.at(NodeId{1});
+        const Layout layout = computeLayout(Membership::ofSize(3, 0), {}, size);
+        const QPointF node = layout.nodeCenters.at(NodeId{1});
         const QRectF gap(node.x() - 100, node.y() - 200, 205, 115);
         const qreal wall = 800;
         const std::vector<QRectF> taken{{0, 0, wall, gap.top()},

@@ -19,7 +19,7 @@ class TestGeometry : public QObject {
 private slots:
     void nodeRadiusStaysPositiveInTinyView() {
         const std::vector<NodeSet> sides{NodeSet(0b00110), NodeSet(0b11000)};
-        QVERIFY(layoutOf(Membership::ofSize(3, 1), sides, QSizeF(400, 30)).nodeRadius > 0);
+        QVERIFY(computeLayout(Membership::ofSize(3, 1), sides, QSizeF(400, 30)).nodeRadius > 0);
     }
 
     void nodesFitWithoutOverlap_data() {
@@ -36,13 +36,13 @@ private slots:
         QFETCH(int, voters);
         QFETCH(int, observers);
         QFETCH(QSizeF, size);
-        const Layout layout = layoutOf(Membership::ofSize(voters, observers), {}, size);
-        QCOMPARE(static_cast<int>(layout.centers.size()), voters + observers);
+        const Layout layout = computeLayout(Membership::ofSize(voters, observers), {}, size);
+        QCOMPARE(static_cast<int>(layout.nodeCenters.size()), voters + observers);
         const QRectF area(QPointF(0, 0), size);
-        for (const auto& [id, c] : layout.centers) {
+        for (const auto& [id, c] : layout.nodeCenters) {
             QVERIFY(area.contains(c - QPointF(layout.nodeRadius, layout.nodeRadius)));
             QVERIFY(area.contains(c + QPointF(layout.nodeRadius, layout.nodeRadius)));
-            for (const auto& [other, d] : layout.centers) {
+            for (const auto& [other, d] : layout.nodeCenters) {
                 if (other != id) QVERIFY(distance(c, d) > 2 * layout.nodeRadius);
             }
         }
@@ -51,8 +51,10 @@ private slots:
     /// A link that passes through a third node would appear to be connected to it.
     void observerLinksAvoidVoters() {
         for (const int voters : {3, 4, 5}) {
-            const Layout layout = layoutOf(Membership::ofSize(voters, 2), {}, QSizeF(1364, 600));
-            const auto at = [&layout](int node) { return layout.centers.at(NodeId{static_cast<std::uint8_t>(node)}); };
+            const Layout layout = computeLayout(Membership::ofSize(voters, 2), {}, QSizeF(1364, 600));
+            const auto at = [&layout](int node) {
+                return layout.nodeCenters.at(NodeId{static_cast<std::uint8_t>(node)});
+            };
             for (const int observer : {voters + 1, voters + 2})
                 for (int a = 1; a <= voters; ++a)
                     for (int b = 1; b <= voters; ++b)
@@ -63,8 +65,8 @@ private slots:
     /// Three or four voters are ordered from left to right. More voters are ordered clockwise from the top.
     void nodesAreOrderedById() {
         const auto at = [](int voters, int node) {
-            const Layout layout = layoutOf(Membership::ofSize(voters, 0), {}, QSizeF(1280, 600));
-            return layout.centers.at(NodeId{static_cast<std::uint8_t>(node)});
+            const Layout layout = computeLayout(Membership::ofSize(voters, 0), {}, QSizeF(1280, 600));
+            return layout.nodeCenters.at(NodeId{static_cast<std::uint8_t>(node)});
         };
         QVERIFY(at(3, 1).x() < at(3, 2).x() && at(3, 2).x() < at(3, 3).x());
         QVERIFY(at(3, 2).y() < at(3, 1).y() && at(3, 1).y() == at(3, 3).y());
@@ -101,18 +103,18 @@ private slots:
         std::vector<NodeSet> sets;
         for (const quint64 bits : sides)
             sets.emplace_back(bits);
-        const Layout layout = layoutOf(membership, sets, size);
-        QCOMPARE(layout.centers.size(), static_cast<std::size_t>(membership.all().size()));
+        const Layout layout = computeLayout(membership, sets, size);
+        QCOMPARE(layout.nodeCenters.size(), static_cast<std::size_t>(membership.allMembers().size()));
         const qreal r = layout.nodeRadius;
         for (const SideRegion& side : layout.sides) {
             QVERIFY(QRectF({}, size).contains(side.box));
             for (const SideRegion& other : layout.sides)
                 QVERIFY(&other == &side || !other.box.intersects(side.box));
             for (const NodeId node : side.nodes.nodes()) {
-                const QPointF c = layout.centers.at(node);
+                const QPointF c = layout.nodeCenters.at(node);
                 QVERIFY(side.box.contains(QRectF(c.x() - r, c.y() - r, 2 * r, 2 * r)));
                 for (const NodeId other : side.nodes.nodes())
-                    QVERIFY(other == node || distance(c, layout.centers.at(other)) > 2 * r);
+                    QVERIFY(other == node || distance(c, layout.nodeCenters.at(other)) > 2 * r);
             }
         }
     }
@@ -124,15 +126,15 @@ private slots:
     }
 
     void oppositeLinksDoNotOverlap() {
-        const Layout layout = layoutOf(Membership::ofSize(3, 0), {}, QSizeF(900, 600));
+        const Layout layout = computeLayout(Membership::ofSize(3, 0), {}, QSizeF(900, 600));
         const QLineF there = linkLine(layout, {NodeId{1}, NodeId{2}});
         const QLineF back = linkLine(layout, {NodeId{2}, NodeId{1}});
         QVERIFY(distance(there.center(), back.center()) > 8);
     }
 
     void hitTestsFindNodesAndLinks() {
-        const Layout layout = layoutOf(Membership::ofSize(5, 0), {}, QSizeF(900, 600));
-        for (const auto& [id, c] : layout.centers)
+        const Layout layout = computeLayout(Membership::ofSize(5, 0), {}, QSizeF(900, 600));
+        for (const auto& [id, c] : layout.nodeCenters)
             QCOMPARE(nodeAt(layout, c).value().value, id.value);
         QVERIFY(!nodeAt(layout, QPointF(1, 1)));
         const DirectedLink link{NodeId{2}, NodeId{4}};

@@ -6,7 +6,7 @@
 #include <map>
 
 #include "app/ui/style/fonts.h"
-#include "app/views/topology/flight_layer.h"
+#include "app/views/topology/message_layer.h"
 #include "app/views/topology/scene_painter.h"
 #include "tests/support/simulator_fixture.h"
 
@@ -22,19 +22,19 @@ namespace {
 struct Fixture {
     SimulatorFixture simulator;
     Layout layout;
-    FlightLayer flights{simulator.index, simulator.view};
+    MessageLayer flights{simulator.index, simulator.view};
     QImage image;
     Scene scene;
     std::vector<QRectF> taken;
 
     Fixture(int voters, QSize size)
         : simulator(voters),
-          layout(layoutOf(simulator.index.membership(), {}, size)),
+          layout(computeLayout(simulator.index.membership(), {}, size)),
           image(size, QImage::Format_ARGB32_Premultiplied) {
         flights.reset(lightTheme(), uiFont(FontSize::Table), 1, 1);
     }
     const std::vector<LabelPlacer::Label>& labels() {
-        scene = sceneOf(simulator.index, simulator.view, {});
+        scene = buildScene(simulator.index, simulator.view, {});
         taken = occupiedBoxes(scene, layout);
         QPainter p(&image);
         flights.paint(p, {scene, layout, {}, simulator.index.now(), taken, {}, {}});
@@ -44,8 +44,9 @@ struct Fixture {
     std::size_t labeledLinkCount() const {
         std::set<DirectedLink> out;
         for (const auto& [sent, flight] : simulator.index.inFlightMessages()) {
-            const bool hasLabel = shapeOf(flight.message.kind) != MessageShape::Vote && !labelOf(flight).isEmpty();
-            if (hasLabel && scene.visibleLinks.shows(flight, simulator.view))
+            const bool hasLabel =
+                messageShapeOf(flight.message.kind) != MessageShape::Vote && !messageLabel(flight).isEmpty();
+            if (hasLabel && scene.visibleLinks.isMessageVisible(flight, simulator.view))
                 out.insert({flight.from, flight.message.to});
         }
         return out.size();

@@ -26,14 +26,15 @@ namespace {
 sim::SimulatorConfig paxos(const PaxosRules& rules = PaxosRules::withSeparateRoles(2, 3, 1)) {
     sim::SimulatorConfig out;
     out.protocol = Protocol::Paxos;
-    out.paxos.rules = rules;
+    out.paxosSettings.rules = rules;
     return out;
 }
 
 QRectF boxOf(const Layout& layout, NodeId node) {
-    const QPointF c = layout.centers.at(node);
-    const auto size = layout.boxes.find(node);
-    const QSizeF half = size == layout.boxes.end() ? QSizeF(layout.nodeRadius, layout.nodeRadius) : size->second / 2;
+    const QPointF c = layout.nodeCenters.at(node);
+    const auto size = layout.nodeBoxSizes.find(node);
+    const QSizeF half =
+        size == layout.nodeBoxSizes.end() ? QSizeF(layout.nodeRadius, layout.nodeRadius) : size->second / 2;
     return {c - QPointF(half.width(), half.height()), 2 * half};
 }
 
@@ -53,10 +54,10 @@ private slots:
         for (int count = 1; count <= 9; ++count) {
             for (const PaxosRules& rules :
                  {PaxosRules::withSeparateRoles(count, count, count), PaxosRules::withCombinedRoles(count)}) {
-                const Layout layout = paxosLayoutOf(rules, size, 1);
-                const QRectF available(0, layout.headline.bottom(), size.width(),
-                                       layout.tallies.top() - layout.headline.bottom());
-                const std::vector<NodeId> nodes = rules.all().nodes();
+                const Layout layout = computePaxosLayout(rules, size, 1);
+                const QRectF available(0, layout.headlineArea.bottom(), size.width(),
+                                       layout.tallyArea.top() - layout.headlineArea.bottom());
+                const std::vector<NodeId> nodes = rules.allNodes().nodes();
                 for (const NodeId a : nodes) {
                     QVERIFY2(available.contains(boxOf(layout, a)), qPrintable(u"%1 of %2"_s.arg(a.value).arg(count)));
                     for (const NodeId b : nodes)
@@ -71,18 +72,18 @@ private slots:
         SimulatorFixture bench(paxos());
         bench.executeCommand("propose P1 tea");
         bench.executeCommand("propose P2 coffee");
-        const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
+        const Layout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
         MessageCards cards(bench.index, bench.view);
         std::size_t maxCards = 0;
         for (int i = 0; i < 200; ++i) {
             bench.pass(1);
-            cards.placeAll(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(),
+            cards.placeAll(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
                            MessageCards::Motion::Moving);
             maxCards = std::max(maxCards, cards.cards().size());
             for (std::size_t a = 0; a < cards.cards().size(); ++a) {
                 for (std::size_t b = 0; b < a; ++b)
                     QVERIFY(!cards.cards()[a].box.intersects(cards.cards()[b].box));
-                for (const auto& [node, center] : layout.centers)
+                for (const auto& [node, center] : layout.nodeCenters)
                     QVERIFY(!boxOf(layout, node).contains(cards.cards()[a].box.center()));
             }
         }
@@ -105,8 +106,8 @@ private slots:
         bench.executeCommand("propose P1 tea");
         bench.executeCommand("propose P2 coffee");
         bench.pass(20);
-        const Layout layout = paxosLayoutOf(bench.index.setting().paxos, size, 1);
-        const Scene scene = sceneOf(bench.index, bench.view, {});
+        const Layout layout = computePaxosLayout(bench.index.settings().paxosRules, size, 1);
+        const Scene scene = buildScene(bench.index, bench.view, {});
         QPixmap sheet(size.toSize());
         QPainter painter(&sheet);
         const std::vector<QRectF> taken = paintPaxos(painter, scene, layout, lightTheme());
@@ -117,7 +118,7 @@ private slots:
         QCOMPARE(int(cards.cards().size()) + cards.omittedCount(), 2 * acceptors);
         QVERIFY(cards.omittedCount() <= (acceptors > 5 ? 2 : 0));
         for (const MessageCards::Card& card : cards.cards()) {
-            QVERIFY(card.box.top() > layout.headline.bottom() && card.box.bottom() < layout.tallies.top());
+            QVERIFY(card.box.top() > layout.headlineArea.bottom() && card.box.bottom() < layout.tallyArea.top());
             for (const QRectF& box : taken)
                 QVERIFY2(!card.box.intersects(box), qPrintable(card.text));
         }
@@ -128,25 +129,27 @@ private slots:
         SimulatorFixture bench(paxos());
         bench.executeCommand("hold all->all");
         bench.executeCommand("cut P2->L1");
-        const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
-        const std::vector<QRectF> marks = linkFaultBoxes(sceneOf(bench.index, bench.view, {}), layout);
+        const Layout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
+        const std::vector<QRectF> marks = linkFaultBoxes(buildScene(bench.index, bench.view, {}), layout);
         QVERIFY(marks.size() >= 11);
         for (const QRectF& mark : marks)
-            for (const NodeId acceptor : bench.index.setting().paxos.acceptors.nodes())
+            for (const NodeId acceptor : bench.index.settings().paxosRules.acceptors.nodes())
                 QVERIFY(!mark.intersects(boxOf(layout, acceptor)));
     }
 
     /// A crashed acceptor cannot promise anything, so it shows what is on its disk. In the forgetful variant, the disk
     /// has no promise.
     void crashedAcceptorShowsPersistedState() {
-        for (const ProtocolVariant variant : {ProtocolVariant::None, ProtocolVariant::Forgetful}) {
+        for (const ProtocolVariant variant : {ProtocolVariant::None, ProtocolVariant::VolatilePromises}) {
             sim::SimulatorConfig config = paxos();
-            config.variant = config.paxos.rules.variant = variant;
+            config.variant = config.paxosSettings.rules.variant = variant;
             SimulatorFixture bench(config);
             bench.executeCommand("hold PROMISE all->all");
             bench.executeCommand("propose P1 tea");
             bench.pass(100);
-            const auto promised = [&bench] { return sceneOf(bench.index, bench.view, {}).paxos->nodes[2].promised; };
+            const auto promised = [&bench] {
+                return buildScene(bench.index, bench.view, {}).paxos->nodes[2].promisedBallot;
+            };
             QCOMPARE(promised(), u"1.1"_s);
             bench.executeCommand("kill A1");
             QCOMPARE(promised(), variant == ProtocolVariant::None ? u"1.1"_s : QString());
@@ -161,13 +164,14 @@ private slots:
         bench.executeCommand("propose P2 coffee");
         bench.pass(2000);
         QVERIFY(bench.index.inFlightMessages().size() > 12);
-        const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
+        const Layout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
         MessageCards cards(bench.index, bench.view);
-        cards.placeAll(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(), MessageCards::Motion::Moving);
+        cards.placeAll(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
+                       MessageCards::Motion::Moving);
         QCOMPARE(cards.cards().size(), std::size_t{6});  // one PREPARE from each proposer to each acceptor
         for (const MessageCards::Card& card : cards.cards()) {
-            QVERIFY(card.count > 1);
-            const InFlightMessage& flight = bench.index.inFlightMessages().at(card.sent);
+            QVERIFY(card.messageCount > 1);
+            const InFlightMessage& flight = bench.index.inFlightMessages().at(card.sentSeq);
             const QLineF line = linkLine(layout, {flight.from, flight.message.to});
             const double part = (card.box.center().x() - line.x1()) / line.dx();
             QVERIFY(std::abs(line.pointAt(part).y() - card.box.center().y()) < card.box.height());
@@ -183,16 +187,16 @@ private slots:
         bench.executeCommand("propose P2 coffee");
         bench.pass(2000);
         const std::uint64_t last = bench.index.inFlightMessages().rbegin()->first;
-        const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
+        const Layout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
         MessageCards cards(bench.index, bench.view);
-        cards.placeAll(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(), MessageCards::Motion::Paused,
+        cards.placeAll(buildScene(bench.index, bench.view, {}), layout, bench.index.now(), MessageCards::Motion::Paused,
                        last);
         bool isThere = false;
         for (const MessageCards::Card& card : cards.cards()) {
-            const InFlightMessage& flight = bench.index.inFlightMessages().at(card.sent);
-            const QPointF direction = layout.centers.at(flight.message.to) - layout.centers.at(flight.from);
-            QCOMPARE(std::cos(card.heading) > 0, direction.x() > 0);
-            isThere = isThere || card.sent == last;
+            const InFlightMessage& flight = bench.index.inFlightMessages().at(card.sentSeq);
+            const QPointF direction = layout.nodeCenters.at(flight.message.to) - layout.nodeCenters.at(flight.from);
+            QCOMPARE(std::cos(card.directionAngle) > 0, direction.x() > 0);
+            isThere = isThere || card.sentSeq == last;
         }
         QVERIFY(isThere);
     }
@@ -216,15 +220,15 @@ private slots:
         bench.executeCommand("propose P2 coffee");
         bench.pass(100);
         bench.executeCommand("propose P1 tea");
-        const Layout layout = paxosLayoutOf(bench.index.setting().paxos, size, 1);
-        const Scene scene = sceneOf(bench.index, bench.view, {});
+        const Layout layout = computePaxosLayout(bench.index.settings().paxosRules, size, 1);
+        const Scene scene = buildScene(bench.index, bench.view, {});
         MessageCards cards(bench.index, bench.view);
         cards.placeAll(scene, layout, bench.index.now(), MessageCards::Motion::Paused);
         int named = 0;
         for (const MessageCards::Card& card : cards.cards()) {
-            const InFlightMessage& flight = bench.index.inFlightMessages().at(card.sent);
-            const QString route =
-                nameOf(flight.from, bench.index.tables()) + u"→"_s + nameOf(flight.message.to, bench.index.tables());
+            const InFlightMessage& flight = bench.index.inFlightMessages().at(card.sentSeq);
+            const QString route = nodeDisplayName(flight.from, bench.index.tables()) + u"→"_s +
+                                  nodeDisplayName(flight.message.to, bench.index.tables());
             QCOMPARE(card.text.startsWith(route + u' '), card.showsRoute);
             if (card.showsRoute) {
                 ++named;
@@ -233,7 +237,7 @@ private slots:
             const QLineF own = linkLine(layout, {flight.from, flight.message.to});
             QVERIFY(distanceToSegment(card.box.center(), own) < 1);
             for (const LinkItem& link : scene.links) {
-                const QLineF line = pairLine(layout, link.from, link.to);
+                const QLineF line = lineBetweenNodes(layout, link.from, link.to);
                 const bool isOwn = line == own || line == QLineF(own.p2(), own.p1());
                 QVERIFY2(isOwn || distanceToSegment(card.box.center(), line) > 8, qPrintable(card.text));
             }
@@ -257,13 +261,13 @@ private slots:
         const auto forced = std::ranges::find_if(captions, isForced);
         QVERIFY(forced != captions.end());
         bench.index.seekToRecord(forced->record.seq);
-        const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
+        const Layout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
         MessageCards cards(bench.index, bench.view);
         const auto promiseOf = [&](NodeId acceptor) {
-            cards.placeAll(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(),
+            cards.placeAll(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
                            MessageCards::Motion::Paused);
             return std::ranges::count_if(cards.cards(), [&](const MessageCards::Card& card) {
-                const trace::Record& r = bench.index.records().at(card.sent);
+                const trace::Record& r = bench.index.records().at(card.sentSeq);
                 const auto& sent = std::get<trace::MessageSent>(r.event);
                 return r.node == acceptor && sent.kind == MessageKind::Promise && sent.ballot()->value.index != 0;
             });
@@ -283,21 +287,21 @@ private slots:
         bench.pass(3000);
         bench.executeCommand("propose P2 coffee");
         bench.pass(3000);
-        const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
+        const Layout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
         int captionCount = 0;
         for (const Caption& each : bench.index.captions().captions()) {
             const bool isBegun = trace::as<trace::BallotStarted>(each.record) != nullptr;
             if (!isBegun && !trace::as<trace::BallotPromised>(each.record)) continue;
             ++captionCount;
-            bench.index.seekToRecord(bench.index.captions().cursorFor(each).record);
-            QCOMPARE(bench.index.captions().at(bench.index.shown().seq())->record.seq, each.record.seq);
-            const auto described = messagesOf(each, bench.index.records(), bench.index.shown().seq());
+            bench.index.seekToRecord(bench.index.captions().cursorFor(each).recordSeq);
+            QCOMPARE(bench.index.captions().captionAt(bench.index.shownState().seq())->record.seq, each.record.seq);
+            const auto described = messagesOf(each, bench.index.records(), bench.index.shownState().seq());
             QCOMPARE(static_cast<int>(described.size()), isBegun ? 3 : each.nodes.size());
             MessageCards cards(bench.index, bench.view);
-            cards.placeAll(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(),
+            cards.placeAll(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
                            MessageCards::Motion::Paused);
             for (const std::uint64_t sent : described)
-                QVERIFY(std::ranges::count(cards.cards(), sent, &MessageCards::Card::sent) == 1);
+                QVERIFY(std::ranges::count(cards.cards(), sent, &MessageCards::Card::sentSeq) == 1);
         }
         QCOMPARE(captionCount, 4);
     }
@@ -314,11 +318,12 @@ private slots:
         while (!trace::as<trace::CommandIssued>(bench.index.records().at(command)))
             --command;
         bench.index.seekToRecord(command);
-        const Caption* before = bench.index.captions().at(command);
+        const Caption* before = bench.index.captions().captionAt(command);
         QVERIFY(before && !messagesOf(*before, bench.index.records(), command).empty());
-        const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
+        const Layout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
         MessageCards cards(bench.index, bench.view);
-        cards.placeAll(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(), MessageCards::Motion::Paused);
+        cards.placeAll(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
+                       MessageCards::Motion::Paused);
         QCOMPARE(std::ranges::count_if(cards.cards(), [&](const auto& card) { return cards.isHighlighted(card); }), 0);
     }
 
@@ -328,22 +333,22 @@ private slots:
         bench.executeCommand("propose P1 tea");
         bench.executeCommand("propose P2 coffee");
         bench.pass(100);
-        const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(844, 456), 1);
+        const Layout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(844, 456), 1);
         MessageCards cards(bench.index, bench.view);
         const auto place = [&] {
-            cards.placeAll(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(),
+            cards.placeAll(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
                            MessageCards::Motion::Paused);
             return cards.cards();
         };
         auto before = place();
         QCOMPARE(before.size(), std::size_t{6});
         while (!before.empty()) {
-            const InFlightMessage first = bench.index.inFlightMessages().at(before.front().sent);
-            bench.submit(command::Drop{deliverCommand(first.from, first.message, first.sent).messages});
+            const InFlightMessage first = bench.index.inFlightMessages().at(before.front().sentSeq);
+            bench.submit(command::Drop{deliverCommand(first.from, first.message, first.sentSeq).messages});
             const auto after = place();
             QCOMPARE(after.size(), before.size() - 1);
             for (const MessageCards::Card& card : after)
-                QCOMPARE(card.box, std::ranges::find(before, card.sent, &MessageCards::Card::sent)->box);
+                QCOMPARE(card.box, std::ranges::find(before, card.sentSeq, &MessageCards::Card::sentSeq)->box);
             before = after;
         }
     }
@@ -414,11 +419,11 @@ private slots:
     void linksConnectDifferentRoles() {
         SimulatorFixture bench(paxos());
         SceneFocus focus;
-        focus.hovered = {NodeId{1}, {}};
-        const Scene scene = sceneOf(bench.index, bench.view, focus);
+        focus.hoveredItem = {NodeId{1}, {}};
+        const Scene scene = buildScene(bench.index, bench.view, focus);
         QStringList links;
         for (const LinkItem& link : scene.links)
-            links << nameOf(link.from, bench.index.tables()) + nameOf(link.to, bench.index.tables());
+            links << nodeDisplayName(link.from, bench.index.tables()) + nodeDisplayName(link.to, bench.index.tables());
         QCOMPARE(links, (QStringList{u"P1A1"_s, u"P1A2"_s, u"P1A3"_s, u"P1L1"_s}));
     }
 };

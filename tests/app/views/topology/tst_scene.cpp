@@ -39,10 +39,10 @@ private slots:
             bench.executeCommand(qPrintable(commandText));
         bench.pass(commands.startsWith(u"kill"_s) ? 40 : 10'000);
         SceneFocus focus;
-        focus.hovered = {NodeId::fromByte(static_cast<std::uint8_t>(hovered)), {}};
+        focus.hoveredItem = {NodeId::fromByte(static_cast<std::uint8_t>(hovered)), {}};
         QStringList links;
-        for (const LinkItem& link : sceneOf(bench.index, bench.view, focus).links) {
-            const QString sign = link.cutForward && link.cutBackward ? u"x"_s : link.cutForward ? u">"_s : u"<"_s;
+        for (const LinkItem& link : buildScene(bench.index, bench.view, focus).links) {
+            const QString sign = link.isCutForward && link.isCutBackward ? u"x"_s : link.isCutForward ? u">"_s : u"<"_s;
             links << u"%1%2%3"_s.arg(link.from.value).arg(link.isCut() ? sign : u"-"_s).arg(link.to.value);
         }
         links.sort();
@@ -56,7 +56,7 @@ private slots:
         QStringList roles;
         for (int i = 0; i < 2000; ++i) {
             bench.pass(1);
-            for (const NodeItem& node : sceneOf(bench.index, bench.view, {}).nodes)
+            for (const NodeItem& node : buildScene(bench.index, bench.view, {}).nodes)
                 if (bench.index.node(node.id).zab.role == trace::Role::Leading && !roles.contains(node.roleText))
                     roles << node.roleText;
         }
@@ -71,10 +71,10 @@ private slots:
             std::size_t pies = 0;
             for (int i = 0; i < millis; ++i) {
                 bench.pass(1);
-                const Scene scene = sceneOf(bench.index, bench.view, {});
-                pies = std::max(pies, scene.pies.size());
+                const Scene scene = buildScene(bench.index, bench.view, {});
+                pies = std::max(pies, scene.proposals.size());
                 for (const auto& [sent, flight] : bench.index.inFlightMessages())
-                    if (scene.visibleLinks.shows(flight, bench.view)) seen.insert(flight.message.kind);
+                    if (scene.visibleLinks.isMessageVisible(flight, bench.view)) seen.insert(flight.message.kind);
             }
             return std::pair(seen, pies);
         };
@@ -94,7 +94,7 @@ private slots:
     /// A wiped disk can lose an acknowledged write. The card must then stop showing the write as committed.
     void lostWriteIsNotShownAsCommitted() {
         sim::Simulator simulator{sim::SimulatorConfig{}};
-        Run run(simulator.setting());
+        Run run(simulator.ensembleSettings());
         const auto responseAfter = [&](const QStringList& commands, int millis) {
             for (const QString& commandText : commands)
                 if (!simulator.execute(command::parse(commandText.toStdString()).value(), trace::CommandSource::User)
@@ -102,8 +102,8 @@ private slots:
                     qFatal("%s", qPrintable(commandText));
             simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
             run.append(simulator.takeBatch());
-            const auto cards = sceneOf(run.index, run.state, {}, run.clients.requests).cards;
-            return cards.empty() ? QString() : cards.front().response;
+            const auto cards = buildScene(run.index, run.viewState, {}, run.clients.requests).cards;
+            return cards.empty() ? QString() : cards.front().responseText;
         };
         responseAfter({}, 3000);
         QCOMPARE(
@@ -119,8 +119,8 @@ private slots:
         for (const char* fault : {"hold PROPOSAL 3->1,2", "hold ACK 1,2->3", "hold COMMIT 3->1,2", "cut 1<->2",
                                   "hold ACK 1->2", "delay 1->2 20ms"})
             bench.executeCommand(fault);
-        const Scene scene = sceneOf(bench.index, bench.view, {});
-        const Layout layout = layoutOf(bench.index.membership(), {}, QSizeF(1364, 600));
+        const Scene scene = buildScene(bench.index, bench.view, {});
+        const Layout layout = computeLayout(bench.index.membership(), {}, QSizeF(1364, 600));
         const std::vector<QRectF> boxes = linkFaultBoxes(scene, layout);
         QCOMPARE(boxes.size(), std::size_t{8});
         for (std::size_t i = 0; i < boxes.size(); ++i)
@@ -133,15 +133,15 @@ private slots:
         SimulatorFixture bench(3);
         for (const char* commandText : {"hold PROPOSAL 3->1,2", "hold ACK 1,2->3", "hold COMMIT 3->1,2"})
             bench.executeAsScenario(commandText);
-        const auto links = [&bench] { return sceneOf(bench.index, bench.view, {}).links; };
+        const auto links = [&bench] { return buildScene(bench.index, bench.view, {}).links; };
         QCOMPARE(links().size(), std::size_t{2});
         for (const LinkItem& link : links()) {
-            QVERIFY(!link.isFaulty());
+            QVERIFY(!link.hasNonCutFault());
             QCOMPARE(link.faults.size(), std::size_t{1});  // one subtle marker without a label
             QVERIFY(link.faults.front().text.isEmpty());
         }
         bench.executeCommand("delay 1->3 5ms");
-        QVERIFY(std::ranges::any_of(links(), &LinkItem::isFaulty));
+        QVERIFY(std::ranges::any_of(links(), &LinkItem::hasNonCutFault));
     }
 
     void faultLabelsDoNotCoverProposals() {
@@ -152,29 +152,29 @@ private slots:
             bench.executeCommand(fault);
         bench.executeCommand("client ada: create /a");
         bench.pass(100);
-        const Scene scene = sceneOf(bench.index, bench.view, {});
-        QCOMPARE(scene.pies.size(), std::size_t{1});
+        const Scene scene = buildScene(bench.index, bench.view, {});
+        QCOMPARE(scene.proposals.size(), std::size_t{1});
         for (const QSizeF size : {QSizeF(1204, 456), QSizeF(1364, 600)}) {
-            const Layout layout = layoutOf(bench.index.membership(), {}, size);
+            const Layout layout = computeLayout(bench.index.membership(), {}, size);
             for (const QRectF& label : linkFaultBoxes(scene, layout))
-                QVERIFY(!label.intersects(pieBoxes(layout, scene.pies).front()));
+                QVERIFY(!label.intersects(proposalPieBoxes(layout, scene.proposals).front()));
         }
     }
 
     /// Students read the pie chart as a map of the ensemble.
     void slicesPointAtTheirVoters() {
         for (const int voters : {3, 5}) {
-            const Layout layout = layoutOf(Membership::ofSize(voters, 0), {}, QSizeF(1204, 456));
+            const Layout layout = computeLayout(Membership::ofSize(voters, 0), {}, QSizeF(1204, 456));
             for (int leader = 1; leader <= voters; ++leader) {
-                PieItem pie;
+                ProposalItem pie;
                 pie.leader = NodeId{static_cast<std::uint16_t>(leader)};
-                for (const auto& [node, center] : layout.centers)
+                for (const auto& [node, center] : layout.nodeCenters)
                     pie.slices.push_back({1, false, false, node});
-                const QPointF middle = piePoint(layout, {pie}, 0);
+                const QPointF middle = proposalPieCenter(layout, {pie}, 0);
                 qreal angle = alignSlicesToVoters(pie.slices, middle, layout);
                 const qreal width = 2 * M_PI / voters;
-                for (const SliceItem& slice : pie.slices) {
-                    const QPointF direction = layout.centers.at(slice.voter) - middle;
+                for (const VoterPieSlice& slice : pie.slices) {
+                    const QPointF direction = layout.nodeCenters.at(slice.voter) - middle;
                     const qreal off =
                         std::remainder(std::atan2(direction.x(), -direction.y()) - angle - width / 2, 2 * M_PI);
                     QVERIFY2(std::abs(off) < (voters == 3 ? width / 2 : width),
@@ -191,28 +191,28 @@ private slots:
         const auto fits = [](const QString& text, qreal width) {
             return QFontMetricsF(uiFont(FontSize::Table, true)).horizontalAdvance(text) <= width;
         };
-        const Layout layout = layoutOf(Membership::ofSize(3, 0), {}, QSizeF(1204, 456));
-        std::vector<PieItem> pies;
+        const Layout layout = computeLayout(Membership::ofSize(3, 0), {}, QSizeF(1204, 456));
+        std::vector<ProposalItem> pies;
         QStringList titles;
         for (const char* zxid : {"1:4294967291", "1:4294967292", "1:4294967293"}) {
-            PieItem pie;
+            ProposalItem pie;
             pie.leader = NodeId{3};
             pie.zxid = fromLatin1(zxid);
             pie.title = pie.zxid + u" committed"_s;
             pies.push_back(pie);
         }
         for (std::size_t i = 0; i < pies.size(); ++i) {
-            const qreal width = pieBoxes(layout, pies)[i].width();
-            titles << pieTitle(pies[i], false, width);
+            const qreal width = proposalPieBoxes(layout, pies)[i].width();
+            titles << proposalPieTitle(pies[i], false, width);
             QVERIFY2(fits(titles.last(), width), qPrintable(titles.last()));
             QVERIFY(titles.last().startsWith(u"1:"_s) && titles.last().endsWith(pies[i].zxid.last(2)));
         }
         QCOMPARE(titles.removeDuplicates(), 0);
-        const qreal alone = pieBoxes(layout, {pies.front()}).front().width();
-        const QString title = pieTitle(pies.front(), true, alone);
+        const qreal alone = proposalPieBoxes(layout, {pies.front()}).front().width();
+        const QString title = proposalPieTitle(pies.front(), true, alone);
         QVERIFY2(fits(title, alone) && title.endsWith(u"91 committed"_s), qPrintable(title));
         pies.front().zxid = u"2:17"_s;
-        QCOMPARE(pieTitle(pies.front(), false, alone), u"2:17"_s);
+        QCOMPARE(proposalPieTitle(pies.front(), false, alone), u"2:17"_s);
     }
 
     /// Closing a session is not a user's write. After a rejected write, it could be mistaken for that write.
@@ -222,7 +222,7 @@ private slots:
         bench.pass(500);
         bench.executeCommand("client ada: close");
         bench.pass(500);
-        QCOMPARE(sceneOf(bench.index, bench.view, {}).pies.at(0).title, u"close session"_s);
+        QCOMPARE(buildScene(bench.index, bench.view, {}).proposals.at(0).title, u"close session"_s);
     }
 
     /// Next to "cannot commit", an older write would appear to have been committed on that side.
@@ -231,12 +231,12 @@ private slots:
         bench.executeCommand("client ada at all");
         bench.executeCommand("client ada: create /a");
         bench.pass(300);
-        QCOMPARE(sceneOf(bench.index, bench.view, {}).pies.size(), std::size_t{1});
+        QCOMPARE(buildScene(bench.index, bench.view, {}).proposals.size(), std::size_t{1});
         bench.executeCommand("cut leader<->all");
         bench.pass(20);
-        const Scene cut = sceneOf(bench.index, bench.view, {});
+        const Scene cut = buildScene(bench.index, bench.view, {});
         QCOMPARE(cut.sides.size(), std::size_t{2});
-        QCOMPARE(cut.pies.size(), std::size_t{0});
+        QCOMPARE(cut.proposals.size(), std::size_t{0});
     }
 
     /// The view shows which node the Write button uses, both before and after the first request.
@@ -249,10 +249,10 @@ private slots:
             bench.simulator.runUntil(bench.simulator.now() +
                                      VirtualTime::ofMs(10'000));  // its card has collapsed by then
             bench.observe();
-            const NodeId node = nodeOf("you", bench.index.shown(), tracker);
+            const NodeId node = servingNodeOf("you", bench.index.shownState(), tracker);
             QCOMPARE(bool(node), commandText != std::string_view("client ben at 2"));
-            for (const NodeItem& item : sceneOf(bench.index, bench.view, {}, tracker).nodes)
-                for (const ClientItem& client : item.clients)
+            for (const NodeItem& item : buildScene(bench.index, bench.view, {}, tracker).nodes)
+                for (const ClientSymbol& client : item.clients)
                     QCOMPARE(client.isGuiClient, item.id == node);
         }
     }
@@ -269,7 +269,7 @@ private slots:
         RequestTracker tracker(bench.index.clientIndex(), bench.index.tables());
         bench.index.attach(tracker);
         TopologyCanvas canvas(bench.index, bench.view, bench);
-        canvas.setRequests(tracker);
+        canvas.setRequestTracker(tracker);
         canvas.resize(1204, 456);
         canvas.show();
         QVERIFY(QTest::qWaitForWindowExposed(&canvas));
@@ -338,12 +338,12 @@ private slots:
             int waiting = 0;
             for (int i = 0; i < 500; ++i) {
                 bench.pass(20);
-                const VisibleLinks visibleLinks = sceneOf(bench.index, bench.view, {}).visibleLinks;
+                const VisibleLinks visibleLinks = buildScene(bench.index, bench.view, {}).visibleLinks;
                 for (const auto& [sent, flight] : bench.index.inFlightMessages()) {
-                    if (!bench.index.linkCut(flight.from, flight.message.to)) continue;
+                    if (!bench.index.isLinkCut(flight.from, flight.message.to)) continue;
                     if (flight.message.kind != MessageKind::Notification) continue;
                     ++waiting;
-                    QVERIFY(!visibleLinks.shows(flight, bench.view));
+                    QVERIFY(!visibleLinks.isMessageVisible(flight, bench.view));
                 }
             }
             QVERIFY2(waiting > 0, cut);

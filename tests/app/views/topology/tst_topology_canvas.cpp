@@ -69,7 +69,7 @@ struct Fixture {
         canvas.activateWindow();
         canvas.setFocus();
         if (!QTest::qWaitForWindowActive(&canvas)) qFatal("the window never became active");
-        layout = layoutOf(index.membership(), {}, canvas.size());
+        layout = computeLayout(index.membership(), {}, canvas.size());
     }
     std::uint64_t send(int from, int to, trace::MessageKind kind, int at, int arrives) {
         const auto zxid = Zxid::of(Epoch{1}, 5);
@@ -86,7 +86,7 @@ struct Fixture {
         QTest::mouseRelease(&canvas, Qt::LeftButton, {}, to);
     }
     void flush() { index.append(batches.take()); }
-    QPoint center(int n) const { return layout.centers.at(NodeId{static_cast<std::uint8_t>(n)}).toPoint(); }
+    QPoint center(int n) const { return layout.nodeCenters.at(NodeId{static_cast<std::uint8_t>(n)}).toPoint(); }
 };
 
 }  // namespace
@@ -96,7 +96,7 @@ class TestTopologyCanvas : public QObject {
 private slots:
     void clickSelectsAndKeyKills() {
         Fixture f;
-        QSignalSpy changed(&f.state, &ViewState::changed);
+        QSignalSpy changed(&f.state, &ViewState::selectionChanged);
         QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.center(2));
         QCOMPARE(f.state.selectedNode().value, 2);
         QCOMPARE(changed.size(), 1);
@@ -186,7 +186,7 @@ private slots:
                                              trace::LinkState::Cut});
         f.canvas.setReducedMotion(true);
         f.flush();
-        f.layout = layoutOf(f.index.membership(), {NodeSet(0b1100), NodeSet(0b10)}, f.canvas.size());
+        f.layout = computeLayout(f.index.membership(), {NodeSet(0b1100), NodeSet(0b10)}, f.canvas.size());
         menu = openMenu();
         QVERIFY(!find(menu, u"kill 1"_s));
         QVERIFY(find(menu, u"restart 1"_s));
@@ -263,15 +263,15 @@ private slots:
     void messagesDoNotCoverTheProposals() {
         Fixture f;
         f.canvas.resize(560, 380);  // small enough that the moving message's label could cover the proposal
-        f.layout = layoutOf(f.index.membership(), {}, f.canvas.size());
+        f.layout = computeLayout(f.index.membership(), {}, f.canvas.size());
         const auto zxid = Zxid::of(Epoch{1}, 5);
         f.batches.add({}, 3,
                       trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, NodeId{3}, Epoch{1}, {}});
         f.batches.add(VirtualTime::ofMs(5), 3, trace::Proposed{f.batches.create(zxid, "/a"), zxid});
         f.flush();
-        const Scene scene = sceneOf(f.index, f.state, {});
-        QCOMPARE(scene.pies.size(), 1U);
-        const QRect pies = pieBoxes(f.layout, scene.pies).front().toAlignedRect();
+        const Scene scene = buildScene(f.index, f.state, {});
+        QCOMPARE(scene.proposals.size(), 1U);
+        const QRect pies = proposalPieBoxes(f.layout, scene.proposals).front().toAlignedRect();
         f.send(3, 1, trace::MessageKind::Proposal, 10, 30);
         f.canvas.setTime(VirtualTime::ofMs(10));
         const QImage bare = f.canvas.grab(pies).toImage();
@@ -285,7 +285,7 @@ private slots:
         Fixture f;
         const auto sent = f.send(1, 2, trace::MessageKind::Proposal, 10, 20);
         f.canvas.setTime(VirtualTime::ofMs(15));
-        const QPoint at = f.canvas.pointOf({NodeId{1}, NodeId{2}}, 0.5).toPoint();
+        const QPoint at = f.canvas.pointOnLink({NodeId{1}, NodeId{2}}, 0.5).toPoint();
         QVERIFY(f.canvas.toolTipFor(at).contains(QStringLiteral("PROPOSAL 1:5")));
         QVERIFY(f.canvas.toolTipFor(at).contains(QStringLiteral("Arrives in 5 ms")));
         QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, at);
@@ -298,7 +298,7 @@ private slots:
         const QImage nothing = f.canvas.grab().toImage();
         f.send(1, 2, trace::MessageKind::Ping, 10, 20);
         f.canvas.setTime(VirtualTime::ofMs(15));
-        const QPoint at = f.canvas.pointOf({NodeId{1}, NodeId{2}}, 0.5).toPoint();
+        const QPoint at = f.canvas.pointOnLink({NodeId{1}, NodeId{2}}, 0.5).toPoint();
         QCOMPARE(f.canvas.grab().toImage(), nothing);
         QVERIFY(!f.canvas.toolTipFor(at).contains(u"PING"_s));
         f.state.setShown(MessageKind::Ping, true);
@@ -385,8 +385,9 @@ private slots:
         count.take();
         QCOMPARE(paintsIn(300), 0);
         bench.executeCommand("cut 5<->all");
-        const Layout split = layoutOf(bench.index.membership(), {NodeSet(0b1011110), NodeSet(0b100000)}, canvas.size());
-        QTRY_COMPARE(canvas.pointOf(NodeId{5}), split.centers.at(NodeId{5}));
+        const Layout split =
+            computeLayout(bench.index.membership(), {NodeSet(0b1011110), NodeSet(0b100000)}, canvas.size());
+        QTRY_COMPARE(canvas.nodePosition(NodeId{5}), split.nodeCenters.at(NodeId{5}));
         bench.pass(20'000);
         count.take();
         const int paints = paintsIn(300);
@@ -403,15 +404,16 @@ private slots:
         canvas.show();
         QVERIFY(QTest::qWaitForWindowExposed(&canvas));
         canvas.grab();
-        const QPointF whole = canvas.pointOf(NodeId{5});
-        const Layout split = layoutOf(bench.index.membership(), {NodeSet(0b1110), NodeSet(0b110000)}, canvas.size());
-        const QPointF there = split.centers.at(NodeId{5});
+        const QPointF whole = canvas.nodePosition(NodeId{5});
+        const Layout split =
+            computeLayout(bench.index.membership(), {NodeSet(0b1110), NodeSet(0b110000)}, canvas.size());
+        const QPointF there = split.nodeCenters.at(NodeId{5});
         bench.executeCommand("cut 1,2,3<->4,5");
-        QCOMPARE(canvas.pointOf(NodeId{5}), whole);
-        QTRY_COMPARE(canvas.pointOf(NodeId{5}), there);
+        QCOMPARE(canvas.nodePosition(NodeId{5}), whole);
+        QTRY_COMPARE(canvas.nodePosition(NodeId{5}), there);
         canvas.setReducedMotion(true);
         bench.executeCommand("heal all");
-        QCOMPARE(canvas.pointOf(NodeId{5}), whole);
+        QCOMPARE(canvas.nodePosition(NodeId{5}), whole);
     }
 
     void showsArrowsOnlyWhilePaused() {
@@ -464,7 +466,7 @@ private slots:
         const int litTwo = lightness(two);
         const int litThree = lightness(three);
         const int litCorner = lightness(corner);
-        f.canvas.setSpotlight(true);
+        f.canvas.setSpotlightEnabled(true);
         QCOMPARE(lightness(two), litTwo);
         const int darkThree = lightness(three);
         QVERIFY(darkThree < litThree);
@@ -474,10 +476,10 @@ private slots:
         QVERIFY(lightness(two) < litTwo);
         f.state.selectNode(NodeId{2});
         f.state.selectRecord(sent);
-        const QPointF message = f.canvas.pointOf({NodeId{1}, NodeId{2}}, 0.5) + QPointF(0, 18);
+        const QPointF message = f.canvas.pointOnLink({NodeId{1}, NodeId{2}}, 0.5) + QPointF(0, 18);
         QVERIFY(lightness(two) < litTwo);
         const int litMessage = lightness(message);
-        f.canvas.setSpotlight(false);
+        f.canvas.setSpotlightEnabled(false);
         QCOMPARE(lightness(message), litMessage);
         QCOMPARE(lightness(corner), litCorner);
     }
@@ -489,8 +491,8 @@ private slots:
                           false);
         QCoreApplication::sendEvent(&f.canvas, &wheel);
         QVERIFY(f.canvas.camera().scale > 1);
-        QVERIFY((f.canvas.pointOf(NodeId{2}) - at).manhattanLength() < 2);
-        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.canvas.pointOf(NodeId{3}).toPoint());
+        QVERIFY((f.canvas.nodePosition(NodeId{2}) - at).manhattanLength() < 2);
+        QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.canvas.nodePosition(NodeId{3}).toPoint());
         QCOMPARE(f.canvas.focusedNode().value, 3);
         QTest::keyClick(&f.canvas, Qt::Key_0);
         QCOMPARE(f.canvas.camera(), Camera{});
@@ -501,9 +503,9 @@ private slots:
     void backgroundPansByMouseAndKey() {
         Fixture f;
         f.drag({20, 20}, {80, 50});
-        QCOMPARE(f.canvas.camera().shift, QPointF(60, 30));
+        QCOMPARE(f.canvas.camera().offset, QPointF(60, 30));
         QTest::keyClick(&f.canvas, Qt::Key_Right, Qt::ShiftModifier);
-        QVERIFY(f.canvas.camera().shift.x() < 60);
+        QVERIFY(f.canvas.camera().offset.x() < 60);
     }
 
     /// The notes next to nodes describe their processes. They appear only in the live view and only for running nodes.
@@ -512,14 +514,14 @@ private slots:
         f.batches.add(VirtualTime::ofMs(5), 3, trace::NodeKilled{});
         f.flush();
         const QString before = f.canvas.toolTipFor(f.center(1));
-        f.canvas.setNotes({{NodeId{1}, u"12.0 % CPU"_s}, {NodeId{3}, u"1.0 % CPU"_s}});
+        f.canvas.setNodeToolTipNotes({{NodeId{1}, u"12.0 % CPU"_s}, {NodeId{3}, u"1.0 % CPU"_s}});
         QCOMPARE(f.canvas.toolTipFor(f.center(1)), before + u"\n12.0 % CPU"_s);
         QVERIFY(!f.canvas.toolTipFor(f.center(3)).contains(u"CPU"_s));
         f.canvas.grab();
         f.index.seekToTime(VirtualTime::ofMs(1));
         QVERIFY(!f.canvas.toolTipFor(f.center(1)).contains(u"CPU"_s));
         f.index.goLive();
-        f.canvas.setNotes({});
+        f.canvas.setNodeToolTipNotes({});
         QCOMPARE(f.canvas.toolTipFor(f.center(1)), before);
     }
 
@@ -542,7 +544,7 @@ private slots:
         f.batches.add(VirtualTime::ofMs(5), 2, trace::DiskChanged{trace::DiskState::Full, 0});
         f.batches.add(VirtualTime::ofMs(5), 2, trace::NodeSlowed{VirtualTime::ofMs(20)});
         f.flush();
-        const QString link = f.canvas.toolTipFor(f.canvas.pointOf({NodeId{1}, NodeId{2}}, 0.7));
+        const QString link = f.canvas.toolTipFor(f.canvas.pointOnLink({NodeId{1}, NodeId{2}}, 0.7));
         QVERIFY2(link.contains(QStringLiteral("1→2 +200 ms")), qPrintable(link));
         QVERIFY2(link.contains(QStringLiteral("clogged, 1.5 s left")), qPrintable(link));
         const QString node = f.canvas.toolTipFor(f.center(2));

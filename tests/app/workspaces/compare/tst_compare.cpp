@@ -46,7 +46,7 @@ struct Fixture {
         return compareWorkspace(live, shared, [this](const scenario::Scenario& run) { explored = run; }).createView();
     }
     Fixture() {
-        page.comparison().setSpeed(20);
+        page.comparisonThread().setSpeed(20);
         page.resize(1280, 650);
         page.show();
     }
@@ -60,7 +60,7 @@ struct Fixture {
     }
     /// Starts the workload and waits until virtual time reaches `ms`.
     void runTo(int ms) {
-        QVERIFY(waitUntil(page.comparison().plan().load.from));
+        QVERIFY(waitUntil(page.comparisonThread().plan().workload.startTime));
         press("compareStart");
         QVERIFY(waitUntil(VirtualTime::ofMs(ms)));
     }
@@ -68,16 +68,16 @@ struct Fixture {
     /// progress, so this waits for a second one.
     void catchUp() {
         for (int i = 0; i < 2; ++i) {
-            const ComparisonStatePtr before = page.comparison().latestState();
-            page.comparison().requestState(std::nullopt);
-            QVERIFY(QTest::qWaitFor([&] { return page.comparison().latestState() != before; }, TimeoutMs));
+            const ComparisonStatePtr before = page.comparisonThread().latestState();
+            page.comparisonThread().requestState(std::nullopt);
+            QVERIFY(QTest::qWaitFor([&] { return page.comparisonThread().latestState() != before; }, TimeoutMs));
         }
     }
     /// Pauses, and waits until the page shows the final state.
     void pause() {
         press("comparePause");
         catchUp();
-        const VirtualTime end = page.comparison().liveState()->now;
+        const VirtualTime end = page.comparisonThread().liveState()->now;
         QVERIFY(QTest::qWaitFor([&] { return page.displayedState()->now == end; }, TimeoutMs));
     }
     bool waitForPartition(bool isActive) {
@@ -87,11 +87,11 @@ struct Fixture {
     }
 };
 
-QString formatMetrics(const compare::Availability& available, compare::Consistency consistency,
-                      const compare::StaleReads& stale, std::size_t atRisk, const compare::LostWriteCounts& lost,
-                      const compare::Latency& writes, const compare::Latency& reads) {
+QString formatMetrics(const compare::Availability& available, compare::ConsistencyLevel consistency,
+                      const compare::StaleReadStats& stale, std::size_t atRisk, const compare::LostWriteCounts& lost,
+                      const compare::LatencySummary& writes, const compare::LatencySummary& reads) {
     return u"%1 of %2, %3, %4 stale by %5, %6 at risk, %7 lost, %8 writes in %9, "_s.arg(available.overall.succeeded)
-               .arg(available.overall.due)
+               .arg(available.overall.eligibleRequestCount)
                .arg(QLatin1String(toString(consistency).data()))
                .arg(stale.count)
                .arg(stale.maxStaleness.us)
@@ -113,19 +113,19 @@ signals:
 private slots:
     void metricsMatchHeadlessRun() {
         Fixture b;
-        QVERIFY(b.waitUntil(b.page.comparison().plan().load.from));
+        QVERIFY(b.waitUntil(b.page.comparisonThread().plan().workload.startTime));
         b.press("compareStart");
         QVERIFY(b.waitUntil(VirtualTime::ofMs(6000)));
         b.press("compareCut");
         QVERIFY(b.waitForPartition(true));
         const QList<QLabel*> labels = b.page.findChildren<QLabel*>();
         QVERIFY(std::ranges::any_of(labels, [](const QLabel* label) {
-            return label->isVisible() && label->text() == u"Partitions happen. You only choose the trade-off."_s;
+            return label->isVisible() && label->text() == u"Partitions are inevitable. You choose the trade-off."_s;
         }));
         const VirtualTime since = b.page.displayedState()->activePartition()->since;
         QVERIFY(b.waitUntil(since + VirtualTime::ofMs(6000)));
         const ComparisonStatePtr last = b.page.displayedState();
-        compare::Plan plan = b.page.comparison().plan();
+        compare::Plan plan = b.page.comparisonThread().plan();
         plan.script.push_back({since, "cut 1,2<->3,4,5"});
         compare::Comparison headless(plan);
         headless.runUntil(last->now);
@@ -134,30 +134,31 @@ private slots:
             const compare::History& history = system.history();
             const SystemMetrics& shown = last->systems[i].metrics;
             QVERIFY(system.rejections().empty());
-            QCOMPARE(formatMetrics(shown.overall, shown.consistency, shown.staleReads, shown.atRisk, shown.lost,
-                                   shown.allWrites, shown.allReads),
-                     formatMetrics(compare::availabilityOf(history, plan.load.deadline, {}, last->now),
-                                   compare::classifyConsistency(history, system.lineage()),
-                                   compare::countStaleReads(history), system.atRisk(),
-                                   compare::countLostWrites(history, system.lineage(), system.partitions()),
-                                   compare::latencyOf(history, true), compare::latencyOf(history, false)));
+            QCOMPARE(
+                formatMetrics(shown.overallAvailability, shown.consistency, shown.staleReads, shown.atRiskWriteCount,
+                              shown.lostWriteCounts, shown.overallWriteLatency, shown.overallReadLatency),
+                formatMetrics(compare::availabilityOf(history, plan.workload.deadline, {}, last->now),
+                              compare::classifyConsistency(history, system.lineage()),
+                              compare::countStaleReads(history), system.atRiskWriteCount(),
+                              compare::countLostWrites(history, system.lineage(), system.partitions()),
+                              compare::latencyOf(history, true), compare::latencyOf(history, false)));
         }
         const SystemState& zab = last->systems.at(0);
         const SystemState& store = last->systems.at(1);
         QCOMPARE(metricRowsOf(zab, *last).front().value, u"60%"_s);
         QCOMPARE(metricRowsOf(store, *last).front().value, u"100%"_s);
-        QCOMPARE(zab.metrics.atRisk, std::size_t{0});
-        QVERIFY(store.metrics.atRisk > 0);
+        QCOMPARE(zab.metrics.atRiskWriteCount, std::size_t{0});
+        QVERIFY(store.metrics.atRiskWriteCount > 0);
         QCOMPARE(availabilityText(zab.availability.back(), 5), u"3 of 5 nodes available"_s);
         QCOMPARE(availabilityText(store.availability.back(), 5), u"all nodes respond"_s);
-        QVERIFY(!zab.values.at(0)->isEmpty() && zab.values.at(1)->isEmpty());
-        QVERIFY(!store.values.at(0)->isEmpty() && !store.values.at(1)->isEmpty());
+        QVERIFY(!zab.lastReadValues.at(0)->isEmpty() && zab.lastReadValues.at(1)->isEmpty());
+        QVERIFY(!store.lastReadValues.at(0)->isEmpty() && !store.lastReadValues.at(1)->isEmpty());
     }
 
     /// Each menu item creates the partition that it describes in both systems, even if another partition is active.
     void partitionPresetsMatchTheirLabels() {
         Fixture b;
-        QVERIFY(b.waitUntil(b.page.comparison().plan().load.from));
+        QVERIFY(b.waitUntil(b.page.comparisonThread().plan().workload.startTime));
         b.press("compareStart");
         QVERIFY(b.waitUntil(VirtualTime::ofMs(4000)));
         const QList<QAction*> entries = b.page.findChild<QMenu*>(u"compareFaults"_s)->actions();
@@ -165,7 +166,7 @@ private slots:
             const std::size_t before = b.page.displayedState()->partitions.size();
             entry->trigger();
             QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->partitions.size() > before; }, TimeoutMs));
-            const QString sizes = sideSizesText(*b.page.displayedState()->activePartition());
+            const QString sizes = partitionSizesText(*b.page.displayedState()->activePartition());
             QVERIFY2(entry->text().startsWith(sizes + u','), qPrintable(entry->text() + u" makes "_s + sizes));
             for (const SystemState& system : b.page.displayedState()->systems)
                 QCOMPARE(system.scene.sides.size(), b.page.displayedState()->activePartition()->sides.size());
@@ -187,10 +188,10 @@ private slots:
         const ComparisonStatePtr state = b.page.displayedState();
         QVERIFY(!state->lastPartition());
         QCOMPARE(state->distances.size(), std::size_t{5});
-        QCOMPARE(faultText(*state), u"320 ms quorum round trip"_s);
-        QVERIFY(state->systems[0].metrics.writes.median >= VirtualTime::ofMs(300));
-        QVERIFY(state->systems[1].metrics.writes.median < VirtualTime::ofMs(20));
-        QVERIFY(state->systems[0].served.size() > 15);
+        QCOMPARE(activeFaultText(*state), u"320 ms quorum round trip"_s);
+        QVERIFY(state->systems[0].metrics.writeLatency.median >= VirtualTime::ofMs(300));
+        QVERIFY(state->systems[1].metrics.writeLatency.median < VirtualTime::ofMs(20));
+        QVERIFY(state->systems[0].distanceMetrics.size() > 15);
         b.press("compareHeal");
         QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->faults.isEmpty(); }, TimeoutMs));
     }
@@ -221,10 +222,10 @@ private slots:
         const QString event = reasons->actions().at(1)->text();
         reasons->actions().at(1)->trigger();
         QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->isViewingHistory(); }, TimeoutMs));
-        QCOMPARE(b.page.findChild<CaptionBar*>()->caption().what, asSentence(event));
+        QCOMPARE(b.page.findChild<CaptionBar*>()->caption().description, asSentence(event));
         b.press("compareExplore");
         const auto& last = std::get<scenario::Delay>(b.explored->steps.back().action);
-        QVERIFY(last.absolute && last.time == b.page.displayedState()->now);
+        QVERIFY(last.isAbsolute && last.time == b.page.displayedState()->now);
         const VirtualTime newest = b.page.displayedState()->liveTime;
         QVERIFY(b.page.displayedState()->now < newest);
         QVERIFY(!b.page.findChild<QAbstractButton*>(u"compareCut"_s)->isEnabled());
@@ -248,7 +249,7 @@ private slots:
     /// not with a read on the majority side.
     void counterexampleEndsWithStaleRead() {
         SharedComparison shared;
-        compare::Plan plan = shared.run().thread.plan();
+        compare::Plan plan = shared.session().thread.plan();
         plan.systems[0].config.readOnly = true;
         IndexedRun run(plan);
         run.runFor(VirtualTime::ofMs(4000));
@@ -267,7 +268,7 @@ private slots:
 
     void cutLinkTextMentionsNoLeaderForStore() {
         SharedComparison shared;
-        compare::Plan plan = shared.run().thread.plan();
+        compare::Plan plan = shared.session().thread.plan();
         const auto textFor = [&plan](std::size_t system) {
             IndexedRun run(plan);
             run.execute({{{}, "cut 1<->5"}});
@@ -276,7 +277,7 @@ private slots:
         };
         QCOMPARE(textFor(0), u"Every node can still reach a quorum and could lead."_s);
         QCOMPARE(textFor(1), u"Each node serves requests on its own."_s);
-        plan.systems[1].config.eventual.rules = {2, 2};
+        plan.systems[1].config.eventualSettings.rules = {2, 2};
         QCOMPARE(textFor(1), u"Every node can still reach enough peers to respond."_s);
     }
 
@@ -285,8 +286,8 @@ private slots:
     void undecidedConsistencyIsPossiblySequential() {
         ComparisonState state;
         SystemState system;
-        system.metrics.consistency = compare::Consistency::Undecided;
-        system.metrics.overall.overall.due = 1;
+        system.metrics.consistency = compare::ConsistencyLevel::Undecided;
+        system.metrics.overallAvailability.overall.eligibleRequestCount = 1;
         QVERIFY(metricRowsOf(system, state).at(1).details.endsWith(u"possibly sequential"_s));
     }
 
@@ -312,22 +313,22 @@ private slots:
     void captionCoversOnlyItsTimeRange() {
         for (const char* fault : {"cut 1,2<->3,4,5", "cut 1<->5", "cut 1,2<->3,4,5; cut 3,4<->5"}) {
             SharedComparison shared;
-            IndexedRun run(shared.run().thread.plan());
+            IndexedRun run(shared.session().thread.plan());
             run.runFor(VirtualTime::ofMs(4000));
-            QCOMPARE(comparisonCaption(*run.buildState(), true).what,
+            QCOMPARE(comparisonCaption(*run.buildState(), true).description,
                      u"In the last two seconds, both systems were fully available."_s);
             for (const QString& command : QString::fromLatin1(fault).split(u"; "_s))
                 run.execute({{{}, command.toStdString()}});
             for (int ms = 0; ms < 1000; ms += 100) {
-                QCOMPARE(comparisonCaption(*run.buildState(), true).what, u"Waiting for responses."_s);
+                QCOMPARE(comparisonCaption(*run.buildState(), true).description, u"Waiting for responses."_s);
                 run.runFor(VirtualTime::ofMs(100));
             }
             run.runFor(VirtualTime::ofMs(600));
-            const QString soon = comparisonCaption(*run.buildState(), true).what;
+            const QString soon = comparisonCaption(*run.buildState(), true).description;
             QVERIFY2(soon.startsWith(u"Since then, ZAB accepted no writes"_s), qPrintable(soon));
             QVERIFY2(soon.endsWith(u"the AP store was fully available."_s), qPrintable(soon));
             run.runFor(VirtualTime::ofMs(6000));
-            const QString later = comparisonCaption(*run.buildState(), true).what;
+            const QString later = comparisonCaption(*run.buildState(), true).description;
             QVERIFY2(later.startsWith(u"In the last two seconds, "_s), qPrintable(later));
         }
     }
@@ -335,7 +336,7 @@ private slots:
     /// The caption gives the total and one example of a lost write, even after a three-way partition.
     void reportsWritesLostToPartition() {
         SharedComparison shared;
-        IndexedRun run(shared.run().thread.plan());
+        IndexedRun run(shared.session().thread.plan());
         run.runFor(VirtualTime::ofMs(2000));
         run.execute({{{}, "cut 1,2<->3,4,5"}, {{}, "cut 3,4<->5"}});
         run.runFor(VirtualTime::ofMs(8000));
@@ -345,36 +346,36 @@ private slots:
         const QString details = metricRowsOf(state->systems[1], *state)[3].details;
         const QString value = details.section(u" on node "_s, 0, 0);
         QVERIFY2(details.startsWith(u"key 0 = "_s) && details.contains(u"overwritten by"_s), qPrintable(details));
-        QVERIFY2(std::ranges::any_of(state->systems[1].lost,
+        QVERIFY2(std::ranges::any_of(state->systems[1].lostWrites,
                                      [&](const compare::LostWrite& lost) {
-                                         return lost.toOtherSide && lost.write.key == DefaultRegister &&
+                                         return lost.lostAcrossPartition && lost.write.key == DefaultRegister &&
                                                 value.endsWith(u' ' + QString::fromStdString(lost.write.value));
                                      }),
                  qPrintable(value));
         const CaptionContent caption = comparisonCaption(*state, true);
-        QVERIFY2(caption.why.startsWith(u"For example, "_s + value), qPrintable(caption.why));
-        QVERIFY2(caption.what.contains(u"the AP store lost %1 acknowledged write"_s.arg(
-                     state->systems[1].metrics.lost.countExcludingConcurrent())),
-                 qPrintable(caption.what));
+        QVERIFY2(caption.explanation.startsWith(u"For example, "_s + value), qPrintable(caption.explanation));
+        QVERIFY2(caption.description.contains(u"the AP store lost %1 acknowledged write"_s.arg(
+                     state->systems[1].metrics.lostWriteCounts.countExcludingConcurrent())),
+                 qPrintable(caption.description));
     }
 
     /// An isolated node stores writes that it cannot acknowledge, so they can win when the partition heals.
     void unacknowledgedWriteCanWin() {
         SharedComparison shared;
-        compare::Plan plan = shared.run().thread.plan();
-        plan.systems[1].config.eventual.rules = {2, 2};
+        compare::Plan plan = shared.session().thread.plan();
+        plan.systems[1].config.eventualSettings.rules = {2, 2};
         // No request is pending when the partition heals.
-        plan.load.until = plan.load.from + VirtualTime::ofMs(7000);
+        plan.workload.stopTime = plan.workload.startTime + VirtualTime::ofMs(7000);
         IndexedRun run(plan);
         run.runFor(VirtualTime::ofMs(2000));
         run.execute({{{}, "cut 5<->1,2,3,4"}});
         run.runFor(VirtualTime::ofMs(8000));
         run.execute({{{}, "heal all"}});
         run.runFor(VirtualTime::ofMs(3000));
-        const std::vector<compare::LostWrite> lost = run.buildState()->systems[1].lost;
-        const auto lostToIsolatedNode = std::ranges::find_if(lost, &compare::LostWrite::toOtherSide);
+        const std::vector<compare::LostWrite> lost = run.buildState()->systems[1].lostWrites;
+        const auto lostToIsolatedNode = std::ranges::find_if(lost, &compare::LostWrite::lostAcrossPartition);
         QVERIFY(lostToIsolatedNode != lost.end());
-        QVERIFY(lostToIsolatedNode->toUnacknowledged);
+        QVERIFY(lostToIsolatedNode->lostToUnacknowledgedWrite);
         QVERIFY2(lostWriteText(*lostToIsolatedNode).contains(u"overwritten by the unacknowledged write"_s),
                  qPrintable(lostWriteText(*lostToIsolatedNode)));
     }
@@ -382,7 +383,7 @@ private slots:
     /// At the time that a Why? item jumps to, the metrics and the topology view already include the read.
     void historicalStateIncludesSelectedRead() {
         SharedComparison shared;
-        IndexedRun run(shared.run().thread.plan());
+        IndexedRun run(shared.session().thread.plan());
         run.runFor(VirtualTime::ofMs(2000));
         run.execute({{{}, "cut 1,2<->3,4,5"}});
         for (int i = 0; i < 40; ++i) {
@@ -396,8 +397,8 @@ private slots:
             const ComparisonStatePtr past = run.buildState(HistoryCursor{read.completedAt, read.key});
             const SystemState& then = past->systems[i];
             QVERIFY(past->isViewingHistory() && past->now == read.completedAt);
-            QVERIFY(then.metrics.consistency != compare::Consistency::Linearizable);
-            QVERIFY(std::ranges::any_of(then.values, [&read](const std::optional<QStringList>& values) {
+            QVERIFY(then.metrics.consistency != compare::ConsistencyLevel::Linearizable);
+            QVERIFY(std::ranges::any_of(then.lastReadValues, [&read](const std::optional<QStringList>& values) {
                 return values && values->contains(QString::fromStdString(read.value));
             }));
         }
@@ -419,7 +420,7 @@ private slots:
         b.press("comparePause");
         const compare::LostWrite* example =
             exampleLostWrite(b.page.displayedState()->systems[1], *b.page.displayedState());
-        QVERIFY(example && b.page.displayedState()->systems[1].lost.size() > 5);
+        QVERIFY(example && b.page.displayedState()->systems[1].lostWrites.size() > 5);
         b.page.findChild<QAction*>(u"compareWhy"_s)->trigger();
         QStringList lines;
         for (const QAction* action : b.page.findChild<QMenu*>(u"compareReasons"_s)->actions())
@@ -431,13 +432,13 @@ private slots:
     void flappingLinkCanBeHealedBetweenOutages() {
         Fixture b;
         b.runTo(4000);
-        b.page.comparison().setSpeed(4);  // slow enough for the GUI to show each outage
+        b.page.comparisonThread().setSpeed(4);  // slow enough for the GUI to show each outage
         b.page.findChild<QMenu*>(u"compareFaults"_s)->actions().at(5)->trigger();
         QVERIFY(QTest::qWaitFor([&] { return !b.page.displayedState()->faults.isEmpty(); }, TimeoutMs));
         QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->faults.isEmpty(); }, TimeoutMs));
         QCOMPARE(comparisonCaption(*b.page.displayedState(), true).title, u"No faults for now."_s);
         QVERIFY(!b.page.displayedState()->faultHistory.empty() &&
-                !b.page.displayedState()->faultHistory.back().until.isNever());
+                !b.page.displayedState()->faultHistory.back().endTime.isNever());
         b.press("compareHeal");
         QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->nextCommandTime().isNever(); }, TimeoutMs));
         QCOMPARE(comparisonCaption(*b.page.displayedState(), true).title, u"No faults."_s);
@@ -446,41 +447,42 @@ private slots:
     /// Without a partition, writes overwritten by concurrent writes are reported separately and are not shown in red.
     void concurrentOverwritesAreNotLosses() {
         SharedComparison shared;
-        IndexedRun run(shared.run().thread.plan());
-        run.execute(commandsOf(FaultPreset::TwoDistantNodes, *run.buildState()));
+        IndexedRun run(shared.session().thread.plan());
+        run.execute(faultPresetCommands(FaultPreset::TwoDistantNodes, *run.buildState()));
         run.runFor(VirtualTime::ofMs(20'000));
         const ComparisonStatePtr state = run.buildState();
-        const std::size_t concurrent = state->systems[1].metrics.lost.toOwnSide;
+        const std::size_t concurrent = state->systems[1].metrics.lostWriteCounts.lostToConcurrentWrite;
         QVERIFY(concurrent > 1);
         const MetricRow line = metricRowsOf(state->systems[1], *state)[3];
-        QVERIFY(line.value == u"0"_s && !line.isBad);
+        QVERIFY(line.value == u"0"_s && !line.isError);
         QCOMPARE(line.details, u"overwritten by concurrent writes: %1"_s.arg(concurrent));
         const CaptionContent caption = comparisonCaption(*state, true);
-        QVERIFY2(!caption.why.contains(u"lost"_s), qPrintable(caption.why));
+        QVERIFY2(!caption.explanation.contains(u"lost"_s), qPrintable(caption.explanation));
         QVERIFY2(caption.title.contains(u"nodes 1 and 2"_s), qPrintable(caption.title));
-        QVERIFY2(caption.what.contains(u"on nodes 1 and 2); a write to the AP store"_s), qPrintable(caption.what));
+        QVERIFY2(caption.description.contains(u"on nodes 1 and 2); a write to the AP store"_s),
+                 qPrintable(caption.description));
     }
 
     void writesOverwrittenByEarlierOnesAreLost() {
         SharedComparison shared;
-        IndexedRun run(shared.run().thread.plan());
+        IndexedRun run(shared.session().thread.plan());
         run.execute({{{}, "skew 1 5s"}, {{}, "delay all<->all 500ms"}});
         run.runFor(VirtualTime::ofMs(10'000));
         const ComparisonStatePtr state = run.buildState();
         const SystemState& store = state->systems[1];
-        QVERIFY(!store.lost.empty());
+        QVERIFY(!store.lostWrites.empty());
         const MetricRow line = metricRowsOf(store, *state)[3];
-        QVERIFY(line.isBad);
-        QCOMPARE(line.value, QString::number(store.lost.size()));
-        QVERIFY2(runSummary(store).contains(u"lost %1 acknowledged write(s)."_s.arg(store.lost.size())),
+        QVERIFY(line.isError);
+        QCOMPARE(line.value, QString::number(store.lostWrites.size()));
+        QVERIFY2(runSummary(store).contains(u"lost %1 acknowledged write(s)."_s.arg(store.lostWrites.size())),
                  qPrintable(runSummary(store)));
-        QVERIFY(lostWriteText(store.lost.front()).contains(u"overwritten by the earlier write"_s));
+        QVERIFY(lostWriteText(store.lostWrites.front()).contains(u"overwritten by the earlier write"_s));
     }
 
     void stoppedNodesAreNotReportedAsAvailable() {
         for (const std::string fault : {"kill", "freeze"}) {
             SharedComparison shared;
-            IndexedRun run(shared.run().thread.plan());
+            IndexedRun run(shared.session().thread.plan());
             run.execute({{{}, fault + " 1,2"}});
             run.runFor(VirtualTime::ofMs(4000));
             const ComparisonStatePtr some = run.buildState();
@@ -489,26 +491,26 @@ private slots:
                 QVERIFY2(runSummary(system).contains(u"was available on all running nodes"_s),
                          qPrintable(runSummary(system)));
             }
-            QVERIFY(!comparisonCaption(*some, true).what.contains(u"fully available"_s));
+            QVERIFY(!comparisonCaption(*some, true).description.contains(u"fully available"_s));
             run.execute({{{}, fault + " 3,4,5"}});
             run.runFor(VirtualTime::ofMs(4000));
             const ComparisonStatePtr all = run.buildState();
             QCOMPARE(metricRowsOf(all->systems[1], *all).front().details, u"no node is running"_s);
-            QVERIFY(comparisonCaption(*all, true).what.contains(u"had no running nodes"_s));
+            QVERIFY(comparisonCaption(*all, true).description.contains(u"had no running nodes"_s));
         }
     }
 
     void distinguishesStoppedNodesFromPartition() {
         for (const std::string fault : {"kill", "freeze"}) {
             SharedComparison shared;
-            IndexedRun run(shared.run().thread.plan());
+            IndexedRun run(shared.session().thread.plan());
             run.execute({{{}, fault + " 1,5"}});
             run.runFor(VirtualTime::ofMs(3000));
             run.execute({{{}, "cut 1,2<->3,4,5"}});
             for (int ms = 0; ms < 8000; ms += 100) {
                 run.runFor(VirtualTime::ofMs(100));
                 const ComparisonStatePtr state = run.buildState();
-                for (const std::optional<QStringList>& side : state->systems[1].values)
+                for (const std::optional<QStringList>& side : state->systems[1].lastReadValues)
                     QVERIFY(!side || !side->isEmpty());
             }
             const ComparisonStatePtr state = run.buildState();
@@ -529,30 +531,31 @@ private slots:
 
     void labelsSideWithoutRunningNodes() {
         SharedComparison shared;
-        IndexedRun run(shared.run().thread.plan());
+        IndexedRun run(shared.session().thread.plan());
         run.execute({{{}, "kill 1,2"}, {{}, "cut 1,2<->3,4,5"}});
         run.runFor(VirtualTime::ofMs(4000));
         const ComparisonStatePtr state = run.buildState();
         for (const SystemState& system : state->systems) {
             QCOMPARE(system.scene.sides.at(0).title, u"3 of 5: has quorum"_s);
             QCOMPARE(system.scene.sides.at(1).title, u"No node is running"_s);
-            QVERIFY(!system.values.at(1));
+            QVERIFY(!system.lastReadValues.at(1));
         }
     }
 
     void earlierLossesAreNotAttributedToLastPartition() {
         SharedComparison shared;
-        compare::Plan plan = shared.run().thread.plan();
-        plan.load.until = plan.load.from + VirtualTime::ofMs(15'000);  // no writes during the third partition
+        compare::Plan plan = shared.session().thread.plan();
+        plan.workload.stopTime =
+            plan.workload.startTime + VirtualTime::ofMs(15'000);  // no writes during the third partition
         IndexedRun run(plan);
         const auto cutAndHeal = [&run] {
             run.execute({{{}, "cut 1,2<->3,4,5"}, {VirtualTime::ofMs(5000), "heal all"}});
             run.runFor(VirtualTime::ofMs(8000));
-            return comparisonCaption(*run.buildState(), true).what;
+            return comparisonCaption(*run.buildState(), true).description;
         };
         QVERIFY(cutAndHeal().endsWith(u"to the partition."_s));
         const QString second = cutAndHeal();
-        const std::size_t lost = run.buildState()->systems[1].metrics.partitionCosts.back().lost;
+        const std::size_t lost = run.buildState()->systems[1].metrics.partitionImpacts.back().lostWriteCount;
         QVERIFY2(second.endsWith(u"in total, %1 due to the last partition."_s.arg(lost)), qPrintable(second));
         const QString third = cutAndHeal();
         QVERIFY2(third.endsWith(u"in total, none due to the last partition."_s), qPrintable(third));
@@ -561,7 +564,7 @@ private slots:
     void stalenessIsNotRoundedToZero() {
         const auto details = [](std::int64_t us) {
             SystemState system;
-            system.metrics.overall.overall.due = 1;
+            system.metrics.overallAvailability.overall.eligibleRequestCount = 1;
             system.metrics.staleReads = {1, VirtualTime{us}};
             return metricRowsOf(system, ComparisonState()).at(2).details.section(u"up to "_s, 1);
         };
@@ -572,9 +575,9 @@ private slots:
 
     void sparseWorkloadReportsOnlyWhatWasMeasured() {
         SharedComparison shared;
-        compare::Plan plan = shared.run().thread.plan();
-        plan.load.rate = 1;
-        plan.load.reads = 0;
+        compare::Plan plan = shared.session().thread.plan();
+        plan.workload.requestsPerSecond = 1;
+        plan.workload.readPercent = 0;
         IndexedRun run(plan);
         run.execute({{{}, "kill 1"}});
         run.runFor(VirtualTime::ofMs(6000));
@@ -593,12 +596,12 @@ private slots:
         const auto row = [](const char* name, FaultPreset preset, bool isOtherPair, const char* expected) {
             QTest::newRow(name) << static_cast<int>(preset) << isOtherPair << QString::fromLatin1(expected);
         };
-        row("3 | 2", FaultPreset::LeaderWithThree, false,
+        row("3 | 2", FaultPreset::LeaderInMajority, false,
             "CAP, partition 3 | 2: ZAB gave up availability on nodes 1 and 2 as well as fresh reads; the AP store gave "
             "up consistency.");
         row("2 | 2 | 1", FaultPreset::NoMajority, false,
             "CAP, partition 2 | 2 | 1: ZAB gave up availability on all nodes; the AP store gave up consistency.");
-        row("sync and siblings", FaultPreset::LeaderWithThree, true,
+        row("sync and siblings", FaultPreset::LeaderInMajority, true,
             "CAP, partition 3 | 2: ZAB with sync gave up availability on nodes 1 and 2; the store with siblings gave "
             "up consistency.");
     }
@@ -609,13 +612,13 @@ private slots:
         QFETCH(bool, isOtherPair);
         QFETCH(QString, expected);
         SharedComparison shared;
-        compare::Plan plan = shared.run().thread.plan();
-        plan.systems[0].syncsReads = plan.systems[1].config.eventual.rules.keepsSiblings = isOtherPair;
+        compare::Plan plan = shared.session().thread.plan();
+        plan.systems[0].syncsBeforeReads = plan.systems[1].config.eventualSettings.rules.keepsSiblings = isOtherPair;
         IndexedRun run(plan);
         run.runFor(VirtualTime::ofMs(4000));
         const QString before = latestCapConclusion(*run.buildState());
         QVERIFY(before.endsWith(u"None has occurred yet."_s));
-        run.execute(commandsOf(static_cast<FaultPreset>(preset), *run.buildState()));
+        run.execute(faultPresetCommands(static_cast<FaultPreset>(preset), *run.buildState()));
         run.runFor(VirtualTime::ofMs(500));
         QVERIFY(latestCapConclusion(*run.buildState()).contains(u"too few requests"_s));
         run.runFor(VirtualTime::ofMs(8000));
@@ -630,18 +633,18 @@ private slots:
 
     void sideWithoutQuorumShowsNoValue() {
         SharedComparison shared;
-        IndexedRun run(shared.run().thread.plan());
+        IndexedRun run(shared.session().thread.plan());
         run.runFor(VirtualTime::ofMs(4000));
-        run.execute(commandsOf(FaultPreset::NoMajority, *run.buildState()));
+        run.execute(faultPresetCommands(FaultPreset::NoMajority, *run.buildState()));
         int withoutQuorum = 0;
         for (int ms = 0; ms < 8000; ms += 100) {
             run.runFor(VirtualTime::ofMs(100));
             const ComparisonStatePtr state = run.buildState();
             const SystemState& zab = state->systems[0];
             for (std::size_t side = 0; side < zab.scene.sides.size(); ++side) {
-                if (zab.scene.sides[side].state != SideStatus::NoQuorum) continue;
+                if (zab.scene.sides[side].status != SideStatus::NoQuorum) continue;
                 ++withoutQuorum;
-                QVERIFY(zab.values[side] && zab.values[side]->isEmpty());
+                QVERIFY(zab.lastReadValues[side] && zab.lastReadValues[side]->isEmpty());
             }
         }
         QVERIFY(withoutQuorum > 100);
@@ -654,7 +657,7 @@ private slots:
         row.show();
         auto* open = row.findChild<QAbstractButton*>(u"compareOpenReport"_s);
         QVERIFY(!open->isVisible());
-        row.setSavedReport(u"/some/report.html"_s);
+        row.setSavedReportPath(u"/some/report.html"_s);
         QVERIFY(open->isVisible());
         QDesktopServices::setUrlHandler(u"file"_s, this, "opened");
         QSignalSpy asked(this, &TstCompare::opened);
@@ -665,15 +668,15 @@ private slots:
 
     void showsSiblingsInFull() {
         SharedComparison shared;
-        compare::Plan plan = shared.run().thread.plan();
-        plan.systems[1].config.eventual.rules.keepsSiblings = true;
+        compare::Plan plan = shared.session().thread.plan();
+        plan.systems[1].config.eventualSettings.rules.keepsSiblings = true;
         IndexedRun run(plan);
         run.execute({{{}, "cut 1,2<->3,4,5"}});
         run.runFor(VirtualTime::ofMs(8000));
         run.execute({{{}, "heal all"}});
         run.runFor(VirtualTime::ofMs(3000));
         const ComparisonStatePtr state = run.buildState();
-        const std::vector<std::string>& siblings = state->systems[1].metrics.siblings;
+        const std::vector<std::string>& siblings = state->systems[1].metrics.lastMergedSiblings;
         QVERIFY(siblings.size() > 1);
         const QString details = metricRowsOf(state->systems[1], *state)[3].details;
         QVERIFY2(details.endsWith(QString::fromStdString(siblings[0] + " | " + siblings[1])), qPrintable(details));
@@ -682,21 +685,21 @@ private slots:
     /// Values read before the partition are hidden, because they would make the sides appear to have diverged.
     void sideShowsOnlyReadsSincePartition() {
         SharedComparison shared;
-        compare::Plan plan = shared.run().thread.plan();
-        plan.systems[0].syncsReads = true;
-        plan.systems[1].config.eventual.rules = {2, 2};
+        compare::Plan plan = shared.session().thread.plan();
+        plan.systems[0].syncsBeforeReads = true;
+        plan.systems[1].config.eventualSettings.rules = {2, 2};
         IndexedRun run(plan);
         run.runFor(VirtualTime::ofMs(3000));
-        QVERIFY(!run.buildState()->systems[0].values[0]->isEmpty());
+        QVERIFY(!run.buildState()->systems[0].lastReadValues[0]->isEmpty());
         run.execute({{{}, "cut 1,2<->3,4,5"}, {{}, "cut 3,4<->5"}});
         for (int ms = 0; ms < 4000; ms += 100) {
             run.runFor(VirtualTime::ofMs(100));
             const ComparisonStatePtr state = run.buildState();
-            for (const std::optional<QStringList>& side : state->systems[0].values)
+            for (const std::optional<QStringList>& side : state->systems[0].lastReadValues)
                 QVERIFY(!side || side->isEmpty());
         }
         const ComparisonStatePtr state = run.buildState();
-        QVERIFY(state->systems[0].values[0] && !state->systems[1].values[0]->isEmpty());
+        QVERIFY(state->systems[0].lastReadValues[0] && !state->systems[1].lastReadValues[0]->isEmpty());
         QCOMPARE(state->systems[1].scene.nodes.front().roleText, u"Serves with peers"_s);
     }
 
@@ -733,12 +736,12 @@ private slots:
         QVERIFY(entries.first()->isChecked() && !entries.at(3)->isEnabled());  // the other pane has the AP store
         entries.at(1)->trigger();
         QCOMPARE(name->text(), u"ZAB"_s);  // unchanged until the pane shows the new system
-        QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->systems[0].plan.syncsReads; }, TimeoutMs));
+        QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->systems[0].plan.syncsBeforeReads; }, TimeoutMs));
         QCOMPARE(name->text(), u"ZAB with sync"_s);
         const ComparisonState& after = *b.page.displayedState();
         QVERIFY(after.now == before->now && after.activePartition() &&
                 after.activePartition()->since == before->activePartition()->since);
-        QVERIFY(after.systems[0].metrics.reads.median > before->systems[0].metrics.reads.median);
+        QVERIFY(after.systems[0].metrics.readLatency.median > before->systems[0].metrics.readLatency.median);
         QVERIFY(metricRowsOf(after.systems[1], after) == metricRowsOf(before->systems[1], *before));
         b.press("compareStart");
         QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->partitions.empty(); }, TimeoutMs));
@@ -756,16 +759,16 @@ private slots:
 
     void pausesWhilePageIsHidden() {
         Fixture b;
-        QVERIFY(b.waitUntil(b.page.comparison().plan().load.from));
+        QVERIFY(b.waitUntil(b.page.comparisonThread().plan().workload.startTime));
         b.press("compareStart");
         QVERIFY(b.waitUntil(VirtualTime::ofMs(4000)));
         b.press("comparePause");
         b.press("comparePause");
         b.page.hide();
         b.catchUp();
-        const ComparisonStatePtr hidden = b.page.comparison().latestState();
+        const ComparisonStatePtr hidden = b.page.comparisonThread().latestState();
         QTest::qWait(400);
-        QVERIFY(b.page.comparison().liveState()->now == hidden->now);
+        QVERIFY(b.page.comparisonThread().liveState()->now == hidden->now);
         b.page.show();
         QVERIFY(b.waitUntil(hidden->now + VirtualTime::ofMs(1000)));
     }
@@ -789,7 +792,7 @@ private slots:
             op.isWrite = isWrite;
             op.invokedAt = VirtualTime::ofMs(ms);
             if (isDone) {
-                op.outcome = compare::Outcome::Ok;
+                op.outcome = compare::OperationOutcome::Ok;
                 op.completedAt = op.invokedAt + VirtualTime::ofMs(10);
             }
             history.push_back(op);
@@ -803,7 +806,7 @@ private slots:
         const VirtualTime second = VirtualTime::ofMs(1000);
         QStringList spans;
         for (const AvailabilitySpan& span : availabilitySpans(history, {}, second, VirtualTime::ofMs(2600)))
-            spans << u"%1 to %2: %3"_s.arg(span.from.ms()).arg(span.until.ms()).arg(availabilityText(span, 2));
+            spans << u"%1 to %2: %3"_s.arg(span.startTime.ms()).arg(span.endTime.ms()).arg(availabilityText(span, 2));
         QCOMPARE(spans, (QStringList{u"0 to 1000: all nodes respond"_s, u"1000 to 1500: node 2 read-only"_s,
                                      u"1500 to 2000: 1 of 2 nodes available"_s}));
     }

@@ -49,12 +49,13 @@ private slots:
     }
 
     void reportsWritesAtRiskDuringPartition() {
-        IndexedRun run(*compare::parsePlan(contentOf(BuiltInPath.arg(u"one_partition_two_outcomes"_s)).toStdString(), "f"));
+        IndexedRun run(
+            *compare::parsePlan(contentOf(BuiltInPath.arg(u"one_partition_two_outcomes"_s)).toStdString(), "f"));
         run.runFor(VirtualTime::ofMs(12'000));
         const ComparisonStatePtr moment = run.buildState();
         const QString html = reportHtml(*moment);
         const QString risk =
-            u"The AP store has %1 acknowledged write(s) at risk."_s.arg(moment->systems[1].metrics.atRisk);
+            u"The AP store has %1 acknowledged write(s) at risk."_s.arg(moment->systems[1].metrics.atRiskWriteCount);
         QVERIFY2(html.contains(risk), qPrintable(risk));
         QVERIFY(!html.contains(u"The AP store lost no acknowledged writes"_s));
         QVERIFY(html.contains(u"A fault was still active when the run ended: Partition 3 | 2."_s));
@@ -63,11 +64,11 @@ private slots:
     void eachPartitionHasConclusionAndRow() {
         IndexedRun run(*compare::parsePlan(contentOf(BuiltInPath.arg(u"interactive"_s)).toStdString(), "f"));
         std::vector<std::size_t> atRisk;
-        for (const FaultPreset preset : {FaultPreset::LeaderWithThree, FaultPreset::NoMajority}) {
+        for (const FaultPreset preset : {FaultPreset::LeaderInMajority, FaultPreset::NoMajority}) {
             run.runFor(VirtualTime::ofMs(6000));
-            run.execute(commandsOf(preset, *run.buildState()));
+            run.execute(faultPresetCommands(preset, *run.buildState()));
             run.runFor(VirtualTime::ofMs(10'100));
-            atRisk.push_back(run.buildState()->systems[1].metrics.atRisk);
+            atRisk.push_back(run.buildState()->systems[1].metrics.atRiskWriteCount);
             run.execute({{{}, "heal all"}});
         }
         run.runFor(VirtualTime::ofMs(4000));
@@ -92,7 +93,8 @@ private slots:
     }
 
     void embeddedPlanReproducesRun() {
-        IndexedRun run(*compare::parsePlan(contentOf(BuiltInPath.arg(u"tradeoffs_without_faults"_s)).toStdString(), "f"));
+        IndexedRun run(
+            *compare::parsePlan(contentOf(BuiltInPath.arg(u"tradeoffs_without_faults"_s)).toStdString(), "f"));
         run.runFor(VirtualTime::ofMs(11'995));  // between two requests
         const QString html = reportHtml(*run.buildState());
         QString lines = lastIn(html, u"pre"_s);
@@ -103,7 +105,7 @@ private slots:
         const auto plan = compare::parsePlan(lines.toStdString(), "report");
         QVERIFY2(plan.ok(), qPrintable(lines));
         IndexedRun again(*plan);
-        again.runFor(plan->end);
+        again.runFor(plan->endTime);
         QCOMPARE(reportHtml(*again.buildState()), html);
     }
 
@@ -121,7 +123,7 @@ private slots:
         const auto plan = compare::parsePlan("system zab\nsystem eventual\nload until=4s\nat 86400000s\n", "f");
         int slices = 0;
         IndexedRun run(*plan, [&slices](std::uint64_t) { return ++slices == 5; });
-        run.fastForward(plan->end);
+        run.fastForward(plan->endTime);
         QVERIFY(run.isStopped());
         QVERIFY(run.buildState()->liveTime == VirtualTime::ofMs(5000));
     }

@@ -141,7 +141,7 @@ private slots:
         b.executeCommand("client billing at 1");
         b.executeCommand("client billing: create /a");
         b.advance(1000);
-        b.run.state.selectClient("billing");
+        b.run.viewState.selectClient("billing");
         b.press("faultDelay");
         QCOMPARE(b.lines.last(), u"delay client billing 500ms"_s);
         QCOMPARE(b.button("faultDelay").plainText(), u"Remove delay"_s);
@@ -166,7 +166,7 @@ private slots:
         QVERIFY(!b.button("faultExpire").isEnabled());
         const auto* model = b.requests->model();
         b.requests->selectRow(model->rowCount() - 1);
-        QCOMPARE(b.run.state.selectedClient(), std::string("billing"));
+        QCOMPARE(b.run.viewState.selectedClient(), std::string("billing"));
         QCOMPARE(b.sessions->currentIndex().data().toString(), u"billing"_s);
         QCOMPARE(b.tested(), u"Test billing"_s);
         const QModelIndex owned = b.sessions->currentIndex().siblingAtColumn(SessionModel::EphemeralsColumn);
@@ -176,11 +176,11 @@ private slots:
         QCOMPARE(b.lines.last(), u"expire client billing"_s);
         b.executeCommand("kill client billing");
         b.advance(20'000);
-        QCOMPARE(b.run.state.selectedClient(), std::string("billing"));
+        QCOMPARE(b.run.viewState.selectedClient(), std::string("billing"));
         QVERIFY(!b.sessions->currentIndex().isValid());
         QVERIFY(!b.button("faultBreak").isEnabled());
         b.run.index.seekToTime(VirtualTime::ofMs(3100));
-        QCOMPARE(b.run.state.selectedClient(), std::string("billing"));
+        QCOMPARE(b.run.viewState.selectedClient(), std::string("billing"));
     }
 
     void cutOffClientFailsOverToAnotherNode() {
@@ -188,7 +188,7 @@ private slots:
         b.executeCommand("client billing at 1,2,3");
         b.executeCommand("client billing: create /a");
         b.advance(1000);
-        b.run.state.selectClient("billing");
+        b.run.viewState.selectClient("billing");
         const QString before = b.session("billing", SessionModel::ServerColumn);
         b.press("faultCut");
         b.advance(20'000);
@@ -208,7 +208,7 @@ private slots:
         b.advance(1000);
         const auto* status = b.page.findChild<QLabel*>(u"lockWords"_s);
         QCOMPARE(status->text(), u"billing holds lock /."_s);
-        b.run.state.selectClient("billing");
+        b.run.viewState.selectClient("billing");
         b.press("faultCutAll");
         QCOMPARE(b.last(), u"billing | network fault | isolated from all servers"_s);
         QVERIFY(!b.button("faultCut").isEnabled());
@@ -256,7 +256,7 @@ private slots:
         for (int x = sketch.width(); x > 0; x -= 4)
             for (int y = 0; y < sketch.height(); y += 8) {
                 QTest::mouseClick(&sketch, Qt::LeftButton, {}, {x, y + 1});
-                lefts[b.run.state.selectedNode()] = x;
+                lefts[b.run.viewState.selectedNode()] = x;
             }
         QVERIFY(lefts.at(NodeId{2}) - lefts.at(NodeId{5}) > 90);
     }
@@ -278,7 +278,7 @@ private slots:
         b.executeCommand("client billing at 1");
         b.executeCommand("client billing: create /a");
         b.advance(1000);
-        b.run.state.selectClient("billing");
+        b.run.viewState.selectClient("billing");
         b.press("faultBreak");
         b.advance(1000);
         b.executeCommand("client billing: close");
@@ -322,9 +322,9 @@ private slots:
             batch.records.push_back({++seq, batch.endTime, 0, NodeId{1}, event});
         b.run.append(batch);
         emit b.live.refreshRequested();
-        b.run.state.selectClient("billing");
+        b.run.viewState.selectClient("billing");
         QVERIFY(b.button("faultDelay").isEnabled());
-        b.run.state.selectClient("client 1");
+        b.run.viewState.selectClient("client 1");
         QCOMPARE(b.tested(), u"Test client 1"_s);
         for (const char* name : {"faultDelay", "faultCut"})
             QVERIFY2(!b.button(name).isEnabled(), name);
@@ -344,11 +344,11 @@ private slots:
         b.executeCommand("client billing at 1");
         b.executeCommand("client worker at 2");
         b.advance(1000);
-        b.run.state.selectClient("billing");
+        b.run.viewState.selectClient("billing");
         QVERIFY(QTest::qWaitForWindowExposed(&b.page));
         QTest::qWait(100);
         b.page.findChild<QWidget*>(u"ensembleSketch"_s)->installEventFilter(&paints);
-        b.run.state.selectClient("worker");
+        b.run.viewState.selectClient("worker");
         QTRY_VERIFY(paints.count > 0);
     }
 
@@ -384,7 +384,7 @@ private slots:
         b.executeCommand("client billing at 1");
         b.executeCommand("client billing: create /a");
         b.advance(1000);
-        const auto session = b.run.index.live().clients().begin()->second;
+        const auto session = b.run.index.liveState().clients().begin()->second;
         std::uint64_t seq = b.run.index.records().size();
         trace::Batch batch;
         batch.endTime = b.run.index.now();

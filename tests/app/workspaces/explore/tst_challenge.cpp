@@ -22,9 +22,9 @@ namespace {
 /// A paused simulator with a challenge box.
 struct Fixture : CommandSink {
     sim::Simulator lab;
-    Run run{lab.setting()};
+    Run run{lab.ensembleSettings()};
     LiveStatus live;
-    Context context{run, *this, live};
+    ViewContext context{run, *this, live};
     ChallengeBox box;
     int moves = 0;  ///< number of commands submitted
 
@@ -35,9 +35,9 @@ struct Fixture : CommandSink {
     static sim::SimulatorConfig configOf(ProtocolVariant variant) {
         sim::SimulatorConfig out;
         out.protocol = Protocol::Paxos;
-        if (variant == ProtocolVariant::HalfQuorum) out.paxos.rules = PaxosRules::withSeparateRoles(2, 4, 1);
-        out.variant = out.paxos.rules.variant = variant;
-        out.paxos.backoff = Backoff::None;
+        if (variant == ProtocolVariant::HalfQuorum) out.paxosSettings.rules = PaxosRules::withSeparateRoles(2, 4, 1);
+        out.variant = out.paxosSettings.rules.variant = variant;
+        out.paxosSettings.backoff = Backoff::None;
         return out;
     }
     void submit(const command::Command& command) override {
@@ -55,7 +55,8 @@ struct Fixture : CommandSink {
     void play(std::initializer_list<const char*> texts) {
         for (const std::string move : texts) {
             const InFlightMessage* flight = findInFlight(move);
-            submit(flight ? deliverCommand(flight->from, flight->message, flight->sent) : command::parse(move).value());
+            submit(flight ? deliverCommand(flight->from, flight->message, flight->sentSeq)
+                          : command::parse(move).value());
         }
     }
     const InFlightMessage* findInFlight(const std::string& move) const {
@@ -72,13 +73,13 @@ struct Fixture : CommandSink {
 
 Challenge breakChallenge(ProtocolVariant variant = ProtocolVariant::None) {
     Challenge out;
-    out.kind = Challenge::Kind::BreakIt;
+    out.kind = Challenge::Kind::BreakSafety;
     out.variant = variant;
     return out;
 }
 
 PaxosRules rulesOf(ProtocolVariant variant) {
-    return Fixture::configOf(variant).paxos.rules;
+    return Fixture::configOf(variant).paxosSettings.rules;
 }
 
 /// P1 gets tea chosen by A1 and A2.
@@ -103,7 +104,7 @@ private slots:
         QSignalSpy asked(&fixture.live, &LiveStatus::challengeRequested);
         fixture.button(u"challengeAgain"_s).click();
         const auto next = asked.takeFirst().first().value<Challenge>();
-        QCOMPARE(next.attempt, 2);
+        QCOMPARE(next.attemptNumber, 2);
         Fixture again(next);
         QCOMPARE(again.text(u"challengeState"_s), u"Last time, A2 reported tea to P2, so P2 had to propose tea."_s);
     }
@@ -117,12 +118,12 @@ private slots:
                 fixture.text(u"challengeHint"_s).contains(moves < 14 ? u"more move(s)."_s : u"the last move."_s));
             QVERIFY(!fixture.box.findChild<QLabel*>(u"challengeHint"_s)->isHidden());
             if (moves == 1) QCOMPARE(fixture.text(u"challengeHint"_s), u"Have P1 propose tea. Then 13 more move(s)."_s);
-            ChallengeEvaluator evaluator(fixture.run.index, Challenge::Kind::BreakIt);
+            ChallengeEvaluator evaluator(fixture.run.index, Challenge::Kind::BreakSafety);
             evaluator.update();
-            const std::string advised = evaluator.coach().solve().front().command;
-            QCOMPARE(fixture.live.hintedStep().toStdString(), advised);  // the primary button performs this step
+            const std::string advised = evaluator.solverModel().solve().front().command;
+            QCOMPARE(fixture.live.hintedCommand().toStdString(), advised);  // the primary button performs this step
             fixture.submit(command::parse(advised).value());
-            QCOMPARE(fixture.live.hintedStep(), QString());
+            QCOMPARE(fixture.live.hintedCommand(), QString());
         }
         QCOMPARE(moves, 14);
         QVERIFY(fixture.text(u"challengeState"_s).contains(u"two values were chosen"_s));
@@ -136,7 +137,7 @@ private slots:
         Fixture fixture(breakChallenge(ProtocolVariant::HalfQuorum));
         fixture.play({"propose P1 tea", "PREPARE P1->A1", "PREPARE P1->A2", "PREPARE P1->A3", "PROMISE A1->P1",
                       "PROMISE A2->P1", "ACCEPT P1->A1", "ACCEPT P1->A2", "ACCEPT P1->A3"});
-        ChallengeEvaluator evaluator(fixture.run.index, Challenge::Kind::BreakIt);
+        ChallengeEvaluator evaluator(fixture.run.index, Challenge::Kind::BreakSafety);
         evaluator.update();
         QCOMPARE(evaluator.verdict(), ChallengeEvaluator::Verdict::Undetermined);
         QVERIFY(fixture.button(u"challengeHelp"_s).isEnabled());
@@ -145,7 +146,7 @@ private slots:
     }
 
     void newSearchCancelsPreviousOne() {
-        const PaxosRules rules = rulesOf(ProtocolVariant::Forgetful);
+        const PaxosRules rules = rulesOf(ProtocolVariant::VolatilePromises);
         Solver search;
         search.solve(explorer::PaxosCoach(rules));
         search.cancel();
@@ -162,14 +163,14 @@ private slots:
         Fixture fixture(breakChallenge(ProtocolVariant::IgnoreAccepted));
         fixture.play({"propose P1 tea"});
         fixture.button(u"challengeHelp"_s).click();
-        QTRY_VERIFY(!fixture.live.hintedStep().isEmpty());
-        const quint64 hinted = fixture.run.state.selectedRecord();
+        QTRY_VERIFY(!fixture.live.hintedCommand().isEmpty());
+        const quint64 hinted = fixture.run.viewState.selectedRecord();
         QVERIFY(fixture.run.index.inFlightMessages().contains(hinted));
-        fixture.run.state.selectNode(NodeId{3});
-        QVERIFY(!fixture.live.hintedStep().isEmpty());
-        fixture.run.state.selectRecord(fixture.run.index.inFlightMessages().rbegin()->first);
-        QVERIFY(fixture.run.state.selectedRecord() != hinted);
-        QCOMPARE(fixture.live.hintedStep(), QString());
+        fixture.run.viewState.selectNode(NodeId{3});
+        QVERIFY(!fixture.live.hintedCommand().isEmpty());
+        fixture.run.viewState.selectRecord(fixture.run.index.inFlightMessages().rbegin()->first);
+        QVERIFY(fixture.run.viewState.selectedRecord() != hinted);
+        QCOMPARE(fixture.live.hintedCommand(), QString());
         QVERIFY(fixture.text(u"challengeHint"_s).isEmpty());
     }
 
@@ -187,7 +188,7 @@ private slots:
     void variantLabelShowsAcceptorCount() {
         for (const auto& [acceptors, expected] : {std::pair(3, u"2 of 4 acceptors"_s), {5, u"3 of 6 acceptors"_s}}) {
             Challenge challenge = breakChallenge();
-            challenge.acceptors = static_cast<std::uint8_t>(acceptors);
+            challenge.acceptorCount = static_cast<std::uint8_t>(acceptors);
             const Fixture fixture(challenge);
             const auto* rules = fixture.box.findChild<QComboBox*>(u"challengeRules"_s);
             QVERIFY2(rules->itemText(rules->count() - 1).endsWith(expected), qPrintable(expected));
@@ -211,16 +212,16 @@ private slots:
         inbox.show();
         fixture.play({"propose P1 tea"});
         auto& list = *inbox.findChild<MessageList*>();
-        QCOMPARE(list.messages().messageCount(), 3);
+        QCOMPARE(list.inboxModel().messageCount(), 3);
         QVERIFY(!inbox.grab().isNull());
-        const auto click = [&](int row, QRect MessageList::Buttons::*button) {
+        const auto click = [&](int row, QRect MessageList::ButtonRects::*button) {
             const QRect rect = list.visualRect(list.model()->index(row, 0));
             QTest::mouseClick(list.viewport(), Qt::LeftButton, {}, (MessageList::buttonRects(rect).*button).center());
         };
-        click(0, &MessageList::Buttons::deliver);
-        QCOMPARE(list.messages().data(list.messages().index(2, 0)).toString(), u"PROMISE 1.1: nothing, A1 to P1"_s);
-        click(0, &MessageList::Buttons::drop);
-        QCOMPARE(list.messages().messageCount(), 2);
+        click(0, &MessageList::ButtonRects::deliverButton);
+        QCOMPARE(list.inboxModel().data(list.inboxModel().index(2, 0)).toString(), u"PROMISE 1.1: nothing, A1 to P1"_s);
+        click(0, &MessageList::ButtonRects::dropButton);
+        QCOMPARE(list.inboxModel().messageCount(), 2);
     }
 
     /// In a 1280x720 window, the panel shows the challenge box and six messages, including the one that the hint refers
@@ -243,9 +244,9 @@ private slots:
         };
         QTRY_VERIFY2(rowsInView() >= 6, qPrintable(QString::number(rowsInView())));
         box->findChild<QPushButton*>(u"challengeHelp"_s)->click();
-        QTRY_VERIFY(!fixture.live.hintedStep().isEmpty());
+        QTRY_VERIFY(!fixture.live.hintedCommand().isEmpty());
         QTRY_VERIFY2(rowsInView() >= 6, qPrintable(QString::number(rowsInView())));
-        const int hinted = list.messages().indexOf(fixture.run.state.selectedRecord()).row();
+        const int hinted = list.inboxModel().indexOf(fixture.run.viewState.selectedRecord()).row();
         QVERIFY(hinted >= 0);
         QTRY_VERIFY(list.viewport()->rect().contains(list.visualRect(list.model()->index(hinted, 0))));
         QVERIFY2(inbox.minimumSizeHint().height() <= PanelHeight,
@@ -262,13 +263,14 @@ private slots:
         auto& list = *inbox.findChild<MessageList*>();
         const auto click = [&](int row) {
             const QRect rect = list.visualRect(list.model()->index(row, 0));
-            QTest::mouseClick(list.viewport(), Qt::LeftButton, {}, MessageList::buttonRects(rect).deliver.center());
+            QTest::mouseClick(list.viewport(), Qt::LeftButton, {},
+                              MessageList::buttonRects(rect).deliverButton.center());
         };
-        const int last = list.messages().messageCount() - 1;
+        const int last = list.inboxModel().messageCount() - 1;
         click(last);
         const int moves = fixture.moves;
-        const int timer = list.messages().messageCount();
-        QVERIFY(list.messages().itemAt(list.model()->index(timer, 0))->isTimer());
+        const int timer = list.inboxModel().messageCount();
+        QVERIFY(list.inboxModel().itemAt(list.model()->index(timer, 0))->isTimer());
         click(timer);
         QCOMPARE(fixture.moves, moves);
         QTest::qWait(1100);
@@ -284,8 +286,8 @@ private slots:
         inbox.show();
         fixture.play({"propose P1 tea", "propose P2 coffee"});
         auto& list = *inbox.findChild<MessageList*>();
-        const int last = list.messages().messageCount() - 1;
-        fixture.run.state.selectRecord(list.messages().itemAt(list.model()->index(last, 0))->sent);
+        const int last = list.inboxModel().messageCount() - 1;
+        fixture.run.viewState.selectRecord(list.inboxModel().itemAt(list.model()->index(last, 0))->sentSeq);
         inbox.resize(360, 200);
         QTRY_VERIFY(list.viewport()->height() < 200);
         QVERIFY(list.viewport()->rect().intersects(list.visualRect(list.model()->index(last, 0))));
@@ -294,22 +296,22 @@ private slots:
     /// Following the hints prevents any value from being chosen.
     void hintsSustainLivelock() {
         Challenge stall;
-        stall.kind = Challenge::Kind::StallIt;
+        stall.kind = Challenge::Kind::PreventProgress;
         Fixture fixture(stall);
         fixture.play({"propose P1 tea"});
         for (int i = 0; i < 100; ++i) {
             fixture.button(u"challengeHelp"_s).click();
-            QVERIFY(!fixture.live.hintedStep().isEmpty());
-            fixture.submit(command::parse(fixture.live.hintedStep().toStdString()).value());
+            QVERIFY(!fixture.live.hintedCommand().isEmpty());
+            fixture.submit(command::parse(fixture.live.hintedCommand().toStdString()).value());
         }
         QVERIFY2(fixture.text(u"challengeState"_s).contains(u"no value chosen yet"_s),
                  qPrintable(fixture.text(u"challengeState"_s)));
-        QVERIFY(fixture.run.index.live().paxos().ballots().size() > 5);
+        QVERIFY(fixture.run.index.liveState().paxos().ballots().size() > 5);
     }
 
     void stallingIsCountedInDeliveries() {
         Challenge stall;
-        stall.kind = Challenge::Kind::StallIt;
+        stall.kind = Challenge::Kind::PreventProgress;
         Fixture fixture(stall, 5);
         QSignalSpy best(&fixture.box, &ChallengeBox::bestScoreChanged);
         fixture.play(TeaIsChosen);
@@ -326,12 +328,12 @@ private slots:
     /// Either would increase the score without any skill.
     void hintsAndDroppedMessagesSetNoRecord() {
         Challenge stall;
-        stall.kind = Challenge::Kind::StallIt;
+        stall.kind = Challenge::Kind::PreventProgress;
         Fixture helped(stall);
         QSignalSpy best(&helped.box, &ChallengeBox::bestScoreChanged);
         helped.button(u"challengeHelp"_s).click();
         helped.play(TeaIsChosen);
-        QVERIFY(helped.text(u"challengeState"_s).endsWith(u"Attempts with hints set no record."_s));
+        QVERIFY(helped.text(u"challengeState"_s).endsWith(u"No new record because you used hints."_s));
         QCOMPARE(best.count(), 0);
         Fixture lossy(stall);
         lossy.play({"propose P1 tea", "drop PREPARE P1->A1"});

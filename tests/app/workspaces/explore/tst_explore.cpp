@@ -24,16 +24,16 @@ struct Fixture : WriterFixture {
     Scene scene(bool isPaused = false) const {
         SceneFocus focus;
         focus.isPaused = isPaused;
-        return sceneOf(run.index, run.state, focus, run.clients.requests);
+        return buildScene(run.index, run.viewState, focus, run.clients.requests);
     }
     /// Returns each card as "client: response".
     QStringList cards(bool isPaused = false) const {
         QStringList out;
         for (const ClientCard& card : scene(isPaused).cards)
-            out << card.client + u": "_s + card.response;
+            out << card.title + u": "_s + card.responseText;
         return out;
     }
-    NodeId minorityNode() const { return simulator.nodes(command::parseSelection("minority").value()).front(); }
+    NodeId minorityNode() const { return simulator.selectNodes(command::parseSelection("minority").value()).front(); }
 };
 
 }  // namespace
@@ -45,14 +45,14 @@ private slots:
     /// The write appears before any virtual time has passed.
     void writeWhilePausedAppearsImmediately() {
         Fixture b;
-        b.writer.writeNext();
+        b.writer.writeNextValue();
         b.pass(0);
         QCOMPARE(b.cards(true), QStringList{u"you, not connected: pending: paused"_s});
         b.pass(1000);
         QCOMPARE(b.cards(), QStringList{u"you, on node 1: committed"_s});
         b.pass(10'000);
         QCOMPARE(b.cards(), QStringList());
-        b.writer.writeNext();
+        b.writer.writeNextValue();
         b.pass(0);
         QCOMPARE(b.cards(true), QStringList{u"you, on node 1: pending: paused"_s});
         QCOMPARE(b.cards(), QStringList{u"you, on node 1: pending"_s});
@@ -64,10 +64,10 @@ private slots:
         Fixture b(5);
         const QString where = u"client %1, on node %2: "_s;
         const NodeId node = b.minorityNode();
-        const QString client = where.arg(QString::fromStdString(clientNameAt(node, 1))).arg(node.value);
+        const QString client = where.arg(QString::fromStdString(pinnedClientName(node, 1))).arg(node.value);
         b.executeCommand("cut minority<->majority");
         b.pass(5000);
-        b.writer.writeNextAt(node);
+        b.writer.writeNextValueToNode(node);
         b.pass(5000);
         QCOMPARE(b.cards(), QStringList{client + u"refused: no quorum"_s});
         b.pass(600'000);
@@ -82,9 +82,9 @@ private slots:
     /// The client of a crashed node keeps its card while it reconnects. The outcome of the write remains unknown.
     void unknownOutcomeStaysUntilNextRequest() {
         Fixture b;
-        b.writer.writeNext();
+        b.writer.writeNextValue();
         b.pass(1000);
-        b.writer.writeNext();
+        b.writer.writeNextValue();
         b.pass(3);  // the request has arrived at node 1
         b.executeCommand("kill 1");
         b.pass(1);
@@ -93,7 +93,7 @@ private slots:
         QCOMPARE(b.cards().size(), 1);
         QVERIFY2(b.cards().first().endsWith(u": outcome unknown"_s), qPrintable(b.cards().first()));
         QVERIFY(!b.cards().first().contains(u"not connected"_s));
-        b.writer.writeNext();
+        b.writer.writeNextValue();
         b.pass(1000);
         QVERIFY2(b.cards().first().endsWith(u": committed"_s), qPrintable(b.cards().first()));
     }
@@ -101,18 +101,18 @@ private slots:
     /// A frozen node keeps its connections open while the client fails over to another node.
     void clientOfFrozenNodeHasOneCard() {
         Fixture b;
-        b.writer.writeNext();
+        b.writer.writeNextValue();
         b.pass(1000);
         b.executeCommand("freeze 1");
-        b.writer.writeNext();
+        b.writer.writeNextValue();
         int maxConnections = 0;
         for (int i = 0; i < 60; ++i) {
             b.pass(500);
-            QCOMPARE(clientsAt(b.run.index.live(), b.run.clients.requests).size(), std::size_t{1});
+            QCOMPARE(clientsAt(b.run.index.liveState(), b.run.clients.requests).size(), std::size_t{1});
             maxConnections = std::max(maxConnections, static_cast<int>(b.run.index.clients().size()));
         }
         QCOMPARE(maxConnections, 2);
-        QVERIFY(b.writer.nextNode() != NodeId{1});
+        QVERIFY(b.writer.defaultWriteNode() != NodeId{1});
     }
 
     /// The key lesson is that two of three nodes suffice. With identical nodes, the third ACK would follow too quickly
@@ -120,12 +120,13 @@ private slots:
     void quorumOfFirstWriteIsVisible() {
         Fixture b;
         test::SlowMotionPlayer play{b.simulator};
-        b.writer.writeNext();
+        b.writer.writeNextValue();
         std::map<QString, qint64> since;  // wall-clock time at which each text first appeared
         const auto observe = [&] {
             const Scene scene = b.scene();
-            if (!scene.pies.empty())
-                since.emplace(scene.pies.back().title + u", "_s + scene.pies.back().details, play.wallUs);
+            if (!scene.proposals.empty())
+                since.emplace(scene.proposals.back().title + u", "_s + scene.proposals.back().ackCountText,
+                              play.wallUs);
             return since.contains(u"1:2 committed, 3 of 3 ACKs"_s);
         };
         play.secondsUntil(observe, [&b](const trace::Batch& batch) { b.run.append(batch); });
@@ -138,16 +139,16 @@ private slots:
     /// The counter shows how many ACKs the leader has received, both before and after the commit.
     void writeCounterAlwaysCountsAcks() {
         Fixture b(5);
-        b.writer.writeNext();
+        b.writer.writeNextValue();
         QStringList counters;
         for (int i = 0; i < 2000; ++i) {
             b.pass(1);
             const Scene scene = b.scene();
-            if (scene.pies.empty()) continue;
-            const PieItem& pie = scene.pies.back();
-            const auto acks = std::ranges::count_if(pie.slices, &SliceItem::confirmed);
-            QCOMPARE(pie.details, u"%1 of 5 ACKs"_s.arg(acks));
-            if (counters.isEmpty() || counters.last() != pie.details) counters << pie.details;
+            if (scene.proposals.empty()) continue;
+            const ProposalItem& pie = scene.proposals.back();
+            const auto acks = std::ranges::count_if(pie.slices, &VoterPieSlice::isAcknowledged);
+            QCOMPARE(pie.ackCountText, u"%1 of 5 ACKs"_s.arg(acks));
+            if (counters.isEmpty() || counters.last() != pie.ackCountText) counters << pie.ackCountText;
         }
         QVERIFY(counters.size() > 3 && std::ranges::is_sorted(counters));
         QCOMPARE(counters.last(), u"5 of 5 ACKs"_s);
@@ -184,7 +185,7 @@ private slots:
         b.run.index.seekToTime(VirtualTime::ofMs(1000));
         // This sink accepts commands even while viewing history.
         QVERIFY2(status->text().isEmpty(), qPrintable(status->text()));
-        ZabButtonRow real(Context{b.run, sink, b.live}, b.writer);
+        ZabButtonRow real(ViewContext{b.run, sink, b.live}, b.writer);
         const auto* realStatus = real.findChild<QLabel*>();
         QCOMPARE(realStatus->text(), u"Viewing history. The simulation is still running."_s);
         b.live.setSpeedSetting({true, true, 1});

@@ -84,7 +84,7 @@ private slots:
         QVERIFY(QTest::qWaitForWindowActive(&d.column));
         d.button("lessonChoice1").setFocus();
         QTest::keyClick(&d.column, Qt::Key_2);
-        QCOMPARE(d.state.guess(), 1);
+        QCOMPARE(d.state.selectedChoiceIndex(), 1);
         d.state.setPosition({1, Stage::Playing});
         QVERIFY(!d.button("lessonBack").hasFocus());
         d.state.setPosition({1, Stage::Task, {"kill 3"}});
@@ -94,7 +94,7 @@ private slots:
         QCOMPARE(asked.count(), 1);
         d.state.setPosition({1, Stage::Explanation});
         QTest::keyClick(&d.column, Qt::Key_1);
-        QCOMPARE(d.state.guess(), 1);
+        QCOMPARE(d.state.selectedChoiceIndex(), 1);
         QTest::keyClick(&d.column, Qt::Key_PageDown);
         QCOMPARE(d.advanced.count(), 2);
     }
@@ -123,19 +123,19 @@ private slots:
         QFETCH(QString, title);
         QFETCH(QString, feedback);
         Fixture d;
-        d.state.choose(choice);
+        d.state.selectChoice(choice);
         d.state.setPosition({1, Stage::Playing});
-        for (const ChoiceButton* each : d.column.choices())
+        for (const ChoiceButton* each : d.column.choiceButtons())
             QCOMPARE(each->verdict(), Verdict::Ungraded);
         d.state.setPosition({1, Stage::Explanation});
         QCOMPARE(d.text("lessonVerdict"), title);
         QCOMPARE(d.text("lessonWords"), feedback);
         for (int i = 0; i < 3; ++i)
-            QCOMPARE(d.column.choices().at(i)->verdict(), i == 1        ? Verdict::Correct
-                                                          : i == choice ? Verdict::Incorrect
-                                                                        : Verdict::Ungraded);
-        d.state.choose(1 - choice);  // too late
-        QCOMPARE(d.state.guess(), choice);
+            QCOMPARE(d.column.choiceButtons().at(i)->verdict(), i == 1        ? Verdict::Correct
+                                                                : i == choice ? Verdict::Incorrect
+                                                                              : Verdict::Ungraded);
+        d.state.selectChoice(1 - choice);  // too late
+        QCOMPARE(d.state.selectedChoiceIndex(), choice);
         QCOMPARE(correctAnswerCount(d.state.lesson().file), choice == 1 ? 1 : 0);
     }
 
@@ -183,15 +183,15 @@ private slots:
         Fixture d;
         d.click("lessonChoice1");
         d.state.setPosition({1, Stage::Explanation});
-        QCOMPARE(pagesDone(u"/elsewhere/two.scenario"_s), 1);
-        savePagesDone(u"two.scenario"_s, 0);
-        QCOMPARE(pagesDone(u"two.scenario"_s), 1);
+        QCOMPARE(completedPageCount(u"/elsewhere/two.scenario"_s), 1);
+        saveCompletedPageCount(u"two.scenario"_s, 0);
+        QCOMPARE(completedPageCount(u"two.scenario"_s), 1);
         LessonList list({{u"Q"_s, u"two.scenario"_s, 2}, {u"R"_s, u"new.scenario"_s, 4}});
         auto* rows = list.findChild<EntryList*>();
         QCOMPARE(rows->model()->index(0, 0).data(EntryList::NoteRole).toString(), u"1 of 2 steps"_s);
         QSignalSpy chosen(&list, &LessonList::lessonSelected);
-        emit rows->opened(rows->model()->index(0, 0));
-        emit rows->opened(rows->model()->index(1, 0));
+        emit rows->entryOpened(rows->model()->index(0, 0));
+        emit rows->entryOpened(rows->model()->index(1, 0));
         QCOMPARE(chosen.at(0), QVariantList({u"two.scenario"_s, 2}));
         QCOMPARE(chosen.at(1), QVariantList({u"new.scenario"_s, 1}));
     }
@@ -207,13 +207,13 @@ private slots:
     void shortPanelKeepsCorrectAndSelectedAnswers() {
         Fixture d;
         d.column.resize(d.column.width(), 360);
-        d.state.choose(0);
+        d.state.selectChoice(0);
         d.state.setPosition({1, Stage::Explanation});
-        QVERIFY(d.column.choices().at(0)->isVisible());
-        QVERIFY(d.column.choices().at(1)->isVisible());
-        QVERIFY(!d.column.choices().at(2)->isVisible());
+        QVERIFY(d.column.choiceButtons().at(0)->isVisible());
+        QVERIFY(d.column.choiceButtons().at(1)->isVisible());
+        QVERIFY(!d.column.choiceButtons().at(2)->isVisible());
         d.column.resize(d.column.width(), 900);
-        QVERIFY(d.column.choices().at(2)->isVisible());
+        QVERIFY(d.column.choiceButtons().at(2)->isVisible());
     }
 };
 

@@ -52,7 +52,7 @@ struct Fixture : RunFixture {
     static QStringList cards(const RecipeScene& scene) {
         QStringList out;
         for (const RecipeCard& card : scene.cards)
-            out << card.title + u": "_s + card.state;
+            out << card.title + u": "_s + card.stateText;
         return out;
     }
     static qsizetype count(const RecipeScene& scene, RecipeArrow::Style style) {
@@ -85,7 +85,7 @@ private slots:
         QCOMPARE(Fixture::cards(scene),
                  (QStringList{u"ada: holds the lock"_s, u"bob: waiting"_s, u"cem: waiting"_s, u"dan: waiting"_s}));
         QCOMPARE(Fixture::count(scene, RecipeArrow::Style::Watch), 3);
-        QCOMPARE(Fixture::count(scene, RecipeArrow::Style::Written), 1);
+        QCOMPARE(Fixture::count(scene, RecipeArrow::Style::AcceptedWrite), 1);
         b.press("lockRelease");
         QCOMPARE(Fixture::cards(b.after(2000)).first(), u"bob: holds the lock"_s);
         b.press("openInExplore");
@@ -144,13 +144,13 @@ private slots:
         const RecipeScene frozen = b.after(8000);
         QCOMPARE(frozen.cards.front().title, u"bob"_s);
         QCOMPARE(frozen.cards.back().style, RecipeCard::Style::Stale);
-        QVERIFY2(frozen.cards.back().state.contains(u"still believes it holds the lock"_s),
-                 qPrintable(frozen.cards.back().state));
+        QVERIFY2(frozen.cards.back().stateText.contains(u"still believes it holds the lock"_s),
+                 qPrintable(frozen.cards.back().stateText));
         b.press("lockFreeze");
         QCOMPARE(b.lines.last(), u"thaw client ada"_s);
         const RecipeScene thawed = b.after(1000);
-        QCOMPARE(Fixture::count(thawed, RecipeArrow::Style::Rejected), 1);
-        QCOMPARE(Fixture::count(b.after(30'000), RecipeArrow::Style::Rejected), 0);
+        QCOMPARE(Fixture::count(thawed, RecipeArrow::Style::RejectedWrite), 1);
+        QCOMPARE(Fixture::count(b.after(30'000), RecipeArrow::Style::RejectedWrite), 0);
     }
 
     /// The old holder thaws before the next client has been notified that the lock is free.
@@ -168,7 +168,7 @@ private slots:
         const RecipeScene& thawed = b.after(3000);
         QCOMPARE(Fixture::count(thawed, RecipeArrow::Style::StaleWrite), 1);
         QCOMPARE(thawed.cards.back().style, RecipeCard::Style::Stale);
-        QVERIFY(thawed.cards.back().state.contains(u"had not written yet"_s));
+        QVERIFY(thawed.cards.back().stateText.contains(u"had not written yet"_s));
     }
 
     void acceptsStaleWriteWithoutFencing() {
@@ -182,7 +182,7 @@ private slots:
         b.press("lockFreeze");
         const RecipeScene& thawed = b.after(1000);
         QCOMPARE(Fixture::count(thawed, RecipeArrow::Style::StaleWrite), 1);
-        QVERIFY(thawed.cards.back().state.contains(u"overwrote"_s));
+        QVERIFY(thawed.cards.back().stateText.contains(u"overwrote"_s));
         b.press("lockFence");
         QCOMPARE(b.lines.last(), u"recipe lock /lock fence=on"_s);
     }
@@ -218,7 +218,8 @@ private slots:
         QCOMPARE(lost.cards.back().style, RecipeCard::Style::Stale);
         QCOMPARE(lost.cards.back().title, u"zoe"_s);
         QCOMPARE(lost.subtitle, u"yan acquired the lock because zoe's session expired"_s);
-        QVERIFY2(lost.cards.back().state.contains(u"has not been notified"_s), qPrintable(lost.cards.back().state));
+        QVERIFY2(lost.cards.back().stateText.contains(u"has not been notified"_s),
+                 qPrintable(lost.cards.back().stateText));
         b.press("lockAdd");  // joins the displayed queue
         QCOMPARE(b.lines.last(), u"recipe lock /jobs clients=1"_s);
         QVERIFY(b.after(2000).cards.at(1).title == u"ada"_s);
@@ -233,15 +234,15 @@ private slots:
         b.after(1000);
         b.executeCommand("cut client zoe");
         const RecipeCard cut = b.after(1000).cards.at(0);
-        QCOMPARE(cut.state, u"holder, isolated"_s);
+        QCOMPARE(cut.stateText, u"holder, isolated"_s);
         QVERIFY(cut.isExpiring && cut.timeoutFraction.value() < 1);
         const RecipeScene& lost = b.after(20'000);
         QCOMPARE(lost.path, u"/jobs"_s);
         QCOMPARE(lost.cards.at(0).style, RecipeCard::Style::Stale);
-        QCOMPARE(b.run.state.selectedLock(), std::string("/jobs"));
+        QCOMPARE(b.run.viewState.selectedLock(), std::string("/jobs"));
         b.executeCommand("heal all");
-        QVERIFY2(b.after(10'000).cards.at(0).state.contains(u"was notified at"_s),
-                 qPrintable(b.after(0).cards.at(0).state));
+        QVERIFY2(b.after(10'000).cards.at(0).stateText.contains(u"was notified at"_s),
+                 qPrintable(b.after(0).cards.at(0).stateText));
     }
 
     void connectedClientHasNoSessionBar() {
@@ -270,7 +271,7 @@ private slots:
         QVERIFY(Fixture::count(herd, RecipeArrow::Style::Herd) >= 2);
         b.press("wakeMany");
         QCOMPARE(b.lines.last(), u"recipe lock /lock clients=50"_s);
-        QCOMPARE(b.after(3000).overflows.size(), std::size_t{1});
+        QCOMPARE(b.after(3000).overflowMarkers.size(), std::size_t{1});
         b.press("lockRelease");
         QVERIFY2(b.after(2000).subtitle.startsWith(u"49 "_s), qPrintable(b.after(0).subtitle));
     }
@@ -284,7 +285,7 @@ private slots:
         b.pass(100);
         b.executeCommand("client zoe: create -e -s /lock/zoe__lock__ zoe");
         const RecipeScene& scene = b.after(1000);
-        QVERIFY(!scene.overflows.empty());
+        QVERIFY(!scene.overflowMarkers.empty());
         QCOMPARE(scene.cards.back().title, u"zoe"_s);
         QCOMPARE(scene.cards.back().badge, u"position 13"_s);
     }
@@ -313,7 +314,7 @@ private slots:
         const QRectF bounds({}, b.page.findChild<RecipeCanvas*>()->sceneSize());
         std::vector<QRectF> boxes;
         if (scene.resource) boxes.push_back(scene.resource->box);
-        for (const RecipeOverflow& rest : scene.overflows)
+        for (const RecipeOverflowMarker& rest : scene.overflowMarkers)
             boxes.push_back(rest.box);
         for (const RecipeCard& card : scene.cards)
             boxes.push_back(card.box);
@@ -336,8 +337,8 @@ private slots:
         b.press("electionFreeze");
         const RecipeScene& scene = b.after(8000);
         QCOMPARE(scene.cards.front().title, u"eve"_s);
-        QVERIFY2(scene.cards.back().state.endsWith(u"believes it is the leader."_s),
-                 qPrintable(scene.cards.back().state));
+        QVERIFY2(scene.cards.back().stateText.endsWith(u"believes it is the leader."_s),
+                 qPrintable(scene.cards.back().stateText));
         b.press("recipe-lock");
         QCOMPARE(Fixture::cards(b.after(0)).first(), u"ada: holds the lock"_s);
     }
@@ -405,7 +406,7 @@ private slots:
         b.press("namesTake");
         const RecipeScene& again = b.after(1000);
         QCOMPARE(again.cards.size(), std::size_t{12});
-        QCOMPARE(std::ranges::count(again.cards, RecipeCard::Style::Bad, &RecipeCard::style), 8);
+        QCOMPARE(std::ranges::count(again.cards, RecipeCard::Style::Error, &RecipeCard::style), 8);
     }
 
     void marksDeletedNames() {
@@ -501,7 +502,7 @@ private slots:
         emit box->activated(box->currentIndex());
         const RecipeScene& scene = b.after(100);
         QCOMPARE(scene.cards.front().title, u"zoe"_s);
-        QVERIFY(!scene.resource->isResource);
+        QVERIFY(!scene.resource->representsResource);
         QVERIFY(!b.page.findChild<QAbstractButton*>(u"wakeAll"_s)->isEnabled());
         QVERIFY(!b.row.findChild<QAbstractButton*>(u"lockRelease"_s)->isEnabled());
     }

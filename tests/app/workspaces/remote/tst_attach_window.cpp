@@ -64,7 +64,7 @@ private slots:
         QStringList addresses;
         for (const Endpoint& each : std::as_const(m_endpoints))
             addresses << u"127.0.0.1:%1"_s.arg(each.port);
-        open(Connection{addresses.join(u',')});
+        open(SavedConnection{addresses.join(u',')});
         QTRY_VERIFY_WITH_TIMEOUT(childNamesOf("/").contains(u"secret"_s), WaitTimeoutMs);
     }
     void cleanup() {
@@ -112,7 +112,7 @@ private slots:
             names.push_back(std::to_string(i));
         server.setNames(names);
         delete m_window;
-        open(Connection{server.address()});
+        open(SavedConnection{server.address()});
         QTRY_VERIFY_WITH_TIMEOUT(rowOf("/folder").isValid(), WaitTimeoutMs);
         connect(
             m_tree->model(), &QAbstractItemModel::rowsInserted, this,
@@ -132,7 +132,7 @@ private slots:
         QApplication::setDoubleClickInterval(3000);  // long enough for a slow machine
         showConnectDialog(m_window);
         auto* dialog = m_window->findChild<ConnectDialog*>();
-        dialog->setConnection(Connection{u"127.0.0.1:%1"_s.arg(m_endpoints[0].port)});
+        dialog->setConnection(SavedConnection{u"127.0.0.1:%1"_s.arg(m_endpoints[0].port)});
         dialog->accept();
         const QWidgetList all = QApplication::topLevelWidgets();
         const auto other = std::ranges::find_if(
@@ -231,7 +231,7 @@ private slots:
         test::FakeZooKeeperServer server;
         openFolder(server);
         search(u"1"_s);
-        connect(m_window->findChild<SubtreeWalk*>(), &SubtreeWalk::visited, this, [this](const std::string& path) {
+        connect(m_window->findChild<SubtreeWalk*>(), &SubtreeWalk::znodeVisited, this, [this](const std::string& path) {
             if (path == "/folder/1099") inSearch<QToolButton>("znodeFindStop")->click();
         });
         QTRY_VERIFY_WITH_TIMEOUT(!isSearching(), WaitTimeoutMs);
@@ -363,7 +363,7 @@ private slots:
     void loadsEnsembleThatStartsLate() {
         SimulatorBackendOptions options = simulatorOptions();
         options.clientPort = 21'720;
-        AttachWindow window(Connection{u"127.0.0.1:21720"_s});
+        AttachWindow window(SavedConnection{u"127.0.0.1:21720"_s});
         window.setAttribute(Qt::WA_DeleteOnClose, false);
         window.show();
         const QAbstractItemModel& tree = *window.findChild<QTreeView*>(u"attachTree"_s)->model();
@@ -491,7 +491,8 @@ private slots:
     void sessionShowsEphemeralCount() {
         execute("client ada: create -e /app/mine \"\"");
         showSessions();
-        QTRY_VERIFY_WITH_TIMEOUT(columnOf("attachSessions", SessionTable::Ephemerals).contains(u"1"_s), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(columnOf("attachSessions", SessionTableModel::Ephemerals).contains(u"1"_s),
+                                 WaitTimeoutMs);
     }
 
     void unreadableZnodeShowsReason() {
@@ -509,7 +510,7 @@ private:
             names.push_back(std::to_string(i));
         server.setNames(names);
         delete m_window;
-        open(Connection{server.address()});
+        open(SavedConnection{server.address()});
         QTRY_VERIFY_WITH_TIMEOUT(rowOf("/folder").isValid(), WaitTimeoutMs);
     }
     template <class Part>

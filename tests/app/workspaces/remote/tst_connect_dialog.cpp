@@ -30,7 +30,7 @@ private slots:
     void rejectsMissingTlsFile() {
         ConnectDialog dialog;
         dialog.open();
-        dialog.setConnection({u"a:1"_s, u"Production"_s, Connection::Color::Red, {true, u"none.pem"_s, {}, {}}});
+        dialog.setConnection({u"a:1"_s, u"Production"_s, SavedConnection::Color::Red, {true, u"none.pem"_s, {}, {}}});
         dialog.accept();
         QVERIFY(dialog.isVisible() && problem(dialog).startsWith(u"none.pem"_s));
         QVERIFY(savedConnections().isEmpty());
@@ -38,7 +38,7 @@ private slots:
 
     void remembersLastConnection() {
         ConnectDialog dialog;
-        dialog.setConnection({u"a:1"_s, u"Production"_s, Connection::Color::Red});
+        dialog.setConnection({u"a:1"_s, u"Production"_s, SavedConnection::Color::Red});
         dialog.accept();
         QCOMPARE(dialog.result(), int(QDialog::Accepted));
         ConnectDialog next;

@@ -19,12 +19,12 @@ private slots:
         charts.resize(800, 500);
         charts.show();
         ServerReport report;
-        report.znodes = 4'630;
-        charts.add(0, report, 5);
-        charts.add(1, report, 5);
-        charts.add(0, std::nullopt, 10);
-        report.znodes = 4'631;
-        charts.add(0, report, 15);
+        report.znodeCount = 4'630;
+        charts.addSample(0, report, 5);
+        charts.addSample(1, report, 5);
+        charts.addSample(0, std::nullopt, 10);
+        report.znodeCount = 4'631;
+        charts.addSample(0, report, 15);
         const QString heading = charts.findChild<TimeChart*>(u"chart_serverZnodes"_s)->heading();
         QCOMPARE(heading.count(u"a:1"_s), 1);
         QVERIFY2(heading.contains(u"4631"_s) && heading.contains(u"4630"_s), qPrintable(heading));

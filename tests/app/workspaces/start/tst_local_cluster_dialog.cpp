@@ -28,7 +28,7 @@ private slots:
     void init() {
         m_home = std::make_unique<QTemporaryDir>();
         // Other processes may be running this test concurrently, so each starts searching at a different port.
-        m_firstPort = findFreeBlock(20000 + static_cast<int>(QCoreApplication::applicationPid() % 10000), 9);
+        m_firstPort = findFreePortBlock(20000 + static_cast<int>(QCoreApplication::applicationPid() % 10000), 9);
         build({});
     }
 
@@ -139,7 +139,7 @@ private slots:
         writeFolder(folder);
         QTest::mouseClick(find<QPushButton>(u"localStart"_s), Qt::LeftButton);
         const auto chosen = std::get<ServerSet>(m_dialog->options().servers);
-        QCOMPARE(chosen.servers.at(NodeId{1}).config, config.fileName());
+        QCOMPARE(chosen.servers.at(NodeId{1}).configPath, config.fileName());
     }
 
     /// If Enter is pressed during the folder scan, the dialog closes when the scan finishes.
@@ -217,7 +217,7 @@ private slots:
     }
 
 private:
-    void build(const ClosingRun& closing) {
+    void build(const CurrentRunResources& closing) {
         ManagedServers initial;
         initial.directory = m_home->filePath(u"new"_s);
         initial.clientPort = m_firstPort;

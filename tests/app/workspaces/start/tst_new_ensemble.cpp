@@ -35,7 +35,7 @@ private slots:
 
     void votersFieldHasInitialFocus() {
         QTest::keyClicks(m_dialog->focusWidget(), u"7"_s);
-        QCOMPARE(m_dialog->options().simulator.voters, 7);
+        QCOMPARE(m_dialog->options().simulatorConfig.voters, 7);
     }
 
     void previewsMatchFields() {
@@ -83,7 +83,8 @@ private slots:
                  u"weights=1:2,3:0 groups=1,2|3,4,5"_s);
         const auto read = scenario::parseEnsembleLine(line().toStdString());
         QVERIFY2(read.ok(), read.ok() ? "" : read.error().message().c_str());
-        QCOMPARE(scenario::formatEnsembleLine(*read), scenario::formatEnsembleLine(m_dialog->options().simulator));
+        QCOMPARE(scenario::formatEnsembleLine(*read),
+                 scenario::formatEnsembleLine(m_dialog->options().simulatorConfig));
     }
 
     void appliesPaxosSettings() {
@@ -94,11 +95,11 @@ private slots:
         type(u"newAcceptors"_s, u"5"_s);
         type(u"newRetry"_s, u"70ms"_s);
         type(u"newPaxosSeed"_s, u"42"_s);
-        const sim::SimulatorConfig chosen = m_dialog->options().simulator;
-        QVERIFY(chosen.paxos.rules == PaxosRules::withSeparateRoles(3, 5, 1));
+        const sim::SimulatorConfig chosen = m_dialog->options().simulatorConfig;
+        QVERIFY(chosen.paxosSettings.rules == PaxosRules::withSeparateRoles(3, 5, 1));
         QCOMPARE(chosen.seed, std::uint64_t{42});
         const auto read = scenario::parseEnsembleLine(line().toStdString());
-        QVERIFY(read.ok() && read->paxos == chosen.paxos);
+        QVERIFY(read.ok() && read->paxosSettings == chosen.paxosSettings);
         m_dialog->findChild<QComboBox*>(u"newRules"_s)->setCurrentIndex(3);
         QVERIFY(problem().contains(u"an even number of acceptors"_s));
         QTest::mouseClick(button(u"Restore Defaults"_s), Qt::LeftButton);
@@ -116,12 +117,13 @@ private slots:
         type(u"newReads"_s, u"2"_s);
         type(u"newWrites"_s, u"3"_s);
         field<QComboBox>(u"newConflicts"_s)->setCurrentIndex(1);
-        const sim::SimulatorConfig chosen = m_dialog->options().simulator;
+        const sim::SimulatorConfig chosen = m_dialog->options().simulatorConfig;
         QCOMPARE(m_dialog->options().clientPort, quint16(2181));
         const auto read = scenario::parseEnsembleLine(line().toStdString());
-        QVERIFY(read.ok() && read->eventual == chosen.eventual && read->voters == 5);
-        QVERIFY(chosen.eventual.antiEntropy == VirtualTime::ofMs(300) && !chosen.eventual.handoff);
-        QVERIFY((chosen.eventual.rules == StoreRules{2, 3, true}));
+        QVERIFY(read.ok() && read->eventualSettings == chosen.eventualSettings && read->voters == 5);
+        QVERIFY(chosen.eventualSettings.antiEntropyInterval == VirtualTime::ofMs(300) &&
+                !chosen.eventualSettings.hintedHandoff);
+        QVERIFY((chosen.eventualSettings.rules == StoreRules{2, 3, true}));
         type(u"newWrites"_s, u"6"_s);
         QVERIFY(problem().contains(u"cannot exceed the number of nodes"_s));
         type(u"newWrites"_s, u"1"_s);
@@ -239,7 +241,7 @@ private slots:
     void offersToSaveUnsavedRun() {
         const auto* warning = field<QWidget>(u"newWarning"_s);
         QVERIFY(!warning->isVisible());
-        m_dialog->setUnsaved(true);
+        m_dialog->setHasUnsavedChanges(true);
         QVERIFY(warning->isVisible());
         QSignalSpy asked(m_dialog.get(), &NewEnsembleDialog::saveRequested);
         QTest::mouseClick(field<QPushButton>(u"newSaveRun"_s), Qt::LeftButton);
@@ -249,27 +251,27 @@ private slots:
     void remembersLastEnsemble() {
         const QTemporaryDir folder;
         QSettings settings(folder.filePath(u"some.ini"_s), QSettings::IniFormat);
-        QCOMPARE(scenarioLine(lastEnsemble(settings)), scenarioLine({}));
+        QCOMPARE(scenarioEnsembleLine(loadEnsembleOptions(settings)), scenarioEnsembleLine({}));
         EnsembleOptions wanted;
-        wanted.simulator.voters = 7;
-        wanted.simulator.tick = VirtualTime::ofMs(50);
-        wanted.simulator.weights[NodeId{2}] = 3;
+        wanted.simulatorConfig.voters = 7;
+        wanted.simulatorConfig.tick = VirtualTime::ofMs(50);
+        wanted.simulatorConfig.weights[NodeId{2}] = 3;
         wanted.clientPort = 0;
-        wanted.paused = true;
-        rememberEnsemble(settings, wanted);
-        const EnsembleOptions last = lastEnsemble(settings);
-        QCOMPARE(scenarioLine(last), scenarioLine(wanted));
+        wanted.startsPaused = true;
+        saveEnsembleOptions(settings, wanted);
+        const EnsembleOptions last = loadEnsembleOptions(settings);
+        QCOMPARE(scenarioEnsembleLine(last), scenarioEnsembleLine(wanted));
         QCOMPARE(last.clientPort, quint16(0));
-        QVERIFY(last.paused);
+        QVERIFY(last.startsPaused);
         wanted.clientPort = 2181;
-        rememberEnsemble(settings, wanted);
+        saveEnsembleOptions(settings, wanted);
         EnsembleOptions paxos;
-        paxos.simulator.protocol = Protocol::Paxos;
+        paxos.simulatorConfig.protocol = Protocol::Paxos;
         paxos.clientPort = 0;
-        rememberEnsemble(settings, paxos);
-        QVERIFY(lastEnsemble(settings).clientPort != 0);
+        saveEnsembleOptions(settings, paxos);
+        QVERIFY(loadEnsembleOptions(settings).clientPort != 0);
         settings.setValue(u"newEnsemble/line"_s, u"ensemble zab replicas=99"_s);  // invalid, so it is ignored
-        QCOMPARE(lastEnsemble(settings).simulator.voters, 3);
+        QCOMPARE(loadEnsembleOptions(settings).simulatorConfig.voters, 3);
     }
 
     /// Every field has an accessible name and is reachable with the Tab key.

@@ -45,7 +45,7 @@ private slots:
     void cleanup() { m_page.reset(); }
 
     void clickingQuestionPlaysIt() {
-        QSignalSpy chosen(m_page.get(), &StartPage::questionSelected);
+        QSignalSpy chosen(m_page.get(), &StartPage::scenarioSelected);
         QTest::mouseClick(m_list->viewport(), Qt::LeftButton, {}, m_list->visualRect(row(1)).center());
         QCOMPARE(chosen.count(), 1);
         QCOMPARE(chosen.first().first().toString(), u"/s/write"_s);
@@ -80,7 +80,7 @@ private slots:
 
     void firstQuestionHasInitialFocus() {
         QCOMPARE(QApplication::focusWidget(), m_list);
-        QSignalSpy chosen(m_page.get(), &StartPage::questionSelected);
+        QSignalSpy chosen(m_page.get(), &StartPage::scenarioSelected);
         QTest::keyClick(m_list, Qt::Key_Return);
         QTest::keyClick(m_list, Qt::Key_Down);
         QTest::keyClick(m_list, Qt::Key_Return);
@@ -90,12 +90,12 @@ private slots:
     }
 
     void searchWorksWithKeyboardOnly() {
-        m_page->find();
+        m_page->focusSearchField();
         auto* line = m_page->findChild<QLineEdit*>();
         QCOMPARE(QApplication::focusWidget(), line);
         QTest::keyClicks(line, u"WRITE"_s);
         QCOMPARE(shown(), QStringList({u"Who can still write?"_s, u"Can a write get lost?"_s}));
-        QSignalSpy chosen(m_page.get(), &StartPage::questionSelected);
+        QSignalSpy chosen(m_page.get(), &StartPage::scenarioSelected);
         QTest::keyClick(line, Qt::Key_Return);
         QTest::keyClick(line, Qt::Key_Down);
         QTest::keyClick(line, Qt::Key_Down);

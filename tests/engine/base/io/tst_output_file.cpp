@@ -64,7 +64,7 @@ private slots:
         fs::permissions(m_file, fs::perms(0660));
         QVERIFY(!saveFile(m_file, "new"));
         QCOMPARE(modeOf(m_file), 0660);
-        QVERIFY(!saveFile(m_file, "secret", Access::OwnerOnly));
+        QVERIFY(!saveFile(m_file, "secret", FileAccess::OwnerOnly));
         QCOMPARE(modeOf(m_file), 0600);
     }
 
@@ -91,7 +91,7 @@ private slots:
         struct stat saved {};
         QCOMPARE(::stat(m_file.c_str(), &saved), 0);
         QVERIFY(saved.st_uid == 12345 && saved.st_gid == 54321 && modeOf(m_file) == 0640);
-        QVERIFY(saveFile(m_file, "secret", Access::OwnerOnly));
+        QVERIFY(saveFile(m_file, "secret", FileAccess::OwnerOnly));
         fs::permissions(m_directory, fs::perms(01777));
         QVERIFY(saveFile(m_file, "secret"));
         QCOMPARE(contentOf(m_file), "new");
@@ -123,7 +123,7 @@ private slots:
     void writesToAnInheritedDescriptorWithoutReplacingItsFile() {
         const fs::path log = m_directory / "log";
         QVERIFY(!saveFile(log, "old"));
-        const auto saveThrough = [&](int flags, Access access = Access::Default) {
+        const auto saveThrough = [&](int flags, FileAccess access = FileAccess::Default) {
             const int fd = ::open(log.c_str(), flags);
             const bool saved = !saveFile("/dev/fd/" + std::to_string(fd), " new", access);
             ::close(fd);
@@ -131,7 +131,7 @@ private slots:
         };
         QVERIFY(!saveThrough(O_RDONLY));
         QVERIFY(!saveThrough(O_WRONLY | O_CLOEXEC));  // One of the program's own files.
-        QVERIFY(!saveThrough(O_WRONLY, Access::OwnerOnly));
+        QVERIFY(!saveThrough(O_WRONLY, FileAccess::OwnerOnly));
         QVERIFY(saveThrough(O_WRONLY | O_APPEND));
         QCOMPARE(contentOf(log), "old new");
     }

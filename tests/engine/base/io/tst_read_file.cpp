@@ -26,7 +26,7 @@ private slots:
         QCOMPARE(readFile(path, MaxConfigBytes).error().message(), path + ": larger than the limit of 1 MiB");
     }
     void refusesDevices() {
-        QCOMPARE(readFile("/dev/zero", MaxConfigBytes, Pipes::Allow).error().message(),
+        QCOMPARE(readFile("/dev/zero", MaxConfigBytes, PipePolicy::Allow).error().message(),
                  std::string("/dev/zero: not a regular file"));
     }
     void readsAPipeOnlyOnRequest() {
@@ -36,7 +36,7 @@ private slots:
         QCOMPARE(readFile(path, MaxConfigBytes).error().message(), path + ": not a regular file");
         for (const std::size_t size : {MaxConfigBytes, MaxConfigBytes + 1}) {
             const std::jthread writer([&] { std::ofstream(path) << std::string(size, 'x'); });
-            QCOMPARE(readFile(path, MaxConfigBytes, Pipes::Allow).ok(), size == MaxConfigBytes);
+            QCOMPARE(readFile(path, MaxConfigBytes, PipePolicy::Allow).ok(), size == MaxConfigBytes);
         }
     }
 };

@@ -34,7 +34,7 @@ private slots:
     void acceptsPrivateAndMissingDirectories() {
         QCOMPARE(errorPath(checkTrustedPath(m_path)), "");
         QCOMPARE(errorPath(checkTrustedPath(m_path / "not/yet")), "");
-        QCOMPARE(errorPath(checkOwnedTree(m_parent)), "");
+        QCOMPARE(errorPath(checkDirectoryTreeOwnership(m_parent)), "");
     }
 
     void rejectsWritableDirectoryEvenIfSticky() {
@@ -56,7 +56,7 @@ private slots:
     void checksLinkTargets() {
         fs::create_symlink("cluster", m_parent / "link");
         QCOMPARE(errorPath(checkTrustedPath(m_parent / "link")), "");
-        QCOMPARE(errorPath(checkOwnedTree(m_parent)), (m_parent / "link").string());
+        QCOMPARE(errorPath(checkDirectoryTreeOwnership(m_parent)), (m_parent / "link").string());
         fs::permissions(m_path, fs::perms(0777));
         QCOMPARE(errorPath(checkTrustedPath(m_parent / "link")), m_path.string());
         fs::create_symlink("loop", m_parent / "loop");
@@ -88,7 +88,7 @@ private slots:
         fs::permissions(m_path, fs::perms(0755));
         QCOMPARE(::chown(m_path.c_str(), 12345, 0), 0);
         QCOMPARE(errorPath(checkTrustedPath(m_path / "below")), m_path.string());
-        QCOMPARE(errorPath(checkOwnedTree(m_parent)), m_path.string());
+        QCOMPARE(errorPath(checkDirectoryTreeOwnership(m_parent)), m_path.string());
     }
 
 private:

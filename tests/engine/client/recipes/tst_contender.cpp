@@ -41,16 +41,16 @@ private slots:
         QFETCH(int, kind);
         const auto found = parseContender(name.toStdString());
         QVERIFY(found.has_value());
-        QCOMPARE(found->number, number);
+        QCOMPARE(found->sequenceNumber, number);
         QCOMPARE(static_cast<int>(found->kind), kind);
     }
 
     void detectsClientLibrary() {
-        using enum Contender::Family;
-        QVERIFY(parseContender("6dbd__rlock__0000000004")->family == Kazoo);
-        QVERIFY(parseContender("_c_6dbd-lock-0000000005")->family == Curator);
-        QVERIFY(parseContender("_c_6dbd-__WRIT__0000000007")->family == Curator);
-        QVERIFY(parseContender("member_0000000008")->family == Other);
+        using enum Contender::Library;
+        QVERIFY(parseContender("6dbd__rlock__0000000004")->library == Kazoo);
+        QVERIFY(parseContender("_c_6dbd-lock-0000000005")->library == Curator);
+        QVERIFY(parseContender("_c_6dbd-__WRIT__0000000007")->library == Curator);
+        QVERIFY(parseContender("member_0000000008")->library == Other);
     }
 
     void rejectsOtherNames() {

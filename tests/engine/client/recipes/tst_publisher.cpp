@@ -20,14 +20,14 @@ struct Fixture {
     client::Request last() const { return std::get<SendRequest>(actions.back()).request; }
     void respond(const std::string& data = {}, std::int32_t version = 0) {
         client::Response out;
-        out.request = ++completed;
+        out.requestNumber = ++completed;
         out.data = data;
         out.stat.version = version;
         publisher.step(out, actions);
     }
     void loseResponse() {
         client::Response out;
-        out.request = ++completed;
+        out.requestNumber = ++completed;
         out.connectionLoss = true;
         publisher.step(out, actions);
     }

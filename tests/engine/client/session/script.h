@@ -43,7 +43,7 @@ inline std::string describe(const codec::ClientFrame& frame) {
             [&](const tree::SetAclRequest& r) {
                 return "setACL" + at + " " + tree::formatAcl(r.acl) + " version " + std::to_string(r.version);
             },
-            [](const codec::AuthRequest& r) { return "auth " + r.scheme + " " + std::string(*r.auth); },
+            [](const codec::AuthRequest& r) { return "auth " + r.scheme + " " + std::string(*r.credentials); },
             [&](const codec::AddWatchRequest& r) { return "addWatch" + at + " mode " + std::to_string(r.mode); },
             [&](const codec::RemoveWatchesRequest& r) {
                 return "removeWatches" + at + " type " + std::to_string(r.type);
@@ -56,11 +56,11 @@ inline std::string describe(const codec::ClientFrame& frame) {
             [&](const codec::GetChildrenRequest& r) { return "ls" + at + (r.watch ? " watch" : ""); },
             [](const codec::PingRequest&) { return std::string("ping"); },
             [](const codec::SetWatchesRequest& r) {
-                return "setWatches since " + toString(r.relativeZxid) + " data " + joined(r.data) + " exist " +
-                       joined(r.exist) + " child " + joined(r.child) +
-                       (r.isSetWatches2
-                            ? " persistent " + joined(r.persistent) + " recursive " + joined(r.persistentRecursive)
-                            : std::string());
+                return "setWatches since " + toString(r.relativeZxid) + " data " + joined(r.dataWatches) + " exist " +
+                       joined(r.existWatches) + " child " + joined(r.childWatches) +
+                       (r.isSetWatches2 ? " persistent " + joined(r.persistentWatches) + " recursive " +
+                                              joined(r.persistentRecursiveWatches)
+                                        : std::string());
             },
             [](const auto&) { return std::string("unexpected request"); },
         },
@@ -78,7 +78,7 @@ public:
         for (int i = 1; i <= servers; ++i)
             out.servers.push_back(NodeId{static_cast<std::uint8_t>(i)});
         out.timeoutMs = TimeoutMs;
-        out.renewExpired = renewExpired;
+        out.renewExpiredSession = renewExpired;
         return out;
     }
 
@@ -141,7 +141,7 @@ private:
                std::to_string(r.timeoutMs) + (right ? "" : " WRONG PASSWORD");
     }
     static std::string describeResponse(const client::Response& e) {
-        std::string out = "response " + std::to_string(e.request);
+        std::string out = "response " + std::to_string(e.requestNumber);
         if (e.connectionLoss) return out + " connection loss";
         if (e.withdrawn) return out + " withdrawn at " + toString(e.server);
         out += " " + toString(e.error) + " " + toString(e.zxid);

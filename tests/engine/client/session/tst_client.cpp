@@ -150,7 +150,7 @@ private slots:
         STEP(s.submit(request(Verb::Exists, "/b")), "send #5 exists /b");
         STEP(s.submit(request(Verb::List, "/b")), "send #6 ls /b");
         STEP(s.submit(request(Verb::Sync, "/b")), "send #7 sync /b");
-        QCOMPARE(s.machine().pending(), 7);
+        QCOMPARE(s.machine().pendingCount(), 7);
         STEP(s.replied(1, 11, Opcode::Create, withPath("/a-0000000003")), "response 1 ok 0:11 path /a-0000000003");
         STEP(s.replied(2, 12, Opcode::SetData), "response 2 ok 0:12");
         STEP(s.replied(3, 13, Opcode::Delete), "response 3 ok 0:13");
@@ -160,7 +160,7 @@ private slots:
         list.children = {"p", "q"};
         STEP(s.replied(6, 13, Opcode::GetChildren, list), "response 6 ok 0:13 children p,q");
         STEP(s.replied(7, 13, Opcode::Sync, withPath("/b")), "response 7 ok 0:13 path /b");
-        QCOMPARE(s.machine().pending(), 0);
+        QCOMPARE(s.machine().pendingCount(), 0);
     }
 
     void plainCreateHasNoFlags() {
@@ -206,7 +206,7 @@ private slots:
         Script s;
         s.bringUp();
         s.submit(get("/a"));
-        const std::string data(codec::MaxFrame, 'x');
+        const std::string data(codec::MaxRequestFrameBytes, 'x');
         QCOMPARE(s.replied(1, 5, Opcode::GetData, withData(data)), "response 1 ok 0:5 data " + data);
         s.submit(request(Verb::List, "/"));
         codec::ReplyBody many;
@@ -295,7 +295,7 @@ private slots:
                 s.timerAt(static_cast<std::int64_t>(i) * 120);
                 s.connected();
             }
-            QVERIFY(s.machine().pending() <= 1);
+            QVERIFY(s.machine().pendingCount() <= 1);
         }
     }
 };

@@ -24,7 +24,7 @@ client::Request watching(Verb verb, const std::string& path) {
 }
 client::ClientConfig withSendTimeout() {
     client::ClientConfig out = Script::config(1, true);
-    out.backoff = VirtualTime::ofMs(500);
+    out.reconnectBackoff = VirtualTime::ofMs(500);
     out.sendTimeout = VirtualTime::ofMs(1000);
     return out;
 }
@@ -56,7 +56,7 @@ private slots:
         s.submit(request(Verb::Create, "/a"));
         s.submit(get("/a"));
         STEP(s.disconnected(), "response 1 connection loss; response 2 connection loss; timer 100");
-        QCOMPARE(s.machine().pending(), 0);
+        QCOMPARE(s.machine().pendingCount(), 0);
         STEP(s.submit(get("/b")), "");
         s.timerAt(100);
         s.connected();
@@ -122,7 +122,7 @@ private slots:
         const auto& response = std::get<client::Response>(out.at(0));
         QVERIFY(response.connectionLoss);
         QVERIFY(response.error == client::ConnectionLoss);
-        QCOMPARE(s.machine().pending(), 1);
+        QCOMPARE(s.machine().pendingCount(), 1);
     }
 
     void ignoresInvalidAndOlderZxids() {
@@ -183,7 +183,7 @@ private slots:
         STEP(s.submit(get("/late")), "response 2 SessionExpired 0:0");
         STEP(s.replied(1, 9, Opcode::CloseSession), "response 1 ok 0:9; close");
         QVERIFY(s.machine().closed());
-        QCOMPARE(s.machine().pending(), 0);
+        QCOMPARE(s.machine().pendingCount(), 0);
         STEP(s.disconnected(), "");
         STEP(s.submit(get("/later")), "response 3 SessionExpired 0:0");
     }
@@ -303,11 +303,11 @@ private slots:
             watches.add(tree::WatchKind::ChildWatch, path);
         }
         std::size_t paths = 0;
-        const auto requests = watches.restore(Zxid{5});
+        const auto requests = watches.makeRestoreRequests(Zxid{5});
         for (const auto& r : requests) {
             QVERIFY(codec::encodeRequest(codec::XidSetWatches, r).size() < client::WatchRegistry::MaxPathBytes + 4096);
             QVERIFY(r.relativeZxid == Zxid{5});
-            paths += r.data.size() + r.exist.size() + r.child.size();
+            paths += r.dataWatches.size() + r.existWatches.size() + r.childWatches.size();
         }
         QCOMPARE(paths, std::size_t{600});
         QVERIFY(requests.size() >= 5);

@@ -30,7 +30,7 @@ codec::ReplyBody::Part part(std::int32_t opcode, ErrorCode error, bool failed, c
 client::Request multi() {
     client::Request out;
     out.verb = Verb::Multi;
-    out.parts = {request(Verb::Create, "/a"), request(Verb::Check, "/b")};
+    out.operations = {request(Verb::Create, "/a"), request(Verb::Check, "/b")};
     return out;
 }
 

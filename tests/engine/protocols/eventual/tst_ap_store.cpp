@@ -254,7 +254,7 @@ private slots:
                                 {}, 0, Zxid::of(Epoch{1}, i), 1000, tree::DeleteTxn{"/t" + std::to_string(1000 + i)}})},
                             old);
         Durable fresh = old;
-        eventual::apply(PurgeTombstones{old.newest}, fresh);
+        eventual::apply(PurgeTombstones{old.newestTimestamp}, fresh);
         eventual::apply(
             SaveVersions{std::make_shared<const tree::Txn>(tree::Txn{
                 {}, 0, Zxid::of(Epoch{1}, 900), 2000, tree::CreateTxn{"/z", tree::Data("x"), tree::openAcl()}})},
@@ -309,7 +309,7 @@ private slots:
             for (std::uint16_t n = 1; n <= Servers; ++n) {
                 const Versions& own = ensemble.store(NodeId{n}).versions();
                 QVERIFY2(own.digest() == first.digest(), qPrintable(QString::number(seed)));
-                QVERIFY2(!own.oldestTombstone().node, "tombstones that every server has should be purged");
+                QVERIFY2(!own.oldestTombstoneTimestamp().node, "tombstones that every server has should be purged");
             }
             if (siblings) continue;  // an older write may outlive a later concurrent one
             for (const char* path : {"/a", "/b", "/c"}) {

@@ -29,22 +29,22 @@ private slots:
     void roundTrips() {
         const Durable written = state();
         std::string log = encodeState(written);
-        log += encodeWrite(encodeRecord(SaveVersions{write(5, "/a", "z")}));
+        log += encodeRecordBatch(encodeRecord(SaveVersions{write(5, "/a", "z")}));
         const auto read = decodeLog(log);
         QVERIFY(read.ok());
-        QCOMPARE(read->size, log.size());
-        QVERIFY(read->state.newest == timestampOf(*write(5, "/a", "z")));
+        QCOMPARE(read->validBytes, log.size());
+        QVERIFY(read->state.newestTimestamp == timestampOf(*write(5, "/a", "z")));
         QCOMPARE(std::string(*read->state.versions.tree().find("/a")->data), std::string("z"));
         QCOMPARE(read->state.versions.size(), 2U);
     }
 
     void siblingsRoundTrip() {
-        const VersionSet first = afterWrite(nullptr, write(1, "/a", "x"), {});
-        const VersionSet both = afterWrite(&first, write(2, "/a", "y"), {});
+        const VersionSet first = applyClientWrite(nullptr, write(1, "/a", "x"), {});
+        const VersionSet both = applyClientWrite(&first, write(2, "/a", "y"), {});
         Durable written;
         eventual::apply(SaveVersions{both}, written);
         for (const std::string& log :
-             {encodeState(written), encodeState({}) + encodeWrite(encodeRecord(SaveVersions{both}))}) {
+             {encodeState(written), encodeState({}) + encodeRecordBatch(encodeRecord(SaveVersions{both}))}) {
             const auto read = decodeLog(log);
             QVERIFY(read.ok());
             QVERIFY(revisionOf(*read->state.versions.find("/a")) == revisionOf(both));
@@ -55,25 +55,26 @@ private slots:
     void purgedTombstonesStayPurged() {
         const auto deletion =
             std::make_shared<const tree::Txn>(tree::Txn{{}, 0, Zxid::of(Epoch{1}, 9), 5000, tree::DeleteTxn{"/a"}});
-        std::string log = encodeState(state()) + encodeWrite(encodeRecord(SaveVersions{deletion}));
+        std::string log = encodeState(state()) + encodeRecordBatch(encodeRecord(SaveVersions{deletion}));
         QCOMPARE(decodeLog(log)->state.versions.size(), 2U);
-        log += encodeWrite(encodeRecord(PurgeTombstones{timestampOf(*deletion)}));
+        log += encodeRecordBatch(encodeRecord(PurgeTombstones{timestampOf(*deletion)}));
         const auto read = decodeLog(log);
         QCOMPARE(read->state.versions.size(), 1U);
         QVERIFY(read->state.stableUpTo == timestampOf(*deletion));
         const auto again = decodeLog(encodeState(read->state));
-        QVERIFY(again->state.stableUpTo == read->state.stableUpTo && again->state.newest == read->state.newest);
-        QCOMPARE(again->state.counter, 9U);
+        QVERIFY(again->state.stableUpTo == read->state.stableUpTo &&
+                again->state.newestTimestamp == read->state.newestTimestamp);
+        QCOMPARE(again->state.maxCounter, 9U);
     }
 
     /// A log truncated at any byte yields its complete writes.
     void recoversToLastCompleteWrite() {
         const std::string whole = encodeState(state());
-        const std::string log = whole + encodeWrite(encodeRecord(SaveVersions{write(3, "/c", "w")}) +
-                                                    encodeRecord(SaveVersions{write(4, "/d", "w")}));
+        const std::string log = whole + encodeRecordBatch(encodeRecord(SaveVersions{write(3, "/c", "w")}) +
+                                                          encodeRecord(SaveVersions{write(4, "/d", "w")}));
         for (std::size_t size = whole.size(); size < log.size(); ++size) {
             const auto read = decodeLog(std::string_view(log).substr(0, size));
-            QCOMPARE(read->size, whole.size());
+            QCOMPARE(read->validBytes, whole.size());
             QCOMPARE(read->state.versions.size(), 2U);
         }
         QVERIFY(!decodeLog("QSSTOR").ok());
@@ -83,14 +84,14 @@ private slots:
     /// A flipped bit in the last write looks like a torn write. Anywhere earlier, it makes the file invalid.
     void detectsEveryBitFlip() {
         const std::string first =
-            encodeState(state()) + encodeWrite(encodeRecord(SaveVersions{write(3, "/c", std::string(300, 'w'))}));
-        const std::string log = first + encodeWrite(encodeRecord(SaveVersions{write(4, "/d", "w")}));
+            encodeState(state()) + encodeRecordBatch(encodeRecord(SaveVersions{write(3, "/c", std::string(300, 'w'))}));
+        const std::string log = first + encodeRecordBatch(encodeRecord(SaveVersions{write(4, "/d", "w")}));
         for (std::size_t i = 0; i < log.size(); ++i) {
             std::string damaged = log;
             damaged[i] = static_cast<char>(damaged[i] ^ (1 << (i % 8)));
             const auto read = decodeLog(damaged);
             QCOMPARE(read.ok(), i >= first.size());
-            if (read) QCOMPARE(read->size, first.size());
+            if (read) QCOMPARE(read->validBytes, first.size());
         }
         QVERIFY(!decodeLog(encodeState(state()).substr(0, 40)).ok());  // the first write is never torn
     }

@@ -101,15 +101,17 @@ private slots:
     /// siblings. A client that has read both replaces both.
     void keepsConcurrentWritesAsSiblings() {
         const auto first = set(at(1, 1), "/a", "first");
-        const eventual::VersionSet read = eventual::afterWrite(nullptr, first, {});
-        const eventual::VersionSet one = eventual::afterWrite(&read, set(at(2, 2), "/a", "one"), read.seen);
-        const eventual::VersionSet both = eventual::afterWrite(&one, set(at(3, 3), "/a", "other"), read.seen);
+        const eventual::VersionSet read = eventual::applyClientWrite(nullptr, first, {});
+        const eventual::VersionSet one =
+            eventual::applyClientWrite(&read, set(at(2, 2), "/a", "one"), read.versionVector);
+        const eventual::VersionSet both =
+            eventual::applyClientWrite(&one, set(at(3, 3), "/a", "other"), read.versionVector);
         Versions v;
         v.merge(read);
         v.merge(both);
         QCOMPARE(contentOf(v)["/a"], std::string("other\none"));
         QVERIFY(!v.merge(one));
-        v.merge(eventual::afterWrite(&both, set(at(4, 4), "/a", "last"), both.seen));
+        v.merge(eventual::applyClientWrite(&both, set(at(4, 4), "/a", "last"), both.versionVector));
         QCOMPARE(contentOf(v)["/a"], std::string("last"));
         QVERIFY(!v.merge(both));
     }
@@ -122,15 +124,16 @@ private slots:
             constexpr std::size_t Servers = 3;
             std::array<std::optional<eventual::VersionSet>, Servers> at;
             const auto learn = [&](std::size_t server, const eventual::VersionSet& update) {
-                const eventual::VersionSet after = at[server] ? eventual::merged(*at[server], update) : update;
+                const eventual::VersionSet after =
+                    at[server] ? eventual::mergeVersionSets(*at[server], update) : update;
                 if (at[server]) {
                     const auto mark = eventual::revisionOf(after);
                     QVERIFY(mark >= eventual::revisionOf(*at[server]) && mark >= eventual::revisionOf(update));
-                    QVERIFY(eventual::revisionOf(eventual::merged(update, *at[server])) == mark);
-                    QCOMPARE(eventual::digestOf(eventual::merged(update, *at[server]).versions),
+                    QVERIFY(eventual::revisionOf(eventual::mergeVersionSets(update, *at[server])) == mark);
+                    QCOMPARE(eventual::digestOf(eventual::mergeVersionSets(update, *at[server]).versions),
                              eventual::digestOf(after.versions));
                 }
-                QCOMPARE(eventual::digestOf(eventual::merged(after, update).versions),
+                QCOMPARE(eventual::digestOf(eventual::mergeVersionSets(after, update).versions),
                          eventual::digestOf(after.versions));
                 at[server] = after;
             };
@@ -138,10 +141,10 @@ private slots:
             for (std::uint32_t i = 1; i <= 8; ++i) {
                 const auto server = static_cast<std::size_t>(rng.below(Servers));
                 const auto other = static_cast<std::size_t>(rng.below(Servers));
-                if (at[server] && rng.chance(1, 2)) read[server] = at[server]->seen;
+                if (at[server] && rng.chance(1, 2)) read[server] = at[server]->versionVector;
                 const Timestamp stamp{i, i, NodeId{static_cast<std::uint16_t>(server + 1)}};
-                at[server] = eventual::afterWrite(at[server] ? &*at[server] : nullptr,
-                                                  set(stamp, "/a", std::to_string(i)), read[server]);
+                at[server] = eventual::applyClientWrite(at[server] ? &*at[server] : nullptr,
+                                                        set(stamp, "/a", std::to_string(i)), read[server]);
                 if (at[other] && other != server) learn(server, *at[other]);
             }
             for (std::size_t twice = 0; twice < 2 * Servers; ++twice)
@@ -159,13 +162,13 @@ private slots:
         v.merge(set(at(2, 2), "/b/c", "y"));
         v.merge(erase(at(3, 3), "/b/c"));
         QCOMPARE(v.size(), 2U);
-        QVERIFY(v.oldestTombstone() == at(3, 3));
+        QVERIFY(v.oldestTombstoneTimestamp() == at(3, 3));
         QCOMPARE(v.digestWithoutTombstones(at(2, 9)), v.digest());
         QCOMPARE(v.digestWithoutTombstones(at(3, 3)), before);
         QCOMPARE(v.purgeTombstones(at(3, 3)).size(), 1U);
         QCOMPARE(v.digest(), before);
         QCOMPARE(v.childDigests("/").size(), 1U);
-        QVERIFY(v.oldestTombstone() == Timestamp{});
+        QVERIFY(v.oldestTombstoneTimestamp() == Timestamp{});
     }
 
     void copiesAreIndependent() {

@@ -24,19 +24,19 @@ public:
     /// "faulty"), then "again" if this is a restart.
     explicit Machine(std::istream& words) {
         Config config;
-        Durable disk;
+        PaxosDurableState disk;
         bool again = false;
         config.self = readNode(words);
         for (std::string word; words >> word;) {
             if (word == "round") words >> disk.round;
-            if (word == "promised") disk.promised = readBallot(words);
-            if (word == "accepted") disk.accepted = readProposal(words);
-            if (word == "faulty") disk.isFaulty = true;
+            if (word == "promised") disk.promisedBallot = readBallot(words);
+            if (word == "accepted") disk.acceptedProposal = readProposal(words);
+            if (word == "faulty") disk.isAcceptedCorrupt = true;
             if (word == "again") again = true;
             if (word == "at-once") config.backoff = Backoff::None;
         }
         config.rules = m_rules;
-        m_journal.setRoles(m_rules);
+        m_journal.setPaxosRoles(m_rules);
         m_node.emplace(config, disk);
         m_node->start(again, m_out);
     }
@@ -63,7 +63,7 @@ private:
     }
     NodeId readNode(std::istream& words) const {
         const std::string name = next(words);
-        for (const NodeId node : m_rules.all().nodes())
+        for (const NodeId node : m_rules.allNodes().nodes())
             if (m_rules.nameOf(node) == name) return node;
         return {};
     }
@@ -114,14 +114,17 @@ private:
             overload{
                 [](const Prepare& m) { return "PREPARE " + toString(m.ballot); },
                 [](const Promise& m) {
-                    return "PROMISE " + toString(m.ballot) + (m.accepted ? " accepted " + textOf(*m.accepted) : "") +
-                           (m.isFaulty ? " faulty" : "");
+                    return "PROMISE " + toString(m.ballot) +
+                           (m.acceptedProposal ? " accepted " + textOf(*m.acceptedProposal) : "") +
+                           (m.isAcceptedCorrupt ? " faulty" : "");
                 },
-                [](const Reject& m) { return "REJECT " + toString(m.ballot) + " promised " + toString(m.promised); },
+                [](const Reject& m) {
+                    return "REJECT " + toString(m.ballot) + " promised " + toString(m.promisedBallot);
+                },
                 [](const Accept& m) { return "ACCEPT " + textOf(m.proposal); },
                 [](const Accepted& m) { return "ACCEPTED" + (m.proposal ? " " + textOf(*m.proposal) : ""); },
                 [](const Chosen& m) { return "CHOSEN " + textOf(m.proposal) + (m.isResponse ? " answer" : ""); },
-                [](const Ask& m) { return std::string(m.newBallot ? "ASK for-a-ballot" : "ASK"); },
+                [](const Ask& m) { return std::string(m.requestsNewBallot ? "ASK for-a-ballot" : "ASK"); },
             },
             message);
     }
@@ -138,7 +141,8 @@ private:
         return std::visit(
             overload{
                 [&](const Send& e) {
-                    const std::string wait = e.afterPersist ? "after persist " + std::to_string(e.afterPersist) : "now";
+                    const std::string wait =
+                        e.afterPersistId ? "after persist " + std::to_string(e.afterPersistId) : "now";
                     return "send " + wait + " to " + m_rules.nameOf(e.to) + ": " + textOf(e.message);
                 },
                 [](const Persist& e) { return "persist " + std::to_string(e.id) + ": " + textOf(e.op); },

@@ -10,7 +10,7 @@ using namespace qs::paxos;
 
 namespace {
 
-Durable state() {
+PaxosDurableState state() {
     const Proposal tea{Ballot::of(2, NodeId{1}), "tea"};
     return {7, Ballot::of(3, NodeId{2}), tea, false, tea};
 }
@@ -21,19 +21,19 @@ class TestStateFile : public QObject {
     Q_OBJECT
 private slots:
     void roundTrips() {
-        Durable faulty = state();
-        faulty.accepted.reset();
-        faulty.isFaulty = true;
-        Durable longest = state();
-        longest.accepted->value = std::string(MaxValueBytes, 'x');
-        for (const Durable& each : {Durable{}, state(), faulty, longest}) {
+        PaxosDurableState faulty = state();
+        faulty.acceptedProposal.reset();
+        faulty.isAcceptedCorrupt = true;
+        PaxosDurableState longest = state();
+        longest.acceptedProposal->value = std::string(MaxValueBytes, 'x');
+        for (const PaxosDurableState& each : {PaxosDurableState{}, state(), faulty, longest}) {
             const auto read = decodeState(encodeState(each));
             QVERIFY(read.ok());
             QCOMPARE(read->round, each.round);
-            QVERIFY(read->promised == each.promised);
-            QVERIFY(read->accepted == each.accepted);
-            QCOMPARE(read->isFaulty, each.isFaulty);
-            QVERIFY(read->chosen == each.chosen);
+            QVERIFY(read->promisedBallot == each.promisedBallot);
+            QVERIFY(read->acceptedProposal == each.acceptedProposal);
+            QCOMPARE(read->isAcceptedCorrupt, each.isAcceptedCorrupt);
+            QVERIFY(read->chosenProposal == each.chosenProposal);
         }
     }
 
@@ -47,10 +47,10 @@ private slots:
             const std::size_t sector = bit / 8 / 512;
             QCOMPARE(read.ok(), sector != 0);
             if (!read.ok()) continue;
-            QVERIFY(read->promised == state().promised);
-            QCOMPARE(read->isFaulty, sector == 1);
-            QCOMPARE(read->accepted.has_value(), sector != 1);
-            QCOMPARE(read->chosen.has_value(), sector != 2);
+            QVERIFY(read->promisedBallot == state().promisedBallot);
+            QCOMPARE(read->isAcceptedCorrupt, sector == 1);
+            QCOMPARE(read->acceptedProposal.has_value(), sector != 1);
+            QCOMPARE(read->chosenProposal.has_value(), sector != 2);
         }
     }
 

@@ -82,7 +82,7 @@ public:
         const Machine* leader = leading();
         if (!leader) return fail("no leader at the end");
         checkHasAllCommitted(leader->peer->core().history());
-        if (!leader->peer->core().id().agreed) return fail("the ensemble has no agreed ID");
+        if (!leader->peer->core().ensembleId().agreed) return fail("the ensemble has no agreed ID");
         return m_problem.empty();
     }
 
@@ -111,7 +111,7 @@ public:
     /// Gives the server a disk from another ensemble. The other servers may adopt its ID.
     void importDisk(NodeId id, const DurableState& disk) {
         m_machines.at(id).disk = disk;
-        m_importedId = disk.id.value;
+        m_importedId = disk.ensembleId.value;
     }
     /// Returns the peer of a running server.
     const Peer& peer(NodeId id) const { return *m_machines.at(id).peer; }
@@ -247,7 +247,7 @@ private:
                            [&](RestartReplica&) { fail("unexpected restart with a different history"); },
                            // The configuration files may miss a change, because safety must depend only on the logs.
                            [&](EnsembleChanged& e) {
-                               if (m_rng.chance(2, 3)) m.savedConfig = e.active;
+                               if (m_rng.chance(2, 3)) m.savedConfig = e.activeEnsemble;
                            },
                            [&](PacketForReplica& e) {
                                if (std::holds_alternative<Ping>(e.packet) && !m.peer->leading())
@@ -267,7 +267,7 @@ private:
                        [&](const SaveAcceptedEpoch& e) { m.disk.acceptedEpoch = e.epoch; },
                        [&](const SaveCurrentEpoch& e) { m.disk.currentEpoch = e.epoch; },
                        [&](const SaveEnsembleId& e) {
-                           m.disk.id = e.id;
+                           m.disk.ensembleId = e.id;
                            if (!e.id.agreed) return;
                            if (m_agreedId == 0) m_agreedId = e.id.value;
                            if (m_agreedId != e.id.value && m_importedId != e.id.value)
@@ -297,7 +297,7 @@ private:
             if (isCut(m.id, e.to)) return;
             if (m_faults.reportsUnreachable && !to.peer) {
                 return schedule(randomDelay(10), [this, &m, peer = e.to] {
-                    if (!m.startupWait.isActive(m_now - m.startedAt)) feed(m, Unreachable{peer});
+                    if (!m.startupWait.isActive(m_now - m.startedAt)) feed(m, PeerUnreachable{peer});
                 });
             }
             schedule(randomDelay(10), [this, &to, from = m.id, message = e.message] {
@@ -344,9 +344,10 @@ private:
         for (const auto& [zxid, txn] : m_committed) {
             // Transactions up to the base snapshot are no longer in the log. A lost CreateSessionTxn shows up as a
             // session missing from the snapshot's tree. A lost ReconfigTxn cannot be detected there.
-            if (zxid <= history.base().zxid()) {
+            if (zxid <= history.baseSnapshot().zxid()) {
                 const bool opens = std::holds_alternative<tree::CreateSessionTxn>(txn->body);
-                if (opens && !history.base().tree.sessions().find(txn->session)) fail("lost: " + toString(zxid));
+                if (opens && !history.baseSnapshot().tree.sessions().find(txn->session))
+                    fail("lost: " + toString(zxid));
             } else {
                 const tree::TxnPtr there = history.find(zxid);
                 if (!there || tree::contentHash(*there) != tree::contentHash(*txn)) fail("lost: " + toString(zxid));

@@ -30,7 +30,7 @@ tree::TxnPtr txn(std::uint32_t counter) {
 
 /// Returns the tree at `zxid`, rebuilt from the retained history.
 tree::Tree treeAt(const Core& core, Zxid zxid) {
-    tree::Tree out = core.history().base().tree;
+    tree::Tree out = core.history().baseSnapshot().tree;
     for (std::size_t i = 0; i < core.history().indexAfter(zxid); ++i)
         out.apply(*core.history().log()[i]);
     return out;
@@ -78,7 +78,7 @@ private slots:
             }
             catchingUp.fastForward(Zxid::of(Epoch{1}, 100), true, out);
             for (const Core* core : {&delivering, &catchingUp})
-                QVERIFY2(core->history().log().size() <= 60, std::string(tree::kindName(body)).c_str());
+                QVERIFY2(core->history().log().size() <= 60, std::string(tree::txnTypeName(body)).c_str());
             out.clear();
             QVERIFY(first.expired());
         }
@@ -121,19 +121,19 @@ private slots:
         PersistentVector<tree::TxnPtr> log;
         log.push_back(txn(11));
         found.history = History(std::make_shared<const Snapshot>(Snapshot{base, txn(10)}), log);
-        found.reloadableFrom = Zxid::of(Epoch{1}, 4);
+        found.diskSnapshotZxid = Zxid::of(Epoch{1}, 4);
         Core core(configOf(), found);
         QVERIFY(core.appliedZxid() == Zxid::of(Epoch{1}, 10));
-        QVERIFY(!core.canReload(Zxid::of(Epoch{1}, 3)));
-        QVERIFY(core.canReload(Zxid::of(Epoch{1}, 4)));
-        QVERIFY(core.canReload(Zxid::of(Epoch{1}, 9)));
-        QVERIFY(!core.canReload(Zxid::of(Epoch{1}, 10)));
+        QVERIFY(!core.canTruncateAfterReload(Zxid::of(Epoch{1}, 3)));
+        QVERIFY(core.canTruncateAfterReload(Zxid::of(Epoch{1}, 4)));
+        QVERIFY(core.canTruncateAfterReload(Zxid::of(Epoch{1}, 9)));
+        QVERIFY(!core.canTruncateAfterReload(Zxid::of(Epoch{1}, 10)));
         Effects out;
         for (std::uint32_t i = 12; i <= 40; ++i)
             core.append(txn(i), out);
         core.fastForward(Zxid::of(Epoch{1}, 40), true, out);  // moves the base snapshot forward
-        QVERIFY(core.history().base().zxid() > Zxid::of(Epoch{1}, 10));
-        QVERIFY(!core.canReload(Zxid::of(Epoch{1}, 9)));
+        QVERIFY(core.history().baseSnapshot().zxid() > Zxid::of(Epoch{1}, 10));
+        QVERIFY(!core.canTruncateAfterReload(Zxid::of(Epoch{1}, 9)));
     }
 
     /// The truncation removes applied transactions, so the tree is rebuilt from the retained history.
@@ -145,7 +145,7 @@ private slots:
             core.deliver(core.nextToApply(), out);
         }
         core.truncate(Zxid::of(Epoch{1}, 96), out);
-        QVERIFY(core.appliedZxid() == core.history().base().zxid());
+        QVERIFY(core.appliedZxid() == core.history().baseSnapshot().zxid());
         core.fastForward(Zxid::of(Epoch{1}, 96), true, out);
         QVERIFY(core.tree().find("/96") && !core.tree().find("/97"));
         QVERIFY(treeAt(core, core.appliedZxid()).digest() == core.tree().digest());

@@ -44,7 +44,7 @@ Peer restarted(const std::vector<tree::TxnPtr>& inSnapshot, const std::vector<tr
     Snapshot base;
     for (const tree::TxnPtr& txn : inSnapshot) {
         base.tree.apply(*txn);
-        base.last = txn;
+        base.lastTxn = txn;
     }
     PersistentVector<tree::TxnPtr> log;
     for (const tree::TxnPtr& txn : inLog)
@@ -104,7 +104,7 @@ private slots:
         c.reconfigEnabled = enabled;
         c.newEnsembleId = 78;
         DurableState found;
-        found.id = {77, Epoch{1}, true};
+        found.ensembleId = {77, Epoch{1}, true};
         auto txn = std::make_shared<tree::Txn>();
         txn->zxid = Zxid::of(Epoch{1}, 1);
         txn->body = tree::CreateSessionTxn{1000};
@@ -116,7 +116,7 @@ private slots:
         notification.state = trace::Role::Leading;
         notification.vote = {NodeId{2}, blank ? Zxid{} : txn->zxid, Epoch{2}};
         notification.ensemble = ensembleOf(setOf({2, 4, 5}), Zxid::of(Epoch{2}, 0));
-        notification.agreedId = blank ? 0 : 77;
+        notification.agreedEnsembleId = blank ? 0 : 77;
         peer.step(Received{NodeId{2}, 0, notification}, {}, effects);
         QCOMPARE(peer.core().membership() == notification.ensemble->membership, adopts);
     }

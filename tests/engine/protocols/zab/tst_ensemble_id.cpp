@@ -83,9 +83,9 @@ private slots:
         QCOMPARE(ours.problem(), std::string());
         QVERIFY(ours.leader() == NodeId{1} || ours.leader() == NodeId{2});
         QVERIFY(ours.committed() > before);
-        QVERIFY(ours.peer(NodeId{3}).isForeign());
+        QVERIFY(ours.peer(NodeId{3}).hasForeignData());
         QVERIFY(!ours.peer(NodeId{3}).serving());
-        QVERIFY(!ours.peer(NodeId{1}).isForeign());
+        QVERIFY(!ours.peer(NodeId{1}).hasForeignData());
         QVERIFY(foreign.history.lastZxid() == last);
         QVERIFY(foreign.currentEpoch == other.disk(NodeId{3}).currentEpoch);
 
@@ -119,7 +119,7 @@ private slots:
         QVERIFY(last != Zxid{});
         Peers blank(3);
         blank.importDisk(NodeId{3}, data);
-        if (!hasId) blank.disk(NodeId{3}).id = {};
+        if (!hasId) blank.disk(NodeId{3}).ensembleId = {};
         blank.runHealthy({NodeId{1}, NodeId{2}}, VirtualTime::ofMs(3000), written);
         QVERIFY(blank.leader());
         blank.runHealthy({NodeId{3}}, Long, written);
@@ -128,7 +128,7 @@ private slots:
         for (const NodeId id : {NodeId{1}, NodeId{2}}) {
             QVERIFY(blank.peer(id).serving());
             QCOMPARE(blank.peer(id).core().history().lastZxid() == last, !written);
-            QCOMPARE(blank.peer(id).core().id().value == data.id.value, hasId && !written);
+            QCOMPARE(blank.peer(id).core().ensembleId().value == data.ensembleId.value, hasId && !written);
         }
     }
 
@@ -136,11 +136,11 @@ private slots:
     void diskWithoutIdJoins() {
         Peers ours(2);
         runWithRestarts(ours, 2);
-        ours.disk(NodeId{3}).id = {};
+        ours.disk(NodeId{3}).ensembleId = {};
         ours.runHealthy(All, Long);
         QCOMPARE(ours.problem(), std::string());
         QVERIFY(ours.peer(NodeId{3}).serving());
-        QVERIFY(ours.peer(NodeId{3}).core().id() == ours.peer(NodeId{1}).core().id());
+        QVERIFY(ours.peer(NodeId{3}).core().ensembleId() == ours.peer(NodeId{1}).core().ensembleId());
     }
 };
 

@@ -36,7 +36,7 @@ struct Fixture {
         leader.onPacket(core, node, node == F1 ? 11 : 12, packet, {}, out);
     }
     void syncDisk() {
-        core.onPersisted(core.lastPersist());
+        core.onPersisted(core.lastPersistId());
         leader.onPersisted(core, {}, out);
     }
     /// Takes F1 through discovery and synchronization.
@@ -48,7 +48,7 @@ struct Fixture {
     /// Sends FOLLOWERINFO and ACKEPOCH from a follower.
     void join(NodeId node, std::optional<EnsembleId> id = {}) {
         LearnerInfo info{Epoch{0}, false, 0, Epoch{0}};
-        info.id = id;
+        info.ensembleId = id;
         from(node, info);
         from(node, AckEpoch{{}, Epoch{0}});
     }
@@ -78,7 +78,7 @@ struct Fixture {
         for (const Effect& e : out) {
             const auto* send = std::get_if<Send>(&e);
             const auto* packet = send ? std::get_if<QuorumPacket>(&send->message) : nullptr;
-            if (packet && send->to == to && std::holds_alternative<Packet>(*packet)) return send->afterPersist;
+            if (packet && send->to == to && std::holds_alternative<Packet>(*packet)) return send->afterPersistId;
         }
         return 0;
     }
@@ -116,7 +116,7 @@ private slots:
         f.establishWithF1();
         f.leader.onConnection(f.core, {F2, 12}, {}, f.out);
         f.from(F2, bogus);
-        QVERIFY(!f.leader.failure());
+        QVERIFY(!f.leader.failureReason());
         QCOMPARE(f.leader.epoch().value, 1U);
         QCOMPARE(f.sent<LeaderInfo>(F2), 0);
     }
@@ -145,7 +145,7 @@ private slots:
         Fixture f;
         f.from(F1, LearnerInfo{Epoch{0}, false});
         f.from(F1, AckEpoch{Zxid::of(Epoch{1}, 5), Epoch{0}});
-        QVERIFY(f.leader.failure());
+        QVERIFY(f.leader.failureReason());
     }
 
     /// F1 is a former voter that logged uncommitted transactions. The voters elect a leader without it.
@@ -156,7 +156,7 @@ private slots:
         f.from(F1, LearnerInfo{Epoch{0}, false});
         f.from(F2, LearnerInfo{Epoch{0}, false});
         f.from(F1, AckEpoch{Zxid::of(Epoch{1}, 5), Epoch{0}});
-        QVERIFY(!f.leader.failure());
+        QVERIFY(!f.leader.failureReason());
         f.from(F2, AckEpoch{{}, Epoch{0}});
         QCOMPARE(f.sent<NewLeader>(F1), 1);
     }
@@ -191,7 +191,7 @@ private slots:
             f.from(node, LearnerInfo{Epoch{1}, false, 1, Epoch{1}});
         f.from(F1, AckEpoch{Zxid::of(Epoch{1}, first), Epoch{1}});
         f.from(F2, AckEpoch{Zxid::of(Epoch{1}, second), Epoch{1}});
-        QCOMPARE(!f.leader.failure(), leads);
+        QCOMPARE(!f.leader.failureReason(), leads);
         QCOMPARE(f.sent<NewLeader>(F2), leads ? 1 : 0);
         QCOMPARE(f.leader.successor().has_value(), !leads);
         if (!leads) QVERIFY(f.leader.successor()->zxid == Zxid::of(Epoch{1}, 2));
@@ -246,7 +246,7 @@ private slots:
         Fixture f;
         f.establishWithF1();
         f.from(F2, LearnerInfo{Epoch{9}, false, 0, Epoch{9}});
-        QVERIFY(!f.leader.failure());
+        QVERIFY(!f.leader.failureReason());
     }
 
     /// F1 and the leader started with empty disks. A TRUNC would delete F2's data, which predates their ensemble.
@@ -256,7 +256,7 @@ private slots:
         QVERIFY(f.leader.epoch() == Epoch{1});
         f.from(F2, LearnerInfo{Epoch{1}, false, 0, Epoch{1}});
         f.from(F2, AckEpoch{Zxid::of(Epoch{1}, 5), std::nullopt});
-        QVERIFY(f.leader.failure());
+        QVERIFY(f.leader.failureReason());
         QCOMPARE(f.sent<Trunc>(F2), 0);
     }
     /// F2 has accepted epoch 9 from a leader that was never established.
@@ -264,34 +264,34 @@ private slots:
         Fixture f;
         f.establishWithF1();
         f.from(F2, LearnerInfo{Epoch{9}, false, 0, Epoch{0}});
-        QVERIFY(f.leader.failure());
+        QVERIFY(f.leader.failureReason());
     }
 
     void firstLeaderGeneratesId() {
         Fixture f({}, Fixture::configOf(77));
         f.establishWithF1(EnsembleId{});
-        QVERIFY((f.last<Diff>(F1).id == EnsembleId{77, f.leader.epoch(), false}));
-        QVERIFY(f.last<UpToDate>(F1).isAgreed);
-        QVERIFY((f.core.id() == EnsembleId{77, f.leader.epoch(), true}));
+        QVERIFY((f.last<Diff>(F1).ensembleId == EnsembleId{77, f.leader.epoch(), false}));
+        QVERIFY(f.last<UpToDate>(F1).isEnsembleIdAgreed);
+        QVERIFY((f.core.ensembleId() == EnsembleId{77, f.leader.epoch(), true}));
         f.join(F2, EnsembleId{});
-        QVERIFY(f.last<Diff>(F2).id.agreed);
+        QVERIFY(f.last<Diff>(F2).ensembleId.agreed);
     }
     /// A leader that crashed may have proposed 55 to a quorum.
     void proposesLatestId() {
         DurableState disk;
         disk.acceptedEpoch = disk.currentEpoch = Epoch{3};
-        disk.id = {44, Epoch{1}, false};
+        disk.ensembleId = {44, Epoch{1}, false};
         Fixture f(disk, Fixture::configOf(77));
         f.establishWithF1(EnsembleId{55, Epoch{2}, false});
-        QCOMPARE(f.core.id().value, std::uint64_t{55});
+        QCOMPARE(f.core.ensembleId().value, std::uint64_t{55});
     }
     /// F1 is an Apache ZooKeeper server. It may have accepted the epoch instead of a server that knows an ID.
     void proposesNoIdUnlessQuorumReportsIds() {
         Fixture f({}, Fixture::configOf(77));
         f.establishWithF1();
         f.join(F2, EnsembleId{});
-        QCOMPARE(f.last<Diff>(F2).id.value, std::uint64_t{0});
-        QCOMPARE(f.core.id().value, std::uint64_t{0});
+        QCOMPARE(f.last<Diff>(F2).ensembleId.value, std::uint64_t{0});
+        QCOMPARE(f.core.ensembleId().value, std::uint64_t{0});
     }
     /// F2 reports its ID, but the epoch is established with F1, an Apache ZooKeeper server.
     void idAgreementCountsOnlyServersThatPersistIt() {
@@ -302,19 +302,19 @@ private slots:
         f.syncDisk();
         f.from(F1, Ack{Zxid::of(f.leader.epoch(), 0)});
         QVERIFY(f.leader.serving());
-        QVERIFY((f.core.id() == EnsembleId{77, f.leader.epoch(), false}));
+        QVERIFY((f.core.ensembleId() == EnsembleId{77, f.leader.epoch(), false}));
         f.from(F2, Ack{Zxid::of(f.leader.epoch(), 0)});
-        QVERIFY(f.last<UpToDate>(F2).isAgreed);
-        QVERIFY(f.core.id().agreed);
+        QVERIFY(f.last<UpToDate>(F2).isEnsembleIdAgreed);
+        QVERIFY(f.core.ensembleId().agreed);
     }
     void rejectsLearnerFromAnotherEnsemble() {
         DurableState disk;
-        disk.id = {77, Epoch{0}, true};
+        disk.ensembleId = {77, Epoch{0}, true};
         Fixture f(disk, Fixture::configOf(78));
         f.join(F2, EnsembleId{55, Epoch{9}, true});
         QCOMPARE(f.sent<LeaderInfo>(F2), 0);
         f.establishWithF1(EnsembleId{55, Epoch{9}, false});
-        QVERIFY(f.last<Diff>(F1).id == disk.id);
+        QVERIFY(f.last<Diff>(F1).ensembleId == disk.ensembleId);
     }
 
     /// The leader wrote up to 0:2 as a member, then 1:1 to 1:3 in standalone mode. Its followers' logs determine
@@ -337,11 +337,11 @@ private slots:
             txn->body = tree::CreateSessionTxn{1000};
             disk.history.append(txn);
         }
-        disk.preStandaloneEnd = HistoryEnd{Epoch{0}, Zxid::of(Epoch{0}, 2)};
+        disk.preStandaloneHistoryEnd = HistoryEnd{Epoch{0}, Zxid::of(Epoch{0}, 2)};
         Fixture f(disk);
         f.from(F1, LearnerInfo{Epoch{0}, false, 0, Epoch{0}});
         f.from(F1, AckEpoch{Zxid{last}, Epoch{0}});
-        QCOMPARE(!f.leader.failure(), survives);
+        QCOMPARE(!f.leader.failureReason(), survives);
         const auto isRestart = [](const Effect& e) { return std::holds_alternative<RestartReplica>(e); };
         QCOMPARE(std::ranges::any_of(f.out, isRestart), !survives);
         QCOMPARE(f.sent<NewLeader>(F1), survives ? 1 : 0);

@@ -67,8 +67,8 @@ tree::TxnPtr session(Zxid zxid, std::uint64_t digest = 0) {
 
 SnapshotPtr snapshotAt(Zxid zxid) {
     Snapshot out;
-    out.last = session(zxid);
-    out.tree.apply(*out.last);
+    out.lastTxn = session(zxid);
+    out.tree.apply(*out.lastTxn);
     return std::make_shared<const Snapshot>(out);
 }
 
@@ -85,44 +85,44 @@ private slots:
         f.receive(Diff{});
         f.receive(NewLeader{First});
         f.receive(Ping{{}, {}});
-        QVERIFY(!f.learner.failure());
+        QVERIFY(!f.learner.failureReason());
         QCOMPARE(f.count<PacketForReplica>(), 0);
         f.receive(UpToDate{});
         QVERIFY(f.learner.serving());
         f.receive(Ping{{}, {}});
-        QVERIFY(!f.learner.failure());
+        QVERIFY(!f.learner.failureReason());
         QCOMPARE(f.count<PacketForReplica>(), 1);
     }
 
     /// The leader learned its ensemble ID only after this learner had sent FOLLOWERINFO.
     void foreignLeaderCannotModifyDisk() {
         DurableState disk;
-        disk.id = {77, Epoch{0}, true};
+        disk.ensembleId = {77, Epoch{0}, true};
         disk.history.append(session(Zxid{1}));
         Fixture f(disk);
         f.receive(LeaderInfo{First});
-        const std::uint64_t persists = f.core.lastPersist();
+        const std::uint64_t persists = f.core.lastPersistId();
         f.receive(Trunc{{}, {55, First, true}});
-        QVERIFY(f.learner.failure());
-        QCOMPARE(f.core.lastPersist(), persists);
+        QVERIFY(f.learner.failureReason());
+        QCOMPARE(f.core.lastPersistId(), persists);
     }
 
     /// A crash between the two operations must not leave one ensemble's data with another ensemble's ID.
     void emptyDiskSavesIdBeforeData() {
         DurableState disk;
-        disk.id = {77, Epoch{0}, true};
+        disk.ensembleId = {77, Epoch{0}, true};
         Fixture f(disk);
         f.receive(LeaderInfo{First});
-        const std::uint64_t before = f.core.lastPersist();
+        const std::uint64_t before = f.core.lastPersistId();
         f.receive(Snap{snapshotAt(Zxid::of(First, 5)), 1, {55, First, true}});
         f.receive(SnapData{Zxid::of(First, 5), 1});
-        QVERIFY(!f.learner.failure());
+        QVERIFY(!f.learner.failureReason());
         std::vector<std::size_t> kinds;
         for (const Effect& e : f.out)
             if (const auto* persist = std::get_if<Persist>(&e); persist && persist->id > before)
                 kinds.push_back(persist->op.index());
         QCOMPARE(kinds, (std::vector{DurableOp(SaveEnsembleId{}).index(), DurableOp(SaveSnapshot{}).index()}));
-        QVERIFY((f.core.id() == EnsembleId{55, First, true}));
+        QVERIFY((f.core.ensembleId() == EnsembleId{55, First, true}));
     }
 
     /// Another program has written to the disk, so the same zxids refer to different transactions.
@@ -150,9 +150,9 @@ private slots:
         write(own);  // one match after several digest mismatches
         for (int i = 0; i < 9; ++i)
             write(own + 1);
-        QVERIFY(!f.learner.failure());
+        QVERIFY(!f.learner.failureReason());
         write(own + 1);
-        QVERIFY(f.learner.failure());
+        QVERIFY(f.learner.failureReason());
 
         const Zxid last = f.core.history().lastZxid();
         const Epoch next{sameEpoch ? 1U : 2U};
@@ -178,7 +178,7 @@ private slots:
         f.receive(UpToDate{});
         for (int i = 0; i < 30 && !sameEpoch; ++i)
             write(own + 1);
-        QVERIFY(!f.learner.failure());  // the learner leaves only once
+        QVERIFY(!f.learner.failureReason());  // the learner leaves only once
         QCOMPARE(f.core.historyMatch.hasDiverged(), !sameEpoch);
     }
 
@@ -193,7 +193,7 @@ private slots:
         f.receive(LeaderInfo{next});
         QVERIFY(f.sent<AckEpoch>().lastZxid == Zxid::of(First, 5));
         f.receive(Trunc{Zxid::of(First, 3)});
-        QVERIFY(f.learner.failure());
+        QVERIFY(f.learner.failureReason());
         f.reconnect();
         f.receive(LeaderInfo{next});
         QVERIFY(f.sent<AckEpoch>().lastZxid == Zxid{});
@@ -207,7 +207,7 @@ private slots:
         f.reconnect();
         f.receive(LeaderInfo{Epoch{4}});
         f.receive(Trunc{Zxid::of(First, 2)});
-        QVERIFY(f.learner.failure());
+        QVERIFY(f.learner.failureReason());
         f.reconnect();
         f.receive(LeaderInfo{Epoch{4}});
         QVERIFY(f.sent<AckEpoch>().lastZxid == Zxid::of(First, 3));
@@ -224,20 +224,20 @@ private slots:
         txn->body = tree::CreateSessionTxn{1000};
         f.receive(Proposal{txn});
         f.receive(UpToDate{true});
-        QVERIFY((f.core.id() == EnsembleId{55, First, true}));
+        QVERIFY((f.core.ensembleId() == EnsembleId{55, First, true}));
         const auto& ack = std::get<Send>(*std::ranges::find_if(f.out, [&](const Effect& e) {
             const auto* send = std::get_if<Send>(&e);
             const auto* packet = send ? std::get_if<QuorumPacket>(&send->message) : nullptr;
             const auto* of = packet ? std::get_if<Ack>(packet) : nullptr;
             return of && of->zxid == txn->zxid;
         }));
-        QCOMPARE(ack.afterPersist, f.core.lastPersist());
+        QCOMPARE(ack.afterPersistId, f.core.lastPersistId());
     }
 
     void failsOnPingBeforeSynchronization() {
         Fixture f;
         f.receive(Ping{{}, {}});
-        QVERIFY(f.learner.failure());
+        QVERIFY(f.learner.failureReason());
     }
 };
 

@@ -47,7 +47,7 @@ public:
         std::string word;
         words >> word;
         if (word == "synced") {
-            m_core.onPersisted(m_core.lastPersist());
+            m_core.onPersisted(m_core.lastPersistId());
             if (m_leader) m_leader->onPersisted(m_core, {}, m_out);
         } else if (word == "propose") {
             m_leader->propose(m_core, session(m_leader->nextZxid()), {}, m_out);
@@ -116,7 +116,8 @@ private:
                 [&](const Send& e) {
                     trace::EmittedEvent sent = zab::describe(e.message);
                     std::get<trace::MessageSent>(sent.event).to = e.to;
-                    const std::string wait = e.afterPersist ? "after persist " + std::to_string(e.afterPersist) : "now";
+                    const std::string wait =
+                        e.afterPersistId ? "after persist " + std::to_string(e.afterPersistId) : "now";
                     return "send " + wait + ": " + described(sent);
                 },
                 [](const Persist& e) {

@@ -73,7 +73,7 @@ private slots:
         const SyncPlan plan = planSync(leader, leader.lastZxid(), Zxid{learner}, Window);
         QCOMPARE(static_cast<int>(plan.mode), mode);
         QCOMPARE(quint64{plan.zxid.value}, zxid);
-        QCOMPARE(static_cast<int>(plan.replayTo - plan.replayFrom), replayed);
+        QCOMPARE(static_cast<int>(plan.replayEnd - plan.replayBegin), replayed);
     }
 
     void truncatesOutstandingProposals() {

@@ -14,8 +14,8 @@ namespace {
 const Status Leads{trace::Role::Leading, trace::Phase::Broadcast, NodeId{3}, Epoch{2}, Zxid::of(Epoch{2}, 17), true};
 
 std::string sampleStream() {
-    return toLine(Status{}) + '\n' + traceFrame(std::string("a\nb\0TRACE 3\n", 12)) + doneLine(3) + '\n' +
-           toLine(Leads) + '\n' + traceFrame("c") + doneLine(18446744073709551615U) + '\n';
+    return toLine(Status{}) + '\n' + formatTraceFrame(std::string("a\nb\0TRACE 3\n", 12)) + formatDoneLine(3) + '\n' +
+           toLine(Leads) + '\n' + formatTraceFrame("c") + formatDoneLine(18446744073709551615U) + '\n';
 }
 
 struct Messages {
@@ -30,8 +30,8 @@ struct Messages {
             if (!message) problem = QString::fromStdString(message.error().message());
             if (!message || !*message) return;
             if (const auto* status = std::get_if<Status>(&**message)) statuses.push_back(*status);
-            if (const auto* d = std::get_if<ChannelReader::Done>(&**message)) done.push_back(d->commandCount);
-            if (const auto* s = std::get_if<ChannelReader::Sections>(&**message)) sections.push_back(s->bytes);
+            if (const auto* d = std::get_if<ChannelReader::CommandsDone>(&**message)) done.push_back(d->commandCount);
+            if (const auto* s = std::get_if<ChannelReader::TraceSections>(&**message)) sections.push_back(s->bytes);
         }
     }
 };

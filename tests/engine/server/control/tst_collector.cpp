@@ -37,13 +37,13 @@ public:
     }
     void starts(std::int64_t ms) { emits(ms, Event{trace::NodeStarted{}}); }
     void opens(std::int64_t ms, NodeId peer, LinkName link, Channel channel = Channel::Quorum) {
-        emits(ms, Event{trace::ConnectionOpened{peer, channel, link.value}});
+        emits(ms, Event{trace::ConnectionOpened{peer, channel, link.packed}});
     }
     std::uint64_t sends(std::int64_t ms, NodeId to, LinkName link, trace::MessageKind kind) {
         trace::MessageSent event{};
         event.to = to;
         event.kind = kind;
-        event.connection = link.value;
+        event.connection = link.packed;
         event.expectedAt = at(ms);
         return emits(ms, Event{event});
     }
@@ -57,7 +57,7 @@ public:
     }
     void receives(std::int64_t ms, NodeId from, LinkName link, std::uint32_t number, trace::MessageKind kind,
                   Channel channel = Channel::Quorum) {
-        emits(ms, Event{trace::MessageReceived{MessageName{link, number}.value(), from, kind, channel}});
+        emits(ms, Event{trace::MessageReceived{WireMessageId{link, number}.packed(), from, kind, channel}});
     }
     /// Reports a disk with transactions 1 to `count`, of which the first `begin` are in a snapshot. If `begin` is 0,
     /// there is no snapshot.
@@ -76,7 +76,7 @@ private:
 };
 
 void Process::recovers(std::int64_t ms, std::uint32_t begin, std::uint32_t count) {
-    using trace::DurableKind;
+    using trace::PersistedKind;
     emits(ms, Event{trace::DiskRead{}}, 1);
     trace::TxnRef last;
     if (begin > 0) {
@@ -84,12 +84,12 @@ void Process::recovers(std::int64_t ms, std::uint32_t begin, std::uint32_t count
         for (std::uint32_t i = 1; i <= begin; ++i)
             state.apply(*txn(i));
         const tree::TxnPtr placeholder = tree::placeholderTxn(Zxid::of(Epoch{1}, begin));
-        last = journal.txn(placeholder, {}, std::make_shared<const tree::Tree>(state));
-        emits(ms, Event{trace::Persisted{DurableKind::Snapshot, {}, last, placeholder->zxid}}, 1);
+        last = journal.internTxn(placeholder, {}, std::make_shared<const tree::Tree>(state));
+        emits(ms, Event{trace::Persisted{PersistedKind::Snapshot, {}, last, placeholder->zxid}}, 1);
     }
     for (std::uint32_t i = begin + 1; i <= count; ++i) {
-        last = journal.txn(txn(i), last);
-        emits(ms, Event{trace::Persisted{DurableKind::Txn, {}, last, txn(i)->zxid}}, 1);
+        last = journal.internTxn(txn(i), last);
+        emits(ms, Event{trace::Persisted{PersistedKind::Txn, {}, last, txn(i)->zxid}}, 1);
     }
     emits(ms, Event{trace::TreeReset{last, Zxid::of(Epoch{1}, count)}}, 1);
 }
@@ -101,7 +101,7 @@ void submit(Collector& collector, NodeId server, Process& process) {
 QStringList names(const trace::Batch& batch) {
     QStringList out;
     for (const trace::Record& r : batch.records)
-        out << QString::number(r.node.byte()) + u' ' + QString::fromUtf8(trace::eventName(r.event).data());
+        out << QString::number(r.node.toByte()) + u' ' + QString::fromUtf8(trace::eventName(r.event).data());
     return out;
 }
 
@@ -115,7 +115,7 @@ private slots:
     /// The collector gets the receiver's trace before the sender's. The merged trace must still have the send first.
     void ordersReceiveAfterSend() {
         Collector collector(Origin);
-        collector.take(at(0));
+        collector.takeRecords(at(0));
         const std::uint64_t command =
             collector.addEvent(at(0), {}, {Event{trace::CommandIssued{}}, nullptr, "restart 1"});
         collector.onProcessStarting(at(0), One, command);
@@ -129,7 +129,7 @@ private slots:
         two.receives(22, One, Link, 1, trace::MessageKind::FollowerInfo);
         submit(collector, Two, two);
         submit(collector, One, one);
-        const trace::Batch batch = collector.take(at(100));
+        const trace::Batch batch = collector.takeRecords(at(100));
         QCOMPARE(names(batch),
                  (QStringList{u"0 CommandIssued"_qs, u"1 NodeStarted"_qs, u"2 NodeStarted"_qs, u"1 ConnectionOpened"_qs,
                               u"1 MessageSent"_qs, u"2 ConnectionOpened"_qs, u"2 MessageReceived"_qs}));
@@ -155,13 +155,13 @@ private slots:
         two.receives(6, One, Link, 1, trace::MessageKind::FollowerInfo);
         two.emits(7, Event{trace::ServingStopped{}});
         submit(collector, Two, two);
-        trace::Batch batch = collector.take(at(50));
+        trace::Batch batch = collector.takeRecords(at(50));
         QCOMPARE(names(batch).last(), u"2 ConnectionOpened"_qs);
         QCOMPARE(batch.endTime.ms(), std::int64_t{6});
         one.opens(3, Two, Link);
         one.sends(4, Two, Link, trace::MessageKind::FollowerInfo);
         submit(collector, One, one);
-        batch = collector.take(at(60));
+        batch = collector.takeRecords(at(60));
         QCOMPARE(names(batch), (QStringList{u"1 ConnectionOpened"_qs, u"1 MessageSent"_qs, u"2 MessageReceived"_qs,
                                             u"2 ServingStopped"_qs}));
         for (std::size_t i = 1; i < batch.records.size(); ++i)
@@ -176,7 +176,7 @@ private slots:
         one.votes(2, Two, true);
         submit(collector, One, one);
         collector.onProcessExited(at(3), One, 0);
-        const trace::Batch batch = collector.take(at(50));
+        const trace::Batch batch = collector.takeRecords(at(50));
         QCOMPARE(names(batch),
                  (QStringList{u"1 NodeStarted"_qs, u"1 MessageSent"_qs, u"1 NodeKilled"_qs, u"1 MessageDropped"_qs}));
         QCOMPARE(trace::as<trace::MessageDropped>(batch.records[3])->sent, batch.records[1].seq);
@@ -195,7 +195,7 @@ private slots:
         submit(collector, One, one);
         submit(collector, Two, two);
         collector.onProcessExited(at(4), One, 0);
-        QCOMPARE(names(collector.take(at(50))),
+        QCOMPARE(names(collector.takeRecords(at(50))),
                  (QStringList{u"1 NodeStarted"_qs, u"2 NodeStarted"_qs, u"1 ServingStopped"_qs, u"1 NodeKilled"_qs,
                               u"2 ServingStopped"_qs}));
     }
@@ -218,7 +218,7 @@ private slots:
         two.receives(9, One, Link, 1, trace::MessageKind::Ping);
         two.receives(9, One, Link, 2, trace::MessageKind::Ping);
         submit(collector, Two, two);
-        const trace::Batch batch = collector.take(at(50));
+        const trace::Batch batch = collector.takeRecords(at(50));
         const auto sent = all<trace::MessageSent>(batch);
         QVERIFY(!trace::as<trace::MessageSent>(*sent.at(0))->expectedAt.isNever());
         QVERIFY(trace::as<trace::MessageSent>(*sent.at(1))->expectedAt.isNever());
@@ -240,7 +240,7 @@ private slots:
         two.emits(7, Event{trace::ServingStopped{}});
         submit(collector, Two, two);
         int polls = 0;
-        while (all<trace::ServingStopped>(collector.take(at(50))).empty())
+        while (all<trace::ServingStopped>(collector.takeRecords(at(50))).empty())
             QVERIFY(++polls < 1000);
         QVERIFY(polls > 10);
 
@@ -248,12 +248,12 @@ private slots:
         two.emits(9, Event{trace::ServingStopped{}});
         submit(collector, Two, two);
         collector.onProcessExited(at(10), One, 0);
-        const trace::Batch batch = collector.take(at(50));
+        const trace::Batch batch = collector.takeRecords(at(50));
         QCOMPARE(names(batch), (QStringList{u"2 ServingStopped"_qs, u"1 NodeKilled"_qs}));
     }
 
-    /// The collector gives up on a silent sender after many calls to take(). It counts only the calls in which a record
-    /// is waiting for that sender.
+    /// The collector gives up on a silent sender after many calls to takeRecords(). It counts only the calls in which a
+    /// record is waiting for that sender.
     void idleTimeDoesNotCountAgainstSender() {
         Collector collector(Origin);
         Process one(One);
@@ -265,13 +265,13 @@ private slots:
         submit(collector, One, one);
         submit(collector, Two, two);
         for (int poll = 0; poll < 10'000; ++poll)
-            collector.take(at(50));
+            collector.takeRecords(at(50));
         two.receives(62, One, Link, 1, trace::MessageKind::Ping);
         submit(collector, Two, two);
-        QVERIFY(collector.take(at(100)).records.empty());
+        QVERIFY(collector.takeRecords(at(100)).records.empty());
         one.sends(61, Two, Link, trace::MessageKind::Ping);
         submit(collector, One, one);
-        QCOMPARE(names(collector.take(at(100))), (QStringList{u"1 MessageSent"_qs, u"2 MessageReceived"_qs}));
+        QCOMPARE(names(collector.takeRecords(at(100))), (QStringList{u"1 MessageSent"_qs, u"2 MessageReceived"_qs}));
     }
 
     /// A process has started but has not reported yet. The collector holds back later records from other processes,
@@ -281,20 +281,20 @@ private slots:
         Process one(One);
         one.starts(1);
         submit(collector, One, one);
-        collector.take(at(5));
+        collector.takeRecords(at(5));
         collector.onProcessStarting(at(10), Two, 0);
         const LinkName votes = LinkName::of(Two, 41'000);
         one.emits(9, Event{trace::ServingStopped{}});
         one.opens(14, Two, votes, Channel::Election);
         one.votes(14, Two, false);
         submit(collector, One, one);
-        QCOMPARE(names(collector.take(at(50))), QStringList{u"1 ServingStopped"_qs});
+        QCOMPARE(names(collector.takeRecords(at(50))), QStringList{u"1 ServingStopped"_qs});
         Process two(Two);
         two.starts(12);
         two.opens(14, One, votes, Channel::Election);
         two.receives(15, One, votes, 1, trace::MessageKind::Notification, Channel::Election);
         submit(collector, Two, two);
-        QCOMPARE(names(collector.take(at(50))),
+        QCOMPARE(names(collector.takeRecords(at(50))),
                  (QStringList{u"2 NodeStarted"_qs, u"1 MessageSent"_qs, u"2 MessageReceived"_qs}));
     }
     void givesUpOnStartingProcess() {
@@ -302,12 +302,12 @@ private slots:
         Process one(One);
         one.starts(1);
         submit(collector, One, one);
-        collector.take(at(5));
+        collector.takeRecords(at(5));
         collector.onProcessStarting(at(10), Two, 0);
         one.emits(20, Event{trace::ServingStopped{}});
         submit(collector, One, one);
         int polls = 0;
-        while (collector.take(at(50)).records.empty())
+        while (collector.takeRecords(at(50)).records.empty())
             QVERIFY(++polls < 10'000);
         QVERIFY(polls > 100);
     }
@@ -316,12 +316,12 @@ private slots:
         Process one(One);
         one.starts(1);
         submit(collector, One, one);
-        collector.take(at(5));
+        collector.takeRecords(at(5));
         collector.onProcessStarting(at(10), Two, 0);
         one.emits(20, Event{trace::ServingStopped{}});
         submit(collector, One, one);
         collector.onProcessExited(at(30), Two, 0);
-        QCOMPARE(names(collector.take(at(50))), QStringList{u"1 ServingStopped"_qs});
+        QCOMPARE(names(collector.takeRecords(at(50))), QStringList{u"1 ServingStopped"_qs});
     }
 
     /// The sender switches to a new election connection first. Votes on the old one may arrive until the receiver also
@@ -343,7 +343,7 @@ private slots:
         vote(6);
         submit(collector, One, one);
         submit(collector, Two, two);
-        const trace::Batch sent = collector.take(at(10));
+        const trace::Batch sent = collector.takeRecords(at(10));
         QCOMPARE(all<trace::MessageSent>(sent).size(), std::size_t{3});
         QVERIFY(all<trace::MessageDropped>(sent).empty());
 
@@ -351,7 +351,7 @@ private slots:
         two.opens(7, One, after, Channel::Election);
         two.receives(8, One, after, 1, trace::MessageKind::Notification, Channel::Election);
         submit(collector, Two, two);
-        const trace::Batch arrived = collector.take(at(50));
+        const trace::Batch arrived = collector.takeRecords(at(50));
         const auto seqOfSent = [&](std::size_t i) { return all<trace::MessageSent>(sent).at(i)->seq; };
         const auto received = all<trace::MessageReceived>(arrived);
         QCOMPARE(received.size(), std::size_t{2});
@@ -379,7 +379,7 @@ private slots:
         two.receives(7, One, after, 1, trace::MessageKind::Notification, Channel::Election);
         submit(collector, One, one);
         submit(collector, Two, two);
-        const trace::Batch batch = collector.take(at(50));
+        const trace::Batch batch = collector.takeRecords(at(50));
         const auto sent = all<trace::MessageSent>(batch);
         QCOMPARE(sent.size(), std::size_t{2});
         QCOMPARE(trace::as<trace::MessageDropped>(*all<trace::MessageDropped>(batch).at(0))->sent, sent[0]->seq);
@@ -401,7 +401,7 @@ private slots:
         two.opens(5, One, taken, Channel::Election);
         submit(collector, One, one);
         submit(collector, Two, two);
-        const trace::Batch batch = collector.take(at(50));
+        const trace::Batch batch = collector.takeRecords(at(50));
         QCOMPARE(names(batch),
                  (QStringList{u"1 NodeStarted"_qs, u"2 NodeStarted"_qs, u"1 MessageSent"_qs, u"2 MessageDropped"_qs}));
     }
@@ -420,12 +420,12 @@ private slots:
         one.sends(6, Two, Link, trace::MessageKind::Ping);
         submit(collector, One, one);
         submit(collector, Two, two);
-        collector.take(at(6));
+        collector.takeRecords(at(6));
         const std::uint64_t kill = collector.addEvent(at(7), {}, {Event{trace::CommandIssued{}}, nullptr, "kill 1"});
         collector.onProcessExited(at(8), One, kill);
-        two.emits(9, Event{trace::ConnectionClosed{One, Channel::Quorum, Link.value}});
+        two.emits(9, Event{trace::ConnectionClosed{One, Channel::Quorum, Link.packed}});
         submit(collector, Two, two);
-        const trace::Batch batch = collector.take(at(50));
+        const trace::Batch batch = collector.takeRecords(at(50));
         QCOMPARE(names(batch), (QStringList{u"0 CommandIssued"_qs, u"1 NodeKilled"_qs, u"1 ConnectionClosed"_qs,
                                             u"1 MessageDropped"_qs, u"2 ConnectionClosed"_qs, u"2 MessageDropped"_qs}));
         const auto& r = batch.records;
@@ -444,10 +444,10 @@ private slots:
         Process one(One);
         one.starts(1);
         one.opens(2, Two, Link);
-        one.emits(3, Event{trace::ConnectionClosed{Two, Channel::Quorum, Link.value}});
+        one.emits(3, Event{trace::ConnectionClosed{Two, Channel::Quorum, Link.packed}});
         one.opens(4, Two, Link);
         submit(collector, One, one);
-        const trace::Batch batch = collector.take(at(50));
+        const trace::Batch batch = collector.takeRecords(at(50));
         const auto opened = all<trace::ConnectionOpened>(batch);
         QCOMPARE(opened.size(), std::size_t{2});
         QCOMPARE(trace::as<trace::ConnectionOpened>(*opened[0])->connection, std::uint32_t{1});
@@ -470,7 +470,7 @@ private slots:
         two.receives(5, One, votes, 1, trace::MessageKind::Notification, Channel::Election);
         submit(collector, One, one);
         submit(collector, Two, two);
-        const trace::Batch batch = collector.take(at(50));
+        const trace::Batch batch = collector.takeRecords(at(50));
         const auto sent = all<trace::MessageSent>(batch);
         QCOMPARE(sent.size(), std::size_t{2});
         QVERIFY(trace::as<trace::MessageSent>(*sent[0])->expectedAt.isNever());
@@ -489,7 +489,7 @@ private slots:
         before.starts(1);
         before.recovers(1, 0, 3);
         submit(collector, One, before);
-        trace::Batch batch = collector.take(at(2));
+        trace::Batch batch = collector.takeRecords(at(2));
         QCOMPARE(all<trace::Persisted>(batch).size(), std::size_t{3});
         const trace::TxnRef third = trace::as<trace::Persisted>(*all<trace::Persisted>(batch).back())->txn;
         collector.onProcessExited(at(3), One, 0);
@@ -497,7 +497,7 @@ private slots:
         after.starts(4);
         after.recovers(4, 2, 3);
         submit(collector, One, after);
-        batch = collector.take(at(50));
+        batch = collector.takeRecords(at(50));
         QVERIFY(all<trace::Persisted>(batch).empty());
         QVERIFY(batch.txns.empty());
         QVERIFY(trace::as<trace::TreeReset>(*all<trace::TreeReset>(batch).at(0))->txn == third);
@@ -516,7 +516,7 @@ private slots:
         after.starts(5);
         after.recovers(5, 0, 0);
         submit(collector, One, after);
-        const trace::Batch batch = collector.take(at(50));
+        const trace::Batch batch = collector.takeRecords(at(50));
         QCOMPARE(all<trace::DiskLost>(batch).size(), std::size_t{1});
     }
 
@@ -527,11 +527,11 @@ private slots:
         one.starts(1);
         one.recovers(1, 2, 3);
         submit(collector, One, one);
-        const trace::Batch batch = collector.take(at(50));
+        const trace::Batch batch = collector.takeRecords(at(50));
         QCOMPARE(batch.txns.size(), std::size_t{2});
-        QVERIFY(batch.txns[0].state);
-        QCOMPARE(batch.txns[0].state->size(), tree::Tree().size() + 2);
-        QVERIFY(!batch.txns[1].state);
+        QVERIFY(batch.txns[0].treeAfterTxn);
+        QCOMPARE(batch.txns[0].treeAfterTxn->size(), tree::Tree().size() + 2);
+        QVERIFY(!batch.txns[1].treeAfterTxn);
     }
 
     /// Server 1 has the first two transactions only in a snapshot. Server 2 reports later and has them in its log.
@@ -543,15 +543,15 @@ private slots:
         one.starts(1);
         one.recovers(1, 2, 3);
         submit(collector, One, one);
-        QVERIFY(collector.take(at(30)).records.empty());
+        QVERIFY(collector.takeRecords(at(30)).records.empty());
         Process two(Two);
         two.starts(40);
         two.recovers(40, 0, 2);
         submit(collector, Two, two);
-        const trace::Batch batch = collector.take(at(50));
+        const trace::Batch batch = collector.takeRecords(at(50));
         QCOMPARE(batch.txns.size(), std::size_t{3});
         for (const trace::TxnEntry& entry : batch.txns)
-            QVERIFY(!entry.state);
+            QVERIFY(!entry.treeAfterTxn);
         QVERIFY(collector.tables().zxid(collector.tables().previous({3})) == Zxid::of(Epoch{1}, 2));
     }
 
@@ -564,7 +564,7 @@ private slots:
         one.starts(1);
         submit(collector, One, one);
         int polls = 0;
-        while (collector.take(at(50)).records.empty())
+        while (collector.takeRecords(at(50)).records.empty())
             QVERIFY(++polls < 10'000);
         QVERIFY(polls > 100);
     }
@@ -577,8 +577,8 @@ private slots:
         Process one(One);
         one.starts(1);
         submit(collector, One, one);
-        QVERIFY(collector.take(at(50)).records.empty());
-        QCOMPARE(names(collector.take(VirtualTime::never())), QStringList{u"1 NodeStarted"_qs});
+        QVERIFY(collector.takeRecords(at(50)).records.empty());
+        QCOMPARE(names(collector.takeRecords(VirtualTime::never())), QStringList{u"1 NodeStarted"_qs});
     }
 
     void distinguishesClientsOfDifferentServers() {
@@ -590,7 +590,7 @@ private slots:
             process.emits(3, Event{trace::ClientDisconnected{ConnectionId{1}, {}, {}}});
             submit(collector, server, process);
         }
-        const trace::Batch batch = collector.take(at(50));
+        const trace::Batch batch = collector.takeRecords(at(50));
         const auto came = all<trace::ClientConnected>(batch);
         const auto went = all<trace::ClientDisconnected>(batch);
         for (std::size_t i = 0; i < 2; ++i) {
@@ -612,7 +612,7 @@ private slots:
         collector.registerClient("bob", One, 4002);
         collector.registerClient("bob", One, 4001);
         std::vector<bool> external;
-        const trace::Batch batch = collector.take(at(50));
+        const trace::Batch batch = collector.takeRecords(at(50));
         for (const trace::Record* each : all<trace::ClientConnected>(batch))
             external.push_back(trace::as<trace::ClientConnected>(*each)->external);
         QCOMPARE(external, (std::vector{true, false, true}));
@@ -639,7 +639,7 @@ private slots:
         process.emits(6, Event{trace::ClientCall{makeClientId(4000, 7), SessionId{7}, 2, 5, {}}});
         process.emits(8, Event{trace::ClientCall{makeClientId(4000, 7), SessionId{7}, 3, 5, {}}});
         submit(collector, One, process);
-        const trace::Batch batch = collector.take(at(50));
+        const trace::Batch batch = collector.takeRecords(at(50));
         const auto commands = all<trace::CommandIssued>(batch);
         std::vector<std::uint64_t> causes;
         for (const trace::Record* call : all<trace::ClientCall>(batch))
@@ -654,7 +654,7 @@ private slots:
         Process process(One);
         process.starts(1);
         const std::uint64_t command = collector.addEvent(at(2), {}, {Event{trace::CommandIssued{}}, nullptr, "recipe"});
-        collector.expectClientStep("ada", command);
+        collector.expectRecipeClientStep("ada", command);
         collector.registerClient("ada", One, 4000);
         const ConnectionId ada = makeClientId(4000, 7);
         process.emits(3, Event{trace::ClientConnected{ada, false}});
@@ -664,11 +664,11 @@ private slots:
         process.emits(7, Event{trace::WatchFired{ada, SessionId{7}, tree::WatchEventType::NodeDeleted, {}}});
         process.emits(8, Event{trace::ClientCall{ada, SessionId{7}, 2, 5, {}}});
         collector.addEvent(at(9), Event{trace::ClientLockChanged{}}, {"eve", {}});  // not an internal client
-        collector.expectClientStep(
+        collector.expectRecipeClientStep(
             "ada", collector.addEvent(at(10), {}, {Event{trace::CommandIssued{}}, nullptr, "release lock"}));
         process.emits(11, Event{trace::ClientCall{ada, SessionId{7}, 3, 2, {}}});
         submit(collector, One, process);
-        const trace::Batch batch = collector.take(at(50));
+        const trace::Batch batch = collector.takeRecords(at(50));
         const auto calls = all<trace::ClientCall>(batch);
         const auto lockChanges = all<trace::ClientLockChanged>(batch);
         QCOMPARE(calls[0]->cause, all<trace::CommandIssued>(batch)[0]->seq);
@@ -693,7 +693,7 @@ private slots:
         process.emits(4, Event{trace::SessionExpired{silent}}, 3);
         process.emits(5, Event{trace::SessionExpired{requested}});
         submit(collector, One, process);
-        const trace::Batch batch = collector.take(at(50));
+        const trace::Batch batch = collector.takeRecords(at(50));
         std::vector<std::uint64_t> causes;
         for (const trace::Record* expired : all<trace::SessionExpired>(batch))
             causes.push_back(expired->cause);
@@ -716,7 +716,7 @@ private slots:
         two.emits(2, Event{trace::MessageDropped{78, trace::DropReason::Superseded}});
         two.receives(3, Two, Link, 9, trace::MessageKind::Ack);
         submit(collector, Two, two);
-        QCOMPARE(names(collector.take(at(50))), QStringList{u"2 NodeStarted"_qs});
+        QCOMPARE(names(collector.takeRecords(at(50))), QStringList{u"2 NodeStarted"_qs});
     }
 };
 

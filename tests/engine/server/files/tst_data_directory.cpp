@@ -61,7 +61,7 @@ bool canPreallocate(const QString& path, std::int64_t bytes) {
 }
 
 std::set<std::string> namesIn(const DataDirectory& directory) {
-    const auto names = directory.names();
+    const auto names = directory.fileNames();
     if (!names) qFatal("%s", names.error().message().c_str());
     return {names->begin(), names->end()};
 }
@@ -117,7 +117,7 @@ private slots:
         QVERIFY(QFile::exists(folder.filePath("data/version-2/snapshot.0")));
         QCOMPARE(namesIn(directory), (std::set<std::string>{"log.1", "snapshot.0"}));
         QVERIFY(QFile::copy(folder.filePath("logs/version-2/log.1"), folder.filePath("data/version-2/log.1")));
-        const auto mixed = directory.names();
+        const auto mixed = directory.fileNames();
         QVERIFY(!mixed.ok());
         QVERIFY(mixed.error().message().ends_with("log.1: unexpected transaction log in the snapshot directory"));
     }
@@ -385,7 +385,7 @@ private slots:
         const DataDirectory directory = opened(data);
         QFile other(folder.filePath("data/version-2/notes.txt"));
         QVERIFY(other.open(QIODevice::WriteOnly));
-        QVERIFY(directory.names()->empty());
+        QVERIFY(directory.fileNames()->empty());
     }
 };
 

@@ -76,7 +76,7 @@ private slots:
 
     void errorNamesUnwritableFile() {
         config::ZooConfig nowhere;
-        nowhere.file = m_folder.path().toStdString() + "/none/zoo.cfg";
+        nowhere.filePath = m_folder.path().toStdString() + "/none/zoo.cfg";
         const zab::EnsemblePtr one = zab::parseEnsemble("server.1=a:1:2:participant\nversion=5");
         QVERIFY(saveEnsemble(nowhere, NodeId{1}, {one, nullptr}).find("/none/zoo.cfg.dynamic.5") != std::string::npos);
     }

@@ -29,7 +29,7 @@ config::ZooConfig twoServers(asio::io_context& loop) {
         line.id = server;
         // Use a separate address, so that neither the other server nor a client on this machine takes the port first.
         const std::string address = "127.0.0." + std::to_string(server.value + 1);
-        line.election = {address, freePort(loop, address)};
+        line.electionAddress = {address, freePort(loop, address)};
         out.ensemble.servers[server] = line;
     }
     return out;
@@ -41,17 +41,17 @@ public:
     Voter(asio::io_context& loop, NodeId self, const config::ZooConfig& config)
         : m_transport(loop), m_config(config), m_speaker{self, {}}, m_members(self, m_config.ensemble) {
         ElectionConnectionManager::Callbacks reports;
-        reports.received = [this](NodeId from, const codec::ElectionNotification& n) {
+        reports.onVoteReceived = [this](NodeId from, const codec::ElectionNotification& n) {
             ++received;
-            lastConfig = n.config;
+            lastConfig = n.configText;
             const auto vote = wire::decodeVote(n);
             if (vote && vote->state == trace::Role::Looking) links->send(from, settled());
         };
-        reports.unreachable = [](NodeId) {};
-        reports.connected = [this](NodeId, control::LinkName) { ++connections; };
-        reports.sent = [](NodeId, const zab::Notification&, bool) { return std::uint64_t{0}; };
-        reports.released = [](std::uint64_t) {};
-        reports.dropped = [](std::uint64_t, trace::DropReason) {};
+        reports.onPeerUnreachable = [](NodeId) {};
+        reports.onConnected = [this](NodeId, control::LinkName) { ++connections; };
+        reports.onVoteSent = [](NodeId, const zab::Notification&, bool) { return std::uint64_t{0}; };
+        reports.onVoteReleased = [](std::uint64_t) {};
+        reports.onVoteDropped = [](std::uint64_t, trace::DropReason) {};
         links = std::make_unique<ElectionConnectionManager>(m_transport, m_config, m_speaker, m_members, m_faults,
                                                             std::move(reports));
     }

@@ -167,8 +167,8 @@ private slots:
             while (received.empty() && loop.run_one_for(10s) > 0) {
             }
             QCOMPARE(received.size(), std::size_t{1});
-            QCOMPARE(received[0]->port(), client.local_endpoint().port());
-            addresses.push_back(received[0]->address());
+            QCOMPARE(received[0]->peerPort(), client.local_endpoint().port());
+            addresses.push_back(received[0]->peerAddress());
             received.clear();
         }
         QCOMPARE(addresses, (std::vector<std::string>{"127.0.0.1", "0:0:0:0:0:0:0:1"}));
@@ -181,11 +181,11 @@ private slots:
         pair.stream->write(large);
         pair.stream->flush();
         pair.loop.run_for(5ms);
-        QVERIFY(pair.stream->unsent() > 0);
+        QVERIFY(pair.stream->unsentBytes() > 0);
         pair.stream->write("released");
         pair.stream->flush();
         pair.stream->write("not yet");
-        pair.stream->finish();
+        pair.stream->closeGracefully();
         QVERIFY(pair.readAtPeer(large.size() + 8).ends_with("mreleased"));
         pair.loop.run_for(20ms);
         QCOMPARE(pair.other.available(), std::size_t{0});
@@ -195,7 +195,7 @@ private slots:
 
     void delaysIncomingBytes() {
         Pair pair;
-        pair.stream->delay(30ms);
+        pair.stream->setReadDelay(30ms);
         const auto begin = std::chrono::steady_clock::now();
         pair.sendFromPeer("late");
         QVERIFY(pair.receives("late"));
@@ -206,42 +206,42 @@ private slots:
     /// them.
     void delayPreservesOrder() {
         Pair pair;
-        pair.stream->delay(1h);
+        pair.stream->setReadDelay(1h);
         pair.sendFromPeer("a");
         pair.loop.run_for(10ms);
-        pair.stream->delay(0ms);
+        pair.stream->setReadDelay(0ms);
         pair.sendFromPeer("b");
         pair.other.shutdown(tcp::socket::shutdown_send);
         QVERIFY(pair.until([&] { return !pair.ended.empty(); }));
         QCOMPARE(pair.received, std::string("ab"));
     }
 
-    /// hold() also holds bytes that have arrived and are still delayed.
+    /// setReadPaused() also holds bytes that have arrived and are still delayed.
     void holdsDelayedBytes() {
         Pair pair;
-        pair.stream->delay(1s);  // longer than a busy machine needs for the next three lines
+        pair.stream->setReadDelay(1s);  // longer than a busy machine needs for the next three lines
         pair.sendFromPeer("a");
         pair.loop.run_for(5ms);
-        pair.stream->hold(true);
+        pair.stream->setReadPaused(true);
         pair.sendFromPeer("b");
         pair.loop.run_for(1100ms);
         QCOMPARE(pair.received, std::string());
-        pair.stream->hold(false);
+        pair.stream->setReadPaused(false);
         QVERIFY(pair.receives("ab"));
     }
 
     void delaysOutgoingBytesInOrder() {
         Pair pair;
-        pair.stream->delayWriting(60ms);
+        pair.stream->setWriteDelay(60ms);
         const auto begin = std::chrono::steady_clock::now();
         pair.stream->write("a");
         pair.stream->flush();
         QCOMPARE(pair.readAtPeer(1), std::string("a"));
         QVERIFY(std::chrono::steady_clock::now() - begin >= 60ms);
-        pair.stream->delayWriting(1h);
+        pair.stream->setWriteDelay(1h);
         pair.stream->write("b");
         pair.stream->flush();
-        pair.stream->delayWriting(0ms);
+        pair.stream->setWriteDelay(0ms);
         pair.stream->write("c");
         pair.stream->flush();
         QCOMPARE(pair.readAtPeer(2), std::string("bc"));
@@ -250,7 +250,7 @@ private slots:
     /// A cut holds data in both directions, as well as end of stream.
     void cutIsSilent() {
         Pair pair;
-        pair.stream->cut(true);
+        pair.stream->setCut(true);
         pair.sendFromPeer("a");
         pair.stream->write("b");
         pair.stream->flush();
@@ -261,11 +261,11 @@ private slots:
         std::array<char, 8> buffer{};
         pair.other.read_some(asio::buffer(buffer), error);
         QVERIFY(error == asio::error::would_block);
-        pair.stream->finish();
+        pair.stream->closeGracefully();
         pair.loop.run_for(50ms);
         pair.other.read_some(asio::buffer(buffer), error);
         QVERIFY(error == asio::error::would_block);
-        pair.stream->cut(false);
+        pair.stream->setCut(false);
         QCOMPARE(pair.readAtPeer(1), std::string("b"));
     }
 
@@ -273,14 +273,14 @@ private slots:
     /// delivers the bytes and end of stream later.
     void eventLoopDeliversHeldBytes() {
         Pair pair;
-        pair.stream->delay(20ms);
+        pair.stream->setReadDelay(20ms);
         pair.sendFromPeer("a");
         pair.other.shutdown(tcp::socket::shutdown_send);
         pair.loop.run_for(5ms);
-        pair.stream->hold(true);
+        pair.stream->setReadPaused(true);
         pair.loop.run_for(60ms);
         const std::string before = pair.received + pair.ended;
-        pair.stream->hold(false);
+        pair.stream->setReadPaused(false);
         QCOMPARE(pair.received + pair.ended, before);
         QVERIFY(pair.until([&] { return !pair.ended.empty(); }));
         QCOMPARE(pair.received, std::string("a"));
@@ -298,11 +298,11 @@ private slots:
         pair.stream->start([own = pair.stream](std::string_view) { own->close(); },
                            [own = pair.stream](const std::string&) { own->close(); });
         const std::weak_ptr<Stream> watched = pair.stream;
-        if (end == "ended late") pair.stream->delay(10ms);
+        if (end == "ended late") pair.stream->setReadDelay(10ms);
         if (end == "closed") {
             pair.stream->close();
         } else if (end == "finished") {
-            pair.stream->finish();
+            pair.stream->closeGracefully();
             pair.stream->flush();
         } else {
             pair.other.shutdown(tcp::socket::shutdown_send);
@@ -325,13 +325,13 @@ private slots:
         std::vector<std::string> receivedAfterRound;
         TwoStreams* both = nullptr;
         TwoStreams two([&](std::size_t) {
-            const bool inRound = ReadPoller::of(both->loop.get_executor()).afterRound([&] {
+            const bool inRound = ReadPoller::of(both->loop.get_executor()).runAfterPollRound([&] {
                 receivedAfterRound.push_back(both->received);
             });
             QVERIFY(inRound);
         });
         both = &two;
-        QVERIFY(!ReadPoller::of(two.loop.get_executor()).afterRound([] { QFAIL("there was no round"); }));
+        QVERIFY(!ReadPoller::of(two.loop.get_executor()).runAfterPollRound([] { QFAIL("there was no round"); }));
         two.loop.run_for(20ms);
         QCOMPARE(receivedAfterRound, (std::vector<std::string>{"xx", "xx"}));
     }

@@ -31,7 +31,7 @@ struct Held {
                   [] {},
                   {[this] { return runDeferredWork(); }, [this] { return passPacket(); }},
                   [this] { return now; }}) {
-        slicer.hold(true);
+        slicer.holdInput(true);
         slicer.setUrgent(true);
         slicer.schedule();
         loop.run();
@@ -40,7 +40,7 @@ struct Held {
         if (tasksLeft == 0) return false;
         now += 1ms;
         maxInARow = std::max(maxInARow, ++inARow);
-        slicer.hold(--tasksLeft > 0);
+        slicer.holdInput(--tasksLeft > 0);
         slicer.setUrgent(tasksLeft > 0);
         return tasksLeft > 0;
     }

@@ -26,7 +26,7 @@ DataDirectory opened(const QTemporaryDir& folder, bool forceSync) {
     return std::move(out).value();
 }
 
-storage::Recovered recovered(DataDirectory& directory) {
+storage::RecoveryResult recovered(DataDirectory& directory) {
     auto found = storage::recover(directory, storage::HistoryLimit{});
     if (!found) qFatal("%s", found.error().message().c_str());
     for (const storage::Step& step : found->repairs)
@@ -45,13 +45,13 @@ public:
         DataDirectory directory = opened(folder, forceSync);
         storage::Store store = recovered(directory).store;
         DiskThread::Callbacks reports;
-        reports.durable = [this](std::uint64_t id) {
+        reports.onDurable = [this](std::uint64_t id) {
             const std::lock_guard lock(m_mutex);
             m_durable.push_back(id);
             m_bySubmitter = m_bySubmitter || std::this_thread::get_id() == m_submitter;
             m_reported.notify_all();
         };
-        reports.failed = [this](const std::string& why) {
+        reports.onFailed = [this](const std::string& why) {
             const std::lock_guard lock(m_mutex);
             m_failures.push_back(why);
             m_reported.notify_all();

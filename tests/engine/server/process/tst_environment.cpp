@@ -67,12 +67,12 @@ private slots:
 
     void countsOpenDescriptors() {
         const config::ZooConfig config = parsed("clientPort=2181\ndataDir=/nowhere\n");
-        const auto before = collectEnvironment(config, nullptr).openDescriptors;
+        const auto before = collectEnvironment(config, nullptr).openDescriptorCount;
         QFile file(QStringLiteral("/dev/null"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         const node::ProcessEnvironment after = collectEnvironment(config, nullptr);
-        QCOMPARE(*after.openDescriptors, *before + 1);
-        QVERIFY(*after.maxDescriptors > *after.openDescriptors);
+        QCOMPARE(*after.openDescriptorCount, *before + 1);
+        QVERIFY(*after.maxDescriptors > *after.openDescriptorCount);
     }
 };
 

@@ -19,7 +19,7 @@ constexpr NodeId Peer{2};
 
 /// Feeds the collector with everything that the recorder has written since the last call.
 void pass(Recorder& recorder, control::Collector& collector) {
-    QCOMPARE(feed(collector, Self, recorder.take()), QString());
+    QCOMPARE(feed(collector, Self, recorder.takeSections()), QString());
 }
 
 }  // namespace
@@ -37,30 +37,30 @@ private slots:
         QFETCH(int, longest);
         Recorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)}, static_cast<std::size_t>(longest));
         control::Collector collector({});
-        recorder.recovered(storage::recover(storage::Files{}).value());
+        recorder.onRecovered(storage::recover(storage::Files{}).value());
         pass(recorder, collector);
         recorder.updateClock();
-        recorder.timerSet({TimerKind::LeaderTimeout, VirtualTime::ofMs(10)});
-        recorder.emitted({trace::ClientConnected{ConnectionId{7}, true}});
+        recorder.onTimerSet({TimerKind::LeaderTimeout, VirtualTime::ofMs(10)});
+        recorder.onEventEmitted({trace::ClientConnected{ConnectionId{7}, true}});
         pass(recorder, collector);
         for (std::uint32_t i = 1; i <= 3; ++i) {
             recorder.updateClock();
-            recorder.submitted({i, zab::AppendTxn{txn(i)}});
+            recorder.onPersistSubmitted({i, zab::AppendTxn{txn(i)}});
             pass(recorder, collector);  // no new stream starts while a persist is in flight
             recorder.updateClock();
-            recorder.durable(i);
-            recorder.emitted({trace::Committed{{}, txn(i)->zxid, 2}, txn(i)});
+            recorder.onPersistsDurable(i);
+            recorder.onEventEmitted({trace::Committed{{}, txn(i)->zxid, 2}, txn(i)});
             pass(recorder, collector);
         }
         recorder.updateClock();
-        recorder.submitted({4, zab::TruncateLog{txn(1)->zxid}});
-        recorder.durable(4);
-        recorder.timerSet({TimerKind::LeaderTimeout, VirtualTime::ofMs(10)});  // already running, so no new record
-        recorder.timerFired(TimerKind::LeaderTimeout);
-        recorder.emitted(
+        recorder.onPersistSubmitted({4, zab::TruncateLog{txn(1)->zxid}});
+        recorder.onPersistsDurable(4);
+        recorder.onTimerSet({TimerKind::LeaderTimeout, VirtualTime::ofMs(10)});  // already running, so no new record
+        recorder.onTimerFired(TimerKind::LeaderTimeout);
+        recorder.onEventEmitted(
             {trace::ClientDisconnected{ConnectionId{7}, {}, {}}, nullptr, "the client closed the connection"});
         pass(recorder, collector);
-        const trace::Batch batch = collector.take(VirtualTime::never());
+        const trace::Batch batch = collector.takeRecords(VirtualTime::never());
         QCOMPARE(all<trace::NodeStarted>(batch).size(), std::size_t{1});
         QCOMPARE(batch.txns.size(), std::size_t{3});
         for (std::uint32_t i = 0; i < 3; ++i)
@@ -89,25 +89,25 @@ private slots:
         constexpr std::uint32_t Count = 60;
         Recorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)}, 10 * Size);
         control::Collector collector({});
-        recorder.recovered(storage::recover(storage::Files{}).value());
+        recorder.onRecovered(storage::recover(storage::Files{}).value());
         std::size_t totalBytes = 0;
         const auto persist = [&](std::uint64_t id, const zab::DurableOp& op) {
             recorder.updateClock();
-            recorder.submitted({id, op});
-            recorder.durable(id);
-            const std::string sections = recorder.take();
+            recorder.onPersistSubmitted({id, op});
+            recorder.onPersistsDurable(id);
+            const std::string sections = recorder.takeSections();
             totalBytes += sections.size();
             QCOMPARE(feed(collector, Self, sections), QString());
         };
         for (std::uint32_t i = 1; i <= Count; ++i) {
             tree::Txn large = *txn(i);
             large.body = tree::SetDataTxn{"/", tree::Data(std::string(Size, 'x'))};
-            if (i <= committed) recorder.committed(large.zxid);
+            if (i <= committed) recorder.setCommittedZxid(large.zxid);
             persist(i, zab::AppendTxn{std::make_shared<const tree::Txn>(large)});
         }
         persist(Count + 1, zab::TruncateLog{txn(57)->zxid});
         QVERIFY(totalBytes < (committed > 0 ? 3 : 10) * Count * Size / 2);
-        const trace::Batch batch = collector.take(VirtualTime::never());
+        const trace::Batch batch = collector.takeRecords(VirtualTime::never());
         QCOMPARE(batch.txns.size(), std::size_t{Count});
         QCOMPARE(trace::as<trace::Persisted>(*all<trace::Persisted>(batch).back())->txn.index, std::uint32_t{57});
     }
@@ -116,14 +116,14 @@ private slots:
     void queuedVoteDefersRollover() {
         Recorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)}, 1);
         control::Collector collector({});
-        recorder.recovered(storage::recover(storage::Files{}).value());
+        recorder.onRecovered(storage::recover(storage::Files{}).value());
         recorder.updateClock();
-        const std::uint64_t vote = recorder.voteSent(Peer, {}, true);
+        const std::uint64_t vote = recorder.onVoteSent(Peer, {}, true);
         pass(recorder, collector);
-        recorder.electionConnected(Peer, control::LinkName::of(Peer, 40'000));
-        recorder.voteReleased(vote);
+        recorder.onElectionConnected(Peer, control::LinkName::of(Peer, 40'000));
+        recorder.onVoteReleased(vote);
         pass(recorder, collector);
-        const trace::Batch batch = collector.take(VirtualTime::never());
+        const trace::Batch batch = collector.takeRecords(VirtualTime::never());
         const auto sent = all<trace::MessageSent>(batch);
         const auto released = all<trace::MessageReleased>(batch);
         QCOMPARE(sent.size(), std::size_t{1});
@@ -135,14 +135,14 @@ private slots:
     void requestCausesItsEffects() {
         Recorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)});
         control::Collector collector({});
-        recorder.recovered(storage::recover(storage::Files{}).value());
+        recorder.onRecovered(storage::recover(storage::Files{}).value());
         recorder.updateClock();
         for (int xid = 1; xid <= 2; ++xid) {
-            recorder.emitted({trace::ClientCall{ConnectionId{7}, SessionId{7}, xid, 5, {}}});
-            recorder.emitted({trace::Notice{}});
+            recorder.onEventEmitted({trace::ClientCall{ConnectionId{7}, SessionId{7}, xid, 5, {}}});
+            recorder.onEventEmitted({trace::Notice{}});
         }
         pass(recorder, collector);
-        const trace::Batch batch = collector.take(VirtualTime::never());
+        const trace::Batch batch = collector.takeRecords(VirtualTime::never());
         const auto calls = all<trace::ClientCall>(batch);
         const auto effects = all<trace::Notice>(batch);
         for (std::size_t i = 0; i < 2; ++i) {
@@ -155,14 +155,14 @@ private slots:
     void snapshotsAreSentOnce() {
         Recorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)});
         control::Collector collector({});
-        recorder.recovered(storage::recover(storage::Files{}).value());
+        recorder.onRecovered(storage::recover(storage::Files{}).value());
         recorder.updateClock();
-        recorder.opened(Peer, 5, control::LinkName::of(Peer, 40'000));
+        recorder.onConnectionOpened(Peer, 5, control::LinkName::of(Peer, 40'000));
         for (std::uint32_t piece = 1; piece <= 3; ++piece)
-            recorder.sent(Peer, 5, zab::SnapData{{}, piece});
-        recorder.sent(Peer, 6, zab::UpToDate{});  // no such connection
+            recorder.onPacketSent(Peer, 5, zab::SnapData{{}, piece});
+        recorder.onPacketSent(Peer, 6, zab::UpToDate{});  // no such connection
         pass(recorder, collector);
-        QCOMPARE(all<trace::MessageSent>(collector.take(VirtualTime::never())).size(), std::size_t{1});
+        QCOMPARE(all<trace::MessageSent>(collector.takeRecords(VirtualTime::never())).size(), std::size_t{1});
     }
 };
 

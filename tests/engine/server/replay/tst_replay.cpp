@@ -19,10 +19,10 @@ constexpr std::int64_t WallMs = 1'700'000'000'000;
 /// A standalone server with a driver that logs its inputs.
 class Standalone {
 public:
-    Standalone() : m_begin(beginning()), m_replica(m_begin.config, m_begin.durable, VirtualTime{}) {
+    Standalone() : m_begin(beginning()), m_replica(m_begin.config, m_begin.durableState, VirtualTime{}) {
         node::Effects effects;
         m_replica.start(effects);
-        m_begin.fingerprint = replay::fingerprintOf(effects, m_begin.config.zab);
+        m_begin.effectsFingerprint = replay::fingerprintOf(effects, m_begin.config.zab);
         log = replay::encode(m_begin);
         execute(effects);
     }
@@ -32,7 +32,8 @@ public:
         m_now = m_now + VirtualTime::ofMs(1);
         m_replica.setClockOrigin(WallMs);
         m_replica.step(input, m_now, effects);
-        log += replay::encode(replay::Step{m_now, WallMs, input, replay::fingerprintOf(effects, m_begin.config.zab)});
+        log += replay::encode(
+            replay::InputLogStep{m_now, WallMs, input, replay::fingerprintOf(effects, m_begin.config.zab)});
         ++steps;
         execute(effects);
     }
@@ -53,12 +54,12 @@ public:
     std::uint64_t steps = 0;
 
 private:
-    static replay::Header beginning() {
-        replay::Header out;
+    static replay::InputLogHeader beginning() {
+        replay::InputLogHeader out;
         out.config.zab.self = NodeId{1};
         out.config.zab.membership = Membership::ofSize(1, 0);
         out.config.zab.finalizeWait = {};
-        out.config.traceLevel = trace::Level::Off;
+        out.config.traceLevel = trace::TraceLevel::Off;
         out.config.standalone = true;
         return out;
     }
@@ -71,7 +72,7 @@ private:
         }
     }
 
-    replay::Header m_begin;
+    replay::InputLogHeader m_begin;
     node::Replica m_replica;
     VirtualTime m_now;
 };
@@ -85,9 +86,9 @@ tree::TxnPtr txn() {
 }
 
 std::string framed(const std::string& payload) {
-    codec::Writer w;
-    w.raw(payload);
-    return w.frame();
+    codec::JuteWriter w;
+    w.writeRaw(payload);
+    return w.takeFrame();
 }
 
 }  // namespace
@@ -100,10 +101,10 @@ private slots:
         server.serve();
         const auto outcome = replay::replay(server.log);
         QVERIFY2(outcome.ok(), outcome.ok() ? "" : outcome.error().message().c_str());
-        QVERIFY2(!outcome->difference, outcome->difference.value_or("").c_str());
-        QCOMPARE(outcome->steps, server.steps);
-        QVERIFY(outcome->self == NodeId{1});
-        QCOMPARE(outcome->end.ms(), static_cast<std::int64_t>(server.steps));
+        QVERIFY2(!outcome->divergence, outcome->divergence.value_or("").c_str());
+        QCOMPARE(outcome->matchedSteps, server.steps);
+        QVERIFY(outcome->serverId == NodeId{1});
+        QCOMPARE(outcome->endTime.ms(), static_cast<std::int64_t>(server.steps));
     }
 
     /// A killed process may leave half a frame at the end of its log.
@@ -111,8 +112,8 @@ private slots:
         Standalone server;
         server.serve();
         const auto outcome = replay::replay(std::string_view(server.log).substr(0, server.log.size() - 3));
-        QVERIFY(outcome.ok() && !outcome->difference);
-        QCOMPARE(outcome->steps, server.steps - 1);
+        QVERIFY(outcome.ok() && !outcome->divergence);
+        QCOMPARE(outcome->matchedSteps, server.steps - 1);
     }
 
     void reportsDivergence() {
@@ -121,11 +122,11 @@ private slots:
         std::string other = server.log;
         other.replace(other.find("first"), 5, "other");
         const auto outcome = replay::replay(other);
-        QVERIFY(outcome.ok() && outcome->difference);
+        QVERIFY(outcome.ok() && outcome->divergence);
         QVERIFY2(
-            outcome->difference->find(" bytes on client connection 5, the replica now persists ") != std::string::npos,
-            outcome->difference->c_str());
-        QVERIFY(outcome->steps < server.steps);
+            outcome->divergence->find(" bytes on client connection 5, the replica now persists ") != std::string::npos,
+            outcome->divergence->c_str());
+        QVERIFY(outcome->matchedSteps < server.steps);
     }
 
     void reportsCorruption() {
@@ -142,7 +143,7 @@ private slots:
 
     void everyInputRoundTrips() {
         auto snapshot = std::make_shared<zab::Snapshot>();
-        snapshot->last = tree::placeholderTxn(Zxid::of(Epoch{1}, 3));
+        snapshot->lastTxn = tree::placeholderTxn(Zxid::of(Epoch{1}, 3));
         const tree::WriteRequest create{tree::CreateRequest{"/a", tree::Data("x"), *tree::openAcl()}};
         const tree::WriteRequest longWrite{tree::SetDataRequest{"/a", tree::Data(std::string(2000, 'x'))}};
         const std::vector<zab::QuorumPacket> packets{zab::LearnerInfo{Epoch{1}, true},
@@ -168,7 +169,7 @@ private slots:
         std::vector<node::Input> inputs{
             zab::Input{zab::ConnectionUp{NodeId{2}, 8}},
             zab::Input{zab::ConnectionDown{NodeId{3}, 0}},
-            zab::Input{zab::Unreachable{NodeId{2}}},
+            zab::Input{zab::PeerUnreachable{NodeId{2}}},
             zab::Input{zab::Received{NodeId{2}, 0,
                                      zab::Notification{trace::Role::Leading, {NodeId{1}, Zxid{1}, Epoch{1}}, 4}}},
             zab::Input{zab::Received{NodeId{2}, 0, zab::Notification{}}},
@@ -181,7 +182,8 @@ private slots:
         for (const zab::QuorumPacket& packet : packets)
             inputs.emplace_back(zab::Input{zab::Received{NodeId{3}, 9, packet}});
         for (const node::Input& input : inputs) {
-            const std::string bytes = replay::encode(replay::Step{VirtualTime{12}, -5, input, ~std::uint64_t{0}});
+            const std::string bytes =
+                replay::encode(replay::InputLogStep{VirtualTime{12}, -5, input, ~std::uint64_t{0}});
             const auto read = replay::decodeStep(std::string_view(bytes).substr(4));
             QVERIFY2(read.ok(), read.ok() ? "" : read.error().message().c_str());
             QCOMPARE(replay::encode(*read), bytes);

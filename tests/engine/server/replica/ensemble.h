@@ -123,11 +123,11 @@ public:
         frames.next();
         std::vector<std::string> out;
         while (const auto payload = frames.next()) {
-            codec::Reader r(*payload);
-            std::string text = std::to_string(r.i32());
-            r.i64();
-            text += ' ' + std::to_string(r.i32());
-            if (r.remaining() > 0) text += ' ' + r.string();
+            codec::JuteReader r(*payload);
+            std::string text = std::to_string(r.readInt32());
+            r.readInt64();
+            text += ' ' + std::to_string(r.readInt32());
+            if (r.remaining() > 0) text += ' ' + r.readString();
             out.push_back(text);
         }
         return out;

@@ -135,7 +135,7 @@ private:
                            },
                            [&](const ClientClose& e) { m_closed.insert(e.connection); },
                            [&](const EnvironmentRequest& e) {
-                               m_sent[e.connection] += m_replica.describe(e.word, environment);
+                               m_sent[e.connection] += m_replica.formatAdminResponse(e.word, environment);
                            },
                            [](const auto&) {},
                        },

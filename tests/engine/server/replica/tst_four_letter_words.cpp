@@ -72,7 +72,7 @@ private slots:
 
     void rejectsCommandsNotInWhitelist() {
         ReplicaConfig config = standalone();
-        config.fourLetterWords = {"ruok", "gtmk"};
+        config.fourLetterWordWhitelist = {"ruok", "gtmk"};
         Server server(config);
         SAME(server.word("ruok"), "imok");
         for (const string word : {"conf", "envi", "crst", "mntr"})
@@ -338,10 +338,10 @@ private slots:
         server.environment.dataLogDir = "/l/version-2";
         server.environment.dataBytes = 7;
         server.environment.logBytes = 8;
-        server.environment.environment = {{"host.name", "h"}, {"os.name", "Linux"}};
-        server.environment.openDescriptors = 12;
+        server.environment.properties = {{"host.name", "h"}, {"os.name", "Linux"}};
+        server.environment.openDescriptorCount = 12;
         server.environment.maxDescriptors = 1024;
-        server.environment.logSyncs.emplace().add(7);
+        server.environment.logSyncTimes.emplace().add(7);
         server.environment.connectionsRefused = 3;
         SAME(server.word("conf"),
              "clientPort=2181\nsecureClientPort=-1\ndataDir=/d/version-2\ndataDirSize=7\ndataLogDir=/l/version-2\n"

@@ -27,13 +27,13 @@ struct Listed : Server {
     ConnectionId reader = client(10000);
     ConnectionId writer = client(10000);
 
-    explicit Listed(std::size_t budget = Budget, trace::Level traced = trace::Level::Off,
-                    std::size_t maxFrame = codec::MaxFrame)
+    explicit Listed(std::size_t budget = Budget, trace::TraceLevel traced = trace::TraceLevel::Off,
+                    std::size_t maxFrame = codec::MaxRequestFrameBytes)
         : Server([=] {
               ReplicaConfig config = standalone();
               config.sliceBudget = budget;
               config.traceLevel = traced;
-              config.maxFrame = maxFrame;
+              config.maxFrameBytes = maxFrame;
               return config;
           }()) {
         write(create("/p"));
@@ -70,7 +70,7 @@ struct Listed : Server {
     }
     /// Returns the payload of the last frame that the client received.
     std::string last(ConnectionId id) {
-        codec::FrameReader frames(codec::MaxReply);
+        codec::FrameReader frames(codec::MaxReplyFrameBytes);
         frames.feed(received(id));
         std::string out;
         while (auto payload = frames.next())
@@ -126,13 +126,13 @@ private slots:
             server.sendRequest(server.reader, 7, read);
             server.finish(server.reader);
             const std::string frame = codec::encodeReply({7, tree.lastZxid()}, static_cast<std::int32_t>(opcode), body);
-            return server.last(server.reader) == frame.substr(codec::LengthSize);
+            return server.last(server.reader) == frame.substr(codec::LengthPrefixBytes);
         };
         codec::ReplyBody body;
         body.children = tree.children("/p");
         body.stat = tree::statOf(*tree.find("/p"));
         body.data = tree::Data("/p");
-        body.number = 2 * Children;
+        body.descendantCount = 2 * Children;
         QVERIFY(check(watchedList, codec::Opcode::GetChildren, body));
         QVERIFY(check(codec::GetChildrenRequest{"/p", false, true}, codec::Opcode::GetChildren2, body));
         QVERIFY(check(codec::GetAllChildrenNumberRequest{"/p"}, codec::Opcode::GetAllChildrenNumber, body));
@@ -175,12 +175,12 @@ private slots:
     }
 
     void rejectsOversizedChildList() {
-        Listed server(Budget, trace::Level::Off, 200);
+        Listed server(Budget, trace::TraceLevel::Off, 200);
         server.finish(server.reader);
         server.sendRequest(server.reader, 2, watchedList);
         QVERIFY(server.finish(server.reader) > 1);
         const codec::ReplyHeader header{2, server.replica().tree().lastZxid(), tree::ErrorCode::MarshallingError};
-        QCOMPARE(server.last(server.reader), codec::encodeReply(header, 8, {}).substr(codec::LengthSize));
+        QCOMPARE(server.last(server.reader), codec::encodeReply(header, 8, {}).substr(codec::LengthPrefixBytes));
     }
 
     /// The second read starts after the write, so it sees the new child and its watch has not fired.
@@ -207,7 +207,7 @@ private slots:
         for (const ConnectionId id : {second, server.reader})
             server.feed(ClientClosed{id});
         QVERIFY(!server.replica().hasDeferredWork());
-        QCOMPARE(server.replica().outstanding(), std::size_t{0});
+        QCOMPARE(server.replica().outstandingCount(), std::size_t{0});
     }
 
     void manyEventsBehindALongReadHoldBackCommits() {
@@ -248,7 +248,7 @@ private slots:
         server.sendRequest(server.reader, 3, tree::SetDataRequest{"/", {}});
         server.feed(ClientSlice{server.reader});
         server.holdDisk(false);
-        QCOMPARE(server.replica().outstanding() == 0, grows);
+        QCOMPARE(server.replica().outstandingCount() == 0, grows);
         server.finish(server.reader);
         QCOMPARE(codec::decodeReplyHeader(server.last(server.reader))->xid, 3);
     }
@@ -267,11 +267,11 @@ private slots:
         server.sendRequest(server.reader, 2, watchedList);
         while (server.replica().awaitsDeferredWork(server.reader))
             server.feed(ClientSlice{});
-        QVERIFY(server.replica().outstanding() >= 18);
+        QVERIFY(server.replica().outstandingCount() >= 18);
     }
 
     void tracedReadIsNotTimeSliced() {
-        Listed server(Budget, trace::Level::Protocol);
+        Listed server(Budget, trace::TraceLevel::Protocol);
         server.finish(server.reader);
         server.sendRequest(server.reader, 2, watchedList);
         codec::ReplyBody body;
@@ -309,7 +309,7 @@ private slots:
 private:
     /// Counts the responses with xid 2 that list the initial children plus one child per preceding event.
     static int countConsistentLists(const std::string& received) {
-        codec::FrameReader frames(codec::MaxReply);
+        codec::FrameReader frames(codec::MaxReplyFrameBytes);
         frames.feed(received);
         frames.next();  // the connect response
         std::size_t children = Children;

@@ -12,7 +12,7 @@ using namespace qs::node;
 namespace {
 
 /// The maximum transaction size that ZooKeeper's learners accept by default.
-constexpr std::size_t MaxTxnBytes = 2 * codec::MaxFrame;
+constexpr std::size_t MaxTxnBytes = 2 * codec::MaxRequestFrameBytes;
 
 std::size_t maxSizeOf(const std::vector<tree::TxnPtr>& txns) {
     std::size_t out = 0;

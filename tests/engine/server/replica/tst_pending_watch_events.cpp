@@ -103,8 +103,8 @@ private slots:
         tree::MultiRequest creates;
         codec::SetWatchesRequest all;
         for (int i = 0; i < 200; ++i) {
-            all.exist.push_back("/n" + std::to_string(i));
-            creates.parts.emplace_back(tree::CreateRequest{all.exist.back(), {}, *tree::openAcl()});
+            all.existWatches.push_back("/n" + std::to_string(i));
+            creates.parts.emplace_back(tree::CreateRequest{all.existWatches.back(), {}, *tree::openAcl()});
         }
         std::vector<ConnectionId> watchers;
         for (int i = 0; i < 20; ++i)
@@ -129,7 +129,7 @@ private slots:
         server.write(server.writer, changes(400));
         const std::size_t before = server.events();
         server.read(reader, codec::GetDataRequest{"/0"});
-        QCOMPARE(server.replica().outstanding(), std::size_t{0});
+        QCOMPARE(server.replica().outstandingCount(), std::size_t{0});
         QVERIFY(server.events() - before <= 400);
     }
 
@@ -173,7 +173,7 @@ private slots:
         QVERIFY(server.events() <= Budget / frame + watchers.size());
         server.drainDeferredWork();
         QCOMPARE(server.events(), 400 * watchers.size());
-        QCOMPARE(server.replica().outstanding(), std::size_t{0});
+        QCOMPARE(server.replica().outstandingCount(), std::size_t{0});
     }
 
     void eventsDoNotCountAsReadsBeforeAWrite() {
@@ -187,7 +187,7 @@ private slots:
         server.holdDisk(false);
         server.serve(id);
         QVERIFY(!server.closed(id));
-        QCOMPARE(server.replica().outstanding(), std::size_t{0});
+        QCOMPARE(server.replica().outstandingCount(), std::size_t{0});
     }
 
     void limitsRecursiveWatchDepth() {
@@ -196,7 +196,7 @@ private slots:
         for (int depth = 0; depth < 257; ++depth)
             server.write(server.writer, tree::CreateRequest{deep += "/a", {}, *tree::openAcl()});
         codec::SetWatchesRequest restored;
-        restored.persistentRecursive = {deep};
+        restored.persistentRecursiveWatches = {deep};
         restored.isSetWatches2 = true;
         server.read(server.client(10000), restored);
         server.read(server.client(10000), codec::AddWatchRequest{deep, 1});

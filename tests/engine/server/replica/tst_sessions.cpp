@@ -45,7 +45,7 @@ private slots:
     /// With TTL znodes disabled, server 255 issues session IDs that would otherwise encode a TTL.
     void ephemeralsOfServer255EndWithTheirSession() {
         ReplicaConfig config = standalone();
-        config.rules.extendedTypes = false;
+        config.validationOptions.extendedTypes = false;
         config.zab.self = NodeId{NodeId::Max};
         config.zab.membership = {};
         config.zab.membership.voters.insert(config.zab.self);
@@ -68,7 +68,7 @@ private slots:
         const ConnectionId client = server.client(40000);
         server.sendRequest(
             client, 1,
-            tree::CreateRequest{"/t", tree::Data("x"), *tree::openAcl(), 5, tree::CreateForm::CreateTtl, 1000});
+            tree::CreateRequest{"/t", tree::Data("x"), *tree::openAcl(), 5, tree::CreateOpcode::CreateTtl, 1000});
         QVERIFY(server.replica().tree().find("/t"));
         server.at(5000);
         server.holdDisk(true);
@@ -110,7 +110,7 @@ private slots:
 
     void skipAclMakesEveryClientSuperuser() {
         ReplicaConfig config = standalone();
-        config.rules.skipAcl = true;
+        config.validationOptions.skipAcl = true;
         Server server(config);
         const ConnectionId client = server.open();
         const auto authenticated = server.traced<trace::Authenticated>();

@@ -20,11 +20,11 @@ struct Fixture {
     ConnectionId greedy;
     ConnectionId other;
 
-    explicit Fixture(std::size_t maxFrame = codec::MaxFrame)
+    explicit Fixture(std::size_t maxFrame = codec::MaxRequestFrameBytes)
         : server([maxFrame] {
               ReplicaConfig config = standalone();
               config.sliceBudget = Budget;
-              config.maxFrame = maxFrame;
+              config.maxFrameBytes = maxFrame;
               return config;
           }()),
           greedy(server.client(10000)),
@@ -59,7 +59,7 @@ struct Fixture {
     }
     /// Returns the headers of all responses that the client has received.
     std::vector<codec::ReplyHeader> responses(ConnectionId client) {
-        codec::FrameReader frames(codec::MaxReply);
+        codec::FrameReader frames(codec::MaxReplyFrameBytes);
         frames.feed(server.received(client));
         frames.next();  // the connect response
         std::vector<codec::ReplyHeader> out;
@@ -196,14 +196,14 @@ private slots:
                                           tree::CreateRequest{"/c", {}, mine}}};
         for (const codec::Request& write :
              std::vector<codec::Request>{creates, tree::SetAclRequest{"/", {3, mine.front()}},
-                                         tree::CreateRequest{tree::statsPath("/"), {}, *tree::openAcl()}}) {
+                                         tree::CreateRequest{tree::quotaStatsPath("/"), {}, *tree::openAcl()}}) {
             Fixture t;
             t.server.sendRequest(t.greedy, codec::XidAuth,
                                  codec::AuthRequest{0, "digest", tree::Data(std::string(20'000, 'u') + ":secret")});
             t.server.holdDisk(true);
             t.sendRequest(10, write);
             const Replica& replica = t.server.replica();
-            QCOMPARE(replica.outstanding(), std::size_t{1});
+            QCOMPARE(replica.outstandingCount(), std::size_t{1});
             QVERIFY(replica.outstandingBytes() > Budget);
             t.drainDeferredWork();
             t.server.holdDisk(false);
@@ -229,7 +229,7 @@ private slots:
         t.sendRequest(1, codec::ExistsRequest{std::string(100'000, '/')});
         t.runSlice(t.greedy);
         QCOMPARE(t.responseCount(t.greedy), std::size_t{1});
-        QCOMPARE(t.server.replica().outstanding(), std::size_t{9 + 1});
+        QCOMPARE(t.server.replica().outstandingCount(), std::size_t{9 + 1});
         QVERIFY(!t.server.replica().hasDeferredWork() && t.server.replica().awaitsDeferredWork(backlog.back()));
         t.server.feed(ClientClosed{backlog[20]});
         const std::size_t first = t.server.logged().size();
@@ -245,7 +245,7 @@ private slots:
         Fixture t;
         t.server.holdDisk(true);
         t.sendRequest(1, Fixture::creates(2560));
-        QVERIFY(t.server.replica().delaysWrites() && !t.server.replica().isPreparingCommit());
+        QVERIFY(t.server.replica().areWritesDelayed() && !t.server.replica().isPreparingCommit());
         int slices = 0;
         for (; t.server.replica().hasDeferredWork(); ++slices) {
             t.server.sendRequest(t.other, 2, codec::ExistsRequest{"/0"});
@@ -297,7 +297,7 @@ private slots:
         t.runSlice(t.other);
         t.drainDeferredWork();
         t.server.holdDisk(true);
-        t.sendRequest(1, tree::CreateRequest{tree::statsPath("/"), {}, *tree::openAcl()});
+        t.sendRequest(1, tree::CreateRequest{tree::quotaStatsPath("/"), {}, *tree::openAcl()});
         t.runSlice(t.greedy);
         QVERIFY(t.drainDeferredWork() >= 1 + 2 * 3);
         t.server.holdDisk(false);
@@ -385,16 +385,16 @@ private slots:
                    e.runDeferredWork(NodeId{4})) {
             }
             const zab::History& history = e.at(e.leader()).peer().core().history();
-            tree::Tree plain = history.base().tree;
+            tree::Tree plain = history.baseSnapshot().tree;
             for (std::size_t i = 0; i < history.log().size(); ++i) {
                 const tree::Txn& txn = *history.log()[i];
-                for (const tree::Outcome& part : plain.apply(txn).parts)
+                for (const tree::ApplyOutcome& part : plain.apply(txn).partOutcomes)
                     QVERIFY(part.code == tree::ErrorCode::Ok);
                 QVERIFY(txn.treeDigest == 0 || txn.treeDigest == plain.digest());
             }
             for (const NodeId node : {NodeId{1}, NodeId{2}, NodeId{3}, NodeId{4}}) {
                 QCOMPARE(e.at(node).tree().digest(), plain.digest());
-                QCOMPARE(e.at(node).outstanding(), std::size_t{0});
+                QCOMPARE(e.at(node).outstandingCount(), std::size_t{0});
             }
         }
     }
@@ -558,7 +558,7 @@ private slots:
         e.breakLink(NodeId{1});
         while (e.runDeferredWork(e.leader())) {
         }
-        QCOMPARE(e.at(e.leader()).outstanding(), std::size_t{0});
+        QCOMPARE(e.at(e.leader()).outstandingCount(), std::size_t{0});
         QVERIFY(!e.at(e.leader()).tree().find("/late"));
     }
 
@@ -567,7 +567,7 @@ private slots:
         Fixture t;
         codec::SetWatchesRequest all;
         for (int i = 0; i < 5000; ++i)
-            all.exist.push_back("/" + std::to_string(i));
+            all.existWatches.push_back("/" + std::to_string(i));
         t.sendRequest(1, all);
         t.server.sendRequest(t.other, 2, tree::CreateRequest{"/4999", {}, *tree::openAcl()});
         int slices = 0;
@@ -586,7 +586,7 @@ private slots:
         Fixture t;
         codec::SetWatchesRequest all;
         for (int i = 0; i < 1000; ++i)
-            all.exist.push_back("/" + std::to_string(i));
+            all.existWatches.push_back("/" + std::to_string(i));
         for (int i = 0; i < 20; ++i) {
             const ConnectionId id = t.server.client(10000);
             t.server.sendRequest(id, 1, all);
@@ -600,7 +600,7 @@ private slots:
 
     void limitsWatchMemory() {
         ReplicaConfig config = standalone();
-        config.traceLevel = trace::Level::Off;
+        config.traceLevel = trace::TraceLevel::Off;
         Server server(config);
         const ConnectionId greedy = server.client(10000);
         const ConnectionId light = server.client(10000);
@@ -664,7 +664,7 @@ private slots:
         QFETCH(int, watchers);
         QFETCH(int, changes);
         ReplicaConfig config = standalone();
-        config.traceLevel = trace::Level::Off;
+        config.traceLevel = trace::TraceLevel::Off;
         Server server(config);
         const ConnectionId writer = server.client(10000);
         const std::string path = "/" + std::string(static_cast<std::size_t>(nameSize), 'x');

@@ -21,7 +21,7 @@ namespace {
 using zab::DurableState;
 
 tree::Tree replayed(const DurableState& state) {
-    tree::Tree tree = state.history.base().tree;
+    tree::Tree tree = state.history.baseSnapshot().tree;
     for (std::size_t i = 0; i < state.history.log().size(); ++i)
         tree.apply(*state.history.log()[i]);
     return tree;
@@ -31,7 +31,7 @@ tree::Tree replayed(const DurableState& state) {
 /// snapshots.
 QString summary(const DurableState& state) {
     const tree::Tree tree = replayed(state);
-    const tree::TxnPtr last = state.history.last();
+    const tree::TxnPtr last = state.history.lastTxn();
     return QString("accepted %1 current %2 last %3 content %4 tree %5 sessions %6 znodes %7 id %8 %9 %10")
         .arg(state.acceptedEpoch.value)
         .arg(state.currentEpoch.value)
@@ -40,9 +40,9 @@ QString summary(const DurableState& state) {
         .arg(tree.digest())
         .arg(tree.sessions().size())
         .arg(tree.size())
-        .arg(state.id.value)
-        .arg(state.id.proposedIn.value)
-        .arg(state.id.agreed);
+        .arg(state.ensembleId.value)
+        .arg(state.ensembleId.proposalEpoch.value)
+        .arg(state.ensembleId.agreed);
 }
 
 void advance(DurableState& state, const zab::DurableOp& op) {
@@ -51,7 +51,7 @@ void advance(DurableState& state, const zab::DurableOp& op) {
     if (const auto* s = std::get_if<zab::SaveSnapshot>(&op)) state.history.reset(s->snapshot);
     if (const auto* e = std::get_if<zab::SaveAcceptedEpoch>(&op)) state.acceptedEpoch = e->epoch;
     if (const auto* e = std::get_if<zab::SaveCurrentEpoch>(&op)) state.currentEpoch = e->epoch;
-    if (const auto* e = std::get_if<zab::SaveEnsembleId>(&op)) state.id = e->id;
+    if (const auto* e = std::get_if<zab::SaveEnsembleId>(&op)) state.ensembleId = e->id;
 }
 
 std::string gzipped(const std::string& file) {
@@ -83,7 +83,7 @@ public:
         states = {found};
         // The peer never truncates below m_floor, because the store guarantees truncations only down to the base
         // snapshot.
-        m_floor = found.history.base().zxid();
+        m_floor = found.history.baseSnapshot().zxid();
     }
     zab::Persist next() {
         zab::Persist persist{states.size(), generate()};
@@ -94,7 +94,7 @@ public:
     zab::Snapshot snapshotNow() {
         const DurableState& now = states.back();
         m_floor = now.history.lastZxid();
-        return {replayed(now), now.history.last()};
+        return {replayed(now), now.history.lastTxn()};
     }
     Rng& rng() { return m_rng; }
 
@@ -120,11 +120,11 @@ private:
         return zab::AppendTxn{txnAfter(last, now.acceptedEpoch, replayed(now))};
     }
     zab::SnapshotPtr installed(const DurableState& now) {
-        zab::Snapshot snapshot{replayed(now), now.history.last()};
+        zab::Snapshot snapshot{replayed(now), now.history.lastTxn()};
         for (std::uint64_t n = m_rng.below(4); n > 0; --n) {
             const auto txn = txnAfter(snapshot.zxid(), now.acceptedEpoch, snapshot.tree);
             snapshot.tree.apply(*txn);
-            snapshot.last = txn;
+            snapshot.lastTxn = txn;
         }
         m_floor = snapshot.zxid();
         return std::make_shared<const zab::Snapshot>(std::move(snapshot));
@@ -182,7 +182,7 @@ public:
             if (dead()) break;
             --m_left;
             m_files.execute(step.op);
-            if (step.durable != 0) durable = step.durable;
+            if (step.durablePersistId != 0) durable = step.durablePersistId;
         }
         return durable;
     }
@@ -202,7 +202,7 @@ constexpr std::size_t Sector = 512;  ///< bytes that a disk writes atomically
 class RecordingDirectory : public storage::DirectoryReader {
 public:
     explicit RecordingDirectory(storage::Files files) : m_files(std::move(files)) {}
-    Result<std::vector<std::string>> names() const override {
+    Result<std::vector<std::string>> fileNames() const override {
         std::vector<std::string> out;
         for (const auto& [name, bytes] : m_files)
             out.push_back(name);
@@ -399,7 +399,7 @@ private slots:
         for (const storage::Files& each : {files, asApache(files)}) {
             const auto found = storage::recover(each);
             QVERIFY2(found.ok(), found ? "" : found.error().message().c_str());
-            QCOMPARE(found->sinceSnapshot, lives.front().size() + (lives.size() > 1 ? lives.back().size() : 0));
+            QCOMPARE(found->txnsSinceSnapshot, lives.front().size() + (lives.size() > 1 ? lives.back().size() : 0));
         }
     }
 
@@ -429,7 +429,7 @@ private slots:
         log += log.substr(codec::LogHeaderBytes, 40) + std::string(100, '\0');
         const auto found = storage::recover(files);
         QVERIFY2(found.ok(), found ? "" : found.error().message().c_str());
-        QCOMPARE(found->sinceSnapshot, std::size_t{3});
+        QCOMPARE(found->txnsSinceSnapshot, std::size_t{3});
         const storage::Files repaired = afterRepairs(files, found->repairs);
         QVERIFY(repaired.at("log.100000001") == whole);
         log = whole;
@@ -487,10 +487,10 @@ private slots:
         const zab::History& history = some->state.history;
         QVERIFY(history.log().size() >= 2 && history.log().size() < 4);
         QVERIFY(history.lastZxid() == all->state.history.lastZxid());
-        QVERIFY(history.log()[0]->zxid.counter() == history.base().zxid().counter() + 1);
-        QVERIFY(history.base().tree.lastZxid() == history.base().zxid());
-        QVERIFY(some->state.reloadableFrom == Zxid{});
-        QCOMPARE(some->sinceSnapshot, std::size_t{9});
+        QVERIFY(history.log()[0]->zxid.counter() == history.baseSnapshot().zxid().counter() + 1);
+        QVERIFY(history.baseSnapshot().tree.lastZxid() == history.baseSnapshot().zxid());
+        QVERIFY(some->state.diskSnapshotZxid == Zxid{});
+        QCOMPARE(some->txnsSinceSnapshot, std::size_t{9});
     }
 
     /// Recovery must not load whole files, because together they may be much larger than a replica's memory.
@@ -525,7 +525,7 @@ private slots:
             disk.execute(storage::Create{name});
             disk.execute(storage::Append{name, bytes});
         }
-        storage::Recovered found = storage::recover(before).value();
+        storage::RecoveryResult found = storage::recover(before).value();
         found.store.setStandalone(true);
         tree::Tree tree = replayed(found.state);
         std::uint64_t id = 0;
@@ -534,7 +534,7 @@ private slots:
             const storage::Steps steps = found.store.write({&persist, 1});
             for (const storage::Step& step : steps)
                 disk.execute(step.op);
-            QCOMPARE(steps.back().durable, id);
+            QCOMPARE(steps.back().durablePersistId, id);
         };
         const auto append = [&](std::uint32_t counter, tree::TxnBody body) {
             tree::Txn txn;
@@ -548,7 +548,7 @@ private slots:
         submit(zab::SaveCurrentEpoch{Epoch{2}});
         append(1, tree::CreateSessionTxn{4000});
         append(2, tree::ErrorTxn{tree::ErrorCode::NoNode});
-        QVERIFY(found.store.roll({tree, nullptr}).empty());
+        QVERIFY(found.store.snapshotAndRollLog({tree, nullptr}).empty());
         storage::Files after = disk.read();
         QCOMPARE(after.extract("aloneEpoch").mapped(), std::string("2"));
         QVERIFY(after == before);
@@ -591,7 +591,7 @@ private slots:
         const storage::Files repaired = afterRepairs(files, found->repairs);
         QVERIFY(!repaired.contains("log.100000001"));
         const auto again = storage::recover(repaired);
-        QVERIFY(again.ok() && !again->unfinished);
+        QVERIFY(again.ok() && !again->hadUnfinishedOperation);
         QVERIFY(again->state.history.lastZxid() == Zxid{});
     }
 
@@ -615,7 +615,7 @@ private:
     static storage::Files directoryWithLog(const std::vector<std::uint32_t>& counters) {
         Machine machine(Rng(1));
         machine.dieAfter(Never);
-        storage::Recovered found = storage::recover({}).value();
+        storage::RecoveryResult found = storage::recover({}).value();
         machine.execute(found.repairs);
         const auto submit = [&](const zab::DurableOp& op) {
             const zab::Persist persist{1, op};
@@ -642,7 +642,7 @@ private:
         machine.dieAfter(Never);
         tree::Tree tree;
         for (const std::vector<Position>& run : lives) {
-            storage::Recovered found = storage::recover(machine.read()).value();
+            storage::RecoveryResult found = storage::recover(machine.read()).value();
             machine.execute(found.repairs);
             std::vector<zab::Persist> persists{{1, zab::SaveAcceptedEpoch{Epoch{run.front().epoch}}}};
             for (const Position& at : run)
@@ -676,7 +676,7 @@ private:
     static Written directoryWithWrites(const std::vector<std::uint32_t>& writes) {
         Machine machine(Rng(1));
         machine.dieAfter(Never);
-        storage::Recovered found = storage::recover({}).value();
+        storage::RecoveryResult found = storage::recover({}).value();
         machine.execute(found.repairs);
         const zab::Persist epoch{1, zab::SaveAcceptedEpoch{Epoch{1}}};
         machine.execute(found.store.write({&epoch, 1}));
@@ -705,7 +705,7 @@ private:
     /// Converts the logs to Apache ZooKeeper's format, whose headers do not name the previous transaction.
     static storage::Files asApache(storage::Files files) {
         for (auto& [name, bytes] : files)
-            if (name.starts_with("log.")) bytes.replace(0, codec::LogHeaderBytes, codec::logHeader());
+            if (name.starts_with("log.")) bytes.replace(0, codec::LogHeaderBytes, codec::encodeLogHeader());
         return files;
     }
 
@@ -714,18 +714,18 @@ private:
         for (auto& [name, bytes] : files) {
             if (!name.starts_with("log.")) continue;
             const codec::LogContent content = codec::readLog(bytes, false).value();
-            bytes = codec::logHeader();
+            bytes = codec::encodeLogHeader();
             for (const codec::LogRecord& record : content.records) {
                 tree::Txn txn = *record.txn;
                 txn.treeDigest = 0;
-                bytes += codec::logRecord(txn);
+                bytes += codec::encodeLogRecord(txn);
             }
         }
         return files;
     }
     /// The snapshot file of the tree after the first `count` transactions of the log.
     static std::string snapshotOf(const DurableState& state, std::size_t count) {
-        tree::Tree tree = state.history.base().tree;
+        tree::Tree tree = state.history.baseSnapshot().tree;
         for (std::size_t i = 0; i < count; ++i)
             tree.apply(*state.history.log()[i]);
         return codec::encodeSnapshot(tree);
@@ -733,8 +733,8 @@ private:
 
     /// Recovers the store, interrupting the repairs up to three times. The recovered state must be one of the peer's
     /// states at or after index `durable`, and the repairs must not change it. Returns nullopt on failure.
-    static std::optional<storage::Recovered> start(const Peer& peer, Machine& machine, std::uint64_t durable,
-                                                   std::uint64_t seed) {
+    static std::optional<storage::RecoveryResult> start(const Peer& peer, Machine& machine, std::uint64_t durable,
+                                                        std::uint64_t seed) {
         Rng rng(seed * 77 + durable);
         for (int attempt = 0;; ++attempt) {
             auto found = storage::recover(machine.read());
@@ -776,7 +776,8 @@ private:
             for (std::uint64_t n = 1 + peer.rng().below(5); n > 0; --n)
                 batch.push_back(peer.next());
             durable = std::max(durable, machine.execute(store.write(batch)));
-            if (!machine.dead() && peer.rng().chance(1, 4)) machine.execute(store.roll(peer.snapshotNow()));
+            if (!machine.dead() && peer.rng().chance(1, 4))
+                machine.execute(store.snapshotAndRollLog(peer.snapshotNow()));
         }
         return durable;
     }

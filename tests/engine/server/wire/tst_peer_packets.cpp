@@ -103,32 +103,32 @@ private slots:
                 QVERIFY(request->identities == sent.identities);
             }
         }
-        QVERIFY(receiver.packets.learner() == NodeId{2});
+        QVERIFY(receiver.packets.learnerId() == NodeId{2});
     }
 
     void ensembleIdRoundTrips() {
         const zab::EnsembleId id{~std::uint64_t{5}, Epoch{3}, true};
         zab::LearnerInfo info{Epoch{3}, false, 7, Epoch{2}};
-        info.id = id;
+        info.ensembleId = id;
         Receiver learner(false, encodeQuorumPacket(info, false, Two));
-        QVERIFY(std::get<zab::LearnerInfo>(*learner.packets.next()).id == id);
+        QVERIFY(std::get<zab::LearnerInfo>(*learner.packets.next()).ensembleId == id);
         const auto snapshot = std::make_shared<const zab::Snapshot>();
         Receiver leader(true, encodeQuorumPacket(zab::Diff{Zxid{77}, id}, true, Two) +
                                   encodeQuorumPacket(zab::Trunc{Zxid{77}, id}, true, Two) +
                                   encodeQuorumPacket(zab::Snap{snapshot, 1, id}, true, Two));
-        QVERIFY(std::get<zab::Diff>(*leader.packets.next()).id == id);
-        QVERIFY(std::get<zab::Trunc>(*leader.packets.next()).id == id);
-        QVERIFY(std::get<zab::Snap>(*leader.packets.next()).id == id);
+        QVERIFY(std::get<zab::Diff>(*leader.packets.next()).ensembleId == id);
+        QVERIFY(std::get<zab::Trunc>(*leader.packets.next()).ensembleId == id);
+        QVERIFY(std::get<zab::Snap>(*leader.packets.next()).ensembleId == id);
         Receiver done(true, encodeQuorumPacket(zab::UpToDate{true}, true, Two));
-        QVERIFY(std::get<zab::UpToDate>(*done.packets.next()).isAgreed);
+        QVERIFY(std::get<zab::UpToDate>(*done.packets.next()).isEnsembleIdAgreed);
         zab::Notification vote;
         vote.vote = {NodeId{2}, Zxid{5}, Epoch{0}};
-        vote.agreedId = id.value;
+        vote.agreedEnsembleId = id.value;
         const std::string bytes = encodeVote(vote, Two);
         const auto read = codec::decodeNotification(std::string_view(bytes).substr(4));
         QVERIFY(read.ok());
-        QCOMPARE(read->config, Two.config);
-        QCOMPARE(wire::decodeVote(*read)->agreedId, id.value);
+        QCOMPARE(read->configText, Two.configText);
+        QCOMPARE(wire::decodeVote(*read)->agreedEnsembleId, id.value);
     }
 
     /// The leader must reject a request with the same error as the learner.
@@ -222,7 +222,7 @@ private slots:
     void deliversSnapshotOnlyWhenComplete() {
         auto snapshot = std::make_shared<zab::Snapshot>();
         snapshot->tree.apply(*txn(1));
-        snapshot->last = txn(1);
+        snapshot->lastTxn = txn(1);
         std::string stream = encodeQuorumPacket(zab::Snap{snapshot, 3}, true, Two);
         for (std::uint32_t piece = 1; piece <= 3; ++piece)
             stream += encodeQuorumPacket(zab::SnapData{txn(1)->zxid, piece}, true, Two);
@@ -234,10 +234,10 @@ private slots:
         const auto snap = packets.next();
         QVERIFY2(snap, packets.errorMessage().c_str());
         const auto& read = std::get<zab::Snap>(*snap);
-        QCOMPARE(read.pieces, 1U);
+        QCOMPARE(read.pieceCount, 1U);
         QVERIFY(read.snapshot->zxid() == txn(1)->zxid);
         QCOMPARE(read.snapshot->tree.digest(), snapshot->tree.digest());
-        QCOMPARE(std::get<zab::SnapData>(*packets.next()).piece, 1U);
+        QCOMPARE(std::get<zab::SnapData>(*packets.next()).pieceNumber, 1U);
         QVERIFY(std::holds_alternative<zab::NewLeader>(*packets.next()));
     }
 

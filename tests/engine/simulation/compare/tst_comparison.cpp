@@ -31,7 +31,7 @@ Comparison runComparison(const QString& script, const QString& store = {}, const
     const auto plan = parsePlan(text.toStdString(), "f");
     if (!plan) qFatal("%s", plan.error().message().c_str());
     Comparison out(*plan);
-    out.runUntil(plan->end);
+    out.runUntil(plan->endTime);
     return out;
 }
 
@@ -52,11 +52,11 @@ private slots:
         QVERIFY(plan.systems[0].config.protocol == Protocol::Zab &&
                 plan.systems[1].config.protocol == Protocol::Eventual);
         m_comparison.emplace(plan);
-        m_comparison->runUntil(plan.end);
+        m_comparison->runUntil(plan.endTime);
         for (const System& system : m_comparison->systems()) {
             QVERIFY(system.rejections().empty());
-            for (const trace::CheckerStatus& check : system.checks())
-                QVERIFY2(check.violations == 0, check.id.data());
+            for (const trace::CheckerStatus& check : system.checkerStatuses())
+                QVERIFY2(check.violationCount == 0, check.id.data());
         }
     }
 
@@ -65,31 +65,32 @@ private slots:
         for (const Operation& op : zab().history()) {
             if (!op.isWrite || op.invokedAt < CutAt || op.invokedAt >= HealedAt) continue;
             ++writes;
-            QCOMPARE(op.outcome == Outcome::Ok, !isMinority(op.node));
+            QCOMPARE(op.outcome == OperationOutcome::Ok, !isMinority(op.node));
         }
         QVERIFY(writes > 200);
     }
 
     void apStoreIsAlwaysAvailable() {
         for (const Operation& op : store().history())
-            QVERIFY(op.outcome == Outcome::Ok);
-        const Availability all = availabilityOf(store().history(), m_comparison->plan().load.deadline, {}, HealedAt);
-        QCOMPARE(all.overall.succeeded, all.overall.due);
-        QVERIFY(all.overall.due > 1000);
+            QVERIFY(op.outcome == OperationOutcome::Ok);
+        const Availability all =
+            availabilityOf(store().history(), m_comparison->plan().workload.deadline, {}, HealedAt);
+        QCOMPARE(all.overall.succeeded, all.overall.eligibleRequestCount);
+        QVERIFY(all.overall.eligibleRequestCount > 1000);
     }
 
     void zabLosesNoAcknowledgedWrite() {
         QCOMPARE(countLostWrites(zab().history(), zab().lineage(), zab().partitions()).count(), 0U);
-        QCOMPARE(zab().atRisk(), 0U);
+        QCOMPARE(zab().atRiskWriteCount(), 0U);
     }
 
     /// Writes at risk are counted from the disks before the partition heals. Lost writes are counted afterward, from
     /// the client responses and the overwriting writes.
     void apStoreLosesWritesAtRisk() {
         const LostWriteCounts lost = countLostWrites(store().history(), store().lineage(), store().partitions());
-        QVERIFY(store().atRisk() > 0);
-        QCOMPARE(lost.toOtherSide, store().atRisk());
-        QCOMPARE(lost.toNothing, 0U);
+        QVERIFY(store().atRiskWriteCount() > 0);
+        QCOMPARE(lost.lostAcrossPartition, store().atRiskWriteCount());
+        QCOMPARE(lost.lostWithoutOverwrite, 0U);
         QVERIFY(store().simulator().converged());
     }
 
@@ -110,12 +111,12 @@ private slots:
         constexpr int Servers = 5;
         const auto readAll = [&](VirtualTime at) {
             for (std::uint16_t n = 1; n <= Servers; ++n) {
-                for (int key = 0; key < plan.load.keys; ++key) {
+                for (int key = 0; key < plan.workload.registerCount; ++key) {
                     Operation read;
                     read.node = NodeId{n};
                     read.key = static_cast<std::uint32_t>(key);
                     plan.script.push_back(
-                        {at, "client reader" + std::to_string(n) + ": get " + pathOf(read.key), read});
+                        {at, "client reader" + std::to_string(n) + ": get " + registerPath(read.key), read});
                 }
             }
         };
@@ -128,14 +129,15 @@ private slots:
         comparison.runUntil(VirtualTime::ofMs(31000));
         const System& system = comparison.systems().front();
         QVERIFY(system.rejections().empty());
-        Writes seen;
+        WriteSet seen;
         for (const Operation& op : system.history())
             if (op.invokedAt == before) seen.emplace(op.key, op.value);
         for (const Operation& op : system.history())
             if (op.invokedAt == after) seen.erase({op.key, op.value});
         QVERIFY(!seen.empty());
-        QCOMPARE(system.atRisk(), seen.size());
-        QCOMPARE(countLostWrites(system.history(), system.lineage(), system.partitions()).toOtherSide, seen.size());
+        QCOMPARE(system.atRiskWriteCount(), seen.size());
+        QCOMPARE(countLostWrites(system.history(), system.lineage(), system.partitions()).lostAcrossPartition,
+                 seen.size());
     }
 
     void countsWritesThatZabLosesWithItsDisks_data() {
@@ -152,9 +154,9 @@ private slots:
         const Comparison comparison = runComparison(script, {}, "rate=4/s until=7500ms");
         const System& system = comparison.systems()[0];
         const auto expected = std::ranges::count_if(system.history(), [&](const Operation& op) {
-            return op.isWrite && op.outcome == Outcome::Ok && op.completedAt.ms() > sinceMs;
+            return op.isWrite && op.outcome == OperationOutcome::Ok && op.completedAt.ms() > sinceMs;
         });
-        QCOMPARE(countLostWrites(system.history(), system.lineage(), system.partitions()).toNothing,
+        QCOMPARE(countLostWrites(system.history(), system.lineage(), system.partitions()).lostWithoutOverwrite,
                  static_cast<std::size_t>(expected));
     }
 
@@ -164,8 +166,8 @@ private slots:
                           "rate=10/s keys=1 until=10s");
         const System& system = comparison.systems()[1];
         const LostWriteCounts lost = countLostWrites(system.history(), system.lineage(), system.partitions());
-        QVERIFY(lost.toOtherSide > 50);
-        QCOMPARE(system.atRisk(), lost.toOtherSide);
+        QVERIFY(lost.lostAcrossPartition > 50);
+        QCOMPARE(system.atRiskWriteCount(), lost.lostAcrossPartition);
     }
 
     void readOfMissingRegisterIsStale() {
@@ -174,7 +176,7 @@ private slots:
         const std::vector<VirtualTime> ages = readStaleness(history);
         int empty = 0;
         for (std::size_t i = 0; i < history.size(); ++i) {
-            if (history[i].isWrite || history[i].outcome != Outcome::Ok || !history[i].value.empty()) continue;
+            if (history[i].isWrite || history[i].outcome != OperationOutcome::Ok || !history[i].value.empty()) continue;
             ++empty;
             QVERIFY(ages[i] > VirtualTime{});
         }
@@ -183,9 +185,14 @@ private slots:
 
     void readWithLatestWriteAsSiblingIsFresh() {
         const auto op = [](bool isWrite, const char* value, int ms, std::vector<std::string> siblings = {}) {
-            return Operation{
-                NodeId{1},  isWrite, 0, value, std::move(siblings), VirtualTime::ofMs(ms), VirtualTime::ofMs(ms + 1),
-                Outcome::Ok};
+            return Operation{NodeId{1},
+                             isWrite,
+                             0,
+                             value,
+                             std::move(siblings),
+                             VirtualTime::ofMs(ms),
+                             VirtualTime::ofMs(ms + 1),
+                             OperationOutcome::Ok};
         };
         QCOMPARE(countStaleReads({op(true, "1", 10), op(true, "2", 20), op(false, "1", 30, {"2"})}).count, 0U);
         QCOMPARE(countStaleReads({op(true, "1", 10), op(true, "2", 20), op(false, "1", 30)}).count, 1U);
@@ -211,14 +218,14 @@ private slots:
     void reportsDistanceForObserver() {
         const auto plan = parsePlan("system zab replicas=2 observers=1\nsystem eventual replicas=3\nat 4s\n", "f");
         Comparison comparison(*plan);
-        comparison.runUntil(plan->end);
+        comparison.runUntil(plan->endTime);
         QCOMPARE(metricsByDistance(comparison.systems()[0]).size(), 3U);
     }
 
     void reportsConsistencyOfEachSystem() {
-        QVERIFY(classifyConsistency(zab().history(), zab().lineage()) == Consistency::Sequential);
+        QVERIFY(classifyConsistency(zab().history(), zab().lineage()) == ConsistencyLevel::Sequential);
         // No client both reads and writes, so the history may still be sequentially consistent.
-        QVERIFY(classifyConsistency(store().history(), store().lineage()) == Consistency::Undecided);
+        QVERIFY(classifyConsistency(store().history(), store().lineage()) == ConsistencyLevel::Undecided);
         QVERIFY(countStaleReads(store().history()).count > 0);
         QVERIFY(latencyOf(store().history(), true).median < latencyOf(zab().history(), true).median);
     }
@@ -226,8 +233,8 @@ private slots:
     void eachSystemMatchesItsStandaloneScenario() {
         for (System& system : m_comparison->systems()) {
             std::string together;
-            trace::StreamWriter(together, system.simulator().setting()).write(system.takeBatch());
-            const scenario::Outcome alone = scenario::run(system.toScenario());
+            trace::StreamWriter(together, system.simulator().ensembleSettings()).write(system.takeBatch());
+            const scenario::ScenarioOutcome alone = scenario::run(system.toScenario());
             QVERIFY(!alone.failure);
             QVERIFY(alone.trace == together);
         }
@@ -255,17 +262,18 @@ private slots:
         comparison.runUntil(VirtualTime::ofMs(9990));  // between two requests
         Plan plan = comparison.plan();
         QCOMPARE(plan.script.size(), std::size_t{2});
-        plan.end = comparison.now();
+        plan.endTime = comparison.now();
         const auto read = parsePlan(format(plan), "f");
         QVERIFY(read.ok());
         QCOMPARE(format(*read), format(plan));
         Comparison again(*read);
-        again.runUntil(read->end);
+        again.runUntil(read->endTime);
         for (std::size_t i = 0; i < plan.systems.size(); ++i) {
             QVERIFY(again.systems()[i].history().size() > 100);
             const auto traceOf = [&](Comparison& of) {
                 std::string out;
-                trace::StreamWriter(out, of.systems()[i].simulator().setting()).write(of.systems()[i].takeBatch());
+                trace::StreamWriter(out, of.systems()[i].simulator().ensembleSettings())
+                    .write(of.systems()[i].takeBatch());
                 return out;
             };
             QVERIFY(traceOf(again) == traceOf(comparison));
@@ -281,8 +289,8 @@ private slots:
         comparison.runUntil(VirtualTime::ofMs(12000));
         const auto writeAt = [&](std::size_t system, int node, int distanceMs) {
             for (const DistanceMetrics& served : metricsByDistance(comparison.systems()[system]))
-                if (served.node.value == node && served.distance == VirtualTime::ofMs(distanceMs))
-                    return static_cast<int>(served.writes.median.ms());
+                if (served.node.value == node && served.quorumRoundTrip == VirtualTime::ofMs(distanceMs))
+                    return static_cast<int>(served.writeLatency.median.ms());
             return -1;
         };
         const int leader = comparison.systems()[0].simulator().leader().value;
@@ -299,17 +307,17 @@ private slots:
     void syncPreventsStaleReads() {
         Plan plan = loadPlan("one_partition_two_outcomes");
         plan.systems[1] = plan.systems[0];
-        plan.systems[1].syncsReads = true;
+        plan.systems[1].syncsBeforeReads = true;
         const auto read = parsePlan(format(plan), "f");
-        QVERIFY(read.ok() && !read->systems[0].syncsReads && read->systems[1].syncsReads);
+        QVERIFY(read.ok() && !read->systems[0].syncsBeforeReads && read->systems[1].syncsBeforeReads);
         Comparison comparison(*read);
-        comparison.runUntil(read->end);
+        comparison.runUntil(read->endTime);
         const System& plain = comparison.systems()[0];
         System& synced = comparison.systems()[1];
         QVERIFY(synced.rejections().empty());
         QVERIFY(countStaleReads(plain.history()).count > 0);
         QCOMPARE(countStaleReads(synced.history()).count, 0U);
-        QVERIFY(classifyConsistency(synced.history(), synced.lineage()) == Consistency::Linearizable);
+        QVERIFY(classifyConsistency(synced.history(), synced.lineage()) == ConsistencyLevel::Linearizable);
         QVERIFY(latencyOf(synced.history(), false).median >=
                 latencyOf(plain.history(), false).median + VirtualTime::ofMs(10));
         int lateReads = 0;
@@ -318,12 +326,12 @@ private slots:
             if (op.isWrite || !isMinority(op.node) || op.invokedAt < CutAt ||
                 op.invokedAt >= HealedAt - VirtualTime::ofMs(3000))
                 continue;
-            QVERIFY(op.outcome != Outcome::Ok || op.completedAt >= HealedAt);
-            if (plain.history()[i].outcome == Outcome::Ok) ++lateReads;
+            QVERIFY(op.outcome != OperationOutcome::Ok || op.completedAt >= HealedAt);
+            if (plain.history()[i].outcome == OperationOutcome::Ok) ++lateReads;
         }
         QVERIFY(lateReads > 0);
         std::string together;
-        trace::StreamWriter(together, synced.simulator().setting()).write(synced.takeBatch());
+        trace::StreamWriter(together, synced.simulator().ensembleSettings()).write(synced.takeBatch());
         QVERIFY(scenario::run(synced.toScenario()).trace == together);
     }
 
@@ -332,9 +340,9 @@ private slots:
         Plan plan = loadPlan("one_partition_two_outcomes");
         plan.systems[1] = plan.systems[0];
         plan.systems[1].config.readOnly = true;
-        plan.load.until = VirtualTime::never();
+        plan.workload.stopTime = VirtualTime::never();
         Comparison comparison(plan);
-        comparison.runUntil(plan.end);
+        comparison.runUntil(plan.endTime);
         System& system = comparison.systems()[1];
         QVERIFY2(!system.firstViolation(),
                  system.firstViolation() ? system.firstViolation()->text.english.c_str() : "");
@@ -342,17 +350,18 @@ private slots:
         const VirtualTime isReadOnly = CutAt + VirtualTime::ofMs(5000);
         int reads = 0;
         for (const Operation& op : system.history()) {
-            const bool isCut = op.invokedAt >= isReadOnly && op.invokedAt < HealedAt - plan.load.deadline;
-            if (isCut) QCOMPARE(op.outcome == Outcome::Ok, !op.isWrite || !isMinority(op.node));
+            const bool isCut = op.invokedAt >= isReadOnly && op.invokedAt < HealedAt - plan.workload.deadline;
+            if (isCut) QCOMPARE(op.outcome == OperationOutcome::Ok, !op.isWrite || !isMinority(op.node));
             if (isCut && isMinority(op.node) && !op.isWrite) ++reads;
             const bool isHealed = op.invokedAt >= HealedAt + VirtualTime::ofMs(3000);
-            if (isHealed && op.invokedAt < plan.end - plan.load.deadline) QVERIFY(op.outcome == Outcome::Ok);
+            if (isHealed && op.invokedAt < plan.endTime - plan.workload.deadline)
+                QVERIFY(op.outcome == OperationOutcome::Ok);
         }
         QVERIFY(reads > 100);
         QVERIFY(countStaleReads(system.history()).count > countStaleReads(comparison.systems()[0].history()).count);
         QCOMPARE(countLostWrites(system.history(), system.lineage(), system.partitions()).count(), 0U);
         std::string together;
-        trace::StreamWriter(together, system.simulator().setting()).write(system.takeBatch());
+        trace::StreamWriter(together, system.simulator().ensembleSettings()).write(system.takeBatch());
         QVERIFY(scenario::run(system.toScenario()).trace == together);
     }
 
@@ -361,15 +370,16 @@ private slots:
     void uncommittedReadDoesNotViolateMonotonicity() {
         Plan plan = loadPlan("one_partition_two_outcomes");
         plan.systems[0].config.readOnly = true;
-        plan.load.until = VirtualTime::never();
+        plan.workload.stopTime = VirtualTime::never();
         plan.script = {{CutAt, "cut 1,2<->3,4,5"}, {CutAt, "cut 3,4<->5"}};
         Comparison comparison(plan);
         comparison.runUntil(HealedAt);
         const System& system = comparison.systems()[0];
         QVERIFY(std::ranges::any_of(system.history(), [&](const Operation& op) {
-            return !op.isWrite && op.outcome == Outcome::Ok && !system.lineage().find(pathOf(op.key), op.value);
+            return !op.isWrite && op.outcome == OperationOutcome::Ok &&
+                   !system.lineage().find(registerPath(op.key), op.value);
         }));
-        QVERIFY(classifyConsistency(system.history(), system.lineage()) == Consistency::Undecided);
+        QVERIFY(classifyConsistency(system.history(), system.lineage()) == ConsistencyLevel::Undecided);
         QVERIFY(findMonotonicityAnomaly(system.history(), system.lineage()).empty());
     }
 
@@ -378,7 +388,7 @@ private slots:
     void unacknowledgedValueBecomesStale() {
         Plan plan = loadPlan("one_partition_two_outcomes");
         plan.systems[0].config.readOnly = true;
-        plan.load.until = VirtualTime::never();
+        plan.workload.stopTime = VirtualTime::never();
         plan.script = {{CutAt, "cut 4,5<->1,2,3"}};
         Comparison comparison(plan);
         comparison.runUntil(HealedAt);
@@ -388,7 +398,9 @@ private slots:
         int old = 0;
         for (std::size_t i = 0; i < ages.size(); ++i) {
             const Operation& op = system.history()[i];
-            if (op.isWrite || op.outcome != Outcome::Ok || system.lineage().find(pathOf(op.key), op.value)) continue;
+            if (op.isWrite || op.outcome != OperationOutcome::Ok ||
+                system.lineage().find(registerPath(op.key), op.value))
+                continue;
             ++reads;
             old += ages[i] > VirtualTime{} ? 1 : 0;
         }
@@ -401,7 +413,7 @@ private slots:
         Plan plan = loadPlan("one_partition_two_outcomes");
         plan.systems[1] = plan.systems[0];
         plan.systems[1].config.readOnly = true;
-        plan.load.until = VirtualTime::never();
+        plan.workload.stopTime = VirtualTime::never();
         plan.script = {{CutAt, "kill leader"}, {CutAt + VirtualTime::ofMs(3000), "restart all"}};
         Comparison comparison(plan);
         comparison.runUntil(HealedAt);
@@ -420,14 +432,14 @@ private slots:
     /// With r=2 and w=2, both sides of a 3 | 2 partition serve requests, but an isolated server does not.
     void quorumOfTwoServesBothSidesButNotIsolatedNode() {
         Plan plan = loadPlan("one_partition_two_outcomes");
-        plan.systems[1].config.eventual.rules = {2, 2};
+        plan.systems[1].config.eventualSettings.rules = {2, 2};
         plan.script = {{VirtualTime::ofMs(5000), "cut 1,2<->3,4,5"}, {VirtualTime::ofMs(9000), "cut 1<->2"}};
         const auto read = parsePlan(format(plan), "f");
         QVERIFY(read.ok());
         Comparison comparison(*read);
         comparison.runUntil(VirtualTime::ofMs(8900));
         const System& system = comparison.systems()[1];
-        QVERIFY(system.atRisk() > 0);
+        QVERIFY(system.atRiskWriteCount() > 0);
         comparison.runUntil(VirtualTime::ofMs(14000));
         QVERIFY(!system.firstViolation());
         int refused = 0;
@@ -436,7 +448,7 @@ private slots:
             if (op.invokedAt >= VirtualTime::ofMs(8000) && op.invokedAt < VirtualTime::ofMs(9000)) continue;
             if (op.invokedAt >= VirtualTime::ofMs(12000)) continue;
             const bool isIsolated = isMinority(op.node) && op.invokedAt >= VirtualTime::ofMs(9000);
-            QCOMPARE(op.outcome == Outcome::Ok, !isIsolated);
+            QCOMPARE(op.outcome == OperationOutcome::Ok, !isIsolated);
             refused += isIsolated ? 1 : 0;
         }
         QVERIFY(refused > 50);
@@ -446,24 +458,24 @@ private slots:
     /// them.
     void siblingsPreventLostWrites() {
         Plan plan = loadPlan("one_partition_two_outcomes");
-        plan.systems[1].config.eventual.rules.keepsSiblings = true;
+        plan.systems[1].config.eventualSettings.rules.keepsSiblings = true;
         const auto read = parsePlan(format(plan), "f");
         QVERIFY(read.ok());
         Comparison comparison(*read);
-        comparison.runUntil(read->end);
+        comparison.runUntil(read->endTime);
         System& system = comparison.systems()[1];
         QVERIFY2(!system.firstViolation(),
                  system.firstViolation() ? system.firstViolation()->text.english.c_str() : "");
         QVERIFY(system.rejections().empty());
-        const Availability all = availabilityOf(system.history(), read->load.deadline, {}, HealedAt);
-        QCOMPARE(all.overall.succeeded, all.overall.due);
-        QCOMPARE(system.atRisk(), 0U);
+        const Availability all = availabilityOf(system.history(), read->workload.deadline, {}, HealedAt);
+        QCOMPARE(all.overall.succeeded, all.overall.eligibleRequestCount);
+        QCOMPARE(system.atRiskWriteCount(), 0U);
         QCOMPARE(countLostWrites(system.history(), system.lineage(), system.partitions()).count(), 0U);
         QVERIFY(system.lineage().mergeCount() > 0);
         QVERIFY(std::ranges::any_of(system.history(), [](const Operation& op) { return !op.siblings.empty(); }));
         QVERIFY(system.simulator().converged());
         std::string together;
-        trace::StreamWriter(together, system.simulator().setting()).write(system.takeBatch());
+        trace::StreamWriter(together, system.simulator().ensembleSettings()).write(system.takeBatch());
         QVERIFY(scenario::run(system.toScenario()).trace == together);
     }
 

@@ -14,12 +14,12 @@ using namespace qs;
 using namespace qs::compare;
 
 Operation op(bool isWrite, const std::string& value, std::int64_t invoked, std::int64_t ended,
-             Outcome outcome = Outcome::Ok) {
+             OperationOutcome outcome = OperationOutcome::Ok) {
     Operation out;
     out.isWrite = isWrite;
     out.value = value;
     out.invokedAt = VirtualTime{invoked};
-    out.completedAt = outcome == Outcome::Pending ? VirtualTime::never() : VirtualTime{ended};
+    out.completedAt = outcome == OperationOutcome::Pending ? VirtualTime::never() : VirtualTime{ended};
     out.outcome = outcome;
     return out;
 }
@@ -29,11 +29,11 @@ Operation op(bool isWrite, const std::string& value, std::int64_t invoked, std::
 bool searchFrom(const History& history, std::uint32_t done, const std::string& value) {
     const auto has = [&](std::size_t i) { return (done >> i & 1U) != 0; };
     const auto endOf = [&](const Operation& o) {
-        return o.outcome == Outcome::Ok ? o.completedAt : VirtualTime::never();
+        return o.outcome == OperationOutcome::Ok ? o.completedAt : VirtualTime::never();
     };
     bool allDone = true;
     for (std::size_t i = 0; i < history.size(); ++i)
-        allDone = allDone && (has(i) || history[i].outcome != Outcome::Ok);
+        allDone = allDone && (has(i) || history[i].outcome != OperationOutcome::Ok);
     if (allDone) return true;
     for (std::size_t i = 0; i < history.size(); ++i) {
         const Operation& next = history[i];
@@ -59,7 +59,8 @@ class TestLinearizable : public QObject {
             const std::int64_t ended = invoked + rng.between(0, 6);
             const std::string value = std::to_string(isWrite ? i : static_cast<int>(rng.between(0, writes)));
             const bool isUnknown = isWrite && rng.chance(1, 5);
-            out.push_back(op(isWrite, value, invoked, ended, isUnknown ? Outcome::Unknown : Outcome::Ok));
+            out.push_back(
+                op(isWrite, value, invoked, ended, isUnknown ? OperationOutcome::Unknown : OperationOutcome::Ok));
         }
         std::ranges::stable_sort(out, {}, &Operation::invokedAt);
         return out;
@@ -82,7 +83,7 @@ private slots:
                             .arg(o.isWrite ? "write" : "read", QString::fromStdString(o.value))
                             .arg(o.invokedAt.us)
                             .arg(o.completedAt.us)
-                            .arg(o.outcome == Outcome::Ok ? "" : " unknown");
+                            .arg(o.outcome == OperationOutcome::Ok ? "" : " unknown");
             QFAIL(qPrintable(text + (found ? "is linearizable" : "is not linearizable")));
         }
         QVERIFY(yes > Runs / 20 && yes < Runs * 19 / 20);
@@ -117,13 +118,13 @@ private slots:
     /// A partitioned leader exposes its last, unacknowledged write while the majority side continues. The
     /// counterexample must end with that stale read, not with a correct one.
     void unacknowledgedValueBecomesStale() {
-        const History history{op(true, "1", 0, 5, Outcome::Unknown),
+        const History history{op(true, "1", 0, 5, OperationOutcome::Unknown),
                               op(true, "2", 5, 7),
                               op(false, "1", 8, 9),
                               op(false, "2", 10, 11),
                               op(true, "3", 12, 13),
                               op(false, "1", 15, 16)};
-        const StaleReads old = countStaleReads(history);
+        const StaleReadStats old = countStaleReads(history);
         QCOMPARE(old.count, 1U);
         QCOMPARE(old.maxStaleness.us, 2);
         QStringList shown;
@@ -133,9 +134,9 @@ private slots:
     }
 
     void canceledWriteMustNotBeVisible() {
-        const History seen{op(true, "1", 0, 5, Outcome::Withdrawn), op(false, "1", 6, 7)};
+        const History seen{op(true, "1", 0, 5, OperationOutcome::Withdrawn), op(false, "1", 6, 7)};
         QVERIFY(findContradiction(seen));
-        const History unseen{op(true, "1", 0, 5, Outcome::Withdrawn), op(false, "0", 6, 7)};
+        const History unseen{op(true, "1", 0, 5, OperationOutcome::Withdrawn), op(false, "0", 6, 7)};
         QVERIFY(!findContradiction(unseen));
     }
 };

@@ -56,7 +56,7 @@ Lineage lineageOf(const History& history) {
         tree::Txn txn;
         txn.zxid = Zxid::of(Epoch{1}, number);
         txn.timeMs = std::stoi(value);
-        txn.body = tree::SetDataTxn{pathOf(key), tree::Data(value)};
+        txn.body = tree::SetDataTxn{registerPath(key), tree::Data(value)};
         batch.txns.push_back({std::make_shared<const tree::Txn>(txn), {}});
         batch.records.push_back({number, {}, 0, NodeId{1}, trace::VersionStored{trace::TxnRef{number}, {}}});
     };
@@ -104,7 +104,7 @@ class TestSequentialConsistency : public QObject {
             op.node = NodeId{static_cast<std::uint16_t>(rng.between(1, 2))};
             op.key = static_cast<std::uint32_t>(rng.below(2));
             op.value = std::to_string(i);
-            op.outcome = Outcome::Ok;
+            op.outcome = OperationOutcome::Ok;
             if (!op.isWrite) {  // reads the initial value or that of a random write
                 const auto shown = static_cast<std::size_t>(rng.between(0, writes));
                 if (shown > 0) op.key = out[shown - 1].key;
@@ -136,7 +136,7 @@ private slots:
     /// Tests the verdict of the consistency metric, which also knows the system's write order.
     void verdictAgreesWithBruteForce() {
         Rng rng(6);
-        std::map<Consistency, int> verdicts;
+        std::map<ConsistencyLevel, int> verdicts;
         for (int run = 0; run < Runs; ++run) {
             History history = randomHistory(rng);
             for (Operation& op : history)
@@ -145,14 +145,15 @@ private slots:
             VirtualTime now;
             for (Operation& op : history)
                 op.invokedAt = op.completedAt = now = now + VirtualTime{1};
-            const Consistency verdict = classifyConsistency(history, lineageOf(history));
+            const ConsistencyLevel verdict = classifyConsistency(history, lineageOf(history));
             ++verdicts[verdict];
-            QCOMPARE(verdict == Consistency::Linearizable, isLinearizable(history));
-            if (verdict >= Consistency::Sequential) QVERIFY(isSequential(history));
-            if (verdict == Consistency::PerSession) QVERIFY(!isSequential(history));
-            if (verdict != Consistency::Linearizable) QCOMPARE(verdict == Consistency::None, goesBack(history));
+            QCOMPARE(verdict == ConsistencyLevel::Linearizable, isLinearizable(history));
+            if (verdict >= ConsistencyLevel::Sequential) QVERIFY(isSequential(history));
+            if (verdict == ConsistencyLevel::PerSession) QVERIFY(!isSequential(history));
+            if (verdict != ConsistencyLevel::Linearizable)
+                QCOMPARE(verdict == ConsistencyLevel::None, goesBack(history));
         }
-        QVERIFY(!verdicts.contains(Consistency::Undecided));  // histories this short are always decidable
+        QVERIFY(!verdicts.contains(ConsistencyLevel::Undecided));  // histories this short are always decidable
         QCOMPARE(verdicts.size(), std::size_t{4});
         for (const auto& [verdict, count] : verdicts)
             qInfo("%s: %d", toString(verdict).data(), count);
@@ -160,12 +161,12 @@ private slots:
 
     void rejectsReadOfUnwrittenValue() {
         Operation read;
-        read.outcome = Outcome::Ok;
+        read.outcome = OperationOutcome::Ok;
         read.value = "7";
         QVERIFY(violatesSequentialConsistency({read}));
         Operation write = read;
         write.isWrite = true;
-        write.outcome = Outcome::Unknown;
+        write.outcome = OperationOutcome::Unknown;
         QVERIFY(!violatesSequentialConsistency({write, read}));
         QVERIFY(*isSequentiallyConsistent({read, write}) && !*isSequentiallyConsistent({read}));
     }

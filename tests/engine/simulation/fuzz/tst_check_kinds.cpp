@@ -23,26 +23,26 @@ private slots:
     void filteringRecordsDoesNotChangeResult() {
         QFETCH(int, replicas);
         QFETCH(quint64, seed);
-        const auto parsed = scenario::parse(campaign::runSeed({seed, replicas}).scenario, "seed");
+        const auto parsed = scenario::parse(campaign::fuzzWithSeed({seed, replicas}).reproducingScenario, "seed");
         QVERIFY(parsed.ok());
         scenario::Runner runner(*parsed);
         runner.run();
         const trace::Batch batch = runner.takeBatch();
         QVERIFY(batch.records.size() > 1000);
 
-        const trace::EnsembleSettings setting = runner.simulator().setting();
-        for (const auto& check : check::makeCheckers(setting, check::SharedState(setting))) {
+        const trace::EnsembleSettings setting = runner.simulator().ensembleSettings();
+        for (const auto& check : check::makeCheckers(setting, check::SharedGhostState(setting))) {
             const auto filtered = check->clone();
-            check->setSharedState(check::SharedState(setting));
-            filtered->setSharedState(check::SharedState(setting));
+            check->setSharedState(check::SharedGhostState(setting));
+            filtered->setSharedState(check::SharedGhostState(setting));
             for (const trace::Record& r : batch.records) {
                 check->observe(r, runner.simulator().tables());
-                if (check->kinds().contains(r.event.index())) filtered->observe(r, runner.simulator().tables());
+                if (check->eventTypes().contains(r.event.index())) filtered->observe(r, runner.simulator().tables());
             }
             const std::string id(check->status().id);
-            QVERIFY2(check->status().evaluated == filtered->status().evaluated, id.c_str());
-            QVERIFY2(check->status().premiseTrue == filtered->status().premiseTrue, id.c_str());
-            QVERIFY2(check->status().violations == filtered->status().violations, id.c_str());
+            QVERIFY2(check->status().evaluationCount == filtered->status().evaluationCount, id.c_str());
+            QVERIFY2(check->status().exercisedCount == filtered->status().exercisedCount, id.c_str());
+            QVERIFY2(check->status().violationCount == filtered->status().violationCount, id.c_str());
         }
     }
 };

@@ -17,11 +17,11 @@ class TestFuzzCampaign : public QObject {
     Q_OBJECT
 private slots:
     void seedIsReproducible() {
-        const SeedResult a = runSeed({7, 3});
-        const SeedResult b = runSeed({7, 3});
-        QCOMPARE(a.scenario, b.scenario);
+        const SeedResult a = fuzzWithSeed({7, 3});
+        const SeedResult b = fuzzWithSeed({7, 3});
+        QCOMPARE(a.reproducingScenario, b.reproducingScenario);
         QCOMPARE(a.totals.records, b.totals.records);
-        QVERIFY(runSeed({8, 3}).scenario != a.scenario);
+        QVERIFY(fuzzWithSeed({8, 3}).reproducingScenario != a.reproducingScenario);
     }
 
     void seedsAreIndependent() {
@@ -29,26 +29,26 @@ private slots:
         const FuzzResult first = runFuzzCampaign({11, 11, 3, {}});
         const FuzzResult second = runFuzzCampaign({12, 12, 3, {}});
         QCOMPARE(both.totals.records, first.totals.records + second.totals.records);
-        QCOMPARE(both.totals.committed, first.totals.committed + second.totals.committed);
+        QCOMPARE(both.totals.committedOperations, first.totals.committedOperations + second.totals.committedOperations);
     }
 
     void rerunsFirstSeedAndShrinksOneFailure() {
         const FuzzResult r = runFuzzCampaign({31, 33, 3, {}});
         QCOMPARE(r.traceHashes.size(), std::size_t{1});
         QCOMPARE(r.traceHashes.begin()->first, std::uint64_t{31});
-        for (const trace::CheckerStatus& c : r.meta.statuses()) {
-            QCOMPARE(c.premiseTrue, std::uint64_t{1});
-            QCOMPARE(c.violations, std::uint64_t{0});
+        for (const trace::CheckerStatus& c : r.metaChecks.statuses()) {
+            QCOMPARE(c.exercisedCount, std::uint64_t{1});
+            QCOMPARE(c.violationCount, std::uint64_t{0});
         }
     }
 
     void traceHashesAreStableAndDistinct() {
         FuzzOptions options{41, 43, 3, {}};
-        options.hash = true;
+        options.hashAllTraces = true;
         const auto first = runFuzzCampaign(options).traceHashes;
         QCOMPARE(first.size(), std::size_t{3});
         QVERIFY(first == runFuzzCampaign(options).traceHashes);
-        options.first = 42;
+        options.firstSeed = 42;
         const auto fewer = runFuzzCampaign(options).traceHashes;
         QCOMPARE(fewer.at(42), first.at(42));
         QVERIFY(first.at(41) != first.at(42) && first.at(42) != first.at(43));
@@ -59,8 +59,8 @@ private slots:
         QVERIFY(!meta.checkDeterminism(7, 7));
         QVERIFY(meta.checkDeterminism(7, 8));
         QCOMPARE(meta.statuses()[0].id, std::string("M-01"));
-        QCOMPARE(meta.statuses()[0].evaluated, std::uint64_t{2});
-        QCOMPARE(meta.statuses()[0].violations, std::uint64_t{1});
+        QCOMPARE(meta.statuses()[0].evaluationCount, std::uint64_t{2});
+        QCOMPARE(meta.statuses()[0].violationCount, std::uint64_t{1});
     }
 
     void flagsShrinkThatLosesViolation() {
@@ -77,9 +77,9 @@ private slots:
         QVERIFY(!meta.checkShrinking(*failing, *failing, "Z-08"));
         QVERIFY(meta.checkShrinking(*failing, less, "Z-08"));
         QVERIFY(!meta.checkShrinking(less, less, "Z-08"));  // the run to be shrunk does not violate Z-08
-        QCOMPARE(meta.statuses()[1].evaluated, std::uint64_t{3});
-        QCOMPARE(meta.statuses()[1].premiseTrue, std::uint64_t{2});
-        QCOMPARE(meta.statuses()[1].violations, std::uint64_t{1});
+        QCOMPARE(meta.statuses()[1].evaluationCount, std::uint64_t{3});
+        QCOMPARE(meta.statuses()[1].exercisedCount, std::uint64_t{2});
+        QCOMPARE(meta.statuses()[1].violationCount, std::uint64_t{1});
     }
 
     void ignoresShrinkOfAssertionFailure() {
@@ -87,7 +87,7 @@ private slots:
         broken.config.voters = 0;
         MetaChecks meta;
         QVERIFY(!meta.checkShrinking(broken, broken, "internal"));
-        QCOMPARE(meta.statuses()[1].premiseTrue, std::uint64_t{0});
+        QCOMPARE(meta.statuses()[1].exercisedCount, std::uint64_t{0});
     }
 
     void scenarioReproducesSeed_data() {
@@ -100,75 +100,75 @@ private slots:
     void scenarioReproducesSeed() {
         QFETCH(int, seed);
         QFETCH(int, replicas);
-        const SeedResult r = runSeed({static_cast<std::uint64_t>(seed), replicas});
-        const auto parsed = scenario::parse(r.scenario, "seed");
+        const SeedResult r = fuzzWithSeed({static_cast<std::uint64_t>(seed), replicas});
+        const auto parsed = scenario::parse(r.reproducingScenario, "seed");
         QVERIFY2(parsed.ok(), parsed.ok() ? "" : parsed.error().message().c_str());
         scenario::Runner runner(*parsed);
-        runner.runUntil(r.totals.simulated);
+        runner.runUntil(r.totals.simulatedTime);
         runner.run();
         QVERIFY2(!runner.failure(), runner.failure() ? runner.failure()->message().c_str() : "");
         QCOMPARE(runner.takeBatch().records.size(), r.totals.records);
     }
 
     void seedProducesEnoughActivity() {
-        const SeedResult r = runSeed({3, 3});
-        QCOMPARE(r.violated, std::string());
-        QVERIFY(!r.invalid());
-        QVERIFY(r.totals.acknowledged >= 50);
+        const SeedResult r = fuzzWithSeed({3, 3});
+        QCOMPARE(r.violatedCheckId, std::string());
+        QVERIFY(!r.hasTooLittleActivity());
+        QVERIFY(r.totals.acknowledgedOperations >= 50);
         QVERIFY(r.totals.leaderChanges >= 1);
         QVERIFY(r.totals.faults > 0);
     }
 
     /// With this seed, the leader survives the whole fault phase, so the campaign must force a leader change.
     void forcesLeaderChangeIfFaultsCauseNone() {
-        const SeedResult r = runSeed({24445, 3});
-        QCOMPARE(r.violated, std::string());
-        QVERIFY(r.totals.simulated > VirtualTime::ofMs(120000));
+        const SeedResult r = fuzzWithSeed({24445, 3});
+        QCOMPARE(r.violatedCheckId, std::string());
+        QVERIFY(r.totals.simulatedTime > VirtualTime::ofMs(120000));
         QVERIFY(r.totals.leaderChanges >= 1);
-        QVERIFY(!r.invalid());
+        QVERIFY(!r.hasTooLittleActivity());
     }
 
     /// With these seeds, the fault phase of the AP store would otherwise end after a few requests.
     void extendsShortFaultPhase() {
         for (const std::uint64_t seed : {660U, 3073U, 3868U}) {
-            const SeedResult r = runSeed({seed, 3, Protocol::Eventual});
-            QCOMPARE(r.violated, std::string());
-            QVERIFY(!r.invalid());
+            const SeedResult r = fuzzWithSeed({seed, 3, Protocol::Eventual});
+            QCOMPARE(r.violatedCheckId, std::string());
+            QVERIFY(!r.hasTooLittleActivity());
         }
     }
 
     void lowActivityIsInvalidUnlessViolated() {
         SeedResult r;
-        QVERIFY(r.invalid());
-        r.totals.acknowledged = 50;
+        QVERIFY(r.hasTooLittleActivity());
+        r.totals.acknowledgedOperations = 50;
         r.totals.epochs = 2;
         r.totals.leaderChanges = 1;
-        QVERIFY(!r.invalid());
+        QVERIFY(!r.hasTooLittleActivity());
         r.totals.leaderChanges = 0;
-        QVERIFY(r.invalid());
+        QVERIFY(r.hasTooLittleActivity());
         r.replicas = 2;
-        QVERIFY(!r.invalid());
-        r.totals.acknowledged = 49;
-        QVERIFY(r.invalid());
-        r.violated = "Z-03";
-        QVERIFY(!r.invalid());
+        QVERIFY(!r.hasTooLittleActivity());
+        r.totals.acknowledgedOperations = 49;
+        QVERIFY(r.hasTooLittleActivity());
+        r.violatedCheckId = "Z-03";
+        QVERIFY(!r.hasTooLittleActivity());
     }
 
     void runsWithSingleReplica() {
-        const SeedResult r = runSeed({1, 1});
-        QCOMPARE(QString::fromStdString(r.violated + r.text), QString());
-        QVERIFY(!r.invalid());
+        const SeedResult r = fuzzWithSeed({1, 1});
+        QCOMPARE(QString::fromStdString(r.violatedCheckId + r.violationText), QString());
+        QVERIFY(!r.hasTooLittleActivity());
         QCOMPARE(r.totals.leaderChanges, 0U);  // no other node can become the leader
     }
 
     void reportIncludesSeedAndReplayCommand() {
         FuzzResult r;
-        r.seeds = 3;
+        r.seedCount = 3;
         r.invalidSeeds = {2};
         SeedResult f;
         f.seed = 3;
-        f.violated = "Z-03";
-        f.text = "what happened";
+        f.violatedCheckId = "Z-03";
+        f.violationText = "what happened";
         r.failures.push_back(f);
         const std::string summary = describe(r, "sim fuzz --replicas 3");
         QVERIFY(summary.find("3 seeds, 1 invalid, 1 with a violation") != std::string::npos);

@@ -35,7 +35,7 @@ void cut(History& h, int a, int b) {
     h.add(0, trace::LinkChanged{node(a), node(b), trace::LinkState::Cut});
 }
 void epochOnDisk(History& h, int n) {
-    h.add(n, trace::Persisted{trace::DurableKind::CurrentEpoch, Epoch{2}, {}, {}});
+    h.add(n, trace::Persisted{trace::PersistedKind::CurrentEpoch, Epoch{2}, {}, {}});
 }
 void call(History& h, int xid, std::int32_t opcode) {
     h.add(1, trace::ClientCall{ConnectionId{7}, SessionId{9}, xid, opcode, {}});

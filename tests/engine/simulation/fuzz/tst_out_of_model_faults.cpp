@@ -32,8 +32,8 @@ History ensemble(int onThree, std::uint32_t epochOfThree = 1) {
     }
     for (int n = 1; n <= 3; ++n) {
         const Epoch epoch{n == 3 ? epochOfThree : 1};
-        h.add(n, trace::Persisted{trace::DurableKind::AcceptedEpoch, epoch, last, h.zxid(last)});
-        h.add(n, trace::Persisted{trace::DurableKind::CurrentEpoch, epoch, last, h.zxid(last)});
+        h.add(n, trace::Persisted{trace::PersistedKind::AcceptedEpoch, epoch, last, h.zxid(last)});
+        h.add(n, trace::Persisted{trace::PersistedKind::CurrentEpoch, epoch, last, h.zxid(last)});
     }
     return h;
 }
@@ -46,7 +46,7 @@ std::vector<std::string> drawn(const History& h, int draws) {
         for (const trace::Record& r : h.records())
             faults.observe(r, h.tables());
         Rng rng(static_cast<std::uint64_t>(seed));
-        for (const std::string& command : faults.draw(h.tables(), rng))
+        for (const std::string& command : faults.drawCommands(h.tables(), rng))
             out.push_back(command);
     }
     return out;
@@ -92,14 +92,14 @@ private slots:
             std::set<char> nodes;
             int refusedToStart = 0;
             for (int i = 0; i < 200; ++i) {
-                for (const std::string& command : faults.draw(h.tables(), rng)) {
+                for (const std::string& command : faults.drawCommands(h.tables(), rng)) {
                     if (isOutOfModel(command)) nodes.insert(command[5]);
                     if (command.find(" rot zxid=") != std::string::npos) ++refusedToStart;
                 }
             }
             QVERIFY(nodes.size() <= 1);
             QVERIFY(refusedToStart <= 1);  // two of the three disks must stay intact
-            QVERIFY(faults.outOfModelCount() <= 1);
+            QVERIFY(faults.outOfModelFaultCount() <= 1);
         }
     }
 

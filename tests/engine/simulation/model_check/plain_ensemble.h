@@ -16,7 +16,7 @@ class PlainEnsemble {
 public:
     using Encoding = std::vector<std::uint64_t>;
 
-    PlainEnsemble(int voters, Histories& histories)
+    PlainEnsemble(int voters, HistoryGraph& histories)
         : m_histories(&histories), m_membership(Membership::ofSize(voters, 0)) {
         for (const NodeId id : m_membership.voters.nodes()) {
             zab::Config config;
@@ -31,32 +31,32 @@ public:
     void perform(const ModelEvent& e) {
         using enum ModelEvent::Kind;
         if (e.kind == DeliverVote) {
-            const zab::Notification vote = m_votes.at({e.a, e.b});
-            m_votes.erase({e.a, e.b});
-            feed(e.b, ReceiveMessage{e.a, vote});
+            const zab::Notification vote = m_votes.at({e.node, e.peer});
+            m_votes.erase({e.node, e.peer});
+            feed(e.peer, ReceiveMessage{e.node, vote});
         } else if (e.kind == DeliverPacket) {
-            auto& queue = m_queues.at({e.a, e.b});
+            auto& queue = m_queues.at({e.node, e.peer});
             const std::optional<zab::PeerMessage> first = queue.front();
             queue.pop_front();
-            first ? feed(e.b, ReceiveMessage{e.a, *first}) : feed(e.b, ReceiveClose{e.a});
+            first ? feed(e.peer, ReceiveMessage{e.node, *first}) : feed(e.peer, ReceiveClose{e.node});
         } else if (e.kind == Sync) {
-            feed(e.a, FinishSync{});
+            feed(e.node, FinishSync{});
         } else if (e.kind == Fire) {
             if (e.timer == TimerKind::Notification) ++m_used.resends;
             if (isTimeout(e.timer)) ++m_used.timeouts;
-            feed(e.a, FireTimer{e.timer});
+            feed(e.node, FireTimer{e.timer});
         } else if (e.kind == Propose) {
-            feed(e.a, ProposeTxn{++m_used.transactions});
+            feed(e.node, ProposeTxn{++m_used.transactions});
         } else if (e.kind == Reset) {
             ++m_used.resets;
-            feed(e.a, BreakConnection{e.b});
-            feed(e.b, BreakConnection{e.a});
+            feed(e.node, BreakConnection{e.peer});
+            feed(e.peer, BreakConnection{e.node});
         } else if (e.kind == Kill) {
             ++m_used.crashes;
-            std::erase_if(m_votes, [&](const auto& v) { return v.first.second == e.a; });
-            feed(e.a, KillProcess{});
+            std::erase_if(m_votes, [&](const auto& v) { return v.first.second == e.node; });
+            feed(e.node, KillProcess{});
         } else {
-            feed(e.a, StartProcess{});
+            feed(e.node, StartProcess{});
         }
     }
 
@@ -85,7 +85,8 @@ public:
         if (m_used.resets >= bounds.resets) return out;
         for (const auto& [a, first] : m_nodes)
             for (const auto& [b, second] : m_nodes)
-                if (a < b && first.alive() && (first.openEnds().contains(b) || second.openEnds().contains(a)))
+                if (a < b && first.alive() &&
+                    (first.connectedPeers().contains(b) || second.connectedPeers().contains(a)))
                     out.push_back({Reset, a, b});
         return out;
     }
@@ -184,16 +185,16 @@ private:
         NodeId dialed;
         std::vector<const DurableLog*> disks;
         for (const auto& [other, node] : m_nodes)
-            disks.push_back(&node.durable());
+            disks.push_back(&node.durableLog());
         for (const NodeOutput& output : outputs) {
             if (const auto* sent = std::get_if<SentMessage>(&output)) {
                 take(id, *sent);
-            } else if (const auto* closed = std::get_if<ClosedEnd>(&output)) {
+            } else if (const auto* closed = std::get_if<ClosedConnection>(&output)) {
                 m_queues.erase({closed->peer, id});
-                if (closed->silently) m_queues.erase({id, closed->peer});
-                if (!closed->silently && m_nodes.at(closed->peer).openEnds().contains(id))
+                if (closed->isSilentClose) m_queues.erase({id, closed->peer});
+                if (!closed->isSilentClose && m_nodes.at(closed->peer).connectedPeers().contains(id))
                     m_queues[{id, closed->peer}].push_back(std::nullopt);
-            } else if (const auto* dial = std::get_if<Dialed>(&output)) {
+            } else if (const auto* dial = std::get_if<DialedPeer>(&output)) {
                 dialed = dial->peer;
             } else {
                 m_ghost.observe(id, output, disks, m_membership, *m_histories);
@@ -211,12 +212,12 @@ private:
         const ModelNode& receiver = m_nodes.at(sent.to);
         if (const auto* vote = std::get_if<zab::Notification>(&sent.message)) {
             if (receiver.alive()) m_votes[{from, sent.to}] = *vote;
-        } else if (receiver.openEnds().contains(from)) {
+        } else if (receiver.connectedPeers().contains(from)) {
             m_queues[{from, sent.to}].push_back(sent.message);
         }
     }
 
-    Histories* m_histories;
+    HistoryGraph* m_histories;
     Membership m_membership;
     std::map<NodeId, ModelNode> m_nodes;
     /// Votes in flight, by sender and receiver. A newer vote replaces an older one.

@@ -18,7 +18,7 @@ namespace {
 class ManualRun {
 public:
     explicit ManualRun(ProtocolVariant variant, int acceptors = 3)
-        : m_simulator(makeConfig(variant, acceptors)), coach(m_simulator.config().paxos.rules) {
+        : m_simulator(makeConfig(variant, acceptors)), coach(m_simulator.config().paxosSettings.rules) {
         follow();
     }
 
@@ -34,7 +34,7 @@ public:
         static constexpr const char* Values[] = {"tea", "coffee", "cocoa"};
         const std::string proposer = "P" + std::to_string(rng.between(1, 2));
         const std::string acceptor =
-            "A" + std::to_string(rng.between(1, m_simulator.config().paxos.rules.acceptors.size()));
+            "A" + std::to_string(rng.between(1, m_simulator.config().paxosSettings.rules.acceptors.size()));
         if (rng.chance(1, 12)) execute("propose " + proposer + " " + Values[rng.below(3)]);
         if (rng.chance(1, 40))
             execute((rng.chance(1, 2) ? "kill " : "restart ") + (rng.chance(1, 2) ? proposer : acceptor));
@@ -50,15 +50,15 @@ private:
         sim::SimulatorConfig out;
         out.protocol = Protocol::Paxos;
         out.variant = variant;
-        out.paxos.rules =
+        out.paxosSettings.rules =
             PaxosRules::withSeparateRoles(2, acceptors + (variant == ProtocolVariant::HalfQuorum ? 1 : 0), 1);
-        out.paxos.rules.variant = variant;
-        out.paxos.backoff = Backoff::None;
+        out.paxosSettings.rules.variant = variant;
+        out.paxosSettings.backoff = Backoff::None;
         return out;
     }
     void follow() {
         for (const trace::Record& r : m_simulator.takeBatch().records) {
-            coach.follow(r, m_simulator.tables());
+            coach.onRecord(r, m_simulator.tables());
             if (const auto* chosen = trace::as<trace::ValueChosen>(r))
                 m_chosen.insert(m_simulator.tables().text(chosen->value));
             if (const auto* sent = trace::as<trace::MessageSent>(r))
@@ -81,7 +81,7 @@ void addVariants() {
     QTest::addColumn<int>("moves");
     // A ballot needs one proposal and two each of PREPARE, PROMISE and ACCEPT.
     QTest::newRow("ignore-accepted") << ProtocolVariant::IgnoreAccepted << 14;
-    QTest::newRow("forgetful") << ProtocolVariant::Forgetful << 15;
+    QTest::newRow("forgetful") << ProtocolVariant::VolatilePromises << 15;
     QTest::newRow("half") << ProtocolVariant::HalfQuorum << 14;
 }
 

@@ -25,7 +25,7 @@ public:
     const std::set<paxos::Value>& of(const PaxosModel::State& state) {
         const auto [known, isNew] = m_values.try_emplace(m_model.fingerprint(state));
         if (!isNew) return known->second;
-        std::set<paxos::Value> out = m_model.chosen(state);
+        std::set<paxos::Value> out = m_model.chosenValues(state);
         std::vector<PaxosModel::Event> events;
         m_model.enabled(state, events);
         for (const auto& event : events)
@@ -82,7 +82,7 @@ private slots:
         QTest::addColumn<int>("acceptors");
         QTest::addColumn<int>("events");
         QTest::newRow("ignore-accepted") << ProtocolVariant::IgnoreAccepted << 3 << 12;
-        QTest::newRow("forgetful") << ProtocolVariant::Forgetful << 3 << 13;
+        QTest::newRow("forgetful") << ProtocolVariant::VolatilePromises << 3 << 13;
         QTest::newRow("half") << ProtocolVariant::HalfQuorum << 4 << 12;
     }
     void eachVariantChoosesTwoValues() {
@@ -91,11 +91,11 @@ private slots:
         PaxosModel model(rulesOf(2, acceptors, variant), 2);
         const auto result = Search<PaxosModel>(model, {}).run();
         QVERIFY(result.violation);
-        QCOMPARE(result.violation->check, std::string("P-01"));
+        QCOMPARE(result.violation->checkId, std::string("P-01"));
         QTEST(int(result.path.size()), "events");
     }
 
-    /// canStillWin() assumes that another ballot may follow, so the last ballot must not have started.
+    /// candidateValues() assumes that another ballot may follow, so the last ballot must not have started.
     void canStillWinIsExact_data() {
         QTest::addColumn<ProtocolVariant>("variant");
         QTest::addColumn<int>("acceptors");
@@ -114,9 +114,10 @@ private slots:
         while (!waiting.empty()) {
             const PaxosModel::State state = waiting.back();
             waiting.pop_back();
-            const paxos::Candidates candidates = model.canStillWin(state);
-            QCOMPARE(candidates.any ? all : candidates.values, reachable.of(state));
-            if (!candidates.any && candidates.values.size() == 1 && model.chosen(state).empty()) ++decided;
+            const paxos::CandidateValueSet candidates = model.candidateValues(state);
+            QCOMPARE(candidates.allowsAnyValue ? all : candidates.values, reachable.of(state));
+            if (!candidates.allowsAnyValue && candidates.values.size() == 1 && model.chosenValues(state).empty())
+                ++decided;
             std::vector<PaxosModel::Event> events;
             model.enabled(state, events);
             for (const auto& event : events) {

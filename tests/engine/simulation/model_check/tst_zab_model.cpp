@@ -62,18 +62,18 @@ private:
     std::set<Fingerprint> m_fingerprints;
 };
 
-std::set<Fingerprint> explored(const ModelCheckPlan& plan, const ModelBounds& bounds, Caching caching) {
+std::set<Fingerprint> explored(const ModelCheckPlan& plan, const ModelBounds& bounds, CachingMode caching) {
     ZabModel model(modelConfig(), plan.voters, caching);
     model.setInitialState(replayEvents(model, plan.events), bounds);
     Search<ZabModel> search(model, {Depth, 10'000'000});
     const auto result = search.run();
-    if (result.violation) qWarning("%s: %s", result.violation->check.c_str(), result.violation->text.c_str());
+    if (result.violation) qWarning("%s: %s", result.violation->checkId.c_str(), result.violation->text.c_str());
     return {search.fingerprints().begin(), search.fingerprints().end()};
 }
 
 ModelBounds total(const ModelCheckPlan& plan) {
     ZabModel model(modelConfig(), plan.voters);
-    ModelBounds out = replayEvents(model, plan.events).used;
+    ModelBounds out = replayEvents(model, plan.events).eventCounts;
     out.crashes = static_cast<std::uint8_t>(out.crashes + plan.bounds.crashes);
     out.resets = static_cast<std::uint8_t>(out.resets + plan.bounds.resets);
     out.transactions = static_cast<std::uint8_t>(out.transactions + plan.bounds.transactions);
@@ -119,12 +119,12 @@ private slots:
     void allSearchMethodsFindSameStates() {
         QFETCH(QString, scenario);
         const ModelCheckPlan p = plan(scenario.toStdString());
-        const auto withCaches = explored(p, p.bounds, Caching::On);
-        const auto without = explored(p, p.bounds, Caching::Off);
+        const auto withCaches = explored(p, p.bounds, CachingMode::On);
+        const auto without = explored(p, p.bounds, CachingMode::Off);
         QVERIFY(withCaches.size() > 1000);
         QVERIFY(withCaches == without);
 
-        Histories histories;
+        HistoryGraph histories;
         PlainEnsemble start(p.voters, histories);
         for (const ModelEvent& event : p.events)
             start.perform(event);
@@ -156,7 +156,7 @@ private slots:
             QVERIFY2(!runner.failure(), runner.failure() ? (seedText + runner.failure()->message()).c_str() : "");
             QCOMPARE(QString::fromStdString(seedText + runner.simulator().status()),
                      QString::fromStdString(seedText + model.status(end)));
-            QCOMPARE(runner.report().violations, 0U);
+            QCOMPARE(runner.report().unexpectedViolations, 0U);
             served += model.status(end).find("serving") != std::string::npos ? 1 : 0;
         }
         QVERIFY(served > 5);
@@ -178,17 +178,17 @@ private slots:
                                          "expect leader as A\n"),
                                   {10, 1'000'000});
         QVERIFY(e.ok());
-        QVERIFY(!e->search.violation);
+        QVERIFY(!e->searchStats.violation);
         QVERIFY(!e->counterexample);
-        QVERIFY(e->search.states > 1000);
-        QCOMPARE(e->search.depth, 10U);
+        QVERIFY(e->searchStats.states > 1000);
+        QCOMPARE(e->searchStats.depth, 10U);
     }
 
     void stateSpaceIsFinite() {
         const auto e = modelCheck(parsed("ensemble zab replicas=3\nwait 1ms\n"), {1000, 1'000'000});
         QVERIFY(e.ok());
-        QVERIFY(e->search.complete);
-        QVERIFY(e->search.depth > 20);
+        QVERIFY(e->searchStats.complete);
+        QVERIFY(e->searchStats.depth > 20);
     }
 
     void rejectsUnsupportedScenario_data() {

@@ -37,7 +37,7 @@ void execute(Runner& runner, const std::string& text) {
     const command::Command resolved = resolveSelectors(*command, runner.simulator());
     const auto response = runner.simulator().execute(*command, trace::CommandSource::User);
     if (!response) qFatal("%s", response.error().message().c_str());
-    runner.collect();
+    runner.collectTrace();
     runner.onUserCommand(resolved);
 }
 
@@ -85,7 +85,7 @@ private slots:
 
     void plainRunAnswersAndPerformsTask() {
         const auto parsed = parse(taskOf("  kill 3\n"), "f");
-        const Outcome o = run(*parsed);
+        const ScenarioOutcome o = run(*parsed);
         QVERIFY2(o.exitCode == 0, o.transcript.c_str());
         for (const char* line : {"question: Q", "answer: R", "task: T", "explanation: E"})
             QVERIFY2(o.transcript.find(line) != std::string::npos, line);
@@ -100,11 +100,11 @@ private slots:
         r.continueLesson();
         r.runUntil(askedAt + VirtualTime::ofMs(5000));
         QVERIFY(r.lessonPosition().stage == Stage::Task);
-        QVERIFY(r.lessonPosition().task == std::vector<std::string>{"kill 3"});
+        QVERIFY(r.lessonPosition().taskCommands == std::vector<std::string>{"kill 3"});
         r.continueLesson();  // a second click on Next does nothing here
         QVERIFY(r.lessonPosition().stage == Stage::Task);
         QVERIFY(r.simulator().now() == askedAt);
-        r.doTask();
+        r.completeTaskForStudent();
         QVERIFY(!r.simulator().alive(NodeId{3}));
         r.runUntil(askedAt + VirtualTime::ofMs(5000));
         QVERIFY(r.lessonPosition().stage == Stage::Explanation);
@@ -170,7 +170,7 @@ private slots:
         QVERIFY(!holder.empty());
         r.continueLesson();
         r.step();
-        QVERIFY(r.lessonPosition().task == std::vector<std::string>{"kill client " + holder});
+        QVERIFY(r.lessonPosition().taskCommands == std::vector<std::string>{"kill client " + holder});
         execute(r, "kill client " + holder);
         QVERIFY(r.lessonPosition().stage == Stage::Playing);
     }
@@ -180,10 +180,10 @@ private slots:
         r.continueLesson();
         r.step();
         execute(r, "kill 1");
-        QVERIFY(r.lessonPosition().task == std::vector<std::string>{"kill 2,3"});
+        QVERIFY(r.lessonPosition().taskCommands == std::vector<std::string>{"kill 2,3"});
         execute(r, "kill 3");
-        QVERIFY(r.lessonPosition().task == std::vector<std::string>{"kill 2"});
-        r.doTask();
+        QVERIFY(r.lessonPosition().taskCommands == std::vector<std::string>{"kill 2"});
+        r.completeTaskForStudent();
         QVERIFY(r.lessonPosition().stage == Stage::Playing);
         QVERIFY(!r.simulator().alive(NodeId{2}));
     }
@@ -225,7 +225,7 @@ private slots:
         Runner r = startLesson(taskOf("  kill 1\n") + "restart 1\n");
         r.continueLesson();
         r.step();
-        r.doTask();
+        r.completeTaskForStudent();
         r.runUntil(VirtualTime::ofMs(60000));
         execute(r, "restart 1");
         r.continueLesson();

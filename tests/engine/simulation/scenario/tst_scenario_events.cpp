@@ -19,7 +19,7 @@ const std::string Preamble = "expect leader as L\nclient a at followers\nclient 
 QString failureOf(const std::string& steps) {
     const auto parsed = parse(Preamble + steps, "f");
     if (!parsed) return QString::fromStdString(parsed.error().message());
-    const Outcome o = run(*parsed);
+    const ScenarioOutcome o = run(*parsed);
     return o.failure ? QString::fromStdString(o.failure->message()) : QString();
 }
 
@@ -86,7 +86,7 @@ private slots:
             waits += "wait 86400000s\n";
         const auto parsed = parse(waits, "f");
         QVERIFY(parsed.ok());
-        const Outcome o = run(*parsed);
+        const ScenarioOutcome o = run(*parsed);
         QVERIFY(o.failure);
         QCOMPARE(QString::fromStdString(o.failure->message()), u"f:12: a run cannot be longer than 864000000s"_qs);
     }
@@ -102,7 +102,7 @@ private slots:
         const auto parsed =
             parse("ensemble zab latency=100us fsync=100us tick=" + tick.toStdString() + "\n" + Preamble, "f");
         QVERIFY(parsed.ok());
-        const Outcome o = run(*parsed);
+        const ScenarioOutcome o = run(*parsed);
         QCOMPARE(o.failure ? QString::fromStdString(o.failure->message()) : QString(), QString());
         QVERIFY(trace::StreamReader::open(o.trace).ok());
     }
@@ -111,9 +111,9 @@ private slots:
     /// protocol bug. With a long enough tick, liveness is checked.
     void livenessIsNotCheckedIfTickIsTooShort() {
         const auto liveness = [](const char* setting) {
-            const Outcome o = run(*parse(std::string("ensemble zab ") + setting + "\nwait 100s\n", "f"));
+            const ScenarioOutcome o = run(*parse(std::string("ensemble zab ") + setting + "\nwait 100s\n", "f"));
             for (const auto& check : o.checks)
-                if (check.id == "Z-23") return std::pair(check.violations, check.premiseTrue);
+                if (check.id == "Z-23") return std::pair(check.violationCount, check.exercisedCount);
             return std::pair(std::uint64_t{99}, std::uint64_t{0});
         };
         QCOMPARE(liveness("tick=50ms latency=100ms").first, std::uint64_t{0});

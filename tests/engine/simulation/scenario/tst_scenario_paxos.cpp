@@ -36,7 +36,7 @@ private slots:
     void reportsFailingStep() {
         QFETCH(const QString, steps);
         QFETCH(const QString, reason);
-        const Outcome o = run(read("ensemble paxos\n" + steps.toStdString()));
+        const ScenarioOutcome o = run(read("ensemble paxos\n" + steps.toStdString()));
         QVERIFY(o.failure);
         const QString text = QString::fromStdString(o.failure->text.english);
         QVERIFY2(text.startsWith(reason), qPrintable(text));

@@ -47,7 +47,7 @@ class TestScenarioRunner : public QObject {
     Q_OBJECT
 private slots:
     void runsToTheEnd() {
-        const Outcome o = run(read(Writes));
+        const ScenarioOutcome o = run(read(Writes));
         QCOMPARE(QString::fromStdString(o.failure ? o.failure->message() : ""), QString());
         QCOMPARE(o.exitCode, 0);
         QVERIFY(o.trace.starts_with(trace::StreamMagic));
@@ -56,13 +56,13 @@ private slots:
         // no disk loses a transaction.
         for (const auto& c : o.checks) {
             const bool removes = c.id == "Z-15";
-            if (c.id.starts_with("Z-") && !removes) QVERIFY2(c.premiseTrue > 0, std::string(c.id).c_str());
+            if (c.id.starts_with("Z-") && !removes) QVERIFY2(c.exercisedCount > 0, std::string(c.id).c_str());
         }
     }
 
     void isDeterministic() {
-        const Outcome a = run(read(Writes));
-        const Outcome b = run(read(Writes));
+        const ScenarioOutcome a = run(read(Writes));
+        const ScenarioOutcome b = run(read(Writes));
         QVERIFY(a.trace == b.trace);
         QCOMPARE(a.transcript, b.transcript);
         Scenario other = read(Writes);
@@ -87,7 +87,7 @@ private slots:
         whole.run();
         Runner events(read(Writes));
         while (!events.finished()) {
-            const auto next = events.nextAt();
+            const auto next = events.nextStepTime();
             QVERIFY(next && *next >= events.simulator().now());
             QVERIFY(events.step());
             QVERIFY(events.simulator().now() <= *next);
@@ -114,9 +114,9 @@ private slots:
             const VirtualTime pausedAt = pausing.simulator().now();
             pausing.runUntil(pausedAt + VirtualTime::ofMs(5000));
             QCOMPARE(pausing.simulator().now().us, pausedAt.us);
-            QVERIFY(!pausing.nextAt());
+            QVERIFY(!pausing.nextStepTime());
             texts << QString::fromStdString(pausing.unreadNarration()->text);
-            pausing.markRead();
+            pausing.markNarrationRead();
         }
         QCOMPARE(texts, (QStringList{u"first"_qs, u"second"_qs, u"third"_qs}));
         QCOMPARE(pausing.transcript(), whole.transcript());
@@ -137,12 +137,12 @@ private slots:
                       "\nwait 1s\nclient a at all\nrepeat 9 client a: create -s /a\nwait 1000s\n"
                       "client a: create /b\nwait 100s\nkill 1\nwait 1000s\n"));
         r.run();
-        QVERIFY2(r.report().violations == 0, r.transcript().substr(r.transcript().size() / 2).c_str());
+        QVERIFY2(r.report().unexpectedViolations == 0, r.transcript().substr(r.transcript().size() / 2).c_str());
     }
 
     /// Otherwise, an expectation about an unknown client would pass vacuously.
     void failsOnUnknownClient() {
-        const Outcome o = run(read("expect leader\nexpect responses ghost SessionExpired\n"));
+        const ScenarioOutcome o = run(read("expect leader\nexpect responses ghost SessionExpired\n"));
         QVERIFY(o.failure);
         QCOMPARE(o.failure->message(), std::string("f.scenario:2: client ghost has not sent any requests"));
     }
@@ -165,8 +165,8 @@ private slots:
         QVERIFY(!r.failure());
         const auto commands = r.takeCommands();
         QCOMPARE(commands.size(), std::size_t{2});
-        QCOMPARE(commands[0].events, std::uint64_t{100});
-        QCOMPARE(commands[1].events, std::uint64_t{101});
+        QCOMPARE(commands[0].eventsHandled, std::uint64_t{100});
+        QCOMPARE(commands[1].eventsHandled, std::uint64_t{101});
         QVERIFY(commands[0].source == trace::CommandSource::User);
         QVERIFY(commands[1].source == trace::CommandSource::Scenario);
     }
@@ -283,7 +283,7 @@ private slots:
         QFETCH(QString, text);
         QFETCH(int, line);
         QFETCH(QString, words);
-        const Outcome o = run(read(text.toStdString()));
+        const ScenarioOutcome o = run(read(text.toStdString()));
         QCOMPARE(o.exitCode, 1);
         QVERIFY(o.failure.has_value());
         QCOMPARE(QString::fromStdString(o.failure->location.english), "f.scenario:" + QString::number(line));
@@ -379,7 +379,7 @@ private slots:
         QVERIFY(killed != records.end());
         const bool durable = std::any_of(records.begin(), killed, [&](const trace::Record& x) {
             const auto* p = trace::as<trace::Persisted>(x);
-            return x.node == NodeId{1} && p && p->what == trace::DurableKind::Txn &&
+            return x.node == NodeId{1} && p && p->what == trace::PersistedKind::Txn &&
                    tree::pathOf(r.simulator().tables().txn(p->txn)->body) == "/x";
         });
         QVERIFY(!durable);
@@ -408,14 +408,14 @@ private slots:
     }
 
     void boundNamesStayWithTheirNode() {
-        const Outcome o =
+        const ScenarioOutcome o =
             run(read("expect leader as A\nkill A\nexpect leader not A as B\nrestart A\nexpect role A following\n"
                      "expect role B leading\nkill A,B\nexpect no leader within 5s\n"));
         QCOMPARE(QString::fromStdString(o.failure ? o.failure->message() : ""), QString());
     }
 
     void transcriptOmitsRepetitiveLines() {
-        const Outcome o =
+        const ScenarioOutcome o =
             run(read("expect leader as A\n"
                      "client x at A\n"
                      "repeat 300 client x: create -s /n- 1\n"

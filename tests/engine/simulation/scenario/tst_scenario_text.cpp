@@ -114,7 +114,7 @@ private slots:
             QVERIFY2(read.ok(), line);
             const auto again = scenario::parseEnsembleLine(scenario::formatEnsembleLine(*read));
             QVERIFY(again.ok());
-            QVERIFY(again->paxos == read->paxos);
+            QVERIFY(again->paxosSettings == read->paxosSettings);
             QCOMPARE(again->seed, read->seed);
             QVERIFY(again->variant == read->variant);
         }
@@ -169,7 +169,7 @@ private slots:
         QCOMPARE(s->config.observers, 1);
         QCOMPARE(s->config.seed, UINT64_MAX);
         QCOMPARE(s->config.latency.us, 3000);
-        QCOMPARE(s->config.fsync.us, 400);
+        QCOMPARE(s->config.fsyncTime.us, 400);
         QCOMPARE(s->config.tick.us, 2000000);
         QCOMPARE(s->config.initLimit, 7);
         QCOMPARE(s->config.syncLimit, 9);
@@ -178,17 +178,17 @@ private slots:
     void parsesSteps() {
         const auto s = parse("at 3s kill 2\nafter 5ms heal all\non 1 logged path=/x\n  say \"now\"\nverify\n", "f");
         QVERIFY(s.ok());
-        On logged;
+        WaitForEvent logged;
         logged.node = "1";
         logged.path = "/x";
-        logged.within = VirtualTime::ofMs(10000);
+        logged.timeout = VirtualTime::ofMs(10000);
         const std::vector<Step> want = {{1, 0, Delay{true, VirtualTime::ofMs(3000)}},
-                                        {1, 0, Do{"kill 2", 1}},
+                                        {1, 0, RunCommand{"kill 2", 1}},
                                         {2, 0, Delay{false, VirtualTime::ofMs(5)}},
-                                        {2, 0, Do{"heal all", 1}},
+                                        {2, 0, RunCommand{"heal all", 1}},
                                         {3, 0, logged},
-                                        {4, 1, Say{{"now"}}},
-                                        {5, 0, Verify{}}};
+                                        {4, 1, ShowCaption{{"now"}}},
+                                        {5, 0, VerifyInvariants{}}};
         QVERIFY(s->steps == want);
         QCOMPARE(s->steps[5].line, 4);
     }
@@ -196,8 +196,8 @@ private slots:
     void acceptsInvariantNames() {
         const auto s = parse("verify agreement linearizable Z-08\n", "f");
         QVERIFY(s.ok());
-        const auto& verify = std::get<Verify>(s->steps.back().action);
-        QCOMPARE(verify.checks, (std::vector<std::string>{"Z-03", "S-01", "Z-08"}));
+        const auto& verify = std::get<VerifyInvariants>(s->steps.back().action);
+        QCOMPARE(verify.checkIds, (std::vector<std::string>{"Z-03", "S-01", "Z-08"}));
     }
 
     void acceptsCrLf() { QCOMPARE(message("wait 1s\r\nverify\r\n"), QString("no error")); }
@@ -233,7 +233,7 @@ private slots:
         const auto set = parse(text, "f", {{"n", "5"}});
         QVERIFY(set.ok());
         QCOMPARE(set->config.voters, 5);
-        QVERIFY(set->steps.front().action == Action(Do{"kill 5", 1}));
+        QVERIFY(set->steps.front().action == Action(RunCommand{"kill 5", 1}));
         const auto unknown = parse(text, "f", {{"m", "5"}});
         QVERIFY(!unknown.ok());
         QCOMPARE(QString::fromStdString(unknown.error().message()), QString("f: cannot set unknown parameter \"m\""));
@@ -245,16 +245,16 @@ private slots:
         const auto all = expandBranches(*s);
         QCOMPARE(all.size(), std::size_t{2});
         QCOMPARE(all[0].steps.size(), std::size_t{3});
-        QVERIFY(all[0].steps[1].action == Action(Do{"kill 1", 1}));
-        QVERIFY(all[1].steps[1].action == Action(Do{"kill 2", 1}));
-        QVERIFY(std::holds_alternative<Verify>(all[1].steps[2].action));
+        QVERIFY(all[0].steps[1].action == Action(RunCommand{"kill 1", 1}));
+        QVERIFY(all[1].steps[1].action == Action(RunCommand{"kill 2", 1}));
+        QVERIFY(std::holds_alternative<VerifyInvariants>(all[1].steps[2].action));
     }
 
     void parsesTranslations() {
         const auto s = parse("scenario X zh_CN Y\nsay a zh_CN b\nsay c\nbranch d zh_CN e\nbranch f\n", "f");
         QVERIFY(s.ok());
-        QVERIFY(s->steps[0].action == Action(Say{{"a", "b"}}));
-        QVERIFY(s->steps[1].action == Action(Say{{"c"}}));
+        QVERIFY(s->steps[0].action == Action(ShowCaption{{"a", "b"}}));
+        QVERIFY(s->steps[1].action == Action(ShowCaption{{"c"}}));
         const auto all = expandBranches(*s);
         QVERIFY(all[0].name == (BilingualText{"X: d", "Y：e"}));
         QVERIFY(all[1].name == (BilingualText{"X: f", "Y：f"}));
@@ -419,15 +419,15 @@ private slots:
     void parameterEndsAtNonNameCharacter() {
         const auto s = parse("param A=1\nparam N=7\ncut $A->2\nclient a: create /job-$N-part\n", "f");
         QVERIFY2(s.ok(), s ? "" : s.error().message().c_str());
-        QCOMPARE(std::get<Do>(s->steps[0].action).text, std::string("cut 1->2"));
-        QCOMPARE(std::get<Do>(s->steps[1].action).text, std::string("client a: create /job-7-part"));
+        QCOMPARE(std::get<RunCommand>(s->steps[0].action).text, std::string("cut 1->2"));
+        QCOMPARE(std::get<RunCommand>(s->steps[1].action).text, std::string("client a: create /job-7-part"));
     }
 
     void parameterExpandsToOneToken() {
         const auto s = parse("param \"D=v 0\"\nparam E=\nclient a: set /x $D\nclient a: set /x $E\n", "f");
         QVERIFY2(s.ok(), s ? "" : s.error().message().c_str());
-        QCOMPARE(std::get<Do>(s->steps[0].action).text, std::string("client a: set /x \"v 0\""));
-        QCOMPARE(std::get<Do>(s->steps[1].action).text, std::string("client a: set /x \"\""));
+        QCOMPARE(std::get<RunCommand>(s->steps[0].action).text, std::string("client a: set /x \"v 0\""));
+        QCOMPARE(std::get<RunCommand>(s->steps[1].action).text, std::string("client a: set /x \"\""));
     }
 
     void parsesManyTimePrefixesOnOneLine() {

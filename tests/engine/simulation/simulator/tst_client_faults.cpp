@@ -24,9 +24,9 @@ struct Fixture {
     void connect(ConnectionId id, const std::string& name) {
         codec::ConnectRequest request;
         request.timeoutMs = 10'000;
-        executeExternal(command::ConnectionOpen{id, NodeId{1}});
+        executeExternal(command::OpenClientConnection{id, NodeId{1}});
         executeExternal(command::NameClient{id, name});
-        executeExternal(command::ConnectionSend{id, codec::encodeConnectRequest(request)});
+        executeExternal(command::SendClientBytes{id, codec::encodeConnectRequest(request)});
         advance(200);
         simulator.takeClientOutput();
     }
@@ -34,7 +34,7 @@ struct Fixture {
         QVERIFY(simulator.execute(command, trace::CommandSource::ExternalClient));
     }
     void send(std::int32_t xid, const codec::Request& request) {
-        executeExternal(command::ConnectionSend{connection, codec::encodeRequest(xid, request)});
+        executeExternal(command::SendClientBytes{connection, codec::encodeRequest(xid, request)});
     }
     QString execute(const std::string& text) {
         const auto result = simulator.execute(command::parse(text).value(), trace::CommandSource::User);
@@ -60,7 +60,7 @@ struct Fixture {
     /// Returns, for each response to a simulated client, whether the request succeeded.
     QList<bool> successes() {
         QList<bool> out;
-        for (const client::NamedResponse& each : simulator.takeClientResponses())
+        for (const client::ResponseWithClientName& each : simulator.takeClientResponses())
             out << (each.error == tree::ErrorCode::Ok && !each.connectionLoss);
         return out;
     }
@@ -93,7 +93,7 @@ private slots:
         b.run({"heal client ada", "thaw 1"});
         b.advance(500);
         QCOMPARE(b.successes(), (QList{true, true, true}));
-        QVERIFY(!b.simulator.activity().any());
+        QVERIFY(!b.simulator.activity().isActive());
     }
 
     void cutAndFrozenClientPreserveResponseOrder() {
@@ -151,7 +151,7 @@ private slots:
         b.advance(200);
         const auto output = b.simulator.takeClientOutput();
         QVERIFY(output.size() == 1 && output[0].connection == ConnectionId{3} && output[0].closed);
-        QVERIFY(!b.simulator.nameUsage("billing").isExternal);
+        QVERIFY(!b.simulator.clientNameStatus("billing").isExternal);
     }
 
     void forgetsClosedConnection() {
@@ -166,9 +166,9 @@ private slots:
     void connectionClosedByClientReleasesName() {
         Fixture b;
         b.run({"freeze 2", "conn 3 open 2", "name conn 3 other"});
-        QVERIFY(b.simulator.nameUsage("other").isExternal);
+        QVERIFY(b.simulator.clientNameStatus("other").isExternal);
         b.run({"conn 3 close"});
-        QVERIFY(!b.simulator.nameUsage("other").isExternal);
+        QVERIFY(!b.simulator.clientNameStatus("other").isExternal);
     }
 };
 

@@ -30,7 +30,7 @@ struct PartitionFixture {
 
     PartitionFixture(std::uint64_t seed, Target at) : simulator(makeConfig(seed)) {
         advance(simulator, 3000);
-        const std::vector<NodeId> minority = simulator.nodes(command::parseSelection("minority").value());
+        const std::vector<NodeId> minority = simulator.selectNodes(command::parseSelection("minority").value());
         const bool leads = minority.front() == simulator.leader();
         node = at == Target::MinorityLeader ? simulator.leader() : minority.at(leads ? 1 : 0);
     }
@@ -53,7 +53,7 @@ struct PartitionFixture {
     /// Returns the number of replicas that have the znode.
     int holders(const std::string& path) const {
         int out = 0;
-        for (const NodeId n : simulator.membership().all().nodes())
+        for (const NodeId n : simulator.membership().allMembers().nodes())
             out += simulator.treeOf(n) && simulator.treeOf(n)->find(path) ? 1 : 0;
         return out;
     }
@@ -80,8 +80,8 @@ private slots:
         };
         row("minority follower", Target::MinorityFollower, trace::AbandonReason::NoQuorum);
         row("minority leader", Target::MinorityLeader, trace::AbandonReason::NoQuorum);
-        row("crashed node", Target::CrashedNode, trace::AbandonReason::NoServer);
-        row("frozen node", Target::FrozenNode, trace::AbandonReason::NoServer);
+        row("crashed node", Target::CrashedNode, trace::AbandonReason::ServerUnresponsive);
+        row("frozen node", Target::FrozenNode, trace::AbandonReason::ServerUnresponsive);
     }
     /// The write is issued 0 to 4 s after the partition: while the old leader is still proposing, while it steps down,
     /// and while the minority side is electing. In every other run, the client has a session before the partition.
@@ -114,7 +114,7 @@ private slots:
             if (!outcome) {
                 QCOMPARE(holders, 5);
                 ++done;
-            } else if (*outcome == trace::AbandonReason::Unknown) {
+            } else if (*outcome == trace::AbandonReason::OutcomeUnknown) {
                 QVERIFY(holders == 0 || holders == 5);
                 ++unknown;
             } else {

@@ -31,7 +31,7 @@ void advance(Simulator& simulator, std::int64_t millis) {
 
 std::string bytes(Simulator& simulator) {
     std::string out;
-    trace::StreamWriter(out, simulator.setting()).write(simulator.takeBatch());
+    trace::StreamWriter(out, simulator.ensembleSettings()).write(simulator.takeBatch());
     return out;
 }
 
@@ -55,9 +55,9 @@ private slots:
         codec::ConnectRequest request;
         request.timeoutMs = 4000;
         const auto connect = [&](ConnectionId connection) {
-            QVERIFY(simulator.execute(command::ConnectionOpen{connection, NodeId{1}},
+            QVERIFY(simulator.execute(command::OpenClientConnection{connection, NodeId{1}},
                                       trace::CommandSource::ExternalClient));
-            const command::ConnectionSend hello{connection, codec::encodeConnectRequest(request)};
+            const command::SendClientBytes hello{connection, codec::encodeConnectRequest(request)};
             QVERIFY(simulator.execute(hello, trace::CommandSource::ExternalClient));
             advance(simulator, 500);
         };
@@ -82,8 +82,9 @@ private slots:
         codec::ConnectRequest request;
         request.timeoutMs = 4000;
         const auto connect = [&](ConnectionId connection, NodeId node) {
-            QVERIFY(simulator.execute(command::ConnectionOpen{connection, node}, trace::CommandSource::ExternalClient));
-            const command::ConnectionSend hello{connection, codec::encodeConnectRequest(request)};
+            QVERIFY(simulator.execute(command::OpenClientConnection{connection, node},
+                                      trace::CommandSource::ExternalClient));
+            const command::SendClientBytes hello{connection, codec::encodeConnectRequest(request)};
             QVERIFY(simulator.execute(hello, trace::CommandSource::ExternalClient));
             advance(simulator, 500);
         };
@@ -121,7 +122,7 @@ private slots:
         advance(simulator, 500);
         QStringList created;
         int refused = 0;
-        for (const client::NamedResponse& each : simulator.takeClientResponses()) {
+        for (const client::ResponseWithClientName& each : simulator.takeClientResponses()) {
             if (each.client != "a") continue;
             if (each.error == tree::ErrorCode::Ok) created << QString::fromStdString(each.path);
             refused += each.error != tree::ErrorCode::Ok ? 1 : 0;
@@ -158,7 +159,7 @@ private slots:
         QFETCH(int, voters);
         Simulator simulator = settled(voters, voters == 3 ? 2 : 0);
         QVERIFY(simulator.leader());
-        for (const NodeId n : simulator.membership().all().nodes())
+        for (const NodeId n : simulator.membership().allMembers().nodes())
             QVERIFY(simulator.serving(n));
     }
 
@@ -432,7 +433,7 @@ private slots:
     void timerFiresOnCommand() {
         Simulator simulator = settled();
         const NodeId follower =
-            simulator.nodes({command::NodeSelector{command::NodeSelector::Kind::Follower, {}}}).front();
+            simulator.selectNodes({command::NodeSelector{command::NodeSelector::Kind::Follower, {}}}).front();
         const std::string node = toString(follower);
         QVERIFY(!attempt(simulator, "fire finalizeWait " + node));  // the follower is not in an election
         QVERIFY(!attempt(simulator, "fire leaderTick " + node));
@@ -452,12 +453,13 @@ private slots:
         run(simulator, "hold END " + link);
         run(simulator, "kill leader");
         advance(simulator, 500);
-        for (const NodeId n : simulator.nodes({command::NodeSelector{command::NodeSelector::Kind::Followers, {}}}))
+        for (const NodeId n :
+             simulator.selectNodes({command::NodeSelector{command::NodeSelector::Kind::Followers, {}}}))
             QVERIFY(simulator.role(n) == trace::Role::Following);
         QVERIFY(!attempt(simulator, "deliver PROPOSAL " + toString(leader) + "->all"));
         run(simulator, "deliver END " + toString(leader) + "->all");
         advance(simulator, 1);
-        QVERIFY(simulator.nodes({command::NodeSelector{command::NodeSelector::Kind::Followers, {}}}).empty());
+        QVERIFY(simulator.selectNodes({command::NodeSelector{command::NodeSelector::Kind::Followers, {}}}).empty());
     }
 
     void heldTimersWaitUntilTheyAreFired() {
@@ -627,7 +629,7 @@ private slots:
     void slowestSyncDoesNotOverflow() {
         SimulatorConfig config;
         config.voters = 1;
-        config.fsync = ms(86'400'000'000);
+        config.fsyncTime = ms(86'400'000'000);
         Simulator simulator(config);
         run(simulator, "disk 1 slow 1000");
         for (int i = 0; i < 12; ++i) {
@@ -657,7 +659,7 @@ private slots:
         QVERIFY(!attempt(simulator, "drop PROPOSAL leader->followers"));
         run(simulator, "release all");
         advance(simulator, 500);
-        for (const client::NamedResponse& a : simulator.takeClientResponses())
+        for (const client::ResponseWithClientName& a : simulator.takeClientResponses())
             QVERIFY(a.path != "/a");
     }
 
@@ -761,7 +763,7 @@ private slots:
         Simulator simulator = settled(5, 1);
         const auto resolve = [&](const std::string& selector) {
             std::string out;
-            for (const NodeId n : simulator.nodes(*command::parseSelection(selector)))
+            for (const NodeId n : simulator.selectNodes(*command::parseSelection(selector)))
                 out += toString(n);
             return out;
         };

@@ -97,7 +97,7 @@ private slots:
 
     void neverEvictsPaxosValues() {
         Interner tables;
-        tables.setRoles(PaxosRules::withSeparateRoles(1, 3, 1));
+        tables.setPaxosRoles(PaxosRules::withSeparateRoles(1, 3, 1));
         const TextRef value = tables.intern(Text("tea"));
         for (std::size_t i = 0; i < 2 * Interner::MaxTexts; ++i)
             tables.intern(Text(std::to_string(i)));

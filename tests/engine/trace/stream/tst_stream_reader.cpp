@@ -18,10 +18,10 @@ EnsembleSettings makeSetting() {
     EnsembleSettings out{Membership::ofSize(3, 1)};
     out.membership.weights[NodeId{2}] = 3;
     out.membership.groups = {out.membership.voters};
-    out.limits.tick = VirtualTime::ofMs(200);
-    out.limits.initLimit = 7;
-    out.startCounter = 12;
-    out.firstSequence = 7;
+    out.timeLimits.tick = VirtualTime::ofMs(200);
+    out.timeLimits.initLimit = 7;
+    out.initialZxidCounter = 12;
+    out.firstSequenceNumber = 7;
     out.variant = ProtocolVariant::EarlyAck;
     return out;
 }
@@ -112,7 +112,7 @@ Batch lateTrace() {
     Batch batch;
     batch.txns = {txn(0, tree::CreateTxn{"/a", tree::Data("x"), tree::openAcl(), tree::ZnodeKind::Persistent, 4})};
     state.apply(*batch.txns[0].txn);
-    batch.txns[0].state = std::make_shared<const tree::Tree>(state);
+    batch.txns[0].treeAfterTxn = std::make_shared<const tree::Tree>(state);
     batch.records = {{1, VirtualTime{7}, 0, NodeId{1}, TreeReset{{1}, batch.txns[0].txn->zxid}}};
     return batch;
 }
@@ -195,9 +195,9 @@ private slots:
         const Read read = readAll(stream);
         QVERIFY2(!read.error, read.error ? read.error->message().c_str() : "");
         QCOMPARE(written(read.batch), stream);
-        const auto& state = read.batch.txns.at(0).state;
+        const auto& state = read.batch.txns.at(0).treeAfterTxn;
         QVERIFY(state);
-        QCOMPARE(state->digest(), lateTrace().txns[0].state->digest());
+        QCOMPARE(state->digest(), lateTrace().txns[0].treeAfterTxn->digest());
         QVERIFY(state->lastZxid() == lateTrace().txns[0].txn->zxid);
         // A state may follow only a transaction without a predecessor, and only once.
         const std::size_t at = stream.find('S', HeaderBytes);
@@ -274,10 +274,10 @@ private slots:
         QCOMPARE(read.membership.observers.bits(), Given.membership.observers.bits());
         QVERIFY(read.membership.weights == Given.membership.weights);
         QVERIFY(read.membership.groups == Given.membership.groups);
-        QCOMPARE(read.limits.electionBound().us, Given.limits.electionBound().us);
-        QCOMPARE(read.limits.syncTimeout().us, Given.limits.syncTimeout().us);
-        QCOMPARE(read.startCounter, Given.startCounter);
-        QCOMPARE(read.firstSequence, Given.firstSequence);
+        QCOMPARE(read.timeLimits.maxElectionTime().us, Given.timeLimits.maxElectionTime().us);
+        QCOMPARE(read.timeLimits.syncTimeout().us, Given.timeLimits.syncTimeout().us);
+        QCOMPARE(read.initialZxidCounter, Given.initialZxidCounter);
+        QCOMPARE(read.firstSequenceNumber, Given.firstSequenceNumber);
         QVERIFY(read.protocol == Given.protocol);
         QVERIFY(read.variant == ProtocolVariant::EarlyAck);
     }

@@ -147,8 +147,8 @@ private slots:
         QCOMPARE(*create.data, std::string("xy"));
         QVERIFY(create.acl == *tree::openAcl());
         QCOMPARE(create.flags, static_cast<std::int32_t>(tree::CreateMode::EphemeralSequential));
-        QVERIFY(create.form == tree::CreateForm::Create);
-        QVERIFY(decoded<tree::CreateRequest>("create2 with empty data").form == tree::CreateForm::Create2);
+        QVERIFY(create.createOpcode == tree::CreateOpcode::Create);
+        QVERIFY(decoded<tree::CreateRequest>("create2 with empty data").createOpcode == tree::CreateOpcode::Create2);
         QVERIFY(decoded<tree::CreateRequest>("create2 with empty data").data == tree::Data(""));
         QCOMPARE(decoded<tree::DeleteRequest>("delete").version, -1);
         const auto set = decoded<tree::SetDataRequest>("setData");
@@ -163,12 +163,12 @@ private slots:
         QCOMPARE(decoded<SyncRequest>("sync").path, std::string("/t"));
         const auto auth = decoded<AuthRequest>("auth");
         QCOMPARE(auth.scheme, std::string("digest"));
-        QCOMPARE(*auth.auth, std::string("u:p"));
+        QCOMPARE(*auth.credentials, std::string("u:p"));
         const auto watches = decoded<SetWatchesRequest>("setWatches");
         QVERIFY(watches.relativeZxid == Zxid{7});
-        QVERIFY((watches.data == std::vector<std::string>{"/q"}));
-        QVERIFY((watches.exist == std::vector<std::string>{"/q/none"}));
-        QVERIFY((watches.child == std::vector<std::string>{"/", "/q"}));
+        QVERIFY((watches.dataWatches == std::vector<std::string>{"/q"}));
+        QVERIFY((watches.existWatches == std::vector<std::string>{"/q/none"}));
+        QVERIFY((watches.childWatches == std::vector<std::string>{"/", "/q"}));
     }
 
     void nullDataStaysNull() {

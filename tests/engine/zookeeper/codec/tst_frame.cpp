@@ -25,29 +25,29 @@ private slots:
                     got.push_back(*payload);
             }
             QVERIFY((got == std::vector<std::string>{"first", "", "third"}));
-            QVERIFY(r.buffered().empty());
-            QVERIFY(!r.broken());
+            QVERIFY(r.bufferedBytes().empty());
+            QVERIFY(!r.isBroken());
         }
     }
 
     void bufferedReturnsUnconsumedBytes() {
         FrameReader r;
         r.feed(captured::frame("one") + captured::frame("two") + "th");
-        QCOMPARE(r.buffered().size(), std::size_t{16});
+        QCOMPARE(r.bufferedBytes().size(), std::size_t{16});
         QCOMPARE(r.next().value(), std::string("one"));
-        QCOMPARE(r.buffered(), captured::frame("two") + "th");
+        QCOMPARE(r.bufferedBytes(), captured::frame("two") + "th");
         QCOMPARE(r.next().value(), std::string("two"));
         QVERIFY(!r.next());
-        QCOMPARE(r.buffered(), std::string("th"));
+        QCOMPARE(r.bufferedBytes(), std::string("th"));
     }
 
     void enforcesMaxFrameSize() {
         FrameReader r;
-        r.feed(captured::frame(std::string(MaxFrame, 'x')));
-        QCOMPARE(r.next().value().size(), MaxFrame);
+        r.feed(captured::frame(std::string(MaxRequestFrameBytes, 'x')));
+        QCOMPARE(r.next().value().size(), MaxRequestFrameBytes);
         r.feed(captured::bytes("00100000"));  // rejected before any of the payload arrives
         QVERIFY(!r.next());
-        QVERIFY(r.broken());
+        QVERIFY(r.isBroken());
     }
 
     void enforcesCustomLimit() {
@@ -55,7 +55,7 @@ private slots:
         r.feed(captured::frame("abc") + captured::frame("abcd"));
         QVERIFY(r.next().has_value());
         QVERIFY(!r.next());
-        QVERIFY(r.broken());
+        QVERIFY(r.isBroken());
     }
 
     void negativeLengthIsPermanentError() {
@@ -63,11 +63,11 @@ private slots:
             FrameReader r;
             r.feed(captured::bytes(length));
             QVERIFY(!r.next());
-            QVERIFY(r.broken());
+            QVERIFY(r.isBroken());
             r.feed(captured::frame("good"));
             QVERIFY(!r.next());
-            QVERIFY(r.broken());
-            QCOMPARE(r.buffered().size(), std::size_t{4});  // the reader buffers nothing more after an error
+            QVERIFY(r.isBroken());
+            QCOMPARE(r.bufferedBytes().size(), std::size_t{4});  // the reader buffers nothing more after an error
         }
     }
 
@@ -75,9 +75,9 @@ private slots:
         FrameReader r;
         r.feed(captured::frame("good") + captured::bytes("fffffffe"));
         QCOMPARE(r.next().value(), std::string("good"));
-        QVERIFY(!r.broken());
+        QVERIFY(!r.isBroken());
         QVERIFY(!r.next());
-        QVERIFY(r.broken());
+        QVERIFY(r.isBroken());
     }
 
     void manySmallFramesInOneReadAreNotQuadratic() {

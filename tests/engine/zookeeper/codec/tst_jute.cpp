@@ -22,41 +22,41 @@ class TestJute : public QObject {
 
 private slots:
     void encodesEveryType() {
-        Writer w;
-        w.boolean(true);
-        w.boolean(false);
-        w.i32(-2);
-        w.i64(0x0102030405060708);
-        w.zxid(Zxid::of(Epoch{1}, 7));
-        w.string("/a");
-        w.buffer(nullptr);
-        w.buffer(tree::Data(""));
-        w.buffer(tree::Data("d"));
-        w.strings({"x", ""});
-        w.acl({{31, "world", "anyone"}});
+        JuteWriter w;
+        w.writeBool(true);
+        w.writeBool(false);
+        w.writeInt32(-2);
+        w.writeInt64(0x0102030405060708);
+        w.writeZxid(Zxid::of(Epoch{1}, 7));
+        w.writeString("/a");
+        w.writeBuffer(nullptr);
+        w.writeBuffer(tree::Data(""));
+        w.writeBuffer(tree::Data("d"));
+        w.writeStrings({"x", ""});
+        w.writeAcl({{31, "world", "anyone"}});
         const std::string want = captured::bytes(
             "01 00 fffffffe 0102030405060708 0000000100000007 000000022f61 ffffffff 00000000 0000000164 "
             "00000002 0000000178 00000000 00000001 0000001f 00000005776f726c64 00000006616e796f6e65");
         QCOMPARE(captured::hex(w.bytes()), captured::hex(want));
-        QCOMPARE(captured::hex(w.frame()), captured::hex(captured::frame(want)));
+        QCOMPARE(captured::hex(w.takeFrame()), captured::hex(captured::frame(want)));
     }
 
     void decodesEveryType() {
         const std::string in = captured::bytes(
             "02 00 fffffffe 0102030405060708 0000000100000007 000000022f61 ffffffff 00000000 0000000164 "
             "00000002 0000000178 00000000 00000001 0000001f 00000005776f726c64 00000006616e796f6e65");
-        Reader r(in);
-        QVERIFY(r.boolean());  // any nonzero byte is true
-        QVERIFY(!r.boolean());
-        QCOMPARE(r.i32(), -2);
-        QCOMPARE(r.i64(), 0x0102030405060708);
-        QVERIFY(r.zxid() == Zxid::of(Epoch{1}, 7));
-        QCOMPARE(r.string(), std::string("/a"));
-        QVERIFY(r.buffer() == nullptr);
-        QVERIFY(r.buffer() == tree::Data(""));
-        QVERIFY(r.buffer() == tree::Data("d"));
-        QVERIFY((r.strings() == std::vector<std::string>{"x", ""}));
-        QVERIFY((r.acl() == std::vector<tree::Acl>{{31, "world", "anyone"}}));
+        JuteReader r(in);
+        QVERIFY(r.readBool());  // any nonzero byte is true
+        QVERIFY(!r.readBool());
+        QCOMPARE(r.readInt32(), -2);
+        QCOMPARE(r.readInt64(), 0x0102030405060708);
+        QVERIFY(r.readZxid() == Zxid::of(Epoch{1}, 7));
+        QCOMPARE(r.readString(), std::string("/a"));
+        QVERIFY(r.readBuffer() == nullptr);
+        QVERIFY(r.readBuffer() == tree::Data(""));
+        QVERIFY(r.readBuffer() == tree::Data("d"));
+        QVERIFY((r.readStrings() == std::vector<std::string>{"x", ""}));
+        QVERIFY((r.readAcl() == std::vector<tree::Acl>{{31, "world", "anyone"}}));
         QVERIFY(r.ok());
         QCOMPARE(r.remaining(), std::size_t{0});
     }
@@ -74,39 +74,39 @@ private slots:
         stat.dataLength = 9;
         stat.numChildren = 10;
         stat.pzxid = Zxid{11};
-        Writer w;
-        w.stat(stat);
+        JuteWriter w;
+        w.writeStat(stat);
         QCOMPARE(captured::hex(w.bytes()),
                  captured::hex(captured::bytes("0000000000000001 0000000000000002 0000000000000003 0000000000000004 "
                                                "00000005 00000006 00000007 0000000000000008 00000009 0000000a "
                                                "000000000000000b")));
-        Reader r(w.bytes());
-        Writer again;
-        again.stat(r.stat());
+        JuteReader r(w.bytes());
+        JuteWriter again;
+        again.writeStat(r.readStat());
         QCOMPARE(captured::hex(again.bytes()), captured::hex(w.bytes()));
     }
 
     void keepsFirstError() {
         const std::string in = captured::bytes("00000005 00000003 616263");
-        Reader r(in);
-        r.i32();
-        QCOMPARE(r.string(), std::string("abc"));
+        JuteReader r(in);
+        r.readInt32();
+        QCOMPARE(r.readString(), std::string("abc"));
         QVERIFY(r.ok());
-        QCOMPARE(r.i64(), 0);
+        QCOMPARE(r.readInt64(), 0);
         QVERIFY(!r.ok());
-        QCOMPARE(r.i32(), 0);
-        QVERIFY(r.string().empty());
-        QVERIFY(r.buffer() == nullptr);
+        QCOMPARE(r.readInt32(), 0);
+        QVERIFY(r.readString().empty());
+        QVERIFY(r.readBuffer() == nullptr);
         QCOMPARE(r.error("thing").location.english, std::string("byte 11"));
         QCOMPARE(r.error("thing").text.english, std::string("thing: unexpected end of record"));
     }
 
     void staysFailedAfterError() {
         const std::string in = captured::bytes("7fffffff 00000001");  // a bad length, then a good int
-        Reader r(in);
-        r.string();
+        JuteReader r(in);
+        r.readString();
         QVERIFY(!r.ok());
-        QCOMPARE(r.i32(), 0);
+        QCOMPARE(r.readInt32(), 0);
     }
 
     void rejectsInvalidLengths_data() {
@@ -120,52 +120,52 @@ private slots:
         QFETCH(QByteArray, head);
         const std::string in = head.toStdString() + "abcd";
         const auto fails = [&](auto read) {
-            Reader r(in);
+            JuteReader r(in);
             read(r);
             return !r.ok();
         };
-        QVERIFY(fails([](Reader& r) { r.string(); }));
-        QVERIFY(fails([](Reader& r) { r.buffer(); }));
-        QVERIFY(fails([](Reader& r) { r.strings(); }));
-        QVERIFY(fails([](Reader& r) { r.acl(); }));
+        QVERIFY(fails([](JuteReader& r) { r.readString(); }));
+        QVERIFY(fails([](JuteReader& r) { r.readBuffer(); }));
+        QVERIFY(fails([](JuteReader& r) { r.readStrings(); }));
+        QVERIFY(fails([](JuteReader& r) { r.readAcl(); }));
     }
 
     void nullStringIsAnError() {
-        Reader r(Null);
-        r.string();
+        JuteReader r(Null);
+        r.readString();
         QVERIFY(!r.ok());
         const std::string list = captured::bytes("00000001") + Null;
-        Reader inVector(list);
-        inVector.strings();
+        JuteReader inVector(list);
+        inVector.readStrings();
         QVERIFY(!inVector.ok());
     }
 
     void nullVectorIsDefinedForAclsOnly() {
-        Reader acl(Null);
-        QVERIFY(acl.acl().empty());
+        JuteReader acl(Null);
+        QVERIFY(acl.readAcl().empty());
         QVERIFY(acl.ok());
-        Reader strings(Null);
-        QVERIFY(strings.strings().empty());
+        JuteReader strings(Null);
+        QVERIFY(strings.readStrings().empty());
         QVERIFY(!strings.ok());
     }
 
     void rejectsAVectorOfTooManyElements() {
         const std::string bytes = captured::bytes("001e8481") + std::string(std::size_t{4} * 2'000'001, '\0');
-        Reader reader(bytes);
-        QVERIFY(reader.strings().empty());
+        JuteReader reader(bytes);
+        QVERIFY(reader.readStrings().empty());
         QVERIFY(!reader.ok());
     }
 
     void checksCountAgainstMinElementSize() {
         // 8 bytes can hold two empty strings, but not three, and not one ACL.
         const std::string three = captured::bytes("00000003 00000000 00000000");
-        Reader strings(three);
-        strings.strings();
+        JuteReader strings(three);
+        strings.readStrings();
         QVERIFY(!strings.ok());
         QCOMPARE(strings.error("x").location.english, std::string("byte 4"));
         const std::string one = captured::bytes("00000001 00000000 00000000");
-        Reader acl(one);
-        acl.acl();
+        JuteReader acl(one);
+        acl.readAcl();
         QVERIFY(!acl.ok());
         QCOMPARE(acl.error("x").location.english, std::string("byte 4"));
     }

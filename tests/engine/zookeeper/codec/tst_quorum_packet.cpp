@@ -175,7 +175,7 @@ private slots:
         QVERIFY(read.ok());
         QCOMPARE(read->leader, std::int64_t{3});
         QCOMPARE(read->round, std::int64_t{1});
-        QCOMPARE(read->config, std::string("a.b"));
+        QCOMPARE(read->configText, std::string("a.b"));
         QCOMPARE(hex(encodeNotification(*read)), hex(captured::frame(head)));
         // Servers before ZooKeeper 3.5 send no configuration, and those before 3.4.0 also send no peerEpoch. The epoch
         // then comes from the zxid.

@@ -14,9 +14,9 @@ using namespace qs;
 
 namespace {
 
-void writeTree(const tree::Tree& tree, codec::Writer& w) {
+void writeTree(const tree::Tree& tree, codec::JuteWriter& w) {
     codec::TreeWriter pieces(tree);
-    while (pieces.next(w)) {
+    while (pieces.writeNextChunk(w)) {
     }
 }
 
@@ -105,14 +105,14 @@ private slots:
         const tree::CreateTxn creation{
             "/secret", tree::Data("x"), tree::makeAcl({{tree::AllPerms, "digest", "u:h"}}), {}, 1, 0};
         h.apply(creation);
-        codec::Writer w;
+        codec::JuteWriter w;
         writeTree(h.tree, w);
         std::string bytes = w.take();
         constexpr std::size_t LastOfFirstKey = 15;  // after the two counts
         QCOMPARE(bytes[LastOfFirstKey], '\1');
         bytes[LastOfFirstKey] = '\7';
         codec::TreeReader reader(Zxid{}, true);
-        codec::Reader r(bytes);
+        codec::JuteReader r(bytes);
         while (!reader.done())
             QVERIFY2(reader.readItem(r), reader.error().c_str());
         History read;
@@ -187,7 +187,7 @@ private slots:
         }
         codec::TreeWriter pieces(before.tree);
         std::size_t collecting = 0;
-        for (codec::Writer w; pieces.next(w); w.take()) {
+        for (codec::JuteWriter w; pieces.writeNextChunk(w); w.take()) {
             QVERIFY(w.bytes().size() < codec::TreeWriter::ChunkBytes + Long + 1000);
             if (w.bytes().empty()) ++collecting;
         }
@@ -205,16 +205,16 @@ private slots:
         codec::TreeWriter pieces(before.tree);
         std::string all;
         std::size_t steps = 1;
-        for (codec::Writer w; pieces.next(w); ++steps) {
+        for (codec::JuteWriter w; pieces.writeNextChunk(w); ++steps) {
             QVERIFY(w.bytes().size() < codec::TreeWriter::ChunkBytes + 1000);
             all += w.take();
         }
         QVERIFY(steps > 2 * Znodes / codec::TreeWriter::MaxZnodesPerStep);  // all znodes are visited twice
-        codec::Writer whole;
+        codec::JuteWriter whole;
         writeTree(before.tree, whole);
         QVERIFY(whole.bytes().starts_with(all));
         codec::TreeReader reader(before.tree.lastZxid(), true);
-        codec::Reader r(whole.bytes());
+        codec::JuteReader r(whole.bytes());
         while (!reader.done())
             QVERIFY2(reader.readItem(r), reader.error().c_str());
         QCOMPARE(reader.tree().digest(), before.tree.digest());
@@ -239,12 +239,12 @@ private slots:
         const History before = populated();
         std::string file = codec::encodeSnapshot(before.tree);
         file.resize(file.size() - static_cast<std::size_t>(digestBytes));
-        codec::Writer zxid;
-        zxid.zxid(before.tree.lastZxid());
+        codec::JuteWriter zxid;
+        zxid.writeZxid(before.tree.lastZxid());
         file += zxid.bytes();
-        codec::Writer checksum;
-        checksum.i64(libdeflate_adler32(1, file.data(), file.size()));
-        checksum.string("/");
+        codec::JuteWriter checksum;
+        checksum.writeInt64(libdeflate_adler32(1, file.data(), file.size()));
+        checksum.writeString("/");
         file += checksum.bytes();
         const auto read = codec::decodeSnapshot(file, before.tree.lastZxid());
         QVERIFY2(read.ok(), read ? "" : read.error().message().c_str());

@@ -28,9 +28,9 @@ tree::Txn numbered(std::uint32_t counter) {
 
 /// Returns a log file with three records, and appends the end offset of each to `ends`.
 std::string threeRecords(std::vector<std::size_t>& ends) {
-    std::string file = codec::logHeader();
+    std::string file = codec::encodeLogHeader();
     for (std::uint32_t i = 1; i <= 3; ++i) {
-        file += codec::logRecord(numbered(i));
+        file += codec::encodeLogRecord(numbered(i));
         ends.push_back(file.size());
     }
     return file;
@@ -49,19 +49,19 @@ class TestTxnLog : public QObject {
 
 private slots:
     void capturedHeaderAndRecord() {
-        QCOMPARE(captured::hex(codec::logHeader()), std::string("5a4b4c47000000020000000000000000"));
-        const std::string file = codec::logHeader() + captured::bytes(Record);
+        QCOMPARE(captured::hex(codec::encodeLogHeader()), std::string("5a4b4c47000000020000000000000000"));
+        const std::string file = codec::encodeLogHeader() + captured::bytes(Record);
         const auto log = codec::readLog(file, false);
         QVERIFY(log.ok());
         QCOMPARE(log->records.size(), std::size_t{1});
-        QCOMPARE(captured::hex(codec::logRecord(*log->records[0].txn)), captured::hex(captured::bytes(Record)));
+        QCOMPARE(captured::hex(codec::encodeLogRecord(*log->records[0].txn)), captured::hex(captured::bytes(Record)));
     }
 
     void paddingIsACleanEnd() {
         std::vector<std::size_t> ends;
         const std::string file = threeRecords(ends) + std::string(5000, '\0');
         const auto log = codec::readLog(file, false);
-        QVERIFY(log.ok() && !log->torn);
+        QVERIFY(log.ok() && !log->hasTornTail);
         QCOMPARE(log->records.size(), std::size_t{3});
         QCOMPARE(log->validBytes, ends[2]);
     }
@@ -76,7 +76,7 @@ private slots:
             const bool visible = !boundary && (n < 16 || (n - 16) % (ends[0] - 16) > 4);
             const auto log = codec::readLog(cut, true);
             QVERIFY(log.ok());
-            QCOMPARE(log->torn, visible);
+            QCOMPARE(log->hasTornTail, visible);
             QCOMPARE(log->records.size(),
                      static_cast<std::size_t>(std::ranges::count_if(ends, [n](std::size_t end) { return end <= n; })));
             QVERIFY(codec::readLog(cut + std::string(100, '\0'), true).ok());
@@ -114,7 +114,7 @@ private slots:
         }
         std::string lastNoB = file;
         lastNoB.back() = 'b';
-        QVERIFY(codec::readLog(lastNoB, true)->torn);
+        QVERIFY(codec::readLog(lastNoB, true)->hasTornTail);
         QVERIFY(!codec::readLog(lastNoB, false).ok());
     }
 
@@ -123,10 +123,10 @@ private slots:
         const std::string whole = threeRecords(ends);
         std::string corrupt = whole;
         corrupt[ends[0] + 20] = 'x';
-        std::string wide = codec::logHeader();  // a record that is larger than one read
+        std::string wide = codec::encodeLogHeader();  // a record that is larger than one read
         tree::Txn large = numbered(1);
         large.body = tree::SetDataTxn{"/a", tree::Data(std::string(300'000, 'x')), 1};
-        wide += codec::logRecord(large) + codec::logRecord(numbered(2));
+        wide += codec::encodeLogRecord(large) + codec::encodeLogRecord(numbered(2));
         for (const std::string& file : {whole, whole.substr(0, ends[1] + 9), whole.substr(0, 11), corrupt, wide,
                                         whole + std::string(100, '\0'), whole + std::string(100, '\0') + "x"}) {
             for (const bool last : {true, false}) {
@@ -139,7 +139,7 @@ private slots:
                         continue;
                     }
                     QCOMPARE(found->records.size(), expected->records.size());
-                    QCOMPARE(found->torn, expected->torn);
+                    QCOMPARE(found->hasTornTail, expected->hasTornTail);
                     QCOMPARE(found->validBytes, expected->validBytes);
                 }
             }
@@ -158,7 +158,7 @@ private slots:
             true);
         QVERIFY(log.next() && log.next() && !log.next());
         QCOMPARE(log.error()->message(), std::string("disk: no"));
-        QVERIFY(!log.torn());
+        QVERIFY(!log.tornTailError());
     }
 
     void snapshotMatchesCapturedBytes() {
@@ -210,7 +210,7 @@ private slots:
         const std::string record = captured::bytes(
             "00000000d3100ca3 00000049 0132f0c5e4c60000 00000001 0000000000000002 0000013313e756c0 00000001 "
             "000000042f6f6c64 0000000178 00000001 0000001f 00000005776f726c64 00000006616e796f6e65 00 42");
-        const auto log = codec::readLog(codec::logHeader() + record, false);
+        const auto log = codec::readLog(codec::encodeLogHeader() + record, false);
         QVERIFY2(log.ok(), log ? "" : log.error().message().c_str());
         tree::Tree tree;
         tree.apply(*log->records.at(0).txn);

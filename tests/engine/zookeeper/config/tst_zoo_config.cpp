@@ -24,17 +24,18 @@ std::string errorOf(const std::string& text) {
 
 std::string textOf(const ZooConfig& c, const std::string& key) {
     const auto flag = [](bool on) { return std::string(on ? "true" : "false"); };
-    const std::int64_t tick = c.tick.ms();
-    const std::string client = c.client ? c.client->host + ":" + std::to_string(c.client->port) : "none";
+    const std::int64_t tick = c.tickTime.ms();
+    const std::string client =
+        c.clientAddress ? c.clientAddress->host + ":" + std::to_string(c.clientAddress->port) : "none";
     std::string enabledWords;
     for (const char* word : {"conf", "ruok", "srvr", "stat"})
-        if (!c.fourLetterWords || c.fourLetterWords->contains(word))
+        if (!c.enabledFourLetterWords || c.enabledFourLetterWords->contains(word))
             enabledWords += (enabledWords.empty() ? "" : " ") + std::string(word);
     const std::map<std::string, std::string> all{
         {"skipACL", flag(c.skipAcl)},
         {"forceSync", flag(c.forceSync)},
         {"enforceQuota", flag(c.enforceQuota)},
-        {"extendedTypesEnabled", flag(c.extendedTypes)},
+        {"extendedTypesEnabled", flag(c.extendedTypesEnabled)},
         {"quorumListenOnAllIPs", flag(c.listenOnAllAddresses)},
         {"standaloneEnabled", flag(c.standaloneEnabled)},
         {"reconfigEnabled", flag(c.reconfigEnabled)},
@@ -51,7 +52,7 @@ std::string textOf(const ZooConfig& c, const std::string& key) {
         {"snapCount", std::to_string(c.snapCount)},
         {"globalOutstandingLimit", std::to_string(c.globalOutstandingLimit)},
         {"preAllocSize", std::to_string(c.preAllocBytes)},
-        {"jute.maxbuffer", std::to_string(c.maxBuffer)},
+        {"jute.maxbuffer", std::to_string(c.maxBufferBytes)},
         {"4lw.commands.whitelist", enabledWords},
     };
     return all.at(key);
@@ -68,9 +69,9 @@ private slots:
             return parseZooConfig("dataDir=/d\nclientPort=1\nDigestAuthenticationProvider.digestAlg=" + name,
                                   "zoo.cfg");
         };
-        QVERIFY(with("SHA1")->passwordHash == PasswordHash::Sha1);
-        QVERIFY(with("SHA-256")->passwordHash == PasswordHash::Sha256);
-        QVERIFY(with("sha512")->passwordHash == PasswordHash::Sha512);
+        QVERIFY(with("SHA1")->passwordHash == PasswordHashAlgorithm::Sha1);
+        QVERIFY(with("SHA-256")->passwordHash == PasswordHashAlgorithm::Sha256);
+        QVERIFY(with("sha512")->passwordHash == PasswordHashAlgorithm::Sha512);
         QVERIFY(!with("MD5"));
     }
 
@@ -91,15 +92,15 @@ private slots:
         const auto config = parseZooConfig(Three, "zoo.cfg");
         QVERIFY2(config.ok(), errorOf(Three).c_str());
         QVERIFY(config->isEnsemble());
-        QCOMPARE(config->tick.ms(), std::int64_t{2000});
+        QCOMPARE(config->tickTime.ms(), std::int64_t{2000});
         QCOMPARE(config->initLimit, 10);
         QCOMPARE(config->syncLimit, 5);
-        QVERIFY(config->client == (HostPort{"0.0.0.0", 2181}));
+        QVERIFY(config->clientAddress == (HostPort{"0.0.0.0", 2181}));
         QCOMPARE(config->ensemble.membership().voters.size(), 2);
         QVERIFY(config->ensemble.membership().observers.contains(NodeId{3}));
         const ServerLine& third = config->ensemble.servers.at(NodeId{3});
-        QVERIFY(third.election == (HostPort{"::1", 3888}));
-        QVERIFY(third.client == (HostPort{"::1", 2183}));
+        QVERIFY(third.electionAddress == (HostPort{"::1", 3888}));
+        QVERIFY(third.clientAddress == (HostPort{"::1", 2183}));
         // Apache servers send each other the same text (zookeeper-protocol.md 4.4).
         QCOMPARE(config->ensemble.text(),
                  std::string("server.1=zoo1:2888:3888:participant\nserver.2=zoo2:2888:3888:participant\n"
@@ -111,12 +112,12 @@ private slots:
         const auto config = parseZooConfig("dataDir=/d\nclientPort=2181\nclientPortAddress=127.0.0.1\n", "zoo.cfg");
         QVERIFY(config.ok());
         QVERIFY(!config->isEnsemble());
-        QVERIFY(config->client == (HostPort{"127.0.0.1", 2181}));
+        QVERIFY(config->clientAddress == (HostPort{"127.0.0.1", 2181}));
         const std::string one = "dataDir=/d\nclientPort=1\nserver.1=a:1:2\n";
         QVERIFY(!parseZooConfig(one, "zoo.cfg")->isEnsemble());
         const auto inItsLine = parseZooConfig("dataDir=/d\nserver.1=a:1:2;127.0.0.1:2181", "zoo.cfg");
         QVERIFY(!inItsLine->isEnsemble());
-        QVERIFY(inItsLine->client == (HostPort{"127.0.0.1", 2181}));
+        QVERIFY(inItsLine->clientAddress == (HostPort{"127.0.0.1", 2181}));
         QVERIFY(parseZooConfig(one + "standaloneEnabled=false\ninitLimit=5\nsyncLimit=2", "zoo.cfg")->isEnsemble());
     }
 
@@ -130,12 +131,12 @@ private slots:
                                "zoo.cfg");
             QVERIFY(config.ok());
             QCOMPARE(config->snapCount, std::size_t{77});
-            QCOMPARE(config->maxBuffer, std::size_t{4096});
-            QVERIFY(config->extendedTypes);
+            QCOMPARE(config->maxBufferBytes, std::size_t{4096});
+            QVERIFY(config->extendedTypesEnabled);
             QVERIFY(!config->forceSync);
             QVERIFY(config->skipAcl);
             QCOMPARE(config->superDigest, std::string("super:abc="));
-            QVERIFY(!config->fourLetterWords);
+            QVERIFY(!config->enabledFourLetterWords);
         }
     }
 
@@ -208,8 +209,8 @@ private slots:
     void lastServerLineWins() {
         const auto config = parseZooConfig(std::string(Three) + "server.1=other:2888:3888\nclientPort=2182", "zoo.cfg");
         QVERIFY(config.ok());
-        QCOMPARE(config->ensemble.servers.at(NodeId{1}).quorum.host, std::string("other"));
-        QCOMPARE(config->client->port, 2182);
+        QCOMPARE(config->ensemble.servers.at(NodeId{1}).quorumAddress.host, std::string("other"));
+        QCOMPARE(config->clientAddress->port, 2182);
         QCOMPARE(config->warnings.size(), std::size_t{1});
         QCOMPARE(config->warnings[0].message(), std::string("zoo.cfg:6: server.1 is overridden on line 9"));
     }
@@ -239,7 +240,7 @@ private slots:
             "dataDir=/d\ninitLimit=5\nsyncLimit=2\ndynamicConfigFile=/c/zoo.cfg.dynamic.10000000a\n";
         std::string asked;
         std::string members = "server.1=a:1:2:participant;127.0.0.1:2181\nserver.2=b:1:2:observer;2182\n";
-        const ReadFile read = [&](const std::string& path) -> Result<std::string> {
+        const FileReader read = [&](const std::string& path) -> Result<std::string> {
             asked = path;
             return members;
         };
@@ -248,7 +249,7 @@ private slots:
         QCOMPARE(asked, std::string("/c/zoo.cfg.dynamic.10000000a"));
         QVERIFY(config->isEnsemble());
         QCOMPARE(config->ensemble.version, std::uint64_t{0x10000000a});
-        QVERIFY(config->ensemble.servers.at(NodeId{2}).observer);
+        QVERIFY(config->ensemble.servers.at(NodeId{2}).isObserver);
         QVERIFY(config->ensemble.text().ends_with("\nversion=10000000a"));
         members = "server.1=a:1:2\ntickTime=5\n";
         QCOMPARE(
@@ -256,7 +257,7 @@ private slots:
             std::string("/c/zoo.cfg.dynamic.10000000a:2: expected server.N, group.N or weight.N, found \"tickTime\""));
         QCOMPARE(parseZooConfig(text + "server.1=a:1:2\n", "zoo.cfg", read).error().message(),
                  std::string("zoo.cfg:4: dynamicConfigFile cannot be combined with server entries in this file"));
-        const ReadFile nothing = [](const std::string& path) -> Result<std::string> {
+        const FileReader nothing = [](const std::string& path) -> Result<std::string> {
             return Error{path, "cannot be read"};
         };
         QCOMPARE(parseZooConfig(text, "zoo.cfg", nothing).error().message(),

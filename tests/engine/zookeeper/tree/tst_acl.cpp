@@ -8,7 +8,7 @@
 namespace tst_acl {
 
 using namespace qs::tree;
-using qs::PasswordHash;
+using qs::PasswordHashAlgorithm;
 
 namespace {
 
@@ -32,9 +32,9 @@ private slots:
     /// The identity that Apache ZooKeeper 3.8.0 stored after `addauth digest alice:secret`.
     void digestOfTheCapturedUser() {
         QCOMPARE(digestIdentity("alice:secret"), std::string("alice:aYXlLOpEooaV1cRAvUL1fp9Qt7E="));
-        QCOMPARE(digestIdentity("alice:secret", PasswordHash::Sha256),
+        QCOMPARE(digestIdentity("alice:secret", PasswordHashAlgorithm::Sha256),
                  std::string("alice:PRHcR5wI47NodzED1kdmwuQgzjlyeTL88tj02dWZvlk="));
-        QCOMPARE(digestIdentity("alice:secret", PasswordHash::Sha512),
+        QCOMPARE(digestIdentity("alice:secret", PasswordHashAlgorithm::Sha512),
                  std::string("alice:ijapT2BpR2dZTtIJMtre6K4Dtksd0AKHZ8aWvn1ddInhq6rzEJEoBCDU5zkYzaIsC/"
                              "Jjoxz149fvz2pBwpt4ag=="));
         QVERIFY(digestIdentity("alice:other") != digestIdentity("alice:secret"));

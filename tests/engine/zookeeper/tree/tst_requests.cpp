@@ -21,25 +21,25 @@ struct Server {
     std::uint32_t counter = 0;
 
     Server() { run(CreateSessionRequest{4000}); }
-    Outcome run(const WriteRequest& request, Identities who = {}, SessionId session = Me) {
+    ApplyOutcome run(const WriteRequest& request, Identities who = {}, SessionId session = Me) {
         Txn txn;
         txn.session = session;
         txn.zxid = Zxid::of(Epoch{1}, ++counter);
         txn.timeMs = nowMs;
-        txn.body = prepare(tree, {session, std::move(who)}, request, rules);
+        txn.body = prepareTxn(tree, {session, std::move(who)}, request, rules);
         return tree.apply(txn);
     }
-    Outcome create(const std::string& path, CreateMode mode = CreateMode::Persistent, std::int64_t ttlMs = -1,
-                   std::string data = "") {
+    ApplyOutcome create(const std::string& path, CreateMode mode = CreateMode::Persistent, std::int64_t ttlMs = -1,
+                        std::string data = "") {
         return run(CreateRequest{path, Data(std::move(data)), *openAcl(), static_cast<std::int32_t>(mode),
-                                 CreateForm::CreateTtl, ttlMs});
+                                 CreateOpcode::CreateTtl, ttlMs});
     }
     MultiRequest::Part part(const std::string& path) const { return CreateRequest{path, Data(""), *openAcl()}; }
 };
 
-std::vector<int> codes(const Outcome& outcome) {
+std::vector<int> codes(const ApplyOutcome& outcome) {
     std::vector<int> out;
-    for (const Outcome& part : outcome.parts)
+    for (const ApplyOutcome& part : outcome.partOutcomes)
         out.push_back(static_cast<int>(part.code));
     return out;
 }
@@ -51,7 +51,8 @@ class TestRequests : public QObject {
 private slots:
     void multiTakesEffectUnderOneZxid() {
         Server s;
-        const Outcome out = s.run(MultiRequest{{s.part("/a"), s.part("/a/b"), SetDataRequest{"/a", Data("x"), 0}}});
+        const ApplyOutcome out =
+            s.run(MultiRequest{{s.part("/a"), s.part("/a/b"), SetDataRequest{"/a", Data("x"), 0}}});
         QCOMPARE(codes(out), (std::vector<int>{0, 0, 0}));
         QVERIFY(s.tree.find("/a")->czxid == s.tree.find("/a/b")->czxid);
         QCOMPARE(out.changes.size(), std::size_t{3});
@@ -62,7 +63,7 @@ private slots:
         Server s;
         s.create("/a");
         const auto digest = s.tree.digest();
-        const Outcome out =
+        const ApplyOutcome out =
             s.run(MultiRequest{{s.part("/a/b"), CheckRequest{"/a", 5}, SetDataRequest{"/a", Data("x"), -1}}});
         QCOMPARE(codes(out), (std::vector<int>{0, -103, -2}));
         QVERIFY(out.code == ErrorCode::Ok);
@@ -73,7 +74,7 @@ private slots:
 
     void failedMultiKeepsOperationsBeforeFailure() {
         Server s;
-        const TxnBody body = prepare(s.tree, {Me, {}}, MultiRequest{{s.part("/a"), DeleteRequest{"/no", -1}}});
+        const TxnBody body = prepareTxn(s.tree, {Me, {}}, MultiRequest{{s.part("/a"), DeleteRequest{"/no", -1}}});
         const auto& parts = std::get<MultiTxn>(body).parts;
         QVERIFY(std::holds_alternative<CreateTxn>(parts[0]));
         QVERIFY(std::holds_alternative<ErrorTxn>(parts[1]));
@@ -190,10 +191,10 @@ private slots:
             s.create(std::string(QuotaRoot) + path);
         }
         const std::string deepest(parentPath(path));
-        QVERIFY(s.create(limitsPath(path)).code == ErrorCode::BadArguments);
-        QVERIFY(s.create(limitsPath("/a")).code == ErrorCode::Ok);
+        QVERIFY(s.create(quotaLimitsPath(path)).code == ErrorCode::BadArguments);
+        QVERIFY(s.create(quotaLimitsPath("/a")).code == ErrorCode::Ok);
         QCOMPARE(s.tree.findQuotaRoot(path), std::string("/a"));
-        QVERIFY(s.create(limitsPath(deepest)).code == ErrorCode::Ok);
+        QVERIFY(s.create(quotaLimitsPath(deepest)).code == ErrorCode::Ok);
         QCOMPARE(s.tree.findQuotaRoot(path + "/b"), deepest);
         QCOMPARE(s.tree.findQuotaRoot(parentPath(deepest)), std::string("/a"));
     }
@@ -211,19 +212,19 @@ private slots:
             if (s.create(path, CreateMode::Persistent, -1, path).code == ErrorCode::Ok) paths.push_back(path);
         }
         MultiRequest quotas;
-        for (std::size_t i = 0; i < MaxNewQuotas; ++i) {
+        for (std::size_t i = 0; i < MaxNewQuotasPerMulti; ++i) {
             s.create(std::string(QuotaRoot) + paths[i]);
-            quotas.parts.push_back(s.part(statsPath(paths[i])));
+            quotas.parts.push_back(s.part(quotaStatsPath(paths[i])));
         }
         const auto txn = std::make_shared<Txn>();
-        txn->body = prepare(s.tree, {Me, {}}, quotas);
-        Tree::IncrementalApply application(s.tree, txn);
+        txn->body = prepareTxn(s.tree, {Me, {}}, quotas);
+        Tree::IncrementalApplier application(s.tree, txn);
         int calls = 1;
         for (; !application.advance(1); ++calls) {
         }
         QVERIFY(calls > 30);
         std::move(application).finish(s.tree);
-        for (std::size_t i = 0; i < MaxNewQuotas; ++i) {
+        for (std::size_t i = 0; i < MaxNewQuotasPerMulti; ++i) {
             QuotaValues real{0, 0};
             s.tree.forEach([&](std::string_view path, const Znode& znode) {
                 if (path != paths[i] && !path.starts_with(paths[i] + "/")) return;
@@ -239,13 +240,13 @@ private slots:
     void limitsNewQuotasPerMulti() {
         Server s;
         MultiRequest many;
-        for (std::size_t i = 0; i <= MaxNewQuotas; ++i) {
+        for (std::size_t i = 0; i <= MaxNewQuotasPerMulti; ++i) {
             s.create("/zookeeper/quota/" + std::to_string(i));
-            many.parts.push_back(s.part(statsPath("/" + std::to_string(i))));
+            many.parts.push_back(s.part(quotaStatsPath("/" + std::to_string(i))));
         }
         QCOMPARE(codes(s.run(many)).back(), static_cast<int>(ErrorCode::BadArguments));
         many.parts.pop_back();
-        QCOMPARE(codes(s.run(many)), std::vector<int>(MaxNewQuotas, 0));
+        QCOMPARE(codes(s.run(many)), std::vector<int>(MaxNewQuotasPerMulti, 0));
     }
 
     void limitsPathLength() {
@@ -300,11 +301,12 @@ private slots:
             std::int32_t below = 0;
             s.tree.forEach([&](std::string_view path, const Znode&) { below += path.starts_with(top + "/"); });
             QVERIFY2(s.tree.descendantCount(top) == below, top.c_str());
-            Tree::PartialCount batch;
+            Tree::PartialDescendantCount batch;
             do {
-                batch = s.tree.countDescendants(top, batch.next, [&](std::string_view) { return rng.chance(2, 3); });
-                below -= batch.znodes;
-            } while (!batch.next.empty());
+                batch =
+                    s.tree.countDescendants(top, batch.resumePath, [&](std::string_view) { return rng.chance(2, 3); });
+                below -= batch.znodeCount;
+            } while (!batch.resumePath.empty());
             QVERIFY2(below == 0, top.c_str());
         }
     }

@@ -26,15 +26,15 @@ struct Server {
     Tree tree;
     std::uint32_t counter = 0;
     Server() { run(CreateSessionRequest{4000}); }
-    Outcome run(const WriteRequest& request, SessionId session = SessionId{Session}) {
+    ApplyOutcome run(const WriteRequest& request, SessionId session = SessionId{Session}) {
         Txn txn;
         txn.session = session;
         txn.zxid = zxid(++counter);
         txn.timeMs = 1000 + counter;
-        txn.body = prepare(tree, {session, {}}, request);
+        txn.body = prepareTxn(tree, {session, {}}, request);
         return tree.apply(txn);
     }
-    Outcome create(const std::string& path, int flags = 0) {
+    ApplyOutcome create(const std::string& path, int flags = 0) {
         return run(CreateRequest{path, Data("d"), *openAcl(), flags});
     }
 };
@@ -130,7 +130,7 @@ private slots:
         s.create("/e1", 1);
         s.create("/e2", 1);
         QVERIFY(s.create("/e1/child").code == ErrorCode::NoChildrenForEphemerals);
-        const Outcome closed = s.run(CloseSessionRequest{});
+        const ApplyOutcome closed = s.run(CloseSessionRequest{});
         QCOMPARE(closed.changes.size(), std::size_t{2});
         QCOMPARE(s.tree.children("/").size(), std::size_t{1});
         QVERIFY(s.create("/late", 1).code == ErrorCode::SessionExpired);

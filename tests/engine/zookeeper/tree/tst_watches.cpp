@@ -79,8 +79,8 @@ private slots:
         QVERIFY(w.remove(A, "/x", WatcherType::AnyWatches));
         QVERIFY(!w.remove(A, "/y", WatcherType::AnyWatches));
         QCOMPARE(w.size(), std::size_t{1});
-        w.remove(B);
-        w.sweep(SIZE_MAX);
+        w.removeConnection(B);
+        w.sweepStaleWatches(SIZE_MAX);
         QCOMPARE(w.size(), std::size_t{0});
     }
 
@@ -96,15 +96,15 @@ private slots:
             if (what == 6) w.fire({ChangeKind::Created, path(), openAcl(), openAcl()});
             if (what == 7) w.fire({ChangeKind::Deleted, path(), openAcl(), openAcl()});
             if (what < 8) continue;
-            w.remove(who);
+            w.removeConnection(who);
             for (int i = 0; i < 4; ++i)
                 QVERIFY(!w.contains(who, "/" + std::to_string(i), WatcherType::AnyWatches));
         }
         for (const std::uint32_t each : {1U, 2U, 3U})
-            w.remove(ConnectionId{each});
-        w.sweep(SIZE_MAX);
+            w.removeConnection(ConnectionId{each});
+        w.sweepStaleWatches(SIZE_MAX);
         QCOMPARE(w.size(), std::size_t{0});
-        QCOMPARE(w.bytes(), std::size_t{0});
+        QCOMPARE(w.memoryUsage(), std::size_t{0});
     }
 
     /// All connections close at once when the leader changes, and no client is served in the meantime.
@@ -119,8 +119,8 @@ private slots:
             w.add(ConnectionId{i}, WatchKind::DataWatch, "/x");
         const double atTheEnd = test::cpuMs();
         for (std::uint32_t i = 1; i <= Leavers; ++i)
-            w.remove(ConnectionId{i});
-        w.sweep(SIZE_MAX);
+            w.removeConnection(ConnectionId{i});
+        w.sweepStaleWatches(SIZE_MAX);
         QVERIFY(test::cpuMs() - atTheEnd < toWatch);
         QCOMPARE(w.size(), std::size_t{100'000});
     }
@@ -130,13 +130,13 @@ private slots:
         for (int i = 0; i < 10; ++i)
             w.add(A, WatchKind::PersistentRecursive, "/" + std::to_string(i));
         w.add(B, WatchKind::DataWatch, "/9");
-        w.remove(A);
-        QCOMPARE(w.sweep(1), WatchTable::bytesFor("/0"));
-        QVERIFY(!w.isSwept());
+        w.removeConnection(A);
+        QCOMPARE(w.sweepStaleWatches(1), WatchTable::estimateBytesFor("/0"));
+        QVERIFY(!w.hasNoStaleWatches());
         QCOMPARE(w.dataWatches().size(), std::size_t{1});
         QCOMPARE(fired(w, ChangeKind::Deleted, "/9"), std::string("2:NodeDeleted /9"));
         w.add(A, WatchKind::DataWatch, "/new");
-        QVERIFY(w.isSwept());
+        QVERIFY(w.hasNoStaleWatches());
         QCOMPARE(w.size(), std::size_t{1});
     }
 
@@ -161,16 +161,16 @@ private slots:
             w.add(ConnectionId{i}, i % 2 == 0 ? WatchKind::DataWatch : WatchKind::Persistent, "/a");
         w.add(B, WatchKind::PersistentRecursive, "/a");
         QCOMPARE(fired(w, ChangeKind::DataChanged, "/a/b"), std::string("2:NodeDataChanged /a/b"));
-        QCOMPARE(w.visits(), std::size_t{3 + 1});
+        QCOMPARE(w.visitCount(), std::size_t{3 + 1});
     }
 
     void noAncestorIsLookedUpForAConnectionWithoutRecursiveWatches() {
         WatchTable w;
         w.add(A, WatchKind::PersistentRecursive, "/");
         w.add(B, WatchKind::DataWatch, "/");
-        const Change change{ChangeKind::DataChanged, "/a/b", openAcl(), nullptr};
+        const TreeChange change{ChangeKind::DataChanged, "/a/b", openAcl(), nullptr};
         QVERIFY(w.fire(change, {B}).empty());
-        QCOMPARE(w.visits(), std::size_t{1});
+        QCOMPARE(w.visitCount(), std::size_t{1});
         QCOMPARE(w.fire(change, {A}).size(), std::size_t{1});
     }
 

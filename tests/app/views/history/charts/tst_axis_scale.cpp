@@ -49,7 +49,7 @@ private slots:
         QFETCH(double, seconds);
         QFETCH(int, maxSteps);
         QTEST(niceStep(seconds, maxSteps), "step");
-        QTEST(decimalsOf(niceStep(seconds, maxSteps)), "decimals");
+        QTEST(decimalPlacesFor(niceStep(seconds, maxSteps)), "decimals");
     }
 
     void lastMinuteScrollsAndWholeRunGrows() {
@@ -68,7 +68,7 @@ private slots:
         window.zoom(0.5, s(25), s(100));
         QCOMPARE(window.span(s(100)), (TimeSpan{VirtualTime::ofMs(12'500), VirtualTime::ofMs(62'500)}));
         QCOMPARE(window.span(s(500)), (TimeSpan{VirtualTime::ofMs(12'500), VirtualTime::ofMs(62'500)}));
-        window.reset();
+        window.resetZoom();
         QCOMPARE(window.mode(), TimeWindow::Mode::WholeRun);
     }
 
@@ -85,7 +85,7 @@ private slots:
 
     void clampsPanToRun() {
         TimeWindow window;
-        window.select(s(30), s(20), s(100));
+        window.zoomToRange(s(30), s(20), s(100));
         QCOMPARE(window.span(s(100)), (TimeSpan{s(20), s(30)}));
         window.pan(-10, s(100));
         QCOMPARE(window.span(s(100)), (TimeSpan{s(0), s(10)}));

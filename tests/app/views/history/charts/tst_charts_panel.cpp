@@ -80,7 +80,7 @@ struct Fixture {
                           Qt::NoScrollPhase, false);
         QApplication::sendEvent(plot().viewport(), &event);
     }
-    double length() { return double(panel->span().length().us) / 1e6; }
+    double length() { return double(panel->visibleSpan().length().us) / 1e6; }
 };
 
 }  // namespace
@@ -119,14 +119,14 @@ private slots:
         QCOMPARE(f.length(), 60.0);
         f.wheel(120, {}, f.at(70));
         QVERIFY(std::abs(f.length() - 42) < 0.01);
-        QVERIFY(std::abs(f.plot().secondAt(f.at(70)) - 70) < 0.5);
+        QVERIFY(std::abs(f.plot().timeInSecondsAt(f.at(70)) - 70) < 0.5);
         QTest::keyClick(&f.plot(), Qt::Key_Plus);
         QVERIFY(f.length() < 30);
-        const VirtualTime from = f.panel->span().from;
+        const VirtualTime from = f.panel->visibleSpan().from;
         QTest::keyClick(&f.plot(), Qt::Key_Left);
-        QVERIFY(f.panel->span().from < from);
+        QVERIFY(f.panel->visibleSpan().from < from);
         f.wheel(-120, Qt::ShiftModifier, f.at(70));
-        QVERIFY(f.panel->span().from >= from);
+        QVERIFY(f.panel->visibleSpan().from >= from);
         QTest::keyClick(&f.plot(), Qt::Key_0);
         QCOMPARE(f.length(), 60.0);
     }
@@ -152,39 +152,39 @@ private slots:
     void pausedChartsIgnoreNewRecords() {
         Fixture f;
         QTest::mouseClick(f.panel->findChild<QToolButton*>(u"chartsPause"_s), Qt::LeftButton);
-        const TimeSpan before = f.panel->span();
+        const TimeSpan before = f.panel->visibleSpan();
         const QString heading = f.chart(u"throughput"_s)->heading();
         f.b.add(s(500), 1, trace::TimerFired{trace::TimerKind::LeaderTick});
         f.index.append(f.b.take());
         f.panel->refreshNow();
-        QCOMPARE(f.panel->span(), before);
+        QCOMPARE(f.panel->visibleSpan(), before);
         QCOMPARE(f.chart(u"throughput"_s)->heading(), heading);
         QTest::mouseClick(f.panel->findChild<QToolButton*>(u"chartsPause"_s), Qt::LeftButton);
-        QVERIFY(f.panel->span().to > s(400));
+        QVERIFY(f.panel->visibleSpan().to > s(400));
     }
 
     void curvesMatchRecordedActivity() {
         Fixture f;
         const Activity& activity = f.index.activity();
         const TimeSpan span{s(0), s(100)};
-        const auto throughput = contentOf(ChartKind::Throughput, activity, span, s(100)).curves.first().points;
+        const auto throughput = chartContentOf(ChartKind::Throughput, activity, span, s(100)).curves.first().points;
         QVERIFY(throughput.contains(QPointF(61, 1.0)));
-        const auto latency = contentOf(ChartKind::Latency, activity, span, s(100));
+        const auto latency = chartContentOf(ChartKind::Latency, activity, span, s(100));
         QCOMPARE(latency.curves.size(), 3);
         QCOMPARE(latency.curves.last().name, u"p99"_s);
         QCOMPARE(latency.curves.last().points.last().y(), 20.0);
-        const auto lag = contentOf(ChartKind::Lag, activity, span, s(100));
+        const auto lag = chartContentOf(ChartKind::Lag, activity, span, s(100));
         QCOMPARE(lag.curves[0].points.last().y(), 0.0);
         QCOMPARE(lag.curves[1].points.last().y(), 98.0);
         for (const ChartKind kind : ChartKinds) {
-            for (const Curve& curve : contentOf(kind, activity, span, s(100)).curves)
-                QVERIFY(curve.points.size() <= MaxPoints);
+            for (const Curve& curve : chartContentOf(kind, activity, span, s(100)).curves)
+                QVERIFY(curve.points.size() <= MaxCurvePoints);
         }
     }
 
     void availabilityLanesAreContiguousAndShowDowntime() {
         Fixture f;
-        const auto content = contentOf(ChartKind::Availability, f.index.activity(), {s(0), s(100)}, s(100));
+        const auto content = chartContentOf(ChartKind::Availability, f.index.activity(), {s(0), s(100)}, s(100));
         QCOMPARE(content.lanes.size(), 3);
         for (const ServiceLane& lane : content.lanes) {
             double reached = 0;
@@ -194,14 +194,14 @@ private slots:
             }
             QCOMPARE(reached, 100.0);
         }
-        QCOMPARE(content.lanes[0].intervals.last().service, Service::Serving);
-        QCOMPARE(content.lanes[2].intervals.last().service, Service::Down);
+        QCOMPARE(content.lanes[0].intervals.last().service, ServiceState::Serving);
+        QCOMPARE(content.lanes[2].intervals.last().service, ServiceState::Down);
         QCOMPARE(content.lanes[2].intervals.last().from, 45.0);
     }
 
     void mergesOverlappingFaults() {
         Fixture f;
-        const auto faults = faultsIn(f.index.activity(), {s(0), s(100)}, s(100));
+        const auto faults = faultBandsIn(f.index.activity(), {s(0), s(100)}, s(100));
         QCOMPARE(faults.size(), 2);
         const auto stretches = mergeFaultBands(faults);
         QCOMPARE(stretches.size(), 1);
@@ -227,7 +227,7 @@ private slots:
         TimeChart chart(ChartKind::Latency);
         const auto put = [&chart](double value) {
             ChartContent content;
-            content.empty = false;
+            content.isEmpty = false;
             for (const QString& name : {u"p50"_s, u"p90"_s, u"p99"_s})
                 content.curves.append({name, name, {CurveStyle::Kind::Request, 0}, {{1, value}}});
             chart.setContent(content, {}, {s(0), s(10)});
@@ -245,7 +245,7 @@ private slots:
 
     void csvCoversWholeRunWithOneLinePerBucket() {
         Fixture f;
-        const QByteArrayList lines = csvOf(f.index.activity(), s(100)).split('\n');
+        const QByteArrayList lines = activityToCsv(f.index.activity(), s(100)).split('\n');
         QCOMPARE(lines.size(), 400 + 2);
         QVERIFY(lines.first().startsWith("begin_s,width_s,committed,"));
         QCOMPARE(lines.first().count(','), 10 + 3 * 3);
@@ -271,7 +271,7 @@ private slots:
         f.panel->saveCsv(folder.filePath(u"run.csv"_s));
         QFile csv(folder.filePath(u"run.csv"_s));
         QVERIFY(csv.open(QIODevice::ReadOnly));
-        QCOMPARE(csv.readAll(), csvOf(f.index.activity(), f.index.live().now()));
+        QCOMPARE(csv.readAll(), activityToCsv(f.index.activity(), f.index.liveState().now()));
         f.panel->saveCsv(folder.filePath(u"missing/run.csv"_s));
         QCOMPARE(notices.size(), 3);
         QVERIFY(notices.last().first().toString().contains(u"Could not save"_s));

@@ -11,8 +11,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const Vocabulary& vocabulary() {
-    static const Vocabulary out{{u"1"_s, u"2"_s, u"3"_s}, {u"ada"_s}, {u"/app"_s, u"/app/x"_s, u"/zoo"_s}};
+const CompletionVocabulary& vocabulary() {
+    static const CompletionVocabulary out{{u"1"_s, u"2"_s, u"3"_s}, {u"ada"_s}, {u"/app"_s, u"/app/x"_s, u"/zoo"_s}};
     return out;
 }
 
@@ -70,7 +70,7 @@ private slots:
     }
 
     void offersOnlyWordsOfCurrentProtocol() {
-        Vocabulary paxos = vocabulary();
+        CompletionVocabulary paxos = vocabulary();
         paxos.protocol = qs::Protocol::Paxos;
         QCOMPARE(completionsOf(u"hold PRO"_s, 8, paxos).candidates,
                  (QStringList{u"PROMISE"_s, u"proposers->"_s, u"proposers<->"_s}));
@@ -89,7 +89,7 @@ private slots:
 
     void completesOnlyWordAtCursor() {
         const Completions found = completionsOf(u"kill lea 2"_s, 8, vocabulary());
-        QCOMPARE(found.from, qsizetype{5});
+        QCOMPARE(found.wordStart, qsizetype{5});
         QCOMPARE(found.candidates, QStringList{u"leader"_s});
     }
 };

@@ -35,7 +35,8 @@ private slots:
         append(1, "ond\n");
         QCOMPARE(read(), u"first\nsecond"_s);
         append(1, "third\n");
-        QTRY_COMPARE(view()->toPlainText(), u"first\nsecond\nthird"_s);  // the panel also reads without readNow()
+        QTRY_COMPARE(view()->toPlainText(),
+                     u"first\nsecond\nthird"_s);  // the panel also reads without readNewLogOutput()
     }
 
     void filtersLines() {
@@ -85,7 +86,7 @@ private:
     QString log(int server) const { return m_folder->filePath(u"%1/log"_s.arg(server)); }
     QPlainTextEdit* view() { return m_panel->findChild<QPlainTextEdit*>(u"serverLogView"_s); }
     QString read() {
-        m_panel->readNow();
+        m_panel->readNewLogOutput();
         return view()->toPlainText();
     }
     void append(int server, const QByteArray& bytes) {

@@ -26,9 +26,9 @@ private slots:
         BandIndex band(b.run.index.records(), b.run.index.intervals(), b.run.index.membership());
         const auto bars = [&](const std::string& path) {
             band.readNewRecords();
-            return holderBarsOf(path, band, b.run.index, b.run.clients);
+            return lockHolderBarsOf(path, band, b.run.index, b.run.clients);
         };
-        const std::vector<HolderBar> whileIsolated = bars("/");
+        const std::vector<LockHolderBar> whileIsolated = bars("/");
         QCOMPARE(whileIsolated.size(), std::size_t{3});
         QCOMPARE(whileIsolated[1].label, u"zoe may be unaware"_s);
         QVERIFY(!whileIsolated[0].isStale && whileIsolated[1].isStale && !whileIsolated[2].isStale);
@@ -36,7 +36,7 @@ private slots:
         QCOMPARE(whileIsolated[1].right, whileIsolated[2].right);
         b.executeCommand("heal all");
         b.pass(30'000);
-        const std::vector<HolderBar> afterHeal = bars("/");
+        const std::vector<LockHolderBar> afterHeal = bars("/");
         QCOMPARE(afterHeal.size(), std::size_t{3});
         QVERIFY(afterHeal[1].isStale && afterHeal[1].right < afterHeal[2].right);
         QVERIFY(bars("/other").empty());

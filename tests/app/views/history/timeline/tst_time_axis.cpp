@@ -28,15 +28,15 @@ private slots:
         fill(records, 1000);
         TimeAxis axis(records);
         axis.setWidth(800);
-        axis.setEnd(VirtualTime::ofMs(10'000));
+        axis.setEndTime(VirtualTime::ofMs(10'000));
         for (const AxisMode mode : {AxisMode::Time, AxisMode::Events}) {
             axis.setMode(mode);
             axis.zoom(3, 100);
             for (const std::uint64_t seq : {2u, 17u, 500u, 999u}) {
                 const double pixel = axis.pixelOf(records.at(seq));
                 QCOMPARE(axis.timeAt(pixel).us, records.at(seq).at.us);
-                QCOMPARE(axis.firstAt(pixel), seq);
-                QCOMPARE(axis.firstAt(pixel + 0.01), seq + 1);
+                QCOMPARE(axis.firstSeqAt(pixel), seq);
+                QCOMPARE(axis.firstSeqAt(pixel + 0.01), seq + 1);
             }
         }
     }
@@ -46,7 +46,7 @@ private slots:
         fill(records, 1000);
         TimeAxis axis(records);
         axis.setWidth(800);
-        axis.setEnd(VirtualTime::ofMs(10'000));
+        axis.setEndTime(VirtualTime::ofMs(10'000));
         axis.scrollTo(3000);
         const VirtualTime before = axis.timeAt(axis.left() + 250);
         axis.zoom(2.5, 250);
@@ -58,8 +58,8 @@ private slots:
         fill(records, 1000);
         TimeAxis axis(records);
         axis.setWidth(800);
-        axis.setEnd(VirtualTime::ofMs(10'000));
-        axis.fit();
+        axis.setEndTime(VirtualTime::ofMs(10'000));
+        axis.zoomToFit();
         QVERIFY(axis.length() + TimeAxis::EndMargin <= 800.5);
         axis.zoom(0.01, 0);
         QVERIFY(axis.length() + TimeAxis::EndMargin >= 799.5);
@@ -71,11 +71,11 @@ private slots:
         RecordStore records;
         TimeAxis axis(records);
         axis.setWidth(300);
-        axis.fit();
-        QCOMPARE(axis.firstAt(10), std::uint64_t{1});
+        axis.zoomToFit();
+        QCOMPARE(axis.firstSeqAt(10), std::uint64_t{1});
         QCOMPARE(axis.timeAt(10).us, 0);
         axis.setMode(AxisMode::Events);
-        QCOMPARE(axis.firstAt(10), std::uint64_t{1});
+        QCOMPARE(axis.firstSeqAt(10), std::uint64_t{1});
         QCOMPARE(axis.timeAt(10).us, 0);
     }
 };

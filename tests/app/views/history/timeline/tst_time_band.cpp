@@ -38,7 +38,7 @@ protected:
 
 struct Fixture {
     sim::Simulator simulator;
-    TraceIndex index{simulator.setting()};
+    TraceIndex index{simulator.ensembleSettings()};
     ViewState state;
     CountedBand band{index, state};
 
@@ -49,7 +49,7 @@ struct Fixture {
         runFor(3000);
         QObject::connect(&state, &ViewState::cursorChanged, &band, [this] {
             if (!state.cursor()) return index.goLive();
-            if (state.cursor()->record != 0) return index.seekToRecord(state.cursor()->record);
+            if (state.cursor()->recordSeq != 0) return index.seekToRecord(state.cursor()->recordSeq);
             index.seekToTime(state.cursor()->time);
         });
     }
@@ -62,7 +62,7 @@ struct Fixture {
         if (!result) qFatal("%s", text.c_str());
         runFor(300);
     }
-    const std::vector<BandEvent>& stops() const { return band.band().events(); }
+    const std::vector<BandEvent>& stops() const { return band.bandIndex().events(); }
     int count(Kind kind) const { return static_cast<int>(std::ranges::count(stops(), kind, &BandEvent::kind)); }
     QPoint pointOf(const BandEvent& stop) const { return {static_cast<int>(band.pixelOf(stop.at)), band.height() / 4}; }
 };
@@ -76,7 +76,7 @@ private slots:
     void chosenValueLabelStartsWithChosen() {
         sim::SimulatorConfig paxos;
         paxos.protocol = Protocol::Paxos;
-        paxos.paxos.rules = PaxosRules::withSeparateRoles(2, 3, 1);
+        paxos.paxosSettings.rules = PaxosRules::withSeparateRoles(2, 3, 1);
         Fixture b(paxos);
         b.execute("propose P1 tea");
         const auto chosen = std::ranges::find(b.stops(), Kind::Committed, &BandEvent::kind);
@@ -102,7 +102,7 @@ private slots:
     void twoChosenValuesGetSeparateMarks() {
         sim::SimulatorConfig paxos;
         paxos.protocol = Protocol::Paxos;
-        paxos.variant = paxos.paxos.rules.variant = ProtocolVariant::IgnoreAccepted;
+        paxos.variant = paxos.paxosSettings.rules.variant = ProtocolVariant::IgnoreAccepted;
         Fixture b(paxos);
         const auto isWanted = [&](const InFlightMessage& flight, const std::string& move) {
             const trace::Tables& tables = b.index.tables();
@@ -117,8 +117,9 @@ private slots:
             const auto found =
                 std::ranges::find_if(flights, [&](const auto& each) { return isWanted(each.second, move); });
             const command::Command next =
-                found == flights.end() ? command::parse(move).value()
-                                       : deliverCommand(found->second.from, found->second.message, found->second.sent);
+                found == flights.end()
+                    ? command::parse(move).value()
+                    : deliverCommand(found->second.from, found->second.message, found->second.sentSeq);
             QVERIFY(b.simulator.execute(next, trace::CommandSource::User).ok());
             b.simulator.runUntil(b.simulator.now());
             b.simulator.settle();
@@ -128,7 +129,7 @@ private slots:
         const auto first = std::ranges::find(b.stops(), Kind::Committed, &BandEvent::kind);
         QVERIFY(std::next(first)->x - first->x > 100);  // each has space for its label
         const auto newest = std::ranges::find(b.stops().rbegin(), b.stops().rend(), Kind::Committed, &BandEvent::kind);
-        QVERIFY(b.band.band().length() - newest->x < BandIndex::TailWidth);  // no time has passed since
+        QVERIFY(b.band.bandIndex().length() - newest->x < BandIndex::TailWidth);  // no time has passed since
     }
 
     /// The ballots of two proposers overlap, so each gets its own lane. With manual delivery no time passes, but the
@@ -142,12 +143,12 @@ private slots:
             b.simulator.settle();
             b.index.append(b.simulator.takeBatch());
         }
-        const auto& spans = b.band.band().leaderSpans();
+        const auto& spans = b.band.bandIndex().leaderSpans();
         QCOMPARE(spans.size(), std::size_t{3});
         QVERIFY(spans[1].lane != spans[2].lane);
         QVERIFY(spans[1].until.isNever() && spans[2].until.isNever());
-        QVERIFY(b.stops()[spans[1].startEvent].at == b.stops()[spans[2].startEvent].at);
-        QVERIFY(b.stops()[spans[2].startEvent].x - b.stops()[spans[1].startEvent].x > 20);
+        QVERIFY(b.stops()[spans[1].startEventIndex].at == b.stops()[spans[2].startEventIndex].at);
+        QVERIFY(b.stops()[spans[2].startEventIndex].x - b.stops()[spans[1].startEventIndex].x > 20);
         b.execute("release all");
         b.runFor(3000);
         QVERIFY(!spans[1].until.isNever());
@@ -156,7 +157,7 @@ private slots:
     void showsLeadersAndCommits() {
         Fixture b;
         const NodeId first = b.simulator.leader();
-        QVERIFY(b.band.band().leaderSpans().back().leader == first);
+        QVERIFY(b.band.bandIndex().leaderSpans().back().leader == first);
         b.execute("client x at all");
         QCOMPARE(b.count(Kind::Committed), 0);  // opening a session changes no znode
         b.execute("client x: create /hello a");
@@ -164,7 +165,7 @@ private slots:
         QCOMPARE(b.count(Kind::Committed), 2);
         b.execute("kill leader");
         b.runFor(5000);
-        const auto& spans = b.band.band().leaderSpans();
+        const auto& spans = b.band.bandIndex().leaderSpans();
         QVERIFY(spans.back().leader == b.simulator.leader());
         QVERIFY(spans.back().epoch > Epoch{1});
         QVERIFY(!spans[spans.size() - 2].leader);
@@ -178,7 +179,7 @@ private slots:
         Fixture b;
         b.execute("cut 1,2<->3,4,5");
         QCOMPARE(b.count(Kind::Fault), 1);
-        QCOMPARE(b.stops().back().sides, (std::vector{3, 2}));
+        QCOMPARE(b.stops().back().sideSizes, (std::vector{3, 2}));
         b.execute("heal all");
         QCOMPARE(b.count(Kind::Recovered), 1);
     }
@@ -225,7 +226,7 @@ private slots:
         b.execute("client dan: create /hello a");
         b.runFor(3000);
         QCOMPARE(b.count(Kind::Refused), 1);
-        QCOMPARE(b.count(Kind::Unknown), 0);
+        QCOMPARE(b.count(Kind::OutcomeUnknown), 0);
     }
 
     /// A session that expires and loses its lock is marked. A session that is closed normally is not.
@@ -235,12 +236,12 @@ private slots:
         b.execute("client x at " + node);
         b.execute("client x: create -e /lock");
         b.execute("client x: close");
-        QCOMPARE(b.count(Kind::Expired), 0);
+        QCOMPARE(b.count(Kind::SessionExpired), 0);
         b.execute("client y at " + node);
         b.execute("client y: create -e /lock");
         b.execute("cut " + node + "<->all");
         b.runFor(20'000);
-        QCOMPARE(b.count(Kind::Expired), 1);
+        QCOMPARE(b.count(Kind::SessionExpired), 1);
     }
 
     void marksClientFaults() {
@@ -284,11 +285,12 @@ private slots:
         fresh.resize(b.band.size());
         fresh.show();
         QVERIFY(QTest::qWaitForWindowExposed(&fresh));
-        QCOMPARE(b.stops().size(), fresh.band().events().size());
+        QCOMPARE(b.stops().size(), fresh.bandIndex().events().size());
         for (std::size_t i = 0; i < b.stops().size(); ++i)
-            QVERIFY(std::abs(b.stops()[i].x - fresh.band().events()[i].x) < 0.01);
-        for (std::size_t i = 0; i < fresh.band().leaderSpans().size(); ++i)
-            QCOMPARE(b.band.band().leaderSpans()[i].startEvent, fresh.band().leaderSpans()[i].startEvent);
+            QVERIFY(std::abs(b.stops()[i].x - fresh.bandIndex().events()[i].x) < 0.01);
+        for (std::size_t i = 0; i < fresh.bandIndex().leaderSpans().size(); ++i)
+            QCOMPARE(b.band.bandIndex().leaderSpans()[i].startEventIndex,
+                     fresh.bandIndex().leaderSpans()[i].startEventIndex);
     }
 
     /// Consecutive writes share a mark so that they do not push everything else out of view.
@@ -313,7 +315,7 @@ private slots:
         b.runFor(20'000);
         b.execute("client x: set /hello b");
         b.runFor(2000);
-        const BandIndex& band = b.band.band();
+        const BandIndex& band = b.band.bandIndex();
         const VirtualTime end = b.simulator.now();
         double before = -1;
         for (std::int64_t us = 0; us <= end.us; us += 100'000) {
@@ -324,7 +326,7 @@ private slots:
             QVERIFY2(std::abs(back.us - us) <= 50, qPrintable(QString::number(back.us - us)));
         }
         for (std::size_t i = 1; i < b.stops().size(); ++i)
-            QVERIFY(b.stops()[i].x - b.stops()[i - 1].x <= BandIndex::MaxGap);
+            QVERIFY(b.stops()[i].x - b.stops()[i - 1].x <= BandIndex::MaxEventSpacing);
     }
 
     void clickMovesCursorAndDoubleClickOpensSequenceDiagram() {
@@ -336,7 +338,7 @@ private slots:
         const BandEvent written = b.stops().back();
         QTest::mouseClick(&b.band, Qt::LeftButton, {}, b.pointOf(written));
         QVERIFY(b.state.cursor());
-        QCOMPARE(b.state.cursor()->record, quint64{written.seq});
+        QCOMPARE(b.state.cursor()->recordSeq, quint64{written.lastSeq});
         QTest::mouseClick(&b.band, Qt::LeftButton, {}, {b.band.width() - 4, 60});
         QVERIFY(!b.state.cursor());
         // Mimic the window system, which delivers the second press as a double-click event. QTest would send both.
@@ -357,9 +359,9 @@ private slots:
         const QSignalSpy lanes(&b.band, &TimeBand::diagramRequested);
         const std::vector<BandEvent> stops = b.stops();
         QTest::keyClick(&b.band, Qt::Key_Left);
-        QCOMPARE(b.state.cursor()->record, quint64{stops.back().seq});
+        QCOMPARE(b.state.cursor()->recordSeq, quint64{stops.back().lastSeq});
         QTest::keyClick(&b.band, Qt::Key_Left);
-        QCOMPARE(b.state.cursor()->record, quint64{stops[stops.size() - 2].seq});
+        QCOMPARE(b.state.cursor()->recordSeq, quint64{stops[stops.size() - 2].lastSeq});
         QTest::keyClick(&b.band, Qt::Key_Right);
         QTest::keyClick(&b.band, Qt::Key_Right);
         QVERIFY(!b.state.cursor());

@@ -20,14 +20,15 @@ private slots:
         const auto two = b.add({}, 1, b.message(3, MessageKind::Ack, {}, VirtualTime::ofMs(9)));
         records.append(b.take());
         timeline.readNewRecords();
-        QCOMPARE(timeline.inFlight(), (std::vector<std::uint32_t>{1, 2}));
+        QCOMPARE(timeline.inFlightMessages(), (std::vector<std::uint32_t>{1, 2}));
         const auto got = b.add(VirtualTime::ofMs(9), 2, trace::MessageReceived{one, NodeId{1}, MessageKind::Ack, {}});
-        const auto lost = b.add(VirtualTime::ofMs(9), 3, trace::MessageDropped{two, trace::DropReason::Lost});
+        const auto lost =
+            b.add(VirtualTime::ofMs(9), 3, trace::MessageDropped{two, trace::DropReason::DroppedByCommand});
         records.append(b.take());
         QCOMPARE(timeline.readNewRecords(), one);  // the first record that changed: message `one` has ended
-        QCOMPARE(timeline.endOf(one), got);
-        QCOMPARE(timeline.endOf(two), lost);
-        QVERIFY(timeline.inFlight().empty());
+        QCOMPARE(timeline.messageEndSeq(one), got);
+        QCOMPARE(timeline.messageEndSeq(two), lost);
+        QVERIFY(timeline.inFlightMessages().empty());
     }
 
     void tracksInFlightMessagesPerChunk() {
@@ -66,7 +67,7 @@ private slots:
             QCOMPARE(timeline.laneOf(records.at(records.size())), std::size_t{5 - i % 2});
         }
         QCOMPARE(timeline.lanes().size(), std::size_t{6});
-        QCOMPARE(timeline.countBefore(5, records.size() + 1)[static_cast<std::size_t>(RecordCategory::Client)],
+        QCOMPARE(timeline.categoryCountsBefore(5, records.size() + 1)[static_cast<std::size_t>(RecordCategory::Client)],
                  static_cast<std::uint32_t>(Sessions / 2 * (TimelineIndex::BlockSize - 1)));
     }
 
@@ -89,15 +90,15 @@ private slots:
         QVERIFY(!stretches[5].alive);
         QCOMPARE(timeline.faults().size(), std::size_t{3});
         QCOMPARE(timeline.faults()[0].endAt.ms(), 4);
-        QCOMPARE(timeline.faults()[1].end, std::uint64_t{0});
+        QCOMPARE(timeline.faults()[1].endSeq, std::uint64_t{0});
         b.add(VirtualTime::ofMs(9), 0, trace::LinkChanged{NodeId{1}, NodeId{2}, trace::LinkState::Up});
         records.append(b.take());
         QCOMPARE(timeline.readNewRecords(), std::uint64_t{5});
         QCOMPARE(timeline.faults()[1].endAt.ms(), 9);
-        QCOMPARE(timeline.faults()[2].end, std::uint64_t{0});
+        QCOMPARE(timeline.faults()[2].endSeq, std::uint64_t{0});
     }
 
-    /// countBefore() sums whole blocks. The result must equal a record-by-record count.
+    /// categoryCountsBefore() sums whole blocks. The result must equal a record-by-record count.
     void countsMatchReferenceImplementation() {
         test::IndexedRecords records;
         TimelineIndex timeline(records, records.intervals, Membership::ofSize(3, 0));
@@ -122,7 +123,7 @@ private slots:
                 if (sent && sent->kind == MessageKind::Ack) ++want[Message];
                 if (!sent) ++want[Transaction];
             }
-            QCOMPARE(timeline.countBefore(timeline.laneOf(NodeId{2}), end), want);
+            QCOMPARE(timeline.categoryCountsBefore(timeline.laneOf(NodeId{2}), end), want);
         }
     }
 

@@ -45,7 +45,7 @@ private slots:
         QVERIFY(QTest::qWaitForWindowExposed(m_panel.get()));
         test::Batches b;
         m_index->append(sampleBatch(b));
-        view().fit();
+        view().zoomToFit();
     }
     void cleanup() { m_panel.reset(); }
 
@@ -98,7 +98,7 @@ private slots:
         QCOMPARE(m_state->cursor(), std::optional(Cursor{VirtualTime::ofMs(400), 7}));
         m_state->selectRecord(4);
         QTest::keyClick(&view(), Qt::Key_Return);
-        QCOMPARE(m_state->cursor()->record, quint64{4});
+        QCOMPARE(m_state->cursor()->recordSeq, quint64{4});
     }
 
     void hiddenKindsAreNotHit() {
@@ -155,7 +155,7 @@ private slots:
         later.endTime = VirtualTime::ofMs(700);
         m_index->append(later);
         m_panel->show();
-        QVERIFY(view().timeline().stateSpans(NodeId{3}).back().alive);
+        QVERIFY(view().timelineIndex().stateSpans(NodeId{3}).back().alive);
         QCOMPARE(view().axis().timeAt(view().axis().length()).ms(), 700);
     }
 
@@ -172,7 +172,7 @@ private slots:
         m_state->selectRecord(2 * TimelineIndex::ChunkSize);
         QVERIFY(!m_panel->grab().isNull());
         m_panel->show();
-        QVERIFY(view().timeline().inFlightAtChunkOf(2 * TimelineIndex::ChunkSize).empty());
+        QVERIFY(view().timelineIndex().inFlightAtChunkOf(2 * TimelineIndex::ChunkSize).empty());
     }
 
     /// A cached strip must look the same as a newly painted one.
@@ -193,7 +193,7 @@ private slots:
             batch.endTime = at;
             m_index->append(batch);
         }
-        view().fit();
+        view().zoomToFit();
         view().zoomBy(1.7);
         const QImage cached = view().viewport()->grab().toImage();
         view().setTheme(lightTheme());  // drops all cached strips

@@ -20,7 +20,7 @@ private slots:
             "scenario \"x\"\nensemble paxos backoff=none\nhold P1->A3\npropose P1 tea\nexpect chosen tea\nkill P1\n"
             "hold ACCEPT P2->all\npropose P2 coffee\nwait 100ms\n";
         scenario::Runner runner(scenario::expandBranches(scenario::parse(steps, "test").value()).front());
-        TraceIndex index(runner.simulator().setting());
+        TraceIndex index(runner.simulator().ensembleSettings());
         BallotTable table(index);
         QAbstractItemModelTester tester(&table);
         QCOMPARE(table.columnCount(), 0);
@@ -37,9 +37,9 @@ private slots:
         QCOMPARE(row(0), (QStringList{u"A1"_s, u"tea"_s, u"promised"_s}));
         QCOMPARE(row(2), (QStringList{u"A3"_s, QString(), u"promised"_s}));
         QCOMPARE(table.headerData(0, Qt::Horizontal).toString(), u"1.1 chosen"_s);
-        const std::uint64_t vote = table.recordOf(table.index(1, 0));
+        const std::uint64_t vote = table.recordSeqOf(table.index(1, 0));
         QVERIFY(trace::as<trace::ValueAccepted>(index.records().at(vote)));
-        QCOMPARE(table.recordOf(table.index(2, 0)), std::uint64_t{0});
+        QCOMPARE(table.recordSeqOf(table.index(2, 0)), std::uint64_t{0});
         index.seekToRecord(vote);
         table.refresh();
         QCOMPARE(table.columnCount(), 1);

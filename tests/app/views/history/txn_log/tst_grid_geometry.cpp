@@ -12,8 +12,8 @@ GridGeometry grid(int scrollX = 0) {
     GridGeometry g;
     g.metrics = {100, 40, 20, 25, 30};
     g.viewport = {700, 200};
-    g.rows = 3;
-    g.columns = 1'000'000;
+    g.rowCount = 3;
+    g.columnCount = 1'000'000;
     g.scrollX = scrollX;
     return g;
 }
@@ -33,12 +33,12 @@ private slots:
         QFETCH(int, scroll);
         const GridGeometry g = grid(scroll);
         const auto [first, last] = g.visibleColumns();
-        QVERIFY(first < last && last <= g.columns);
+        QVERIFY(first < last && last <= g.columnCount);
         int found = 0;
         for (std::size_t column = first; column < last; ++column) {
-            for (std::size_t row = 0; row < g.rows; ++row) {
+            for (std::size_t row = 0; row < g.rowCount; ++row) {
                 const QPoint center = g.cellRect({row, column}).center();
-                if (!g.body().contains(center)) continue;
+                if (!g.bodyRect().contains(center)) continue;
                 QCOMPARE(g.cellAt(center), std::optional(GridCell{row, column}));
                 ++found;
             }
@@ -52,17 +52,17 @@ private slots:
         QVERIFY(!g.cellAt({300, 10}));
         QVERIFY(!g.cellAt({300, 190}));
         QVERIFY(!g.cellAt({300, 40 + 3 * 25 + 5}));
-        g.columns = 2;
+        g.columnCount = 2;
         QVERIFY(!g.cellAt({100 + 61, 50}));
         QCOMPARE(g.maxScrollX(), 0);
     }
 
     void scrollsNoFurtherThanNeeded() {
         const GridGeometry g = grid(300);
-        QCOMPARE(g.scrolledTo({0, 15}), QPoint(300, 0));
-        QCOMPARE(g.scrolledTo({0, 2}), QPoint(60, 0));
-        QCOMPARE(g.scrolledTo({0, 40}), QPoint(41 * 30 - 600, 0));
-        QCOMPARE(g.scrolledTo({0, 999'999}), QPoint(g.maxScrollX(), 0));
+        QCOMPARE(g.scrollPositionFor({0, 15}), QPoint(300, 0));
+        QCOMPARE(g.scrollPositionFor({0, 2}), QPoint(60, 0));
+        QCOMPARE(g.scrollPositionFor({0, 40}), QPoint(41 * 30 - 600, 0));
+        QCOMPARE(g.scrollPositionFor({0, 999'999}), QPoint(g.maxScrollX(), 0));
     }
 
     void zoomKeepsCellUnderMouse() {

@@ -49,7 +49,7 @@ struct Fixture {
         std::uint64_t last = 0;
         for (int n = 1; n <= 2; ++n) {
             batches.add(at, n, trace::TxnLogged{txn, zxid});
-            last = batches.add(at, n, trace::Persisted{trace::DurableKind::Txn, {}, txn, zxid});
+            last = batches.add(at, n, trace::Persisted{trace::PersistedKind::Txn, {}, txn, zxid});
         }
         flush();
         return last;
@@ -110,7 +110,7 @@ private slots:
         const TxnRef txn{2};
         f.batches.add(VirtualTime::ofMs(20), 1, trace::Proposed{txn, opening.zxid});
         f.batches.add(VirtualTime::ofMs(20), 1, trace::TxnLogged{txn, opening.zxid});
-        f.batches.add(VirtualTime::ofMs(20), 1, trace::Persisted{trace::DurableKind::Txn, {}, txn, opening.zxid});
+        f.batches.add(VirtualTime::ofMs(20), 1, trace::Persisted{trace::PersistedKind::Txn, {}, txn, opening.zxid});
         f.flush();
         const QImage image = f.grid.viewport()->grab().toImage();
         const auto darkest = [&](std::size_t column) {
@@ -178,9 +178,9 @@ private slots:
         QCOMPARE(heads[0].rect.width(), 3);
         QVERIFY(heads[0].label.isEmpty());
         QCOMPARE(heads[1].label, QStringLiteral("epoch 2"));
-        QCOMPARE(heads[1].rect.x(), f.grid.gridGeometry().body().x() + 3);
+        QCOMPARE(heads[1].rect.x(), f.grid.gridGeometry().bodyRect().x() + 3);
         // After scrolling back so that more of epoch 1 is visible, each epoch has its own heading.
-        const int half = f.grid.gridGeometry().body().width() / 2;
+        const int half = f.grid.gridGeometry().bodyRect().width() / 2;
         f.grid.horizontalScrollBar()->setValue(40 * metrics.cellWidth - half);
         QCOMPARE(f.grid.epochHeaders()[0].label, QStringLiteral("epoch 1"));
         QCOMPARE(f.grid.epochHeaders()[1].label, QStringLiteral("epoch 2"));
@@ -217,7 +217,7 @@ private slots:
             f.write();
         f.state.selectRecord(first);
         QCOMPARE(f.grid.currentCell(), std::optional(GridCell{1, 0}));
-        QVERIFY(f.grid.gridGeometry().body().contains(f.center(1, 0)));
+        QVERIFY(f.grid.gridGeometry().bodyRect().contains(f.center(1, 0)));
         // The grid moves its current cell without changing the selection.
         QCOMPARE(f.state.selectedRecord(), quint64{first});
     }
@@ -252,7 +252,7 @@ private slots:
         QVERIFY(written);
         written->trigger();
         QVERIFY(f.state.cursor());
-        QCOMPARE(f.state.cursor()->record, quint64{durable - 1});
+        QCOMPARE(f.state.cursor()->recordSeq, quint64{durable - 1});
         menu->close();
     }
 };

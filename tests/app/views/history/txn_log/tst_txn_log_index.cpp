@@ -9,7 +9,7 @@ namespace tst_txn_log_index {
 
 using namespace qs;
 using namespace qs::app;
-using trace::DurableKind;
+using trace::PersistedKind;
 using trace::TxnRef;
 
 namespace {
@@ -44,7 +44,7 @@ struct Run {
     }
     std::uint64_t propose(int leader, TxnRef t) { return add(leader, trace::Proposed{t, zxid(t)}); }
     std::uint64_t log(int node, TxnRef t) { return add(node, trace::TxnLogged{t, zxid(t)}); }
-    std::uint64_t persist(int node, TxnRef t, DurableKind what = DurableKind::Txn) {
+    std::uint64_t persist(int node, TxnRef t, PersistedKind what = PersistedKind::Txn) {
         return add(node, trace::Persisted{what, {}, t, zxid(t)});
     }
     std::uint64_t ack(int leader, int by, TxnRef t) {
@@ -53,12 +53,12 @@ struct Run {
     std::uint64_t commit(int leader, TxnRef t) { return add(leader, trace::Committed{t, zxid(t), 0}); }
     std::uint64_t apply(int node, TxnRef t) { return add(node, trace::Applied{t, zxid(t)}); }
 
-    EntryMark at(std::uint64_t seq, int node, TxnRef t) {
-        return logIndex.mark(logIndex.stateAt(seq), static_cast<std::size_t>(node - 1), t);
+    EntryStatus at(std::uint64_t seq, int node, TxnRef t) {
+        return logIndex.entryStatus(logIndex.stateAt(seq), static_cast<std::size_t>(node - 1), t);
     }
-    EntryStep step(std::uint64_t seq, int node, TxnRef t) { return at(seq, node, t).step; }
+    EntryStage step(std::uint64_t seq, int node, TxnRef t) { return at(seq, node, t).stage; }
     EntryHistory info(std::uint64_t seq, int node, TxnRef t) {
-        return logIndex.seqs(seq, static_cast<std::size_t>(node - 1), t);
+        return logIndex.entryHistory(seq, static_cast<std::size_t>(node - 1), t);
     }
 };
 
@@ -76,20 +76,20 @@ private slots:
         const auto acked = run.ack(1, 2, t);
         const auto committed = run.commit(1, t);
         const auto applied = run.apply(2, t);
-        QCOMPARE(run.step(proposed, 2, t), EntryStep::Absent);
-        QCOMPARE(run.step(written, 2, t), EntryStep::Logged);
-        QCOMPARE(run.step(durable, 2, t), EntryStep::Durable);
-        QCOMPARE(run.step(acked, 2, t), EntryStep::Acked);
-        QCOMPARE(run.step(committed, 2, t), EntryStep::Acked);  // node 2 has not received the COMMIT yet
-        QCOMPARE(run.step(applied, 2, t), EntryStep::Applied);
-        QCOMPARE(run.step(applied, 3, t), EntryStep::Absent);
+        QCOMPARE(run.step(proposed, 2, t), EntryStage::Absent);
+        QCOMPARE(run.step(written, 2, t), EntryStage::Logged);
+        QCOMPARE(run.step(durable, 2, t), EntryStage::Durable);
+        QCOMPARE(run.step(acked, 2, t), EntryStage::Acked);
+        QCOMPARE(run.step(committed, 2, t), EntryStage::Acked);  // node 2 has not received the COMMIT yet
+        QCOMPARE(run.step(applied, 2, t), EntryStage::Applied);
+        QCOMPARE(run.step(applied, 3, t), EntryStage::Absent);
         const EntryHistory info = run.info(applied, 2, t);
-        QCOMPARE(info.logged, written);
-        QCOMPARE(info.durable, durable);
-        QCOMPARE(info.acked, acked);
-        QCOMPARE(info.committed, committed);
-        QCOMPARE(info.applied, applied);
-        QCOMPARE(run.info(acked, 2, t).applied, std::uint64_t{0});
+        QCOMPARE(info.loggedSeq, written);
+        QCOMPARE(info.durableSeq, durable);
+        QCOMPARE(info.ackedSeq, acked);
+        QCOMPARE(info.committedSeq, committed);
+        QCOMPARE(info.appliedSeq, applied);
+        QCOMPARE(run.info(acked, 2, t).appliedSeq, std::uint64_t{0});
     }
 
     /// A crashed leader forgets what it committed, and an isolated node never receives the COMMIT.
@@ -102,13 +102,13 @@ private slots:
             run.persist(node, t);
         }
         const auto committed = run.commit(1, t);
-        QCOMPARE(run.step(committed, 1, t), EntryStep::Committed);
+        QCOMPARE(run.step(committed, 1, t), EntryStage::Committed);
         const auto killed = run.add(1, trace::NodeKilled{1});
         const auto started = run.add(1, trace::NodeStarted{2});
-        QCOMPARE(run.step(committed, 1, t), EntryStep::Committed);
-        QCOMPARE(run.step(killed, 1, t), EntryStep::Durable);
-        QCOMPARE(run.step(started, 1, t), EntryStep::Durable);
-        QCOMPARE(run.step(started, 3, t), EntryStep::Durable);
+        QCOMPARE(run.step(committed, 1, t), EntryStage::Committed);
+        QCOMPARE(run.step(killed, 1, t), EntryStage::Durable);
+        QCOMPARE(run.step(started, 1, t), EntryStage::Durable);
+        QCOMPARE(run.step(started, 3, t), EntryStage::Durable);
     }
 
     void tracksEntryLoggedAgainAfterTruncation() {
@@ -119,17 +119,17 @@ private slots:
         run.persist(1, base);
         run.log(1, tail);
         const auto first = run.persist(1, tail);
-        const auto cut = run.persist(1, base, DurableKind::Truncation);
+        const auto cut = run.persist(1, base, PersistedKind::Truncation);
         const auto again = run.log(1, tail);
         const auto second = run.persist(1, tail);
-        QCOMPARE(run.step(first, 1, tail), EntryStep::Durable);
-        QCOMPARE(run.step(cut, 1, tail), EntryStep::Removed);
-        QCOMPARE(run.step(cut, 1, base), EntryStep::Durable);
-        QCOMPARE(run.step(again, 1, tail), EntryStep::Logged);
-        QCOMPARE(run.step(second, 1, tail), EntryStep::Durable);
-        QCOMPARE(run.info(first, 1, tail).durable, first);
-        QCOMPARE(run.info(second, 1, tail).durable, second);
-        QCOMPARE(run.info(cut, 1, tail).removed, cut);
+        QCOMPARE(run.step(first, 1, tail), EntryStage::Durable);
+        QCOMPARE(run.step(cut, 1, tail), EntryStage::Removed);
+        QCOMPARE(run.step(cut, 1, base), EntryStage::Durable);
+        QCOMPARE(run.step(again, 1, tail), EntryStage::Logged);
+        QCOMPARE(run.step(second, 1, tail), EntryStage::Durable);
+        QCOMPARE(run.info(first, 1, tail).durableSeq, first);
+        QCOMPARE(run.info(second, 1, tail).durableSeq, second);
+        QCOMPARE(run.info(cut, 1, tail).removedSeq, cut);
     }
 
     /// A truncation removes only durable transactions. A transaction that is logged but not yet durable was appended
@@ -141,9 +141,9 @@ private slots:
         run.persist(1, old);
         const TxnRef fresh = run.create(2, 1);
         run.log(1, fresh);
-        const auto cut = run.add(1, trace::Persisted{DurableKind::Truncation, {}, {}, {}});
-        QCOMPARE(run.step(cut, 1, old), EntryStep::Removed);
-        QCOMPARE(run.step(cut, 1, fresh), EntryStep::Logged);
+        const auto cut = run.add(1, trace::Persisted{PersistedKind::Truncation, {}, {}, {}});
+        QCOMPARE(run.step(cut, 1, old), EntryStage::Removed);
+        QCOMPARE(run.step(cut, 1, fresh), EntryStage::Logged);
     }
 
     void unsyncedEntryIsRemovedAtRestart() {
@@ -153,13 +153,13 @@ private slots:
         run.log(1, kept);
         run.log(1, lost);
         const auto killed = run.add(1, trace::NodeKilled{1});
-        QCOMPARE(run.step(killed, 1, lost), EntryStep::Logged);
+        QCOMPARE(run.step(killed, 1, lost), EntryStage::Logged);
         run.add(1, trace::DiskRead{});
         const auto found = run.persist(1, kept);
-        QCOMPARE(run.step(found, 1, lost), EntryStep::Logged);
+        QCOMPARE(run.step(found, 1, lost), EntryStage::Logged);
         const auto started = run.add(1, trace::TreeReset{});
-        QCOMPARE(run.step(started, 1, kept), EntryStep::Durable);
-        QCOMPARE(run.step(started, 1, lost), EntryStep::Removed);
+        QCOMPARE(run.step(started, 1, kept), EntryStage::Durable);
+        QCOMPARE(run.step(started, 1, lost), EntryStage::Removed);
     }
 
     void crashDiscardsAppliedState() {
@@ -169,11 +169,11 @@ private slots:
         run.persist(1, t);
         const auto first = run.apply(1, t);
         const auto killed = run.add(1, trace::NodeKilled{1});
-        QCOMPARE(run.step(killed, 1, t), EntryStep::Durable);
+        QCOMPARE(run.step(killed, 1, t), EntryStage::Durable);
         run.add(1, trace::TreeReset{});
         const auto second = run.apply(1, t);
-        QCOMPARE(run.info(second, 1, t).applied, second);
-        QCOMPARE(run.info(first, 1, t).applied, first);
+        QCOMPARE(run.info(second, 1, t).appliedSeq, second);
+        QCOMPARE(run.info(first, 1, t).appliedSeq, first);
     }
 
     void snapshotReplacesDivergentHistory() {
@@ -191,16 +191,16 @@ private slots:
         run.persist(3, one);
         run.log(3, other);
         run.persist(3, other);
-        const auto installed = run.persist(3, two, DurableKind::Snapshot);
-        QCOMPARE(run.step(installed, 3, one), EntryStep::Durable);
-        QCOMPARE(run.step(installed, 3, two), EntryStep::Durable);
-        QCOMPARE(run.step(installed, 3, other), EntryStep::Removed);
+        const auto installed = run.persist(3, two, PersistedKind::Snapshot);
+        QCOMPARE(run.step(installed, 3, one), EntryStage::Durable);
+        QCOMPARE(run.step(installed, 3, two), EntryStage::Durable);
+        QCOMPARE(run.step(installed, 3, other), EntryStage::Removed);
         // `two` and `other` have the same zxid but separate columns.
         QCOMPARE(run.logIndex.columns().size(), std::size_t{3});
         QVERIFY(*run.logIndex.columnOf(two) != *run.logIndex.columnOf(other));
         const auto applied = run.apply(3, other);
-        QCOMPARE(run.step(applied, 3, two), EntryStep::Durable);
-        QCOMPARE(run.step(applied, 3, other), EntryStep::Applied);
+        QCOMPARE(run.step(applied, 3, two), EntryStage::Durable);
+        QCOMPARE(run.step(applied, 3, other), EntryStage::Applied);
     }
 
     void distinguishesAppliedBeforeSync() {
@@ -208,7 +208,7 @@ private slots:
         const TxnRef t = run.create(1, 1);
         run.log(2, t);
         const auto applied = run.apply(2, t);
-        QCOMPARE(run.at(applied, 2, t), (EntryMark{EntryStep::Applied, false}));
+        QCOMPARE(run.at(applied, 2, t), (EntryStatus{EntryStage::Applied, false}));
     }
 
     void diskLossRemovesAllEntries() {
@@ -217,7 +217,7 @@ private slots:
         run.log(2, t);
         run.persist(2, t);
         const auto lost = run.add(2, trace::DiskLost{});
-        QCOMPARE(run.step(lost, 2, t), EntryStep::Removed);
+        QCOMPARE(run.step(lost, 2, t), EntryStage::Removed);
     }
 
     void newEpochCommitsItsHistory() {
@@ -228,9 +228,9 @@ private slots:
         run.log(1, two);
         const auto before = run.persist(1, two);
         const auto established = run.add(1, trace::EpochEstablished{Epoch{2}, two, 0});
-        QCOMPARE(run.logIndex.committedAt(one, before), std::uint64_t{0});
-        QCOMPARE(run.logIndex.committedAt(one, established), established);
-        QCOMPARE(run.step(established, 1, two), EntryStep::Committed);
+        QCOMPARE(run.logIndex.commitRecordSeqOf(one, before), std::uint64_t{0});
+        QCOMPARE(run.logIndex.commitRecordSeqOf(one, established), established);
+        QCOMPARE(run.step(established, 1, two), EntryStage::Committed);
     }
 
     void matchesAcksToProposingLeader() {
@@ -240,9 +240,9 @@ private slots:
         run.log(2, t);
         run.persist(2, t);
         const auto foreign = run.ack(3, 2, t);
-        QCOMPARE(run.step(foreign, 2, t), EntryStep::Durable);
+        QCOMPARE(run.step(foreign, 2, t), EntryStage::Durable);
         const auto own = run.ack(1, 2, t);
-        QCOMPARE(run.step(own, 2, t), EntryStep::Acked);
+        QCOMPARE(run.step(own, 2, t), EntryStage::Acked);
     }
 
     void insertsLateTransactionsInZxidOrder() {
@@ -254,7 +254,7 @@ private slots:
         const auto second = run.log(1, late);
         run.log(3, between);
         QCOMPARE(run.logIndex.columns(), (std::vector<TxnRef>{early, between, late}));
-        QVERIFY(!run.logIndex.knownAt(between, second));
+        QVERIFY(!run.logIndex.isKnownAt(between, second));
     }
 };
 

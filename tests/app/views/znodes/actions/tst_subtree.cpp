@@ -16,7 +16,7 @@ std::string text(const command::ClientRequest& request) {
 }
 
 SubtreeFile read(const QByteArray& bytes) {
-    const auto file = readSubtree(bytes);
+    const auto file = parseSubtree(bytes);
     if (!file) qFatal("%s", file.error().message().c_str());
     return *file;
 }
@@ -37,20 +37,20 @@ private slots:
         for (const char* path : {"/a", "/a/b", "/a/b/c", "/a/d", "/e"})
             e.create(path);
         e.set("/a/d", "x");
-        const WritePlan plan = deletePlan(e.tree(), {"/a"});
-        QCOMPARE(plan.deletes, 4);
-        QVERIFY(plan.atomic());
+        const WritePlan plan = planDeletion(e.tree(), {"/a"});
+        QCOMPARE(plan.deleteCount, 4);
+        QVERIFY(plan.isAtomic());
         QCOMPARE(text(plan.requests[0]),
                  std::string("client you: multi delete /a/d 1; delete /a/b/c 0; delete /a/b 0; delete /a 0"));
-        QCOMPARE(text(deletePlan(e.tree(), {"/e"}).requests[0]), std::string("client you: delete /e 0"));
+        QCOMPARE(text(planDeletion(e.tree(), {"/e"}).requests[0]), std::string("client you: delete /e 0"));
     }
 
     void deletesOverlappingSelectionOnce() {
         test::SmallEnsemble e;
         for (const char* path : {"/a", "/a/b", "/a-c", "/d", "/e"})
             e.create(path);
-        const WritePlan plan = deletePlan(e.tree(), {"/d", "/a/b", "/a-c", "/a"});
-        QCOMPARE(plan.deletes, 4);
+        const WritePlan plan = planDeletion(e.tree(), {"/d", "/a/b", "/a-c", "/a"});
+        QCOMPARE(plan.deleteCount, 4);
         QCOMPARE(text(plan.requests[0]),
                  std::string("client you: multi delete /d 0; delete /a-c 0; delete /a/b 0; delete /a 0"));
     }
@@ -60,8 +60,8 @@ private slots:
         e.create("/a");
         for (int i = 0; i < 1200; ++i)
             e.create("/a/n" + std::to_string(i));
-        const WritePlan plan = deletePlan(e.tree(), {"/a"});
-        QCOMPARE(plan.deletes, 1201);
+        const WritePlan plan = planDeletion(e.tree(), {"/a"});
+        QCOMPARE(plan.deleteCount, 1201);
         QCOMPARE(plan.requests.size(), std::size_t{3});
         QCOMPARE(plan.requests.back().parts.back().path, std::string("/a"));
     }
@@ -79,8 +79,8 @@ private slots:
         const auto acl = tree::makeAcl({{1, "world", "anyone"}});
         e.apply(tree::SetAclTxn{"/a", acl, 1});
         const SubtreeFile before{"/a", Zxid::of(Epoch{1}, 7), subtreeOf(e.tree(), "/a")};
-        const SubtreeFile after = read(writeSubtree(before));
-        QCOMPARE(after.root, before.root);
+        const SubtreeFile after = read(serializeSubtree(before));
+        QCOMPARE(after.rootPath, before.rootPath);
         QVERIFY(after.zxid == before.zxid);
         QCOMPARE(after.znodes.size(), before.znodes.size());
         for (std::size_t i = 0; i < after.znodes.size(); ++i) {
@@ -103,15 +103,15 @@ private slots:
                           "{\"path\":\"/e\",\"data\":null,\"kind\":\"ephemeral\"},"
                           "{\"path\":\"/r\",\"data\":null,\"acl\":\"world:anyone:r\"},"
                           "{\"path\":\"/p\",\"data\":{\"base64\":\"AP8=\"}}"));
-        const WritePlan kept = createPlan(file.znodes, "/a", e.tree(), {});
-        QCOMPARE(kept.creates, 2);
-        QCOMPARE(kept.skipped, 2);
+        const WritePlan kept = planCreation(file.znodes, "/a", e.tree(), {});
+        QCOMPARE(kept.createCount, 2);
+        QCOMPARE(kept.skippedCount, 2);
         QCOMPARE(kept.requests.size(), std::size_t{2});
         QCOMPARE(text(kept.requests[0]), std::string("client you: create /a/r \"\" world:anyone:r"));
         QCOMPARE(text(kept.requests[1]), std::string("client you: multi create /a/p \"\\x00\\xff\""));
-        const WritePlan all = createPlan(file.znodes, "/a", e.tree(), {true, EphemeralPolicy::MakePersistent});
-        QCOMPARE(all.sets, 1);
-        QCOMPARE(all.creates, 3);
+        const WritePlan all = planCreation(file.znodes, "/a", e.tree(), {true, EphemeralPolicy::MakePersistent});
+        QCOMPARE(all.updateCount, 1);
+        QCOMPARE(all.createCount, 3);
         QCOMPARE(all.requests[0].parts[0].version, 0);
     }
 
@@ -119,12 +119,12 @@ private slots:
         test::SmallEnsemble e;
         e.create("/a", "x");
         e.create("/a/b");
-        const WritePlan plan = movePlan(e.tree(), "/a", "/z");
-        QVERIFY(plan.atomic());
+        const WritePlan plan = planMove(e.tree(), "/a", "/z");
+        QVERIFY(plan.isAtomic());
         QCOMPARE(text(plan.requests[0]),
                  std::string("client you: multi create /z \"x\"; create /z/b; delete /a/b 0; delete /a 0"));
         e.create("/a/box", "", tree::ZnodeKind::Container);
-        QVERIFY(movePlan(e.tree(), "/a", "/z").requests.empty());
+        QVERIFY(planMove(e.tree(), "/a", "/z").requests.empty());
     }
 
     void rejectsInvalidFileWithLocation_data() {
@@ -152,7 +152,7 @@ private slots:
     void rejectsInvalidFileWithLocation() {
         QFETCH(QByteArray, bytes);
         QFETCH(QByteArray, location);
-        const auto file = readSubtree(bytes);
+        const auto file = parseSubtree(bytes);
         QVERIFY(!file);
         QCOMPARE(QByteArray::fromStdString(file.error().location.english), location);
     }

@@ -41,7 +41,7 @@ private slots:
         e.flush();
         HistoryModel model(e.index.tables());
         const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
-        model.setSource("/a", e.head());
+        model.setPathAndHead("/a", e.head());
         finish(model);
         QCOMPARE(zxids(model), (QStringList{u"1:3"_s, u"1:1"_s}));
         QCOMPARE(model.index(0, HistoryModel::Value).data().toString(), u"two"_s);
@@ -58,12 +58,12 @@ private slots:
         e.flush();
         HistoryModel model(e.index.tables());
         const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
-        model.setSource("/a", e.head());
+        model.setPathAndHead("/a", e.head());
         finish(model);
         QSignalSpy reset(&model, &QAbstractItemModel::modelReset);
         e.set("/a", "two");
         e.flush();
-        model.setSource("/a", e.head());
+        model.setPathAndHead("/a", e.head());
         finish(model);
         QCOMPARE(zxids(model), (QStringList{u"1:2"_s, u"1:1"_s}));
         QCOMPARE(reset.size(), 0);
@@ -76,9 +76,9 @@ private slots:
         e.set("/a", "two");
         e.flush();
         HistoryModel model(e.index.tables());
-        model.setSource("/a", e.head());
+        model.setPathAndHead("/a", e.head());
         finish(model);
-        model.setSource("/a", then);
+        model.setPathAndHead("/a", then);
         finish(model);
         QCOMPARE(zxids(model), QStringList{u"1:1"_s});
     }
@@ -90,11 +90,11 @@ private slots:
         e.apply(tree::CloseSessionTxn{{"/b"}}, e.sessionOf("ada"));
         e.flush();
         HistoryModel model(e.index.tables());
-        model.setSource("/b", e.head());
+        model.setPathAndHead("/b", e.head());
         finish(model);
         QCOMPARE(model.rowCount(), 2);
         QVERIFY(model.index(0, HistoryModel::Change).data().toString().contains(u"session"_s));
-        model.setSource("/c", e.head());
+        model.setPathAndHead("/c", e.head());
         finish(model);
         QCOMPARE(model.rowCount(), 0);
     }

@@ -31,8 +31,8 @@ private slots:
         tree::Tree left;
         apply(left, 1, create("/a", "x"));
         const tree::Tree right = left;
-        QVERIFY(TreeDiff(left, right).all().empty());
-        QCOMPARE(TreeDiff(left, right).next("/"), -1);
+        QVERIFY(TreeDiff(left, right).differences().empty());
+        QCOMPARE(TreeDiff(left, right).nextDifferenceIndex("/"), -1);
     }
 
     void classifiesEachKindOfDifference() {
@@ -48,7 +48,7 @@ private slots:
         const auto closed = tree::makeAcl({{1, "world", "anyone"}});
         apply(right, 9, tree::SetAclTxn{"/acl", closed, 1});
         const TreeDiff diff(left, right);
-        QCOMPARE(diff.all().size(), std::size_t{6});
+        QCOMPARE(diff.differences().size(), std::size_t{6});
         QCOMPARE(diff.kindOf("/acl"), DifferenceKind::Acl);
         QCOMPARE(diff.kindOf("/data"), DifferenceKind::Data);
         QCOMPARE(diff.kindOf("/here"), DifferenceKind::OnlyLeft);
@@ -57,8 +57,8 @@ private slots:
         QCOMPARE(diff.kindOf("/stat"), DifferenceKind::Stat);
         QCOMPARE(diff.kindOf("/same"), DifferenceKind::None);
         QCOMPARE(diff.kindOf("/"), DifferenceKind::None);  // only its children differ
-        QCOMPARE(diff.countBelow("/"), 6);
-        QCOMPARE(diff.countBelow("/there"), 1);
+        QCOMPARE(diff.differenceCountBelow("/"), 6);
+        QCOMPARE(diff.differenceCountBelow("/there"), 1);
     }
 
     void navigationWrapsInRowOrder() {
@@ -68,21 +68,21 @@ private slots:
         apply(left, 2, create("/a/z", ""));
         apply(left, 3, create("/a-b", ""));
         const TreeDiff diff(left, right);
-        QCOMPARE(diff.all().at(0).path, std::string("/a/z"));  // a child of /a, so it precedes /a-b
-        QCOMPARE(diff.all().at(1).path, std::string("/a-b"));
-        QCOMPARE(diff.next("/"), 0);
-        QCOMPARE(diff.next("/a"), 0);
-        QCOMPARE(diff.next("/a/z"), 1);
-        QCOMPARE(diff.next("/a-b"), 0);
-        QCOMPARE(diff.previous("/a/z"), 1);
-        QCOMPARE(diff.previous("/zookeeper"), 1);
+        QCOMPARE(diff.differences().at(0).path, std::string("/a/z"));  // a child of /a, so it precedes /a-b
+        QCOMPARE(diff.differences().at(1).path, std::string("/a-b"));
+        QCOMPARE(diff.nextDifferenceIndex("/"), 0);
+        QCOMPARE(diff.nextDifferenceIndex("/a"), 0);
+        QCOMPARE(diff.nextDifferenceIndex("/a/z"), 1);
+        QCOMPARE(diff.nextDifferenceIndex("/a-b"), 0);
+        QCOMPARE(diff.previousDifferenceIndex("/a/z"), 1);
+        QCOMPARE(diff.previousDifferenceIndex("/zookeeper"), 1);
     }
 
     void rowsAreInTreeOrder() {
-        QVERIFY(rowLess("/a", "/a/b"));
-        QVERIFY(rowLess("/a/b", "/a-b"));
-        QVERIFY(!rowLess("/a-b", "/a/b"));
-        QVERIFY(rowLess("/", "/a"));
+        QVERIFY(pathLessInTreeOrder("/a", "/a/b"));
+        QVERIFY(pathLessInTreeOrder("/a/b", "/a-b"));
+        QVERIFY(!pathLessInTreeOrder("/a-b", "/a/b"));
+        QVERIFY(pathLessInTreeOrder("/", "/a"));
     }
 };
 

@@ -190,7 +190,7 @@ private:
     std::string anyPath() { return Znodes[m_rng.below(std::size(Znodes))].first; }
 
     void open() {
-        auto next = std::make_unique<ZnodePanel>(m_ensemble.run.index, m_ensemble.run.state, m_ensemble.run.clients,
+        auto next = std::make_unique<ZnodePanel>(m_ensemble.run.index, m_ensemble.run.viewState, m_ensemble.run.clients,
                                                  m_ensemble);
         next->resize(500, 760);
         QObject::connect(&m_ensemble.live, &LiveStatus::commandFinished, next.get(), &ZnodePanel::handleCommandResult);

@@ -61,8 +61,8 @@ struct Fixture {
         panel.refreshNow();
     }
     void select(const std::string& path) {
-        panel.expandTo(path);
-        QCOMPARE(state.znodePath().toStdString(), path);
+        panel.revealZnode(path);
+        QCOMPARE(state.selectedZnode().toStdString(), path);
     }
     QAction* action(const char* name) const {
         for (QAction* a : panel.znodeActions()) {
@@ -106,7 +106,7 @@ private slots:
         b.e.run("client ada: get -w /a");
         b.settle();
         const auto holders = [](ZnodePanel& panel) {
-            panel.expandTo("/a");
+            panel.revealZnode("/a");
             panel.findChild<QTabWidget*>(u"znodeDetails"_s)->setCurrentIndex(3);
             panel.refreshNow();
             return panel.findChild<QTreeView*>(u"watchHolders"_s)->model()->index(0, 0).data().toString();
@@ -130,7 +130,7 @@ private slots:
         QCOMPARE(b.e.commands.first(), u"client you at all"_s);
         QCOMPARE(b.last(), u"client you: create /a/kid \"\\x00\\xff\""_s);
         b.settle();
-        QCOMPARE(b.state.znodePath(), u"/a/kid"_s);
+        QCOMPARE(b.state.selectedZnode(), u"/a/kid"_s);
     }
 
     void rejectedCreateReopensDialogWithInput() {
@@ -177,7 +177,7 @@ private slots:
         QTest::keyClicks(b.find<QPlainTextEdit>("znodeData"), u"the quick"_s);
         b.settle();
         QCoreApplication::processEvents();
-        QCOMPARE(b.state.znodePath(), u"/a"_s);
+        QCOMPARE(b.state.selectedZnode(), u"/a"_s);
         QVERIFY(!QApplication::activeModalWidget());
         QCOMPARE(b.panel.unsavedChangesText(), isRefused ? u"/a, /a/x"_s : u"/a"_s);
         if (!isRefused) return;
@@ -420,12 +420,12 @@ private slots:
             QTest::keyClicks(b.find<QPlainTextEdit>("znodeData"), u"my "_s);
         }
         ZnodePanel next(b.e.index, b.state, b.clients, b.e);
-        next.expandTo("/a");
+        next.revealZnode("/a");
         const auto* text = next.findChild<QPlainTextEdit*>(u"znodeData"_s);
         QCOMPARE(text->toPlainText(), u"old"_s);
         next.takeUnsavedEditsFrom(b.panel);
         QCOMPARE(text->toPlainText(), u"my old"_s);
-        next.expandTo("/b");
+        next.revealZnode("/b");
         QCOMPARE(text->toPlainText(), u"my words"_s);
     }
 
@@ -434,13 +434,13 @@ private slots:
         simulator.submit(*command::parse("client ada at all"));
         simulator.submit(*command::parse("client ada: create /a \"old\""));
         simulator.pass(3000);
-        ZnodePanel before(simulator.run.index, simulator.run.state, simulator.run.clients, simulator);
+        ZnodePanel before(simulator.run.index, simulator.run.viewState, simulator.run.clients, simulator);
         before.refreshNow();
-        before.expandTo("/a");
+        before.revealZnode("/a");
         QTest::keyClicks(before.findChild<QWidget*>(u"znodeData"_s), u"my "_s);
         simulator.submit(*command::parse("kill all"));
         simulator.pass(100);
-        ZnodePanel next(simulator.run.index, simulator.run.state, simulator.run.clients, simulator);
+        ZnodePanel next(simulator.run.index, simulator.run.viewState, simulator.run.clients, simulator);
         next.takeUnsavedEditsFrom(before);
         next.refreshNow();
         QCOMPARE(next.findChild<QLabel*>(u"znodePosition"_s)->text(), QString());
@@ -486,12 +486,12 @@ private slots:
         QVERIFY2(count->text().contains(u'2'), qPrintable(count->text()));
         b.tree->setFocus();
         QTest::keyClick(b.tree, Qt::Key_F8);
-        QCOMPARE(b.state.znodePath(), u"/deep"_s);
+        QCOMPARE(b.state.selectedZnode(), u"/deep"_s);
         QTest::mouseClick(b.find<QToolButton>("znodeNextDifference"), Qt::LeftButton);
-        QCOMPARE(b.state.znodePath(), u"/deep/er"_s);
+        QCOMPARE(b.state.selectedZnode(), u"/deep/er"_s);
         QVERIFY2(count->text().contains(u"2 of 2"_s), qPrintable(count->text()));
         QTest::keyClick(b.tree, Qt::Key_F8, Qt::ShiftModifier);
-        QCOMPARE(b.state.znodePath(), u"/deep"_s);
+        QCOMPARE(b.state.selectedZnode(), u"/deep"_s);
     }
 
     void enterShowsDataOfTwoNodesSideBySide() {
@@ -530,17 +530,17 @@ private slots:
         QTRY_COMPARE(results->model()->rowCount(), 1);
         const QRect row = results->visualRect(results->model()->index(0, 0));
         QTest::mouseClick(results->viewport(), Qt::LeftButton, {}, row.center());
-        QCOMPARE(b.state.znodePath(), u"/apple/needle"_s);
+        QCOMPARE(b.state.selectedZnode(), u"/apple/needle"_s);
         QVERIFY(results->isVisible());  // the list stays, and the znode is shown beside it
         QTest::keyClick(find, Qt::Key_Return);
         QTest::keyClick(results, Qt::Key_Return);
-        QCOMPARE(b.state.znodePath(), u"/apple/needle"_s);
+        QCOMPARE(b.state.selectedZnode(), u"/apple/needle"_s);
         QTest::keyClick(b.tree, Qt::Key_L, Qt::ControlModifier);
         auto* path = b.find<QLineEdit>("znodePath");
         QCOMPARE(QApplication::focusWidget(), path);
         QTest::keyClicks(path, u"/banana"_s);
         QTest::keyClick(path, Qt::Key_Return);
-        QCOMPARE(b.state.znodePath(), u"/banana"_s);
+        QCOMPARE(b.state.selectedZnode(), u"/banana"_s);
         QCOMPARE(QApplication::focusWidget(), b.tree);
     }
 
@@ -617,7 +617,7 @@ private slots:
         b.select("/p/a");
         b.e.remove("/p/a");
         b.settle();
-        QCOMPARE(b.state.znodePath(), u"/p"_s);
+        QCOMPARE(b.state.selectedZnode(), u"/p"_s);
         b.select("/p/b");
         auto* text = b.find<QPlainTextEdit>("znodeData");
         QTest::keyClicks(text, u"mine "_s);
@@ -711,7 +711,7 @@ private slots:
         });
         b.settle();
         QVERIFY(b.e.tree().find("/a-copy/b"));
-        QCOMPARE(b.state.znodePath(), u"/a-copy"_s);
+        QCOMPARE(b.state.selectedZnode(), u"/a-copy"_s);
         b.inDialog("znodeMove", [](QWidget& d) {
             in<QLineEdit>(d, "targetPath")->setText(u"/a/b/c/d"_s);
             QVERIFY(!in<QPushButton>(d, "targetConfirm")->isEnabled());
@@ -962,7 +962,7 @@ private slots:
         ZnodePanel next(b.e.index, b.state, b.clients, b.e);
         next.takeUnsavedEditsFrom(b.panel);
         next.show();
-        next.expandTo("/a");
+        next.revealZnode("/a");
         QVERIFY2(who(next).contains(u"ada"_s), qPrintable(who(next)));
         b.e.run("client you: close");
         b.settle();
@@ -1059,7 +1059,7 @@ private slots:
         const Zxid czxid = b.e.tree().find("/e")->czxid;
         emit created->linkActivated(u"zxid:%1"_s.arg(QString::fromStdString(toString(czxid))));
         QTRY_COMPARE(b.state.selectedRecord(), b.e.proposedAt(czxid));
-        QSignalSpy asked(&b.panel, &ZnodePanel::sessionRequested);
+        QSignalSpy asked(&b.panel, &ZnodePanel::showSessionRequested);
         emit created->linkActivated(u"session:0x1001"_s);
         QCOMPARE(asked.size(), 1);
         QVERIFY(asked.first().first().value<SessionId>() == b.e.tree().find("/e")->owner);

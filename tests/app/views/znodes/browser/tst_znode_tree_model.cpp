@@ -63,8 +63,8 @@ public:
         m_counts[path] = static_cast<int>(unread.mapped().entries.size());
         return unread.mapped();
     }
-    ZnodeWalk* walk(const std::string&, bool, QObject*) override { return nullptr; }
-    QStringList columns() const override { return {u"Children"_s}; }
+    ZnodeWalk* startWalk(const std::string&, bool, QObject*) override { return nullptr; }
+    QStringList columnTitles() const override { return {u"Children"_s}; }
     QVariant data(const std::string& path, int, int role) const override {
         return role == Qt::DisplayRole && m_counts.contains(path) ? m_counts.at(path) : QVariant();
     }
@@ -108,7 +108,7 @@ void changeAtRandom(TreeBuilder& builder, Rng& rng) {
 QStringList names(const ZnodeTreeModel& model, const QModelIndex& parent) {
     QStringList out;
     for (int row = 0; row < model.rowCount(parent); ++row) {
-        out.append(model.index(row, TraceZnodeSource::Name, parent).data().toString());
+        out.append(model.index(row, TraceZnodeSource::NameColumn, parent).data().toString());
     }
     return out;
 }
@@ -126,8 +126,8 @@ class TstZnodeTreeModel : public QObject {
             const QModelIndex here = model.index(row, 0, parent);
             const QModelIndex there = wanted.index(row, 0, wantedParent);
             QCOMPARE(model.hasChildren(here), wanted.hasChildren(there));
-            QCOMPARE(here.siblingAtColumn(TraceZnodeSource::Content).data(),
-                     there.siblingAtColumn(TraceZnodeSource::Content).data());
+            QCOMPARE(here.siblingAtColumn(TraceZnodeSource::DataColumn).data(),
+                     there.siblingAtColumn(TraceZnodeSource::DataColumn).data());
             if (model.canFetchMore(here)) continue;
             wanted.fetchMore(there);
             sameRows(model, here, wanted, there);
@@ -234,7 +234,7 @@ private slots:
         source.setTrees(builder.tree());
         QCOMPARE(changed.size(), 1);
         QCOMPARE(changed.first().first().toModelIndex(), a);
-        QCOMPARE(a.siblingAtColumn(TraceZnodeSource::Content).data().toString(), u"new"_s);
+        QCOMPARE(a.siblingAtColumn(TraceZnodeSource::DataColumn).data().toString(), u"new"_s);
     }
 
     void unchangedTreeEmitsNothing() {
@@ -350,19 +350,19 @@ private slots:
         there.create("/there");
         there.create("/there/below");
         there.set("/both", "y", 1);
-        source.setReplicas(u"1"_s, u"2"_s);
+        source.setReplicaNames(u"1"_s, u"2"_s);
         source.setTrees(here.tree(), there.tree());
         const QModelIndex root = model.index(0, 0);
         model.fetchMore(root);
         QCOMPARE(names(model, root), (QStringList{u"both"_s, u"here"_s, u"there"_s, u"zookeeper"_s}));
         const auto mark = [&](const std::string& path) {
-            return model.loadPath(path).siblingAtColumn(TraceZnodeSource::Marked).data().toString();
+            return model.loadPath(path).siblingAtColumn(TraceZnodeSource::DifferenceColumn).data().toString();
         };
         QVERIFY(mark("/both").contains(u"data"_s));
         QVERIFY(mark("/here").contains(u"only on 1"_s));
         QVERIFY(mark("/there").contains(u"only on 2"_s));
         QVERIFY(mark("/").contains(u'4'));
-        QCOMPARE(model.loadPath("/both").siblingAtColumn(TraceZnodeSource::Content).data().toString(), u"x | y"_s);
+        QCOMPARE(model.loadPath("/both").siblingAtColumn(TraceZnodeSource::DataColumn).data().toString(), u"x | y"_s);
         QVERIFY(model.loadPath("/there/below").isValid());
         source.setTrees(here.tree());
         QVERIFY(!model.loadPath("/there").isValid());
@@ -381,7 +381,7 @@ private slots:
         there.set(path(0), "y", 1);
         TraceZnodeSource source;
         ZnodeTreeModel model(source);
-        source.setReplicas(u"1"_s, u"2"_s);
+        source.setReplicaNames(u"1"_s, u"2"_s);
         source.setTrees(here.tree(), there.tree());
         model.fetchMore(model.index(0, 0));
         QCOMPARE(model.rowCount(model.index(0, 0)), int{ZnodeSource::PageSize});
@@ -389,21 +389,21 @@ private slots:
 
         there.remove(path(0));  // while the first pair is being compared
         source.setTrees(here.tree(), there.tree());
-        const QPersistentModelIndex data = model.loadPath(path(0)).siblingAtColumn(TraceZnodeSource::Content);
+        const QPersistentModelIndex data = model.loadPath(path(0)).siblingAtColumn(TraceZnodeSource::DataColumn);
         connect(&source.comparison(), &TreeComparison::changed, &model,
                 [data] { QCOMPARE(data.data().toString(), u"x"_s); });
         QTRY_COMPARE_WITH_TIMEOUT(source.comparison().diff().kindOf(path(0)), DifferenceKind::OnlyLeft, 60'000);
-        QCOMPARE(source.comparison().diff().countBelow("/"), Count / 2 + 1);
+        QCOMPARE(source.comparison().diff().differenceCountBelow("/"), Count / 2 + 1);
         QTRY_VERIFY(!model.isLoadingPages());
         QCOMPARE(model.rowCount(model.index(0, 0)), Count + 1);
 
-        source.setReplicas(u"2"_s, u"1"_s);
+        source.setReplicaNames(u"2"_s, u"1"_s);
         QVERIFY2(!source.comparison().hasResult(), "marks from a different pair of replicas must be discarded");
         source.setTrees(there.tree(), here.tree());
         source.setTrees(here.tree(), here.tree());
         QThreadPool::globalInstance()->waitForDone();
         QCoreApplication::processEvents();
-        QVERIFY2(source.comparison().diff().all().empty(), "a late result replaced a newer one");
+        QVERIFY2(source.comparison().diff().differences().empty(), "a late result replaced a newer one");
     }
 
     /// The comparison thread holds the last copies of the trees, and is still freeing them when its result is consumed.

@@ -16,8 +16,8 @@ class TstDataFormat : public QObject {
 private slots:
     void formattingDoesNotMultiplyDeeplyNestedData() {
         const QString json = u"["_s.repeated(1000) + u"1,"_s.repeated(5000) + u"1"_s + u"]"_s.repeated(1000);
-        QVERIFY(canBeFormatted(json.toStdString()));
-        const DataView view{DataFormat::Json, true};
+        QVERIFY(isSingleLineJson(json.toStdString()));
+        const DataDisplayOptions view{DataFormat::Json, true};
         const QString shown = toDisplayText(json.toStdString(), view);
         QVERIFY(shown.size() < 40 * json.size());
         QVERIFY(fromDisplayText(shown, view, json.toStdString()) == json.toStdString());
@@ -37,14 +37,14 @@ private slots:
     }
 
     void previewsTextWithCrlf() {
-        QCOMPARE(previewOf(qs::tree::Data("one\r\ntwo\r\n")), u"one two"_s);
+        QCOMPARE(dataPreviewText(qs::tree::Data("one\r\ntwo\r\n")), u"one two"_s);
         for (const char* begin : {"", "1", "12"}) {  // the inspected prefix may end between CR and LF
             std::string text = begin;
             while (text.size() < 10'000)
                 text += "a\r\n";
-            QVERIFY(previewOf(qs::tree::Data(text)).contains(u"a a a"_s));
+            QVERIFY(dataPreviewText(qs::tree::Data(text)).contains(u"a a a"_s));
         }
-        QCOMPARE(previewOf(qs::tree::Data(std::string(5000, '\0'))), u"5000 byte(s)"_s);
+        QCOMPARE(dataPreviewText(qs::tree::Data(std::string(5000, '\0'))), u"5000 byte(s)"_s);
     }
 
     void detectsFormatFromBytes_data() {
@@ -72,7 +72,7 @@ private slots:
              {std::string("a\r\nb\r\n"), std::string("one\ntwo\r\nthree\n"), std::string("{\"x\":[1, 2]}"),
               std::string(" {\"x\" :[ ],\t\"y\":\"a\\\"b, c\"}\r\n"), std::string("[]"), std::string("{\n \"a\": 1}"),
               std::string("\0\xff", 2), std::string("<a/>"), std::string("\xe9\xaa\x8c")}) {
-            const DataView view{detectFormat(bytes), canBeFormatted(bytes)};
+            const DataDisplayOptions view{detectFormat(bytes), isSingleLineJson(bytes)};
             const auto back = fromDisplayText(toDisplayText(bytes, view), view, bytes);
             QVERIFY(back);
             QVERIFY2(*back == bytes, back->c_str());
@@ -109,7 +109,7 @@ private slots:
         QFETCH(QString, from);
         QFETCH(QString, to);
         QFETCH(QString, after);
-        constexpr DataView Formatted{DataFormat::Json, true};
+        constexpr DataDisplayOptions Formatted{DataFormat::Json, true};
         QString text = toDisplayText(before.toStdString(), Formatted);
         text.replace(from, to);
         QCOMPARE(QString::fromStdString(*fromDisplayText(text, Formatted, before.toStdString())), after);

@@ -71,9 +71,9 @@ private slots:
             return marks.size() == 1 ? marks.front().cursor.selectedText().first(4) : QString();
         };
         QCOMPARE(marked(), u"THEM"_s);
-        mine->goTo(201, 1);
+        mine->moveCursorTo(201, 1);
         QTRY_COMPARE(marked(), u"MINE"_s);
-        mine->goTo(1, 1);
+        mine->moveCursorTo(1, 1);
         QTest::keyClick(mine, Qt::Key_X);
         QTRY_COMPARE(countIn(dialog), u"Difference 3 of 3"_s);
         QCOMPARE(mine->textCursor().position(), 1);

@@ -26,10 +26,11 @@ private slots:
     }
 
     void decodesBase64() {
-        QCOMPARE(formatReadOnly("aGVsbG8gd29ybGQ=\n", ReadOnlyFormat::Decoded).value(), u"hello world"_s);
-        QCOMPARE(formatReadOnly("AP8=", ReadOnlyFormat::Decoded).value(), u"00000  00 ff                    ··"_s);
-        QVERIFY(!formatReadOnly("not base64!", ReadOnlyFormat::Decoded));
-        QVERIFY(!formatReadOnly("", ReadOnlyFormat::Decoded));
+        QCOMPARE(formatReadOnly("aGVsbG8gd29ybGQ=\n", ReadOnlyFormat::Base64Decoded).value(), u"hello world"_s);
+        QCOMPARE(formatReadOnly("AP8=", ReadOnlyFormat::Base64Decoded).value(),
+                 u"00000  00 ff                    ··"_s);
+        QVERIFY(!formatReadOnly("not base64!", ReadOnlyFormat::Base64Decoded));
+        QVERIFY(!formatReadOnly("", ReadOnlyFormat::Base64Decoded));
     }
 
     void readsNumbersInBothByteOrders() {

@@ -49,11 +49,11 @@ private slots:
         QFETCH(int, conflicts);
         const MergeResult result = mergeLines(base, mine, theirs);
         QCOMPARE(result.text, merged);
-        QCOMPARE(result.conflicts, conflicts);
+        QCOMPARE(result.conflictCount, conflicts);
     }
 
     void firstConflictLineRefersToMergedText() {
-        QCOMPARE(mergeLines(u"a\nb\nc"_s, u"a\nb\nM"_s, u"0\na\nb\nT"_s).firstConflict, 4);
+        QCOMPARE(mergeLines(u"a\nb\nc"_s, u"a\nb\nM"_s, u"0\na\nb\nT"_s).firstConflictLine, 4);
     }
 
     void commaBeforeNewLastKeyIsNotConflict() {
@@ -62,7 +62,7 @@ private slots:
         };
         const MergeResult merged = mergeJsonLines(json(u"1"_s), json(u"2"_s), json(u"1,\n  \"region\": {}"_s));
         QCOMPARE(merged.text, json(u"2,\n  \"region\": {}"_s));
-        QCOMPARE(merged.conflicts, 0);
+        QCOMPARE(merged.conflictCount, 0);
     }
 
     void mergesDistantChangesInLongText() {
@@ -72,14 +72,14 @@ private slots:
         const auto changed = [](QString text, int line) { return text.replace(u"<%1>"_s.arg(line), u"new"_s); };
         const QString mine = changed(changed(base, 1), 49'000);
         const MergeResult result = mergeLines(base, mine, changed(base, 20'000));
-        QCOMPARE(result.conflicts, 0);
+        QCOMPARE(result.conflictCount, 0);
         QVERIFY(result.text == changed(mine, 20'000));
     }
 
     void longPasteKeepsOtherLinesMatched() {
         const QString pasted = u"pasted\n"_s.repeated(5000);
         const MergeResult result = mergeLines(u"a\nb\nc\nd\ne"_s, pasted + u"a\nb\nc\nd\nE"_s, u"a\nb\nC\nd\ne"_s);
-        QCOMPARE(result.conflicts, 0);
+        QCOMPARE(result.conflictCount, 0);
         QVERIFY(result.text == pasted + u"a\nb\nC\nd\nE"_s);
     }
 
@@ -102,7 +102,7 @@ private slots:
                         a[i] == b[j] ? longest[i][j] + 1 : std::max(longest[i][j + 1], longest[i + 1][j]);
             int matched = 0;
             int last = -1;
-            for (int line = -1; const int origin : originsOf(a, b)) {
+            for (int line = -1; const int origin : originalLineIndices(a, b)) {
                 ++line;
                 if (origin < 0) continue;
                 QVERIFY(origin > std::exchange(last, origin) && a[line] == b[origin]);
@@ -117,7 +117,7 @@ private slots:
             std::vector<std::pair<LineRange, LineRange>> out;
             const TextLines lines = linesOf(base);
             for (const TextDifference& difference :
-                 differencesOf({originsOf(lines, lines), originsOf(linesOf(text), lines)}))
+                 differencesOf({originalLineIndices(lines, lines), originalLineIndices(linesOf(text), lines)}))
                 out.emplace_back(difference[0], difference[1]);
             return out;
         };

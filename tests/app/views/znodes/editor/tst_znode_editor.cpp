@@ -482,9 +482,9 @@ private slots:
         b.open("old", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.editor.save();
-        b.editor.setDelayReason(u"Time is paused."_s);
+        b.editor.setSaveDelayReason(u"Time is paused."_s);
         QVERIFY(b.notice->text().contains(u"paused"_s));
-        b.editor.setDelayReason({});
+        b.editor.setSaveDelayReason({});
         QVERIFY(!b.notice->text().contains(u"paused"_s));
     }
 

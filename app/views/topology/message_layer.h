@@ -1,6 +1,6 @@
-// Paints the messages in flight that VisibleLinks allows. Each message is a symbol that moves along its link, with a
-// stationary label beside the link (label_placer.h). With reduced motion, badges with counts are drawn at the ends of
-// the links instead. Paxos messages are drawn as cards (message_cards.h).
+// Paints the in-flight messages that pass the VisibleLinks filter. Each message is a symbol that moves along its link,
+// with a stationary label beside the link (label_placer.h). With reduced motion, badges with counts are drawn at the
+// ends of the links instead. Paxos messages are drawn as cards (message_cards.h).
 #pragma once
 
 #include <array>
@@ -18,9 +18,9 @@
 
 namespace qs::app {
 
-class FlightLayer {
+class MessageLayer {
 public:
-    FlightLayer(const TraceIndex& index, const ViewState& state)
+    MessageLayer(const TraceIndex& index, const ViewState& state)
         : m_index(index), m_state(state), m_cards(index, state) {}
 
     struct PaintContext {
@@ -28,10 +28,10 @@ public:
         const Layout& layout;
         Camera camera;
         VirtualTime time;
-        const std::vector<QRectF>& occupied;    ///< Boxes that labels must not cover, in scene coordinates.
-        QRectF overlay;                         ///< One more such box. May be empty.
+        const std::vector<QRectF>& occupiedBoxes;  ///< Boxes that labels must not cover, in scene coordinates.
+        QRectF overlayRect;  ///< The area under an overlay widget, which labels must also avoid. May be empty.
         const std::vector<QLineF>& connectors;  ///< Lines to client cards, in scene coordinates.
-        quint64 isHighlighted = 0;              ///< The seq of the highlighted message's MessageSent record, or 0.
+        quint64 highlightedSeq = 0;             ///< The seq of the highlighted message's MessageSent record, or 0.
         bool isPaused = false;                  ///< While paused, messages show direction arrows and votes show labels.
         bool reducedMotion = false;             ///< Draw messages as stationary badges with counts.
     };
@@ -39,17 +39,17 @@ public:
     void paint(QPainter& p, const PaintContext& context);
     /// Returns the message nearest to `scene`, a point in scene coordinates. Returns null if no message is close, or
     /// with reduced motion.
-    const InFlightMessage* at(QPointF scene, const PaintContext& context) const;
+    const InFlightMessage* messageAt(QPointF scene, const PaintContext& context) const;
     /// Returns the view position of the message with the MessageSent record `sent`, or nullopt if it is not in flight.
-    std::optional<QPointF> pointOf(quint64 sent, const PaintContext& context) const;
+    std::optional<QPointF> messagePosition(quint64 sent, const PaintContext& context) const;
 
     /// A summary of the visible messages.
-    struct Traffic {
-        std::uint64_t messages = 0;  ///< Hash of the messages and their held state.
-        VirtualTime until;           ///< Arrival time of the last message. Nothing moves after that.
-        bool operator==(const Traffic&) const = default;
+    struct TrafficSummary {
+        std::uint64_t messageHash = 0;  ///< Hash of the messages and their held state.
+        VirtualTime lastArrivalTime;    ///< Arrival time of the last message. Nothing moves after that.
+        bool operator==(const TrafficSummary&) const = default;
     };
-    Traffic traffic(const VisibleLinks& visibleLinks) const;
+    TrafficSummary trafficSummary(const VisibleLinks& visibleLinks) const;
 
     /// Returns the labels from the last paint.
     const std::vector<LabelPlacer::Label>& labels() const { return m_labelPlacer.labels(); }
@@ -71,7 +71,7 @@ private:
         bool used = false;                     ///< Whether the lane has been initialized for this frame.
         QLineF line;                           ///< In view coordinates.
         const Sprite* firstLabeled = nullptr;  ///< The first message that has a label, or null.
-        int others = 0;                        ///< Number of messages with a different label.
+        int otherMessageCount = 0;             ///< Number of messages with a different label.
     };
     /// Message counts on one link, by shape.
     struct Badge {
@@ -96,8 +96,8 @@ private:
     MessageCards m_cards;  ///< The Paxos messages from the last paint.
     Theme m_theme = lightTheme();
     QFont m_font;
-    /// One sprite per message in flight, in the order of TraceIndex::flights(). A linear scan is fast enough for
-    /// thousands of messages per frame.
+    /// One sprite per message in flight, in the order of TraceIndex::inFlightMessages(). A linear scan is fast enough
+    /// for thousands of messages per frame.
     std::vector<Sprite> m_sprites;
     LabelPlacer m_labelPlacer;
     std::vector<DirectedLink> m_labeledLinks;  ///< Links that have a label, ordered by the age of their first message.

@@ -7,7 +7,7 @@
 
 namespace qs::app {
 
-struct Context {
+struct ViewContext {
     Run& run;
     CommandSink& sink;
     LiveStatus& live;

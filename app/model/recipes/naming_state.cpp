@@ -1,4 +1,4 @@
-#include "app/model/recipes/names_state.h"
+#include "app/model/recipes/naming_state.h"
 
 #include <map>
 
@@ -9,29 +9,29 @@
 
 namespace qs::app {
 
-NamesState namesStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
-    NamesState out;
+NamingState namingStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
+    NamingState out;
     out.path = path;
-    const NodeState* node = freshestReplica(index);
+    const NodeState* node = mostUpToDateReplica(index);
     if (!node) return out;
     const tree::Znode* parent = node->tree.find(path);
     out.parentExists = parent != nullptr;
-    if (parent) out.next = parent->cversion;
+    if (parent) out.nextNumber = parent->cversion;
     std::map<std::int64_t, std::size_t> newest;  // index in out.names of the newest name with each number
-    walkBack(node->history, index.tables(), [&](const tree::Txn& txn, const tree::TxnBody& body) {
+    walkBack(node->lastAppliedTxn, index.tables(), [&](const tree::Txn& txn, const tree::TxnBody& body) {
         const auto* create = std::get_if<tree::CreateTxn>(&body);
         if (!create || create->kind == tree::ZnodeKind::Ephemeral || tree::parentPath(create->path) != path)
             return true;
         const std::string_view name = tree::baseName(create->path);
         const auto numbered = recipe::parseContender(name);
         if (!numbered) return true;
-        const auto [later, isNew] = newest.emplace(numbered->number, out.names.size());
+        const auto [later, isNew] = newest.emplace(numbered->sequenceNumber, out.names.size());
         if (!isNew) out.names[later->second].isDuplicate = true;
         const tree::Znode* now = node->tree.find(create->path);
         const bool isDeleted = !now || now->czxid != txn.zxid;
-        out.names.push_back(
-            {numbered->number, toQString(name), nameForCard(txn.session, clients.requests), !isNew, isDeleted});
-        return out.names.size() < NamesState::MaxNames;
+        out.names.push_back({numbered->sequenceNumber, toQString(name),
+                             clientNameOrSessionId(txn.session, clients.requests), !isNew, isDeleted});
+        return out.names.size() < NamingState::MaxNames;
     });
     return out;
 }

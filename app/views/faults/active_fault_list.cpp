@@ -1,4 +1,4 @@
-#include "app/views/faults/fault_panel.h"
+#include "app/views/faults/active_fault_list.h"
 
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -12,8 +12,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Height of one fault, in lines. This is the panel's minimum height, so the first fault does not shift the widgets
-/// below.
+/// Height of one fault row, in lines. The panel reserves this height, so that the widgets below do not move when the
+/// first fault appears.
 constexpr int LinesPerFault = 3;
 
 /// Returns true if the fault's recovery command has one of these types.
@@ -31,7 +31,7 @@ bool isClearedByHealAll(const ActiveFault& fault) {
 }  // namespace
 
 std::vector<command::Command> recoveryCommandsFor(const QList<ActiveFault>& faults) {
-    const command::Selection all{command::NodeSelector::all()};
+    const command::NodeSelection all{command::NodeSelector::all()};
     std::vector<command::Command> out;
     if (std::ranges::any_of(faults, isClearedBy<command::Restart>)) out.emplace_back(command::Restart{all});
     if (std::ranges::any_of(faults, isClearedBy<command::Thaw>)) out.emplace_back(command::Thaw{all});
@@ -43,13 +43,13 @@ std::vector<command::Command> recoveryCommandsFor(const QList<ActiveFault>& faul
     return out;
 }
 
-void healEverything(const Context& context) {
+void clearAllFaults(const ViewContext& context) {
     if (!context.live.armedTrigger().isEmpty()) emit context.live.disarmRequested();
     const auto recovery = recoveryCommandsFor(activeFaults(context.run.index));
     if (!recovery.empty()) context.sink.submitAll(recovery);
 }
 
-FaultPanel::FaultPanel(CommandSink& sink, QWidget* parent)
+ActiveFaultList::ActiveFaultList(CommandSink& sink, QWidget* parent)
     : QWidget(parent),
       m_sink(sink),
       m_rows(new QVBoxLayout),
@@ -70,7 +70,7 @@ FaultPanel::FaultPanel(CommandSink& sink, QWidget* parent)
     disarm->setFocusPolicy(Qt::TabFocus);
     hbox(m_triggerRow, NoMargins, {{m_triggerLabel, 1}, disarm});
     m_triggerRow->hide();
-    connect(disarm, &QPushButton::clicked, this, &FaultPanel::disarmRequested);
+    connect(disarm, &QPushButton::clicked, this, &ActiveFaultList::disarmRequested);
 
     vbox(this, NoMargins, {m_placeholder, m_triggerRow, m_rows, hbox({m_healAll, m_restartAll, Spacer{}})})
         ->setSpacing(8);
@@ -82,17 +82,17 @@ FaultPanel::FaultPanel(CommandSink& sink, QWidget* parent)
     }
 }
 
-void FaultPanel::setArmedTrigger(const QString& text) {
+void ActiveFaultList::setArmedTrigger(const QString& text) {
     m_triggerLabel->setText(text);
     m_triggerRow->setVisible(!text.isEmpty());
     updatePlaceholder();
 }
 
-void FaultPanel::updatePlaceholder() {
+void ActiveFaultList::updatePlaceholder() {
     m_placeholder->setVisible(m_faults.isEmpty() && m_triggerRow->isHidden());
 }
 
-QWidget* FaultPanel::makeRow(const ActiveFault& fault) {
+QWidget* ActiveFaultList::makeRow(const ActiveFault& fault) {
     auto* row = named(new QWidget(this), u"fault"_s);
     auto* label = wrappingLabel(fault.label, row);
     auto* end = new QPushButton(fault.buttonLabel, row);
@@ -106,7 +106,7 @@ QWidget* FaultPanel::makeRow(const ActiveFault& fault) {
     return row;
 }
 
-void FaultPanel::setFaults(const QList<ActiveFault>& faults) {
+void ActiveFaultList::setFaults(const QList<ActiveFault>& faults) {
     if (faults == m_faults) return;
     const bool sameFaults = std::equal(
         faults.begin(), faults.end(), m_faults.begin(), m_faults.end(), [](const ActiveFault& a, const ActiveFault& b) {
@@ -121,14 +121,14 @@ void FaultPanel::setFaults(const QList<ActiveFault>& faults) {
     m_labels.clear();
     while (QLayoutItem* item = m_rows->takeAt(0)) {
         item->widget()->hide();
-        item->widget()->deleteLater();  // deferred, because its button may be handling the current click
+        item->widget()->deleteLater();  // deferred because the row's button may be handling the current click
         delete item;
     }
     for (const ActiveFault& fault : faults) {
         m_rows->addWidget(makeRow(fault));
     }
     updatePlaceholder();
-    // A single fault has its own button.
+    // Hide the bulk buttons for a single fault, whose row already has a button.
     const bool several = faults.size() > 1;
     m_healAll->setVisible(several && std::ranges::any_of(faults, isClearedByHealAll));
     m_restartAll->setVisible(several && std::ranges::any_of(faults, isClearedBy<command::Restart>));
@@ -136,4 +136,4 @@ void FaultPanel::setFaults(const QList<ActiveFault>& faults) {
 
 }  // namespace qs::app
 
-#include "moc_fault_panel.cpp"
+#include "moc_active_fault_list.cpp"

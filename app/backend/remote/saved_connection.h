@@ -12,7 +12,7 @@
 
 namespace qs::app {
 
-struct Connection {
+struct SavedConnection {
     enum class Color { None, Red, Orange, Green, Blue, Violet };
     static constexpr std::array Colors{Color::None,  Color::Red,  Color::Orange,
                                        Color::Green, Color::Blue, Color::Violet};
@@ -25,18 +25,18 @@ struct Connection {
     /// Returns the name, or the address if there is no name.
     QString title() const { return name.isEmpty() ? address : name; }
     /// Returns a background color that is dark enough for white text, or an invalid color for Color::None.
-    QColor shade() const;
+    QColor backgroundColor() const;
 };
 
 /// Formats the server as "host:port".
 QString nameOf(const client::ServerAddress& server);
 
 /// Returns the saved connections, most recent first. At most ten connections without a name or color are stored.
-QList<Connection> savedConnections();
+QList<SavedConnection> savedConnections();
 /// Moves the connection to the front of the list, replacing any connection with the same address.
-void saveConnection(const Connection& connection);
+void saveConnection(const SavedConnection& connection);
 void forgetConnection(const QString& address);
 /// Returns the saved connection with this address, or a new one with only the address set.
-Connection connectionTo(const QString& address);
+SavedConnection connectionFor(const QString& address);
 
 }  // namespace qs::app

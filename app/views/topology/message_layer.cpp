@@ -1,4 +1,4 @@
-#include "app/views/topology/flight_layer.h"
+#include "app/views/topology/message_layer.h"
 
 #include <QFontMetricsF>
 #include <QPainter>
@@ -22,7 +22,7 @@ std::size_t laneIndex(DirectedLink link) {
 
 }  // namespace
 
-void FlightLayer::reset(const Theme& theme, const QFont& font, qreal devicePixelRatio, qreal scale) {
+void MessageLayer::reset(const Theme& theme, const QFont& font, qreal devicePixelRatio, qreal scale) {
     m_theme = theme;
     m_font = scaledFont(font, 0.85);
     m_font.setPixelSize(std::max(1, static_cast<int>(std::lround(m_font.pixelSize() * scale))));
@@ -30,13 +30,13 @@ void FlightLayer::reset(const Theme& theme, const QFont& font, qreal devicePixel
     m_sprites.clear();
 }
 
-FlightLayer::Sprite FlightLayer::makeSprite(const InFlightMessage& flight) {
-    const MessageShape shape = shapeOf(flight.message.kind);
-    const QPixmap label = m_glyphs.label(labelOf(flight));
-    return {flight.sent, shape, label, label.deviceIndependentSize()};
+MessageLayer::Sprite MessageLayer::makeSprite(const InFlightMessage& flight) {
+    const MessageShape shape = messageShapeOf(flight.message.kind);
+    const QPixmap label = m_glyphs.labelPixmap(messageLabel(flight));
+    return {flight.sentSeq, shape, label, label.deviceIndependentSize()};
 }
 
-void FlightLayer::updateSprites() {
+void MessageLayer::updateSprites() {
     const auto& flights = m_index.inFlightMessages();
     if (std::equal(flights.begin(), flights.end(), m_sprites.begin(), m_sprites.end(),
                    [](const auto& flight, const Sprite& sprite) { return flight.first == sprite.sent; }))
@@ -53,7 +53,7 @@ void FlightLayer::updateSprites() {
     m_sprites = std::move(sprites);
 }
 
-FlightLayer::Lane& FlightLayer::laneOf(DirectedLink link, const PaintContext& context) {
+MessageLayer::Lane& MessageLayer::laneOf(DirectedLink link, const PaintContext& context) {
     Lane& lane = m_lanes[laneIndex(link)];
     if (!lane.used) {
         const QLineF scene = linkLine(context.layout, link);
@@ -64,54 +64,55 @@ FlightLayer::Lane& FlightLayer::laneOf(DirectedLink link, const PaintContext& co
 
 /// Gives each link the label of its first message in flight. Nodes already show their own votes, so vote messages are
 /// labeled only while paused.
-void FlightLayer::assignLaneLabels(const PaintContext& context) {
+void MessageLayer::assignLaneLabels(const PaintContext& context) {
     m_labeledLinks.clear();
     auto sprite = m_sprites.cbegin();
     for (const auto& [sent, flight] : m_index.inFlightMessages()) {
         const Sprite& current = *sprite++;
         if (current.label.isNull() || (current.shape == MessageShape::Vote && !context.isPaused)) continue;
-        if (!context.scene.visibleLinks.shows(flight, m_state)) continue;
+        if (!context.scene.visibleLinks.isMessageVisible(flight, m_state)) continue;
         const DirectedLink link{flight.from, flight.message.to};
         Lane& lane = laneOf(link, context);
         if (!lane.firstLabeled) {
             lane.firstLabeled = &current;
             m_labeledLinks.push_back(link);
         } else if (current.label.cacheKey() != lane.firstLabeled->label.cacheKey()) {
-            ++lane.others;
+            ++lane.otherMessageCount;
         }
     }
 }
 
-void FlightLayer::paintLabels(QPainter& p, const PaintContext& context) {
+void MessageLayer::paintLabels(QPainter& p, const PaintContext& context) {
     assignLaneLabels(context);
     m_paintedLabels.clear();
-    m_labelPlacer.begin(context.scene, context.layout, context.occupied, context.overlay, context.connectors);
+    m_labelPlacer.beginFrame(context.scene, context.layout, context.occupiedBoxes, context.overlayRect,
+                             context.connectors);
     for (const DirectedLink& link : m_labeledLinks)
         paintLabel(p, link, m_lanes[laneIndex(link)], context);
 }
 
 /// Paints a link's label and the number of additional messages. Identical votes from one node are labeled only once.
-void FlightLayer::paintLabel(QPainter& p, DirectedLink link, const Lane& lane, const PaintContext& context) {
+void MessageLayer::paintLabel(QPainter& p, DirectedLink link, const Lane& lane, const PaintContext& context) {
     const PaintedLabel painted{link.first, lane.firstLabeled->label.cacheKey()};
     if (lane.firstLabeled->shape == MessageShape::Vote && std::ranges::count(m_paintedLabels, painted) > 0) return;
     const bool isRepeated = std::ranges::count(m_paintedLabels, painted.label, &PaintedLabel::label) > 0;
-    const QPixmap more = lane.others == 0 ? QPixmap() : m_glyphs.overflowLabel(lane.others);
+    const QPixmap more = lane.otherMessageCount == 0 ? QPixmap() : m_glyphs.overflowPixmap(lane.otherMessageCount);
     const QSizeF size = lane.firstLabeled->size + QSizeF(more.deviceIndependentSize().width(), 0);
     const std::optional<QRectF> rect = m_labelPlacer.add(link, size / context.camera.scale, isRepeated);
     if (!rect) return;
     m_paintedLabels.push_back(painted);
     const QPoint corner = context.camera.toView(rect->topLeft()).toPoint();
-    p.fillRect(QRectF(corner, size), backgroundOf(context.scene, link.first, m_theme));
+    p.fillRect(QRectF(corner, size), nodeBackgroundColor(context.scene, link.first, m_theme));
     p.drawPixmap(corner, lane.firstLabeled->label);
     if (!more.isNull()) p.drawPixmap(corner + QPointF(lane.firstLabeled->size.width(), 0), more);
 }
 
-void FlightLayer::paintSymbol(QPainter& p, const InFlightMessage& flight, MessageShape shape,
-                              const PaintContext& context) {
+void MessageLayer::paintSymbol(QPainter& p, const InFlightMessage& flight, MessageShape shape,
+                               const PaintContext& context) {
     const QLineF& line = laneOf({flight.from, flight.message.to}, context).line;
-    const QPointF at = line.pointAt(flight.fraction(context.time));
+    const QPointF at = line.pointAt(flight.progressAt(context.time));
     const qreal half = MessageGlyphs::HalfSize * context.camera.scale;
-    const bool isHighlighted = flight.sent == context.isHighlighted;
+    const bool isHighlighted = flight.sentSeq == context.highlightedSeq;
     if (isHighlighted) {
         p.setPen(QPen(m_theme.accent, 2));
         p.setBrush(Qt::NoBrush);
@@ -123,10 +124,10 @@ void FlightLayer::paintSymbol(QPainter& p, const InFlightMessage& flight, Messag
         paintArrowhead(p, at + direction * Ahead * context.camera.scale, std::atan2(direction.y(), direction.x()),
                        8 * context.camera.scale, colorOf(shape, m_theme));
     }
-    p.drawPixmap(at - QPointF(half, half), m_glyphs.shape(shape));
+    p.drawPixmap(at - QPointF(half, half), m_glyphs.shapePixmap(shape));
 }
 
-void FlightLayer::paintCount(QPainter& p, QPointF at, int count) {
+void MessageLayer::paintCount(QPainter& p, QPointF at, int count) {
     const QString text = QString::number(count);
     p.setFont(m_font);
     const QFontMetricsF metrics(m_font);
@@ -139,25 +140,25 @@ void FlightLayer::paintCount(QPainter& p, QPointF at, int count) {
     p.drawText(chip, Qt::AlignCenter, text);
 }
 
-FlightLayer::Traffic FlightLayer::traffic(const VisibleLinks& visibleLinks) const {
-    Traffic out;
+MessageLayer::TrafficSummary MessageLayer::trafficSummary(const VisibleLinks& visibleLinks) const {
+    TrafficSummary out;
     for (const auto& [sent, flight] : m_index.inFlightMessages()) {
-        if (!visibleLinks.shows(flight, m_state)) continue;
-        // Mixes like FNV-1a, a whole record number at a time.
-        out.messages = (out.messages ^ (2 * sent + flight.held)) * 0x100000001b3U;
-        if (!flight.held) out.until = std::max(out.until, flight.endAt);
+        if (!visibleLinks.isMessageVisible(flight, m_state)) continue;
+        // FNV-1a-style hash that mixes in one record number at a time.
+        out.messageHash = (out.messageHash ^ (2 * sent + flight.held)) * 0x100000001b3U;
+        if (!flight.held) out.lastArrivalTime = std::max(out.lastArrivalTime, flight.endAt);
     }
     return out;
 }
 
 /// Paints a badge for each link and message shape, with the number of messages if there are several. Held messages are
 /// counted at the sender, all others at the receiver.
-void FlightLayer::paintBadges(QPainter& p, const PaintContext& context) {
+void MessageLayer::paintBadges(QPainter& p, const PaintContext& context) {
     std::map<DirectedLink, Badge> badges;
     for (const auto& [sent, flight] : m_index.inFlightMessages()) {
-        if (!context.scene.visibleLinks.shows(flight, m_state)) continue;
+        if (!context.scene.visibleLinks.isMessageVisible(flight, m_state)) continue;
         Badge& badge = badges[{flight.from, flight.message.to}];
-        ++(flight.held ? badge.held : badge.moving)[static_cast<std::size_t>(shapeOf(flight.message.kind))];
+        ++(flight.held ? badge.held : badge.moving)[static_cast<std::size_t>(messageShapeOf(flight.message.kind))];
     }
     for (const auto& [link, badge] : badges) {
         const QLineF line = laneOf(link, context).line;
@@ -167,7 +168,7 @@ void FlightLayer::paintBadges(QPainter& p, const PaintContext& context) {
                 if (numbers[shape] == 0) continue;
                 const QPointF at = line.pointAt(from);
                 const QPointF half = QPointF(MessageGlyphs::HalfSize, MessageGlyphs::HalfSize) * context.camera.scale;
-                p.drawPixmap(at - half, m_glyphs.shape(static_cast<MessageShape>(shape)));
+                p.drawPixmap(at - half, m_glyphs.shapePixmap(static_cast<MessageShape>(shape)));
                 if (numbers[shape] > 1) paintCount(p, at + QPointF(11, -8) * context.camera.scale, numbers[shape]);
                 from += by;
             }
@@ -177,20 +178,21 @@ void FlightLayer::paintBadges(QPainter& p, const PaintContext& context) {
     }
 }
 
-void FlightLayer::paintCards(QPainter& p, const PaintContext& context) {
-    const auto motion = context.reducedMotion ? MessageCards::Motion::None
+void MessageLayer::paintCards(QPainter& p, const PaintContext& context) {
+    const auto motion = context.reducedMotion ? MessageCards::Motion::Static
                         : context.isPaused    ? MessageCards::Motion::Paused
                                               : MessageCards::Motion::Moving;
-    m_cards.placeAll(context.scene, context.layout, context.time, motion, context.isHighlighted, context.occupied);
+    m_cards.placeAll(context.scene, context.layout, context.time, motion, context.highlightedSeq,
+                     context.occupiedBoxes);
     p.save();
-    p.translate(context.camera.shift);
+    p.translate(context.camera.offset);
     p.scale(context.camera.scale, context.camera.scale);
     p.setRenderHint(QPainter::Antialiasing);
     m_cards.paint(p, m_theme);
     p.restore();
 }
 
-void FlightLayer::paint(QPainter& p, const PaintContext& context) {
+void MessageLayer::paint(QPainter& p, const PaintContext& context) {
     if (context.scene.paxos) return paintCards(p, context);
     m_lanes.resize(LaneCount);
     for (Lane& lane : m_lanes)
@@ -205,30 +207,30 @@ void FlightLayer::paint(QPainter& p, const PaintContext& context) {
     auto sprite = m_sprites.cbegin();
     for (const auto& [sent, flight] : m_index.inFlightMessages()) {
         const MessageShape shape = (sprite++)->shape;
-        if (context.scene.visibleLinks.shows(flight, m_state)) paintSymbol(p, flight, shape, context);
+        if (context.scene.visibleLinks.isMessageVisible(flight, m_state)) paintSymbol(p, flight, shape, context);
     }
 }
 
-std::optional<QPointF> FlightLayer::pointOf(quint64 sent, const PaintContext& context) const {
+std::optional<QPointF> MessageLayer::messagePosition(quint64 sent, const PaintContext& context) const {
     const auto it = m_index.inFlightMessages().find(sent);
-    if (it == m_index.inFlightMessages().end() || !context.scene.visibleLinks.shows(it->second, m_state))
+    if (it == m_index.inFlightMessages().end() || !context.scene.visibleLinks.isMessageVisible(it->second, m_state))
         return std::nullopt;
-    const auto card = std::ranges::find(m_cards.cards(), sent, &MessageCards::Card::sent);
+    const auto card = std::ranges::find(m_cards.cards(), sent, &MessageCards::Card::sentSeq);
     if (card != m_cards.cards().end()) return context.camera.toView(card->box.center());
     const InFlightMessage& flight = it->second;
     const QLineF line = linkLine(context.layout, {flight.from, flight.message.to});
-    return context.camera.toView(line.pointAt(flight.fraction(context.time)));
+    return context.camera.toView(line.pointAt(flight.progressAt(context.time)));
 }
 
-const InFlightMessage* FlightLayer::at(QPointF scene, const PaintContext& context) const {
-    if (context.scene.paxos) return m_cards.at(scene);
+const InFlightMessage* MessageLayer::messageAt(QPointF scene, const PaintContext& context) const {
+    if (context.scene.paxos) return m_cards.messageAt(scene);
     if (context.reducedMotion) return nullptr;
     const InFlightMessage* best = nullptr;
     qreal nearest = HitDistance / std::min(1.0, context.camera.scale);
     for (const auto& [sent, flight] : m_index.inFlightMessages()) {
         const DirectedLink link{flight.from, flight.message.to};
-        if (!context.scene.visibleLinks.shows(flight, m_state)) continue;
-        const QPointF at = linkLine(context.layout, link).pointAt(flight.fraction(context.time));
+        if (!context.scene.visibleLinks.isMessageVisible(flight, m_state)) continue;
+        const QPointF at = linkLine(context.layout, link).pointAt(flight.progressAt(context.time));
         const qreal distance = std::hypot(at.x() - scene.x(), at.y() - scene.y());
         if (distance > nearest) continue;
         nearest = distance;

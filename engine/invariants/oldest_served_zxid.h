@@ -10,9 +10,9 @@
 
 namespace qs::check {
 
-class OldestServed {
+class OldestServedZxid {
 public:
-    static trace::EventTypeSet kinds() {
+    static trace::EventTypeSet eventTypes() {
         return trace::EventTypeSet::of<trace::Applied, trace::TreeReset, trace::ServingStarted, trace::ServingStopped,
                                        trace::NodeKilled>();
     }

@@ -4,7 +4,7 @@
 
 #include <QWidget>
 
-#include "app/model/run/context.h"
+#include "app/model/run/view_context.h"
 
 class QLabel;
 class QPushButton;
@@ -16,22 +16,21 @@ struct ActiveFault {
     QString label;                     ///< For example, "Node 2 is frozen".
     QString buttonLabel;               ///< For example, "Heal", "Restart" or "Thaw".
     command::Command recoveryCommand;  ///< The command that clears the fault.
-    QString summary = {};  ///< A short form, such as "Partition 2 | 2 | 1". Empty if `description` is short enough.
+    QString shortLabel = {};  ///< A short form, such as "Partition 2 | 2 | 1". Empty if `label` is short enough.
     bool operator==(const ActiveFault&) const = default;
 };
-/// Returns the active faults in this order: crashed nodes, frozen nodes, disk faults, timer and clock faults and slow
-/// nodes, manual delivery, and finally cut, held, delayed and clogged links. Cuts that form a partition, ring or chain
-/// count as one fault, as do the cuts between two groups of nodes.
+/// Returns the active faults, node faults first and link faults last. Cuts that form a partition, ring or chain count
+/// as one fault, as do the cuts between two groups of nodes.
 QList<ActiveFault> activeFaults(const TraceIndex& index);
 /// Returns a minimal list of commands that clears all of `faults`.
 std::vector<command::Command> recoveryCommandsFor(const QList<ActiveFault>& faults);
 /// Clears all active faults and disarms the fault trigger.
-void healEverything(const Context& context);
+void clearAllFaults(const ViewContext& context);
 
-class FaultPanel : public QWidget {
+class ActiveFaultList : public QWidget {
     Q_OBJECT
 public:
-    explicit FaultPanel(CommandSink& sink, QWidget* parent = nullptr);
+    explicit ActiveFaultList(CommandSink& sink, QWidget* parent = nullptr);
 
     void setFaults(const QList<ActiveFault>& faults);
     /// Shows `text` as the description of the armed fault trigger. An empty string hides the row.

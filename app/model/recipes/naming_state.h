@@ -12,21 +12,21 @@ namespace qs::app {
 
 struct AssignedName {
     std::int64_t number = 0;
-    QString znode;
+    QString znodeName;
     QString clientLabel;       ///< The client that created the znode.
     bool isDuplicate = false;  ///< The number was also assigned under an earlier parent with the same path.
     bool isDeleted = false;
 };
 
-struct NamesState {
+struct NamingState {
     static constexpr std::size_t MaxNames = 200;
 
     std::string path;
     std::vector<AssignedName> names;  ///< The latest MaxNames names, newest first, including deleted ones.
-    std::int64_t next = 0;            ///< The next sequence number, unless another child is created first.
+    std::int64_t nextNumber = 0;      ///< The next sequence number, unless another child is created first.
     bool parentExists = false;
 };
 
-NamesState namesStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
+NamingState namingStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
 
 }  // namespace qs::app
