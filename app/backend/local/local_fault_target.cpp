@@ -23,7 +23,7 @@ Result<Text> LocalFaultTarget::execute(const command::Command& command, trace::C
 
 // --- Servers and disks ---------------------------------------------------------------------------------------------
 
-command::NodeRoles LocalFaultTarget::standing() const {
+command::NodeRoles LocalFaultTarget::nodeRoles() const {
     command::NodeRoles out{m_servers.membership(), m_servers.leader(), {}, {}};
     for (const NodeId id : out.membership.allMembers().nodes())
         if (m_servers.process(id).status().role == trace::Role::Following) out.followers.insert(id);

@@ -32,7 +32,7 @@ private:
         return m_trace.write({}, {trace::CommandIssued{source, {}}, nullptr, command});
     }
     void setCause(std::uint64_t cause) override { m_trace.setCause(cause); }
-    command::NodeRoles standing() const override;
+    command::NodeRoles nodeRoles() const override;
     executor::NodeInfo node(NodeId id) const override;
     Text start(NodeId id) override;
     void kill(NodeId id) override { m_servers.kill(id); }
@@ -60,7 +60,7 @@ private:
     Text runRecipe(const command::RunRecipe& recipe) override {
         return m_clients.runRecipe(recipe, [this](const std::string& name) { return client(name).exists(); });
     }
-    void actOnClient(const std::string& name, command::ClientAction::Kind act) override {
+    void applyClientAction(const std::string& name, command::ClientAction::Kind act) override {
         m_clients.applyAction(name, act);
     }
     void resetClient(const command::ResetClient& reset) override;

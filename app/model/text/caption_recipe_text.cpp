@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 
+#include "app/model/clients/client_info.h"
 #include "app/model/store/text.h"
 #include "app/model/text/paxos_text.h"
 

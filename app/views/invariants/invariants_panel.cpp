@@ -127,7 +127,7 @@ void InvariantsPanel::updateSummary() {
     QStringList parts;
     if (violated > 0)
         parts << u"<span style=\"color: %1\">%2</span>"_s.arg(m_theme.bad.name(), tr("%1 violated").arg(violated));
-    parts << tr("%1 hold").arg(holds);
+    parts << tr("%1 satisfied").arg(holds);
     if (waiting > 0) parts << tr("%1 not tested yet").arg(waiting);
     const QString counts = parts.join(u" · "_s);
     m_summary->setText(m_viewingHistory ? tr("Entire run: %1").arg(counts) : counts);

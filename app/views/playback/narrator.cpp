@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "app/common/slow_motion.h"
+#include "app/model/clients/client_info.h"
 #include "app/model/history/caption_causes.h"
 #include "app/model/store/command_sink.h"
 #include "app/model/store/text.h"
@@ -202,7 +203,7 @@ Narrator::CaptionParts Narrator::describeCommand(const trace::CommandIssued& com
 QString Narrator::effectOf(const std::string& text) const {
     const Result<command::Command> parsed = command::parse(text);
     const auto* request = parsed ? std::get_if<command::ClientRequest>(&*parsed) : nullptr;
-    if (request) return tr("Client %1 sent this request.").arg(toQString(request->client));
+    if (request) return tr("%1 sent this request.").arg(capitalizedClientName(request->client));
     constexpr int MaxLookahead = 8;  // a command takes effect within a few captions
     const CaptionLog& log = m_index.captions();
     const quint64 seq = m_index.shownState().seq();

@@ -22,10 +22,10 @@ public:
     PaxosScene make(const TraceIndex& index) const {
         PaxosScene out;
         out.rules = m_rules;
-        const PaxosStatus standing = paxosStatus(index.shownState(), m_tables);
-        out.headline = standing.text;
-        out.headlineValue = value(standing.value);
-        out.isViolation = standing.isUnsafe;
+        const PaxosStatus status = paxosStatus(index.shownState(), m_tables);
+        out.headline = status.text;
+        out.headlineValue = value(status.value);
+        out.isViolation = status.isUnsafe;
         for (const auto& [id, node] : index.nodes())
             out.nodes.push_back(nodeItem(id));
         for (const Ballot ballot : shownBallots())

@@ -28,7 +28,7 @@ void Executor::accept() {
 
 Response Executor::forEachNode(const command::NodeSelection& selection, const NodePredicate& isEligible,
                                Phrase ineligible, Phrase done, const std::function<void(NodeId)>& action) {
-    const command::NodeRoles selectionContext = m_target.standing();
+    const command::NodeRoles selectionContext = m_target.nodeRoles();
     const auto chosen = command::selectEligible(selectionContext, selection, isEligible, ineligible);
     if (!chosen) return chosen.error();
     accept();
@@ -229,7 +229,7 @@ Response Executor::run(const command::ClientAction& c) {
     if (Text reason = recipes.rejectionReason(c, name, process); !reason.empty()) return reject(std::move(reason));
     accept();
     const Text response = recipes.responseTo(c, name);
-    m_target.actOnClient(name, c.kind);
+    m_target.applyClientAction(name, c.kind);
     return response;
 }
 
@@ -281,7 +281,7 @@ Response Executor::run(const command::ExpireSession& c) {
     if (!session)
         return reject(client.exists() ? makeText<Phrase::ClientHasNoSession>(c.client)
                                       : makeText<Phrase::NoSuchClient>(c.client));
-    const NodeId leader = m_target.standing().leader;
+    const NodeId leader = m_target.nodeRoles().leader;
     if (!leader || m_target.node(leader).frozen) return reject(makeText<Phrase::NoLeader>());
     if (!m_target.hasSession(session)) return reject(makeText<Phrase::NoSuchSession>(toString(session)));
     accept();

@@ -51,13 +51,13 @@ protected:
     /// rejecting such a command would change the outcome of previously recorded seeds.
     bool isFuzzing() const { return m_source == trace::CommandSource::Campaign; }
     Result<std::vector<NodeId>> select(const command::NodeSelection& selection) const {
-        return command::select(m_target.standing(), selection);
+        return command::select(m_target.nodeRoles(), selection);
     }
     template <class HasLink>
     Result<std::vector<Link>> links(const HasLink& c) const {
-        return command::selectLinks(m_target.standing(), c.from, c.to, c.bidirectional);
+        return command::selectLinks(m_target.nodeRoles(), c.from, c.to, c.bidirectional);
     }
-    std::string nameOf(NodeId node) const { return m_target.standing().paxos.nameOf(node); }
+    std::string nameOf(NodeId node) const { return m_target.nodeRoles().paxos.nameOf(node); }
     NodePredicate alivePredicate() const {
         return [this](NodeId n) { return m_target.node(n).alive; };
     }

@@ -46,7 +46,7 @@ public:
     /// Sets the cause of the following trace records.
     virtual void setCause(std::uint64_t cause) = 0;
 
-    virtual command::NodeRoles standing() const = 0;
+    virtual command::NodeRoles nodeRoles() const = 0;
     virtual NodeInfo node(NodeId id) const = 0;
     /// Returns an error message, or an empty text on success.
     virtual Text start(NodeId id) = 0;
@@ -88,7 +88,7 @@ public:
     virtual void submit(const command::ClientRequest& request) = 0;
     /// Starts or updates the recipe and returns the response for the user.
     virtual Text runRecipe(const command::RunRecipe& recipe) = 0;
-    virtual void actOnClient(const std::string& name, command::ClientAction::Kind action) = 0;
+    virtual void applyClientAction(const std::string& name, command::ClientAction::Kind action) = 0;
     virtual void resetClient(const command::ResetClient& reset) = 0;
     virtual void setClientFault(const std::string& name, const command::ClientFault& fault) = 0;
     virtual void nameClient(ConnectionId connection, const std::string& name) = 0;

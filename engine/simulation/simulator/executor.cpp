@@ -28,7 +28,7 @@ public:
     }
     void setCause(std::uint64_t cause) override { m_sim.journal.setCause(cause); }
 
-    command::NodeRoles standing() const override { return m_sim.nodes.selectionContext(); }
+    command::NodeRoles nodeRoles() const override { return m_sim.nodes.selectionContext(); }
     executor::NodeInfo node(NodeId id) const override {
         const SimNode& state = m_sim.nodes[id];
         return {state.process.has_value(), state.frozen, state.disk.isFaulty()};
@@ -105,7 +105,7 @@ public:
     }
     void submit(const command::ClientRequest& request) override { m_sim.clients.submit(request); }
     Text runRecipe(const command::RunRecipe& recipe) override { return m_sim.clients.runRecipe(recipe); }
-    void actOnClient(const std::string& name, command::ClientAction::Kind act) override {
+    void applyClientAction(const std::string& name, command::ClientAction::Kind act) override {
         m_sim.clients.applyAction(name, act);
     }
     void resetClient(const command::ResetClient& reset) override {
