@@ -19,6 +19,23 @@
     </message>
 </context>
 <context>
+    <name>ActiveFaultList</name>
+    <message numerus="yes">
+        <source>%1 (%n more link(s) cut)</source>
+        <translation>
+            <numerusform>%1 (%n more link cut)</numerusform>
+            <numerusform>%1 (%n more links cut)</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Disk syncs on node %1 are %n× slower</source>
+        <translation>
+            <numerusform>Disk syncs on node %1 are %n× slower</numerusform>
+            <numerusform>Disk syncs on node %1 are %n× slower</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>AddressBar</name>
     <message numerus="yes">
         <source>%n program(s) connected</source>
@@ -97,10 +114,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n rejected</source>
+        <source>%n refused</source>
         <translation>
-            <numerusform>%n rejected</numerusform>
-            <numerusform>%n rejected</numerusform>
+            <numerusform>%n refused</numerusform>
+            <numerusform>%n refused</numerusform>
         </translation>
     </message>
 </context>
@@ -278,7 +295,7 @@
     </message>
 </context>
 <context>
-    <name>ClientFaults</name>
+    <name>ClientFaultPanel</name>
     <message numerus="yes">
         <source>%n fault(s)</source>
         <translation>
@@ -355,10 +372,10 @@
 <context>
     <name>DeleteDialog</name>
     <message numerus="yes">
-        <source>There are too many znodes to delete atomically, so this takes %n transaction(s), children first. It stops at the first error, without restoring what was already deleted.</source>
+        <source>There are too many znodes to delete atomically, so the deletion uses %n transaction(s), children first. An error stops the deletion, and znodes that were already deleted are not restored.</source>
         <translation>
-            <numerusform>There are too many znodes to delete atomically, so this takes %n transaction, children first. It stops at the first error, without restoring what was already deleted.</numerusform>
-            <numerusform>There are too many znodes to delete atomically, so this takes %n transactions, children first. It stops at the first error, without restoring what was already deleted.</numerusform>
+            <numerusform>There are too many znodes to delete atomically, so the deletion uses %n transaction, children first. An error stops the deletion, and znodes that were already deleted are not restored.</numerusform>
+            <numerusform>There are too many znodes to delete atomically, so the deletion uses %n transactions, children first. An error stops the deletion, and znodes that were already deleted are not restored.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -423,23 +440,6 @@
         <translation>
             <numerusform>%1 (and %n more)</numerusform>
             <numerusform>%1 (and %n more)</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>FaultPanel</name>
-    <message numerus="yes">
-        <source>%1 (%n more link(s) cut)</source>
-        <translation>
-            <numerusform>%1 (%n more link cut)</numerusform>
-            <numerusform>%1 (%n more links cut)</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Disk syncs on node %1 are %n× slower</source>
-        <translation>
-            <numerusform>Disk syncs on node %1 are %n× slower</numerusform>
-            <numerusform>Disk syncs on node %1 are %n× slower</numerusform>
         </translation>
     </message>
 </context>
@@ -547,10 +547,10 @@
 <context>
     <name>MergeDialog</name>
     <message numerus="yes">
-        <source>⚠ %n conflict(s), starting at line %1. Where both sides changed the same lines, the text on the left uses yours, so saving it will overwrite theirs.</source>
+        <source>⚠ %n conflict(s), starting at line %1. Where both sides changed the same lines, the merge result uses your changes. Saving will overwrite theirs.</source>
         <translation>
-            <numerusform>⚠ %n conflict, starting at line %1. Where both sides changed the same lines, the text on the left uses yours, so saving it will overwrite theirs.</numerusform>
-            <numerusform>⚠ %n conflicts, starting at line %1. Where both sides changed the same lines, the text on the left uses yours, so saving it will overwrite theirs.</numerusform>
+            <numerusform>⚠ %n conflict, starting at line %1. Where both sides changed the same lines, the merge result uses your changes. Saving will overwrite theirs.</numerusform>
+            <numerusform>⚠ %n conflicts, starting at line %1. Where both sides changed the same lines, the merge result uses your changes. Saving will overwrite theirs.</numerusform>
         </translation>
     </message>
 </context>
@@ -777,20 +777,20 @@
 <context>
     <name>StatusSentence</name>
     <message numerus="yes">
-        <source>Writes are unavailable: they need %n node(s).</source>
+        <source>Writes are unavailable: each needs %n node(s).</source>
         <translation>
-            <numerusform>Writes are unavailable: they need %n node.</numerusform>
-            <numerusform>Writes are unavailable: they need %n nodes.</numerusform>
+            <numerusform>Writes are unavailable: each needs %n node.</numerusform>
+            <numerusform>Writes are unavailable: each needs %n nodes.</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>TargetDialog</name>
     <message numerus="yes">
-        <source>%n znode(s) will be moved atomically in one multi, with new zxids and versions.</source>
+        <source>%n znode(s) will be moved atomically in one transaction, with new zxids and versions.</source>
         <translation>
-            <numerusform>%n znode will be moved atomically in one multi, with new zxids and versions.</numerusform>
-            <numerusform>%n znodes will be moved atomically in one multi, with new zxids and versions.</numerusform>
+            <numerusform>%n znode will be moved atomically in one transaction, with new zxids and versions.</numerusform>
+            <numerusform>%n znodes will be moved atomically in one transaction, with new zxids and versions.</numerusform>
         </translation>
     </message>
     <message numerus="yes">

@@ -13,7 +13,7 @@
     </message>
     <message>
         <source>An ACL applies only to this znode and is not inherited. Deleting this znode requires the Delete permission on its parent.</source>
-        <translation>ACL 只对当前 znode 生效，不会被子节点继承。删除该 znode 需要其父节点的删除权限。</translation>
+        <translation>ACL 只对当前 znode 生效，不会被子节点继承。删除该 znode 需要拥有其父节点的删除权限。</translation>
     </message>
     <message>
         <source>&amp;Save</source>
@@ -124,8 +124,8 @@
         <translation>⚠ 请先登录。auth 表示当前已登录的用户。</translation>
     </message>
     <message>
-        <source>⚠ You entered several passwords for one user, and auth accepts all of them. Click &quot;Only me&quot; to use just the last one.</source>
-        <translation>⚠ 你为同一用户输入过多个密码，auth 会接受其中任意一个。单击“仅限我”可只使用最后一个。</translation>
+        <source>⚠ You entered several passwords for one user, and the auth scheme accepts all of them. Click &quot;Only me&quot; to use just the last one.</source>
+        <translation>⚠ 你为同一用户输入过多个密码，auth 认证方式会接受其中任意一个。单击“仅限我”可只使用最后一个。</translation>
     </message>
     <message>
         <source>⚠ No entry has Admin permission, so nobody will be able to change this ACL.</source>
@@ -146,7 +146,7 @@
     <message numerus="yes">
         <source>This replaces the ACL of %n descendant(s), even where it is stricter. Znodes are updated one at a time, stopping at the first error. This cannot be undone.</source>
         <translation>
-            <numerusform>这将替换 %n 个子孙节点的 ACL，即使原有 ACL 更严格。节点会逐个更新，遇到错误即停止。此操作无法撤销。</numerusform>
+            <numerusform>这将替换 %n 个子孙节点的 ACL，即使原有 ACL 更严格。znode 会逐个更新，遇到错误即停止。此操作无法撤销。</numerusform>
         </translation>
     </message>
     <message>
@@ -202,6 +202,197 @@
     <message>
         <source>An entry has no identity. Enter an address for ip, or a user and password for digest.</source>
         <translation>有条目缺少身份：ip 需要填写地址，digest 需要填写用户名和密码。</translation>
+    </message>
+</context>
+<context>
+    <name>ActiveFaultList</name>
+    <message>
+        <source>Heal all links</source>
+        <translation>恢复所有链路</translation>
+    </message>
+    <message>
+        <source>Restart crashed nodes</source>
+        <translation>重启所有崩溃的节点</translation>
+    </message>
+    <message>
+        <source>No active faults. Select one below, or right-click a node or link in the topology view.</source>
+        <translation>当前没有故障。可在下方选择故障，或在拓扑图中右键单击节点或链路。</translation>
+    </message>
+    <message>
+        <source>Disarm</source>
+        <translation>解除</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>One-way cut from %1 to %2: messages are queued</source>
+        <translation>%1 到 %2 的链路被单向切断：消息排队等待</translation>
+    </message>
+    <message>
+        <source>Link between %1 and %2 is cut: messages are queued</source>
+        <translation>%1 与 %2 之间的链路已切断：消息排队等待</translation>
+    </message>
+    <message>
+        <source>Node %1 is isolated from %2</source>
+        <translation>节点 %1 与节点 %2 隔离</translation>
+    </message>
+    <message>
+        <source>Nodes %1 are partitioned from %2</source>
+        <translation>节点 %1 与节点 %2 之间出现网络分区</translation>
+    </message>
+    <message>
+        <source>Heal</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>Ring: each node can reach only its two neighbors</source>
+        <translation>环形：每个节点只能与两个相邻节点通信</translation>
+    </message>
+    <message>
+        <source>Chain: each node can reach only adjacent nodes</source>
+        <translation>链式：每个节点只能与前后相邻的节点通信</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (%n more link(s) cut)</source>
+        <translation>
+            <numerusform>%1（另有 %n 条链路被切断）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Disk on node %1 is full: the next write crashes the node</source>
+        <translation>节点 %1 的磁盘已满：下次写入时节点将崩溃</translation>
+    </message>
+    <message>
+        <source>The next disk sync on node %1 will fail</source>
+        <translation>节点 %1 的下一次刷盘将失败</translation>
+    </message>
+    <message>
+        <source>Disk on node %1 acknowledges syncs but skips them</source>
+        <translation>节点 %1 的磁盘报告刷盘成功，但实际未落盘</translation>
+    </message>
+    <message numerus="yes">
+        <source>Disk syncs on node %1 are %n× slower</source>
+        <translation>
+            <numerusform>节点 %1 的刷盘耗时为正常的 %n 倍</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Disk syncs on node %1 are held until released</source>
+        <translation>节点 %1 的刷盘已被拦截，需手动放行</translation>
+    </message>
+    <message>
+        <source>Node %1 is out of file descriptors and will crash on open()</source>
+        <translation>节点 %1 的文件描述符已耗尽：打开文件时将崩溃</translation>
+    </message>
+    <message>
+        <source>Disk on node %1 returns short (partial) writes</source>
+        <translation>节点 %1 的磁盘出现短写：每次只写入部分数据</translation>
+    </message>
+    <message>
+        <source>Disk on node %1 is healthy</source>
+        <translation>节点 %1 的磁盘正常</translation>
+    </message>
+    <message>
+        <source>All traffic</source>
+        <translation>全部消息</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3 is held</source>
+        <translation>%1（从 %2 到 %3）被拦截</translation>
+    </message>
+    <message>
+        <source>Messages from %1 to %2 are delayed by %3</source>
+        <translation>从 %1 到 %2 的消息延迟 %3</translation>
+    </message>
+    <message>
+        <source>Messages from %1 to %2 are delayed by %3 on average (exponential)</source>
+        <translation>从 %1 到 %2 的消息平均延迟 %3（指数分布）</translation>
+    </message>
+    <message>
+        <source>Messages from %1 to %2 are delayed by %3 on average (long tail)</source>
+        <translation>从 %1 到 %2 的消息平均延迟 %3（长尾分布）</translation>
+    </message>
+    <message>
+        <source>Partition %1</source>
+        <translation>网络分区 %1</translation>
+    </message>
+    <message>
+        <source>%1: the sides cannot reach each other (%2)</source>
+        <translation>%1：各分区之间无法通信（%2）</translation>
+    </message>
+    <message>
+        <source>Release</source>
+        <translation>放行</translation>
+    </message>
+    <message>
+        <source>Clear</source>
+        <translation>清除</translation>
+    </message>
+    <message>
+        <source>Link from %1 to %2 is stalled: %3 left</source>
+        <translation>从 %1 到 %2 的链路阻塞：剩余 %3</translation>
+    </message>
+    <message>
+        <source>Timers on node %1 are held</source>
+        <translation>节点 %1 的定时器已暂停</translation>
+    </message>
+    <message>
+        <source>Node %1 takes %2 per event</source>
+        <translation>节点 %1 处理每个事件耗时 %2</translation>
+    </message>
+    <message>
+        <source>Wall clock on node %1 is %2 ahead</source>
+        <translation>节点 %1 的系统时钟快 %2</translation>
+    </message>
+    <message>
+        <source>Wall clock on node %1 is %2 behind</source>
+        <translation>节点 %1 的系统时钟慢 %2</translation>
+    </message>
+    <message>
+        <source>Reset</source>
+        <translation>校准</translation>
+    </message>
+    <message>
+        <source>Clocks on node %1 run at %2% of normal speed</source>
+        <translation>节点 %1 的时钟以正常速率的 %2% 运行</translation>
+    </message>
+    <message>
+        <source>Client %1 is cut off from %2</source>
+        <translation>客户端 %1 与%2 之间的链路已切断</translation>
+    </message>
+    <message>
+        <source>Messages to and from client %1 are delayed by %2</source>
+        <translation>客户端 %1 收发的消息延迟 %2</translation>
+    </message>
+    <message>
+        <source>Node %1 crashed</source>
+        <translation>节点 %1 已崩溃</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>重启</translation>
+    </message>
+    <message>
+        <source>Node %1 is frozen</source>
+        <translation>节点 %1 已冻结</translation>
+    </message>
+    <message>
+        <source>Thaw</source>
+        <translation>解冻</translation>
+    </message>
+    <message>
+        <source>Client %1 is frozen</source>
+        <translation>客户端 %1 已冻结</translation>
+    </message>
+    <message>
+        <source>Repair</source>
+        <translation>修复</translation>
+    </message>
+    <message>
+        <source>Manual delivery: all messages and timers are held</source>
+        <translation>手动投递：所有消息和定时器均已被拦截</translation>
     </message>
 </context>
 <context>
@@ -267,8 +458,8 @@
         <translation>%1 - Quorumscope</translation>
     </message>
     <message>
-        <source>This window is read-only until you turn this on.</source>
-        <translation>开启此选项前，本窗口不会修改集群。</translation>
+        <source>The connection is read-only until you turn on this option.</source>
+        <translation>开启此选项前，连接为只读。</translation>
     </message>
     <message>
         <source>Authenticate the session with a user name and password to access znodes protected by an ACL.</source>
@@ -357,7 +548,7 @@
     </message>
     <message>
         <source>Simulator: Paxos, 3 roles</source>
-        <translation>模拟器：Paxos，三种角色</translation>
+        <translation>模拟器：Paxos，3 种角色</translation>
     </message>
     <message numerus="yes">
         <source>Simulator: AP store, %n node(s)</source>
@@ -398,7 +589,7 @@
     <name>BallotGrid</name>
     <message>
         <source>Acceptor votes by ballot</source>
-        <translation>各提案编号下接受者的投票</translation>
+        <translation>各接受者在每个提案编号下的投票</translation>
     </message>
     <message>
         <source>No ballots yet. Each ballot will be a column, and each acceptor a row.</source>
@@ -417,15 +608,15 @@
     </message>
     <message>
         <source>Ballot %1 from %2 has no value yet.</source>
-        <translation>%2 的提案 %1 还没有值。</translation>
+        <translation>%2 发起的提案（编号 %1）尚未确定值。</translation>
     </message>
     <message>
         <source>Ballot %1 from %2: a quorum has accepted %3.</source>
-        <translation>%2 的提案 %1：多数派已接受 %3。</translation>
+        <translation>%2 发起的提案（编号 %1）：多数派已接受 %3。</translation>
     </message>
     <message>
         <source>Ballot %1 from %2: %3 has not been accepted by a quorum.</source>
-        <translation>%2 的提案 %1：%3 尚未被多数派接受。</translation>
+        <translation>%2 发起的提案（编号 %1）：%3 尚未被多数派接受。</translation>
     </message>
     <message>
         <source>%1 chosen</source>
@@ -504,11 +695,11 @@
     </message>
     <message>
         <source>%1 frozen</source>
-        <translation>%1 冻结</translation>
+        <translation>%1 已冻结</translation>
     </message>
     <message>
         <source>%1 thawed</source>
-        <translation>%1 解冻</translation>
+        <translation>%1 已解冻</translation>
     </message>
     <message>
         <source>%1 slow</source>
@@ -560,7 +751,7 @@
     <message>
         <source>%1 recovered</source>
         <comment>a client</comment>
-        <translation>%1 恢复</translation>
+        <translation>%1 已恢复</translation>
     </message>
     <message numerus="yes">
         <source>%n session(s) expired</source>
@@ -575,16 +766,16 @@
     </message>
     <message>
         <source>no quorum</source>
-        <translation>不足法定人数</translation>
+        <translation>未形成多数派</translation>
     </message>
     <message numerus="yes">
-        <source>%n rejected</source>
+        <source>%n refused</source>
         <translation>
             <numerusform>%n 次被拒绝</numerusform>
         </translation>
     </message>
     <message>
-        <source>rejected</source>
+        <source>refused</source>
         <translation>被拒绝</translation>
     </message>
     <message>
@@ -702,8 +893,8 @@
         <translation>等待响应</translation>
     </message>
     <message>
-        <source>connection loss: unknown</source>
-        <translation>连接丢失：结果未知</translation>
+        <source>connection lost; outcome unknown</source>
+        <translation>连接丢失，结果未知</translation>
     </message>
     <message>
         <source>leader expires the session</source>
@@ -734,12 +925,12 @@
         <translation>由场景断开</translation>
     </message>
     <message>
-        <source>rejected: session expired</source>
+        <source>refused: session expired</source>
         <translation>被拒绝：会话已过期</translation>
     </message>
     <message>
-        <source>rejected, restart the client: %1</source>
-        <translation>被拒绝，请重启客户端：%1</translation>
+        <source>refused (restart the client): %1</source>
+        <translation>被拒绝（请重启客户端）：%1</translation>
     </message>
     <message>
         <source>earlier attempt, abandoned</source>
@@ -844,8 +1035,8 @@
         <translation>节点 %1 因磁盘错误而崩溃</translation>
     </message>
     <message>
-        <source>It cannot recover from the data on its disk.</source>
-        <translation>该节点无法从磁盘数据中恢复。</translation>
+        <source>It cannot recover its state from disk.</source>
+        <translation>该节点无法从磁盘恢复状态。</translation>
     </message>
     <message>
         <source>It failed to persist its state.</source>
@@ -917,7 +1108,7 @@
     </message>
     <message>
         <source>Delays can cause timeouts, but never break agreement or ordering.</source>
-        <translation>延迟可能导致超时，但不会破坏一致性和顺序。</translation>
+        <translation>延迟可能导致超时，但不会破坏一致性（Agreement）和顺序。</translation>
     </message>
     <message>
         <source>Node %1&apos;s timers are paused</source>
@@ -961,7 +1152,7 @@
     </message>
     <message>
         <source>Concurrent writes are kept as siblings, regardless of timestamps.</source>
-        <translation>无论时间戳如何，并发写入都会作为多个版本保留。</translation>
+        <translation>无论时间戳如何，并发写入都会作为多个并存版本（siblings）保留。</translation>
     </message>
     <message>
         <source>With last-writer-wins, an earlier write can overwrite a later one.</source>
@@ -980,7 +1171,7 @@
         <translation>任意多数派都包含慢节点，因此每次决议都会变慢。</translation>
     </message>
     <message>
-        <source>Commits are not delayed, but its own clients are.</source>
+        <source>Only its own clients are delayed, not commits.</source>
         <translation>提交不受影响，只有该节点的客户端会变慢。</translation>
     </message>
     <message>
@@ -1020,7 +1211,7 @@
         <translation>节点 %1 的磁盘已恢复正常</translation>
     </message>
     <message>
-        <source>Any data that it lost is not restored.</source>
+        <source>Lost data is not restored.</source>
         <translation>已丢失的数据不会因此恢复。</translation>
     </message>
     <message>
@@ -1088,12 +1279,12 @@
         <translation>节点 %1 的文件句柄已耗尽</translation>
     </message>
     <message>
-        <source>Node %1&apos;s disk does short writes</source>
+        <source>Node %1&apos;s disk has partial writes</source>
         <translation>节点 %1 的磁盘出现部分写入</translation>
     </message>
     <message>
-        <source>Each write is only half done at first.</source>
-        <translation>每次写入起初只完成一半。</translation>
+        <source>Each write call stores only half its data.</source>
+        <translation>每次 write 调用只写入一半数据。</translation>
     </message>
     <message>
         <source>Checksums detect incomplete writes.</source>
@@ -1125,7 +1316,7 @@
     </message>
     <message>
         <source>This is outside the fault model. Committed writes that relied on this disk may be lost.</source>
-        <translation>这超出了故障模型：依赖该磁盘达成多数派的已提交写入可能丢失。</translation>
+        <translation>这超出了故障模型：依赖该磁盘形成多数派的已提交写入可能丢失。</translation>
     </message>
     <message numerus="yes">
         <source>%n link(s) cut</source>
@@ -1290,7 +1481,7 @@
         <translation>该节点与多数派失去联系。</translation>
     </message>
     <message>
-        <source>A quorum did not sync with it within %1 s.</source>
+        <source>It failed to sync with a quorum within %1 s.</source>
         <translation>%1 秒内未能与多数派完成同步。</translation>
     </message>
     <message>
@@ -1335,11 +1526,11 @@
     </message>
     <message>
         <source>Epoch %1 started without a quorum</source>
-        <translation>epoch %1 在未达多数派时建立</translation>
+        <translation>epoch %1 在未形成多数派时建立</translation>
     </message>
     <message>
         <source>Node %1 synced with only %2.</source>
-        <translation>节点 %1 仅同步了 %2。</translation>
+        <translation>节点 %1 仅与 %2完成了同步。</translation>
     </message>
     <message>
         <source>Two leaders can now commit conflicting writes, which violates an invariant.</source>
@@ -1356,7 +1547,7 @@
     <message numerus="yes">
         <source>This commits %n pending write(s) in that history.</source>
         <translation>
-            <numerusform>其历史中 %n 个未决的写入随之提交。</numerusform>
+            <numerusform>该 Leader 历史中 %n 个未决的写入随之提交。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -1368,7 +1559,7 @@
     <message>
         <source>%1 %2</source>
         <comment>two sentences</comment>
-        <translation>%1%2</translation>
+        <translation>%1：%2</translation>
     </message>
     <message>
         <source>Earlier leaders can no longer commit anything.</source>
@@ -1462,7 +1653,7 @@
     </message>
     <message>
         <source>The leader commits it once a quorum confirms it is on disk.</source>
-        <translation>达到法定人数的节点确认落盘后，Leader 即提交该写入。</translation>
+        <translation>多数派确认落盘后，Leader 即提交该写入。</translation>
     </message>
     <message>
         <source>Node %1 cannot commit</source>
@@ -1482,10 +1673,10 @@
     </message>
     <message>
         <source>Committed without a quorum</source>
-        <translation>未达多数派即提交</translation>
+        <translation>未获多数派确认即提交</translation>
     </message>
     <message>
-        <source>Write %1 is on disk on only %2.</source>
+        <source>Write %1 was persisted by only %2.</source>
         <translation>写入 %1 仅在 %2上落盘。</translation>
     </message>
     <message>
@@ -1567,7 +1758,7 @@
         <translation>在节点 %1 上，%2。</translation>
     </message>
     <message>
-        <source>Rejected</source>
+        <source>Refused</source>
         <translation>已拒绝</translation>
     </message>
     <message>
@@ -1665,11 +1856,11 @@
         <translation>会话被命令强制过期，并非超时。</translation>
     </message>
     <message>
-        <source>Its server, node %1, crashed, and it did not reconnect in time.</source>
+        <source>The client did not reconnect in time after node %1 crashed.</source>
         <translation>所连接的节点 %1 已崩溃，客户端未能及时重连到其他节点。</translation>
     </message>
     <message>
-        <source>Its server, node %1, was frozen, and it did not reconnect in time.</source>
+        <source>The client did not reconnect in time after node %1 froze.</source>
         <translation>所连接的节点 %1 被冻结，客户端未能及时重连到其他节点。</translation>
     </message>
     <message>
@@ -1747,7 +1938,7 @@
         <translation>节点 %1 是 Leader，负责为所有写入排序。</translation>
     </message>
     <message>
-        <source>Node %1 serves its reads and forwards its writes to the leader, node %2.</source>
+        <source>Node %1 serves reads and forwards writes to the leader, node %2.</source>
         <translation>节点 %1 处理读请求，并将写请求转发给 Leader（节点 %2）。</translation>
     </message>
     <message>
@@ -1774,19 +1965,19 @@
     <name>CardText</name>
     <message>
         <source>was refused: node unreachable</source>
-        <translation>曾被拒绝：节点无响应</translation>
+        <translation>曾被拒绝：节点不可达</translation>
     </message>
     <message>
         <source>refused: node unreachable</source>
-        <translation>被拒绝：节点无响应</translation>
+        <translation>被拒绝：节点不可达</translation>
     </message>
     <message>
         <source>was refused: no quorum</source>
-        <translation>曾被拒绝：未达到法定人数</translation>
+        <translation>曾被拒绝：未形成多数派</translation>
     </message>
     <message>
         <source>refused: no quorum</source>
-        <translation>被拒绝：未达到法定人数</translation>
+        <translation>被拒绝：未形成多数派</translation>
     </message>
     <message>
         <source>was refused: no leader</source>
@@ -1798,7 +1989,7 @@
     </message>
     <message>
         <source>outcome unknown</source>
-        <translation>连接丢失，结果未知</translation>
+        <translation>结果未知</translation>
     </message>
     <message>
         <source>a value</source>
@@ -1848,15 +2039,15 @@
     </message>
     <message>
         <source>%1, cut off from node %2</source>
-        <translation>%1，与节点 %2 断开</translation>
+        <translation>%1，与节点 %2 的链路已切断</translation>
     </message>
     <message>
         <source>%1, on node %2, delayed</source>
-        <translation>%1，连接节点 %2，有延迟</translation>
+        <translation>%1，连接到节点 %2，有延迟</translation>
     </message>
     <message>
         <source>%1, on node %2</source>
-        <translation>%1，连接节点 %2</translation>
+        <translation>%1，连接到节点 %2</translation>
     </message>
     <message>
         <source>acknowledged, then lost</source>
@@ -1944,10 +2135,10 @@
     </message>
     <message>
         <source>Safety violated: two values were chosen.</source>
-        <translation>安全性被破坏：选定了两个值。</translation>
+        <translation>违反了安全性（safety）：选定了两个值。</translation>
     </message>
     <message>
-        <source>Attempts with hints set no record.</source>
+        <source>Hints were used, so no new record.</source>
         <translation>使用了提示，不计入最好成绩。</translation>
     </message>
     <message>
@@ -1987,8 +2178,8 @@
         <translation>下一步：%1。</translation>
     </message>
     <message>
-        <source>Let one proposer collect its promises. Before its ACCEPT arrives, deliver the other proposer&apos;s PREPARE, so that the acceptors reject the value. Then swap roles and repeat.</source>
-        <translation>先让一个提议者收齐承诺。在它的 ACCEPT 到达之前，投递另一个提议者的 PREPARE，接受者就会拒绝该值。然后交换角色，如此反复。</translation>
+        <source>Let one proposer collect its promises. Before its ACCEPT arrives, deliver the other proposer&apos;s PREPARE, so that the acceptors reject the ACCEPT. Then swap roles and repeat.</source>
+        <translation>先让一个提议者收齐承诺。在它的 ACCEPT 到达之前，投递另一个提议者的 PREPARE，接受者就会拒绝该 ACCEPT。然后交换角色，如此反复。</translation>
     </message>
     <message>
         <source>Try this: let A1 and A2 accept tea. Then let P2 propose coffee, and deliver its messages to A2 and A3.</source>
@@ -2047,7 +2238,7 @@
     </message>
     <message>
         <source>Quorum is only %1 of %2 acceptors</source>
-        <translation>半数即为法定人数：%2 个接受者中的 %1 个</translation>
+        <translation>法定人数仅为半数：%2 个接受者中的 %1 个</translation>
     </message>
     <message>
         <source>Correct Paxos</source>
@@ -2086,8 +2277,8 @@
         <translation>让 %2 提议 %1</translation>
     </message>
     <message>
-        <source>Fire the timer on %1 so that it resends</source>
-        <translation>触发 %1 的定时器，使其重发</translation>
+        <source>Fire the retransmission timer on %1</source>
+        <translation>触发 %1 的重传定时器</translation>
     </message>
     <message>
         <source>Crash and restart %1</source>
@@ -2157,7 +2348,7 @@
         <translation>节点从收到写请求到返回响应所用的虚拟时间。p50 为中位数，p99 为 99 分位数。</translation>
     </message>
     <message>
-        <source>Transactions that a leader has committed but this node has not applied. For a crashed node, this is what it has missed so far. A starting node counts as having applied nothing until it syncs with the leader.</source>
+        <source>Transactions that a leader has committed but this node has not applied. For a crashed node, these are the transactions missed so far. A starting node counts as having applied nothing until it syncs with the leader.</source>
         <translation>Leader 已提交但该节点尚未应用的事务数。对于已崩溃的节点，指其至今错过的事务数。刚启动的节点在与 Leader 完成同步之前，视为未应用任何事务。</translation>
     </message>
     <message>
@@ -2237,8 +2428,8 @@
         <translation>链路 %1→%2 延迟</translation>
     </message>
     <message>
-        <source>link %1→%2 clogged</source>
-        <translation>链路 %1→%2 拥塞</translation>
+        <source>link %1→%2 stalled</source>
+        <translation>链路 %1→%2 阻塞</translation>
     </message>
     <message>
         <source>node %1 slow</source>
@@ -2317,7 +2508,7 @@
     </message>
     <message>
         <source>Zoomed</source>
-        <translation>局部</translation>
+        <translation>已缩放</translation>
     </message>
 </context>
 <context>
@@ -2358,23 +2549,23 @@
         <translation>访问控制</translation>
     </message>
     <message>
-        <source>A read or write succeeds only if the znode&apos;s ACL permits it, and fails with NoAuth only if it does not. Password hashes are visible only with ADMIN permission.</source>
-        <translation>读写操作仅在 znode 的 ACL 允许时成功，且仅在不允许时返回 NoAuth。密码哈希仅对拥有 ADMIN 权限的客户端可见。</translation>
+        <source>A read or write succeeds only if the znode&apos;s ACL permits it, and fails with NoAuth only if the ACL denies it. Password hashes are visible only with ADMIN permission.</source>
+        <translation>读写操作仅在 znode 的 ACL 允许时成功，且仅在 ACL 不允许时返回 NoAuth。密码哈希仅对拥有 ADMIN 权限的客户端可见。</translation>
     </message>
     <message>
         <source>ACK implies durable</source>
         <translation>ACK 前已落盘</translation>
     </message>
     <message>
-        <source>A voter acknowledges a proposal or a new leader&apos;s history only after writing it to disk.</source>
+        <source>A voter writes a proposal or a new leader&apos;s history to disk before acknowledging it.</source>
         <translation>投票节点只有在提案或新 Leader 的历史落盘后才发送 ACK。</translation>
     </message>
     <message>
         <source>Agreement</source>
-        <translation>一致性</translation>
+        <translation>一致性（Agreement）</translation>
     </message>
     <message>
-        <source>For any two nodes, the sequence of transactions delivered by one is a prefix of the other&apos;s.</source>
+        <source>For any two nodes, one node&apos;s sequence of delivered transactions is a prefix of the other&apos;s.</source>
         <translation>任意两个节点已交付的事务序列中，必有一个是另一个的前缀。</translation>
     </message>
     <message>
@@ -2387,43 +2578,43 @@
     </message>
     <message>
         <source>Commit consistency</source>
-        <translation>提交一致性</translation>
+        <translation>提交一致性（Commit Consistency）</translation>
     </message>
     <message>
-        <source>A node that serves in an epoch has delivered that epoch&apos;s entire initial history.</source>
-        <translation>在某个 epoch 提供服务的节点，必已交付该 epoch 的完整初始历史。</translation>
+        <source>A node serves clients in an epoch only after delivering that epoch&apos;s entire initial history.</source>
+        <translation>节点只有在交付某个 epoch 的完整初始历史后，才会在该 epoch 提供服务。</translation>
     </message>
     <message>
         <source>Commit durability</source>
         <translation>提交持久性</translation>
     </message>
     <message>
-        <source>A TRUNC or SNAP never removes a transaction that was already committed when the leader chose it.</source>
+        <source>A TRUNC or SNAP never removes a transaction that was already committed when the leader began the sync.</source>
         <translation>TRUNC 或 SNAP 不会从磁盘上删除 Leader 发起该同步时已提交的事务。</translation>
     </message>
     <message>
         <source>Consistent prefix reads</source>
-        <translation>一致前缀读</translation>
+        <translation>一致前缀读（Consistent Prefix Reads）</translation>
     </message>
     <message>
         <source>A read returns the state after all transactions up to the zxid in its response. A sync covers every transaction that the leader had committed when the sync was issued.</source>
-        <translation>读操作返回应用了响应中 zxid 及之前全部事务后的状态。sync 完成时，已包含其发起时 Leader 已提交的全部事务。</translation>
+        <translation>读操作返回的状态恰好包含响应中的 zxid 及之前的全部事务。sync 完成后，服务器已应用 sync 发起时 Leader 已提交的全部事务。</translation>
     </message>
     <message>
         <source>Durable epochs</source>
         <translation>epoch 持久性</translation>
     </message>
     <message>
-        <source>Persisted epochs never decrease, neither the log nor currentEpoch is ahead of acceptedEpoch, and a node can always restart from its disk.</source>
-        <translation>持久化的 epoch 不会减小，日志和 currentEpoch 均不超过 acceptedEpoch，且节点总能从磁盘数据重启。</translation>
+        <source>Persisted epochs never decrease. Neither the log nor currentEpoch is ahead of acceptedEpoch. A node can always restart from its disk.</source>
+        <translation>持久化的 epoch 不会减小。日志和 currentEpoch 均不超过 acceptedEpoch。节点总能从磁盘数据重启。</translation>
     </message>
     <message>
         <source>Elections</source>
         <translation>选举</translation>
     </message>
     <message>
-        <source>A node votes for itself with its persisted epoch and zxid, and leads only with a quorum of matching votes. Rounds increase, and no node follows a non-leader for longer than initLimit.</source>
-        <translation>节点以持久化的 epoch 和 zxid 为自己投票，获得法定人数的一致选票后才能成为 Leader。选举轮次递增，且节点跟随非 Leader 节点的时间不超过 initLimit。</translation>
+        <source>A node votes for itself with its persisted epoch and zxid, and leads only with a quorum of matching votes. Election rounds increase, and no node follows a non-leader for longer than initLimit.</source>
+        <translation>节点以持久化的 epoch 和 zxid 为自己投票，获得多数派的一致选票后才能成为 Leader。选举轮次递增，且节点跟随非 Leader 节点的时间不超过 initLimit。</translation>
     </message>
     <message>
         <source>Ephemeral cleanup</source>
@@ -2438,8 +2629,8 @@
         <translation>Watch 事件需要 READ 权限</translation>
     </message>
     <message>
-        <source>A client never receives a watch event for a znode that it may not read, either on a change or after reconnecting.</source>
-        <translation>无论是在 znode 变更时还是重连后，客户端都不会收到无权读取的 znode 的 Watch 事件。</translation>
+        <source>A client never receives a watch event for a znode that it lacks permission to read, even after reconnecting.</source>
+        <translation>客户端不会收到其无权读取的 znode 的 Watch 事件，重连后也是如此。</translation>
     </message>
     <message>
         <source>FIFO channels</source>
@@ -2451,7 +2642,7 @@
     </message>
     <message>
         <source>History consistency</source>
-        <translation>历史一致性</translation>
+        <translation>历史一致性（History Consistency）</translation>
     </message>
     <message>
         <source>If two voters are synchronized with the same leader, the durable log of one is a prefix of the other&apos;s.</source>
@@ -2459,23 +2650,23 @@
     </message>
     <message>
         <source>Integrity</source>
-        <translation>完整性</translation>
+        <translation>完整性（Integrity）</translation>
     </message>
     <message>
-        <source>A node delivers a transaction only if the leader of its epoch proposed it.</source>
+        <source>A node delivers a transaction only if the leader of that transaction&apos;s epoch proposed it.</source>
         <translation>节点交付的每个事务都由该事务所属 epoch 的 Leader 提出。</translation>
     </message>
     <message>
         <source>Leader completeness</source>
-        <translation>Leader 完备性</translation>
+        <translation>Leader 完备性（Leader Completeness）</translation>
     </message>
     <message>
-        <source>Every transaction committed in an epoch is in the initial history of all later epochs, even if it is committed late.</source>
-        <translation>在某个 epoch 中提交的事务（包括延迟提交的事务）必定包含在之后所有 epoch 的初始历史中。</translation>
+        <source>Every transaction committed in an epoch is in the initial history of all later epochs, even if a deposed leader commits it late.</source>
+        <translation>在某个 epoch 中提交的事务（包括旧 Leader 延迟提交的事务）必定包含在之后所有 epoch 的初始历史中。</translation>
     </message>
     <message>
         <source>Linearizable writes</source>
-        <translation>写入线性一致</translation>
+        <translation>写入线性一致（Linearizable Writes）</translation>
     </message>
     <message>
         <source>Every write response matches a committed transaction. A write that starts after another has completed gets a higher zxid.</source>
@@ -2483,18 +2674,18 @@
     </message>
     <message>
         <source>Liveness</source>
-        <translation>活性</translation>
+        <translation>活性（Liveness）</translation>
     </message>
     <message>
-        <source>Once a quorum is free of faults and outside interference, it elects a leader in bounded time, its members converge, and every request gets a response.</source>
-        <translation>一旦法定人数的节点不再受故障和其他节点干扰，就会在有限时间内选出 Leader，各成员数据收敛，且每个请求都得到响应。</translation>
+        <source>Once a quorum is free of faults and of interference from other nodes, it elects a leader in bounded time. Its members converge, and every request gets a response.</source>
+        <translation>一旦多数派节点不再受故障和其他节点干扰，就会在有限时间内选出 Leader，各成员数据收敛，且每个请求都得到响应。</translation>
     </message>
     <message>
         <source>Log before apply</source>
         <translation>先写日志后应用</translation>
     </message>
     <message>
-        <source>A voter applies a transaction only after appending it to its own log or receiving it in a snapshot.</source>
+        <source>A voter applies only transactions that it has appended to its own log or received in a snapshot.</source>
         <translation>投票节点只有在将事务追加到自身日志或通过快照获得后，才会应用该事务。</translation>
     </message>
     <message>
@@ -2526,15 +2717,15 @@
         <translation>日志无空洞</translation>
     </message>
     <message>
-        <source>In every durable log, each transaction directly follows its predecessor in the proposing leader&apos;s log.</source>
-        <translation>在每份持久化日志中，每个事务都紧跟其在提案 Leader 日志中的前一个事务。</translation>
+        <source>In every durable log, transactions appear in the same order as in the proposing leader&apos;s log, with no gaps.</source>
+        <translation>每份持久化日志中的事务顺序都与提出这些事务的 Leader 的日志一致，且没有空洞。</translation>
     </message>
     <message>
         <source>Monotonic promises</source>
         <translation>承诺单调性</translation>
     </message>
     <message>
-        <source>An acceptor&apos;s promised ballot never decreases, even across restarts. It sends a promise only after persisting it.</source>
+        <source>An acceptor&apos;s promised ballot never decreases, even across restarts. Each promise is persisted before it is sent.</source>
         <translation>接受者承诺的提案编号不会减小，重启后也是如此。承诺持久化之后才会发出。</translation>
     </message>
     <message>
@@ -2542,7 +2733,7 @@
         <translation>遵守承诺</translation>
     </message>
     <message>
-        <source>An acceptor never accepts a ballot lower than one it has promised or accepted. It reports an acceptance only after persisting it.</source>
+        <source>An acceptor never accepts a ballot lower than one it has promised or accepted. Each acceptance is persisted before it is reported.</source>
         <translation>接受者不会接受编号小于其已承诺或已接受编号的提案。接受结果持久化之后才会发出。</translation>
     </message>
     <message>
@@ -2550,15 +2741,15 @@
         <translation>承诺内容准确</translation>
     </message>
     <message>
-        <source>A promise reports the highest-numbered proposal that the acceptor has accepted below that ballot, and never one it has not accepted.</source>
-        <translation>承诺须报告接受者在该编号之前接受过的编号最大的提案，且不得报告未接受过的提案。</translation>
+        <source>A promise reports the acceptor&apos;s highest-numbered accepted proposal below the promised ballot. It never reports a proposal that was not accepted.</source>
+        <translation>承诺须报告接受者已接受的、编号小于所承诺编号的最大编号提案，且不得报告未接受过的提案。</translation>
     </message>
     <message>
         <source>Lost state is reported</source>
         <translation>报告状态丢失</translation>
     </message>
     <message>
-        <source>An acceptor that cannot read its accepted proposal reports this, rather than claiming to have accepted nothing.</source>
+        <source>An acceptor that cannot read its accepted proposal reports the loss instead of claiming to have accepted nothing.</source>
         <translation>接受者无法读取已接受的提案时须如实报告，不得声称未接受过任何提案。</translation>
     </message>
     <message>
@@ -2571,7 +2762,7 @@
     </message>
     <message>
         <source>Validity</source>
-        <translation>有效性</translation>
+        <translation>有效性（Validity）</translation>
     </message>
     <message>
         <source>Only a value that a client has submitted to a proposer can be chosen.</source>
@@ -2582,12 +2773,12 @@
         <translation>学习者安全性</translation>
     </message>
     <message>
-        <source>A node learns a value only after it has been chosen, and never learns a different one, even after a restart.</source>
+        <source>A node learns only a chosen value, and never learns two different values, even across restarts.</source>
         <translation>节点只会学习已选定的值，且即使重启也不会学习到另一个值。</translation>
     </message>
     <message>
         <source>One value per ballot</source>
-        <translation>同一编号同一值</translation>
+        <translation>每个提案编号只有一个值</translation>
     </message>
     <message>
         <source>All proposals with the same ballot have the same value.</source>
@@ -2598,28 +2789,28 @@
         <translation>提案安全性</translation>
     </message>
     <message>
-        <source>A proposer must propose the value of the highest-numbered proposal in a quorum of promises, or any value if they report none.</source>
-        <translation>提议者必须采用法定人数的承诺中编号最大的提案的值；若承诺中没有任何提案，则可任选一个值。</translation>
+        <source>A proposer must adopt the value of the highest-numbered proposal reported by a quorum of acceptors. If none is reported, the proposer may use any value.</source>
+        <translation>提议者必须采用多数派接受者所报告的编号最大的提案的值；若未报告任何提案，则可任选一个值。</translation>
     </message>
     <message>
         <source>Termination</source>
-        <translation>可终止性</translation>
+        <translation>可终止性（Termination）</translation>
     </message>
     <message>
         <source>A sole proposer that can reach a quorum and is free of faults learns the chosen value in bounded time.</source>
-        <translation>若只有一个提议者，且它无故障并能连通法定人数的节点，则它会在有限时间内得知选定的值。</translation>
+        <translation>若只有一个提议者，且它无故障并能与多数派通信，则它会在有限时间内得知选定的值。</translation>
     </message>
     <message>
         <source>Primary integrity</source>
-        <translation>Leader 完整性</translation>
+        <translation>Leader 完整性（Primary Integrity）</translation>
     </message>
     <message>
-        <source>Before a leader first broadcasts, it has every transaction from earlier epochs that any node ever delivers.</source>
-        <translation>Leader 首次广播前，已拥有之前各 epoch 中任何节点会交付的全部事务。</translation>
+        <source>Before its first broadcast, a leader has every transaction from earlier epochs that any node has delivered or will deliver.</source>
+        <translation>Leader 首次广播前，已拥有之前各 epoch 中任何节点已交付或将会交付的全部事务。</translation>
     </message>
     <message>
         <source>Local primary order</source>
-        <translation>Leader 局部有序</translation>
+        <translation>局部主序（Local Primary Order）</translation>
     </message>
     <message>
         <source>If a node delivers a proposal, it has already delivered every earlier proposal from the same leader.</source>
@@ -2627,7 +2818,7 @@
     </message>
     <message>
         <source>Global primary order</source>
-        <translation>Leader 全局有序</translation>
+        <translation>全局主序（Global Primary Order）</translation>
     </message>
     <message>
         <source>A node delivers transactions in nondecreasing epoch order.</source>
@@ -2639,11 +2830,11 @@
     </message>
     <message>
         <source>A transaction is committed only after a quorum of voters has written it to disk.</source>
-        <translation>事务只有在法定人数的投票节点落盘后才会提交。</translation>
+        <translation>事务只有在多数派投票节点落盘后才会提交。</translation>
     </message>
     <message>
         <source>Reliability</source>
-        <translation>可靠性</translation>
+        <translation>可靠性（Reliability）</translation>
     </message>
     <message>
         <source>An acknowledged write is committed and persists in every later epoch. A rejected write never takes effect.</source>
@@ -2659,11 +2850,11 @@
     </message>
     <message>
         <source>Quorum before serving</source>
-        <translation>多数派确认后服务</translation>
+        <translation>多数派确认后才提供服务</translation>
     </message>
     <message>
-        <source>No node serves in an epoch until a quorum of voters has acknowledged that epoch&apos;s leader.</source>
-        <translation>在法定人数的投票节点确认某个 epoch 的 Leader 之前，任何节点都不会在该 epoch 提供服务。</translation>
+        <source>No node serves clients in an epoch until a quorum of voters has acknowledged that epoch&apos;s leader.</source>
+        <translation>某个 epoch 的 Leader 获得多数派投票节点确认之前，任何节点都不会在该 epoch 提供服务。</translation>
     </message>
     <message>
         <source>Session lifetime</source>
@@ -2675,7 +2866,7 @@
     </message>
     <message>
         <source>Single leader per epoch</source>
-        <translation>每个 epoch 一个 Leader</translation>
+        <translation>每个 epoch 至多一个 Leader</translation>
     </message>
     <message>
         <source>At most one leader is ever established for an epoch.</source>
@@ -2683,7 +2874,7 @@
     </message>
     <message>
         <source>Single system image</source>
-        <translation>单一系统映像</translation>
+        <translation>单一系统映像（Single System Image）</translation>
     </message>
     <message>
         <source>A client never sees an older state than it has already seen, even after moving to another server.</source>
@@ -2694,20 +2885,20 @@
         <translation>写入持久性</translation>
     </message>
     <message>
-        <source>An acknowledged write is on its server&apos;s disk, and stays there until a later write replaces it.</source>
-        <translation>已确认的写入必已在其服务器上落盘，并一直保留到被更晚的写入覆盖。</translation>
+        <source>An acknowledged write is on the disk of the server that acknowledged it, and stays there until a later write replaces it.</source>
+        <translation>已确认的写入必已在确认它的服务器上落盘，并一直保留到被更晚的写入覆盖。</translation>
     </message>
     <message>
         <source>Latest local version</source>
         <translation>读到本地最新版本</translation>
     </message>
     <message>
-        <source>A read returns the version with the latest timestamp on its server&apos;s disk. Reads are monotonic as long as the client stays on the same server.</source>
-        <translation>读操作返回其服务器磁盘上时间戳最新的版本。只要客户端不切换服务器，读到的时间戳就不会减小。</translation>
+        <source>A read returns the latest version on the disk of the server that handles it. Reads are monotonic as long as the client stays on the same server.</source>
+        <translation>读操作返回所连服务器磁盘上时间戳最新的版本。只要客户端不切换服务器，读到的时间戳就不会减小。</translation>
     </message>
     <message>
         <source>Availability</source>
-        <translation>可用性</translation>
+        <translation>可用性（Availability）</translation>
     </message>
     <message>
         <source>A running server responds promptly to every request, even if it cannot reach any other server.</source>
@@ -2718,23 +2909,23 @@
         <translation>读写法定人数</translation>
     </message>
     <message>
-        <source>An acknowledged write is durable on a write quorum. A read returns data at least as recent as some read quorum had when the read began.</source>
-        <translation>已确认的写入已在写法定人数的服务器上落盘。读操作返回的数据不会旧于读开始时某个读法定人数所持有的数据。</translation>
+        <source>An acknowledged write is durable on a write quorum. A read returns data at least as recent as the data on some read quorum when the read began.</source>
+        <translation>已确认的写入已在达到写法定人数的服务器上落盘。读到的数据不旧于读开始时某一组达到读法定人数的服务器所持有的数据。</translation>
     </message>
     <message>
         <source>No lost updates</source>
         <translation>无更新丢失</translation>
     </message>
     <message>
-        <source>When concurrent writes are kept as siblings, a version is discarded only after a client that has read it overwrites it.</source>
+        <source>When concurrent writes are kept as siblings, a version is discarded only if a client reads it and then overwrites it.</source>
         <translation>并发写入作为并存版本保留时，某个版本只有在被读过它的客户端覆盖后才会被丢弃。</translation>
     </message>
     <message>
         <source>Last writer wins</source>
-        <translation>最后写入者胜出</translation>
+        <translation>最后写入者胜出（LWW）</translation>
     </message>
     <message>
-        <source>A server exposes the newest version of a znode that it has received, so servers that have received the same writes have the same data.</source>
+        <source>Each server serves the newest znode version it has received, so servers that have received the same writes have the same data.</source>
         <translation>服务器采用其收到的 znode 版本中最新的一个，因此收到相同写入的服务器数据相同。</translation>
     </message>
     <message>
@@ -2747,7 +2938,7 @@
     </message>
     <message>
         <source>Eventual consistency</source>
-        <translation>最终一致性</translation>
+        <translation>最终一致性（Eventual Consistency）</translation>
     </message>
     <message>
         <source>Once faults and writes stop, all servers converge to the same data in bounded time.</source>
@@ -2870,7 +3061,7 @@
     </message>
 </context>
 <context>
-    <name>ClientFaults</name>
+    <name>ClientFaultPanel</name>
     <message>
         <source>This client has no session.</source>
         <translation>此客户端当前没有会话。</translation>
@@ -2881,7 +3072,7 @@
     </message>
     <message>
         <source>This client is not connected.</source>
-        <translation>这个客户端未连接。</translation>
+        <translation>此客户端未连接。</translation>
     </message>
     <message>
         <source>This client needs a name before commands can refer to it. Double-click it in the Sessions list to name it.</source>
@@ -3162,11 +3353,11 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
         <translation>网络分区 2 | 2 | 1（没有多数派）</translation>
     </message>
     <message>
-        <source>crash the leader&apos;s node in both systems</source>
+        <source>crash the leader node in both systems</source>
         <translation>在两个系统中让 Leader 所在节点崩溃</translation>
     </message>
     <message>
-        <source>freeze the leader&apos;s node in both systems</source>
+        <source>freeze the leader node in both systems</source>
         <translation>在两个系统中冻结 Leader 所在节点</translation>
     </message>
     <message>
@@ -3174,7 +3365,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
         <translation>解冻所有节点</translation>
     </message>
     <message>
-        <source>Restart all crashed nodes</source>
+        <source>restart all crashed nodes</source>
         <translation>重启所有崩溃的节点</translation>
     </message>
     <message>
@@ -3235,8 +3426,8 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
         <translation>距离</translation>
     </message>
     <message>
-        <source>Plot the effect of distance between nodes instead of showing the topology</source>
-        <translation>用图表显示节点间距离的影响，替代拓扑图</translation>
+        <source>Replace the topology view with plots that show the effect of distance between nodes</source>
+        <translation>隐藏拓扑图，改用图表显示节点间距离的影响</translation>
     </message>
     <message>
         <source>Continue from this point with only this system</source>
@@ -3370,7 +3561,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
         <translation>%1：最近丢失的写入</translation>
     </message>
     <message>
-        <source>Each point represents one node at one distance.</source>
+        <source>Each point represents one node at one distance setting.</source>
         <translation>每个数据点表示一个节点在某一距离下的表现。</translation>
     </message>
     <message>
@@ -3389,8 +3580,8 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
 <context>
     <name>CompareText</name>
     <message>
-        <source>availability briefly</source>
-        <translation>短时间的可用性</translation>
+        <source>some availability</source>
+        <translation>部分可用性</translation>
     </message>
     <message>
         <source>availability on all nodes</source>
@@ -3446,7 +3637,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
         <translation>；</translation>
     </message>
     <message>
-        <source>CAP is about what a system gives up during a network partition. None has occurred yet.</source>
+        <source>CAP is about what a system gives up during a network partition. No partition has occurred.</source>
         <translation>CAP 关注系统在网络分区期间的取舍。目前尚未发生分区。</translation>
     </message>
     <message>
@@ -3527,8 +3718,8 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
         <translation>%1 有请求失败</translation>
     </message>
     <message>
-        <source>The strongest consistency model that is satisfied by all reads and writes since the start.</source>
-        <translation>自开始以来的所有读写操作所满足的最强一致性模型。</translation>
+        <source>The strongest consistency model that all reads and writes so far satisfy.</source>
+        <translation>迄今为止所有读写操作都满足的最强一致性模型。</translation>
     </message>
     <message>
         <source>Consistency</source>
@@ -3583,7 +3774,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
         <translation>所有读取都看到了已确认的写入</translation>
     </message>
     <message>
-        <source>since the start; up to %1 stale</source>
+        <source>in total; up to %1 out of date</source>
         <translation>累计值；最多落后 %1</translation>
     </message>
     <message>
@@ -3591,8 +3782,8 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
         <translation>丢失的写入</translation>
     </message>
     <message>
-        <source>Acknowledged writes that no longer exist. A write is lost if it is overwritten by the other side of a partition, overwritten by a write that was acknowledged before it began, or lost from disk. A write is at risk if healing the partition now would lose it. Writes overwritten by a concurrent write without a partition are counted separately, because clients cannot distinguish that from an ordinary overwrite.</source>
-        <translation>已确认但不复存在的写入。以下情况算作丢失：被分区另一侧的写入覆盖；被在它开始之前就已确认的写入覆盖；磁盘数据丢失。如果此刻恢复分区会导致某次写入丢失，则记为“可能丢失”。没有分区时被并发写入覆盖的写入单独计数，因为客户端无法将其与普通覆盖区分开。</translation>
+        <source>Acknowledged writes that no longer exist. A write is lost if it is overwritten by the other side of a partition, overwritten by an earlier write, or lost from disk. A write is at risk if healing the partition now would cause its loss. Outside a partition, writes overwritten by a concurrent write are counted separately, because clients cannot distinguish that from an ordinary overwrite.</source>
+        <translation>已确认但不复存在的写入。以下情况算作丢失：被分区另一侧的写入覆盖；被更早的写入覆盖；磁盘数据丢失。如果此刻恢复分区会导致某次写入丢失，则记为“可能丢失”。没有分区时被并发写入覆盖的写入单独计数，因为客户端无法将其与普通覆盖区分开。</translation>
     </message>
     <message>
         <source>the sides are exchanging writes</source>
@@ -3778,8 +3969,8 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
         <translation>例如，%1</translation>
     </message>
     <message>
-        <source>Click Why? to jump there.</source>
-        <translation>单击“为什么？”可跳转到该时刻。</translation>
+        <source>Click Why? to jump to that write.</source>
+        <translation>单击“为什么？”可跳转到该次写入。</translation>
     </message>
     <message>
         <source>node %1</source>
@@ -3856,15 +4047,15 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     <message>
         <source>%1 violated monotonic reads: a client had already seen a newer value</source>
         <comment>within a sentence</comment>
-        <translation>%1 违反了单调读：客户端此前已读到更新的值</translation>
+        <translation>%1 违反了单调读（monotonic reads）：客户端此前已读到更新的值</translation>
     </message>
     <message>
         <source>%1 is not linearizable: the last read returned a value that had already been overwritten</source>
-        <translation>%1 不满足线性一致：最后一次读取返回了已被覆盖的值</translation>
+        <translation>%1 不满足线性一致性（linearizability）：最后一次读取返回了已被覆盖的值</translation>
     </message>
     <message>
         <source>%1 is not linearizable: no order of these operations is consistent with real time</source>
-        <translation>%1 不满足线性一致：这些操作不存在符合实际时间先后的顺序</translation>
+        <translation>%1 不满足线性一致性（linearizability）：这些操作无法排成符合实际时间先后的顺序</translation>
     </message>
     <message>
         <source>%1 (CP for writes only)</source>
@@ -3952,7 +4143,7 @@ is running</source>
     </message>
     <message>
         <source>ZooKeeper&apos;s protocol. A leader orders all writes and a quorum acknowledges each one, so a side without a quorum accepts no writes. This makes writes consistent (the C in CAP). ZAB is CP only for writes: reads do not go through a quorum, so ZAB as a whole is not linearizable.</source>
-        <translation>ZooKeeper 使用的协议。Leader 为所有写入排序，每次写入都需多数派确认，因此达不到法定人数的一侧不接受写入。这保证了写入的一致性（CAP 中的 C）。ZAB 仅对写入而言是 CP：读取不经多数派确认，因此整体上不满足线性一致。</translation>
+        <translation>ZooKeeper 使用的协议。Leader 为所有写入排序，每次写入都需多数派确认，因此未形成多数派的一侧不接受写入。这保证了写入的一致性（CAP 中的 C）。ZAB 仅对写入而言是 CP：读取不经多数派确认，因此整体上不满足线性一致性（linearizability）。</translation>
     </message>
     <message>
         <source>ZAB with sync</source>
@@ -3968,7 +4159,7 @@ is running</source>
         <translation>先 sync 再读（写入是 CP）</translation>
     </message>
     <message>
-        <source>In this variant, each client calls sync before it reads. Its node first catches up with the leader, so reads are slower and a side without a leader serves none. A stale read is possible only through a leader that has not yet detected that it is isolated.</source>
+        <source>In this variant, each client calls sync before it reads. The client&apos;s node first catches up with the leader, so reads are slower and a side without a leader cannot serve them. A stale read is possible only if an isolated leader has not yet detected the partition.</source>
         <translation>在此变体中，客户端每次读取前先调用 sync。所连节点要先与 Leader 同步，因此读取更慢，没有 Leader 的一侧也无法读取。只有当 Leader 尚未发现自己已被隔离时，才可能读到旧数据。</translation>
     </message>
     <message>
@@ -3986,7 +4177,7 @@ is running</source>
     </message>
     <message>
         <source>In this variant, a node starts serving reads to read-only sessions two seconds after it loses its leader. Those reads may return stale values or writes that were never acknowledged.</source>
-        <translation>在此变体中，节点失去 Leader 两秒后，会继续为只读会话提供读服务。读到的可能是旧数据，也可能是从未确认的写入。</translation>
+        <translation>在此变体中，节点失去 Leader 两秒后，开始为只读会话提供读服务。读到的可能是旧数据，也可能是从未确认的写入。</translation>
     </message>
     <message>
         <source>ZAB</source>
@@ -4046,8 +4237,8 @@ is running</source>
         <translation>保留并发版本（AP）</translation>
     </message>
     <message>
-        <source>Every node serves reads and writes without contacting other nodes. This makes the store available (the A in CAP). Concurrent writes are kept as siblings, so a write is lost only if it is lost from disk. After a partition, a read can return several values. A write replaces the values that its client has read, so each client reads before it writes.</source>
-        <translation>每个节点独立处理读写，无需联系其他节点。这保证了可用性（CAP 中的 A）。并发写入保留为多个并发版本（siblings），因此只有磁盘数据丢失时才会丢失写入。分区之后，一次读取可能返回多个值。写入会取代该客户端已读到的值，所以每个客户端都先读后写。</translation>
+        <source>Every node serves reads and writes without contacting other nodes. This makes the store available (the A in CAP). Concurrent writes are kept as siblings, so only a disk failure can lose a write. After a partition, a read can return several values. A write replaces the values that its client has read, so each client reads before it writes.</source>
+        <translation>每个节点独立处理读写，无需联系其他节点。这保证了可用性（CAP 中的 A）。并发写入保留为多个并发版本（siblings），因此只有磁盘故障才会导致写入丢失。分区之后，一次读取可能返回多个值。写入会取代该客户端已读到的值，所以每个客户端都先读后写。</translation>
     </message>
     <message>
         <source>AP store</source>
@@ -4098,8 +4289,8 @@ is running</source>
         <translation>节点</translation>
     </message>
     <message>
-        <source>The value that clients on this side last read from one of their keys. Writes are numbered, so a higher number means a later write.</source>
-        <translation>这一侧的客户端最近从某个键读到的值。写入按顺序编号，数字越大表示写入越晚。</translation>
+        <source>The value of this key as last read by a client on this side. Writes are numbered, so a higher number means a later write.</source>
+        <translation>这一侧的客户端最近一次读到的该键的值。写入按顺序编号，数字越大表示写入越晚。</translation>
     </message>
     <message>
         <source>Right-click to inject a fault into both systems.</source>
@@ -4110,7 +4301,7 @@ is running</source>
         <translation>键 %1 = %2</translation>
     </message>
     <message>
-        <source>rejected</source>
+        <source>refused</source>
         <translation>被拒绝</translation>
     </message>
     <message>
@@ -4201,8 +4392,8 @@ is running</source>
         <translation>仍在使用 %1</translation>
     </message>
     <message>
-        <source>No client is reading a configuration value yet. Any program&apos;s configuration appears here automatically.</source>
-        <translation>尚无客户端读取配置。任何程序的配置都会自动显示在这里。</translation>
+        <source>No client has read a configuration value yet. Values that any program reads appear here automatically.</source>
+        <translation>尚无客户端读取配置。任何程序读取的配置都会自动显示在这里。</translation>
     </message>
     <message>
         <source>a watch event signals a change but does not carry the new value</source>
@@ -4256,7 +4447,7 @@ is running</source>
         <translation>紫色</translation>
     </message>
     <message>
-        <source>Use the servers&apos; secureClientPort in the address.</source>
+        <source>The address must use each server&apos;s secureClientPort.</source>
         <translation>地址中的端口应为服务器的 secureClientPort。</translation>
     </message>
     <message>
@@ -4355,8 +4546,8 @@ is running</source>
         <translation>复制示例代码</translation>
     </message>
     <message>
-        <source>No external clients are connected. Run the zkCli.sh or C client command in a terminal, or paste another snippet into your code.</source>
-        <translation>尚无外部客户端连接。可在终端中运行 zkCli.sh 或 C 客户端命令，或将其他示例代码粘贴到程序中。</translation>
+        <source>No external clients are connected. Run the zkCli.sh or C client command in a terminal, or paste a library snippet into your code.</source>
+        <translation>尚无外部客户端连接。可在终端中运行 zkCli.sh 或 C 客户端命令，也可将客户端库的示例代码粘贴到程序中。</translation>
     </message>
     <message>
         <source>Connected clients</source>
@@ -4403,7 +4594,7 @@ is running</source>
     </message>
     <message>
         <source>Enter a/b to create b under the existing znode a</source>
-        <translation>输入 a/b 可在已有节点 a 下创建 b</translation>
+        <translation>输入 a/b 可在已有的 znode a 下创建 b</translation>
     </message>
     <message>
         <source> ms</source>
@@ -4462,7 +4653,7 @@ is running</source>
         <translation>容器：最后一个子节点删除后自动删除</translation>
     </message>
     <message>
-        <source>TTL: expires if unmodified and without children</source>
+        <source>TTL: expires if unmodified and childless</source>
         <translation>TTL：无子节点且一段时间未修改时自动删除</translation>
     </message>
     <message>
@@ -4537,7 +4728,7 @@ is running</source>
     </message>
     <message>
         <source>Display format, remembered for each znode</source>
-        <translation>显示格式，按 znode 分别记忆</translation>
+        <translation>显示格式，每个 znode 单独保存该设置</translation>
     </message>
     <message>
         <source>Text</source>
@@ -4604,8 +4795,8 @@ is running</source>
         <translation>只读：数据不是 UTF-8，或含有编辑时会被改变的空白字符。请选择“十六进制”进行编辑。</translation>
     </message>
     <message>
-        <source>Read-only: the editor cannot compress. Select Hex to edit the compressed bytes.</source>
-        <translation>只读：编辑器不支持压缩。可选择“十六进制”编辑压缩后的字节。</translation>
+        <source>Read-only: the editor cannot recompress the data. Select Hex to edit the compressed bytes.</source>
+        <translation>只读：编辑器无法重新压缩数据。可选择“十六进制”编辑压缩后的字节。</translation>
     </message>
     <message>
         <source>Read-only. Select Hex to edit the data.</source>
@@ -4664,8 +4855,8 @@ is running</source>
         <translation>此集群没有会话和 znode</translation>
     </message>
     <message>
-        <source>The Debug tab shows how your program uses ZooKeeper and lets you inject faults between the two. It requires a ZAB ensemble.</source>
-        <translation>“调试”页可查看你的程序如何使用 ZooKeeper，并在两者之间注入故障。此功能需要 ZAB 集群。</translation>
+        <source>The Debug tab shows how your program uses ZooKeeper and lets you inject faults into its connections. It requires a ZAB ensemble.</source>
+        <translation>“调试”页可查看你的程序如何使用 ZooKeeper，并对其连接注入故障。此功能需要 ZAB 集群。</translation>
     </message>
     <message>
         <source>Start a 3-node ZAB ensemble</source>
@@ -4698,9 +4889,9 @@ is running</source>
         <translation>这些 znode 将在一个事务中删除。只要其中任何一个发生变更，就不会删除任何 znode。</translation>
     </message>
     <message numerus="yes">
-        <source>There are too many znodes to delete atomically, so this takes %n transaction(s), children first. It stops at the first error, without restoring what was already deleted.</source>
+        <source>There are too many znodes to delete atomically, so the deletion uses %n transaction(s), children first. An error stops the deletion, and znodes that were already deleted are not restored.</source>
         <translation>
-            <numerusform>znode 数量过多，无法原子删除，需要 %n 个事务，从子节点开始删除。遇到错误即停止，已删除的节点不会恢复。</numerusform>
+            <numerusform>znode 数量过多，无法原子删除，将分 %n 个事务从子节点开始删除。遇到错误即停止，已删除的 znode 不会恢复。</numerusform>
         </translation>
     </message>
     <message>
@@ -4878,7 +5069,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Crash servers?</source>
-        <translation>让服务器崩溃？</translation>
+        <translation>要让服务器崩溃吗？</translation>
     </message>
     <message>
         <source>C&amp;rash</source>
@@ -4966,7 +5157,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Hold the best candidate&apos;s votes until another node wins</source>
-        <translation>拦截最优候选者的选票，直到其他节点胜出</translation>
+        <translation>拦截最优候选者的选票，直到其他节点当选</translation>
     </message>
     <message>
         <source>Disarm the fault trigger</source>
@@ -5061,8 +5252,8 @@ Select one of the last two items in the Partition menu.</source>
         <translation>首个客户端端口</translation>
     </message>
     <message>
-        <source>The port of node 1. The other nodes use consecutive ports. This value is shared with Settings.</source>
-        <translation>节点 1 的端口，其余节点依次递增。此值与“设置”中的端口相同。</translation>
+        <source>The client port of node 1. The other nodes use consecutive ports. You can also change this port in Settings.</source>
+        <translation>节点 1 的客户端端口，其余节点依次递增。也可在“设置”中修改此端口。</translation>
     </message>
     <message>
         <source>&amp;Read-only mode without a leader</source>
@@ -5086,7 +5277,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Time allowed for a follower to connect and sync with the leader, and for the leader to establish a quorum. Scenario option: initLimit=</source>
-        <translation>Follower 连接 Leader 并完成同步、Leader 达到法定人数的时限。场景选项：initLimit=</translation>
+        <translation>Follower 连接 Leader 并完成同步、Leader 获得多数派支持的时限。场景选项：initLimit=</translation>
     </message>
     <message>
         <source> ticks</source>
@@ -5138,7 +5329,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>How long an election waits for a better vote after reaching a quorum. Scenario option: finalizeWait=</source>
-        <translation>选举达到法定人数后，继续等待更优选票的时间。场景选项：finalizeWait=</translation>
+        <translation>选举获得多数派选票后，继续等待更优选票的时间。场景选项：finalizeWait=</translation>
     </message>
     <message>
         <source>Voter wei&amp;ghts</source>
@@ -5154,7 +5345,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>A hierarchical quorum needs more than half of the weight in a majority of the groups. Scenario option: groups=</source>
-        <translation>分层法定人数：需要过半数的组，且其中每组的权重都过半。场景选项：groups=</translation>
+        <translation>分层法定人数：需要过半数的组各自获得过半的权重。场景选项：groups=</translation>
     </message>
     <message>
         <source>ZAB</source>
@@ -5375,7 +5566,7 @@ Select one of the last two items in the Partition menu.</source>
         <translation>延迟链路上的消息</translation>
     </message>
     <message>
-        <source>clog a link temporarily</source>
+        <source>stall a link temporarily</source>
         <translation>暂时阻塞链路</translation>
     </message>
     <message>
@@ -5451,7 +5642,7 @@ Select one of the last two items in the Partition menu.</source>
         <translation>切断</translation>
     </message>
     <message>
-        <source>Cut a link. Messages are queued until it heals.</source>
+        <source>Cut a link. Messages are queued until the link heals.</source>
         <translation>切断链路，消息将排队等待链路恢复</translation>
     </message>
     <message>
@@ -5460,7 +5651,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Crash a node</source>
-        <translation>使节点崩溃</translation>
+        <translation>让节点崩溃</translation>
     </message>
     <message>
         <source>Freeze</source>
@@ -5580,200 +5771,9 @@ Select one of the last two items in the Partition menu.</source>
     </message>
 </context>
 <context>
-    <name>FaultPanel</name>
-    <message>
-        <source>One-way cut from %1 to %2: messages are queued</source>
-        <translation>%1 到 %2 单向切断：消息排队等待，反向正常</translation>
-    </message>
-    <message>
-        <source>Link between %1 and %2 is cut: messages are queued</source>
-        <translation>%1 与 %2 之间的链路已切断：消息排队等待</translation>
-    </message>
-    <message>
-        <source>Node %1 is isolated from %2</source>
-        <translation>节点 %1 与节点 %2 隔离</translation>
-    </message>
-    <message>
-        <source>Nodes %1 are partitioned from %2</source>
-        <translation>节点 %1 与节点 %2 之间出现网络分区</translation>
-    </message>
-    <message>
-        <source>Heal</source>
-        <translation>恢复</translation>
-    </message>
-    <message>
-        <source>Ring: each node can reach only its two neighbors</source>
-        <translation>环形：每个节点只能与两个相邻节点通信</translation>
-    </message>
-    <message>
-        <source>Chain: each node can reach only adjacent nodes</source>
-        <translation>链式：每个节点只能与前后相邻的节点通信</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 (%n more link(s) cut)</source>
-        <translation>
-            <numerusform>%1（另有 %n 条链路被切断）</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Disk of node %1 is full: the next write crashes the node</source>
-        <translation>节点 %1 的磁盘已满：下次写入时节点将崩溃</translation>
-    </message>
-    <message>
-        <source>Disk of node %1 fails on the next sync</source>
-        <translation>节点 %1 的磁盘将在下次刷盘时出错</translation>
-    </message>
-    <message>
-        <source>Disk of node %1 acknowledges syncs but skips them</source>
-        <translation>节点 %1 的磁盘报告刷盘成功，但实际未落盘</translation>
-    </message>
-    <message numerus="yes">
-        <source>Disk syncs on node %1 are %n× slower</source>
-        <translation>
-            <numerusform>节点 %1 的刷盘耗时为正常的 %n 倍</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Disk syncs on node %1 are held until released</source>
-        <translation>节点 %1 的刷盘已被拦截，需手动放行</translation>
-    </message>
-    <message>
-        <source>Node %1 is out of file descriptors: opening a file crashes it</source>
-        <translation>节点 %1 的文件描述符已耗尽：打开文件时将崩溃</translation>
-    </message>
-    <message>
-        <source>Disk of node %1 makes short writes (half at first)</source>
-        <translation>节点 %1 的磁盘出现短写：每次先只写入一半</translation>
-    </message>
-    <message>
-        <source>Disk of node %1 is healthy</source>
-        <translation>节点 %1 的磁盘正常</translation>
-    </message>
-    <message>
-        <source>All traffic</source>
-        <translation>全部消息</translation>
-    </message>
-    <message>
-        <source>%1 from %2 to %3 is held</source>
-        <translation>%1（从 %2 到 %3）被拦截</translation>
-    </message>
-    <message>
-        <source>Messages from %1 to %2 are delayed by %3</source>
-        <translation>从 %1 到 %2 的消息延迟 %3</translation>
-    </message>
-    <message>
-        <source>Messages from %1 to %2 are delayed by %3 on average (exponential)</source>
-        <translation>从 %1 到 %2 的消息平均延迟 %3（指数分布）</translation>
-    </message>
-    <message>
-        <source>Messages from %1 to %2 are delayed by %3 on average (long tail)</source>
-        <translation>从 %1 到 %2 的消息平均延迟 %3（长尾分布）</translation>
-    </message>
-    <message>
-        <source>Partition %1</source>
-        <translation>网络分区 %1</translation>
-    </message>
-    <message>
-        <source>%1: the sides cannot reach each other (%2)</source>
-        <translation>%1：各分区之间无法通信（%2）</translation>
-    </message>
-    <message>
-        <source>Release</source>
-        <translation>放行</translation>
-    </message>
-    <message>
-        <source>Clear</source>
-        <translation>清除</translation>
-    </message>
-    <message>
-        <source>Link from %1 to %2 is clogged: %3 left</source>
-        <translation>从 %1 到 %2 的链路阻塞：剩余 %3</translation>
-    </message>
-    <message>
-        <source>Timers of node %1 are held</source>
-        <translation>节点 %1 的定时器已暂停</translation>
-    </message>
-    <message>
-        <source>Node %1 takes %2 per event</source>
-        <translation>节点 %1 处理每个事件耗时 %2</translation>
-    </message>
-    <message>
-        <source>Wall clock of node %1 is %2 ahead</source>
-        <translation>节点 %1 的系统时钟快 %2</translation>
-    </message>
-    <message>
-        <source>Wall clock of node %1 is %2 behind</source>
-        <translation>节点 %1 的系统时钟慢 %2</translation>
-    </message>
-    <message>
-        <source>Reset</source>
-        <translation>校准</translation>
-    </message>
-    <message>
-        <source>Clocks of node %1 run at %2% of normal speed</source>
-        <translation>节点 %1 的时钟以正常速率的 %2% 运行</translation>
-    </message>
-    <message>
-        <source>Client %1 is cut off from %2</source>
-        <translation>客户端 %1 与%2 之间的链路已切断</translation>
-    </message>
-    <message>
-        <source>Messages to and from client %1 are delayed by %2</source>
-        <translation>客户端 %1 收发的消息延迟 %2</translation>
-    </message>
-    <message>
-        <source>Node %1 crashed</source>
-        <translation>节点 %1 已崩溃</translation>
-    </message>
-    <message>
-        <source>Restart</source>
-        <translation>重启</translation>
-    </message>
-    <message>
-        <source>Node %1 is frozen</source>
-        <translation>节点 %1 已冻结</translation>
-    </message>
-    <message>
-        <source>Thaw</source>
-        <translation>解冻</translation>
-    </message>
-    <message>
-        <source>Client %1 is frozen</source>
-        <translation>客户端 %1 已冻结</translation>
-    </message>
-    <message>
-        <source>Repair</source>
-        <translation>修复</translation>
-    </message>
-    <message>
-        <source>Manual delivery: all messages and timers are held</source>
-        <translation>手动投递：所有消息和定时器均已被拦截</translation>
-    </message>
-    <message>
-        <source>Heal all links</source>
-        <translation>恢复所有链路</translation>
-    </message>
-    <message>
-        <source>Restart crashed nodes</source>
-        <translation>重启所有崩溃的节点</translation>
-    </message>
-    <message>
-        <source>No active faults. Select one below, or right-click a node or link in the topology view.</source>
-        <translation>当前没有故障。可在下方选择故障，或在拓扑图中右键单击节点或链路。</translation>
-    </message>
-    <message>
-        <source>Disarm</source>
-        <translation>解除</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-</context>
-<context>
     <name>FaultTrigger</name>
     <message>
-        <source>This requires the simulator. A local cluster runs in real time.</source>
+        <source>This action requires the simulator. A local cluster runs in real time.</source>
         <translation>此操作需要使用模拟器。本地集群按真实时间运行。</translation>
     </message>
     <message>
@@ -5968,8 +5968,8 @@ Select one of the last two items in the Partition menu.</source>
         <translation>已截断（不在 Leader 的历史中）</translation>
     </message>
     <message>
-        <source>replaced by a snapshot that does not contain it</source>
-        <translation>被不含该事务的快照覆盖</translation>
+        <source>discarded when a snapshot was installed</source>
+        <translation>安装快照时被丢弃</translation>
     </message>
     <message>
         <source>lost in a disk failure</source>
@@ -5981,7 +5981,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>%1 %2</source>
-        <translation>%1%2</translation>
+        <translation>%1 %2</translation>
     </message>
     <message>
         <source>appended to the log</source>
@@ -6064,7 +6064,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>each watches its predecessor</source>
-        <translation>各自监听前一个节点</translation>
+        <translation>各自监听前一个 znode</translation>
     </message>
     <message>
         <source>all watch the leader, then retry</source>
@@ -6235,17 +6235,17 @@ Select one of the last two items in the Partition menu.</source>
     <message numerus="yes">
         <source>%n change(s) so far…</source>
         <translation>
-            <numerusform>目前有 %n 次更改…</numerusform>
+            <numerusform>已找到 %n 次变更…</numerusform>
         </translation>
     </message>
     <message>
         <source>No changes in this run.</source>
-        <translation>本次运行中没有更改。</translation>
+        <translation>本次运行中没有变更。</translation>
     </message>
     <message numerus="yes">
         <source>%n change(s)</source>
         <translation>
-            <numerusform>%n 次更改</numerusform>
+            <numerusform>%n 次变更</numerusform>
         </translation>
     </message>
 </context>
@@ -6313,19 +6313,19 @@ Select one of the last two items in the Partition menu.</source>
     <message numerus="yes">
         <source>Creates %1, overwrites %2 and skips %3, using %n request(s). Stops at the first error.</source>
         <translation>
-            <numerusform>创建 %1 个，覆盖 %2 个，跳过 %3 个，共 %n 个请求。遇到错误即停止。</numerusform>
+            <numerusform>将创建 %1 个 znode，覆盖 %2 个，跳过 %3 个，共 %n 个请求。遇到错误即停止。</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>Inbox</name>
     <message>
-        <source>Outside the fault model: a connection never drops or duplicates individual messages. Allow such faults above first.</source>
-        <translation>超出故障模型：连接不会丢失或重复单条消息。请先在上方允许此类故障。</translation>
+        <source>Outside the fault model: a connection never drops or duplicates individual messages. Enable the option above to allow this.</source>
+        <translation>超出故障模型：连接不会丢失或重复单条消息。请先勾选上方的选项。</translation>
     </message>
     <message>
         <source>Only messages can be dropped or duplicated.</source>
-        <translation>只有消息可以丢弃或重复。</translation>
+        <translation>只能丢弃或重复发送消息。</translation>
     </message>
     <message>
         <source>The message has arrived, but the frozen process cannot read it.</source>
@@ -6333,7 +6333,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Connections are FIFO. Deliver the earlier messages on this connection first.</source>
-        <translation>连接是先进先出的，请先投递此连接上更早的消息。</translation>
+        <translation>同一连接上的消息按序投递（FIFO），请先投递更早的消息。</translation>
     </message>
     <message>
         <source>The link is cut. Heal it first.</source>
@@ -6344,7 +6344,7 @@ Select one of the last two items in the Partition menu.</source>
         <translation>进程已冻结。</translation>
     </message>
     <message>
-        <source>This node&apos;s timers are already held.</source>
+        <source>The timers on this node are already held.</source>
         <translation>该节点的定时器已暂停。</translation>
     </message>
     <message>
@@ -6353,10 +6353,10 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>The message is already blocked.</source>
-        <translation>消息已处于等待状态。</translation>
+        <translation>该消息已被阻塞。</translation>
     </message>
     <message>
-        <source>This message is not held. It is queued behind another.</source>
+        <source>This message is not held. It is queued behind another message.</source>
         <translation>该消息未被拦截，只是排在另一条消息之后。</translation>
     </message>
     <message>
@@ -6381,7 +6381,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>%1 for a new ballot</source>
-        <translation>%1，请求发起新一轮提案</translation>
+        <translation>%1，请求以新的提案编号重试</translation>
     </message>
     <message>
         <source>%1: %2 in %3, for %4</source>
@@ -6536,7 +6536,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>%1 %2</source>
-        <translation>%1%2</translation>
+        <translation>%1：%2</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -6544,7 +6544,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>%1. Evaluated: %2, applicable: %3, violated: %4</source>
-        <translation>%1。求值 %2 次，前提成立 %3 次，违反 %4 次</translation>
+        <translation>%1。检查 %2 次，前提成立 %3 次，违反 %4 次</translation>
     </message>
 </context>
 <context>
@@ -6555,10 +6555,10 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>%1 violated</source>
-        <translation>%1 项违反</translation>
+        <translation>%1 项被违反</translation>
     </message>
     <message>
-        <source>%1 hold</source>
+        <source>%1 satisfied</source>
         <translation>%1 项成立</translation>
     </message>
     <message>
@@ -6604,7 +6604,7 @@ Select one of the last two items in the Partition menu.</source>
         <translation>未安装课程文件。</translation>
     </message>
     <message>
-        <source>Select a question, predict the answer, then watch the simulation. Press F5 to present it to a class.</source>
+        <source>Select a question, predict the answer, then watch the simulation. Press F5 for presenter mode.</source>
         <translation>选择一个问题，先预测答案，再通过模拟验证。按 F5 可进入演示模式。</translation>
     </message>
     <message>
@@ -6671,12 +6671,12 @@ Select one of the last two items in the Partition menu.</source>
         <translation>回答有误。</translation>
     </message>
     <message>
-        <source>The simulation did not go as this step expected.</source>
+        <source>The simulation did not produce the result expected for this step.</source>
         <translation>模拟结果与本步骤的预期不符。</translation>
     </message>
     <message>
         <source>Click Back to replay the step.</source>
-        <translation>单击“上一步”重做本步骤。</translation>
+        <translation>单击“后退”重做本步骤。</translation>
     </message>
     <message>
         <source>Lesson complete.</source>
@@ -6771,16 +6771,16 @@ Select one of the last two items in the Partition menu.</source>
         <translation>存放各服务器的 zoo.cfg、数据和日志</translation>
     </message>
     <message>
-        <source>The port of server 1. The other servers use consecutive ports.</source>
-        <translation>服务器 1 的端口，其余服务器依次递增。</translation>
+        <source>The client port of server 1. The other servers use consecutive ports.</source>
+        <translation>服务器 1 的客户端端口，其余服务器依次递增。</translation>
     </message>
     <message>
         <source>Lines to add to each server&apos;s zoo.cfg, such as tickTime, initLimit or syncLimit</source>
         <translation>追加到各服务器 zoo.cfg 的配置，如 tickTime、initLimit 或 syncLimit</translation>
     </message>
     <message>
-        <source>Matches Apache ZooKeeper: session timeouts range from 4 to 40 s, and writes are unavailable for more than half a second after the leader fails. Shorter timeouts can hide bugs in your program.</source>
-        <translation>与 Apache ZooKeeper 一致：会话超时为 4 到 40 秒，Leader 故障后有半秒以上无法写入。更短的超时可能掩盖程序中的缺陷。</translation>
+        <source>Uses the same timeouts as Apache ZooKeeper. Session timeouts range from 4 to 40 s, and writes are unavailable for more than half a second after the leader fails. Shorter timeouts can hide bugs in your program.</source>
+        <translation>使用与 Apache ZooKeeper 相同的超时设置：会话超时为 4 到 40 秒，Leader 故障后有半秒以上无法写入。更短的超时可能掩盖程序中的缺陷。</translation>
     </message>
     <message>
         <source>A background daemon runs the servers. Open the folder again to reattach.</source>
@@ -6998,8 +6998,8 @@ token (czxid) %4</source>
         <translation>监听</translation>
     </message>
     <message>
-        <source>%1, and several clients watch it</source>
-        <translation>%1，多个客户端同时监听它</translation>
+        <source>%1, and several clients watch that znode</source>
+        <translation>%1，多个客户端同时监听该 znode</translation>
     </message>
     <message>
         <source>none</source>
@@ -7043,36 +7043,36 @@ token (czxid) %4</source>
         <translation>前持有者，令牌 %1</translation>
     </message>
     <message>
-        <source>It was never notified that it had lost the lock.</source>
-        <translation>它无法得知锁已被其他客户端获得。</translation>
+        <source>This client was never notified that it had lost the lock.</source>
+        <translation>该客户端从未得知自己已失去锁。</translation>
     </message>
     <message>
-        <source>It overwrote the new holder&apos;s data.</source>
-        <translation>它覆盖了新持有者写入的数据。</translation>
+        <source>This client overwrote the new holder&apos;s data.</source>
+        <translation>该客户端覆盖了新持有者写入的数据。</translation>
     </message>
     <message>
         <source>The new holder had not written yet, so the stale token went undetected.</source>
         <translation>新持有者尚未写入，共享资源无法发现令牌已过期。</translation>
     </message>
     <message>
-        <source>Frozen for %1. It still believes it is the leader.</source>
+        <source>Frozen for %1. Still believes it is the leader.</source>
         <translation>已冻结 %1，仍认为自己是 Leader。</translation>
     </message>
     <message>
-        <source>Frozen for %1. It still believes it holds the lock.</source>
+        <source>Frozen for %1. Still believes it holds the lock.</source>
         <translation>已冻结 %1，仍认为自己持有锁。</translation>
     </message>
     <message>
-        <source>It still believes it is the leader.</source>
-        <translation>它仍认为自己是 Leader。</translation>
+        <source>Still believes it is the leader.</source>
+        <translation>仍认为自己是 Leader。</translation>
     </message>
     <message>
-        <source>It still believes it holds the lock.</source>
-        <translation>它仍认为自己持有锁。</translation>
+        <source>Still believes it holds the lock.</source>
+        <translation>仍认为自己持有锁。</translation>
     </message>
     <message>
-        <source>It stopped writing when it lost its connection.</source>
-        <translation>连接断开后，它已主动停止写入。</translation>
+        <source>Stopped writing when the connection was lost.</source>
+        <translation>连接断开后已主动停止写入。</translation>
     </message>
     <message>
         <source>rejected: %1 &lt; %2</source>
@@ -7102,12 +7102,12 @@ token (czxid) %4</source>
         <translation>%1 持有锁 %2。</translation>
     </message>
     <message>
-        <source>%1 holds lock %2. Its znode contains %3.</source>
+        <source>%1 holds lock %2. The lock&apos;s znode contains %3.</source>
         <comment>client, lock path, description of the data</comment>
-        <translation>%1 持有锁 %2，其 znode 包含%3。</translation>
+        <translation>%1 持有锁 %2，锁的 znode 包含%3。</translation>
     </message>
     <message>
-        <source>%1 lost it earlier. %2</source>
+        <source>%1 lost the lock earlier. %2</source>
         <comment>client name, explanation</comment>
         <translation>此前 %1 失去了该锁。%2</translation>
     </message>
@@ -7172,7 +7172,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>The client&apos;s session expired at %1. %2</source>
-        <translation>会话于 %1过期。%2</translation>
+        <translation>客户端的会话于 %1过期。%2</translation>
     </message>
     <message>
         <source>%1 Meanwhile, %2 acquired the lock.</source>
@@ -7205,7 +7205,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>An external client is waiting because the simulation is slowed down. Click the speed button for real time.</source>
-        <translation>模拟速度较慢，外部客户端正在等待响应。单击速度按钮可切换到实时。</translation>
+        <translation>模拟正在慢放，外部客户端正在等待响应。单击速度按钮可切换到实时。</translation>
     </message>
     <message>
         <source>Failed: %1</source>
@@ -7303,13 +7303,13 @@ token (czxid) %4</source>
         <translation>基础版本（版本 %1）</translation>
     </message>
     <message>
-        <source>The changes do not conflict, and the text on the left includes both. It will be saved only if the znode is still at version %1.</source>
-        <translation>双方的更改没有冲突，左侧文本已包含两者。仅当该 znode 的版本仍为 %1 时才会保存。</translation>
+        <source>The changes do not conflict. The merge result includes both sets of changes and will be saved only if the znode is still at version %1.</source>
+        <translation>双方的更改没有冲突，合并结果已包含两者。仅当该 znode 的版本仍为 %1 时才会保存。</translation>
     </message>
     <message numerus="yes">
-        <source>⚠ %n conflict(s), starting at line %1. Where both sides changed the same lines, the text on the left uses yours, so saving it will overwrite theirs.</source>
+        <source>⚠ %n conflict(s), starting at line %1. Where both sides changed the same lines, the merge result uses your changes. Saving will overwrite theirs.</source>
         <translation>
-            <numerusform>⚠ 有 %n 处冲突，始于第 %1 行。对于双方都修改过的行，左侧文本采用你的版本，保存将覆盖对方对这些行的更改。</numerusform>
+            <numerusform>⚠ 有 %n 处冲突，始于第 %1 行。对于双方都修改过的行，合并结果采用你的更改，保存将覆盖对方对这些行的更改。</numerusform>
         </translation>
     </message>
     <message>
@@ -7325,8 +7325,8 @@ token (czxid) %4</source>
         <translation>放弃合并？</translation>
     </message>
     <message>
-        <source>You have edited the merged text.</source>
-        <translation>你修改过合并后的文本。</translation>
+        <source>Your edits to the merge result will be lost.</source>
+        <translation>你对合并结果的修改将会丢失。</translation>
     </message>
 </context>
 <context>
@@ -7362,7 +7362,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Drop the message so that it never arrives.</source>
-        <translation>丢弃该消息，使其永不到达。</translation>
+        <translation>丢弃该消息，接收方将不会收到。</translation>
     </message>
     <message>
         <source>Fire the timer now.</source>
@@ -7464,7 +7464,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Go to the event that caused this one (Ctrl+Left)</source>
-        <translation>转到引发此事件的事件（Ctrl+Left）</translation>
+        <translation>转到此事件的起因（Ctrl+Left）</translation>
     </message>
     <message>
         <source>No earlier event caused this one.</source>
@@ -7475,7 +7475,7 @@ token (czxid) %4</source>
         <translation>运行到下一条解说后暂停（Alt+Right）</translation>
     </message>
     <message>
-        <source>Go to the next caption, or to live after the last one (Alt+Right)</source>
+        <source>Go to the next caption, or go live after the last caption (Alt+Right)</source>
         <translation>转到下一条解说；已是最后一条时回到当前（Alt+Right）</translation>
     </message>
     <message>
@@ -7520,16 +7520,16 @@ token (czxid) %4</source>
         <translation>模糊测试执行的命令。</translation>
     </message>
     <message>
-        <source>It was not caused by any event in the ensemble.</source>
-        <translation>它并非由集群内的事件引发。</translation>
+        <source>No event in the ensemble caused this command.</source>
+        <translation>此命令并非由集群内的事件引发。</translation>
     </message>
     <message>
         <source>Command: %1</source>
         <translation>命令：%1</translation>
     </message>
     <message>
-        <source>Client %1 sent this request.</source>
-        <translation>此请求由客户端 %1 发出。</translation>
+        <source>%1 sent this request.</source>
+        <translation>%1 发送了该请求。</translation>
     </message>
 </context>
 <context>
@@ -7563,7 +7563,7 @@ token (czxid) %4</source>
         <translation>少数派与多数派之间发生网络分区。Leader（如有）位于少数派一侧。</translation>
     </message>
     <message>
-        <source>Two halves cannot reach each other, but one bridge node can reach both.</source>
+        <source>The two halves cannot reach each other, but a bridge node can reach both.</source>
         <translation>两侧节点互不连通，但都能与中间的桥接节点通信。</translation>
     </message>
     <message>
@@ -7663,8 +7663,8 @@ token (czxid) %4</source>
         <translation>重复(&amp;U)</translation>
     </message>
     <message>
-        <source>Time is paused and no timers fire. Select a message to deliver only that message.</source>
-        <translation>时间已暂停，定时器不会触发。选择一条消息即可单独投递。</translation>
+        <source>Time is paused and no timers fire. Select a message to deliver it manually.</source>
+        <translation>时间已暂停，定时器不会触发。选择一条消息即可手动投递。</translation>
     </message>
     <message>
         <source>Messages and timers run normally. You can deliver or hold any of them.</source>
@@ -7792,7 +7792,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>has quorum</source>
-        <translation>达到法定人数</translation>
+        <translation>已形成多数派</translation>
     </message>
     <message>
         <source>electing</source>
@@ -7816,7 +7816,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>no quorum</source>
-        <translation>不足法定人数</translation>
+        <translation>未形成多数派</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -7865,7 +7865,7 @@ token (czxid) %4</source>
     <name>Paxos</name>
     <message>
         <source>%1 and %2 are both chosen, which violates agreement</source>
-        <translation>%1 和 %2 都被选定，违反了一致性</translation>
+        <translation>%1 和 %2 都被选定，违反了一致性（Agreement）</translation>
     </message>
     <message>
         <source>%1 is chosen, but another value can still be chosen</source>
@@ -7906,7 +7906,7 @@ token (czxid) %4</source>
         <translation>尚未选定任何值</translation>
     </message>
     <message>
-        <source>Nothing is chosen yet: any value can still win</source>
+        <source>Nothing is chosen yet: any value is possible</source>
         <translation>尚未选定：任何值都仍可能被选定</translation>
     </message>
     <message>
@@ -7914,8 +7914,8 @@ token (czxid) %4</source>
         <translation>此后只有 %1 可能被选定</translation>
     </message>
     <message>
-        <source>Nothing is chosen yet: %1 or %2 can win</source>
-        <translation>尚未选定：%1 或 %2 可能被选定</translation>
+        <source>Only %1 or %2 can be chosen now</source>
+        <translation>此后只有 %1 或 %2 可能被选定</translation>
     </message>
     <message>
         <source>, </source>
@@ -8083,11 +8083,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Ballot %1 is still in progress, so no new ballot starts.</source>
-        <translation>提案 %1 仍在进行中，因此不会发起新提案。</translation>
+        <translation>编号为 %1 的提案仍在进行中，因此不会发起新提案。</translation>
     </message>
     <message>
         <source>%1 prepares ballot %2</source>
-        <translation>%1 为提案 %2 发起 Prepare</translation>
+        <translation>%1 以提案编号 %2 发起 Prepare</translation>
     </message>
     <message>
         <source>It asks the acceptors to reject lower ballots and report any accepted value.</source>
@@ -8095,11 +8095,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 promises ballot %2</source>
-        <translation>%1 对提案 %2 作出承诺</translation>
+        <translation>%1 对提案编号 %2 作出承诺</translation>
     </message>
     <message>
         <source>%1 promise ballot %2</source>
-        <translation>%1 对提案 %2 作出承诺</translation>
+        <translation>%1 对提案编号 %2 作出承诺</translation>
     </message>
     <message>
         <source>A quorum has promised. %1 can propose once the promises arrive.</source>
@@ -8129,11 +8129,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>It reports to %1 that it accepted %2 in ballot %3.</source>
-        <translation>该接受者向 %1 报告：已在提案 %3 中接受 %2。</translation>
+        <translation>该接受者向 %1 报告：已接受 %2（提案编号 %3）。</translation>
     </message>
     <message>
         <source>They report to %1 that they accepted %2 in ballot %3.</source>
-        <translation>这些接受者向 %1 报告：已在提案 %3 中接受 %2。</translation>
+        <translation>这些接受者向 %1 报告：已接受 %2（提案编号 %3）。</translation>
     </message>
     <message>
         <source>%1 proposes %2</source>
@@ -8157,19 +8157,19 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>It asks the acceptors to accept %1 in ballot %2.</source>
-        <translation>请求接受者在提案 %2 中接受 %1。</translation>
+        <translation>请求接受者接受 %1（提案编号 %2）。</translation>
     </message>
     <message>
         <source>A quorum of acceptors reported accepting it in ballot %1.</source>
-        <translation>多数派接受者报告已在提案 %1 中接受该值。</translation>
+        <translation>多数派接受者报告已接受该值（提案编号 %1）。</translation>
     </message>
     <message>
         <source>%1 accepted it in ballot %2, the highest ballot reported.</source>
-        <translation>%1 在提案 %2 中接受了该值，这是所报告的编号最大的提案。</translation>
+        <translation>%1 接受了该值，其提案编号 %2 在所有报告中最大。</translation>
     </message>
     <message>
-        <source>%1 accepted it in ballot %2 and reported it in its promise.</source>
-        <translation>%1 在提案 %2 中接受了该值，并在承诺中作了报告。</translation>
+        <source>%1 accepted it in ballot %2 and reported this in a promise.</source>
+        <translation>%1 接受了该值（提案编号 %2），并在承诺中作了报告。</translation>
     </message>
     <message>
         <source>%1 proposes %2 again</source>
@@ -8184,12 +8184,12 @@ token (czxid) %4</source>
         <translation>该值可能已被选定，因此后续提案不得更改。</translation>
     </message>
     <message>
-        <source>%1 must adopt the value of the highest-numbered accepted ballot reported, not %2. It also knows that a value is already chosen.</source>
+        <source>%1 must adopt the value from the highest reported ballot, not %2. It also knows that a value is already chosen.</source>
         <translation>%1 必须采用所报告的编号最大的提案的值，而不是 %2。该提议者也已得知有值被选定。</translation>
     </message>
     <message>
-        <source>%1 cannot rule out that it is already chosen, so it drops its own value, %2.</source>
-        <translation>%1 无法排除该值已被选定的可能，因此放弃自己的值 %2。</translation>
+        <source>That value may already be chosen, so %1 drops its own value, %2.</source>
+        <translation>该值可能已被选定，因此 %1 放弃自己的值 %2。</translation>
     </message>
     <message>
         <source>%1 must propose %2</source>
@@ -8211,11 +8211,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Ballot %1 is rejected</source>
-        <translation>提案 %1 被拒绝</translation>
+        <translation>提案编号 %1 被拒绝</translation>
     </message>
     <message>
         <source>%1 has promised a higher ballot, %2.</source>
-        <translation>%1 已对编号更大的提案 %2 作出承诺。</translation>
+        <translation>%1 已对更大的提案编号 %2 作出承诺。</translation>
     </message>
     <message>
         <source>%1 accepts %2</source>
@@ -8261,11 +8261,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>It promised ballot %1, but %2 was sent in ballot %3.</source>
-        <translation>该接受者已对提案 %1 作出承诺，而 %2 属于提案 %3。</translation>
+        <translation>该接受者已对提案编号 %1 作出承诺，而 %2 的提案编号为 %3。</translation>
     </message>
     <message>
         <source>%1 accepted %2 in ballot %3, forming a quorum (%4 of %5).</source>
-        <translation>%1 在提案 %3 中接受了 %2，构成多数派（%4/%5）。</translation>
+        <translation>%1 接受了 %2（提案编号 %3），形成多数派（%4/%5）。</translation>
     </message>
     <message>
         <source>A second value is chosen</source>
@@ -8273,7 +8273,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 was already chosen, so this violates agreement.</source>
-        <translation>此前已选定 %1，这违反了一致性。</translation>
+        <translation>此前已选定 %1，这违反了一致性（Agreement）。</translation>
     </message>
     <message>
         <source>%1 wants %2, but every quorum includes %3 and will report the chosen value.</source>
@@ -8297,7 +8297,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>A quorum reported accepting it in ballot %1.</source>
-        <translation>多数派报告已在提案 %1 中接受该值。</translation>
+        <translation>多数派报告已接受该值（提案编号 %1）。</translation>
     </message>
     <message>
         <source>%1 announced it.</source>
@@ -8305,19 +8305,19 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>It was chosen in ballot %1.</source>
-        <translation>该值在提案 %1 中被选定。</translation>
+        <translation>该值已被选定（提案编号 %1）。</translation>
     </message>
     <message>
         <source>%1 cannot read its accepted value</source>
         <translation>%1 无法读取已接受的值</translation>
     </message>
     <message>
-        <source>Its promises do not count until it accepts again.</source>
+        <source>Its promises count only after it accepts a value.</source>
         <translation>在再次接受提案之前，该接受者的承诺均无效。</translation>
     </message>
     <message>
-        <source>That value may be chosen, so it must not claim to have accepted nothing.</source>
-        <translation>该值可能已被选定，因此不能声称从未接受过任何值。</translation>
+        <source>That value may be chosen, so the acceptor must not report that it has none.</source>
+        <translation>该值可能已被选定，因此该接受者不能声称从未接受过任何值。</translation>
     </message>
     <message>
         <source>Its disk ignores fsync, so a power failure can lose promises and votes.</source>
@@ -8341,7 +8341,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>It forgot its promise for ballot %1, so it may accept a lower ballot.</source>
-        <translation>该接受者丢失了对提案 %1 的承诺，因此可能接受编号更小的提案。</translation>
+        <translation>该接受者丢失了对提案编号 %1 的承诺，因此可能接受编号更小的提案。</translation>
     </message>
     <message>
         <source>It restores its promises and votes from disk.</source>
@@ -8352,7 +8352,7 @@ token (czxid) %4</source>
         <translation>该学习者向接受者查询已接受的值。</translation>
     </message>
     <message>
-        <source>Its disk lost data, so it may reuse a ballot, which is unsafe.</source>
+        <source>Its disk lost data, so it may unsafely reuse a ballot.</source>
         <translation>其磁盘丢失了数据，可能重复使用提案编号，无法保证安全性。</translation>
     </message>
     <message>
@@ -8537,7 +8537,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>learned</source>
-        <translation>已学习</translation>
+        <translation>已获知</translation>
     </message>
     <message>
         <source>nothing</source>
@@ -8545,11 +8545,11 @@ token (czxid) %4</source>
         <translation>尚无</translation>
     </message>
     <message>
-        <source>No ballots yet. Each ballot&apos;s tally will appear here.</source>
-        <translation>尚未发起提案。每个提案的计票结果将显示在此处。</translation>
+        <source>No ballots yet. Vote tallies will appear here.</source>
+        <translation>尚未发起提案。每轮的计票结果将显示在此处。</translation>
     </message>
     <message>
-        <source>Its client requested %1.</source>
+        <source>A client requested the value %1.</source>
         <translation>客户端请求的值为 %1。</translation>
     </message>
     <message>
@@ -8590,7 +8590,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Accepted %1 in ballot %2.</source>
-        <translation>已接受提案 %2，值为 %1。</translation>
+        <translation>已接受值 %1（提案编号 %2）。</translation>
     </message>
     <message>
         <source>No value accepted.</source>
@@ -8606,7 +8606,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Ballot %1</source>
-        <translation>提案 %1</translation>
+        <translation>提案编号 %1</translation>
     </message>
     <message>
         <source>no promises yet</source>
@@ -8622,7 +8622,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>promised by %1 (quorum)</source>
-        <translation>%1 已承诺（达到法定人数）</translation>
+        <translation>%1 已承诺（已形成多数派）</translation>
     </message>
     <message numerus="yes">
         <source>promised by %1; %n more needed</source>
@@ -8631,7 +8631,7 @@ token (czxid) %4</source>
         </translation>
     </message>
     <message>
-        <source>chosen, but no acceptor has it now</source>
+        <source>chosen, but no acceptor still has it</source>
         <translation>曾被选定，但已无接受者保存该值</translation>
     </message>
     <message>
@@ -8707,7 +8707,7 @@ token (czxid) %4</source>
         <translation>节点 %1 成为 Leader，但 %3 个投票节点中只有 %2 个选票一致</translation>
     </message>
     <message>
-        <source>node %1 is still waiting for its elected leader after %2</source>
+        <source>node %1 is still waiting for the elected leader after %2</source>
         <translation>节点 %1 等待当选的 Leader 已超过 %2</translation>
     </message>
     <message>
@@ -8732,11 +8732,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 was chosen in ballot %2, but %3 had already been chosen</source>
-        <translation>%1 在提案 %2 中被选定，但此前已选定 %3</translation>
+        <translation>%1 以提案编号 %2 被选定，但此前已选定 %3</translation>
     </message>
     <message>
         <source>%1 was chosen, but no client proposed it</source>
-        <translation>%1 被选定，但没有客户端提交过该值</translation>
+        <translation>%1 被选定，但没有客户端提议过该值</translation>
     </message>
     <message>
         <source>%1 promised ballot %2 after promising ballot %3</source>
@@ -8744,10 +8744,10 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 accepted ballot %2 after promising ballot %3</source>
-        <translation>%1 承诺提案编号 %3 后，又接受了提案 %2</translation>
+        <translation>%1 承诺提案编号 %3 后，又接受了编号为 %2 的提案</translation>
     </message>
     <message>
-        <source>%1 sent a message for ballot %2 before persisting it</source>
+        <source>%1 sent a message for ballot %2 before persisting that ballot</source>
         <translation>%1 在提案编号 %2 落盘前就发出了消息</translation>
     </message>
     <message>
@@ -8756,23 +8756,23 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 proposed %2 in ballot %3, but no quorum of promises allows that value</source>
-        <translation>%1 在提案 %3 中提议 %2，但没有任何多数派的承诺允许该值</translation>
+        <translation>%1 以提案编号 %3 提议 %2，但没有任何多数派的承诺允许该值</translation>
     </message>
     <message>
         <source>%1 proposed %2 in ballot %3, but %4, which promised that ballot, had accepted %5</source>
-        <translation>%1 在提案 %3 中提议 %2，但对该提案作出承诺的 %4 已接受过 %5</translation>
+        <translation>%1 以提案编号 %3 提议 %2，但承诺了该编号的 %4 已接受过 %5</translation>
     </message>
     <message>
         <source>%1 reported no accepted value in a promise, but had accepted %2 in ballot %3</source>
-        <translation>%1 在承诺中未报告已接受的值，但它已在提案 %3 中接受了 %2</translation>
+        <translation>%1 在承诺中未报告已接受的值，但此前已接受 %2（提案编号 %3）</translation>
     </message>
     <message>
         <source>%1 reported ballot %2 in a promise, but had accepted ballot %3</source>
-        <translation>%1 在承诺中报告了提案 %2，但它已接受提案 %3</translation>
+        <translation>%1 在承诺中报告的提案编号为 %2，但此前已接受编号为 %3 的提案</translation>
     </message>
     <message>
-        <source>%1 reported value %2 for ballot %3 in a promise, but never accepted it</source>
-        <translation>%1 在承诺中报告了提案 %3 的值 %2，但它从未接受过该值</translation>
+        <source>%1 reported value %2 for ballot %3 in a promise, but never accepted that value</source>
+        <translation>%1 在承诺中报告了值 %2（提案编号 %3），但从未接受过该值</translation>
     </message>
     <message>
         <source>%1 learned %2 after learning %3</source>
@@ -8784,7 +8784,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 promised ballot %2 although its accepted value cannot be read from disk</source>
-        <translation>%1 无法从磁盘读取已接受的值，却仍承诺了提案 %2</translation>
+        <translation>%1 无法从磁盘读取已接受的值，却仍承诺了提案编号 %2</translation>
     </message>
     <message>
         <source>%1 has been the only proposer for %2 without faults, but has not learned a chosen value</source>
@@ -8799,8 +8799,8 @@ token (czxid) %4</source>
         <translation>节点 %1 发出了提案 %2，这是计数器溢出前的最后一个 zxid</translation>
     </message>
     <message>
-        <source>node %1 proposed %2 directly after counter %3 of that epoch</source>
-        <translation>节点 %1 的提案 %2 不连续，该 epoch 的上一个计数为 %3</translation>
+        <source>node %1 proposed %2, but the previous zxid counter in that epoch was %3</source>
+        <translation>节点 %1 的提案 %2 不连续，该 epoch 的上一个 zxid 计数为 %3</translation>
     </message>
     <message>
         <source>node %1 applied %2 without logging it</source>
@@ -8811,8 +8811,8 @@ token (czxid) %4</source>
         <translation>节点 %1 应用了从未提议过的事务 %2（%3）</translation>
     </message>
     <message>
-        <source>node %1 applied %2 directly after counter %3 of that epoch</source>
-        <translation>节点 %1 应用的事务 %2 不连续，该 epoch 的上一个计数为 %3</translation>
+        <source>node %1 applied %2, but the previous zxid counter in that epoch was %3</source>
+        <translation>节点 %1 应用的事务 %2 不连续，该 epoch 的上一个 zxid 计数为 %3</translation>
     </message>
     <message>
         <source>node %1 applied %2 after a transaction from epoch %3</source>
@@ -8875,7 +8875,7 @@ token (czxid) %4</source>
         <translation>节点 %3 处于 LOOKING 状态，但节点 %1 未回复其 %2</translation>
     </message>
     <message>
-        <source>its connection is closed</source>
+        <source>the connection is closed</source>
         <translation>所在连接已关闭</translation>
     </message>
     <message>
@@ -8883,11 +8883,11 @@ token (czxid) %4</source>
         <translation>顺序错误</translation>
     </message>
     <message>
-        <source>it conflicts with the local history</source>
+        <source>conflicts with the local history</source>
         <translation>与本地历史冲突</translation>
     </message>
     <message>
-        <source>its epoch is lower than acceptedEpoch</source>
+        <source>the epoch is lower than acceptedEpoch</source>
         <translation>epoch 低于 acceptedEpoch</translation>
     </message>
     <message>
@@ -8903,16 +8903,16 @@ token (czxid) %4</source>
         <translation>节点 %1 确认了 epoch %2 的 NEWLEADER，但其磁盘上是 epoch %3</translation>
     </message>
     <message>
-        <source>node %1 acknowledged %2 before it was on disk</source>
+        <source>node %1 acknowledged %2 before persisting that transaction</source>
         <translation>节点 %1 在 %2 落盘前就发送了 ACK</translation>
     </message>
     <message>
-        <source>node %1 persisted %2 after epoch %3, although it is part of that epoch&apos;s initial history</source>
-        <translation>事务 %2 属于 epoch %3 的初始历史，但节点 %1 先写入了 epoch 才将其落盘</translation>
+        <source>node %1 persisted %2 after persisting epoch %3, although that transaction is part of the epoch&apos;s initial history</source>
+        <translation>事务 %2 属于 epoch %3 的初始历史，但节点 %1 先写入了 epoch，之后才将该事务落盘</translation>
     </message>
     <message>
-        <source>node %1 persisted %2 directly after %3, but its predecessor is %4</source>
-        <translation>节点 %1 将 %2 紧接在 %3 之后落盘，但其前一个事务应为 %4</translation>
+        <source>node %1 persisted %2 directly after %3, but the preceding transaction should be %4</source>
+        <translation>节点 %1 将 %2 紧接在 %3 之后落盘，但前一个事务应为 %4</translation>
     </message>
     <message>
         <source>node %1 removed committed transaction %2 (%3) from its disk</source>
@@ -8939,7 +8939,7 @@ token (czxid) %4</source>
         <translation>节点 %1 磁盘上有 epoch %2 的事务，但 acceptedEpoch 仅为 %3</translation>
     </message>
     <message>
-        <source>node %1 is serving at zxid %2, which replaying its log does not reach</source>
+        <source>node %1 is serving at zxid %2, but replaying its log does not reach that zxid</source>
         <translation>节点 %1 以 zxid %2 提供服务，但重放其日志无法到达该 zxid</translation>
     </message>
     <message>
@@ -9015,12 +9015,12 @@ token (czxid) %4</source>
         <translation>会话 %1 关闭后，其事务 %2（%3）仍被提交</translation>
     </message>
     <message>
-        <source>session %1 received an event for %2, which it has no permission to read</source>
-        <translation>会话 %1 收到了 %2 的事件，但它没有读权限</translation>
+        <source>session %1 received an event for %2 without having read permission</source>
+        <translation>会话 %1 没有读权限，却收到了 %2 的事件</translation>
     </message>
     <message>
-        <source>session %1 was served state at zxid %2 after it had seen %3</source>
-        <translation>会话 %1 见过 zxid %3 后，又读到了 %2 的旧状态</translation>
+        <source>session %1 read stale state at zxid %2 after it had seen zxid %3</source>
+        <translation>会话 %1 见过 zxid %3 后，又读到了 zxid %2 的旧状态</translation>
     </message>
     <message>
         <source>session %1 (last seen zxid %2) re-registered its watch on %3, but the watch was neither set nor triggered</source>
@@ -9031,7 +9031,7 @@ token (czxid) %4</source>
         <translation>会话 %1（已见 zxid %2）未收到 %3 的变更通知</translation>
     </message>
     <message>
-        <source>the watch on %1 fired again without being set again</source>
+        <source>the watch on %1 fired a second time without being re-registered</source>
         <translation>%1 上的 Watch 未重新注册却再次触发</translation>
     </message>
     <message>
@@ -9047,7 +9047,7 @@ token (czxid) %4</source>
         <translation>被监听的内容没有变化，却产生了 %1 的事件</translation>
     </message>
     <message>
-        <source>%1 from session %2 got zxid %3, but %4 had completed before it was invoked</source>
+        <source>%1 from session %2 got zxid %3, but %4 had completed before this request was invoked</source>
         <translation>会话 %2 的 %1 得到 zxid %3，但 %4 在该请求发起前已完成</translation>
     </message>
     <message>
@@ -9067,8 +9067,8 @@ token (czxid) %4</source>
         <translation>会话 %2 的 %1 在 zxid %4 返回 %3，与已提交的事务不符：%5</translation>
     </message>
     <message>
-        <source>a sync completed at zxid %1, but %2 was committed before it was invoked</source>
-        <translation>sync 在 zxid %1 完成，但 %2 在其发起前已提交</translation>
+        <source>a sync completed at zxid %1, but %2 was committed before the sync was invoked</source>
+        <translation>sync 在 zxid %1 完成，但 %2 在该 sync 发起前已提交</translation>
     </message>
     <message>
         <source>%1 on %2 was served at zxid %3 after a response at %4 on the same connection</source>
@@ -9099,7 +9099,7 @@ token (czxid) %4</source>
         <translation>会话 %2 的请求 %1 已被拒绝，却在 %3 生效</translation>
     </message>
     <message>
-        <source>nodes %1 have been fault-free since %2, but are not all serving in the same epoch %3 later</source>
+        <source>nodes %1 have been fault-free since %2, but after %3 they are still not all serving in the same epoch</source>
         <translation>节点 %1 自 %2 起无故障，但 %3 后仍未全部在同一 epoch 中提供服务</translation>
     </message>
     <message>
@@ -9107,7 +9107,7 @@ token (czxid) %4</source>
         <translation>节点 %1 自 %2 起无故障，但在 %4 时提供服务的节点 %3 又停止了服务</translation>
     </message>
     <message>
-        <source>nodes %1 have been fault-free since %2, but node %3 is missing transactions committed by %4</source>
+        <source>nodes %1 have been fault-free since %2, but node %3 is missing transactions that were committed as of %4</source>
         <translation>节点 %1 自 %2 起无故障，但节点 %3 缺少 %4 之前提交的事务</translation>
     </message>
     <message>
@@ -9119,19 +9119,19 @@ token (czxid) %4</source>
         <translation>节点 %1 自 %2 起无故障，但节点 %3 仍未响应 %4 时收到的请求</translation>
     </message>
     <message>
-        <source>node %1 exposed version %2 of %3 after the newer version %4</source>
+        <source>node %1 served version %2 of %3 after serving the newer version %4</source>
         <translation>节点 %1 上 %3 的版本从较新的 %4 回退到了 %2</translation>
     </message>
     <message>
-        <source>node %1 acknowledged version %2 of %3 without having it or a newer version on disk</source>
+        <source>node %1 acknowledged version %2 of %3 without having that version or a newer one on disk</source>
         <translation>节点 %1 确认了 %3 的版本 %2，但磁盘上没有该版本或更新的版本</translation>
     </message>
     <message>
-        <source>%1 reappeared on node %2 with version %3, although the newer version %4 deleted it</source>
-        <translation>%1 以版本 %3 重新出现在节点 %2 上，但它已被更新的版本 %4 删除</translation>
+        <source>%1 reappeared on node %2 with version %3 after being deleted by the newer version %4</source>
+        <translation>%1 已被较新的版本 %4 删除，却以版本 %3 重新出现在节点 %2 上</translation>
     </message>
     <message>
-        <source>node %1 acknowledged %2 from session %3 before it was on disk</source>
+        <source>node %1 acknowledged %2 from session %3 before persisting the write</source>
         <translation>节点 %1 在落盘前就确认了会话 %3 的 %2</translation>
     </message>
     <message>
@@ -9139,15 +9139,15 @@ token (czxid) %4</source>
         <translation>节点 %1 重启后，磁盘上的 znode 与重启前不一致</translation>
     </message>
     <message>
-        <source>node %1 acknowledged write %2 to %3, but only %4 servers have it on disk</source>
+        <source>node %1 acknowledged write %2 to %3, but the write is on disk on only %4 of the servers</source>
         <translation>节点 %1 确认了对 %3 的写入 %2，但只有 %4 台服务器已将其落盘</translation>
     </message>
     <message>
-        <source>node %1 returned a stale version of %2, although all but %3 servers had a newer one when the read started</source>
-        <translation>节点 %1 返回了 %2 的旧版本，但读取开始时只有 %3 台服务器没有更新的版本</translation>
+        <source>node %1 returned a stale version of %2, although all but %3 of the servers had a newer version when the read started</source>
+        <translation>节点 %1 返回了 %2 的旧版本，但读取开始时，除 %3 台外的所有服务器都已有较新的版本</translation>
     </message>
     <message>
-        <source>node %1 discarded version %2 of %3, although no client that read it has written since</source>
+        <source>node %1 discarded version %2 of %3, although no client had overwritten that version after reading it</source>
         <translation>节点 %1 丢弃了 %3 的版本 %2，但读过该版本的客户端此后均未写入</translation>
     </message>
     <message>
@@ -9155,7 +9155,7 @@ token (czxid) %4</source>
         <translation>节点 %1 响应对 %2 的读取时未返回其最新版本 %3</translation>
     </message>
     <message>
-        <source>there have been no faults since %1, but %2 later node %3 has not converged with node %4</source>
+        <source>there have been no faults since %1, but after %2, node %3 has still not converged with node %4</source>
         <translation>自 %1 起无故障，但 %2 后节点 %3 与节点 %4 的数据仍不一致</translation>
     </message>
     <message>
@@ -9176,7 +9176,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 has been renamed to %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 已更名为 %2</translation>
     </message>
     <message>
         <source>expected one of these escape sequences: %1</source>
@@ -9287,7 +9287,7 @@ token (czxid) %4</source>
         <translation>消息数</translation>
     </message>
     <message>
-        <source>a clock rate in per mille</source>
+        <source>a clock rate (per mille)</source>
         <translation>时钟速率（千分比）</translation>
     </message>
     <message>
@@ -9327,7 +9327,7 @@ token (czxid) %4</source>
         <translation>时间偏移（如 3s 或 -3s）</translation>
     </message>
     <message>
-        <source>milliseconds</source>
+        <source>a number of milliseconds</source>
         <translation>毫秒数</translation>
     </message>
     <message>
@@ -9583,11 +9583,11 @@ token (czxid) %4</source>
         <translation>已取消延迟</translation>
     </message>
     <message>
-        <source>clogged</source>
+        <source>stalled</source>
         <translation>已阻塞</translation>
     </message>
     <message>
-        <source>unclogged</source>
+        <source>no longer stalled</source>
         <translation>已解除阻塞</translation>
     </message>
     <message>
@@ -9676,7 +9676,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 %2</source>
-        <translation>%1%2</translation>
+        <translation>%1：%2</translation>
     </message>
     <message>
         <source>no eligible node: each selected node %1</source>
@@ -9827,7 +9827,7 @@ token (czxid) %4</source>
         <translation>未注入延迟</translation>
     </message>
     <message>
-        <source>not clogged</source>
+        <source>not stalled</source>
         <translation>未阻塞</translation>
     </message>
     <message>
@@ -9968,7 +9968,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>slow motion: messages in flight</source>
-        <translation>慢速：有消息正在传输</translation>
+        <translation>慢放：有消息正在传输</translation>
     </message>
     <message>
         <source>pausing so that you can read the caption</source>
@@ -10023,11 +10023,11 @@ token (czxid) %4</source>
         <translation>%1；外部客户端无法连接</translation>
     </message>
     <message>
-        <source>port %1 of node %2 is in use by another program; retrying until it is free</source>
+        <source>port %1 of node %2 is in use by another program; retrying until the port is free</source>
         <translation>节点 %2 的端口 %1 被其他程序占用，将持续重试直至端口释放</translation>
     </message>
     <message>
-        <source>connection from %1 to node %2 refused: it already has %3 connections</source>
+        <source>connection from %1 to node %2 refused: the node already has %3 connections</source>
         <translation>节点 %2 拒绝了来自 %1 的连接：连接数已达 %3</translation>
     </message>
     <message>
@@ -10055,7 +10055,7 @@ token (czxid) %4</source>
         <translation>不是连接请求：长度前缀为 %1</translation>
     </message>
     <message>
-        <source>a frame of %1 bytes is too short for a request</source>
+        <source>a %1-byte frame is too short for a request</source>
         <translation>帧长度仅 %1 字节，不足以容纳请求</translation>
     </message>
     <message>
@@ -10180,11 +10180,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>a follower has a more recent history</source>
-        <translation>有 Follower 的历史比 Leader 更新</translation>
+        <translation>有 Follower 的历史比 Leader 的新</translation>
     </message>
     <message>
         <source>a voter in the new configuration has a more recent history</source>
-        <translation>新配置中有投票节点的历史比 Leader 更新</translation>
+        <translation>新配置中有投票节点的历史比 Leader 的新</translation>
     </message>
     <message>
         <source>the new configuration removes this leader</source>
@@ -10196,7 +10196,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>no quorum of followers within initLimit</source>
-        <translation>initLimit 内 Follower 未达到法定人数</translation>
+        <translation>initLimit 内未与 Follower 形成多数派</translation>
     </message>
     <message>
         <source>no response from a quorum within syncLimit</source>
@@ -10275,8 +10275,8 @@ token (czxid) %4</source>
         <translation>同步前收到事务</translation>
     </message>
     <message>
-        <source>received a transaction that is not newer than the log</source>
-        <translation>收到的事务不比日志末尾更新</translation>
+        <source>received a transaction that is not newer than the last log entry</source>
+        <translation>收到的事务不晚于日志中的最后一个事务</translation>
     </message>
     <message>
         <source>received a configuration that cannot be parsed</source>
@@ -10408,7 +10408,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>the AP store does not support ACLs: a stale replica would still grant revoked access</source>
-        <translation>AP 存储不支持 ACL：未更新的副本仍会放行已撤销的权限</translation>
+        <translation>AP 存储不支持 ACL：未更新的副本仍会按已撤销的权限放行请求</translation>
     </message>
     <message>
         <source>too few servers responded to the client&apos;s request</source>
@@ -10439,7 +10439,7 @@ token (czxid) %4</source>
         <translation>服务器 %1 同时属于两个组</translation>
     </message>
     <message>
-        <source>its disk cannot be read</source>
+        <source>the disk cannot be read</source>
         <translation>磁盘无法读取</translation>
     </message>
     <message>
@@ -10511,7 +10511,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>slow motion</source>
-        <translation>慢速</translation>
+        <translation>慢放</translation>
     </message>
     <message>
         <source>real time</source>
@@ -10589,7 +10589,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Slow &amp;motion while messages are in flight</source>
-        <translation>慢速：有在途消息时放慢(&amp;M)</translation>
+        <translation>有在途消息时慢放(&amp;M)</translation>
     </message>
     <message>
         <source>&amp;Real time</source>
@@ -10880,7 +10880,7 @@ token (czxid) %4</source>
         <translation>其会话在响应传输期间过期，对应的 znode 已被删除。</translation>
     </message>
     <message>
-        <source>Only checking its fencing token, %1, can stop its writes.</source>
+        <source>Only a check of its fencing token, %1, can stop its writes.</source>
         <translation>只有校验其 fencing token（%1）才能阻止它写入。</translation>
     </message>
     <message>
@@ -10919,8 +10919,8 @@ token (czxid) %4</source>
         <translation>它认为以下实例在线：%1。</translation>
     </message>
     <message>
-        <source>A watch notifies it when the list changes, and it reads the list again.</source>
-        <translation>列表变化时，它会收到 Watch 通知并重新读取。</translation>
+        <source>When the list changes, a watch fires and the client reads it again.</source>
+        <translation>列表变化时，该客户端会收到 Watch 通知并重新读取。</translation>
     </message>
     <message>
         <source>%1 read the configuration</source>
@@ -10936,7 +10936,7 @@ token (czxid) %4</source>
         <translation>当前使用的值为 %1。</translation>
     </message>
     <message>
-        <source>A watch notification does not include the new value, so the client reads it again.</source>
+        <source>A watch notification does not include the new value, so the client reads again.</source>
         <translation>Watch 通知不包含新值，因此客户端需要重新读取。</translation>
     </message>
     <message>
@@ -10972,7 +10972,7 @@ token (czxid) %4</source>
     <message>
         <source>%1 wrote with token %2, the newest the resource has seen.</source>
         <comment>a client</comment>
-        <translation>%1 使用令牌 %2 写入，共享资源尚未收到更新的令牌。</translation>
+        <translation>%1 使用令牌 %2 写入，共享资源尚未收到更大的令牌。</translation>
     </message>
     <message>
         <source>The next holder has not written yet, so fencing cannot detect the lost lock.</source>
@@ -11005,7 +11005,7 @@ token (czxid) %4</source>
         <translation>服务器不受影响。</translation>
     </message>
     <message>
-        <source>It sends no heartbeats, so its session expires if a leader is serving.</source>
+        <source>It sends no heartbeats, so a serving leader will expire its session.</source>
         <translation>该客户端不再发送心跳，只要 Leader 正常服务，其会话就会过期。</translation>
     </message>
     <message>
@@ -11032,7 +11032,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>It continues where it left off.</source>
-        <translation>该客户端从暂停处继续执行。</translation>
+        <translation>该节点从暂停处继续执行。</translation>
     </message>
     <message>
         <source>It is unaware of what happened while it was frozen.</source>
@@ -11079,17 +11079,13 @@ token (czxid) %4</source>
         <translation>客户端无法区分网络缓慢和服务器缓慢。</translation>
     </message>
     <message>
-        <source>%1 is no longer isolated or delayed</source>
+        <source>%1 has a normal link again</source>
         <comment>a client</comment>
         <translation>%1 的链路已恢复</translation>
     </message>
     <message>
         <source>Its links to the nodes are back to normal.</source>
         <translation>该客户端与各节点之间的通信已恢复正常。</translation>
-    </message>
-    <message>
-        <source>Client %1</source>
-        <translation>客户端 %1</translation>
     </message>
 </context>
 <context>
@@ -11163,7 +11159,7 @@ token (czxid) %4</source>
         <translation>显示代码</translation>
     </message>
     <message>
-        <source>This recipe adds clients to your run that write under %1.</source>
+        <source>This recipe adds clients to the current run. They write under %1.</source>
         <translation>此应用会向当前运行添加客户端，并在 %1 下写入数据。</translation>
     </message>
     <message numerus="yes">
@@ -11251,8 +11247,8 @@ token (czxid) %4</source>
         <translation>消费者</translation>
     </message>
     <message>
-        <source>No services are registered yet. Any program&apos;s service registry appears here automatically.</source>
-        <translation>尚无已注册的服务。任何程序的注册中心都会自动显示在这里。</translation>
+        <source>No services are registered yet. Services that any program registers appear here automatically.</source>
+        <translation>尚无已注册的服务。任何程序注册的服务都会自动显示在这里。</translation>
     </message>
     <message>
         <source>each instance is an ephemeral znode, registered until its session ends</source>
@@ -11303,7 +11299,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Connected to %1 in read-only mode (no quorum).</source>
-        <translation>已连接到 %1（只读模式，未达到法定人数）。</translation>
+        <translation>已连接到 %1（只读模式，未形成多数派）。</translation>
     </message>
     <message>
         <source>Connected to %1.</source>
@@ -11319,7 +11315,7 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>RemoteZnodes</name>
+    <name>RemoteZnodePanel</name>
     <message>
         <source>Select a znode.</source>
         <translation>请选择一个 znode。</translation>
@@ -11377,7 +11373,7 @@ token (czxid) %4</source>
         <translation>未连接。连接到服务器后将加载 %1。</translation>
     </message>
     <message>
-        <source>Sign in as a user that the ACL allows.</source>
+        <source>Sign in as a user who has permission in the ACL.</source>
         <translation>请以 ACL 授权的用户登录。</translation>
     </message>
     <message>
@@ -11687,7 +11683,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>&amp;Play from the start...</source>
-        <translation>从头播放(&amp;P)…</translation>
+        <translation>从头播放(&amp;P)...</translation>
     </message>
     <message>
         <source>Play a scenario file in a new ensemble</source>
@@ -11695,7 +11691,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>&amp;Continue saved run...</source>
-        <translation>继续已保存的运行(&amp;C)…</translation>
+        <translation>继续已保存的运行(&amp;C)...</translation>
     </message>
     <message>
         <source>Replay a saved run and pause where it was saved</source>
@@ -11715,7 +11711,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>&amp;Save run...</source>
-        <translation>保存运行(&amp;S)…</translation>
+        <translation>保存运行(&amp;S)...</translation>
     </message>
     <message>
         <source>Save the seed and commands as a scenario file that replays the run up to now</source>
@@ -11731,7 +11727,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>&amp;%1  %2 (run)</source>
-        <translation>&amp;%1  %2（运行）</translation>
+        <translation>&amp;%1  %2（运行记录）</translation>
     </message>
     <message>
         <source>&amp;%1  %2</source>
@@ -12071,7 +12067,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>syncs skipped</source>
-        <translation>刷盘未落盘</translation>
+        <translation>跳过刷盘</translation>
     </message>
     <message>
         <source>disk slow</source>
@@ -12118,7 +12114,7 @@ token (czxid) %4</source>
         <translation>%1→%2 约 +%3 ms</translation>
     </message>
     <message>
-        <source>%1→%2 clogged, %3 s left</source>
+        <source>%1→%2 stalled, %3 s left</source>
         <translation>%1→%2 阻塞，剩余 %3 秒</translation>
     </message>
     <message>
@@ -12146,12 +12142,12 @@ token (czxid) %4</source>
         <translation>停止等待更优的选票</translation>
     </message>
     <message>
-        <source>times out joining (initLimit)</source>
+        <source>times out while joining (initLimit)</source>
         <translation>加入集群超时（initLimit）</translation>
     </message>
     <message>
         <source>pings followers and checks for a quorum</source>
-        <translation>向 Follower 发送心跳并检查法定人数</translation>
+        <translation>向 Follower 发送心跳，并检查是否仍有多数派</translation>
     </message>
     <message>
         <source>times out waiting for the leader (syncLimit)</source>
@@ -12210,7 +12206,7 @@ token (czxid) %4</source>
         <translation>节点 %1 在 epoch %3 中跟随节点 %2，最新 zxid 为 %4。</translation>
     </message>
     <message>
-        <source>Node %1 is LOOKING in election round %2. It votes for node %3, whose last zxid is %4.</source>
+        <source>Node %1 is LOOKING in election round %2 and votes for node %3 (last zxid %4).</source>
         <translation>节点 %1 处于 LOOKING 状态（第 %2 轮选举），投票给节点 %3（最新 zxid 为 %4）。</translation>
     </message>
     <message>
@@ -12239,11 +12235,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Votes for node %1 (last zxid %2): %3 (quorum)</source>
-        <translation>投给节点 %1（最新 zxid %2）：%3，达到法定人数</translation>
+        <translation>投给节点 %1（最新 zxid %2）：%3，已形成多数派</translation>
     </message>
     <message>
         <source>Votes for node %1 (last zxid %2): %3 (no quorum)</source>
-        <translation>投给节点 %1（最新 zxid %2）：%3，未达到法定人数</translation>
+        <translation>投给节点 %1（最新 zxid %2）：%3，未形成多数派</translation>
     </message>
     <message>
         <source>Data tree digest: %1</source>
@@ -12262,7 +12258,7 @@ token (czxid) %4</source>
         <translation>%1 ms 前发出。</translation>
     </message>
     <message>
-        <source>Blocked by a cut link or a hold. Delivery resumes when that is cleared.</source>
+        <source>Blocked by a cut link or a hold. Delivery resumes when the fault is cleared.</source>
         <translation>链路被切断或消息被拦截，解除后将继续投递。</translation>
     </message>
     <message>
@@ -12282,7 +12278,7 @@ token (czxid) %4</source>
         <translation>由节点 %1 于 %2 ms 前发起。</translation>
     </message>
     <message>
-        <source>On disk at: %1</source>
+        <source>Persisted by: %1</source>
         <translation>已写入磁盘的节点：%1</translation>
     </message>
     <message>
@@ -12295,15 +12291,15 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Acknowledged by a quorum. Waiting for earlier proposals to commit.</source>
-        <translation>已获法定人数确认，正在等待之前的提案提交。</translation>
+        <translation>已获得多数派确认，正在等待之前的提案提交。</translation>
     </message>
     <message>
         <source>No quorum yet. The proposal can still be lost.</source>
-        <translation>尚未达到法定人数，该提案仍可能丢失。</translation>
+        <translation>尚未获得多数派确认，该提案仍可能丢失。</translation>
     </message>
     <message>
         <source>%1, on node %2</source>
-        <translation>%1，连接节点 %2</translation>
+        <translation>%1，连接到节点 %2</translation>
     </message>
     <message>
         <source>The Write button uses this client.</source>
@@ -12319,31 +12315,31 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>This side has a quorum and an active leader, so writes are committed.</source>
-        <translation>此分区达到法定人数，且 Leader 正常服务，写入可以提交。</translation>
+        <translation>此分区已形成多数派，且 Leader 正常服务，写入可以提交。</translation>
     </message>
     <message>
         <source>This side has a quorum but no active leader yet. Clients wait until one is elected.</source>
-        <translation>此分区达到法定人数，但尚无 Leader 提供服务。客户端需等待选举完成。</translation>
+        <translation>此分区已形成多数派，但尚无 Leader 提供服务。客户端需等待选举完成。</translation>
     </message>
     <message>
-        <source>This side has a quorum but cannot reach the leader. Its nodes will time out and elect a new one.</source>
-        <translation>此分区达到法定人数，但无法连接 Leader。节点将在超时后选出新的 Leader。</translation>
+        <source>This side has a quorum but cannot reach the leader. The nodes will time out and elect a new leader.</source>
+        <translation>此分区已形成多数派，但无法连接 Leader。节点将在超时后选出新的 Leader。</translation>
     </message>
     <message>
         <source>The nodes on this side have not yet detected the loss of quorum. They still accept writes but cannot commit them.</source>
-        <translation>此分区的节点尚未发现已失去法定人数，仍会接受写入，但无法提交。</translation>
+        <translation>此分区的节点尚未发现已失去多数派，仍会接受写入，但无法提交。</translation>
     </message>
     <message>
         <source>This side has no quorum. It serves reads from local data, which may be stale.</source>
-        <translation>此分区未达到法定人数，仅用本地数据响应读请求，可能读到旧数据。</translation>
+        <translation>此分区未形成多数派，仅用本地数据响应读请求，可能读到旧数据。</translation>
     </message>
     <message>
-        <source>This side has too few nodes to acknowledge requests. It still stores writes, which may win when the partition heals.</source>
+        <source>This side has too few nodes to acknowledge requests. Writes are still stored and may overwrite other values when the partition heals.</source>
         <translation>此分区的节点太少，无法确认请求。但写入仍会被保存，并可能在网络恢复后覆盖其他值。</translation>
     </message>
     <message>
         <source>This side has no quorum, so its nodes do not serve clients.</source>
-        <translation>此分区未达到法定人数，节点不提供服务。</translation>
+        <translation>此分区未形成多数派，节点不提供服务。</translation>
     </message>
     <message>
         <source>Partitioned for %1. No messages pass between the sides.</source>
@@ -12449,7 +12445,7 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>ServerTable</name>
+    <name>ServerTableModel</name>
     <message>
         <source>Server</source>
         <translation>服务器</translation>
@@ -12488,7 +12484,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>srvr not allowed</source>
-        <translation>未允许 srvr</translation>
+        <translation>srvr 命令未启用</translation>
     </message>
     <message>
         <source>Add this line to the server&apos;s zoo.cfg: 4lw.commands.whitelist=srvr</source>
@@ -12557,6 +12553,14 @@ token (czxid) %4</source>
         <translation>客户端 %1</translation>
     </message>
     <message>
+        <source>Client &quot;%1&quot;</source>
+        <translation>客户端“%1”</translation>
+    </message>
+    <message>
+        <source>Client %1</source>
+        <translation>客户端 %1</translation>
+    </message>
+    <message>
         <source>you</source>
         <comment>a client in a list</comment>
         <translation>你</translation>
@@ -12601,8 +12605,8 @@ token (czxid) %4</source>
         <translation>有延迟</translation>
     </message>
     <message>
-        <source>%1: the session has expired. The client cannot find out while it is isolated.</source>
-        <translation>%1：会话已过期。客户端在被隔离期间无法感知。</translation>
+        <source>%1: the session has expired. The client cannot detect this while isolated.</source>
+        <translation>%1：会话已过期。客户端在隔离期间无法感知。</translation>
     </message>
     <message>
         <source>%1, timeout %2 ms. The leader expires the session at the first tick after the timeout.</source>
@@ -12645,12 +12649,12 @@ token (czxid) %4</source>
         <translation>临时节点(&amp;L)</translation>
     </message>
     <message>
-        <source>Cannot list the clients of %1 because the four-letter word cons is not allowed. Add this line to zoo.cfg: 4lw.commands.whitelist=srvr,cons,dump</source>
-        <translation>%1 未允许四字命令 cons，无法列出其客户端。请在 zoo.cfg 中添加：4lw.commands.whitelist=srvr,cons,dump</translation>
+        <source>Cannot list the clients of %1 because the four-letter command &quot;cons&quot; is not allowed. Add this line to zoo.cfg: 4lw.commands.whitelist=srvr,cons,dump</source>
+        <translation>%1 未启用四字命令 cons，无法列出其客户端。请在 zoo.cfg 中添加：4lw.commands.whitelist=srvr,cons,dump</translation>
     </message>
 </context>
 <context>
-    <name>SessionTable</name>
+    <name>SessionTableModel</name>
     <message>
         <source>Client</source>
         <translation>客户端</translation>
@@ -12788,8 +12792,8 @@ token (czxid) %4</source>
         <translation>首个客户端端口</translation>
     </message>
     <message>
-        <source>Port for node 1 of the next ensemble. Other nodes use the following ports. --client-port overrides this.</source>
-        <translation>下一个集群中节点 1 的端口，其余节点依次递增。--client-port 可覆盖此设置。</translation>
+        <source>Client port of node 1 in the next ensemble. Other nodes use consecutive ports. --client-port overrides this.</source>
+        <translation>下一个集群中节点 1 的客户端端口，其余节点依次递增。--client-port 可覆盖此设置。</translation>
     </message>
     <message>
         <source>&amp;Theme</source>
@@ -12935,8 +12939,8 @@ token (czxid) %4</source>
         <translation>+, -, End</translation>
     </message>
     <message>
-        <source>Widen, narrow, follow the latest entry</source>
-        <translation>加宽、缩窄、跟随最新条目</translation>
+        <source>Widen or narrow the cells, follow the latest entry</source>
+        <translation>加宽或缩窄单元格、跟随最新条目</translation>
     </message>
     <message>
         <source>Timeline</source>
@@ -12944,7 +12948,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Left, Right</source>
-        <translation>Left, Right</translation>
+        <translation>左、右</translation>
     </message>
     <message>
         <source>Previous or next marker</source>
@@ -13038,7 +13042,7 @@ token (czxid) %4</source>
         <translation>此会话已以 %1 的身份登录。</translation>
     </message>
     <message>
-        <source>ZooKeeper accepts any password. An incorrect one simply grants no access.</source>
+        <source>ZooKeeper does not verify the password at sign-in. An incorrect password grants no access.</source>
         <translation>ZooKeeper 不会在登录时校验密码，但密码错误时不会获得任何权限。</translation>
     </message>
     <message>
@@ -13105,15 +13109,15 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>run</source>
-        <translation>运行</translation>
+        <translation>运行记录</translation>
     </message>
     <message>
         <source>run, %1 s</source>
-        <translation>运行，%1 秒</translation>
+        <translation>运行记录，%1 秒</translation>
     </message>
     <message>
         <source>run, %1 min</source>
-        <translation>运行，%1 分钟</translation>
+        <translation>运行记录，%1 分钟</translation>
     </message>
 </context>
 <context>
@@ -13199,8 +13203,8 @@ token (czxid) %4</source>
         <translation>连接到正在运行的 ZooKeeper 集群</translation>
     </message>
     <message>
-        <source>Any ZooKeeper client can connect to them.</source>
-        <translation>任何 ZooKeeper 客户端都能连接。</translation>
+        <source>Any ZooKeeper client can connect to these servers.</source>
+        <translation>任何 ZooKeeper 客户端都能连接这些服务器。</translation>
     </message>
     <message>
         <source>Open...</source>
@@ -13215,11 +13219,11 @@ token (czxid) %4</source>
         <translation>找到 %1 项</translation>
     </message>
     <message>
-        <source>A question mark is a lesson; a triangle is a demo.</source>
+        <source>Lessons have a question mark, demos a triangle.</source>
         <translation>问号表示课程，三角形表示演示。</translation>
     </message>
     <message>
-        <source>Watch a simulation of the answer.</source>
+        <source>Watch the answer play out.</source>
         <translation>通过模拟演示给出答案。</translation>
     </message>
     <message>
@@ -13299,7 +13303,7 @@ token (czxid) %4</source>
         <translation>无法写入：没有正在运行的节点。</translation>
     </message>
     <message numerus="yes">
-        <source>Writes are unavailable: they need %n node(s).</source>
+        <source>Writes are unavailable: each needs %n node(s).</source>
         <translation>
             <numerusform>无法写入：至少需要 %n 个节点。</numerusform>
         </translation>
@@ -13330,7 +13334,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Writes are unavailable: no quorum can communicate.</source>
-        <translation>无法写入：相互连通的节点不足法定人数。</translation>
+        <translation>无法写入：相互连通的节点未形成多数派。</translation>
     </message>
     <message>
         <source>Writes are unavailable: no %1 nodes can reach each other.</source>
@@ -13338,7 +13342,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 of %2 nodes (no quorum)</source>
-        <translation>%2 个节点中的 %1 个（不足法定人数）</translation>
+        <translation>%2 个节点中的 %1 个（未形成多数派）</translation>
     </message>
     <message>
         <source>%1 of %2 nodes (quorum is %3)</source>
@@ -13357,7 +13361,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>&amp;Read quorum</source>
-        <translation>读取节点数(&amp;R)</translation>
+        <translation>读法定人数(&amp;R)</translation>
     </message>
     <message>
         <source>A read returns the newest value among this many nodes. Scenario option: r=</source>
@@ -13365,11 +13369,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Wr&amp;ite quorum</source>
-        <translation>写入节点数(&amp;I)</translation>
+        <translation>写法定人数(&amp;I)</translation>
     </message>
     <message>
         <source>A write is acknowledged once this many nodes have it on disk. If both quorums are 1, each node responds independently. Scenario option: w=</source>
-        <translation>写入在这么多节点上落盘后才确认。读写节点数都为 1 时，各节点独立响应。场景选项：w=</translation>
+        <translation>写入需在此数量的节点上落盘后才会确认。读写法定人数都为 1 时，各节点独立响应。场景选项：w=</translation>
     </message>
     <message>
         <source>&amp;Hinted handoff</source>
@@ -13413,7 +13417,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>The read and write quorums cannot exceed the number of nodes.</source>
-        <translation>读取或写入的节点数不能超过节点总数。</translation>
+        <translation>读写法定人数不能超过节点总数。</translation>
     </message>
 </context>
 <context>
@@ -13485,13 +13489,13 @@ token (czxid) %4</source>
         <translation>正在扫描 znode…</translation>
     </message>
     <message>
-        <source>This subtree cannot be moved atomically. A move supports at most 250 znodes, and no ephemeral, container or TTL znodes or custom ACLs. Duplicate it and delete the original instead.</source>
-        <translation>无法原子地移动该子树。移动最多支持 250 个 znode，且不支持临时节点、容器节点、TTL 节点和自定义 ACL。请先复制，再删除原节点。</translation>
+        <source>This subtree cannot be moved atomically. A move supports at most 250 znodes, all of which must be persistent and have the open ACL. Duplicate the subtree and delete the original instead.</source>
+        <translation>无法原子地移动该子树。一次最多移动 250 个 znode，且必须都是持久节点并使用开放 ACL。请改为先复制，再删除原子树。</translation>
     </message>
     <message numerus="yes">
-        <source>%n znode(s) will be moved atomically in one multi, with new zxids and versions.</source>
+        <source>%n znode(s) will be moved atomically in one transaction, with new zxids and versions.</source>
         <translation>
-            <numerusform>将通过一次 multi 操作原子地移动 %n 个 znode，并生成新的 zxid 和版本号。</numerusform>
+            <numerusform>将在一个事务中原子地移动 %n 个 znode，并生成新的 zxid 和版本号。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -13599,7 +13603,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 %2</source>
-        <translation>%1%2</translation>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -13755,8 +13759,8 @@ token (czxid) %4</source>
         <translation>送达</translation>
     </message>
     <message>
-        <source>%1 from the selected event</source>
-        <translation>距所选事件 %1</translation>
+        <source>%1 relative to the selected event</source>
+        <translation>相对于所选事件 %1</translation>
     </message>
     <message>
         <source>session 0x%1</source>
@@ -13988,7 +13992,7 @@ token (czxid) %4</source>
         <translation>延迟 200 ms</translation>
     </message>
     <message>
-        <source>Clog for 2 s</source>
+        <source>Stall for 2 s</source>
         <translation>阻塞 2 秒</translation>
     </message>
     <message>
@@ -14097,7 +14101,7 @@ token (czxid) %4</source>
         <translation>关闭会话</translation>
     </message>
     <message numerus="yes">
-        <source>close session (%n ephemeral(s))</source>
+        <source>close session (%n ephemeral znode(s))</source>
         <translation>
             <numerusform>关闭会话（%n 个临时节点）</numerusform>
         </translation>
@@ -14228,7 +14232,7 @@ token (czxid) %4</source>
         <translation>链路 %1-&gt;%2 的延迟平均增加 %3（%4）</translation>
     </message>
     <message>
-        <source>link %1-&gt;%2 clogged until %3</source>
+        <source>link %1-&gt;%2 stalled until %3</source>
         <translation>链路 %1-&gt;%2 阻塞至 %3</translation>
     </message>
     <message>
@@ -14257,7 +14261,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 for a new ballot</source>
-        <translation>%1，请求发起新提案</translation>
+        <translation>%1，请求以新的提案编号发起提案</translation>
     </message>
     <message>
         <source>%1, accepted value unreadable</source>
@@ -14265,11 +14269,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1, already promised %2</source>
-        <translation>%1，已承诺 %2</translation>
+        <translation>%1，已承诺提案编号 %2</translation>
     </message>
     <message>
         <source>%1, previously accepted &quot;%2&quot; in %3</source>
-        <translation>%1，曾在提案 %3 中接受“%2”</translation>
+        <translation>%1，曾接受“%2”（提案编号 %3）</translation>
     </message>
     <message>
         <source>message #%1 held</source>
@@ -14380,7 +14384,7 @@ token (czxid) %4</source>
         <translation>文件描述符已耗尽</translation>
     </message>
     <message>
-        <source>disk is making partial writes</source>
+        <source>disk is performing partial writes</source>
         <translation>磁盘出现短写</translation>
     </message>
     <message>
@@ -14511,31 +14515,31 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>started ballot %1</source>
-        <translation>发起提案 %1</translation>
+        <translation>以提案编号 %1 发起提案</translation>
     </message>
     <message>
         <source>proposed &quot;%1&quot; in ballot %2; no promise reported an accepted value</source>
-        <translation>在提案 %2 中提议“%1”：各承诺均未报告已接受的值</translation>
+        <translation>以提案编号 %2 提议“%1”：各承诺均未报告已接受的值</translation>
     </message>
     <message>
-        <source>proposed &quot;%1&quot; in ballot %2 because %3 accepted it in ballot %4</source>
-        <translation>在提案 %2 中提议“%1”，因为 %3 已在提案 %4 中接受该值</translation>
+        <source>proposed &quot;%1&quot; in ballot %2 because %3 accepted that value in ballot %4</source>
+        <translation>以提案编号 %2 提议“%1”，因为 %3 已接受该值（提案编号 %4）</translation>
     </message>
     <message>
         <source>abandoned ballot %1 because %2 promised ballot %3</source>
-        <translation>放弃提案 %1：%2 已承诺提案 %3</translation>
+        <translation>放弃提案编号 %1：%2 已承诺提案编号 %3</translation>
     </message>
     <message>
         <source>promised ballot %1</source>
-        <translation>承诺提案 %1</translation>
+        <translation>承诺提案编号 %1</translation>
     </message>
     <message>
         <source>accepted &quot;%1&quot; in ballot %2</source>
-        <translation>接受提案 %2 的值“%1”</translation>
+        <translation>接受“%1”（提案编号 %2）</translation>
     </message>
     <message>
         <source>completed a quorum: &quot;%1&quot; is chosen, accepted in ballot %2 by %3</source>
-        <translation>达到多数派：%3 已接受提案 %2，“%1”被选定</translation>
+        <translation>形成多数派：%3 已接受编号为 %2 的提案，“%1”被选定</translation>
     </message>
     <message>
         <source>learned that &quot;%1&quot; is chosen</source>
@@ -14543,7 +14547,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>has promised ballot %1, but its accepted value is unreadable</source>
-        <translation>已承诺提案 %1，但已接受的值无法读取</translation>
+        <translation>已承诺提案编号 %1，但已接受的值无法读取</translation>
     </message>
     <message>
         <source>has not promised or accepted anything</source>
@@ -14551,11 +14555,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>has promised ballot %1 but has not accepted a value</source>
-        <translation>已承诺提案 %1，尚未接受任何值</translation>
+        <translation>已承诺提案编号 %1，尚未接受任何值</translation>
     </message>
     <message>
         <source>has promised ballot %1 and accepted &quot;%2&quot; in ballot %3</source>
-        <translation>已承诺提案 %1，并已接受提案 %3 的值“%2”</translation>
+        <translation>已承诺提案编号 %1，并已接受“%2”（提案编号 %3）</translation>
     </message>
     <message>
         <source>stored %1</source>
@@ -14651,7 +14655,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>the node has no quorum</source>
-        <translation>节点未达到法定人数</translation>
+        <translation>节点无法连通多数派</translation>
     </message>
     <message>
         <source>the node has no leader yet</source>
@@ -14718,19 +14722,19 @@ token (czxid) %4</source>
         <translation>命名服务 %1（%2 个客户端，每个申请 %3 个名称）</translation>
     </message>
     <message>
-        <source>election at %1 (candidates: %2), resigning wakes all candidates</source>
+        <source>election at %1 (candidates: %2); resigning wakes all candidates</source>
         <translation>选举 %1（%2 个候选者），Leader 退出时唤醒所有候选者</translation>
     </message>
     <message>
-        <source>election at %1 (candidates: %2), resigning wakes the next candidate</source>
+        <source>election at %1 (candidates: %2); resigning wakes the next candidate</source>
         <translation>选举 %1（%2 个候选者），Leader 退出时唤醒下一个候选者</translation>
     </message>
     <message>
-        <source>lock at %1 (clients: %2), releasing wakes all waiters</source>
+        <source>lock at %1 (clients: %2); releasing wakes all waiters</source>
         <translation>分布式锁 %1（%2 个客户端），释放时唤醒所有等待者</translation>
     </message>
     <message>
-        <source>lock at %1 (clients: %2), releasing wakes the next waiter</source>
+        <source>lock at %1 (clients: %2); releasing wakes the next waiter</source>
         <translation>分布式锁 %1（%2 个客户端），释放时唤醒下一个等待者</translation>
     </message>
     <message>
@@ -14925,8 +14929,8 @@ token (czxid) %4</source>
         </translation>
     </message>
     <message>
-        <source>Could not save the report: %1</source>
-        <translation>无法保存报告：%1</translation>
+        <source>Not saved: %1</source>
+        <translation>未保存：%1</translation>
     </message>
 </context>
 <context>
@@ -14937,7 +14941,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>&amp;Watch</source>
-        <translation>监听(&amp;W)</translation>
+        <translation>设置 Watch(&amp;W)</translation>
     </message>
     <message>
         <source>S&amp;top</source>
@@ -14945,7 +14949,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Fired on this z&amp;node only</source>
-        <translation>仅显示该 znode 触发的(&amp;A)</translation>
+        <translation>仅显示该 znode 上触发的 Watch(&amp;N)</translation>
     </message>
     <message>
         <source>Fired watches, newest first</source>
@@ -15103,7 +15107,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Toggle the spotlight on the selection</source>
-        <translation>打开或关闭所选对象的聚光灯</translation>
+        <translation>打开或关闭对所选对象的聚光效果</translation>
     </message>
     <message>
         <source>Show keyboard shortcuts</source>
@@ -15206,11 +15210,11 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
     <message>
         <source>Paxos has no client connections. Click Propose to send a value to a proposer.</source>
-        <translation>Paxos 没有客户端连接。单击“提议”即可将值交给提议者。</translation>
+        <translation>Paxos 没有客户端连接。单击“提议”即可将值发送给提议者。</translation>
     </message>
     <message>
         <source>Ballots</source>
-        <translation>提案</translation>
+        <translation>提案编号</translation>
     </message>
     <message>
         <source>What each acceptor has promised and accepted</source>
@@ -15292,10 +15296,10 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
     <message>
         <source>Read %1 from this node&apos;s local copy</source>
-        <translation>从此节点的本地副本读取 %1</translation>
+        <translation>从该节点的本地副本读取 %1</translation>
     </message>
     <message>
-        <source>This client is running a recipe and does not accept requests. Control it from the Recipes tab.</source>
+        <source>This client is running a recipe and does not accept requests. Use the Recipes tab to control the client.</source>
         <translation>该客户端正在运行典型应用，不接受请求。请在“典型应用”标签页中操作。</translation>
     </message>
     <message>
@@ -15351,7 +15355,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
     <message>
         <source>Crash a node</source>
-        <translation>使节点崩溃</translation>
+        <translation>让节点崩溃</translation>
     </message>
     <message>
         <source>Crash leader</source>
@@ -15462,7 +15466,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
     <message>
         <source>Compare with an&amp;other node</source>
-        <translation>与另一节点比较(&amp;O)</translation>
+        <translation>与其他节点比较(&amp;O)</translation>
     </message>
     <message>
         <source>&amp;Watch</source>
@@ -15635,7 +15639,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
     <message>
         <source>Press Enter to search. This sends a request for each znode.</source>
-        <translation>按 Enter 开始搜索。每个 znode 都会向服务器发送一次请求。</translation>
+        <translation>按 Enter 开始搜索。搜索时会针对每个 znode 发送一次请求。</translation>
     </message>
 </context>
 <context>
@@ -15649,7 +15653,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>保存</translation>
     </message>
     <message>
-        <source>Go to live to return to your unsaved changes.</source>
+        <source>Click &quot;Go to live&quot; to return to your unsaved changes.</source>
         <translation>单击“回到当前”可继续编辑未保存的更改。</translation>
     </message>
     <message>
@@ -15665,12 +15669,12 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>已保存为版本 %1，不包含你之后的更改。</translation>
     </message>
     <message>
-        <source>Recreating it will use the last known ACL.</source>
-        <translation>重新创建时将使用最后已知的 ACL。</translation>
+        <source>The znode can be recreated with its last known ACL.</source>
+        <translation>可使用最后已知的 ACL 重新创建该 znode。</translation>
     </message>
     <message>
-        <source>Recreating it will use the open ACL.</source>
-        <translation>重新创建时将使用对所有人开放的 ACL。</translation>
+        <source>The znode can be recreated with the open ACL.</source>
+        <translation>可使用对所有人开放的 ACL 重新创建该 znode。</translation>
     </message>
     <message>
         <source>This znode was deleted. Your changes have been kept. %1</source>
@@ -15685,7 +15689,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>该 znode 已被删除并以不同的数据重新创建。你的更改已保留。</translation>
     </message>
     <message>
-        <source>Another client saved version %1 while you edited version %2. Your changes have been kept.</source>
+        <source>Another client saved version %1 while you were editing version %2. Your changes have been kept.</source>
         <translation>在你编辑版本 %2 期间，其他客户端保存了版本 %1。你的更改已保留。</translation>
     </message>
     <message>
@@ -15709,8 +15713,8 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>%1 未保存：文本有语法错误。</translation>
     </message>
     <message>
-        <source>Could not save the report: %1</source>
-        <translation>无法保存报告：%1</translation>
+        <source>Not saved: %1</source>
+        <translation>未保存：%1</translation>
     </message>
     <message>
         <source>May not have been saved: %1</source>
@@ -15729,12 +15733,12 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>其他客户端又保存了版本 %1。</translation>
     </message>
     <message>
-        <source>Not saved yet. Press Ctrl+Z to undo before leaving this znode.</source>
+        <source>Not saved yet. You can undo with Ctrl+Z until you leave this znode.</source>
         <translation>尚未保存。离开该 znode 之前可按 Ctrl+Z 撤销。</translation>
     </message>
     <message>
-        <source>They will be replaced by the new data.</source>
-        <translation>这些更改将被新数据替换。</translation>
+        <source>The new data will replace your changes.</source>
+        <translation>新数据将替换你的更改。</translation>
     </message>
     <message>
         <source>Discard your changes?</source>
@@ -15809,7 +15813,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
     <message>
         <source>%1 %2</source>
-        <translation>%1%2</translation>
+        <translation>%1：%2</translation>
     </message>
     <message>
         <source>Node %1: znode does not exist</source>
@@ -15824,7 +15828,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>znode %1 不存在。</translation>
     </message>
     <message>
-        <source>The run is paused. Your changes will be saved when it resumes.</source>
+        <source>The run is paused. Your changes will be saved when you resume.</source>
         <translation>运行已暂停，继续运行后才会保存你的更改。</translation>
     </message>
     <message>

@@ -12,7 +12,7 @@ bool hasWrittenForm(const codec::Request& request) {
            !std::holds_alternative<codec::UnsupportedRequest>(request);
 }
 
-void formatRequest(std::string_view payload) {
+void readRequest(std::string_view payload) {
     const auto frame = codec::decodeRequest(payload);
     if (!frame || !hasWrittenForm(frame->request)) return;
     codec::FrameReader reader(2 * codec::MaxRequestFrameBytes);
@@ -41,8 +41,8 @@ void fuzz::run(std::string_view bytes) {
     }
     reader.feed(bytes.substr(bytes.size() / 2));
     while (const auto payload = reader.next())
-        formatRequest(*payload);
-    formatRequest(bytes);
+        readRequest(*payload);
+    readRequest(bytes);
     readReply(bytes);
     (void)codec::decodeConnectRequest(bytes).ok();
     (void)codec::decodeConnectResponse(bytes).ok();

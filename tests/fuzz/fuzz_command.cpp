@@ -8,7 +8,7 @@ using namespace qs;
 void fuzz::run(std::string_view text) {
     const auto parsed = command::parse(text);
     if (!parsed) {
-        QS_CHECK(parsed.error().place.english.starts_with("column ") && !parsed.error().text.empty());
+        QS_CHECK(parsed.error().location.english.starts_with("column ") && !parsed.error().text.empty());
         return;
     }
     const auto again = command::parse(command::format(*parsed));

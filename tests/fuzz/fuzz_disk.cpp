@@ -48,7 +48,9 @@ std::string sealedRecord(std::string_view entry) {
 /// the file name.
 void addPiece(storage::Files& files, unsigned kind, std::string_view bytes) {
     const Zxid zxid = Zxid::of(Epoch{1 + ((kind >> 4) & 1U)}, 1 + (kind >> 5));
-    const auto named = [&](std::string_view prefix) -> std::string& { return files[storage::nameOf(prefix, zxid)]; };
+    const auto named = [&](std::string_view prefix) -> std::string& {
+        return files[storage::makeFileName(prefix, zxid)];
+    };
     const auto log = [&](std::string_view prefix) -> std::string& {
         std::string& file = named(prefix);
         if (file.empty()) file = codec::encodeLogHeader();
@@ -101,13 +103,13 @@ void recover(const storage::Files& files) {
     }
     storage::MemoryFiles disk;
     for (const auto& [name, content] : files) {
-        disk.carryOut(storage::Create{name});
-        disk.carryOut(storage::Append{name, content});
+        disk.execute(storage::Create{name});
+        disk.execute(storage::Append{name, content});
     }
     for (const storage::Step& step : found->repairs)
-        disk.carryOut(step.op);
+        disk.execute(step.op);
     const auto again = storage::recover(disk.read());
-    QS_CHECK(again.ok() && !again->torn && !again->unfinished);
+    QS_CHECK(again.ok() && !again->hadTornTail && !again->hadUnfinishedOperation);
     QS_CHECK(again->state.history.lastZxid() == found->state.history.lastZxid());
     QS_CHECK(again->state.acceptedEpoch == found->state.acceptedEpoch);
     QS_CHECK(again->state.currentEpoch == found->state.currentEpoch);

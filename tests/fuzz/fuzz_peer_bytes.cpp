@@ -16,7 +16,7 @@ void readStream(std::string_view bytes, bool fromLeader) {
     for (int half = 0; half < 2; ++half) {
         while (const auto packet = packets.next()) {
             if (std::holds_alternative<zab::Snap>(*packet) || std::holds_alternative<zab::SnapData>(*packet)) continue;
-            wire::QuorumPacketDecoder retryTimer(fromLeader, 4 * Longest);
+            wire::QuorumPacketDecoder again(fromLeader, 4 * Longest);
             const std::string written = wire::encodeQuorumPacket(*packet, fromLeader, speaker);
             again.feed(written);
             const auto read = again.next();
@@ -38,7 +38,7 @@ void readElection(std::string_view bytes) {
     const auto notification = codec::decodeNotification(bytes);
     if (!notification) return;
     if (const auto vote = wire::decodeVote(*notification))
-        (void)wire::encodeVote(*vote, {NodeId{1}, notification->config});
+        (void)wire::encodeVote(*vote, {NodeId{1}, notification->configText});
 }
 
 }  // namespace

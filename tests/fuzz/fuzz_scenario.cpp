@@ -12,7 +12,7 @@ constexpr std::size_t FewSteps = 12;
 
 void runAWhile(const scenario::Scenario& s) {
     for (const scenario::Step& step : s.steps) {
-        const auto* command = std::get_if<scenario::Do>(&step.action);
+        const auto* command = std::get_if<scenario::RunCommand>(&step.action);
         if (command && command->times > 10) return;  // many repetitions are slow, which is not a bug
     }
     if (s.steps.size() > FewSteps || s.config.voters + s.config.observers > 5) return;
@@ -25,7 +25,7 @@ void runAWhile(const scenario::Scenario& s) {
 void fuzz::run(std::string_view text) {
     const auto parsed = scenario::parse(text, "f");
     if (!parsed) {
-        QS_CHECK(parsed.error().place.english.starts_with("f") && !parsed.error().text.empty());
+        QS_CHECK(parsed.error().location.english.starts_with("f") && !parsed.error().text.empty());
         return;
     }
     const std::string written = scenario::format(*parsed);

@@ -15,7 +15,7 @@ std::optional<Error> copy(std::string_view stream, std::string& out) {
     auto opened = trace::StreamReader::open(stream);
     if (!opened) return opened.error();
     trace::StreamReader reader = std::move(opened).value();
-    trace::StreamWriter writer(out, reader.setting());
+    trace::StreamWriter writer(out, reader.settings());
     for (;;) {
         const auto batch = reader.next(100);
         if (!batch) return batch.error();
@@ -33,7 +33,7 @@ void fuzz::run(std::string_view stream) {
     const auto sameError = campaign::printTrace(stream, false, words);
     QS_CHECK(error.has_value() == sameError.has_value());
     if (error) {
-        QS_CHECK(error->place.english.starts_with("byte ") && error->message() == sameError->message());
+        QS_CHECK(error->location.english.starts_with("byte ") && error->message() == sameError->message());
         return;
     }
     std::string twice;

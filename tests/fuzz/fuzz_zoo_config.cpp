@@ -9,9 +9,9 @@ void fuzz::run(std::string_view bytes) {
     (void)config::parseMyId(bytes, "myid").ok();
     const auto read = config::parseZooConfig(bytes, "zoo.cfg");
     if (!read) {
-        QS_CHECK(read.error().place.english.starts_with("zoo.cfg"));
+        QS_CHECK(read.error().location.english.starts_with("zoo.cfg"));
         return;
     }
-    (void)read->ensemble.membership().problem();
+    (void)read->ensemble.membership().validate();
     QS_CHECK(read->ensemble.text().ends_with("version=0"));
 }

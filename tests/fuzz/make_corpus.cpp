@@ -51,7 +51,7 @@ std::vector<scenario::Scenario> scenarios(const std::filesystem::path& root, Cor
     return out;
 }
 
-std::string pieceNumber(unsigned kind, std::string_view bytes) {
+std::string piece(unsigned kind, std::string_view bytes) {
     std::string out{static_cast<char>(kind), static_cast<char>(bytes.size() / 256),
                     static_cast<char>(bytes.size() % 256)};
     return out.append(bytes);
@@ -61,27 +61,27 @@ std::string pieceNumber(unsigned kind, std::string_view bytes) {
 void addDisk(Corpus& disk, const std::vector<trace::TxnEntry>& txns) {
     tree::Tree tree;
     std::string directory(1, '\0');
-    directory += pieceNumber(0, "1") + pieceNumber(1, "1");
+    directory += piece(0, "1") + piece(1, "1");
     for (const trace::TxnEntry& entry : txns) {
         const std::string bytes = codec::encodeTxn(*entry.txn);
         disk.add("\1" + bytes);
         if (entry.txn->zxid <= tree.lastZxid() || entry.txn->zxid.epoch() != Epoch{1}) continue;
         tree.apply(*entry.txn);
-        directory += pieceNumber(7, bytes);
+        directory += piece(7, bytes);
         disk.add(directory);
     }
     const std::string snapshot = codec::encodeSnapshot(tree);
     disk.add("\2" + snapshot);
     for (const unsigned kind : {2U, 3U})
-        disk.add(directory + pieceNumber(kind, snapshot));
-    disk.add(directory + pieceNumber(5, ""));
+        disk.add(directory + piece(kind, snapshot));
+    disk.add(directory + piece(5, ""));
 }
 
 /// Adds server-to-server packets, both individually and as one sequence.
 void addPeers(Corpus& peers, const std::vector<trace::TxnEntry>& txns) {
     const wire::SenderInfo speaker{NodeId{1}, "server.1=127.0.0.1:1:2:participant\nversion=0"};
     auto snapshot = std::make_shared<zab::Snapshot>();
-    snapshot->last = txns.front().txn;
+    snapshot->lastTxn = txns.front().txn;
     std::vector<zab::QuorumPacket> leader{zab::LeaderInfo{Epoch{1}},
                                           zab::Diff{Zxid{1}},
                                           zab::Trunc{Zxid{1}},
@@ -121,14 +121,14 @@ void addPeers(Corpus& peers, const std::vector<trace::TxnEntry>& txns) {
 
 /// Adds server inputs: connections, packets from peers and clients, completed disk writes and timers.
 void addInputs(Corpus& inputs, const std::vector<trace::TxnEntry>& txns) {
-    replay::Begin begin;
-    begin.config.zab.self = NodeId{1};
-    begin.config.zab.membership = Membership::ofSize(3, 1);
-    begin.config.words = std::set<std::string, std::less<>>{"ruok", "srvr"};
-    begin.durable.history.append(txns.front().txn);
-    inputs.add("\2" + replay::encode(begin).substr(4));
+    replay::InputLogHeader header;
+    header.config.zab.self = NodeId{1};
+    header.config.zab.membership = Membership::ofSize(3, 1);
+    header.config.fourLetterWords = std::set<std::string, std::less<>>{"ruok", "srvr"};
+    header.durableState.history.append(txns.front().txn);
+    inputs.add("\2" + replay::encode(header).substr(4));
     const auto add = [&](const node::Input& input) {
-        inputs.add("\1" + replay::encode(replay::Step{VirtualTime{7}, 8, input, 9}).substr(4));
+        inputs.add("\1" + replay::encode(replay::InputLogStep{VirtualTime{7}, 8, input, 9}).substr(4));
     };
     add(zab::Input{zab::ConnectionUp{NodeId{2}, 1}});
     add(zab::Input{zab::Received{NodeId{2}, 0, zab::Notification{}}});
@@ -147,24 +147,24 @@ void make(const std::filesystem::path& folder, const std::filesystem::path& root
     Corpus traces(folder, "fuzz_trace");
     Corpus disk(folder, "fuzz_disk");
     Corpus peers(folder, "fuzz_peer_bytes");
-    Corpus onInputFrame(folder, "fuzz_inputs");
+    Corpus inputs(folder, "fuzz_inputs");
     for (scenario::Scenario& s : scenarios(root, scenarioCorpus)) {
         for (const scenario::Step& step : s.steps) {
-            if (const auto* command = std::get_if<scenario::Do>(&step.action)) commands.add(command->text);
+            if (const auto* command = std::get_if<scenario::RunCommand>(&step.action)) commands.add(command->text);
         }
         if (s.config.voters > 3) continue;
-        if (s.steps.size() > 25) s.steps.own().resize(25);
+        if (s.steps.size() > 25) s.steps.detach().resize(25);
         scenario::Runner runner(s);
         runner.run();
         const trace::Batch batch = runner.takeBatch();
         std::string stream;
-        trace::StreamWriter(stream, runner.lab().setting()).write(batch);
+        trace::StreamWriter(stream, runner.simulator().ensembleSettings()).write(batch);
         if (stream.size() < 60'000) traces.add(stream);
         if (batch.txns.size() < 20) addDisk(disk, batch.txns);
         if (!batch.txns.empty() && batch.txns.size() < 6) addPeers(peers, batch.txns);
         if (!batch.txns.empty() && batch.txns.size() < 6) addInputs(inputs, batch.txns);
     }
-    Corpus configsDir(folder, "fuzz_zoo_config");
+    Corpus configs(folder, "fuzz_zoo_config");
     configs.add(
         "tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/d\nclientPort=2181\nserver.1=a:1:2\n"
         "server.2=[::1]:1:2:observer;[::1]:3\nserver.3=c:1:2:participant;4\ngroup.1=1:3\nweight.1=2\n");

@@ -121,9 +121,9 @@ private slots:
         b.panel.setCheckerStatuses({status(9, 9, 0)});
         const auto summary = [&] { return b.panel.findChild<QLabel*>(u"invariantSummary"_s)->text(); };
         b.panel.setViewingHistory(true);
-        QCOMPARE(summary(), u"Entire run: 1 hold"_s);
+        QCOMPARE(summary(), u"Entire run: 1 satisfied"_s);
         b.panel.setViewingHistory(false);
-        QCOMPARE(summary(), u"1 hold"_s);
+        QCOMPARE(summary(), u"1 satisfied"_s);
     }
 
     void hasOneRowPerInvariant() {
