@@ -13,7 +13,7 @@ constexpr std::size_t FewSteps = 12;
 void runAWhile(const scenario::Scenario& s) {
     for (const scenario::Step& step : s.steps) {
         const auto* command = std::get_if<scenario::RunCommand>(&step.action);
-        if (command && command->times > 10) return;  // many repetitions are slow, which is not a bug
+        if (command && command->repeatCount > 10) return;  // many repetitions are slow, which is not a bug
     }
     if (s.steps.size() > FewSteps || s.config.voters + s.config.observers > 5) return;
     if (s.config.latency < VirtualTime::ofMs(1) || s.config.tick < VirtualTime::ofMs(50)) return;

@@ -124,7 +124,7 @@ void addInputs(Corpus& inputs, const std::vector<trace::TxnEntry>& txns) {
     replay::InputLogHeader header;
     header.config.zab.self = NodeId{1};
     header.config.zab.membership = Membership::ofSize(3, 1);
-    header.config.fourLetterWords = std::set<std::string, std::less<>>{"ruok", "srvr"};
+    header.config.fourLetterWordWhitelist = std::set<std::string, std::less<>>{"ruok", "srvr"};
     header.durableState.history.append(txns.front().txn);
     inputs.add("\2" + replay::encode(header).substr(4));
     const auto add = [&](const node::Input& input) {
