@@ -83,12 +83,14 @@ std::string totalsText(const FuzzTotals& t, Protocol protocol) {
             "  client requests: {} of {} succeeded, {} with unknown outcome\n"
             "  writes persisted locally: {}; faults: {}; {}\n",
             t.acknowledgedOperations, t.operations, t.connectionLosses, t.committedOperations, t.faults, size);
+    // Recipe clients do not count the writes that they send.
+    const std::string ofTotal = t.operations == 0 ? "" : fmt::format(" of {}", t.operations);
     return fmt::format(
-        "  client writes: {} of {} acknowledged, {} with unknown outcome\n"
+        "  client writes: {}{} acknowledged, {} with unknown outcome\n"
         "  transactions committed: {}; {}\n"
         "  faults: {} ({} outside the fault model); epoch changes: {}; leader changes: {}; syncs: {} DIFF, {} TRUNC, "
         "{} SNAP\n",
-        t.acknowledgedOperations, t.operations, t.connectionLosses, t.committedOperations, size, t.faults,
+        t.acknowledgedOperations, ofTotal, t.connectionLosses, t.committedOperations, size, t.faults,
         t.outOfModelFaults, t.epochs, t.leaderChanges, syncCount(t, trace::SyncMode::Diff),
         syncCount(t, trace::SyncMode::Trunc), syncCount(t, trace::SyncMode::Snap));
 }
