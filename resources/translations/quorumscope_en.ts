@@ -4,10 +4,10 @@
 <context>
     <name>AclDialog</name>
     <message numerus="yes">
-        <source>This replaces the ACL of %n descendant(s), even where it is stricter. Znodes are updated one at a time, stopping at the first error. This cannot be undone.</source>
+        <source>This replaces the ACL of %n descendant(s), even if the existing ACL is stricter. Znodes are updated one at a time, and the operation stops at the first error. This cannot be undone.</source>
         <translation>
-            <numerusform>This replaces the ACL of %n descendant, even where it is stricter. Znodes are updated one at a time, stopping at the first error. This cannot be undone.</numerusform>
-            <numerusform>This replaces the ACL of %n descendants, even where it is stricter. Znodes are updated one at a time, stopping at the first error. This cannot be undone.</numerusform>
+            <numerusform>This replaces the ACL of %n descendant, even if the existing ACL is stricter. Znodes are updated one at a time, and the operation stops at the first error. This cannot be undone.</numerusform>
+            <numerusform>This replaces the ACL of %n descendants, even if the existing ACL is stricter. Znodes are updated one at a time, and the operation stops at the first error. This cannot be undone.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -183,17 +183,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>This commits %n pending write(s) in that history.</source>
+        <source>This commits %n pending write(s) in the leader&apos;s log.</source>
         <translation>
-            <numerusform>This commits %n pending write in that history.</numerusform>
-            <numerusform>This commits %n pending writes in that history.</numerusform>
+            <numerusform>This commits %n pending write in the leader&apos;s log.</numerusform>
+            <numerusform>This commits %n pending writes in the leader&apos;s log.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n pending write(s) not in that history will be discarded.</source>
+        <source>%n pending write(s) not in the leader&apos;s log will be discarded.</source>
         <translation>
-            <numerusform>%n pending write not in that history will be discarded.</numerusform>
-            <numerusform>%n pending writes not in that history will be discarded.</numerusform>
+            <numerusform>%n pending write not in the leader&apos;s log will be discarded.</numerusform>
+            <numerusform>%n pending writes not in the leader&apos;s log will be discarded.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -480,10 +480,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Creates %1, overwrites %2 and skips %3, using %n request(s). Stops at the first error.</source>
+        <source>Znodes to create: %1, to overwrite: %2, to skip: %3. The import sends %n request(s) and stops at the first error.</source>
         <translation>
-            <numerusform>Creates %1, overwrites %2 and skips %3, using %n request. Stops at the first error.</numerusform>
-            <numerusform>Creates %1, overwrites %2 and skips %3, using %n requests. Stops at the first error.</numerusform>
+            <numerusform>Znodes to create: %1, to overwrite: %2, to skip: %3. The import sends %n request and stops at the first error.</numerusform>
+            <numerusform>Znodes to create: %1, to overwrite: %2, to skip: %3. The import sends %n requests and stops at the first error.</numerusform>
         </translation>
     </message>
 </context>
@@ -629,10 +629,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>The value needs %n more acceptor(s) in this ballot to be chosen.</source>
+        <source>The value is chosen once %n more acceptor(s) accept this ballot.</source>
         <translation>
-            <numerusform>The value needs %n more acceptor in this ballot to be chosen.</numerusform>
-            <numerusform>The value needs %n more acceptors in this ballot to be chosen.</numerusform>
+            <numerusform>The value is chosen once %n more acceptor accepts this ballot.</numerusform>
+            <numerusform>The value is chosen once %n more acceptors accept this ballot.</numerusform>
         </translation>
     </message>
 </context>
@@ -743,10 +743,10 @@
 <context>
     <name>SessionView</name>
     <message numerus="yes">
-        <source>%n session(s). Ephemerals are tied to the session, not to the connection.</source>
+        <source>%n session(s). Ephemeral znodes belong to the session, not the connection.</source>
         <translation>
-            <numerusform>%n session. Ephemerals are tied to the session, not to the connection.</numerusform>
-            <numerusform>%n sessions. Ephemerals are tied to the session, not to the connection.</numerusform>
+            <numerusform>%n session. Ephemeral znodes belong to the session, not the connection.</numerusform>
+            <numerusform>%n sessions. Ephemeral znodes belong to the session, not the connection.</numerusform>
         </translation>
     </message>
 </context>
@@ -777,10 +777,10 @@
 <context>
     <name>StatusSentence</name>
     <message numerus="yes">
-        <source>Writes are unavailable: each needs %n node(s).</source>
+        <source>Writes are unavailable: a write needs %n node(s).</source>
         <translation>
-            <numerusform>Writes are unavailable: each needs %n node.</numerusform>
-            <numerusform>Writes are unavailable: each needs %n nodes.</numerusform>
+            <numerusform>Writes are unavailable: a write needs %n node.</numerusform>
+            <numerusform>Writes are unavailable: a write needs %n nodes.</numerusform>
         </translation>
     </message>
 </context>

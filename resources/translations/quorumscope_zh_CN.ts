@@ -93,7 +93,7 @@
     </message>
     <message>
         <source>Send your requests as this user: %1</source>
-        <translation>以该用户的身份发送你的请求：%1</translation>
+        <translation>以该用户的身份发送请求：%1</translation>
     </message>
     <message>
         <source>Close your session and delete its ephemeral znodes</source>
@@ -112,8 +112,8 @@
         <translation>%1 的密码与 ACL 匹配。</translation>
     </message>
     <message>
-        <source>⚠ Wrong password for %1. Signing in always succeeds, but the password does not match the ACL.</source>
-        <translation>⚠ %1 的密码错误。任何密码都能登录，但该密码与 ACL 不匹配。</translation>
+        <source>⚠ The password for %1 does not match the ACL. Signing in succeeds even with a wrong password.</source>
+        <translation>⚠ 用户 %1 的密码与 ACL 不匹配。即使密码错误，登录也会成功。</translation>
     </message>
     <message>
         <source>The ACL has no entry for %1.</source>
@@ -121,19 +121,19 @@
     </message>
     <message>
         <source>⚠ Sign in first. The auth scheme refers to the users you are signed in as.</source>
-        <translation>⚠ 请先登录。auth 表示当前已登录的用户。</translation>
+        <translation>⚠ 请先登录。auth 认证方式授权的对象是当前已登录的用户。</translation>
     </message>
     <message>
-        <source>⚠ You entered several passwords for one user, and the auth scheme accepts all of them. Click &quot;Only me&quot; to use just the last one.</source>
-        <translation>⚠ 你为同一用户输入过多个密码，auth 认证方式会接受其中任意一个。单击“仅限我”可只使用最后一个。</translation>
+        <source>⚠ You entered several passwords for one user, and the auth scheme accepts all of them. Click &quot;Only me&quot; to use only the last password.</source>
+        <translation>⚠ 你为同一用户输入过多个密码，auth 认证方式会接受其中任意一个。单击“仅限我”可只使用最后输入的密码。</translation>
     </message>
     <message>
         <source>⚠ No entry has Admin permission, so nobody will be able to change this ACL.</source>
         <translation>⚠ 没有条目具有管理权限，保存后将无人能修改此 ACL。</translation>
     </message>
     <message>
-        <source>⚠ Anyone still has access without a password. Remove the world entry or reduce its permissions.</source>
-        <translation>⚠ 任何人仍可免密访问。请删除 world 条目或减少其权限。</translation>
+        <source>⚠ Anyone can still access this znode without a password. Remove the world entry or reduce its permissions.</source>
+        <translation>⚠ 任何人仍可免密访问该 znode。请删除 world 条目或收紧该条目的权限。</translation>
     </message>
     <message>
         <source>⚠ You may lose access, because you are not signed in as a user listed in the ACL.</source>
@@ -144,9 +144,9 @@
         <translation>只有 ACL 中列出的用户才能访问该 znode，而你未以其中任何用户登录。如果密码输错，之后将无法更正。</translation>
     </message>
     <message numerus="yes">
-        <source>This replaces the ACL of %n descendant(s), even where it is stricter. Znodes are updated one at a time, stopping at the first error. This cannot be undone.</source>
+        <source>This replaces the ACL of %n descendant(s), even if the existing ACL is stricter. Znodes are updated one at a time, and the operation stops at the first error. This cannot be undone.</source>
         <translation>
-            <numerusform>这将替换 %n 个子孙节点的 ACL，即使原有 ACL 更严格。znode 会逐个更新，遇到错误即停止。此操作无法撤销。</numerusform>
+            <numerusform>这将替换 %n 个子孙节点的 ACL，即使原有 ACL 更严格也不例外。各 znode 将逐个更新，遇到错误即停止。此操作无法撤销。</numerusform>
         </translation>
     </message>
     <message>
@@ -197,11 +197,11 @@
     </message>
     <message>
         <source>Add this user to the ACL or sign in before saving.</source>
-        <translation>保存前，请先将该用户加入 ACL 或登录。</translation>
+        <translation>保存前，请先将该用户加入 ACL，或以该用户身份登录。</translation>
     </message>
     <message>
-        <source>An entry has no identity. Enter an address for ip, or a user and password for digest.</source>
-        <translation>有条目缺少身份：ip 需要填写地址，digest 需要填写用户名和密码。</translation>
+        <source>An entry has no identity. Enter an address for the ip scheme, or a user name and password for the digest scheme.</source>
+        <translation>有条目未填写身份。ip 认证方式需填写地址，digest 认证方式需填写用户名和密码。</translation>
     </message>
 </context>
 <context>
@@ -269,8 +269,8 @@
         <translation>节点 %1 的下一次刷盘将失败</translation>
     </message>
     <message>
-        <source>Disk on node %1 acknowledges syncs but skips them</source>
-        <translation>节点 %1 的磁盘报告刷盘成功，但实际未落盘</translation>
+        <source>Disk on node %1 reports success without syncing</source>
+        <translation>节点 %1 的磁盘报告刷盘成功，但数据实际未落盘</translation>
     </message>
     <message numerus="yes">
         <source>Disk syncs on node %1 are %n× slower</source>
@@ -300,7 +300,7 @@
     </message>
     <message>
         <source>%1 from %2 to %3 is held</source>
-        <translation>%1（从 %2 到 %3）被拦截</translation>
+        <translation>从 %2 发往 %3 的 %1 被拦截</translation>
     </message>
     <message>
         <source>Messages from %1 to %2 are delayed by %3</source>
@@ -459,7 +459,7 @@
     </message>
     <message>
         <source>The connection is read-only until you turn on this option.</source>
-        <translation>开启此选项前，连接为只读。</translation>
+        <translation>开启此选项后才能修改数据，否则连接为只读。</translation>
     </message>
     <message>
         <source>Authenticate the session with a user name and password to access znodes protected by an ACL.</source>
@@ -593,7 +593,7 @@
     </message>
     <message>
         <source>No ballots yet. Each ballot will be a column, and each acceptor a row.</source>
-        <translation>尚无提案。每个提案编号将显示为一列，每个接受者一行。</translation>
+        <translation>尚无提案。发起提案后，每列对应一个提案编号，每行对应一个接受者。</translation>
     </message>
     <message>
         <source>Rows are acceptors, and columns are ballots.</source>
@@ -616,7 +616,7 @@
     </message>
     <message>
         <source>Ballot %1 from %2: %3 has not been accepted by a quorum.</source>
-        <translation>%2 发起的提案（编号 %1）：%3 尚未被多数派接受。</translation>
+        <translation>%2 发起的提案（编号 %1）：值 %3 尚未被多数派接受。</translation>
     </message>
     <message>
         <source>%1 chosen</source>
@@ -991,8 +991,8 @@
         <translation>节点 %1 已重启</translation>
     </message>
     <message>
-        <source>It loads its data from disk and reconciles it with the other nodes.</source>
-        <translation>该节点从磁盘加载数据，并与其他节点比对同步。</translation>
+        <source>It loads its data from disk and reconciles with the other nodes.</source>
+        <translation>该节点从磁盘加载数据，并与其他节点比对、同步。</translation>
     </message>
     <message>
         <source>It must sync with a leader before it accepts writes.</source>
@@ -1019,7 +1019,7 @@
         <translation>消息被拦截</translation>
     </message>
     <message>
-        <source>Messages on %1 wait until released.</source>
+        <source>Messages on %1 are held until released.</source>
         <translation>%1 上的消息在放行前不会投递。</translation>
     </message>
     <message>
@@ -1048,7 +1048,7 @@
     </message>
     <message>
         <source>It has no leader and serves reads from local data.</source>
-        <translation>该节点没有 Leader，仅用本地数据响应读请求。</translation>
+        <translation>该节点未连接到 Leader，仅使用本地数据响应读请求。</translation>
     </message>
     <message>
         <source>Reads may return uncommitted data or miss committed writes.</source>
@@ -1115,7 +1115,7 @@
         <translation>节点 %1 的定时器已暂停</translation>
     </message>
     <message>
-        <source>They fire only on command.</source>
+        <source>Timers fire only on command.</source>
         <translation>定时器只能通过命令触发。</translation>
     </message>
     <message>
@@ -1139,8 +1139,8 @@
         <translation>节点 %1 的时钟发生偏移</translation>
     </message>
     <message>
-        <source>This affects its sessions, TTLs and timeouts.</source>
-        <translation>这会影响该节点上的会话、TTL 和超时。</translation>
+        <source>Skew affects its sessions, TTLs and timeouts.</source>
+        <translation>时钟偏移会影响该节点上的会话、TTL 和超时。</translation>
     </message>
     <message>
         <source>Agreement and ordering do not depend on clocks.</source>
@@ -1160,7 +1160,7 @@
     </message>
     <message>
         <source>This delays its clients and any request that needs its response.</source>
-        <translation>该节点的客户端以及需要它参与的请求都会变慢。</translation>
+        <translation>该节点的客户端请求，以及需要该节点响应的请求，都会变慢。</translation>
     </message>
     <message>
         <source>It is the leader, so every write is delayed.</source>
@@ -1171,12 +1171,12 @@
         <translation>任意多数派都包含慢节点，因此每次决议都会变慢。</translation>
     </message>
     <message>
-        <source>Only its own clients are delayed, not commits.</source>
-        <translation>提交不受影响，只有该节点的客户端会变慢。</translation>
+        <source>Its clients are delayed, but commits are not.</source>
+        <translation>提交不受影响，只有该节点的客户端请求会变慢。</translation>
     </message>
     <message>
         <source>One link fault cleared</source>
-        <translation>一个链路故障已清除</translation>
+        <translation>已清除一个链路故障</translation>
     </message>
     <message>
         <source>Another fault still blocks or delays messages on %1.</source>
@@ -1195,8 +1195,8 @@
         <translation>节点 %1 的定时器已恢复</translation>
     </message>
     <message>
-        <source>They fire on schedule again.</source>
-        <translation>定时器恢复按时触发。</translation>
+        <source>Timers fire on schedule again.</source>
+        <translation>定时器已恢复正常触发。</translation>
     </message>
     <message>
         <source>Node %1&apos;s clock is back in sync</source>
@@ -1224,7 +1224,7 @@
     </message>
     <message>
         <source>A write is acknowledged once enough servers have it on disk.</source>
-        <translation>只要有足够多的服务器落盘，写入就会得到确认。</translation>
+        <translation>写入在足够多的服务器上落盘后，即可得到确认。</translation>
     </message>
     <message>
         <source>Commits are not delayed.</source>
@@ -1243,8 +1243,8 @@
         <translation>节点不会确认尚未持久化的数据。</translation>
     </message>
     <message>
-        <source>Its ACKs wait for the disk.</source>
-        <translation>该节点须等待落盘后才能发送 ACK。</translation>
+        <source>It ACKs only after a disk sync.</source>
+        <translation>该节点须等数据落盘后才能发送 ACK。</translation>
     </message>
     <message>
         <source>Node %1&apos;s disk is full</source>
@@ -1283,7 +1283,7 @@
         <translation>节点 %1 的磁盘出现部分写入</translation>
     </message>
     <message>
-        <source>Each write call stores only half its data.</source>
+        <source>Each write() stores only half of the data.</source>
         <translation>每次 write 调用只写入一半数据。</translation>
     </message>
     <message>
@@ -1299,7 +1299,7 @@
         <translation>磁盘上的数据被改动。</translation>
     </message>
     <message>
-        <source>Checksums detect this, and the node refuses to start from corrupt data.</source>
+        <source>Checksums detect the corruption, and the node refuses to start from that data.</source>
         <translation>校验和会检测到损坏，节点将拒绝使用损坏的数据启动。</translation>
     </message>
     <message>
@@ -1316,7 +1316,7 @@
     </message>
     <message>
         <source>This is outside the fault model. Committed writes that relied on this disk may be lost.</source>
-        <translation>这超出了故障模型：依赖该磁盘形成多数派的已提交写入可能丢失。</translation>
+        <translation>这超出了故障模型：已提交的写入如果依赖该磁盘上的副本，就可能丢失。</translation>
     </message>
     <message numerus="yes">
         <source>%n link(s) cut</source>
@@ -1380,11 +1380,11 @@
     </message>
     <message>
         <source>This is within the fault model. Servers retransmit and run anti-entropy.</source>
-        <translation>这在故障模型之内：服务器会重传消息并执行反熵。</translation>
+        <translation>这属于故障模型的范围：服务器会重传消息并执行反熵。</translation>
     </message>
     <message>
         <source>Votes are resent until a leader is elected, so this can only delay the election.</source>
-        <translation>选出 Leader 之前选票会不断重发，因此最多只会延长选举。</translation>
+        <translation>选出 Leader 之前选票会不断重发，因此该故障最多只会推迟选举完成。</translation>
     </message>
     <message>
         <source>This is outside the fault model. ZAB assumes reliable FIFO channels, such as TCP.</source>
@@ -1518,15 +1518,15 @@
     </message>
     <message>
         <source>It has votes from %1 of %2 nodes.</source>
-        <translation>获得了 %2 个节点中 %1 个的选票。</translation>
+        <translation>已获得 %1 票（共 %2 个节点）。</translation>
     </message>
     <message>
         <source>It cannot accept writes until a quorum syncs with its history.</source>
-        <translation>多数派与其完成同步之前，集群无法写入。</translation>
+        <translation>该节点须与多数派完成同步，才能接受写入。</translation>
     </message>
     <message>
         <source>Epoch %1 started without a quorum</source>
-        <translation>epoch %1 在未形成多数派时建立</translation>
+        <translation>epoch %1 未经多数派确认即已建立</translation>
     </message>
     <message>
         <source>Node %1 synced with only %2.</source>
@@ -1542,18 +1542,18 @@
     </message>
     <message>
         <source>%1 of %2 nodes have synced with its history.</source>
-        <translation>%2 个节点中已有 %1 个与其完成同步。</translation>
+        <translation>已有 %1 个节点与 Leader 完成同步（共 %2 个节点）。</translation>
     </message>
     <message numerus="yes">
-        <source>This commits %n pending write(s) in that history.</source>
+        <source>This commits %n pending write(s) in the leader&apos;s log.</source>
         <translation>
-            <numerusform>该 Leader 历史中 %n 个未决的写入随之提交。</numerusform>
+            <numerusform>Leader 日志中的 %n 个未决写入随之提交。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n pending write(s) not in that history will be discarded.</source>
+        <source>%n pending write(s) not in the leader&apos;s log will be discarded.</source>
         <translation>
-            <numerusform>%n 个未决的写入不在其历史中，将被丢弃。</numerusform>
+            <numerusform>%n 个未决写入不在 Leader 的日志中，将被丢弃。</numerusform>
         </translation>
     </message>
     <message>
@@ -1584,7 +1584,7 @@
     <message numerus="yes">
         <source>The leader, node %1, sends it %n write(s) (DIFF).</source>
         <translation>
-            <numerusform>Leader（节点 %1）向其补发 %n 个写入（DIFF）。</numerusform>
+            <numerusform>Leader（节点 %1）向该节点补发 %n 个写入（DIFF）。</numerusform>
         </translation>
     </message>
     <message>
@@ -1609,11 +1609,11 @@
     </message>
     <message>
         <source>The leader, node %1, sends it the full state as of %2 (SNAP).</source>
-        <translation>Leader（节点 %1）向其发送截至 %2 的快照（SNAP）。</translation>
+        <translation>Leader（节点 %1）向该节点发送截至 %2 的快照（SNAP）。</translation>
     </message>
     <message>
         <source>Its last write is not in the leader&apos;s recent log, so its state is replaced.</source>
-        <translation>该节点的最后一个写入不在 Leader 的近期日志中，因此其状态被整体替换。</translation>
+        <translation>该节点的最后一次写入不在 Leader 的近期日志中，因此需要整体替换该节点的状态。</translation>
     </message>
     <message>
         <source>Node %1 observes node %2</source>
@@ -1648,11 +1648,11 @@
         <translation>%1，zxid 为 %2。</translation>
     </message>
     <message>
-        <source>The leader commits it once %1 of %2 nodes confirm it is on disk.</source>
-        <translation>%2 个节点中有 %1 个确认落盘后，Leader 即提交该写入。</translation>
+        <source>The leader commits the write once %1 of %2 nodes have it on disk.</source>
+        <translation>%1 个节点（共 %2 个）确认落盘后，Leader 即提交该写入。</translation>
     </message>
     <message>
-        <source>The leader commits it once a quorum confirms it is on disk.</source>
+        <source>The leader commits the write once a quorum has it on disk.</source>
         <translation>多数派确认落盘后，Leader 即提交该写入。</translation>
     </message>
     <message>
@@ -1661,11 +1661,11 @@
     </message>
     <message>
         <source>It proposes %1 but cannot reach any other node.</source>
-        <translation>该节点提议 %1，但无法连通其他任何节点。</translation>
+        <translation>该节点发起提案 %1，但无法与其他任何节点通信。</translation>
     </message>
     <message>
         <source>It proposes %1 but can reach only %2.</source>
-        <translation>该节点提议 %1，但只能连通 %2。</translation>
+        <translation>该节点发起提案 %1，但只能访问 %2。</translation>
     </message>
     <message>
         <source>The client gets no response, but the write may still be committed later.</source>
@@ -1680,7 +1680,7 @@
         <translation>写入 %1 仅在 %2上落盘。</translation>
     </message>
     <message>
-        <source>A future leader may not have it, which violates an invariant.</source>
+        <source>A future leader may lack this write, which violates an invariant.</source>
         <translation>后续的 Leader 可能缺少该写入，这违反了不变式。</translation>
     </message>
     <message numerus="yes">
@@ -1690,7 +1690,7 @@
         </translation>
     </message>
     <message>
-        <source>The latest is %1; %2.</source>
+        <source>Latest write: %1; %2.</source>
         <translation>最新的写入为 %1，%2。</translation>
     </message>
     <message>
@@ -1731,11 +1731,11 @@
     </message>
     <message>
         <source>%1 of %2 nodes acknowledged it (%3)</source>
-        <translation>%2 个节点中有 %1 个已确认（%3）</translation>
+        <translation>已有 %1/%2 个节点确认（%3）</translation>
     </message>
     <message>
-        <source>Every future leader will have it unless these disks lose data.</source>
-        <translation>只要这些磁盘不丢数据，后续的每个 Leader 都会包含该写入。</translation>
+        <source>Every future leader will have the write unless these disks lose data.</source>
+        <translation>只要这些磁盘不丢失数据，后续的每个 Leader 都会拥有该写入。</translation>
     </message>
     <message>
         <source>Reads are served locally by one node, so they can be stale.</source>
@@ -1771,11 +1771,11 @@
     </message>
     <message>
         <source>Node %1 could not reach any other node.</source>
-        <translation>节点 %1 当时无法连通其他任何节点。</translation>
+        <translation>节点 %1 当时无法与其他任何节点通信。</translation>
     </message>
     <message>
         <source>Node %1 could reach only %2.</source>
-        <translation>节点 %1 当时只能连通 %2。</translation>
+        <translation>节点 %1 当时只能访问 %2。</translation>
     </message>
     <message>
         <source>Node %1 had no leader.</source>
@@ -1790,8 +1790,8 @@
         <translation>发往节点 %1 的请求可能已生效，也可能未生效。</translation>
     </message>
     <message>
-        <source>The outcome is unknown. Read the znode to find out.</source>
-        <translation>结果未知，需读取 znode 才能确认。</translation>
+        <source>Outcome unknown. Read the znode to verify the write.</source>
+        <translation>结果未知，请读取 znode 以确认写入是否生效。</translation>
     </message>
     <message numerus="yes">
         <source>%n write(s) may or may not have been applied.</source>
@@ -1800,8 +1800,8 @@
         </translation>
     </message>
     <message>
-        <source>Node %1 closed the connection before responding. Read the znode to find out.</source>
-        <translation>节点 %1 在响应之前关闭了连接，需读取 znode 才能确认结果。</translation>
+        <source>Node %1 disconnected without responding. Read the znode to check the outcome.</source>
+        <translation>节点 %1 未响应就关闭了连接，请读取 znode 以确认写入是否生效。</translation>
     </message>
     <message>
         <source>Client %1</source>
@@ -1853,7 +1853,7 @@
     </message>
     <message>
         <source>A command forced the session to expire.</source>
-        <translation>会话被命令强制过期，并非超时。</translation>
+        <translation>会话因执行命令而强制过期，并非超时。</translation>
     </message>
     <message>
         <source>The client did not reconnect in time after node %1 crashed.</source>
@@ -1872,17 +1872,17 @@
         <translation>Leader（节点 %1）在会话超时时间内未收到该客户端的心跳。</translation>
     </message>
     <message>
-        <source>A command expired the session of %1</source>
+        <source>A command expired %1&apos;s session</source>
         <comment>a client</comment>
-        <translation>%1 的会话被命令强制过期</translation>
+        <translation>已通过命令强制 %1 的会话过期</translation>
     </message>
     <message>
         <source>The leader, node %1, closed the session as if it had timed out.</source>
         <translation>Leader（节点 %1）按超时处理，关闭了该会话。</translation>
     </message>
     <message>
-        <source>The client may still be running, unaware of this.</source>
-        <translation>客户端可能仍在运行，且尚未察觉。</translation>
+        <source>The client may still be running, unaware of the expiry.</source>
+        <translation>客户端可能仍在运行，尚未察觉会话已过期。</translation>
     </message>
     <message>
         <source>%1 timed out</source>
@@ -1890,8 +1890,8 @@
         <translation>%1 的会话已超时</translation>
     </message>
     <message>
-        <source>The client may be alive and unaware. Pending requests have unknown outcomes.</source>
-        <translation>客户端可能仍在运行且尚未察觉，未完成的请求结果未知。</translation>
+        <source>The client may not know its session expired. Pending requests have unknown outcomes.</source>
+        <translation>客户端可能仍在运行，尚未察觉会话已过期。未完成的请求结果未知。</translation>
     </message>
     <message>
         <source>%1 connected to node %2</source>
@@ -2006,7 +2006,7 @@
         </translation>
     </message>
     <message>
-        <source>pending: paused</source>
+        <source>pending (paused)</source>
         <translation>等待响应（已暂停）</translation>
     </message>
     <message>
@@ -2095,7 +2095,7 @@
     </message>
     <message>
         <source>Undo your last move (%1). At the start of an attempt, this restores the previous attempt.</source>
-        <translation>撤销上一步操作（%1）。已在起点时，则回到上一次尝试。</translation>
+        <translation>撤销上一步操作（%1）。如果本次尝试尚无任何操作，则恢复上一次尝试。</translation>
     </message>
     <message>
         <source>Start over and play the shortest known solution</source>
@@ -2110,8 +2110,8 @@
         <translation>节点运行的协议变体。切换后将开始新的尝试。</translation>
     </message>
     <message>
-        <source>Viewing history. The demo continues when you go to live.</source>
-        <translation>正在查看历史。回到当前后演示将继续。</translation>
+        <source>Viewing history. Return to the live view to continue the demo.</source>
+        <translation>正在查看历史。单击“回到当前”可继续演示。</translation>
     </message>
     <message>
         <source>Playing the solution. Watch the messages.</source>
@@ -2130,15 +2130,15 @@
         <translation>本次尝试已不可能成功。%1</translation>
     </message>
     <message>
-        <source>An acceptor lost votes from its disk. No protocol tolerates that, so this attempt does not count.</source>
-        <translation>有接受者的磁盘丢失了投票记录。任何协议都无法容忍这种故障，因此本次尝试无效。</translation>
+        <source>An acceptor lost votes stored on its disk. No protocol tolerates this fault, so this attempt does not count.</source>
+        <translation>某个接受者磁盘上的投票记录已丢失。任何协议都无法容忍这种故障，因此本次尝试无效。</translation>
     </message>
     <message>
         <source>Safety violated: two values were chosen.</source>
         <translation>违反了安全性（safety）：选定了两个值。</translation>
     </message>
     <message>
-        <source>Hints were used, so no new record.</source>
+        <source>No new record because you used hints.</source>
         <translation>使用了提示，不计入最好成绩。</translation>
     </message>
     <message>
@@ -2156,7 +2156,7 @@
     <message numerus="yes">
         <source>A value was chosen after you delivered %n message(s).</source>
         <translation>
-            <numerusform>投递 %n 条消息后，有一个值被选定。</numerusform>
+            <numerusform>投递 %n 条消息后选定了一个值。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -2183,11 +2183,11 @@
     </message>
     <message>
         <source>Try this: let A1 and A2 accept tea. Then let P2 propose coffee, and deliver its messages to A2 and A3.</source>
-        <translation>试试看：让 A1 和 A2 接受 tea。然后让 P2 提议 coffee，并将其消息投递给 A2 和 A3。</translation>
+        <translation>试试看：先让 A1 和 A2 接受 tea，再让 P2 提议 coffee，并将 P2 的消息投递给 A2 和 A3。</translation>
     </message>
     <message>
-        <source>This is impossible in correct Paxos. Any two quorums share an acceptor, whose promise reports the accepted value to the later proposer. Select a different variant above. Each one has a single bug.</source>
-        <translation>在正确的 Paxos 中这不可能做到。任意两个多数派必有共同的接受者，它会在承诺中把已接受的值告知后来的提议者。请在上方选择其他变体，每个变体都有一处缺陷。</translation>
+        <source>This is impossible in correct Paxos. Any two quorums share an acceptor, which reports the accepted value to the later proposer. Select a different variant above. Each variant has a single bug.</source>
+        <translation>正确的 Paxos 不可能出现这种情况。任意两个多数派必有共同的接受者，该接受者会把已接受的值告知后来的提议者。请在上方选择其他变体，每个变体都有一处缺陷。</translation>
     </message>
     <message>
         <source>There is no known solution from here. Start over.</source>
@@ -2222,11 +2222,11 @@
     </message>
     <message>
         <source>Get two different values chosen. You control the network and can delay, drop or duplicate messages.</source>
-        <translation>设法让两个不同的值都被选定。网络由你控制，可以延迟、丢弃或重复消息。</translation>
+        <translation>设法让两个不同的值都被选定。网络由你控制，可以延迟、丢弃或重复发送消息。</translation>
     </message>
     <message>
         <source>Prevent a value from being chosen for as long as you can. Every message must eventually be delivered, and at most one node may be down at a time.</source>
-        <translation>尽可能久地阻止任何值被选定。每条消息最终都必须投递，同一时刻最多只能有一个节点宕机。</translation>
+        <translation>设法阻止任何值被选定，坚持得越久越好。每条消息最终都必须投递，同一时刻最多只能有一个节点宕机。</translation>
     </message>
     <message>
         <source>Accepted values are ignored</source>
@@ -2238,7 +2238,7 @@
     </message>
     <message>
         <source>Quorum is only %1 of %2 acceptors</source>
-        <translation>法定人数仅为半数：%2 个接受者中的 %1 个</translation>
+        <translation>多数派只需 %1 个接受者（共 %2 个）</translation>
     </message>
     <message>
         <source>Correct Paxos</source>
@@ -2254,7 +2254,7 @@
     </message>
     <message>
         <source>Every quorum includes %1, which will report %2.</source>
-        <translation>任何多数派都包含 %1，其承诺中会带上 %2。</translation>
+        <translation>任何多数派都包含 %1，而该接受者会报告值 %2。</translation>
     </message>
     <message>
         <source>Last time, %1 reported %3 to %2, so %2 had to propose %3.</source>
@@ -2262,7 +2262,7 @@
     </message>
     <message>
         <source>Last time, only %1 could still be chosen.</source>
-        <translation>上次到最后只有 %1 可能被选定。</translation>
+        <translation>上次尝试结束时，只有 %1 还可能被选定。</translation>
     </message>
     <message>
         <source>Deliver %1 from %2</source>
@@ -2341,15 +2341,15 @@
     </message>
     <message>
         <source>Transactions committed by leaders per virtual second.</source>
-        <translation>Leader 每虚拟秒提交的事务数。</translation>
+        <translation>Leader 每秒（虚拟时间）提交的事务数。</translation>
     </message>
     <message>
-        <source>Virtual time from when a node receives a write until it responds. p50 is the median, and p99 is the 99th percentile.</source>
-        <translation>节点从收到写请求到返回响应所用的虚拟时间。p50 为中位数，p99 为 99 分位数。</translation>
+        <source>Virtual time that a node takes to respond to a write after receiving it. p50 is the median, and p99 is the 99th percentile.</source>
+        <translation>节点从收到写请求到返回响应所用的虚拟时间。p50 为中位数，p99 为第 99 百分位数。</translation>
     </message>
     <message>
-        <source>Transactions that a leader has committed but this node has not applied. For a crashed node, these are the transactions missed so far. A starting node counts as having applied nothing until it syncs with the leader.</source>
-        <translation>Leader 已提交但该节点尚未应用的事务数。对于已崩溃的节点，指其至今错过的事务数。刚启动的节点在与 Leader 完成同步之前，视为未应用任何事务。</translation>
+        <source>Transactions that a leader has committed but this node has not applied. For a crashed node, these are the transactions missed so far. After a node starts, all transactions count as unapplied until it syncs with the leader.</source>
+        <translation>Leader 已提交但该节点尚未应用的事务数。对于已崩溃的节点，即迄今错过的事务数。刚启动的节点在与 Leader 完成同步之前，视为未应用任何事务。</translation>
     </message>
     <message>
         <source>Number of epochs established since the run started. Each one is marked with a vertical line.</source>
@@ -2360,12 +2360,12 @@
         <translation>发往各节点的在途消息数（不含心跳）和尚未提交的提案数，取每个时间段内的最大值。</translation>
     </message>
     <message>
-        <source>When each node was serving client requests. A node without a leader does not serve requests. Serving does not guarantee that a write commits, because a commit requires a quorum.</source>
-        <translation>各节点处理客户端请求的时段。没有 Leader 的节点不处理请求。节点在提供服务并不保证写入能够提交，提交还需要多数派确认。</translation>
+        <source>Periods when each node was serving client requests. A node without a leader does not serve requests. Even while a node is serving, a write commits only if a quorum acknowledges it.</source>
+        <translation>各节点处理客户端请求的时段。未连接到 Leader 的节点不处理请求。即使节点正在提供服务，写入也须经多数派确认才能提交。</translation>
     </message>
     <message>
-        <source>No commits in this time range. Write to a znode to see one.</source>
-        <translation>该时间段内没有提交。写入 znode 后即可看到数据。</translation>
+        <source>No commits in this time range. Write to a znode to see a commit.</source>
+        <translation>该时间段内没有事务提交。写入 znode 后即可看到提交记录。</translation>
     </message>
     <message>
         <source>No writes completed in this time range.</source>
@@ -2480,7 +2480,7 @@
     </message>
     <message>
         <source>Stop updating the charts while the run continues</source>
-        <translation>停止更新图表，运行不受影响</translation>
+        <translation>暂停更新图表，但不暂停运行</translation>
     </message>
     <message>
         <source>More</source>
@@ -2557,7 +2557,7 @@
         <translation>ACK 前已落盘</translation>
     </message>
     <message>
-        <source>A voter writes a proposal or a new leader&apos;s history to disk before acknowledging it.</source>
+        <source>A voter acknowledges a proposal or a new leader&apos;s history only after writing it to disk.</source>
         <translation>投票节点只有在提案或新 Leader 的历史落盘后才发送 ACK。</translation>
     </message>
     <message>
@@ -2590,7 +2590,7 @@
     </message>
     <message>
         <source>A TRUNC or SNAP never removes a transaction that was already committed when the leader began the sync.</source>
-        <translation>TRUNC 或 SNAP 不会从磁盘上删除 Leader 发起该同步时已提交的事务。</translation>
+        <translation>Leader 发起同步时已提交的事务，不会被 TRUNC 或 SNAP 删除。</translation>
     </message>
     <message>
         <source>Consistent prefix reads</source>
@@ -2598,7 +2598,7 @@
     </message>
     <message>
         <source>A read returns the state after all transactions up to the zxid in its response. A sync covers every transaction that the leader had committed when the sync was issued.</source>
-        <translation>读操作返回的状态恰好包含响应中的 zxid 及之前的全部事务。sync 完成后，服务器已应用 sync 发起时 Leader 已提交的全部事务。</translation>
+        <translation>读操作返回的是应用完截至响应中 zxid 的全部事务后的状态。sync 保证服务器追上 Leader 在 sync 发起时已提交的全部事务。</translation>
     </message>
     <message>
         <source>Durable epochs</source>
@@ -2606,7 +2606,7 @@
     </message>
     <message>
         <source>Persisted epochs never decrease. Neither the log nor currentEpoch is ahead of acceptedEpoch. A node can always restart from its disk.</source>
-        <translation>持久化的 epoch 不会减小。日志和 currentEpoch 均不超过 acceptedEpoch。节点总能从磁盘数据重启。</translation>
+        <translation>已持久化的 epoch 不会减小。日志中的 epoch 和 currentEpoch 均不超过 acceptedEpoch。节点总能基于磁盘数据重启。</translation>
     </message>
     <message>
         <source>Elections</source>
@@ -2622,15 +2622,15 @@
     </message>
     <message>
         <source>Closing a session deletes exactly that session&apos;s ephemeral znodes, in one transaction, on every replica.</source>
-        <translation>关闭会话的事务在每个副本上恰好删除该会话的全部临时节点。</translation>
+        <translation>关闭会话时，每个副本都在同一个事务中删除该会话的全部临时节点，且不删除其他 znode。</translation>
     </message>
     <message>
-        <source>Watch events need READ</source>
+        <source>Watch events require READ</source>
         <translation>Watch 事件需要 READ 权限</translation>
     </message>
     <message>
         <source>A client never receives a watch event for a znode that it lacks permission to read, even after reconnecting.</source>
-        <translation>客户端不会收到其无权读取的 znode 的 Watch 事件，重连后也是如此。</translation>
+        <translation>客户端若无权读取某个 znode，就不会收到该 znode 的 Watch 事件，重连后也是如此。</translation>
     </message>
     <message>
         <source>FIFO channels</source>
@@ -2646,7 +2646,7 @@
     </message>
     <message>
         <source>If two voters are synchronized with the same leader, the durable log of one is a prefix of the other&apos;s.</source>
-        <translation>与同一 Leader 同步的两个投票节点，其持久化日志必有一个是另一个的前缀。</translation>
+        <translation>若两个投票节点已与同一 Leader 同步，则其中一方的持久化日志必为另一方日志的前缀。</translation>
     </message>
     <message>
         <source>Integrity</source>
@@ -2670,15 +2670,15 @@
     </message>
     <message>
         <source>Every write response matches a committed transaction. A write that starts after another has completed gets a higher zxid.</source>
-        <translation>每个写入的响应都与某个已提交事务的结果一致。在另一写入完成后才发起的写入，其 zxid 更大。</translation>
+        <translation>每个写响应都对应一个已提交的事务。若写入在另一次写入完成后才发起，则后发起的写入 zxid 更大。</translation>
     </message>
     <message>
         <source>Liveness</source>
         <translation>活性（Liveness）</translation>
     </message>
     <message>
-        <source>Once a quorum is free of faults and of interference from other nodes, it elects a leader in bounded time. Its members converge, and every request gets a response.</source>
-        <translation>一旦多数派节点不再受故障和其他节点干扰，就会在有限时间内选出 Leader，各成员数据收敛，且每个请求都得到响应。</translation>
+        <source>Once a quorum is free of faults and of interference from other nodes, it elects a leader in bounded time. The quorum&apos;s members converge, and every request gets a response.</source>
+        <translation>一旦多数派节点无故障且不受其他节点干扰，就会在有限时间内选出 Leader，各成员的数据趋于一致，且每个请求都会得到响应。</translation>
     </message>
     <message>
         <source>Log before apply</source>
@@ -2709,8 +2709,8 @@
         <translation>Watch 事件不丢失</translation>
     </message>
     <message>
-        <source>When a client reconnects and restores its watches, each watch fires if the client missed a change, and is set again otherwise.</source>
-        <translation>客户端重连并恢复 Watch 时，若期间发生过变更则触发该 Watch，否则重新注册。</translation>
+        <source>When a client reconnects and restores its watches, each watch fires if the client missed a change; otherwise, the watch is set again.</source>
+        <translation>客户端重连并恢复 Watch 时，若错过了变更，则触发相应的 Watch；否则重新注册该 Watch。</translation>
     </message>
     <message>
         <source>No log gaps</source>
@@ -2718,7 +2718,7 @@
     </message>
     <message>
         <source>In every durable log, transactions appear in the same order as in the proposing leader&apos;s log, with no gaps.</source>
-        <translation>每份持久化日志中的事务顺序都与提出这些事务的 Leader 的日志一致，且没有空洞。</translation>
+        <translation>每份持久化日志中的事务都连续无空洞，且顺序与发起提案的 Leader 的日志一致。</translation>
     </message>
     <message>
         <source>Monotonic promises</source>
@@ -2734,15 +2734,15 @@
     </message>
     <message>
         <source>An acceptor never accepts a ballot lower than one it has promised or accepted. Each acceptance is persisted before it is reported.</source>
-        <translation>接受者不会接受编号小于其已承诺或已接受编号的提案。接受结果持久化之后才会发出。</translation>
+        <translation>接受者承诺或接受某个提案编号后，不会再接受编号更小的提案。接受结果先持久化，再对外报告。</translation>
     </message>
     <message>
         <source>Accurate promises</source>
         <translation>承诺内容准确</translation>
     </message>
     <message>
-        <source>A promise reports the acceptor&apos;s highest-numbered accepted proposal below the promised ballot. It never reports a proposal that was not accepted.</source>
-        <translation>承诺须报告接受者已接受的、编号小于所承诺编号的最大编号提案，且不得报告未接受过的提案。</translation>
+        <source>A promise reports the highest-numbered proposal that the acceptor has accepted below the promised ballot. It never reports a proposal that was not accepted.</source>
+        <translation>接受者作出承诺时，会从编号小于本次承诺的已接受提案中，报告编号最大的一个；不会报告未接受过的提案。</translation>
     </message>
     <message>
         <source>Lost state is reported</source>
@@ -2790,7 +2790,7 @@
     </message>
     <message>
         <source>A proposer must adopt the value of the highest-numbered proposal reported by a quorum of acceptors. If none is reported, the proposer may use any value.</source>
-        <translation>提议者必须采用多数派接受者所报告的编号最大的提案的值；若未报告任何提案，则可任选一个值。</translation>
+        <translation>提议者必须从多数派接受者报告的提案中选出编号最大的一个，并采用该提案的值；若没有接受者报告提案，则可使用任意值。</translation>
     </message>
     <message>
         <source>Termination</source>
@@ -2806,7 +2806,7 @@
     </message>
     <message>
         <source>Before its first broadcast, a leader has every transaction from earlier epochs that any node has delivered or will deliver.</source>
-        <translation>Leader 首次广播前，已拥有之前各 epoch 中任何节点已交付或将会交付的全部事务。</translation>
+        <translation>之前各 epoch 的事务，只要已被或将被任一节点交付，Leader 在首次广播前就必定已持有。</translation>
     </message>
     <message>
         <source>Local primary order</source>
@@ -2814,7 +2814,7 @@
     </message>
     <message>
         <source>If a node delivers a proposal, it has already delivered every earlier proposal from the same leader.</source>
-        <translation>节点交付某个提案前，必已交付同一 Leader 之前的所有提案。</translation>
+        <translation>节点交付某个提案前，必已交付同一 Leader 更早提出的所有提案。</translation>
     </message>
     <message>
         <source>Global primary order</source>
@@ -2830,7 +2830,7 @@
     </message>
     <message>
         <source>A transaction is committed only after a quorum of voters has written it to disk.</source>
-        <translation>事务只有在多数派投票节点落盘后才会提交。</translation>
+        <translation>事务只有被多数派投票节点写入磁盘后才会提交。</translation>
     </message>
     <message>
         <source>Reliability</source>
@@ -2862,7 +2862,7 @@
     </message>
     <message>
         <source>A session is created only once, and none of its writes are committed after it is closed or expires.</source>
-        <translation>会话只创建一次；会话关闭或过期后，其写入不会再被提交。</translation>
+        <translation>每个会话只创建一次；会话关闭或过期后，不会再提交该会话的任何写入。</translation>
     </message>
     <message>
         <source>Single leader per epoch</source>
@@ -2886,7 +2886,7 @@
     </message>
     <message>
         <source>An acknowledged write is on the disk of the server that acknowledged it, and stays there until a later write replaces it.</source>
-        <translation>已确认的写入必已在确认它的服务器上落盘，并一直保留到被更晚的写入覆盖。</translation>
+        <translation>服务器确认写入时，数据必已在该服务器上落盘，并一直保留到被后续写入覆盖。</translation>
     </message>
     <message>
         <source>Latest local version</source>
@@ -2902,15 +2902,15 @@
     </message>
     <message>
         <source>A running server responds promptly to every request, even if it cannot reach any other server.</source>
-        <translation>运行中的服务器即使无法连通其他服务器，也会及时响应每个请求。</translation>
+        <translation>运行中的服务器即使与其他所有服务器失联，也会及时响应每个请求。</translation>
     </message>
     <message>
         <source>Read and write quorums</source>
         <translation>读写法定人数</translation>
     </message>
     <message>
-        <source>An acknowledged write is durable on a write quorum. A read returns data at least as recent as the data on some read quorum when the read began.</source>
-        <translation>已确认的写入已在达到写法定人数的服务器上落盘。读到的数据不旧于读开始时某一组达到读法定人数的服务器所持有的数据。</translation>
+        <source>An acknowledged write is durable on a write quorum. A read returns data at least as recent as what some read quorum held when the read began.</source>
+        <translation>已确认的写入必已落盘，且副本数达到写法定人数（W）。读到的数据不会旧于读取开始时某一组服务器持有的数据，该组服务器的数量达到读法定人数（R）。</translation>
     </message>
     <message>
         <source>No lost updates</source>
@@ -2918,7 +2918,7 @@
     </message>
     <message>
         <source>When concurrent writes are kept as siblings, a version is discarded only if a client reads it and then overwrites it.</source>
-        <translation>并发写入作为并存版本保留时，某个版本只有在被读过它的客户端覆盖后才会被丢弃。</translation>
+        <translation>将并发写入保留为并存版本时，只有客户端先读取再覆盖某个版本，该版本才会被丢弃。</translation>
     </message>
     <message>
         <source>Last writer wins</source>
@@ -2926,7 +2926,7 @@
     </message>
     <message>
         <source>Each server serves the newest znode version it has received, so servers that have received the same writes have the same data.</source>
-        <translation>服务器采用其收到的 znode 版本中最新的一个，因此收到相同写入的服务器数据相同。</translation>
+        <translation>每台服务器都返回已收到的最新 znode 版本，因此只要收到的写入相同，各服务器的数据就相同。</translation>
     </message>
     <message>
         <source>No resurrection</source>
@@ -3076,7 +3076,7 @@
     </message>
     <message>
         <source>This client needs a name before commands can refer to it. Double-click it in the Sessions list to name it.</source>
-        <translation>此客户端尚未命名，无法在命令中引用。请在会话列表中双击它并命名。</translation>
+        <translation>此客户端尚未命名，无法在命令中引用。请在会话列表中双击该客户端进行命名。</translation>
     </message>
     <message>
         <source>This client is isolated from all servers.</source>
@@ -3194,7 +3194,7 @@
     </message>
     <message>
         <source>Every command, typed or clicked, is logged here with its response.</source>
-        <translation>所有命令（无论是输入的还是点击触发的）及其响应都会记录在这里。</translation>
+        <translation>通过输入或单击执行的所有命令及其响应都会记录在此处。</translation>
     </message>
     <message>
         <source>Show command log</source>
@@ -3274,16 +3274,16 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
         <translation>请先单击“开始”。</translation>
     </message>
     <message>
-        <source>You are viewing history. Click Go to live first.</source>
+        <source>You are viewing history. Click &quot;Go to live&quot; first.</source>
         <translation>正在查看历史。请先单击“回到当前”。</translation>
     </message>
     <message>
-        <source>The comparison has finished. Click Start over to run a new one.</source>
+        <source>The comparison has finished. Click &quot;Start over&quot; to run a new one.</source>
         <translation>对比已结束。单击“重新开始”可再次运行。</translation>
     </message>
     <message>
-        <source>Partitions happen. You only choose the trade-off.</source>
-        <translation>分区无法避免，只能选择如何取舍。</translation>
+        <source>Partitions are inevitable. You choose the trade-off.</source>
+        <translation>网络分区无法避免，能选择的只是如何取舍。</translation>
     </message>
     <message>
         <source>Start both systems from scratch with the same workload</source>
@@ -3326,7 +3326,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>Show the reads and writes behind the metrics, including anomalies and lost writes</source>
-        <translation>查看指标背后的读写操作，包括一致性异常和丢失的写入</translation>
+        <translation>查看这些指标所统计的读写操作，包括一致性异常和丢失的写入</translation>
     </message>
     <message>
         <source>Return to the live state</source>
@@ -3490,7 +3490,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>Each system has %1 nodes. Every node has one reader and one writer that connect only to that node. Together they send %2 requests per second, of which %3% are reads. The run lasted %4 s of virtual time.</source>
-        <translation>每个系统有 %1 个节点。每个节点各有一个只连接该节点的读客户端和写客户端，每秒共发送 %2 个请求，其中 %3% 为读请求。本次运行的虚拟时长为 %4 秒。</translation>
+        <translation>每个系统有 %1 个节点。每个节点配有一个读客户端和一个写客户端，二者只连接该节点，每秒共发送 %2 个请求，其中 %3% 为读请求。本次运行持续了 %4 秒（虚拟时间）。</translation>
     </message>
     <message>
         <source>no writes acknowledged on %1</source>
@@ -3498,7 +3498,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>excluded while crashed or frozen: %1</source>
-        <translation>崩溃或冻结期间不计入：%1</translation>
+        <translation>以下节点在崩溃或冻结期间不计入统计：%1</translation>
     </message>
     <message>
         <source>stale reads: %1</source>
@@ -3533,12 +3533,12 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
         <translation>节点 %1</translation>
     </message>
     <message>
-        <source>Each row counts the requests that were sent and reached their deadline during that partition. An isolated node may keep serving reads until it detects the partition.</source>
-        <translation>每行统计在该次分区期间发出且到达截止时间的请求。被隔离的节点在发现分区之前仍可能响应读请求。</translation>
+        <source>Each row counts only requests whose send time and deadline both fall within that partition. An isolated node may keep serving reads until it detects the partition.</source>
+        <translation>每行只统计发送时间和截止时间都在该次分区期间的请求。被隔离的节点在发现分区之前仍可能响应读请求。</translation>
     </message>
     <message>
         <source>In this table, lost writes are writes that were overwritten by the other side of the partition.</source>
-        <translation>此表中丢失的写入是指被分区另一侧覆盖的写入。</translation>
+        <translation>此表中，“丢失的写入”指被分区另一侧的写入覆盖的写操作。</translation>
     </message>
     <message>
         <source>Green: all running nodes respond.</source>
@@ -3549,8 +3549,8 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
         <translation>黄色：部分节点只能读，不能写。</translation>
     </message>
     <message>
-        <source>Red: a running node does not respond, or no node is running.</source>
-        <translation>红色：有运行中的节点无响应，或没有节点在运行。</translation>
+        <source>Red: at least one running node does not respond, or all nodes are down.</source>
+        <translation>红色：至少一个运行中的节点无响应，或所有节点均未运行。</translation>
     </message>
     <message>
         <source>Time runs from left to right and ends at the blue line.</source>
@@ -3573,8 +3573,8 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
         <translation>在截止时间前成功的请求占全部请求的比例。发往已崩溃或已冻结节点的请求不计入。</translation>
     </message>
     <message>
-        <source>Time from request to response over the whole run. The first value is the median write latency.</source>
-        <translation>整个运行期间从请求到响应的耗时。第一个数值是写延迟的中位数。</translation>
+        <source>Time from request to response, measured over the whole run. The first value is the median write latency.</source>
+        <translation>从发出请求到收到响应的耗时，统计范围为整个运行过程。第一个数值是写延迟的中位数。</translation>
     </message>
 </context>
 <context>
@@ -3613,7 +3613,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>CAP, partition %1 with %2 down: %3.</source>
-        <translation>CAP，分区 %1，且%2 发生故障：%3。</translation>
+        <translation>CAP，分区 %1（%2 发生故障）：%3。</translation>
     </message>
     <message>
         <source>too few requests so far to measure the impact</source>
@@ -3658,7 +3658,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>The percentage of requests in the last two seconds that succeeded before their deadline. Since the start, %1 of %2 have succeeded.</source>
-        <translation>最近两秒内在截止时间前成功的请求比例。自开始以来共 %2 个请求，成功 %1 个。</translation>
+        <translation>最近两秒内，在截止时间前成功完成的请求所占的比例。运行至今共发出 %2 个请求，其中 %1 个成功。</translation>
     </message>
     <message>
         <source>Requests to crashed or frozen nodes are not counted.</source>
@@ -3718,7 +3718,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
         <translation>%1 有请求失败</translation>
     </message>
     <message>
-        <source>The strongest consistency model that all reads and writes so far satisfy.</source>
+        <source>The strongest consistency model satisfied by all reads and writes so far.</source>
         <translation>迄今为止所有读写操作都满足的最强一致性模型。</translation>
     </message>
     <message>
@@ -3747,7 +3747,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>monotonic reads; possibly sequential</source>
-        <translation>满足单调读，可能满足顺序一致</translation>
+        <translation>满足单调读，可能满足顺序一致性</translation>
     </message>
     <message>
         <source>no single order explains all reads</source>
@@ -3766,16 +3766,16 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
         <translation>读到旧数据</translation>
     </message>
     <message>
-        <source>The number of reads since the start that returned an old value even though a newer write had been acknowledged before the read began.</source>
-        <translation>自开始以来，新的写入已确认、之后发起的读取却仍返回旧值的次数。</translation>
+        <source>The total number of stale reads. A read is stale if it returns an old value even though a newer write was acknowledged before the read began.</source>
+        <translation>读到旧数据的累计次数。如果某次写入已确认，之后发起的读请求却仍返回更早的值，则计为一次。</translation>
     </message>
     <message>
         <source>no read missed an acknowledged write</source>
         <translation>所有读取都看到了已确认的写入</translation>
     </message>
     <message>
-        <source>in total; up to %1 out of date</source>
-        <translation>累计值；最多落后 %1</translation>
+        <source>in total; max staleness %1</source>
+        <translation>累计次数；数据最多滞后 %1</translation>
     </message>
     <message>
         <source>Lost writes</source>
@@ -3783,7 +3783,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>Acknowledged writes that no longer exist. A write is lost if it is overwritten by the other side of a partition, overwritten by an earlier write, or lost from disk. A write is at risk if healing the partition now would cause its loss. Outside a partition, writes overwritten by a concurrent write are counted separately, because clients cannot distinguish that from an ordinary overwrite.</source>
-        <translation>已确认但不复存在的写入。以下情况算作丢失：被分区另一侧的写入覆盖；被更早的写入覆盖；磁盘数据丢失。如果此刻恢复分区会导致某次写入丢失，则记为“可能丢失”。没有分区时被并发写入覆盖的写入单独计数，因为客户端无法将其与普通覆盖区分开。</translation>
+        <translation>已确认但随后丢失的写入。以下情况计为丢失：被分区另一侧的写入覆盖、被更早的写入覆盖，或磁盘数据丢失。如果某次写入会因此刻恢复网络而丢失，则记为“可能丢失”。未发生分区时，被并发写入覆盖的情况单独计数，因为客户端无法将这种情况与普通覆盖区分开。</translation>
     </message>
     <message>
         <source>the sides are exchanging writes</source>
@@ -3796,11 +3796,11 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     <message>
         <source>%1 lost, %2 at risk</source>
         <comment>numbers of writes</comment>
-        <translation>已丢失 %1，可能丢失 %2</translation>
+        <translation>%1 个已丢失，%2 个可能丢失</translation>
     </message>
     <message>
         <source>will be lost when the partition heals</source>
-        <translation>分区恢复后将丢失</translation>
+        <translation>网络恢复后将丢失</translation>
     </message>
     <message>
         <source>key %1 = %2 on node %3 was lost</source>
@@ -3808,7 +3808,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>key %1 = %2 on node %3 overwritten by unacked %4</source>
-        <translation>节点 %3 上的键 %1 = %2 被未确认的 %4 覆盖</translation>
+        <translation>节点 %3 上的键 %1 = %2 被未确认的值 %4 覆盖</translation>
     </message>
     <message>
         <source>key %1 = %2 on node %3 overwritten by %4</source>
@@ -3833,8 +3833,8 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
         <translation>延迟</translation>
     </message>
     <message>
-        <source>Time from request to response since the last fault was injected or cleared. The first value is the median write latency.</source>
-        <translation>自上次注入或清除故障以来，从请求到响应的耗时。第一个数值是写延迟的中位数。</translation>
+        <source>Time from request to response, measured since the last fault was injected or cleared. The first value is the median write latency.</source>
+        <translation>从发出请求到收到响应的耗时，自上次注入或清除故障时起统计。第一个数值是写延迟的中位数。</translation>
     </message>
     <message>
         <source>%1 per write</source>
@@ -3846,7 +3846,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>p99 %1; %2 per read</source>
-        <translation>P99 %1；读取 %2</translation>
+        <translation>P99 %1；读延迟 %2</translation>
     </message>
     <message>
         <source>%1 had no running nodes</source>
@@ -3886,7 +3886,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>%1 was available on all running nodes</source>
-        <translation>%1 运行中的节点均可用</translation>
+        <translation>%1 中所有正在运行的节点均可用</translation>
     </message>
     <message>
         <source>%1 was fully available</source>
@@ -3899,7 +3899,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     <message>
         <source>%1 (%2 on %3)</source>
         <comment>median write latency, latency on the slow nodes, those nodes</comment>
-        <translation>%1（%3 为 %2）</translation>
+        <translation>%1（%3 上为 %2）</translation>
     </message>
     <message>
         <source>%1 has no acknowledged writes at risk</source>
@@ -3933,7 +3933,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>%1 in total, none due to the last partition</source>
-        <translation>%1（累计），均与最近一次分区无关</translation>
+        <translation>%1（累计），均非最近一次分区所致</translation>
     </message>
     <message>
         <source>%1 in total, %2 due to the last partition</source>
@@ -3969,7 +3969,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
         <translation>例如，%1</translation>
     </message>
     <message>
-        <source>Click Why? to jump to that write.</source>
+        <source>Click &quot;Why?&quot; to go to that write.</source>
         <translation>单击“为什么？”可跳转到该次写入。</translation>
     </message>
     <message>
@@ -3982,19 +3982,19 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>key %1 = %2, acknowledged by node %3, was lost</source>
-        <translation>节点 %3 已确认的键 %1 = %2 已丢失</translation>
+        <translation>节点 %3 已确认的写入（键 %1 = %2）丢失</translation>
     </message>
     <message>
         <source>key %1 = %2, acknowledged by node %3, was overwritten by the unacknowledged write %4</source>
-        <translation>节点 %3 已确认的键 %1 = %2 被未确认的写入 %4 覆盖</translation>
+        <translation>节点 %3 已确认的写入（键 %1 = %2）被未确认的写入 %4 覆盖</translation>
     </message>
     <message>
         <source>key %1 = %2, acknowledged by node %3, was overwritten by the earlier write %4</source>
-        <translation>节点 %3 已确认的键 %1 = %2 被更早的写入 %4 覆盖</translation>
+        <translation>节点 %3 已确认的写入（键 %1 = %2）被更早的写入 %4 覆盖</translation>
     </message>
     <message>
         <source>key %1 = %2, acknowledged by node %3, was overwritten by %4</source>
-        <translation>节点 %3 已确认的键 %1 = %2 被 %4 覆盖</translation>
+        <translation>节点 %3 已确认的写入（键 %1 = %2）被值 %4 覆盖</translation>
     </message>
     <message>
         <source>%1 of %2</source>
@@ -4012,7 +4012,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>%1 of %2 nodes available</source>
-        <translation>%2 个节点中 %1 个可用</translation>
+        <translation>%1 个节点可用（共 %2 个）</translation>
     </message>
     <message>
         <source>%1 read-only</source>
@@ -4055,7 +4055,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>%1 is not linearizable: no order of these operations is consistent with real time</source>
-        <translation>%1 不满足线性一致性（linearizability）：这些操作无法排成符合实际时间先后的顺序</translation>
+        <translation>%1 不满足线性一致性（linearizability）：这些操作的任何一种排序都与实际的时间先后矛盾</translation>
     </message>
     <message>
         <source>%1 (CP for writes only)</source>
@@ -4087,7 +4087,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>Both systems get the same workload and the same faults.</source>
-        <translation>两个系统将承受相同的负载和相同的故障。</translation>
+        <translation>两个系统将运行相同的负载，并注入相同的故障。</translation>
     </message>
     <message>
         <source>Click Start. Each node then receives %1 requests per second from its own reader and writer.</source>
@@ -4099,16 +4099,16 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
         <translation>正在查看 %1 时的状态。</translation>
     </message>
     <message>
-        <source>Paused until you click Go to live.</source>
-        <translation>已暂停，单击“回到当前”可返回。</translation>
+        <source>Paused. Click &quot;Go to live&quot; to resume.</source>
+        <translation>已暂停。单击“回到当前”可继续运行。</translation>
     </message>
     <message>
         <source>Comparison finished.</source>
         <translation>对比已结束。</translation>
     </message>
     <message>
-        <source>Click Start over to run a new one.</source>
-        <translation>单击“重新开始”可再次运行。</translation>
+        <source>Click &quot;Start over&quot; to compare again.</source>
+        <translation>单击“重新开始”可再次运行对比。</translation>
     </message>
     <message>
         <source>No faults for now.</source>
@@ -4160,7 +4160,7 @@ is running</source>
     </message>
     <message>
         <source>In this variant, each client calls sync before it reads. The client&apos;s node first catches up with the leader, so reads are slower and a side without a leader cannot serve them. A stale read is possible only if an isolated leader has not yet detected the partition.</source>
-        <translation>在此变体中，客户端每次读取前先调用 sync。所连节点要先与 Leader 同步，因此读取更慢，没有 Leader 的一侧也无法读取。只有当 Leader 尚未发现自己已被隔离时，才可能读到旧数据。</translation>
+        <translation>在此变体中，客户端每次读取前先调用 sync。客户端所连的节点要先与 Leader 同步，因此读取更慢，没有 Leader 的一侧则无法读取。只有当 Leader 尚未发现自己已被隔离时，才可能读到旧数据。</translation>
     </message>
     <message>
         <source>ZAB, read-only</source>
@@ -4212,12 +4212,12 @@ is running</source>
         </translation>
     </message>
     <message>
-        <source>There is no leader. The read quorum is %1 and the write quorum is %2, so a side with fewer nodes cannot serve that kind of request. An unacknowledged write can still take effect.</source>
+        <source>There is no leader. The read quorum is %1 and the write quorum is %2. A side with too few nodes for a quorum cannot serve the corresponding requests. An unacknowledged write can still take effect.</source>
         <translation>没有 Leader。读取需要 %1 个节点，写入需要 %2 个节点，节点不足的一侧无法处理相应的请求。未确认的写入仍可能生效。</translation>
     </message>
     <message>
         <source>Concurrent writes are kept as siblings.</source>
-        <translation>并发写入保留为多个并发版本（siblings）。</translation>
+        <translation>并发写入的值会作为多个版本（siblings）同时保留。</translation>
     </message>
     <message>
         <source>The write with the latest timestamp wins (last-writer-wins). With clock skew, an earlier write can win.</source>
@@ -4290,7 +4290,7 @@ is running</source>
     </message>
     <message>
         <source>The value of this key as last read by a client on this side. Writes are numbered, so a higher number means a later write.</source>
-        <translation>这一侧的客户端最近一次读到的该键的值。写入按顺序编号，数字越大表示写入越晚。</translation>
+        <translation>此侧客户端最近一次读到的值。对该键的写入按顺序编号，数字越大表示写入越晚。</translation>
     </message>
     <message>
         <source>Right-click to inject a fault into both systems.</source>
@@ -4392,7 +4392,7 @@ is running</source>
         <translation>仍在使用 %1</translation>
     </message>
     <message>
-        <source>No client has read a configuration value yet. Values that any program reads appear here automatically.</source>
+        <source>No client has read a configuration value yet. Values read by any program appear here automatically.</source>
         <translation>尚无客户端读取配置。任何程序读取的配置都会自动显示在这里。</translation>
     </message>
     <message>
@@ -4416,7 +4416,7 @@ is running</source>
     </message>
     <message>
         <source>Enter the connect string: host:port,host:port/chroot. The connection is read-only until you allow changes.</source>
-        <translation>请输入连接串：host:port,host:port/chroot。在你允许修改之前，连接为只读。</translation>
+        <translation>请输入连接串：host:port,host:port/chroot。连接默认为只读，开启“允许修改”后才能写入。</translation>
     </message>
     <message>
         <source>Optional, e.g. Production</source>
@@ -4669,8 +4669,8 @@ is running</source>
         <translation>路径无效：%1。</translation>
     </message>
     <message>
-        <source>Invalid hex data. Use pairs of the digits 0-9 and a-f.</source>
-        <translation>十六进制数据无效。请使用成对的 0-9 和 a-f。</translation>
+        <source>Invalid hex data. Enter two hex digits (0-9, a-f) per byte.</source>
+        <translation>十六进制数据无效。每个字节须用两位十六进制数字（0-9、a-f）表示。</translation>
     </message>
     <message>
         <source>Invalid ACL. Use comma-separated entries such as world:anyone:r or auth::cdrwa.</source>
@@ -4728,7 +4728,7 @@ is running</source>
     </message>
     <message>
         <source>Display format, remembered for each znode</source>
-        <translation>显示格式，每个 znode 单独保存该设置</translation>
+        <translation>显示格式（每个 znode 分别记住此设置）</translation>
     </message>
     <message>
         <source>Text</source>
@@ -4775,8 +4775,8 @@ is running</source>
         <translation>无法以该格式显示数据。</translation>
     </message>
     <message>
-        <source>Invalid hex data. Use pairs of the digits 0-9 and a-f.</source>
-        <translation>十六进制数据无效。请使用成对的 0-9 和 a-f。</translation>
+        <source>Invalid hex data. Enter two hex digits (0-9, a-f) per byte.</source>
+        <translation>十六进制数据无效。每个字节须用两位十六进制数字（0-9、a-f）表示。</translation>
     </message>
     <message>
         <source>The data is binary. Saving it as text would corrupt it.</source>
@@ -4787,12 +4787,12 @@ is running</source>
         <translation>⚠ 数据过大，无法保存：共 %1 字节，该 znode 的上限为 %2 字节。</translation>
     </message>
     <message>
-        <source>Preview of %1 bytes. Click to load.</source>
-        <translation>预览（共 %1 字节），单击加载全部。</translation>
+        <source>Preview (%1 bytes total). Click to load all.</source>
+        <translation>当前为预览（共 %1 字节），单击可加载全部数据。</translation>
     </message>
     <message>
-        <source>Read-only: the data is not UTF-8, or has whitespace that editing would change. Select Hex to edit it.</source>
-        <translation>只读：数据不是 UTF-8，或含有编辑时会被改变的空白字符。请选择“十六进制”进行编辑。</translation>
+        <source>Read-only: the data is not UTF-8, or contains whitespace that the text editor cannot preserve. Select Hex to edit the data.</source>
+        <translation>只读：数据不是 UTF-8 编码，或含有文本编辑器无法原样保留的空白字符。请选择“十六进制”进行编辑。</translation>
     </message>
     <message>
         <source>Read-only: the editor cannot recompress the data. Select Hex to edit the compressed bytes.</source>
@@ -4856,7 +4856,7 @@ is running</source>
     </message>
     <message>
         <source>The Debug tab shows how your program uses ZooKeeper and lets you inject faults into its connections. It requires a ZAB ensemble.</source>
-        <translation>“调试”页可查看你的程序如何使用 ZooKeeper，并对其连接注入故障。此功能需要 ZAB 集群。</translation>
+        <translation>在“调试”页中可以查看程序如何使用 ZooKeeper，并向程序的连接注入故障。此功能需要 ZAB 集群。</translation>
     </message>
     <message>
         <source>Start a 3-node ZAB ensemble</source>
@@ -4886,12 +4886,12 @@ is running</source>
     </message>
     <message>
         <source>The znodes are deleted in one transaction. If any of them has changed, none are deleted.</source>
-        <translation>这些 znode 将在一个事务中删除。只要其中任何一个发生变更，就不会删除任何 znode。</translation>
+        <translation>这些 znode 将在同一个事务中删除。只要有一个已发生变更，整个删除操作就不会执行。</translation>
     </message>
     <message numerus="yes">
         <source>There are too many znodes to delete atomically, so the deletion uses %n transaction(s), children first. An error stops the deletion, and znodes that were already deleted are not restored.</source>
         <translation>
-            <numerusform>znode 数量过多，无法原子删除，将分 %n 个事务从子节点开始删除。遇到错误即停止，已删除的 znode 不会恢复。</numerusform>
+            <numerusform>znode 数量过多，无法一次性原子删除，将分为 %n 个事务执行，先删除子节点。遇到错误即停止，已删除的 znode 不会恢复。</numerusform>
         </translation>
     </message>
     <message>
@@ -5001,8 +5001,8 @@ Select one of the last two items in the Partition menu.</source>
         <translation>合并…</translation>
     </message>
     <message>
-        <source>Show your version, their version and the common base side by side</source>
-        <translation>并排显示你的版本、对方的版本和共同的基础版本</translation>
+        <source>Show your version, the other client&apos;s version and the base version side by side</source>
+        <translation>并排显示你的版本、其他客户端的版本和共同的基础版本</translation>
     </message>
     <message>
         <source>Discard mine…</source>
@@ -5010,7 +5010,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>The other client&apos;s version will be loaded instead.</source>
-        <translation>将改用对方的版本。</translation>
+        <translation>将改为加载其他客户端保存的版本。</translation>
     </message>
     <message>
         <source>Recreate</source>
@@ -5029,7 +5029,7 @@ Select one of the last two items in the Partition menu.</source>
         <translation>znode 将保持不变。</translation>
     </message>
     <message>
-        <source>Saving… Waiting for a quorum to acknowledge.</source>
+        <source>Saving… Waiting for quorum acknowledgment.</source>
         <translation>正在保存，等待多数派确认…</translation>
     </message>
     <message>
@@ -5089,7 +5089,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Crash leader at next &amp;ACK</source>
-        <translation>在下一个 ACK 时让 Leader 崩溃(&amp;A)</translation>
+        <translation>收到下一个 ACK 时让 Leader 崩溃(&amp;A)</translation>
     </message>
     <message>
         <source>W&amp;ithhold the best candidate&apos;s votes</source>
@@ -5125,7 +5125,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Pause, then step to the next message</source>
-        <translation>暂停，然后单步到下一条消息</translation>
+        <translation>暂停，然后单步执行到下一条消息</translation>
     </message>
     <message>
         <source>Write the next value</source>
@@ -5153,7 +5153,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Crash the leader at its next ACK</source>
-        <translation>在下一个 ACK 时让 Leader 崩溃</translation>
+        <translation>收到下一个 ACK 时让 Leader 崩溃</translation>
     </message>
     <message>
         <source>Hold the best candidate&apos;s votes until another node wins</source>
@@ -5253,7 +5253,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>The client port of node 1. The other nodes use consecutive ports. You can also change this port in Settings.</source>
-        <translation>节点 1 的客户端端口，其余节点依次递增。也可在“设置”中修改此端口。</translation>
+        <translation>节点 1 的客户端端口，其余节点的端口号依次递增。也可在“设置”中修改此端口。</translation>
     </message>
     <message>
         <source>&amp;Read-only mode without a leader</source>
@@ -5277,7 +5277,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Time allowed for a follower to connect and sync with the leader, and for the leader to establish a quorum. Scenario option: initLimit=</source>
-        <translation>Follower 连接 Leader 并完成同步、Leader 获得多数派支持的时限。场景选项：initLimit=</translation>
+        <translation>Follower 连接 Leader 并完成同步的时限，也是 Leader 获得多数派支持的时限。场景选项：initLimit=</translation>
     </message>
     <message>
         <source> ticks</source>
@@ -5293,7 +5293,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Snapshot every &amp;n transactions</source>
-        <translation>快照间隔的事务数(&amp;N)</translation>
+        <translation>快照间隔（事务数）(&amp;N)</translation>
     </message>
     <message>
         <source>Number of transactions between snapshots on each node. Scenario option: snapCount=</source>
@@ -5305,7 +5305,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Number of committed proposals that the leader keeps in memory. A follower that is further behind receives a SNAP. Scenario option: commitLogCount=</source>
-        <translation>Leader 在内存中保留的已提交提案数。落后更多的 Follower 将通过 SNAP 同步。场景选项：commitLogCount=</translation>
+        <translation>Leader 在内存中保留的已提交提案数。落后超过此数量的 Follower 将通过 SNAP 同步。场景选项：commitLogCount=</translation>
     </message>
     <message>
         <source>Initi&amp;al zxid counter</source>
@@ -5313,7 +5313,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Each epoch&apos;s counter starts after this value. Use a value near 4294967295 to test rollover, which forces a new epoch. Scenario option: startCounter=</source>
-        <translation>每个 epoch 的计数器从此值之后开始。设为接近 4294967295 的值可测试计数器耗尽，届时必须进入新的 epoch。场景选项：startCounter=</translation>
+        <translation>每个 epoch 的计数器从此值的下一个数开始。设为接近 4294967295 的值可测试计数器溢出，溢出会强制进入新的 epoch。场景选项：startCounter=</translation>
     </message>
     <message>
         <source>First se&amp;quence number under /</source>
@@ -5345,7 +5345,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>A hierarchical quorum needs more than half of the weight in a majority of the groups. Scenario option: groups=</source>
-        <translation>分层法定人数：需要过半数的组各自获得过半的权重。场景选项：groups=</translation>
+        <translation>分层多数派要求在过半数的组中分别获得过半的权重。场景选项：groups=</translation>
     </message>
     <message>
         <source>ZAB</source>
@@ -5615,7 +5615,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>short writes</source>
-        <translation>短写（先只写一半）</translation>
+        <translation>短写（每次只写一半）</translation>
     </message>
     <message>
         <source>out of descriptors</source>
@@ -5659,7 +5659,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Freeze a node. Its connections stay open.</source>
-        <translation>冻结节点，其连接保持打开</translation>
+        <translation>冻结节点，但不断开连接</translation>
     </message>
     <message>
         <source>Slow</source>
@@ -5667,7 +5667,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Delay messages or slow down a node</source>
-        <translation>延迟消息或减慢节点</translation>
+        <translation>延迟消息或降低节点的处理速度</translation>
     </message>
     <message>
         <source>Disk</source>
@@ -5790,7 +5790,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Leader %1 is disconnected. Votes from the best candidate, node %2, are held until another node wins.</source>
-        <translation>Leader %1 的连接已断开。最佳候选节点 %2 的选票将被拦截，直到其他节点当选。</translation>
+        <translation>Leader（节点 %1）的连接已断开。最佳候选节点 %2 发出的选票将被拦截，直到其他节点当选。</translation>
     </message>
     <message>
         <source>Votes from the best candidate, node %1, are held until another node wins.</source>
@@ -5906,7 +5906,7 @@ Select one of the last two items in the Partition menu.</source>
     <message numerus="yes">
         <source>This scenario has %n branches with the same beginning. Which one do you want to play?</source>
         <translation>
-            <numerusform>此场景有 %n 个分支，开头部分相同。要播放哪一个？</numerusform>
+            <numerusform>此场景有 %n 个开头相同的分支。要播放哪一个？</numerusform>
         </translation>
     </message>
 </context>
@@ -6001,7 +6001,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>committed by the leader</source>
-        <translation>Leader 提交</translation>
+        <translation>已由 Leader 提交</translation>
     </message>
     <message>
         <source>applied to the data tree</source>
@@ -6100,7 +6100,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>This election belongs to another program.</source>
-        <translation>此选举属于其他程序。</translation>
+        <translation>此选举由其他程序发起。</translation>
     </message>
     <message>
         <source>This lock belongs to another program.</source>
@@ -6221,8 +6221,8 @@ Select one of the last two items in the Partition menu.</source>
         <translation>将该版本的数据加载到编辑器，以便查看或恢复</translation>
     </message>
     <message>
-        <source>Go to the proposal of this write (Enter)</source>
-        <translation>定位到该写入的提案（Enter）</translation>
+        <source>Go to the proposal for this write (Enter)</source>
+        <translation>跳转到此次写入对应的提案（Enter）</translation>
     </message>
     <message>
         <source>Version %1 (zxid %2)</source>
@@ -6257,9 +6257,9 @@ Select one of the last two items in the Partition menu.</source>
         <translation>%1 持有锁，令牌 %2</translation>
     </message>
     <message>
-        <source>%1 may be unaware</source>
+        <source>%1 may be unaware of loss</source>
         <comment>the argument is a client that has lost the lock</comment>
-        <translation>%1 可能尚未察觉</translation>
+        <translation>%1 可能不知锁已丢失</translation>
     </message>
 </context>
 <context>
@@ -6311,21 +6311,21 @@ Select one of the last two items in the Partition menu.</source>
         <translation>正在扫描 znode…</translation>
     </message>
     <message numerus="yes">
-        <source>Creates %1, overwrites %2 and skips %3, using %n request(s). Stops at the first error.</source>
+        <source>Znodes to create: %1, to overwrite: %2, to skip: %3. The import sends %n request(s) and stops at the first error.</source>
         <translation>
-            <numerusform>将创建 %1 个 znode，覆盖 %2 个，跳过 %3 个，共 %n 个请求。遇到错误即停止。</numerusform>
+            <numerusform>将创建 %1 个 znode，覆盖 %2 个，跳过 %3 个，共发送 %n 个请求。遇到错误即停止导入。</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>Inbox</name>
     <message>
-        <source>Outside the fault model: a connection never drops or duplicates individual messages. Enable the option above to allow this.</source>
-        <translation>超出故障模型：连接不会丢失或重复单条消息。请先勾选上方的选项。</translation>
+        <source>Outside the fault model: a connection never drops or duplicates individual messages. To do so anyway, select &quot;Allow drops and duplicates&quot;.</source>
+        <translation>超出故障模型：连接中的单条消息不会丢失或重复。如仍要执行，请先勾选“允许丢弃和重复消息”。</translation>
     </message>
     <message>
         <source>Only messages can be dropped or duplicated.</source>
-        <translation>只能丢弃或重复发送消息。</translation>
+        <translation>只有消息才能丢弃或重复发送。</translation>
     </message>
     <message>
         <source>The message has arrived, but the frozen process cannot read it.</source>
@@ -6372,8 +6372,8 @@ Select one of the last two items in the Partition menu.</source>
         <translation>消息已到达。</translation>
     </message>
     <message>
-        <source>You are viewing history. Go to live to make changes.</source>
-        <translation>正在查看历史，请先回到当前再操作。</translation>
+        <source>You are viewing history. Return to the live view to make changes.</source>
+        <translation>正在查看历史。请先单击“回到当前”再操作。</translation>
     </message>
     <message>
         <source>%1, vote unreadable</source>
@@ -6384,9 +6384,9 @@ Select one of the last two items in the Partition menu.</source>
         <translation>%1，请求以新的提案编号重试</translation>
     </message>
     <message>
-        <source>%1: %2 in %3, for %4</source>
+        <source>%1 %4: accepted %2 in %3</source>
         <comment>an acceptor has accepted a value in a ballot</comment>
-        <translation>%1：%2，编号 %3；承诺 %4</translation>
+        <translation>%1 %4：曾接受 %2（提案编号 %3）</translation>
     </message>
     <message>
         <source>%1: nothing</source>
@@ -6676,7 +6676,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Click Back to replay the step.</source>
-        <translation>单击“后退”重做本步骤。</translation>
+        <translation>单击“后退”可重放本步骤。</translation>
     </message>
     <message>
         <source>Lesson complete.</source>
@@ -6733,8 +6733,8 @@ Select one of the last two items in the Partition menu.</source>
 <context>
     <name>LiveCommandSink</name>
     <message>
-        <source>You cannot make changes while viewing history. Go to live (Ctrl+End) first.</source>
-        <translation>查看历史时无法操作。请先回到当前（Ctrl+End）。</translation>
+        <source>You cannot make changes while viewing history. Return to the live view (Ctrl+End) first.</source>
+        <translation>查看历史时无法进行更改。请先单击“回到当前”（Ctrl+End）。</translation>
     </message>
     <message>
         <source>Not available while viewing history.</source>
@@ -6767,12 +6767,12 @@ Select one of the last two items in the Partition menu.</source>
         <translation>本地集群</translation>
     </message>
     <message>
-        <source>Stores each server&apos;s zoo.cfg, data and log</source>
-        <translation>存放各服务器的 zoo.cfg、数据和日志</translation>
+        <source>The folder that stores each server&apos;s zoo.cfg, data and log</source>
+        <translation>用于存放各服务器 zoo.cfg、数据和日志的文件夹</translation>
     </message>
     <message>
         <source>The client port of server 1. The other servers use consecutive ports.</source>
-        <translation>服务器 1 的客户端端口，其余服务器依次递增。</translation>
+        <translation>服务器 1 的客户端端口，其余服务器的端口号依次递增。</translation>
     </message>
     <message>
         <source>Lines to add to each server&apos;s zoo.cfg, such as tickTime, initLimit or syncLimit</source>
@@ -6840,7 +6840,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Port %1 is in use, and there are not enough free ports above it.</source>
-        <translation>端口 %1 已被占用，且其后的空闲端口不足。</translation>
+        <translation>端口 %1 已被占用，大于该端口号的空闲端口也不足。</translation>
     </message>
     <message>
         <source>Port %1 is in use. Ports %2 to %3 are free.</source>
@@ -6890,12 +6890,12 @@ Select one of the last two items in the Partition menu.</source>
         <translation>客户端正在连接。</translation>
     </message>
     <message>
-        <source>There are no candidates yet. Any program&apos;s leader election appears here automatically.</source>
-        <translation>尚无候选者。任何程序的 Leader 选举都会自动显示在这里。</translation>
+        <source>There are no candidates yet. Leader elections run by any program appear here automatically.</source>
+        <translation>尚无候选者。任何程序发起的 Leader 选举都会自动显示在这里。</translation>
     </message>
     <message>
-        <source>No client has requested a lock yet. Any program&apos;s lock appears here automatically.</source>
-        <translation>尚无客户端申请锁。任何程序的锁都会自动显示在这里。</translation>
+        <source>No client has requested a lock yet. Locks used by any program appear here automatically.</source>
+        <translation>尚无客户端申请锁。任何程序使用的锁都会自动显示在这里。</translation>
     </message>
     <message>
         <source>the lowest sequence number is the leader</source>
@@ -6920,8 +6920,8 @@ Select one of the last two items in the Partition menu.</source>
         <translation>%2 的会话过期，%1 获得了锁</translation>
     </message>
     <message>
-        <source>kazoo and Curator do not exclude each other: each ignores the other&apos;s znode names</source>
-        <translation>kazoo 与 Curator 之间不互斥：双方都会忽略对方命名的 znode</translation>
+        <source>kazoo and Curator locks are not mutually exclusive: each ignores the other&apos;s znodes</source>
+        <translation>kazoo 与 Curator 的锁互不排斥：双方都会忽略对方创建的 znode</translation>
     </message>
     <message>
         <source>next</source>
@@ -7015,12 +7015,12 @@ token (czxid) %4</source>
         <translation>czxid 0x%1</translation>
     </message>
     <message>
-        <source>The leader sends this with each write. Your database must reject lower tokens.</source>
-        <translation>Leader 每次写入都携带此令牌。你的数据库必须拒绝更小的令牌。</translation>
+        <source>The leader sends this token with each write. Your database must reject lower tokens.</source>
+        <translation>Leader 每次写入都携带此令牌。数据库必须拒绝令牌值更小的写入。</translation>
     </message>
     <message>
         <source>Send this token with each write. Your database must reject lower tokens.</source>
-        <translation>每次写入都应携带此令牌。你的数据库必须拒绝更小的令牌。</translation>
+        <translation>每次写入都应携带此令牌。数据库必须拒绝令牌值更小的写入。</translation>
     </message>
     <message>
         <source>Shared resource</source>
@@ -7084,7 +7084,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>accepted: no newer token</source>
-        <translation>已接受：没有更新的令牌</translation>
+        <translation>已接受：尚未收到更大的令牌</translation>
     </message>
 </context>
 <context>
@@ -7095,7 +7095,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Lock %1 is not held.</source>
-        <translation>锁 %1 未被持有。</translation>
+        <translation>当前没有客户端持有锁 %1。</translation>
     </message>
     <message>
         <source>%1 holds lock %2.</source>
@@ -7150,8 +7150,8 @@ token (czxid) %4</source>
         <translation>该客户端尚未收到通知，可能仍在工作。</translation>
     </message>
     <message>
-        <source>It may be unaware of this and still be working.</source>
-        <translation>该客户端可能尚未察觉，仍在继续工作。</translation>
+        <source>It may still be working, unaware of the expiry.</source>
+        <translation>该客户端可能尚未察觉会话已过期，仍在继续工作。</translation>
     </message>
     <message>
         <source>It may have kept working until %1.</source>
@@ -7204,8 +7204,8 @@ token (czxid) %4</source>
         <translation>正在 %1 中启动本地集群</translation>
     </message>
     <message>
-        <source>An external client is waiting because the simulation is slowed down. Click the speed button for real time.</source>
-        <translation>模拟正在慢放，外部客户端正在等待响应。单击速度按钮可切换到实时。</translation>
+        <source>An external client is waiting because the simulation is slowed down. Click the speed button to run in real time.</source>
+        <translation>模拟已减速，外部客户端正在等待响应。单击速度按钮可切换为实时运行。</translation>
     </message>
     <message>
         <source>Failed: %1</source>
@@ -7271,8 +7271,8 @@ token (czxid) %4</source>
         <translation>用我的版本覆盖(&amp;O)</translation>
     </message>
     <message>
-        <source>Save your text from before the merge, discarding all of their changes</source>
-        <translation>保存你合并前的文本，放弃对方的全部更改</translation>
+        <source>Save your text as it was before the merge, and discard all of the other client&apos;s changes</source>
+        <translation>保存你在合并前的文本，并放弃其他客户端的全部更改</translation>
     </message>
     <message>
         <source>Discard your changes?</source>
@@ -7280,15 +7280,15 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>The other client&apos;s version will be loaded instead.</source>
-        <translation>将改用对方的版本。</translation>
+        <translation>将改为加载其他客户端保存的版本。</translation>
     </message>
     <message>
-        <source>Discard their changes and your edits to the merge?</source>
-        <translation>放弃对方的更改以及你对合并结果的修改？</translation>
+        <source>Discard the other client&apos;s changes and your merge edits?</source>
+        <translation>是否放弃其他客户端的更改，以及你对合并结果的修改？</translation>
     </message>
     <message>
-        <source>Your text from before the merge will overwrite their version.</source>
-        <translation>将用你合并前的文本覆盖对方的版本。</translation>
+        <source>The other client&apos;s version will be overwritten with your pre-merge text.</source>
+        <translation>将用你在合并前的文本覆盖其他客户端保存的版本。</translation>
     </message>
     <message>
         <source>Merge result</source>
@@ -7304,7 +7304,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>The changes do not conflict. The merge result includes both sets of changes and will be saved only if the znode is still at version %1.</source>
-        <translation>双方的更改没有冲突，合并结果已包含两者。仅当该 znode 的版本仍为 %1 时才会保存。</translation>
+        <translation>双方的更改没有冲突，均已纳入合并结果。仅当该 znode 的版本仍为 %1 时，才会保存合并结果。</translation>
     </message>
     <message numerus="yes">
         <source>⚠ %n conflict(s), starting at line %1. Where both sides changed the same lines, the merge result uses your changes. Saving will overwrite theirs.</source>
@@ -7314,7 +7314,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>⚠ %1 Your text will be returned to the editor without being saved.</source>
-        <translation>⚠ %1你的文本将返回编辑器，暂不保存。</translation>
+        <translation>⚠ %1你的文本将保留在编辑器中，暂不保存。</translation>
     </message>
     <message>
         <source>&amp;Keep this text</source>
@@ -7412,8 +7412,8 @@ token (czxid) %4</source>
         <translation>计数器已溢出</translation>
     </message>
     <message>
-        <source>No names have been assigned yet. Any program&apos;s sequential znodes appear here automatically.</source>
-        <translation>尚未分配名称。任何程序的顺序节点都会自动显示在这里。</translation>
+        <source>No names have been assigned yet. Sequential znodes created by any program appear here automatically.</source>
+        <translation>尚未分配名称。任何程序创建的顺序节点都会自动显示在这里。</translation>
     </message>
     <message>
         <source>the ensemble assigns sequence numbers, which are unique as long as %1 exists</source>
@@ -7459,8 +7459,8 @@ token (czxid) %4</source>
         <translation>转到上一条解说（Alt+Left）</translation>
     </message>
     <message>
-        <source>Return to the live state and follow it (Ctrl+End)</source>
-        <translation>回到当前状态并实时跟随（Ctrl+End）</translation>
+        <source>Return to the live view and follow new events (Ctrl+End)</source>
+        <translation>回到当前状态并持续显示最新事件（Ctrl+End）</translation>
     </message>
     <message>
         <source>Go to the event that caused this one (Ctrl+Left)</source>
@@ -7476,7 +7476,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Go to the next caption, or go live after the last caption (Alt+Right)</source>
-        <translation>转到下一条解说；已是最后一条时回到当前（Alt+Right）</translation>
+        <translation>转到下一条解说；若已是最后一条，则回到当前状态（Alt+Right）</translation>
     </message>
     <message>
         <source>The ensemble has stopped.</source>
@@ -7609,7 +7609,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>use a scenario file that starts with the line above</source>
-        <translation>请改用以上面这一行开头的场景文件</translation>
+        <translation>请改用场景文件，并将上面这一行作为首行</translation>
     </message>
     <message>
         <source>Copy: %1</source>
@@ -7617,7 +7617,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>The current run will be lost.</source>
-        <translation>当前运行将会丢失。</translation>
+        <translation>本次运行的记录将会丢失。</translation>
     </message>
     <message>
         <source>Sa&amp;ve run...</source>
@@ -7632,7 +7632,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>ZAB assumes reliable FIFO connections. Dropping or duplicating a single message breaks this assumption, so later violations are marked as outside the fault model.</source>
-        <translation>ZAB 假设连接可靠且先进先出。丢弃或重复单条消息会破坏这一假设，此后违反不变式的情况都将标记为“超出故障模型”。</translation>
+        <translation>ZAB 假设连接可靠且按序传输（FIFO）。丢弃或重复发送单条消息会破坏这一假设，因此之后违反不变式的情况都将标记为“超出故障模型”。</translation>
     </message>
     <message>
         <source>Pending messages and timers by node</source>
@@ -7667,8 +7667,8 @@ token (czxid) %4</source>
         <translation>时间已暂停，定时器不会触发。选择一条消息即可手动投递。</translation>
     </message>
     <message>
-        <source>Messages and timers run normally. You can deliver or hold any of them.</source>
-        <translation>消息和定时器正常运行。可立即投递或拦截其中任意一项。</translation>
+        <source>Messages and timers are processed automatically. You can also deliver, fire or hold them.</source>
+        <translation>消息和定时器会自动处理。也可以手动投递、触发或拦截。</translation>
     </message>
     <message>
         <source>&amp;Fire</source>
@@ -7702,7 +7702,7 @@ token (czxid) %4</source>
     <name>OverviewStrip</name>
     <message>
         <source>Overview of the whole run. Click or drag to scroll the diagram.</source>
-        <translation>全程概览，单击或拖动可跳转。</translation>
+        <translation>整个运行过程的概览。单击或拖动可滚动时序图。</translation>
     </message>
 </context>
 <context>
@@ -7728,15 +7728,15 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>No node can reach all others</source>
-        <translation>没有节点能连通其他所有节点</translation>
+        <translation>没有节点能与其他所有节点通信</translation>
     </message>
     <message>
         <source>Only node %1 can reach all others</source>
-        <translation>只有节点 %1 能连通其他所有节点</translation>
+        <translation>只有节点 %1 能与其他所有节点通信</translation>
     </message>
     <message>
         <source>Only nodes %1 can reach all others</source>
-        <translation>只有节点 %1 能连通其他所有节点</translation>
+        <translation>只有节点 %1 能与其他所有节点通信</translation>
     </message>
     <message>
         <source>Each node serves requests on its own.</source>
@@ -7744,43 +7744,43 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>No node can reach enough peers to respond.</source>
-        <translation>所有节点都无法连通足够多的副本，无法处理请求。</translation>
+        <translation>各节点可访问的副本数均不足，无法处理请求。</translation>
     </message>
     <message>
         <source>Every node can still reach enough peers to respond.</source>
-        <translation>每个节点仍能连通足够多的副本来处理请求。</translation>
+        <translation>每个节点仍能访问足够多的副本，可以处理请求。</translation>
     </message>
     <message>
         <source>Only these nodes can reach enough peers to respond: %1.</source>
-        <translation>只有以下节点能连通足够多的副本来处理请求：%1。</translation>
+        <translation>只有以下节点能访问足够多的副本并处理请求：%1。</translation>
     </message>
     <message>
         <source>No node can reach a quorum, so none can lead.</source>
-        <translation>没有节点能连通多数派，无法选出 Leader。</translation>
+        <translation>没有节点能与多数派通信，因此无法选出 Leader。</translation>
     </message>
     <message>
         <source>Every node can still reach a quorum and could lead.</source>
-        <translation>每个节点仍能连通多数派，都可能成为 Leader。</translation>
+        <translation>每个节点仍能与多数派通信，都可能成为 Leader。</translation>
     </message>
     <message>
         <source>Every voter can still reach a quorum and could lead.</source>
-        <translation>每个投票节点仍能连通多数派，都可能成为 Leader。</translation>
+        <translation>每个投票节点仍能与多数派通信，都可能成为 Leader。</translation>
     </message>
     <message>
         <source>Only node %1 can reach a quorum and could lead.</source>
-        <translation>只有节点 %1 能连通多数派，可能成为 Leader。</translation>
+        <translation>只有节点 %1 能与多数派通信，有可能成为 Leader。</translation>
     </message>
     <message>
         <source>Only nodes %1 can reach a quorum and could lead.</source>
-        <translation>只有节点 %1 能连通多数派，可能成为 Leader。</translation>
+        <translation>只有节点 %1 能与多数派通信，有可能成为 Leader。</translation>
     </message>
     <message>
         <source>%1 of %2 groups</source>
-        <translation>%2 组中的 %1 组</translation>
+        <translation>%1/%2 组</translation>
     </message>
     <message>
         <source>%1 of %2 votes</source>
-        <translation>%2 票中的 %1 票</translation>
+        <translation>%1/%2 票</translation>
     </message>
     <message>
         <source>%1 of %2</source>
@@ -7788,7 +7788,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 of %2 voters</source>
-        <translation>%2 个投票节点中的 %1 个</translation>
+        <translation>%1/%2 个投票节点</translation>
     </message>
     <message>
         <source>has quorum</source>
@@ -8071,11 +8071,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>It will propose %1 unless a promise reports another value.</source>
-        <translation>除非有承诺报告了其他值，否则将提议 %1。</translation>
+        <translation>如果收到的承诺中没有其他值，该提议者将提议 %1。</translation>
     </message>
     <message>
         <source>It is proposing %1, so %2 must wait for a later ballot.</source>
-        <translation>当前正在提议 %1，%2 须等待后续提案。</translation>
+        <translation>该提议者正在提议 %1，因此 %2 须等到后续提案。</translation>
     </message>
     <message>
         <source>%1 received %2</source>
@@ -8091,7 +8091,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>It asks the acceptors to reject lower ballots and report any accepted value.</source>
-        <translation>请求接受者拒绝编号更小的提案，并报告已接受的值。</translation>
+        <translation>该提议者请求接受者拒绝编号更小的提案，并报告已接受的值。</translation>
     </message>
     <message>
         <source>%1 promises ballot %2</source>
@@ -8103,7 +8103,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>A quorum has promised. %1 can propose once the promises arrive.</source>
-        <translation>多数派已作出承诺，%1 收到后即可提议一个值。</translation>
+        <translation>多数派已作出承诺，%1 收到这些承诺后即可发起提议。</translation>
     </message>
     <message numerus="yes">
         <source>%1 needs %n more promise(s) to propose a value.</source>
@@ -8148,28 +8148,28 @@ token (czxid) %4</source>
         <translation>另一半接受者尚未响应，可能已接受其他值。</translation>
     </message>
     <message>
-        <source>The promises reported nothing, so it uses its own value.</source>
-        <translation>承诺中没有报告任何值，因此提议自己的值。</translation>
+        <source>The promises contain no value, so it proposes its own.</source>
+        <translation>收到的承诺中不含任何值，因此提议者提议自己的值。</translation>
     </message>
     <message>
         <source>No promise reported a value, so it can use its own.</source>
-        <translation>没有承诺报告已接受的值，因此可以提议自己的值。</translation>
+        <translation>收到的承诺中均无已接受的值，因此提议者可以提议自己的值。</translation>
     </message>
     <message>
         <source>It asks the acceptors to accept %1 in ballot %2.</source>
-        <translation>请求接受者接受 %1（提案编号 %2）。</translation>
+        <translation>该提议者请求接受者接受 %1（提案编号 %2）。</translation>
     </message>
     <message>
-        <source>A quorum of acceptors reported accepting it in ballot %1.</source>
-        <translation>多数派接受者报告已接受该值（提案编号 %1）。</translation>
+        <source>A quorum reported accepting the value in ballot %1.</source>
+        <translation>多数派报告已接受该值（提案编号 %1）。</translation>
     </message>
     <message>
-        <source>%1 accepted it in ballot %2, the highest ballot reported.</source>
-        <translation>%1 接受了该值，其提案编号 %2 在所有报告中最大。</translation>
+        <source>%1 accepted the value in ballot %2, the highest reported.</source>
+        <translation>%1 接受过该值，其提案编号 %2 是已报告的最大编号。</translation>
     </message>
     <message>
-        <source>%1 accepted it in ballot %2 and reported this in a promise.</source>
-        <translation>%1 接受了该值（提案编号 %2），并在承诺中作了报告。</translation>
+        <source>%1&apos;s promise reported accepting the value in ballot %2.</source>
+        <translation>%1 在承诺中报告已接受该值（提案编号 %2）。</translation>
     </message>
     <message>
         <source>%1 proposes %2 again</source>
@@ -8180,12 +8180,12 @@ token (czxid) %4</source>
         <translation>%1 已得知有值被选定。</translation>
     </message>
     <message>
-        <source>It may already be chosen, so later ballots must not change it.</source>
-        <translation>该值可能已被选定，因此后续提案不得更改。</translation>
+        <source>The value may already be chosen, so later ballots must keep it.</source>
+        <translation>该值可能已被选定，因此后续提案必须沿用。</translation>
     </message>
     <message>
         <source>%1 must adopt the value from the highest reported ballot, not %2. It also knows that a value is already chosen.</source>
-        <translation>%1 必须采用所报告的编号最大的提案的值，而不是 %2。该提议者也已得知有值被选定。</translation>
+        <translation>%1 必须采用已报告提案中编号最大者的值，而不是 %2。该提议者也已得知有值被选定。</translation>
     </message>
     <message>
         <source>That value may already be chosen, so %1 drops its own value, %2.</source>
@@ -8202,7 +8202,7 @@ token (czxid) %4</source>
     <message numerus="yes">
         <source>%n ballot(s) in a row failed because the proposers preempt each other. This livelock is safe, but can last forever.</source>
         <translation>
-            <numerusform>提议者相互抢占，已连续 %n 个提案失败。这种活锁不影响安全性，但可能一直持续。</numerusform>
+            <numerusform>提议者相互抢占，已连续有 %n 个提案失败。这种活锁不影响安全性，但可能一直持续。</numerusform>
         </translation>
     </message>
     <message>
@@ -8211,7 +8211,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Ballot %1 is rejected</source>
-        <translation>提案编号 %1 被拒绝</translation>
+        <translation>编号为 %1 的提案被拒绝</translation>
     </message>
     <message>
         <source>%1 has promised a higher ballot, %2.</source>
@@ -8238,9 +8238,9 @@ token (czxid) %4</source>
         <translation>该值已被选定，本提案只是再次确认。</translation>
     </message>
     <message numerus="yes">
-        <source>The value needs %n more acceptor(s) in this ballot to be chosen.</source>
+        <source>The value is chosen once %n more acceptor(s) accept this ballot.</source>
         <translation>
-            <numerusform>本提案再被 %n 个接受者接受，该值即被选定。</numerusform>
+            <numerusform>再有 %n 个接受者接受本提案，该值即被选定。</numerusform>
         </translation>
     </message>
     <message>
@@ -8253,7 +8253,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>They are already persisting a promise for a higher ballot.</source>
-        <translation>这些接受者正在持久化对编号更大的提案的承诺。</translation>
+        <translation>这些接受者已承诺编号更大的提案，正在将承诺写入磁盘。</translation>
     </message>
     <message>
         <source>%1 rejects %2</source>
@@ -8276,8 +8276,8 @@ token (czxid) %4</source>
         <translation>此前已选定 %1，这违反了一致性（Agreement）。</translation>
     </message>
     <message>
-        <source>%1 wants %2, but every quorum includes %3 and will report the chosen value.</source>
-        <translation>%1 想提议 %2，但任意多数派都包含 %3，会报告已选定的值。</translation>
+        <source>%1 wants %2, but every quorum includes %3, which will report the chosen value.</source>
+        <translation>%1 想提议 %2，但任意多数派都包含 %3，后者会报告已选定的值。</translation>
     </message>
     <message>
         <source>Every quorum includes %1, so every later ballot will find %2.</source>
@@ -8296,12 +8296,8 @@ token (czxid) %4</source>
         <translation>%1 得知 %2 已被选定</translation>
     </message>
     <message>
-        <source>A quorum reported accepting it in ballot %1.</source>
-        <translation>多数派报告已接受该值（提案编号 %1）。</translation>
-    </message>
-    <message>
         <source>%1 announced it.</source>
-        <translation>该结果由 %1 通知。</translation>
+        <translation>%1 通告了该结果。</translation>
     </message>
     <message>
         <source>It was chosen in ballot %1.</source>
@@ -8312,16 +8308,16 @@ token (czxid) %4</source>
         <translation>%1 无法读取已接受的值</translation>
     </message>
     <message>
-        <source>Its promises count only after it accepts a value.</source>
+        <source>Its promises do not count until it accepts a value.</source>
         <translation>在再次接受提案之前，该接受者的承诺均无效。</translation>
     </message>
     <message>
-        <source>That value may be chosen, so the acceptor must not report that it has none.</source>
-        <translation>该值可能已被选定，因此该接受者不能声称从未接受过任何值。</translation>
+        <source>The unreadable value may be chosen, so the acceptor must not report &quot;no value&quot;.</source>
+        <translation>无法读取的值可能已被选定，因此该接受者不能声称从未接受过任何值。</translation>
     </message>
     <message>
         <source>Its disk ignores fsync, so a power failure can lose promises and votes.</source>
-        <translation>其磁盘忽略 fsync，断电可能导致承诺和投票记录丢失。</translation>
+        <translation>该节点的磁盘忽略 fsync，断电可能导致承诺和投票记录丢失。</translation>
     </message>
     <message>
         <source>Because of the injected bug, it forgets its promises.</source>
@@ -8329,7 +8325,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Its promises and accepted values are on disk.</source>
-        <translation>其承诺和已接受的值保存在磁盘上。</translation>
+        <translation>该接受者的承诺和已接受的值均保存在磁盘上。</translation>
     </message>
     <message>
         <source>It loses the learned value, but can learn it again.</source>
@@ -8353,7 +8349,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Its disk lost data, so it may unsafely reuse a ballot.</source>
-        <translation>其磁盘丢失了数据，可能重复使用提案编号，无法保证安全性。</translation>
+        <translation>该提议者的磁盘丢失了数据，可能导致提案编号被重复使用，从而破坏安全性。</translation>
     </message>
     <message>
         <source>It has lost its value, but never reuses a ballot.</source>
@@ -8577,8 +8573,8 @@ token (czxid) %4</source>
         <translation>磁盘上保存着承诺：拒绝编号小于 %1 的提案。</translation>
     </message>
     <message>
-        <source>Rejects ballots below %1. Writing this promise to disk before replying.</source>
-        <translation>拒绝编号小于 %1 的提案。正在将此承诺写入磁盘，完成后才会响应。</translation>
+        <source>Promising to reject ballots below %1. The reply is sent once the promise is on disk.</source>
+        <translation>正在将“拒绝编号小于 %1 的提案”这一承诺写入磁盘，落盘后才会响应。</translation>
     </message>
     <message>
         <source>Promised to reject ballots below %1.</source>
@@ -8627,7 +8623,7 @@ token (czxid) %4</source>
     <message numerus="yes">
         <source>promised by %1; %n more needed</source>
         <translation>
-            <numerusform>%1 已承诺；还需要 %n 个</numerusform>
+            <numerusform>%1 已承诺；还差 %n 个承诺</numerusform>
         </translation>
     </message>
     <message>
@@ -8653,7 +8649,7 @@ token (czxid) %4</source>
     <message numerus="yes">
         <source>accepted by %1; %n more needed</source>
         <translation>
-            <numerusform>%1 已接受；还需要 %n 个</numerusform>
+            <numerusform>%1 已接受；还差 %n 票</numerusform>
         </translation>
     </message>
 </context>
@@ -8700,11 +8696,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>node %1 voted for itself with epoch %2 and zxid %3, but has epoch %4 and zxid %5 on disk</source>
-        <translation>节点 %1 以 epoch %2、zxid %3 为自己投票，但其磁盘上是 epoch %4、zxid %5</translation>
+        <translation>节点 %1 以 epoch %2、zxid %3 为自己投票，但磁盘上记录的是 epoch %4、zxid %5</translation>
     </message>
     <message>
         <source>node %1 became the leader with matching votes from only %2 of %3 voters</source>
-        <translation>节点 %1 成为 Leader，但 %3 个投票节点中只有 %2 个选票一致</translation>
+        <translation>节点 %1 仅获得 %2 张一致的选票（共 %3 个投票节点）就成为了 Leader</translation>
     </message>
     <message>
         <source>node %1 is still waiting for the elected leader after %2</source>
@@ -8712,18 +8708,18 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>node %1 is serving in epoch %2, but the leader has acks from only %3 of %4 voters</source>
-        <translation>节点 %1 在 epoch %2 中提供服务，但 Leader 只收到 %4 个投票节点中 %3 个的 ACK</translation>
+        <translation>节点 %1 已在 epoch %2 中提供服务，但 Leader 只收到 %3 个 ACK（共 %4 个投票节点）</translation>
     </message>
     <message>
         <source>node %1 started serving in epoch %2 at zxid %3, but the epoch&apos;s initial history ends at %4</source>
-        <translation>节点 %1 在 epoch %2 中从 zxid %3 开始提供服务，但该 epoch 的初始历史截至 %4</translation>
+        <translation>节点 %1 在 epoch %2 中从 zxid %3 开始提供服务，但该 epoch 初始历史的最后一个事务是 %4</translation>
     </message>
     <message>
-        <source>node %1 started broadcasting in epoch %2 without %3 (%4), which had already been delivered</source>
+        <source>node %1 started broadcasting in epoch %2 without previously delivered transaction %3 (%4)</source>
         <translation>节点 %1 在 epoch %2 开始广播时缺少已交付的事务 %3（%4）</translation>
     </message>
     <message>
-        <source>node %1 started broadcasting in epoch %2 without %3 (%4), which has now been delivered</source>
+        <source>node %1 started broadcasting in epoch %2 without transaction %3 (%4), which has now been delivered</source>
         <translation>节点 %1 在 epoch %2 开始广播时缺少事务 %3（%4），而该事务现已交付</translation>
     </message>
     <message>
@@ -8732,7 +8728,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 was chosen in ballot %2, but %3 had already been chosen</source>
-        <translation>%1 以提案编号 %2 被选定，但此前已选定 %3</translation>
+        <translation>值 %1 被选定（提案编号 %2），但此前已选定值 %3</translation>
     </message>
     <message>
         <source>%1 was chosen, but no client proposed it</source>
@@ -8740,15 +8736,15 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 promised ballot %2 after promising ballot %3</source>
-        <translation>%1 承诺提案编号 %3 后，又承诺了 %2</translation>
+        <translation>%1 对提案编号 %3 作出承诺后，又对编号 %2 作出了承诺</translation>
     </message>
     <message>
         <source>%1 accepted ballot %2 after promising ballot %3</source>
-        <translation>%1 承诺提案编号 %3 后，又接受了编号为 %2 的提案</translation>
+        <translation>%1 对提案编号 %3 作出承诺后，又接受了编号为 %2 的提案</translation>
     </message>
     <message>
         <source>%1 sent a message for ballot %2 before persisting that ballot</source>
-        <translation>%1 在提案编号 %2 落盘前就发出了消息</translation>
+        <translation>%1 尚未将提案编号 %2 落盘，就发出了带有该编号的消息</translation>
     </message>
     <message>
         <source>ballot %1 has two values: %2 and %3</source>
@@ -8756,15 +8752,15 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 proposed %2 in ballot %3, but no quorum of promises allows that value</source>
-        <translation>%1 以提案编号 %3 提议 %2，但没有任何多数派的承诺允许该值</translation>
+        <translation>%1 提议了值 %2（提案编号 %3），但根据任何一个多数派的承诺，都不能提议该值</translation>
     </message>
     <message>
-        <source>%1 proposed %2 in ballot %3, but %4, which promised that ballot, had accepted %5</source>
-        <translation>%1 以提案编号 %3 提议 %2，但承诺了该编号的 %4 已接受过 %5</translation>
+        <source>%1 proposed %2 in ballot %3, but %4 promised that ballot and had already accepted %5</source>
+        <translation>%1 提议了值 %2（提案编号 %3），但对该编号作出承诺的 %4 此前已接受值 %5</translation>
     </message>
     <message>
         <source>%1 reported no accepted value in a promise, but had accepted %2 in ballot %3</source>
-        <translation>%1 在承诺中未报告已接受的值，但此前已接受 %2（提案编号 %3）</translation>
+        <translation>%1 在承诺中未报告任何已接受的值，但此前已接受值 %2（提案编号 %3）</translation>
     </message>
     <message>
         <source>%1 reported ballot %2 in a promise, but had accepted ballot %3</source>
@@ -8776,7 +8772,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 learned %2 after learning %3</source>
-        <translation>%1 学习到 %3 后又学习到 %2</translation>
+        <translation>%1 学习到值 %3 后，又学习到了值 %2</translation>
     </message>
     <message>
         <source>%1 learned %2, which was not chosen</source>
@@ -8784,7 +8780,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 promised ballot %2 although its accepted value cannot be read from disk</source>
-        <translation>%1 无法从磁盘读取已接受的值，却仍承诺了提案编号 %2</translation>
+        <translation>%1 无法从磁盘读取已接受的值，却仍对提案编号 %2 作出了承诺</translation>
     </message>
     <message>
         <source>%1 has been the only proposer for %2 without faults, but has not learned a chosen value</source>
@@ -8800,7 +8796,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>node %1 proposed %2, but the previous zxid counter in that epoch was %3</source>
-        <translation>节点 %1 的提案 %2 不连续，该 epoch 的上一个 zxid 计数为 %3</translation>
+        <translation>节点 %1 发出了提案 %2，但该 epoch 中上一个 zxid 的计数值为 %3，编号不连续</translation>
     </message>
     <message>
         <source>node %1 applied %2 without logging it</source>
@@ -8812,11 +8808,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>node %1 applied %2, but the previous zxid counter in that epoch was %3</source>
-        <translation>节点 %1 应用的事务 %2 不连续，该 epoch 的上一个 zxid 计数为 %3</translation>
+        <translation>节点 %1 应用了事务 %2，但该 epoch 中上一个 zxid 的计数值为 %3，编号不连续</translation>
     </message>
     <message>
         <source>node %1 applied %2 after a transaction from epoch %3</source>
-        <translation>节点 %1 在应用 epoch %3 的事务后又应用了 %2</translation>
+        <translation>节点 %1 在应用 epoch %3 的事务后，又应用了事务 %2</translation>
     </message>
     <message>
         <source>node %1 delivered %2 at position %3, where another node delivered %4</source>
@@ -8824,11 +8820,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>node %1 committed %2 (%3), but none of the %4 voters has it on disk</source>
-        <translation>节点 %1 提交了 %2（%3），但 %4 个投票节点均未将其落盘</translation>
+        <translation>节点 %1 提交了事务 %2（%3），但 %4 个投票节点均未将该事务落盘</translation>
     </message>
     <message>
-        <source>node %1 committed %2 (%3), but of %4 voters, only node %5 has it on disk</source>
-        <translation>节点 %1 提交了 %2（%3），但 %4 个投票节点中只有节点 %5 已将其落盘</translation>
+        <source>node %1 committed %2 (%3), but of the %4 voters, only node %5 has that transaction on disk</source>
+        <translation>节点 %1 提交了事务 %2（%3），但 %4 个投票节点中只有节点 %5 已将该事务落盘</translation>
     </message>
     <message>
         <source>node %1 established its epoch at %2 (%3), but none of the %4 voters has that transaction on disk</source>
@@ -8851,8 +8847,8 @@ token (czxid) %4</source>
         <translation>来自节点 %2 的 %1 在连接关闭后到达节点 %3</translation>
     </message>
     <message>
-        <source>%1 reached node %2 from node %3, which never sent it</source>
-        <translation>节点 %2 收到来自节点 %3 的 %1，但后者从未发送该消息</translation>
+        <source>%1 reached node %2, but its apparent sender, node %3, never sent that message</source>
+        <translation>节点 %2 收到了来自节点 %3 的 %1，但节点 %3 从未发送该消息</translation>
     </message>
     <message>
         <source>%1 from node %2 reached node %3 ahead of an earlier message (record %4) on the same connection</source>
@@ -8872,7 +8868,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>node %1 did not reply to %2 from node %3, which is LOOKING</source>
-        <translation>节点 %3 处于 LOOKING 状态，但节点 %1 未回复其 %2</translation>
+        <translation>节点 %3 处于 LOOKING 状态，但节点 %1 未回复该节点发来的 %2</translation>
     </message>
     <message>
         <source>the connection is closed</source>
@@ -8899,20 +8895,20 @@ token (czxid) %4</source>
         <translation>当前没有进行选举</translation>
     </message>
     <message>
-        <source>node %1 acknowledged NEWLEADER for epoch %2 with epoch %3 on disk</source>
-        <translation>节点 %1 确认了 epoch %2 的 NEWLEADER，但其磁盘上是 epoch %3</translation>
+        <source>node %1 acknowledged NEWLEADER for epoch %2, but has epoch %3 on disk</source>
+        <translation>节点 %1 确认了 epoch %2 的 NEWLEADER，但磁盘上记录的是 epoch %3</translation>
     </message>
     <message>
-        <source>node %1 acknowledged %2 before persisting that transaction</source>
-        <translation>节点 %1 在 %2 落盘前就发送了 ACK</translation>
+        <source>node %1 acknowledged transaction %2 before persisting it</source>
+        <translation>节点 %1 在事务 %2 落盘前就发送了 ACK</translation>
     </message>
     <message>
-        <source>node %1 persisted %2 after persisting epoch %3, although that transaction is part of the epoch&apos;s initial history</source>
+        <source>node %1 persisted transaction %2 only after persisting epoch %3, although the transaction is part of that epoch&apos;s initial history</source>
         <translation>事务 %2 属于 epoch %3 的初始历史，但节点 %1 先写入了 epoch，之后才将该事务落盘</translation>
     </message>
     <message>
         <source>node %1 persisted %2 directly after %3, but the preceding transaction should be %4</source>
-        <translation>节点 %1 将 %2 紧接在 %3 之后落盘，但前一个事务应为 %4</translation>
+        <translation>节点 %1 在事务 %3 之后紧接着写入了事务 %2，但前一个事务应为 %4</translation>
     </message>
     <message>
         <source>node %1 removed committed transaction %2 (%3) from its disk</source>
@@ -8920,7 +8916,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>node %1 cannot start because its disk is in a state that no crash should produce</source>
-        <translation>节点 %1 无法启动：磁盘处于崩溃不应造成的状态</translation>
+        <translation>节点 %1 无法启动：磁盘状态异常，仅发生崩溃不应导致这种状态</translation>
     </message>
     <message>
         <source>acceptedEpoch on the disk of node %1 decreased from %2 to %3</source>
@@ -8940,11 +8936,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>node %1 is serving at zxid %2, but replaying its log does not reach that zxid</source>
-        <translation>节点 %1 以 zxid %2 提供服务，但重放其日志无法到达该 zxid</translation>
+        <translation>节点 %1 正基于 zxid %2 提供服务，但重放日志无法恢复到该 zxid</translation>
     </message>
     <message>
         <source>node %1 is serving at zxid %2 with an in-memory tree that differs from a replay of its log</source>
-        <translation>节点 %1 以 zxid %2 提供服务，但内存中的数据树与日志重放结果不一致</translation>
+        <translation>节点 %1 正基于 zxid %2 提供服务，但内存中的数据树与日志重放结果不一致</translation>
     </message>
     <message>
         <source>node %1 changed its tree when applying the failed multi at %2</source>
@@ -8960,7 +8956,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 (%2) did not increment a version counter by exactly one</source>
-        <translation>%1（%2）未将版本计数恰好加 1</translation>
+        <translation>执行 %1（%2）后，版本号的增量不是 1</translation>
     </message>
     <message>
         <source>%1 does not end with a 10-digit sequence number</source>
@@ -8980,35 +8976,35 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 on %2 was denied for session %3 although the ACL permits it</source>
-        <translation>会话 %3 对 %2 的 %1 被拒绝，但 ACL 允许该操作</translation>
+        <translation>会话 %3 对 %2 执行 %1 被拒绝，但 ACL 允许该操作</translation>
     </message>
     <message>
         <source>%1 on %2 returned data that session %3 has no permission to read</source>
-        <translation>对 %2 的 %1 返回了会话 %3 无权读取的数据</translation>
+        <translation>会话 %3 对 %2 执行 %1，得到了无权读取的数据</translation>
     </message>
     <message>
         <source>getACL on %1 returned the wrong ACL to session %2</source>
-        <translation>对 %1 的 getACL 向会话 %2 返回了错误的 ACL</translation>
+        <translation>会话 %2 对 %1 执行 getACL，得到了错误的 ACL</translation>
     </message>
     <message>
-        <source>getACL on %1 for session %2 did not return the ACL with its hashes redacted</source>
-        <translation>会话 %2 对 %1 的 getACL 未返回隐去哈希值的 ACL</translation>
+        <source>getACL on %1 did not redact the hashes in the ACL for session %2 as expected</source>
+        <translation>会话 %2 对 %1 执行 getACL，返回的 ACL 未按预期隐去哈希值</translation>
     </message>
     <message>
-        <source>closing session %1 at %2 left an incorrect tree on node %3</source>
-        <translation>在 %2 关闭会话 %1 后，节点 %3 的数据树不正确</translation>
+        <source>closing session %1 at zxid %2 left an incorrect tree on node %3</source>
+        <translation>事务 %2 关闭会话 %1 后，节点 %3 的数据树不正确</translation>
     </message>
     <message>
-        <source>closing session %1 at %2 did not delete its ephemeral znode %3</source>
-        <translation>在 %2 关闭会话 %1 时未删除其临时节点 %3</translation>
+        <source>closing session %1 at zxid %2 did not delete the session&apos;s ephemeral znode %3</source>
+        <translation>事务 %2 关闭会话 %1 时，未删除该会话的临时节点 %3</translation>
     </message>
     <message>
-        <source>closing session %1 at %2 deleted %3, which the session does not own</source>
-        <translation>在 %2 关闭会话 %1 时删除了不属于该会话的 %3</translation>
+        <source>closing session %1 at zxid %2 deleted znode %3, which the session does not own</source>
+        <translation>事务 %2 关闭会话 %1 时，删除了不属于该会话的 znode %3</translation>
     </message>
     <message>
-        <source>session %1 was created a second time at %2</source>
-        <translation>会话 %1 在 %2 被重复创建</translation>
+        <source>session %1 was created a second time at zxid %2</source>
+        <translation>事务 %2 重复创建了会话 %1</translation>
     </message>
     <message>
         <source>session %1 was already closed when its transaction %2 (%3) was committed</source>
@@ -9020,15 +9016,15 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>session %1 read stale state at zxid %2 after it had seen zxid %3</source>
-        <translation>会话 %1 见过 zxid %3 后，又读到了 zxid %2 的旧状态</translation>
+        <translation>会话 %1 已看到 zxid %3，之后却读到了 zxid %2 时的旧状态</translation>
     </message>
     <message>
         <source>session %1 (last seen zxid %2) re-registered its watch on %3, but the watch was neither set nor triggered</source>
-        <translation>会话 %1（已见 zxid %2）重新注册了 %3 上的 Watch，但该 Watch 既未设置也未触发</translation>
+        <translation>会话 %1（最后看到的 zxid 为 %2）重新注册了 %3 上的 Watch，但该 Watch 既未生效也未触发</translation>
     </message>
     <message>
         <source>session %1 (last seen zxid %2) was not notified of a change to %3</source>
-        <translation>会话 %1（已见 zxid %2）未收到 %3 的变更通知</translation>
+        <translation>会话 %1（最后看到的 zxid 为 %2）未收到 %3 的变更通知</translation>
     </message>
     <message>
         <source>the watch on %1 fired a second time without being re-registered</source>
@@ -9047,64 +9043,64 @@ token (czxid) %4</source>
         <translation>被监听的内容没有变化，却产生了 %1 的事件</translation>
     </message>
     <message>
-        <source>%1 from session %2 got zxid %3, but %4 had completed before this request was invoked</source>
-        <translation>会话 %2 的 %1 得到 zxid %3，但 %4 在该请求发起前已完成</translation>
+        <source>%1 from session %2 got zxid %3, but transaction %4 had completed before this request was invoked</source>
+        <translation>会话 %2 的 %1 请求获得了 zxid %3，但事务 %4 在该请求发起前就已完成</translation>
     </message>
     <message>
         <source>%1 from session %2 got zxid %3, which was proposed before the request was invoked</source>
-        <translation>会话 %2 的 %1 得到 zxid %3，但该事务在请求发起前就已提议</translation>
+        <translation>会话 %2 的 %1 请求获得了 zxid %3，但对应的提案在请求发起前就已发出</translation>
     </message>
     <message>
         <source>%1 from session %2 got zxid %3, which is not committed</source>
-        <translation>会话 %2 的 %1 得到 zxid %3，但该 zxid 未提交</translation>
+        <translation>会话 %2 的 %1 请求获得了 zxid %3，但对应的事务并未提交</translation>
     </message>
     <message>
         <source>%1 from session %2 got zxid %3, which belongs to a different request</source>
-        <translation>会话 %2 的 %1 得到 zxid %3，但该 zxid 属于另一个请求</translation>
+        <translation>会话 %2 的 %1 请求获得了 zxid %3，但该 zxid 属于另一个请求</translation>
     </message>
     <message>
-        <source>%1 from session %2 returned %3 at zxid %4, which does not match the committed transaction: %5</source>
-        <translation>会话 %2 的 %1 在 zxid %4 返回 %3，与已提交的事务不符：%5</translation>
+        <source>%1 from session %2 returned %3 at zxid %4, but this result does not match the committed transaction: %5</source>
+        <translation>会话 %2 的 %1 请求返回了 %3（zxid %4），与已提交的事务不符：%5</translation>
     </message>
     <message>
-        <source>a sync completed at zxid %1, but %2 was committed before the sync was invoked</source>
-        <translation>sync 在 zxid %1 完成，但 %2 在该 sync 发起前已提交</translation>
+        <source>a sync completed at zxid %1, but transaction %2 was committed before the sync was invoked</source>
+        <translation>sync 完成时只同步到 zxid %1，但事务 %2 在 sync 发起前就已提交</translation>
     </message>
     <message>
-        <source>%1 on %2 was served at zxid %3 after a response at %4 on the same connection</source>
-        <translation>对 %2 的 %1 基于 zxid %3 返回，但同一连接此前已返回过 zxid %4</translation>
+        <source>%1 on %2 was served at zxid %3, but an earlier response on the same connection had zxid %4</source>
+        <translation>对 %2 执行 %1 的结果基于 zxid %3，但同一连接此前已返回过 zxid %4</translation>
     </message>
     <message>
         <source>%1 on %2 was served at zxid %3, which is not committed</source>
-        <translation>对 %2 的 %1 基于 zxid %3 返回，但该 zxid 未提交</translation>
+        <translation>对 %2 执行 %1 的结果基于 zxid %3，但对应的事务并未提交</translation>
     </message>
     <message>
         <source>%1 on %2 returned a result that does not match the znode at zxid %3</source>
-        <translation>对 %2 的 %1 返回的结果与该 znode 在 zxid %3 时的状态不符</translation>
+        <translation>对 %2 执行 %1 的结果与该 znode 在 zxid %3 时的状态不符</translation>
     </message>
     <message>
         <source>%1 on %2 returned %3 at zxid %4, when the znode did not exist</source>
-        <translation>对 %2 的 %1 在 zxid %4 返回 %3，但当时该 znode 不存在</translation>
+        <translation>对 %2 执行 %1 返回了 %3，但该 znode 在 zxid %4 时并不存在</translation>
     </message>
     <message>
         <source>%1 on %2 returned %3 at zxid %4, when the znode existed</source>
-        <translation>对 %2 的 %1 在 zxid %4 返回 %3，但当时该 znode 存在</translation>
+        <translation>对 %2 执行 %1 返回了 %3，但该 znode 在 zxid %4 时是存在的</translation>
     </message>
     <message>
         <source>request %1 from session %2 was acknowledged but not committed</source>
         <translation>会话 %2 的请求 %1 已返回成功，但并未提交</translation>
     </message>
     <message>
-        <source>request %1 from session %2 was rejected but took effect at %3</source>
-        <translation>会话 %2 的请求 %1 已被拒绝，却在 %3 生效</translation>
+        <source>request %1 from session %2 was rejected but took effect at zxid %3</source>
+        <translation>会话 %2 的请求 %1 已被拒绝，却仍然生效（zxid %3）</translation>
     </message>
     <message>
         <source>nodes %1 have been fault-free since %2, but after %3 they are still not all serving in the same epoch</source>
-        <translation>节点 %1 自 %2 起无故障，但 %3 后仍未全部在同一 epoch 中提供服务</translation>
+        <translation>节点 %1 自 %2 起未发生故障，但经过 %3 仍未全部在同一 epoch 中提供服务</translation>
     </message>
     <message>
-        <source>nodes %1 have been fault-free since %2, but node %3, which was serving at %4, stopped serving</source>
-        <translation>节点 %1 自 %2 起无故障，但在 %4 时提供服务的节点 %3 又停止了服务</translation>
+        <source>nodes %1 have been fault-free since %2, but node %3 was serving at %4 and has since stopped serving</source>
+        <translation>节点 %1 自 %2 起未发生故障，但节点 %3 在 %4 时还在提供服务，之后却停止了服务</translation>
     </message>
     <message>
         <source>nodes %1 have been fault-free since %2, but node %3 is missing transactions that were committed as of %4</source>
@@ -9139,24 +9135,24 @@ token (czxid) %4</source>
         <translation>节点 %1 重启后，磁盘上的 znode 与重启前不一致</translation>
     </message>
     <message>
-        <source>node %1 acknowledged write %2 to %3, but the write is on disk on only %4 of the servers</source>
-        <translation>节点 %1 确认了对 %3 的写入 %2，但只有 %4 台服务器已将其落盘</translation>
+        <source>node %1 acknowledged write %2 to %3, but only %4 of the servers had persisted the write</source>
+        <translation>节点 %1 确认了对 %3 的写入 %2，但只有 %4 台服务器已将该写入落盘</translation>
     </message>
     <message>
         <source>node %1 returned a stale version of %2, although all but %3 of the servers had a newer version when the read started</source>
-        <translation>节点 %1 返回了 %2 的旧版本，但读取开始时，除 %3 台外的所有服务器都已有较新的版本</translation>
+        <translation>节点 %1 返回了 %2 的旧版本，但读取开始时，只有 %3 台服务器尚未持有较新的版本</translation>
     </message>
     <message>
-        <source>node %1 discarded version %2 of %3, although no client had overwritten that version after reading it</source>
-        <translation>节点 %1 丢弃了 %3 的版本 %2，但读过该版本的客户端此后均未写入</translation>
+        <source>node %1 discarded version %2 of %3, although no client had read and then overwritten that version</source>
+        <translation>节点 %1 丢弃了 %3 的版本 %2，但没有客户端在读取该版本后将其覆盖</translation>
     </message>
     <message>
-        <source>node %1 did not respond to a read of %2 with its newest version, %3</source>
-        <translation>节点 %1 响应对 %2 的读取时未返回其最新版本 %3</translation>
+        <source>node %1 responded to a read of %2 without returning its newest version (%3)</source>
+        <translation>节点 %1 响应 %2 的读请求时，未返回本节点上的最新版本 %3</translation>
     </message>
     <message>
         <source>there have been no faults since %1, but after %2, node %3 has still not converged with node %4</source>
-        <translation>自 %1 起无故障，但 %2 后节点 %3 与节点 %4 的数据仍不一致</translation>
+        <translation>自 %1 起未发生故障，但经过 %2，节点 %3 与节点 %4 的数据仍不一致</translation>
     </message>
     <message>
         <source>node %1 is fault-free, but has not responded to a request received at %2</source>
@@ -9187,7 +9183,7 @@ token (czxid) %4</source>
         <translation>缺少右引号</translation>
     </message>
     <message>
-        <source>cannot drop %1: a connection close is always delivered</source>
+        <source>cannot drop %1: a connection close event is always delivered</source>
         <translation>无法丢弃 %1：连接关闭通知总会送达</translation>
     </message>
     <message>
@@ -9228,11 +9224,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>a link such as 1-&gt;2, or all</source>
-        <translation>链路（例如 1-&gt;2）或 all</translation>
+        <translation>链路（如 1-&gt;2）或关键字 all</translation>
     </message>
     <message>
         <source>a link such as 1&lt;-&gt;2, or client</source>
-        <translation>链路（例如 1&lt;-&gt;2）或 client</translation>
+        <translation>链路（如 1&lt;-&gt;2）或关键字 client</translation>
     </message>
     <message>
         <source>a link such as 1-&gt;2, or a message type</source>
@@ -9408,11 +9404,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>clients=1 to clients=100, wake=next or wake=all</source>
-        <translation>clients=1 到 clients=100、wake=next 或 wake=all</translation>
+        <translation>clients=1 至 clients=100、wake=next 或 wake=all</translation>
     </message>
     <message>
         <source>clients=1 to clients=100</source>
-        <translation>clients=1 到 clients=100</translation>
+        <translation>clients=1 至 clients=100</translation>
     </message>
     <message>
         <source>clients=1 to clients=100, or value= followed by 1 to 100 bytes</source>
@@ -9420,7 +9416,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>clients=1 to clients=100, or each=1 to each=100</source>
-        <translation>clients=1 到 clients=100，或 each=1 到 each=100</translation>
+        <translation>clients=1 至 clients=100，或 each=1 至 each=100</translation>
     </message>
     <message>
         <source>killed %1</source>
@@ -9516,11 +9512,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>file operations until the crash: %1</source>
-        <translation>距崩溃还剩 %1 次文件操作</translation>
+        <translation>再执行 %1 次文件操作后崩溃</translation>
     </message>
     <message>
         <source>file operations until the power failure: %1</source>
-        <translation>距断电还剩 %1 次文件操作</translation>
+        <translation>再执行 %1 次文件操作后断电</translation>
     </message>
     <message>
         <source>swapped the disks of %1 and %2</source>
@@ -9600,7 +9596,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>the leader is expiring the session</source>
-        <translation>Leader 正在使该会话过期</translation>
+        <translation>Leader 正在将该会话置为过期</translation>
     </message>
     <message>
         <source>started client %1</source>
@@ -9631,8 +9627,8 @@ token (czxid) %4</source>
         <translation>已解冻客户端 %1</translation>
     </message>
     <message>
-        <source>%1 recipe at %2, clients: %3</source>
-        <translation>%2 上的 %1：%3 个客户端</translation>
+        <source>%1 recipe at %2 (clients: %3)</source>
+        <translation>典型应用 %1（路径 %2，%3 个客户端）</translation>
     </message>
     <message>
         <source>client %1 released the lock</source>
@@ -9663,7 +9659,7 @@ token (czxid) %4</source>
         <translation>连接丢失，结果未知</translation>
     </message>
     <message>
-        <source>failed, the request was never sent</source>
+        <source>failed; the request was never sent</source>
         <translation>失败，请求未发出</translation>
     </message>
     <message>
@@ -9839,7 +9835,7 @@ token (czxid) %4</source>
         <translation>只有 PROPOSAL、INFORM 和 WRITE 消息带有路径</translation>
     </message>
     <message>
-        <source>no matching hold exists</source>
+        <source>no matching hold rule exists</source>
         <translation>没有匹配的拦截规则</translation>
     </message>
     <message>
@@ -9848,7 +9844,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>no matching message is at the head of its connection&apos;s queue</source>
-        <translation>连接队首没有匹配的消息</translation>
+        <translation>各连接的队首均没有匹配的消息</translation>
     </message>
     <message>
         <source>no matching message is in flight</source>
@@ -9916,7 +9912,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>expected a port from 1 to 65535</source>
-        <translation>应为 1 到 65535 的端口</translation>
+        <translation>端口号应在 1 至 65535 之间</translation>
     </message>
     <message>
         <source>expected host:port without a URL scheme</source>
@@ -9951,8 +9947,8 @@ token (czxid) %4</source>
         <translation>客户端 %1 没有可释放的锁或 Leader 身份</translation>
     </message>
     <message>
-        <source>an external client can only be reset immediately, not after a byte count</source>
-        <translation>外部客户端只能立即重置，不支持按字节数延后</translation>
+        <source>an external client&apos;s connection can only be reset immediately, not after a given number of bytes</source>
+        <translation>外部客户端的连接只能立即重置，不能在传输指定字节数后重置</translation>
     </message>
     <message>
         <source>that connection number is already in use</source>
@@ -10012,7 +10008,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>port %1 is in use, and no higher port range is free</source>
-        <translation>端口 %1 已被占用，且没有更高的空闲端口段</translation>
+        <translation>端口 %1 已被占用，且其后没有空闲的端口段</translation>
     </message>
     <message>
         <source>port %1 is in use; the next free range is %2 to %3 (--client-port %4)</source>
@@ -10028,7 +10024,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>connection from %1 to node %2 refused: the node already has %3 connections</source>
-        <translation>节点 %2 拒绝了来自 %1 的连接：连接数已达 %3</translation>
+        <translation>节点 %2 拒绝了来自 %1 的连接：连接数已达 %3 个</translation>
     </message>
     <message>
         <source>connection from %1 to node %2 closed: %3</source>
@@ -10060,7 +10056,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>a local cluster does not support this command; it supports kill, restart, freeze, thaw, cut, heal, delay, reset, disk faults and clients</source>
-        <translation>本地集群不支持该命令；支持 kill、restart、freeze、thaw、cut、heal、delay、reset、磁盘故障和客户端命令</translation>
+        <translation>本地集群不支持该命令，仅支持 kill、restart、freeze、thaw、cut、heal、delay、reset 以及磁盘故障和客户端命令</translation>
     </message>
     <message>
         <source>a local cluster does not support this disk fault; use full, failing, slow, nofiles, ok or wipe</source>
@@ -10071,16 +10067,16 @@ token (czxid) %4</source>
         <translation>本地集群只支持固定延迟，不支持随机分布</translation>
     </message>
     <message>
-        <source>a local cluster can only reset a link immediately, not after a message count</source>
-        <translation>本地集群只能立即重置链路，不支持按消息数延后</translation>
+        <source>a local cluster can only reset a link immediately, not after a given number of messages</source>
+        <translation>本地集群只能立即重置链路，不能在传输指定数量的消息后重置</translation>
     </message>
     <message>
-        <source>a local cluster can only reset a client immediately, not after a byte count</source>
-        <translation>本地集群只能立即重置客户端，不支持按字节数延后</translation>
+        <source>a local cluster can only reset a client connection immediately, not after a given number of bytes</source>
+        <translation>本地集群只能立即重置客户端连接，不能在传输指定字节数后重置</translation>
     </message>
     <message>
         <source>cannot wipe the data of externally configured servers</source>
-        <translation>无法清除外部配置的服务器的数据</translation>
+        <translation>服务器由外部配置，无法清除其数据</translation>
     </message>
     <message>
         <source>%1 has not executed the command yet</source>
@@ -10120,7 +10116,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>cannot find %1 free ports between %2 and %3 for the servers</source>
-        <translation>在 %2 至 %3 之间找不到 %1 个空闲端口供服务器使用</translation>
+        <translation>无法在 %2 至 %3 范围内为服务器找到 %1 个空闲端口</translation>
     </message>
     <message>
         <source>the cluster was stopped on request</source>
@@ -10160,7 +10156,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>the cluster running in %1 has different members</source>
-        <translation>%1 中正在运行的集群成员与当前配置不同</translation>
+        <translation>%1 中已有集群在运行，但其成员与当前配置不同</translation>
     </message>
     <message>
         <source>the trace exceeds %1 MiB; further activity is not shown</source>
@@ -10180,11 +10176,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>a follower has a more recent history</source>
-        <translation>有 Follower 的历史比 Leader 的新</translation>
+        <translation>有 Follower 的事务历史领先于 Leader</translation>
     </message>
     <message>
         <source>a voter in the new configuration has a more recent history</source>
-        <translation>新配置中有投票节点的历史比 Leader 的新</translation>
+        <translation>新配置中有投票节点的事务历史领先于 Leader</translation>
     </message>
     <message>
         <source>the new configuration removes this leader</source>
@@ -10196,7 +10192,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>no quorum of followers within initLimit</source>
-        <translation>initLimit 内未与 Follower 形成多数派</translation>
+        <translation>未能在 initLimit 内与 Follower 形成多数派</translation>
     </message>
     <message>
         <source>no response from a quorum within syncLimit</source>
@@ -10224,7 +10220,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>this server&apos;s data differs from the leader&apos;s; requesting the leader&apos;s data</source>
-        <translation>本服务器的数据与 Leader 不一致，将请求 Leader 的数据</translation>
+        <translation>本服务器的数据与 Leader 不一致，正在向 Leader 请求数据</translation>
     </message>
     <message>
         <source>the leader belongs to another ensemble</source>
@@ -10240,7 +10236,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>unexpected %1 from the leader</source>
-        <translation>收到 Leader 发来的非预期 %1</translation>
+        <translation>意外收到 Leader 发来的 %1</translation>
     </message>
     <message>
         <source>out-of-order %1</source>
@@ -10276,7 +10272,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>received a transaction that is not newer than the last log entry</source>
-        <translation>收到的事务不晚于日志中的最后一个事务</translation>
+        <translation>收到的事务不比最后一条日志记录新</translation>
     </message>
     <message>
         <source>received a configuration that cannot be parsed</source>
@@ -10328,7 +10324,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>the reads queued before the client&apos;s write are too large</source>
-        <translation>该客户端排在写请求之前的读请求数据量过大</translation>
+        <translation>排在该客户端写请求之前的读请求数据量过大</translation>
     </message>
     <message>
         <source>the client&apos;s watches use too much memory</source>
@@ -10371,8 +10367,8 @@ token (czxid) %4</source>
         <translation>四字命令 %1</translation>
     </message>
     <message>
-        <source>the client has seen zxid %1, which is ahead of this server</source>
-        <translation>客户端已见过 zxid %1，领先于本服务器</translation>
+        <source>the client has seen zxid %1, which is newer than this server&apos;s last zxid</source>
+        <translation>客户端见过的 zxid %1 大于本服务器的最新 zxid</translation>
     </message>
     <message>
         <source>malformed request: %1</source>
@@ -10388,7 +10384,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>the AP store does not delete znodes automatically: another server may have just written to them</source>
-        <translation>AP 存储不支持自动删除 znode：其他服务器可能刚刚写入过</translation>
+        <translation>AP 存储不支持自动删除 znode：其他服务器可能刚写入过这些 znode</translation>
     </message>
     <message>
         <source>the AP store does not support version checks: the same check could succeed on both sides of a partition</source>
@@ -10400,7 +10396,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>the AP store does not support sync: no server is guaranteed to have the latest state</source>
-        <translation>AP 存储不支持 sync：无法保证任何服务器持有最新状态</translation>
+        <translation>AP 存储不支持 sync：没有哪台服务器能保证持有最新状态</translation>
     </message>
     <message>
         <source>the AP store does not support watches: servers see changes in different orders and may miss some</source>
@@ -10484,7 +10480,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>bit flip in %1 at byte %2</source>
-        <translation>%1 的第 %2 字节发生位翻转</translation>
+        <translation>%1 的第 %2 字节处发生位翻转</translation>
     </message>
     <message>
         <source>the last record of %1 appears truncated</source>
@@ -10551,7 +10547,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Record your actions (F9). Click again to save them as a scenario that reproduces this run.</source>
-        <translation>录制你的操作（F9）。再次单击可保存为场景文件，用于重现本次运行。</translation>
+        <translation>录制你的操作（F9）。再次单击可将这些操作保存为场景，用于重现本次运行。</translation>
     </message>
     <message>
         <source>A &amp;leader establishes its epoch</source>
@@ -10625,7 +10621,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Replay from here to the live state (Space)</source>
-        <translation>从此处回放到当前（空格键）</translation>
+        <translation>从此处回放至最新状态（空格键）</translation>
     </message>
     <message>
         <source>A local cluster runs in real time and cannot be paused</source>
@@ -10676,11 +10672,11 @@ token (czxid) %4</source>
     <name>PresetText</name>
     <message>
         <source>3 | 2, leader on the majori&amp;ty side</source>
-        <translation>3 | 2，Leader 在多数派(&amp;T)</translation>
+        <translation>3 | 2，Leader 在多数派一侧(&amp;T)</translation>
     </message>
     <message>
         <source>3 | 2, leader on the m&amp;inority side</source>
-        <translation>3 | 2，Leader 在少数派(&amp;I)</translation>
+        <translation>3 | 2，Leader 在少数派一侧(&amp;I)</translation>
     </message>
     <message>
         <source>4 | 1, leader isol&amp;ated</source>
@@ -10726,7 +10722,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>The limit of %1 clients has been reached.</source>
-        <translation>已达到 %1 个客户端的上限。</translation>
+        <translation>客户端数量已达上限（%1 个）。</translation>
     </message>
     <message>
         <source>Thaw %1</source>
@@ -10877,11 +10873,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Its session expired while the response was in flight, so its znode is gone.</source>
-        <translation>其会话在响应传输期间过期，对应的 znode 已被删除。</translation>
+        <translation>该客户端的会话在响应送达前已过期，对应的 znode 已被删除。</translation>
     </message>
     <message>
-        <source>Only a check of its fencing token, %1, can stop its writes.</source>
-        <translation>只有校验其 fencing token（%1）才能阻止它写入。</translation>
+        <source>Its writes can be stopped only by checking fencing token %1.</source>
+        <translation>只有校验 fencing token（%1），才能阻止该客户端写入。</translation>
     </message>
     <message>
         <source>%1 is the leader</source>
@@ -10890,11 +10886,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Its znode has the lowest sequence number. Its token is %1.</source>
-        <translation>其 znode 的序号最小，令牌为 %1。</translation>
+        <translation>该客户端的 znode 序号最小，令牌为 %1。</translation>
     </message>
     <message>
         <source>If it is partitioned, it may act as leader after another client takes over.</source>
-        <translation>如果发生网络分区，它可能在其他客户端接任后仍认为自己是 Leader。</translation>
+        <translation>如果发生网络分区，该客户端可能在其他客户端接任后仍以 Leader 身份工作。</translation>
     </message>
     <message>
         <source>%1 holds the lock</source>
@@ -10903,7 +10899,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>It first sends its token to the shared resource so that older tokens can be rejected.</source>
-        <translation>它会先向共享资源出示令牌，以便资源拒绝更旧的令牌。</translation>
+        <translation>该客户端先将令牌发送给共享资源，以便资源拒绝旧令牌。</translation>
     </message>
     <message>
         <source>%1 read the registry</source>
@@ -10916,7 +10912,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>It believes these instances are up: %1.</source>
-        <translation>它认为以下实例在线：%1。</translation>
+        <translation>该客户端认为以下实例在线：%1。</translation>
     </message>
     <message>
         <source>When the list changes, a watch fires and the client reads it again.</source>
@@ -10957,7 +10953,7 @@ token (czxid) %4</source>
         <translation>过期令牌被拒绝</translation>
     </message>
     <message>
-        <source>%1 wrote with token %2, but the resource has seen %3.</source>
+        <source>%1 wrote with token %2, but the resource has seen token %3.</source>
         <comment>a client</comment>
         <translation>%1 使用令牌 %2 写入，但共享资源已收到过令牌 %3。</translation>
     </message>
@@ -10975,17 +10971,17 @@ token (czxid) %4</source>
         <translation>%1 使用令牌 %2 写入，共享资源尚未收到更大的令牌。</translation>
     </message>
     <message>
-        <source>The next holder has not written yet, so fencing cannot detect the lost lock.</source>
-        <translation>下一个持有者尚未写入，因此 fencing 无法发现锁已失效。</translation>
+        <source>The next holder has not written yet, so fencing cannot tell the lock was lost.</source>
+        <translation>锁的下一个持有者尚未写入，因此 fencing 无法发现原有的锁已失效。</translation>
     </message>
     <message>
         <source>Newer data overwritten</source>
         <translation>较新的数据被覆盖</translation>
     </message>
     <message>
-        <source>%1 wrote with token %2 after the resource had seen %3.</source>
+        <source>%1 wrote with token %2 after the resource had seen token %3.</source>
         <comment>a client</comment>
-        <translation>%1 使用令牌 %2 写入，而共享资源已收到过令牌 %3。</translation>
+        <translation>%1 使用令牌 %2 写入，而共享资源此前已收到过令牌 %3。</translation>
     </message>
     <message>
         <source>Both clients believe they hold the lock. Fencing would reject the old token.</source>
@@ -11005,8 +11001,8 @@ token (czxid) %4</source>
         <translation>服务器不受影响。</translation>
     </message>
     <message>
-        <source>It sends no heartbeats, so a serving leader will expire its session.</source>
-        <translation>该客户端不再发送心跳，只要 Leader 正常服务，其会话就会过期。</translation>
+        <source>It sends no heartbeats, so an active leader will expire its session.</source>
+        <translation>该客户端不再发送心跳，只要 Leader 正常工作，会话就会过期。</translation>
     </message>
     <message>
         <source>%1 crashed</source>
@@ -11019,7 +11015,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Its ephemeral znodes remain until a leader expires its session.</source>
-        <translation>其临时节点会保留到 Leader 判定会话过期为止。</translation>
+        <translation>该客户端的临时节点会一直保留，直到 Leader 判定会话过期。</translation>
     </message>
     <message>
         <source>The ensemble cannot tell a crash from a slow network.</source>
@@ -11036,7 +11032,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>It is unaware of what happened while it was frozen.</source>
-        <translation>它尚不知道冻结期间发生的变化。</translation>
+        <translation>该客户端尚未察觉冻结期间发生的变化。</translation>
     </message>
     <message>
         <source>%1 is isolated</source>
@@ -11055,15 +11051,15 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>It can use any server that it can still reach.</source>
-        <translation>它仍可使用任何可达的服务器。</translation>
+        <translation>该客户端仍可使用任何可达的服务器。</translation>
     </message>
     <message>
-        <source>If this outlasts its session timeout, the leader expires the session.</source>
-        <translation>如果持续时间超过会话超时，Leader 会判定其会话过期。</translation>
+        <source>If the fault outlasts the session timeout, the session expires.</source>
+        <translation>如果故障持续时间超过会话超时时间，Leader 会判定会话过期。</translation>
     </message>
     <message>
         <source>To keep its session, it must reach a server that is in contact with the leader.</source>
-        <translation>要保持会话，它必须连接到能与 Leader 通信的服务器。</translation>
+        <translation>要保持会话，客户端所连接的服务器必须能与 Leader 通信。</translation>
     </message>
     <message>
         <source>%1 has a slow link</source>
@@ -11079,7 +11075,7 @@ token (czxid) %4</source>
         <translation>客户端无法区分网络缓慢和服务器缓慢。</translation>
     </message>
     <message>
-        <source>%1 has a normal link again</source>
+        <source>%1&apos;s link is back to normal</source>
         <comment>a client</comment>
         <translation>%1 的链路已恢复</translation>
     </message>
@@ -11159,8 +11155,8 @@ token (czxid) %4</source>
         <translation>显示代码</translation>
     </message>
     <message>
-        <source>This recipe adds clients to the current run. They write under %1.</source>
-        <translation>此应用会向当前运行添加客户端，并在 %1 下写入数据。</translation>
+        <source>This recipe adds clients to the current run. These clients write under %1.</source>
+        <translation>此应用会在本次运行中添加客户端，这些客户端将在 %1 下写入数据。</translation>
     </message>
     <message numerus="yes">
         <source>Paused. %n client(s) still connecting.</source>
@@ -11177,7 +11173,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Locks, leader election and service discovery rely on sessions, ephemeral znodes and totally ordered writes. A ZAB ensemble provides all three.</source>
-        <translation>分布式锁、Leader 选举和服务发现依赖会话、临时节点和写入的全局顺序。ZAB 集群同时具备这三点。</translation>
+        <translation>分布式锁、Leader 选举和服务发现依赖会话、临时节点和全局有序的写入。ZAB 集群支持这三项特性。</translation>
     </message>
     <message>
         <source>Start a 3-node ZAB ensemble</source>
@@ -11247,7 +11243,7 @@ token (czxid) %4</source>
         <translation>消费者</translation>
     </message>
     <message>
-        <source>No services are registered yet. Services that any program registers appear here automatically.</source>
+        <source>No services are registered yet. Services registered by any program appear here automatically.</source>
         <translation>尚无已注册的服务。任何程序注册的服务都会自动显示在这里。</translation>
     </message>
     <message>
@@ -11337,7 +11333,7 @@ token (czxid) %4</source>
         <translation>修改(&amp;H)...</translation>
     </message>
     <message>
-        <source>Click Allow changes to edit.</source>
+        <source>To edit, click Allow changes.</source>
         <translation>单击“允许修改”后才能编辑。</translation>
     </message>
     <message>
@@ -11373,8 +11369,8 @@ token (czxid) %4</source>
         <translation>未连接。连接到服务器后将加载 %1。</translation>
     </message>
     <message>
-        <source>Sign in as a user who has permission in the ACL.</source>
-        <translation>请以 ACL 授权的用户登录。</translation>
+        <source>Sign in as a user authorized by the ACL.</source>
+        <translation>请使用 ACL 中已授权的用户登录。</translation>
     </message>
     <message>
         <source>Cannot read %1: %2. %3</source>
@@ -11386,18 +11382,18 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>The path exceeds the limit of %1 levels.</source>
-        <translation>路径超过了 %1 层的上限。</translation>
+        <translation>路径层级超过上限（%1 层）。</translation>
     </message>
     <message>
         <source>Znode %1 does not exist. Its nearest existing ancestor is %2.</source>
-        <translation>znode %1 不存在。最近的已存在祖先节点是 %2。</translation>
+        <translation>znode %1 不存在。现存的最近一级祖先节点是 %2。</translation>
     </message>
     <message>
         <source>Cannot list the children of %1: %2.</source>
         <translation>无法列出 %1 的子节点：%2。</translation>
     </message>
     <message>
-        <source>Waiting for a server. If none responds within ten seconds, your changes remain unsaved.</source>
+        <source>Waiting for a server. If none responds within ten seconds, your changes will not be saved.</source>
         <translation>正在等待服务器。如果十秒内没有响应，修改将不会保存。</translation>
     </message>
     <message>
@@ -11473,7 +11469,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Node to compare with the one above</source>
-        <translation>与上方节点进行比较的节点</translation>
+        <translation>选择要与上方节点比较的节点</translation>
     </message>
     <message>
         <source>Previous difference</source>
@@ -11538,7 +11534,7 @@ token (czxid) %4</source>
     <message numerus="yes">
         <source>%n znode(s) differ between the two nodes</source>
         <translation>
-            <numerusform>两个节点有 %n 个 znode 不同</numerusform>
+            <numerusform>两个节点之间有 %n 个 znode 存在差异</numerusform>
         </translation>
     </message>
 </context>
@@ -11691,11 +11687,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>&amp;Continue saved run...</source>
-        <translation>继续已保存的运行(&amp;C)...</translation>
+        <translation>从保存处继续运行(&amp;C)...</translation>
     </message>
     <message>
         <source>Replay a saved run and pause where it was saved</source>
-        <translation>重放已保存的运行，并在保存的位置暂停</translation>
+        <translation>重放已保存的运行记录，并在保存的位置暂停</translation>
     </message>
     <message>
         <source>Open re&amp;cent</source>
@@ -11711,11 +11707,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>&amp;Save run...</source>
-        <translation>保存运行(&amp;S)...</translation>
+        <translation>保存运行记录(&amp;S)...</translation>
     </message>
     <message>
-        <source>Save the seed and commands as a scenario file that replays the run up to now</source>
-        <translation>将种子和命令保存为场景文件，可重放到当前时刻</translation>
+        <source>Save the seed and commands as a scenario file that replays the run up to this point</source>
+        <translation>将种子和命令保存为场景文件，用于重放截至目前的运行过程</translation>
     </message>
     <message>
         <source>Export &amp;zoo.cfg files...</source>
@@ -11767,7 +11763,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Cannot start profile</source>
-        <translation>无法启动配置方案</translation>
+        <translation>无法按配置方案启动集群</translation>
     </message>
     <message>
         <source>Select an empty folder for the zoo.cfg files</source>
@@ -11793,7 +11789,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Continue saved run</source>
-        <translation>继续已保存的运行</translation>
+        <translation>从保存处继续运行</translation>
     </message>
     <message>
         <source>Play from the start</source>
@@ -11809,7 +11805,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>The run on the Explore tab will be lost. The comparison is not affected. You can save the run as a scenario file and replay it later.</source>
-        <translation>“探索”页中的运行将会丢失，对比结果不受影响。可以先将运行保存为场景文件，以便之后重放。</translation>
+        <translation>“探索”页的运行记录将会丢失，对比结果不受影响。可以先将运行记录保存为场景文件，以便之后重放。</translation>
     </message>
     <message>
         <source>, </source>
@@ -11843,7 +11839,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>This run will be lost. You can save it as a scenario file and replay it later.</source>
-        <translation>当前运行将会丢失。可以先将其保存为场景文件，以便之后重放。</translation>
+        <translation>当前运行记录将会丢失。可以先保存为场景文件，以便之后重放。</translation>
     </message>
     <message>
         <source>&amp;End without saving</source>
@@ -11977,7 +11973,7 @@ token (czxid) %4</source>
         <translation>违反不变式</translation>
     </message>
     <message>
-        <source>If unchecked, runs at the current speed</source>
+        <source>If unchecked, the simulation runs at the current speed</source>
         <translation>未勾选时按当前速度运行</translation>
     </message>
     <message>
@@ -11997,8 +11993,8 @@ token (czxid) %4</source>
         <translation>请按 epoch:计数器 的格式输入 zxid，例如 1:5。</translation>
     </message>
     <message>
-        <source>Enter a time such as 12s or 2500ms that is later than the current time (%1).</source>
-        <translation>请输入晚于当前时间（%1）的时间，例如 12s 或 2500ms。</translation>
+        <source>Enter a time later than the current time (%1), in a format such as 12s or 2500ms.</source>
+        <translation>输入的时间必须晚于当前时间（%1），格式如 12s 或 2500ms。</translation>
     </message>
 </context>
 <context>
@@ -12083,7 +12079,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>short writes</source>
-        <translation>短写（先只写一半）</translation>
+        <translation>短写（每次只写一半）</translation>
     </message>
     <message>
         <source>slow: %1 ms/event</source>
@@ -12103,7 +12099,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1→%2 held: %3</source>
-        <translation>%1→%2 拦截 %3</translation>
+        <translation>%1→%2 已拦截 %3 条</translation>
     </message>
     <message>
         <source>%1→%2 +%3 ms</source>
@@ -12147,7 +12143,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>pings followers and checks for a quorum</source>
-        <translation>向 Follower 发送心跳，并检查是否仍有多数派</translation>
+        <translation>向 Follower 发送心跳，并检查是否仍有多数派支持</translation>
     </message>
     <message>
         <source>times out waiting for the leader (syncLimit)</source>
@@ -12195,7 +12191,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Node %1 is frozen. It processes nothing, and the other nodes are not notified.</source>
-        <translation>节点 %1 已冻结，不处理任何读写，其他节点也不会收到通知。</translation>
+        <translation>节点 %1 已冻结，不再处理任何事件，其他节点也不会收到通知。</translation>
     </message>
     <message>
         <source>Node %1 is the leader in epoch %2. Its last zxid is %3.</source>
@@ -12206,7 +12202,7 @@ token (czxid) %4</source>
         <translation>节点 %1 在 epoch %3 中跟随节点 %2，最新 zxid 为 %4。</translation>
     </message>
     <message>
-        <source>Node %1 is LOOKING in election round %2 and votes for node %3 (last zxid %4).</source>
+        <source>Node %1 is LOOKING in election round %2 and is voting for node %3 (last zxid %4).</source>
         <translation>节点 %1 处于 LOOKING 状态（第 %2 轮选举），投票给节点 %3（最新 zxid 为 %4）。</translation>
     </message>
     <message>
@@ -12235,11 +12231,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Votes for node %1 (last zxid %2): %3 (quorum)</source>
-        <translation>投给节点 %1（最新 zxid %2）：%3，已形成多数派</translation>
+        <translation>节点 %1（最新 zxid 为 %2）的得票来自：%3（已形成多数派）</translation>
     </message>
     <message>
         <source>Votes for node %1 (last zxid %2): %3 (no quorum)</source>
-        <translation>投给节点 %1（最新 zxid %2）：%3，未形成多数派</translation>
+        <translation>节点 %1（最新 zxid 为 %2）的得票来自：%3（未形成多数派）</translation>
     </message>
     <message>
         <source>Data tree digest: %1</source>
@@ -12258,8 +12254,8 @@ token (czxid) %4</source>
         <translation>%1 ms 前发出。</translation>
     </message>
     <message>
-        <source>Blocked by a cut link or a hold. Delivery resumes when the fault is cleared.</source>
-        <translation>链路被切断或消息被拦截，解除后将继续投递。</translation>
+        <source>This message is held or its link is cut. Delivery resumes when the fault is cleared.</source>
+        <translation>该消息已被拦截，或所在链路已切断。故障清除后将继续投递。</translation>
     </message>
     <message>
         <source>Waiting for manual delivery.</source>
@@ -12283,7 +12279,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Leader has ACKs from: %1</source>
-        <translation>Leader 已收到 ACK 的节点：%1</translation>
+        <translation>Leader 已收到以下节点的 ACK：%1</translation>
     </message>
     <message>
         <source>Commit latency: %1</source>
@@ -12318,7 +12314,7 @@ token (czxid) %4</source>
         <translation>此分区已形成多数派，且 Leader 正常服务，写入可以提交。</translation>
     </message>
     <message>
-        <source>This side has a quorum but no active leader yet. Clients wait until one is elected.</source>
+        <source>This side has a quorum but no active leader yet. Clients wait until a leader is elected.</source>
         <translation>此分区已形成多数派，但尚无 Leader 提供服务。客户端需等待选举完成。</translation>
     </message>
     <message>
@@ -12327,7 +12323,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>The nodes on this side have not yet detected the loss of quorum. They still accept writes but cannot commit them.</source>
-        <translation>此分区的节点尚未发现已失去多数派，仍会接受写入，但无法提交。</translation>
+        <translation>此分区的节点尚未察觉自己已不构成多数派，仍会接受写请求，但无法提交。</translation>
     </message>
     <message>
         <source>This side has no quorum. It serves reads from local data, which may be stale.</source>
@@ -12610,7 +12606,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1, timeout %2 ms. The leader expires the session at the first tick after the timeout.</source>
-        <translation>%1，超时时间 %2 ms。超时后，Leader 会在下一个 tick 使会话过期。</translation>
+        <translation>%1，超时时间为 %2 ms。超时后，Leader 会在下一个 tick 判定会话过期。</translation>
     </message>
     <message>
         <source>Client</source>
@@ -12735,7 +12731,7 @@ token (czxid) %4</source>
         <translation>暂无会话。客户端连接后将显示在此处。</translation>
     </message>
     <message numerus="yes">
-        <source>%n session(s). Ephemerals are tied to the session, not to the connection.</source>
+        <source>%n session(s). Ephemeral znodes belong to the session, not the connection.</source>
         <translation>
             <numerusform>%n 个会话。临时节点的生命周期取决于会话，而非连接。</numerusform>
         </translation>
@@ -12758,7 +12754,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Only the client that opened the session can close it.</source>
-        <translation>只有创建此会话的客户端才能关闭它。</translation>
+        <translation>此会话只能由创建它的客户端关闭。</translation>
     </message>
 </context>
 <context>
@@ -12777,7 +12773,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>&amp;Ask before ending an unsaved run</source>
-        <translation>结束未保存的运行前先询问(&amp;A)</translation>
+        <translation>结束运行前，如未保存则询问(&amp;A)</translation>
     </message>
     <message>
         <source>Settings</source>
@@ -12792,8 +12788,8 @@ token (czxid) %4</source>
         <translation>首个客户端端口</translation>
     </message>
     <message>
-        <source>Client port of node 1 in the next ensemble. Other nodes use consecutive ports. --client-port overrides this.</source>
-        <translation>下一个集群中节点 1 的客户端端口，其余节点依次递增。--client-port 可覆盖此设置。</translation>
+        <source>Client port for node 1 of the next ensemble you start. The other nodes use consecutive ports. The --client-port option overrides this setting.</source>
+        <translation>下次启动集群时节点 1 使用的客户端端口，其余节点的端口依次递增。--client-port 选项优先于此设置。</translation>
     </message>
     <message>
         <source>&amp;Theme</source>
@@ -12848,7 +12844,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Cut or heal the selected link, or all of a node&apos;s links</source>
-        <translation>切断或恢复所选链路，或所选节点的所有链路</translation>
+        <translation>切断或恢复所选链路（选中节点时为该节点的所有链路）</translation>
     </message>
     <message>
         <source>+, -, 0</source>
@@ -12940,7 +12936,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Widen or narrow the cells, follow the latest entry</source>
-        <translation>加宽或缩窄单元格、跟随最新条目</translation>
+        <translation>加宽或缩窄单元格、跟随最新日志条目</translation>
     </message>
     <message>
         <source>Timeline</source>
@@ -13043,7 +13039,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>ZooKeeper does not verify the password at sign-in. An incorrect password grants no access.</source>
-        <translation>ZooKeeper 不会在登录时校验密码，但密码错误时不会获得任何权限。</translation>
+        <translation>ZooKeeper 不会在登录时校验密码。密码错误也能登录，但不会获得任何权限。</translation>
     </message>
     <message>
         <source>&amp;User</source>
@@ -13163,8 +13159,8 @@ token (czxid) %4</source>
         <translation>自定义集群...</translation>
     </message>
     <message>
-        <source>3 nodes tolerate 1 crash, 5 tolerate 2, 7 tolerate 3.</source>
-        <translation>3 个节点可容忍 1 个故障，5 个容忍 2 个，7 个容忍 3 个。</translation>
+        <source>3, 5 or 7 nodes tolerate 1, 2 or 3 crashes, respectively.</source>
+        <translation>3、5、7 个节点分别可容忍 1、2、3 个节点崩溃。</translation>
     </message>
     <message>
         <source>Compare</source>
@@ -13219,12 +13215,12 @@ token (czxid) %4</source>
         <translation>找到 %1 项</translation>
     </message>
     <message>
-        <source>Lessons have a question mark, demos a triangle.</source>
+        <source>Question marks indicate lessons; triangles, demos.</source>
         <translation>问号表示课程，三角形表示演示。</translation>
     </message>
     <message>
         <source>Watch the answer play out.</source>
-        <translation>通过模拟演示给出答案。</translation>
+        <translation>观看模拟演示，了解答案。</translation>
     </message>
     <message>
         <source>Predict, try it, and learn why.</source>
@@ -13233,7 +13229,7 @@ token (czxid) %4</source>
     <message numerus="yes">
         <source>%1 of %n lesson(s) done</source>
         <translation>
-            <numerusform>%n 节课程，完成 %1 节</numerusform>
+            <numerusform>已完成 %1 节课程（共 %n 节）</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -13280,7 +13276,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>The leader, node %1, can reach only %2. Writes cannot commit.</source>
-        <translation>Leader（节点 %1）只能连通 %2，写入无法提交。</translation>
+        <translation>Leader（节点 %1）只能访问 %2，写入无法提交。</translation>
     </message>
     <message>
         <source>Node %1 is elected and will accept writes once a quorum syncs.</source>
@@ -13303,14 +13299,14 @@ token (czxid) %4</source>
         <translation>无法写入：没有正在运行的节点。</translation>
     </message>
     <message numerus="yes">
-        <source>Writes are unavailable: each needs %n node(s).</source>
+        <source>Writes are unavailable: a write needs %n node(s).</source>
         <translation>
-            <numerusform>无法写入：至少需要 %n 个节点。</numerusform>
+            <numerusform>无法写入：每次写入至少需要 %n 个节点。</numerusform>
         </translation>
     </message>
     <message>
         <source>Nodes %1 accept writes. Each write needs %2 of them.</source>
-        <translation>节点 %1 可以接受写入，每次写入需要其中 %2 个参与。</translation>
+        <translation>节点 %1 可以接受写入，每次写入需要其中 %2 个节点参与。</translation>
     </message>
     <message>
         <source>Node %1 accepts writes on its own.</source>
@@ -13337,16 +13333,16 @@ token (czxid) %4</source>
         <translation>无法写入：相互连通的节点未形成多数派。</translation>
     </message>
     <message>
-        <source>Writes are unavailable: no %1 nodes can reach each other.</source>
-        <translation>无法写入：相互连通的节点不足 %1 个。</translation>
+        <source>Writes are unavailable: fewer than %1 nodes can communicate.</source>
+        <translation>无法写入：能相互通信的节点不足 %1 个。</translation>
     </message>
     <message>
         <source>%1 of %2 nodes (no quorum)</source>
-        <translation>%2 个节点中的 %1 个（未形成多数派）</translation>
+        <translation>%1 个节点（共 %2 个，未形成多数派）</translation>
     </message>
     <message>
         <source>%1 of %2 nodes (quorum is %3)</source>
-        <translation>%2 个节点中的 %1 个（法定人数为 %3）</translation>
+        <translation>%1 个节点（共 %2 个，多数派需 %3 个）</translation>
     </message>
 </context>
 <context>
@@ -13364,8 +13360,8 @@ token (czxid) %4</source>
         <translation>读法定人数(&amp;R)</translation>
     </message>
     <message>
-        <source>A read returns the newest value among this many nodes. Scenario option: r=</source>
-        <translation>每次读取查询的节点数，返回其中最新的值。场景选项：r=</translation>
+        <source>The number of nodes that a read queries. The read returns the newest value found. Scenario option: r=</source>
+        <translation>每次读取需查询的节点数。读取结果取这些节点中最新的值。场景选项：r=</translation>
     </message>
     <message>
         <source>Wr&amp;ite quorum</source>
@@ -13373,7 +13369,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>A write is acknowledged once this many nodes have it on disk. If both quorums are 1, each node responds independently. Scenario option: w=</source>
-        <translation>写入需在此数量的节点上落盘后才会确认。读写法定人数都为 1 时，各节点独立响应。场景选项：w=</translation>
+        <translation>确认写入前需完成落盘的节点数。读写法定人数都为 1 时，各节点独立响应。场景选项：w=</translation>
     </message>
     <message>
         <source>&amp;Hinted handoff</source>
@@ -13412,7 +13408,7 @@ token (czxid) %4</source>
         <translation>墓碑保留时间(&amp;G)</translation>
     </message>
     <message>
-        <source>How long tombstones are kept. A node that is unreachable for longer can resurrect deleted data. With 0ms, a tombstone is kept until every node has it. Scenario option: grace=</source>
+        <source>How long tombstones are kept. A node that is unreachable for longer than this can resurrect deleted data. If set to 0ms, a tombstone is kept until every node has it. Scenario option: grace=</source>
         <translation>删除标记（墓碑）的保留时间。节点失联超过此时间，已删除的数据可能复活。设为 0ms 时，墓碑会保留到所有节点都收到为止。场景选项：grace=</translation>
     </message>
     <message>
@@ -13427,8 +13423,8 @@ token (czxid) %4</source>
         <translation>无法读取 %1：%2。</translation>
     </message>
     <message>
-        <source>The subtree is too large. Its paths exceed the limit of %1 MiB.</source>
-        <translation>子树过大，其路径总大小超过了 %1 MiB 的上限。</translation>
+        <source>The subtree is too large. The total size of its paths exceeds the limit of %1 MiB.</source>
+        <translation>子树过大，路径总大小超过上限（%1 MiB）。</translation>
     </message>
 </context>
 <context>
@@ -13490,12 +13486,12 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>This subtree cannot be moved atomically. A move supports at most 250 znodes, all of which must be persistent and have the open ACL. Duplicate the subtree and delete the original instead.</source>
-        <translation>无法原子地移动该子树。一次最多移动 250 个 znode，且必须都是持久节点并使用开放 ACL。请改为先复制，再删除原子树。</translation>
+        <translation>无法以原子方式移动该子树。一次最多可移动 250 个 znode，且必须都是使用开放 ACL 的持久节点。请改为先复制子树，再删除源子树。</translation>
     </message>
     <message numerus="yes">
         <source>%n znode(s) will be moved atomically in one transaction, with new zxids and versions.</source>
         <translation>
-            <numerusform>将在一个事务中原子地移动 %n 个 znode，并生成新的 zxid 和版本号。</numerusform>
+            <numerusform>将在同一个事务中以原子方式移动 %n 个 znode，并重新生成 zxid 和版本号。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -13584,7 +13580,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Clients that believed they held the lock. Where two bars overlap, one client was wrong.</source>
-        <translation>认为自己持有锁的客户端。两个时间条重叠时，说明其中一个客户端判断有误。</translation>
+        <translation>显示哪些客户端认为自己持有锁。两个时间条重叠，说明其中一个客户端判断有误。</translation>
     </message>
     <message>
         <source>%1, since %2</source>
@@ -13705,15 +13701,15 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Go to the cause of the selected event (Ctrl+Left)</source>
-        <translation>跳转到所选事件的原因（Ctrl+Left）</translation>
+        <translation>跳转到所选事件的起因（Ctrl+Left）</translation>
     </message>
     <message>
         <source>Go to the effect of the selected event (Ctrl+Right)</source>
-        <translation>跳转到所选事件的结果（Ctrl+Right）</translation>
+        <translation>跳转到所选事件引发的事件（Ctrl+Right）</translation>
     </message>
     <message>
         <source>Click an event to see what caused it.</source>
-        <translation>点击事件可查看其原因。</translation>
+        <translation>单击事件可查看其起因。</translation>
     </message>
 </context>
 <context>
@@ -13760,7 +13756,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 relative to the selected event</source>
-        <translation>相对于所选事件 %1</translation>
+        <translation>与所选事件的时间差：%1</translation>
     </message>
     <message>
         <source>session 0x%1</source>
@@ -14013,7 +14009,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Slow syncs (20× slower)</source>
-        <translation>刷盘缓慢（耗时 20 倍）</translation>
+        <translation>刷盘缓慢（耗时增至 20 倍）</translation>
     </message>
     <message>
         <source>Repair</source>
@@ -14233,7 +14229,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>link %1-&gt;%2 stalled until %3</source>
-        <translation>链路 %1-&gt;%2 阻塞至 %3</translation>
+        <translation>链路 %1-&gt;%2 将阻塞至 %3</translation>
     </message>
     <message>
         <source>connected to %1</source>
@@ -14261,7 +14257,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 for a new ballot</source>
-        <translation>%1，请求以新的提案编号发起提案</translation>
+        <translation>%1，请求使用新的提案编号</translation>
     </message>
     <message>
         <source>%1, accepted value unreadable</source>
@@ -14272,7 +14268,7 @@ token (czxid) %4</source>
         <translation>%1，已承诺提案编号 %2</translation>
     </message>
     <message>
-        <source>%1, previously accepted &quot;%2&quot; in %3</source>
+        <source>%1, previously accepted &quot;%2&quot; in ballot %3</source>
         <translation>%1，曾接受“%2”（提案编号 %3）</translation>
     </message>
     <message>
@@ -14316,11 +14312,11 @@ token (czxid) %4</source>
         <translation>已落盘：%1</translation>
     </message>
     <message>
-        <source>truncated its log to %1</source>
-        <translation>日志已截断至 %1</translation>
+        <source>truncated its log to zxid %1</source>
+        <translation>日志已截断至 zxid %1</translation>
     </message>
     <message>
-        <source>persisted a snapshot at %1</source>
+        <source>persisted a snapshot at zxid %1</source>
         <translation>快照已落盘（zxid %1）</translation>
     </message>
     <message>
@@ -14332,7 +14328,7 @@ token (czxid) %4</source>
         <translation>已落盘：currentEpoch %1</translation>
     </message>
     <message>
-        <source>started a snapshot at %1</source>
+        <source>started a snapshot at zxid %1</source>
         <translation>开始保存快照（zxid %1）</translation>
     </message>
     <message>
@@ -14341,11 +14337,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>recovered its log up to %1</source>
-        <translation>已将日志恢复至 %1</translation>
+        <translation>已将日志恢复至 zxid %1</translation>
     </message>
     <message>
         <source>%1, starting from the snapshot at %2</source>
-        <translation>%1，起点为快照 %2</translation>
+        <translation>%1，从 zxid %2 的快照开始</translation>
     </message>
     <message>
         <source>%1, discarded a torn record</source>
@@ -14457,7 +14453,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>sent TRUNC to %1 at %2</source>
-        <translation>向 %1 发送 TRUNC，截断至 %2</translation>
+        <translation>向 %1 发送 TRUNC，截断至 zxid %2</translation>
     </message>
     <message>
         <source>sent SNAP to %1 at %2</source>
@@ -14490,11 +14486,11 @@ token (czxid) %4</source>
         <translation>应用 %1</translation>
     </message>
     <message>
-        <source>reset its tree to %1</source>
-        <translation>数据树已重置到 %1</translation>
+        <source>reset its tree to zxid %1</source>
+        <translation>数据树已重置到 zxid %1</translation>
     </message>
     <message>
-        <source>started serving clients at %1</source>
+        <source>started serving clients at zxid %1</source>
         <translation>开始对外服务（zxid %1）</translation>
     </message>
     <message>
@@ -14538,7 +14534,7 @@ token (czxid) %4</source>
         <translation>接受“%1”（提案编号 %2）</translation>
     </message>
     <message>
-        <source>completed a quorum: &quot;%1&quot; is chosen, accepted in ballot %2 by %3</source>
+        <source>completed a quorum: &quot;%1&quot; is chosen (accepted in ballot %2 by %3)</source>
         <translation>形成多数派：%3 已接受编号为 %2 的提案，“%1”被选定</translation>
     </message>
     <message>
@@ -14571,7 +14567,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>purged the tombstone for %1</source>
-        <translation>已清除墓碑：%1</translation>
+        <translation>已清除 %1 的墓碑标记</translation>
     </message>
     <message>
         <source>found no znodes on disk</source>
@@ -14585,7 +14581,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>cannot reach node %1; storing writes for it (hinted handoff)</source>
-        <translation>节点 %1 不可达，为其暂存写入（Hinted Handoff）</translation>
+        <translation>节点 %1 不可达，正在暂存发往该节点的写入（Hinted Handoff）</translation>
     </message>
     <message numerus="yes">
         <source>can reach node %1 again; replaying %n write(s) (hinted handoff)</source>
@@ -14622,12 +14618,12 @@ token (czxid) %4</source>
         <translation>%1 请求 %2 %3</translation>
     </message>
     <message>
-        <source>%1 got %2 for %3 at %4</source>
+        <source>%1 got %2 for %3 (zxid %4)</source>
         <translation>%1 的 %3 请求返回 %2（zxid %4）</translation>
     </message>
     <message>
         <source>%1 requested %2, which is not implemented (error -6)</source>
-        <translation>%1 请求了未实现的 %2（错误 -6）</translation>
+        <translation>%1 请求的 %2 操作尚未实现（错误码 -6）</translation>
     </message>
     <message>
         <source>%1 has superuser access</source>
@@ -14638,7 +14634,7 @@ token (czxid) %4</source>
         <translation>%1 已通过认证</translation>
     </message>
     <message>
-        <source>%1 received a response: %2 at %3</source>
+        <source>%1 received a response: %2 (zxid %3)</source>
         <translation>%1 收到响应：%2（zxid %3）</translation>
     </message>
     <message>
@@ -14687,7 +14683,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 restored its watch on %2 (last seen zxid %3)</source>
-        <translation>%1 恢复了 %2 上的 Watch（已见 zxid %3）</translation>
+        <translation>%1 恢复了 %2 上的 Watch（最后见到的 zxid 为 %3）</translation>
     </message>
     <message>
         <source>client %1 is no longer cut off or delayed</source>
@@ -14779,15 +14775,15 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>client %1 was fenced off: token %2 is older than %3</source>
-        <translation>客户端 %1 的写入被 Fencing 拒绝：令牌 %2 早于 %3</translation>
+        <translation>客户端 %1 的写入被 Fencing 机制拒绝：令牌 %2 小于令牌 %3</translation>
     </message>
     <message>
         <source>client %1 wrote to the shared resource with token %2</source>
         <translation>客户端 %1 使用令牌 %2 写入共享资源</translation>
     </message>
     <message>
-        <source>client %1 wrote to the shared resource with stale token %2, overwriting the write with token %3</source>
-        <translation>客户端 %1 使用过期令牌 %2 写入共享资源，覆盖了令牌 %3 写入的内容</translation>
+        <source>client %1 wrote to the shared resource with stale token %2, overwriting data written with token %3</source>
+        <translation>客户端 %1 使用过期令牌 %2 写入共享资源，覆盖了此前使用令牌 %3 写入的数据</translation>
     </message>
     <message>
         <source>client %1 was thawed</source>
@@ -14868,7 +14864,7 @@ token (czxid) %4</source>
     <message numerus="yes">
         <source>↓ %n below</source>
         <translation>
-            <numerusform>↓ 子树中 %n 处</numerusform>
+            <numerusform>↓ 下级 %n 处差异</numerusform>
         </translation>
     </message>
     <message>
@@ -15107,7 +15103,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Toggle the spotlight on the selection</source>
-        <translation>打开或关闭对所选对象的聚光效果</translation>
+        <translation>开启或关闭所选对象的聚光灯效果</translation>
     </message>
     <message>
         <source>Show keyboard shortcuts</source>
@@ -15201,7 +15197,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>不变式</translation>
     </message>
     <message>
-        <source>The checked invariants and any violations</source>
+        <source>Invariant checks and any violations</source>
         <translation>各项不变式的检查结果</translation>
     </message>
     <message>
@@ -15221,8 +15217,8 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>各接受者已承诺和已接受的提案</translation>
     </message>
     <message>
-        <source>In an AP store, each node has its own data. Use a client to read it.</source>
-        <translation>AP 存储中各节点的数据相互独立，请通过客户端读取。</translation>
+        <source>In an AP store, each node has its own data. Use a client to read the data.</source>
+        <translation>AP 存储中各节点分别保存自己的数据，请通过客户端读取。</translation>
     </message>
     <message>
         <source>Server logs</source>
@@ -15269,7 +15265,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
     <message>
         <source>%1: stopped after %2 of %3 steps. The request in flight may still be applied.</source>
-        <translation>%1：已停止，已完成 %2 步（共 %3 步）。已发出的请求仍可能生效。</translation>
+        <translation>%1：已在完成 %2 步后停止（共 %3 步）。已发出的请求仍可能生效。</translation>
     </message>
 </context>
 <context>
@@ -15300,7 +15296,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
     <message>
         <source>This client is running a recipe and does not accept requests. Use the Recipes tab to control the client.</source>
-        <translation>该客户端正在运行典型应用，不接受请求。请在“典型应用”标签页中操作。</translation>
+        <translation>该客户端正在运行典型应用，无法手动发送请求。请在“典型应用”标签页中控制该客户端。</translation>
     </message>
     <message>
         <source>This client is frozen.</source>
@@ -15593,8 +15589,8 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>导出的 znode (*.json)</translation>
     </message>
     <message>
-        <source>Export canceled, but %1 may still be written.</source>
-        <translation>导出已取消，但 %1 仍可能被写入。</translation>
+        <source>Export canceled, but the file %1 may still be written.</source>
+        <translation>导出已取消，但仍可能生成文件 %1。</translation>
     </message>
     <message>
         <source>Export failed</source>
@@ -15638,7 +15634,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>搜索结果</translation>
     </message>
     <message>
-        <source>Press Enter to search. This sends a request for each znode.</source>
+        <source>Press Enter to search. Searching sends one request per znode.</source>
         <translation>按 Enter 开始搜索。搜索时会针对每个 znode 发送一次请求。</translation>
     </message>
 </context>
@@ -15665,12 +15661,12 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>已保存为版本 %1。</translation>
     </message>
     <message>
-        <source>Saved as version %1, without your later changes.</source>
-        <translation>已保存为版本 %1，不包含你之后的更改。</translation>
+        <source>Saved as version %1. Your later edits are not saved.</source>
+        <translation>已保存为版本 %1，此后所做的更改尚未保存。</translation>
     </message>
     <message>
         <source>The znode can be recreated with its last known ACL.</source>
-        <translation>可使用最后已知的 ACL 重新创建该 znode。</translation>
+        <translation>可使用最近一次获取的 ACL 重新创建该 znode。</translation>
     </message>
     <message>
         <source>The znode can be recreated with the open ACL.</source>
@@ -15686,7 +15682,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
     <message>
         <source>This znode was deleted and recreated with different data. Your changes have been kept.</source>
-        <translation>该 znode 已被删除并以不同的数据重新创建。你的更改已保留。</translation>
+        <translation>该 znode 已被删除并重新创建，数据与之前不同。你的更改已保留。</translation>
     </message>
     <message>
         <source>Another client saved version %1 while you were editing version %2. Your changes have been kept.</source>
@@ -15701,8 +15697,8 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>保存（Ctrl+S）</translation>
     </message>
     <message>
-        <source>Your latest changes will be saved next.</source>
-        <translation>你最新的更改将随后保存。</translation>
+        <source>Your latest changes will be saved after the current save.</source>
+        <translation>本次保存完成后，将继续保存你的最新更改。</translation>
     </message>
     <message>
         <source>the text has a syntax error</source>
@@ -15730,7 +15726,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
     <message>
         <source>Another client has since saved version %1.</source>
-        <translation>其他客户端又保存了版本 %1。</translation>
+        <translation>其他客户端已在此期间保存了版本 %1。</translation>
     </message>
     <message>
         <source>Not saved yet. You can undo with Ctrl+Z until you leave this znode.</source>
@@ -15801,7 +15797,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
     <message>
         <source>Node %1 has crashed. Showing its last state.</source>
-        <translation>节点 %1 已崩溃，显示的是其最后的状态。</translation>
+        <translation>节点 %1 已崩溃，当前显示的是崩溃前的状态。</translation>
     </message>
     <message>
         <source>No writes yet.</source>
@@ -15857,7 +15853,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
     <message>
         <source>Watch fired: %1 on %2.</source>
-        <translation>Watch 已触发：%2 上发生 %1。</translation>
+        <translation>Watch 已触发：%2 上发生 %1 事件。</translation>
     </message>
 </context>
 <context>
@@ -15872,23 +15868,23 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
     <message>
         <source>%1 found, %2 searched…</source>
-        <translation>找到 %1 个，已搜索 %2 个…</translation>
+        <translation>已搜索 %2 个 znode，找到 %1 个…</translation>
     </message>
     <message>
         <source>Stopped: %1 found, %2 searched.</source>
-        <translation>已停止：找到 %1 个，已搜索 %2 个。</translation>
+        <translation>已停止：共搜索 %2 个 znode，找到 %1 个。</translation>
     </message>
     <message>
         <source>%1 found, %2 searched.</source>
-        <translation>找到 %1 个，已搜索 %2 个。</translation>
+        <translation>已搜索 %2 个 znode，找到 %1 个。</translation>
     </message>
     <message>
-        <source>First %1 matches. Refine the search.</source>
-        <translation>仅显示前 %1 个结果，请细化搜索条件。</translation>
+        <source>Showing the first %1 matches. Refine your search.</source>
+        <translation>仅显示前 %1 个结果，请缩小搜索范围。</translation>
     </message>
     <message>
         <source>%1 skipped (access denied).</source>
-        <translation>%1 个因无权访问而跳过。</translation>
+        <translation>已跳过 %1 个无权访问的 znode。</translation>
     </message>
 </context>
 <context>
@@ -15942,7 +15938,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
     <message>
         <source>until session %1 of %2 ends (ephemeral)</source>
-        <translation>直到 %2 的会话 %1 结束（临时节点）</translation>
+        <translation>直到客户端 %2 的会话 %1 结束（临时节点）</translation>
     </message>
     <message>
         <source>until its last child is deleted (container)</source>
@@ -15977,7 +15973,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message numerus="yes">
         <source>%1, changed %n time(s), last by %2</source>
         <translation>
-            <numerusform>%1 个，共变更 %n 次，最近一次为 %2</numerusform>
+            <numerusform>%1 个，已变更 %n 次，最近由事务 %2 变更</numerusform>
         </translation>
     </message>
     <message>
@@ -16063,7 +16059,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
     <message>
         <source>recursive, deletes only</source>
-        <translation>持久递归：仅删除</translation>
+        <translation>递归，仅监听删除</translation>
     </message>
     <message>
         <source>persistent recursive</source>
