@@ -349,7 +349,7 @@ class Local(unittest.TestCase):
         arguments = ["--headless", "--backend", "local", "--data-dir", self.folder, "--client-port", str(free_block(9))]
         status, _, err = run([*arguments, "--replicas", "3"])
         self.assertEqual(status, 2)
-        self.assertIn("the existing cluster has 1 voters and 0 observers, but 3 voters and 0 observers were requested",
+        self.assertIn("the existing cluster has 1 voter and 0 observers, but 3 voters and 0 observers were requested",
                       err[0])
         status, out, _ = run(arguments)
         self.assertEqual((status, len(out[0].split(","))), (0, 1),

@@ -62,7 +62,7 @@ class Recipes(unittest.TestCase):
         local = self.ensemble()
         zk = client(local.servers)
         self.assertEqual(local.execute("release lock"), "error no built-in client currently holds a lock")
-        self.assertEqual(local.execute("recipe lock /lock clients=3"), "ok lock recipe at /lock, clients: 3")
+        self.assertEqual(local.execute("recipe lock /lock clients=3"), "ok lock recipe at /lock (clients: 3)")
         self.assertEqual(local.execute("recipe lock /lock clients=3"), "error these settings are already in effect")
         require(lambda: len(self.queue(zk, "/lock")) == 3, "three clients are queued")
         first = self.queue(zk, "/lock")[0]

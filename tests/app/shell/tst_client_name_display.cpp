@@ -244,8 +244,9 @@ private slots:
         QCOMPARE(b.rows(), u"ann, bob"_s);
         const TextsByLocation locations = b.texts();
         const QString line = locations.at(u"lockWords"_s).first();
-        QVERIFY2(line.startsWith(u"bob holds lock /. Its znode contains data \"worker-b\".\n"_s), qPrintable(line));
-        QVERIFY2(line.contains(u" lost it earlier. "_s), qPrintable(line));
+        QVERIFY2(line.startsWith(u"bob holds lock /. The lock's znode contains data \"worker-b\".\n"_s),
+                 qPrintable(line));
+        QVERIFY2(line.contains(u" lost the lock earlier. "_s), qPrintable(line));
         QVERIFY(locations.at(u"bars"_s).first().startsWith(u"held by ann #1"_s));
         QVERIFY(locations.at(u"events"_s).join(u'\n').contains(u"name conn 5 bob (worker-2 renamed to bob)"_s));
     }

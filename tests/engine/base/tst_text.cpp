@@ -39,7 +39,7 @@ private slots:
         const Text text = makeText<Phrase::DiskMisdirected>("log.1%2", 512);
         QCOMPARE(text.english, std::string("misdirected write in log.1%2 at byte 512"));
         QCOMPARE(makeText<Phrase::ClientIsAhead>(Zxid::of(Epoch{1}, 7)).english,
-                 std::string("the client has seen zxid 1:7, which is ahead of this server"));
+                 std::string("the client has seen zxid 1:7, which is newer than this server's last zxid"));
     }
     void phraseDiffersFromEqualLiteralText() {
         const Text closed = makeText<Phrase::ClientClosed>();

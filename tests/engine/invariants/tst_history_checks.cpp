@@ -54,7 +54,8 @@ private slots:
         proposed(h, 2, h.txn(2, 1, {}));
         const auto result = h.evaluate(makePrimaryIntegrityChecker());
         QCOMPARE(result.violations.size(), 1U);
-        QVERIFY(result.violations[0].text.english.find("node 2 started broadcasting in epoch 2 without 1:1") == 0);
+        QVERIFY(result.violations[0].text.english.find(
+                    "node 2 started broadcasting in epoch 2 without previously delivered transaction 1:1") == 0);
     }
     void flagsPrimaryMissingTxnDeliveredLater() {
         History h;

@@ -68,15 +68,15 @@ private slots:
         v.sends(MessageKind::Promise, ballot(3, 1), ballot(2, 1), "tea");
         v.sends(MessageKind::Accepted, ballot(3, 2), {}, "tea");
         QCOMPARE(v.violations(makeMonotonicPromisesChecker(Rules)),
-                 std::string("A1 sent a message for ballot 3.1 before persisting it\n"));
+                 std::string("A1 sent a message for ballot 3.1 before persisting that ballot\n"));
         QCOMPARE(v.violations(makePromisesHonoredChecker(Rules)),
-                 std::string("A1 sent a message for ballot 3.2 before persisting it\n"));
+                 std::string("A1 sent a message for ballot 3.2 before persisting that ballot\n"));
     }
     void flagsPromiseWithInventedVote() {
         Votes v;
         v.sends(MessageKind::Promise, ballot(2, 1), ballot(1, 2), "coffee");
         QCOMPARE(v.violations(makeAccuratePromisesChecker(Rules)),
-                 std::string("A1 reported value coffee for ballot 1.2 in a promise, but never accepted it\n"));
+                 std::string("A1 reported value coffee for ballot 1.2 in a promise, but never accepted that value\n"));
     }
     void flagsPromiseThatOmitsVote() {
         Votes v;
@@ -102,8 +102,8 @@ private slots:
         v.add(4, trace::BallotPromised{ballot(1, 2)});
         v.add(2, coffee);
         QVERIFY(v.violations(makeProposalsAreSafeChecker(setting))
-                    .ends_with(
-                        "\nP2 proposed coffee in ballot 1.2, but A1, which promised that ballot, had accepted tea\n"));
+                    .ends_with("\nP2 proposed coffee in ballot 1.2, but A1 promised that ballot and had already "
+                               "accepted tea\n"));
     }
     void promiseMustReportLatestVote() {
         Votes v;
@@ -115,7 +115,7 @@ private slots:
         v.sends(MessageKind::Promise, ballot(3, 1), ballot(2, 2), "milk");
         QCOMPARE(v.violations(makeAccuratePromisesChecker(Rules)),
                  std::string("A1 reported ballot 1.1 in a promise, but had accepted ballot 2.2\n"
-                             "A1 reported value milk for ballot 2.2 in a promise, but never accepted it\n"));
+                             "A1 reported value milk for ballot 2.2 in a promise, but never accepted that value\n"));
     }
 };
 

@@ -37,8 +37,8 @@ private slots:
         QCOMPARE(result.violations.size(), 1U);
         QCOMPARE(result.violations[0].checkerId, std::string("Z-11"));
         QCOMPARE(result.violations[0].recordSeq, 3U);
-        QVERIFY(result.violations[0].text.english.find("but of 3 voters, only node 3 has it on disk") !=
-                std::string::npos);
+        QVERIFY(result.violations[0].text.english.find(
+                    "but of the 3 voters, only node 3 has that transaction on disk") != std::string::npos);
     }
     void acksDoNotCountAsDurable() {
         History h;

@@ -128,7 +128,7 @@ private slots:
         QCOMPARE(
             QString::fromStdString(five.error().message()),
             home.path() +
-                u": the existing cluster has 3 voters and 0 observers, but 3 voters and 1 observers were requested"_s);
+                u": the existing cluster has 3 voters and 0 observers, but 3 voters and 1 observer were requested"_s);
         const auto again = ServerFiles::open(home.path(), plan(3, 0));
         QVERIFY(again.ok());
         QVERIFY(QFile::exists(logFile));

@@ -92,8 +92,8 @@ private slots:
         const QString captions = run.captions().join(u'\n');
         for (const char* sentence : {"Chosen: A1 and A2 accepted tea in ballot 1.1, forming a quorum (2 of 3).",
                                      "They report to P2 that they accepted tea in ballot 1.1.",
-                                     "P2 must propose tea: A quorum of acceptors reported accepting it in ballot 1.1. "
-                                     "P2 must adopt the value of the highest-numbered accepted ballot reported, not "
+                                     "P2 must propose tea: A quorum reported accepting the value in ballot 1.1. "
+                                     "P2 must adopt the value from the highest reported ballot, not "
                                      "coffee. It also knows that a value is already chosen."})
             QVERIFY2(captions.contains(QLatin1String(sentence)), qPrintable(captions));
     }
@@ -107,26 +107,26 @@ private slots:
         const QString onTwo = u"hold ACCEPT P1->A3\n"_s + learned;
         const QString knows = u"knows that a value is already chosen"_s;
         QTest::newRow("quorum of promises")
-            << u""_s << learned + u"propose P2 coffee"_s << knows << u"cannot rule out"_s;
+            << u""_s << learned + u"propose P2 coffee"_s << knows << u"may already be chosen"_s;
         QTest::newRow("one promise")
             << u""_s << onTwo + u"cut P2<->A1\npropose P2 coffee"_s
-            << u"A2 accepted it in ballot 1.1 and reported it in its promise. P2 cannot rule out that"
-               u" it is already chosen, so it drops its own value, coffee."_s
+            << u"A2's promise reported accepting the value in ballot 1.1. That value may already be"
+               u" chosen, so P2 drops its own value, coffee."_s
             << knows;
         QTest::newRow("learned before") << u""_s
                                         << u"cut P1<->A3\n"_s + learned +
                                                u"heal all\ndrop P1->A3\ncut P1<->A1\npropose P1 coffee"_s
-                                        << knows << u"cannot rule out"_s;
+                                        << knows << u"may already be chosen"_s;
         QTest::newRow("own promise")
             << u"replicas=3"_s
             << u"hold ACCEPTED all->all\nhold CHOSEN all->all\npropose 1 tea\nexpect chosen tea\nwait 50ms\nkill "
                "1\nkill 2\nrestart 2\nkill 3\nrestart 3\nhold ASK all->all\npropose 2 coffee"_s
-            << knows << u"cannot rule out"_s;
+            << knows << u"may already be chosen"_s;
         QTest::newRow("corrupted vote") << u""_s
                                         << learned + u"kill A1,A2\ndisk A1 rot\nrestart A1\npropose P2 coffee"_s
                                         << u"A promise does not count"_s << u"P2 can propose once"_s;
         QTest::newRow("wiped proposer") << u""_s << learned + u"kill P1\ndisk P1 wipe\nrestart P1"_s
-                                        << u"may reuse a ballot"_s << u"never reuses a ballot"_s;
+                                        << u"may unsafely reuse a ballot"_s << u"never reuses a ballot"_s;
         QTest::newRow("lying disk") << u""_s << u"disk A1 lying\n"_s + learned + u"poweroff A1"_s << u"ignores fsync"_s
                                     << u"accepted values are on disk"_s;
         QTest::newRow("no retry") << u""_s
@@ -225,7 +225,7 @@ private slots:
         QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
         const QString captions = run.captions().join(u'\n');
         QVERIFY2(
-            captions.contains(u"P1 must propose coffee: A2 accepted it in ballot 1.2, the highest ballot reported."_s),
+            captions.contains(u"P1 must propose coffee: A2 accepted the value in ballot 1.2, the highest reported."_s),
             qPrintable(captions));
     }
 
@@ -256,7 +256,7 @@ private slots:
             "propose P1 tea\nexpect chosen tea\nkill P1\nhold ACCEPT P2->A2\nhold ACCEPT P2->A3\npropose P2 coffee\n"
             "wait 100ms");
         QVERIFY2(again.contains(u"The value is already chosen. This ballot only repeats it."_s), qPrintable(again));
-        QVERIFY2(!again.contains(u"in this ballot to be chosen"_s), qPrintable(again));
+        QVERIFY2(!again.contains(u"The value is chosen once"_s), qPrintable(again));
         QVERIFY2(again.contains(u"A quorum has promised. P2 can propose once the promises arrive."_s),
                  qPrintable(again));
         const QString busy = captionsFor("hold PREPARE P1->A1\npropose P1 tea\nwait 100ms\nkill P1");

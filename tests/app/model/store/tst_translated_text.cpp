@@ -37,7 +37,7 @@ private slots:
     }
     void doesNotTranslateArguments() {
         QCOMPARE(translated(makeText<Phrase::WatchFiresAgain>("/a%1%2")),
-                 u"<the watch on /a%1%2 fired again without being set again>"_s);
+                 u"<the watch on /a%1%2 fired a second time without being re-registered>"_s);
         QCOMPARE(translated(makeText<Phrase::SequenceNotNext>("the client closed the connection", 7)),
                  u"<the sequence number of the client closed the connection does not follow 7>"_s);
     }

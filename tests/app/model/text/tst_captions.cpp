@@ -195,7 +195,7 @@ private slots:
         QCOMPARE(f.captions().back().uncommittedCount, 1);
         QCOMPARE(f.captions().back().droppedCount, 2);
         QVERIFY(f.last().explanation.contains(u"This commits 1 pending write(s)"_s));
-        QVERIFY(f.last().explanation.contains(u"2 pending write(s) not in that history"_s));
+        QVERIFY(f.last().explanation.contains(u"2 pending write(s) not in the leader's log"_s));
         // The caption of the next epoch does not count these proposals again.
         f.at = ms(14'000);
         f.add(2, trace::EpochEstablished{Epoch{3}, txns[1], set({1, 2}).bits()});
@@ -214,7 +214,7 @@ private slots:
         f.add(1, trace::ClientDisconnected{ConnectionId{1}, {}, {}});
         QCOMPARE(f.kind(), CaptionKind::ResponsesLost);
         QCOMPARE(f.captions().back().pendingWrites, 1);
-        QVERIFY(f.last().explanation.contains(u"Read the znode to find out"_s));
+        QVERIFY(f.last().explanation.contains(u"Read the znode to check the outcome"_s));
         QVERIFY(!f.last().summary.contains(u"failed"_s));
     }
 
@@ -333,7 +333,7 @@ private slots:
         Fixture f;
         const auto txn = f.txn(tree::CreateTxn{"/a", {}, tree::openAcl()}, Z1);
         f.add(3, trace::Proposed{txn, Z1});
-        QCOMPARE(f.last().explanation, u"The leader commits it once 2 of 3 nodes confirm it is on disk."_s);
+        QCOMPARE(f.last().explanation, u"The leader commits the write once 2 of 3 nodes have it on disk."_s);
         f.at = ms(10'010);
         for (const int node : {1, 3}) {
             f.add(node, trace::Persisted{trace::PersistedKind::Txn, {}, txn, Z1});
@@ -490,7 +490,7 @@ private slots:
             hold.on = hold.anyKind = true;
             f.add(0, hold);
         }
-        QCOMPARE(f.last().summary, u"Messages on 1↔2, 3→1 wait until released."_s);
+        QCOMPARE(f.last().summary, u"Messages on 1↔2, 3→1 are held until released."_s);
     }
 
     void detectableCorruptionIsWithinFaultModel() {
@@ -559,7 +559,7 @@ private slots:
     void expiryIsTimeoutBasedAndClosesInOneTransaction() {
         Fixture f;
         f.add(3, trace::SessionExpired{SessionId{0x77}});
-        QVERIFY(f.last().explanation.contains(u"may be alive and unaware"_s));
+        QVERIFY(f.last().explanation.contains(u"may not know its session expired"_s));
         QVERIFY(f.last().explanation.contains(u"unknown"_s));
         const auto txn = f.txn(tree::CloseSessionTxn{{"/e1", "/e2"}}, Z1);
         f.add(3, trace::Committed{txn, Z1, set({1, 3}).bits()});
@@ -572,8 +572,8 @@ private slots:
         QTest::addColumn<int>("fault");
         QTest::addColumn<QString>("why");
         QTest::newRow("cut") << 0 << u"Its server, node 1, was partitioned from the leader, node 3."_s;
-        QTest::newRow("crashed") << 1 << u"Its server, node 1, crashed, and it did not reconnect in time."_s;
-        QTest::newRow("frozen") << 2 << u"Its server, node 1, was frozen, and it did not reconnect in time."_s;
+        QTest::newRow("crashed") << 1 << u"The client did not reconnect in time after node 1 crashed."_s;
+        QTest::newRow("frozen") << 2 << u"The client did not reconnect in time after node 1 froze."_s;
         QTest::newRow("silent") << 3 << u"The leader, node 3, got no heartbeat within the session timeout."_s;
     }
     void distinguishesExpiryFromClose() {
@@ -609,7 +609,7 @@ private slots:
         const trace::TextRef commandRef = f.addText("expire client a");
         const std::uint64_t commandSeq = f.add(0, trace::CommandIssued{trace::CommandSource::User, commandRef});
         const std::uint64_t expired = f.add(3, trace::SessionExpired{session}, commandSeq);
-        QCOMPARE(f.last().title, u"A command expired the session of 0x77"_s);
+        QCOMPARE(f.last().title, u"A command expired 0x77's session"_s);
         QCOMPARE(causeOf(f.captions().back(), f.index.captions(), f.index.records()), commandSeq);
         const auto txn = f.txn(tree::CloseSessionTxn{{"/lock"}}, Z1);
         f.add(3, trace::Committed{txn, Z1, set({2, 3}).bits()});
@@ -766,7 +766,7 @@ private slots:
         const std::uint64_t put = issue("client amy at 1 send-timeout 1s");
         const auto captionCount = connect(1, put);
         QCOMPARE(f.all(),
-                 u"Client amy connected to node 1 | Node 1 serves its reads and forwards its writes to "
+                 u"Client amy connected to node 1 | Node 1 serves reads and forwards writes to "
                  u"the leader, node 3. | Node 3 is the leader. All 3 nodes accept writes."_s);
         QCOMPARE(connect(1, put), captionCount);  // the client was rejected and reconnects
         const std::uint64_t benPlaced = issue("client ben at 3");

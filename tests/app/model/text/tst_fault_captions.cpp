@@ -97,7 +97,7 @@ private slots:
         QVERIFY2(some.explanation.startsWith(u"To keep its session"_s), qPrintable(some.explanation));
         const CaptionText all = b.execute("cut client a");
         QCOMPARE(all.title, u"Client a is isolated"_s);
-        QVERIFY2(all.explanation.contains(u"expires the session"_s), qPrintable(all.explanation));
+        QVERIFY2(all.explanation.contains(u"the session expires"_s), qPrintable(all.explanation));
     }
 
     /// Healing a client does not imply that the nodes it can reach are running.
@@ -107,7 +107,7 @@ private slots:
         b.execute("kill 1");
         b.execute("cut client a");
         const CaptionText healed = b.execute("heal client a");
-        QCOMPARE(healed.title, u"Client a is no longer isolated or delayed"_s);
+        QCOMPARE(healed.title, u"Client a's link is back to normal"_s);
         QVERIFY2(!healed.summary.contains(u"arrive"_s), qPrintable(healed.summary));
     }
 

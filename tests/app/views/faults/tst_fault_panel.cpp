@@ -210,12 +210,12 @@ private slots:
     void countdownUpdatesRowWithoutLosingFocus() {
         Fixture b;
         const command::Command end = command::Clog{node(1), node(2), false, {}};
-        b.panel.setFaults({{u"clogged: 900 ms left"_s, u"Clear"_s, end}});
+        b.panel.setFaults({{u"stalled: 900 ms left"_s, u"Clear"_s, end}});
         QPushButton* button = b.buttonOf(0);
         button->setFocus();
-        b.panel.setFaults({{u"clogged: 400 ms left"_s, u"Clear"_s, end}});
+        b.panel.setFaults({{u"stalled: 400 ms left"_s, u"Clear"_s, end}});
         QCOMPARE(b.buttonOf(0), button);
-        QCOMPARE(b.panel.findChild<QWidget*>(u"fault"_s)->findChild<QLabel*>()->text(), u"clogged: 400 ms left"_s);
+        QCOMPARE(b.panel.findChild<QWidget*>(u"fault"_s)->findChild<QLabel*>()->text(), u"stalled: 400 ms left"_s);
     }
 
     /// The fault palette is directly below the panel.

@@ -546,7 +546,7 @@ private slots:
         f.flush();
         const QString link = f.canvas.toolTipFor(f.canvas.pointOnLink({NodeId{1}, NodeId{2}}, 0.7));
         QVERIFY2(link.contains(QStringLiteral("1→2 +200 ms")), qPrintable(link));
-        QVERIFY2(link.contains(QStringLiteral("clogged, 1.5 s left")), qPrintable(link));
+        QVERIFY2(link.contains(QStringLiteral("stalled, 1.5 s left")), qPrintable(link));
         const QString node = f.canvas.toolTipFor(f.center(2));
         QVERIFY2(node.contains(QStringLiteral("disk full")), qPrintable(node));
         QVERIFY2(node.contains(QStringLiteral("slow: 20 ms/event")), qPrintable(node));

@@ -566,11 +566,11 @@ private slots:
             SystemState system;
             system.metrics.overallAvailability.overall.eligibleRequestCount = 1;
             system.metrics.staleReads = {1, VirtualTime{us}};
-            return metricRowsOf(system, ComparisonState()).at(2).details.section(u"up to "_s, 1);
+            return metricRowsOf(system, ComparisonState()).at(2).details.section(u"max staleness "_s, 1);
         };
-        QCOMPARE(details(300), u"less than 1 ms stale"_s);
-        QCOMPARE(details(12'000), u"12 ms stale"_s);
-        QCOMPARE(details(1'400'000), u"1.4 s stale"_s);
+        QCOMPARE(details(300), u"less than 1 ms"_s);
+        QCOMPARE(details(12'000), u"12 ms"_s);
+        QCOMPARE(details(1'400'000), u"1.4 s"_s);
     }
 
     void sparseWorkloadReportsOnlyWhatWasMeasured() {
@@ -617,7 +617,7 @@ private slots:
         IndexedRun run(plan);
         run.runFor(VirtualTime::ofMs(4000));
         const QString before = latestCapConclusion(*run.buildState());
-        QVERIFY(before.endsWith(u"None has occurred yet."_s));
+        QVERIFY(before.endsWith(u"No partition has occurred."_s));
         run.execute(faultPresetCommands(static_cast<FaultPreset>(preset), *run.buildState()));
         run.runFor(VirtualTime::ofMs(500));
         QVERIFY(latestCapConclusion(*run.buildState()).contains(u"too few requests"_s));

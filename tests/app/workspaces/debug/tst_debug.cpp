@@ -127,7 +127,7 @@ private slots:
         QStringList results;
         for (int row = 0; row < model->rowCount(); ++row)
             results << model->index(row, RequestModel::Result).data().toString();
-        QVERIFY2(results.contains(u"connection loss: unknown"_s), qPrintable(results.join(u'\n')));
+        QVERIFY2(results.contains(u"connection lost; outcome unknown"_s), qPrintable(results.join(u'\n')));
         b.run.index.seekToTime(then);  // in history, the request is pending again and later rows are hidden
         QCOMPARE(b.last(), u"billing | set /a | pending"_s);
         b.run.index.seekToTime(VirtualTime::ofMs(1));
@@ -215,7 +215,7 @@ private slots:
         QVERIFY2(b.session("billing", SessionModel::StateColumn).startsWith(u"isolated, "_s),
                  "the session should be expiring");
         b.advance(30'000);
-        QVERIFY2(status->text().startsWith(u"Lock / is not held.\nbilling lost it earlier."_s),
+        QVERIFY2(status->text().startsWith(u"Lock / is not held.\nbilling lost the lock earlier."_s),
                  qPrintable(status->text()));
         QVERIFY2(status->text().contains(u"has not been notified"_s), qPrintable(status->text()));
         QCOMPARE(b.session("billing", SessionModel::StateColumn), u"isolated, expired"_s);
@@ -231,7 +231,7 @@ private slots:
             rows << b.rowAt(row);
         const QRegularExpression expected(
             uR"(billing \| leader expires the session \| last ping over [\d.]+ s ago.*billing \| network restored.*)"
-            uR"(billing \| connect node . \| rejected: session expired)"_s);
+            uR"(billing \| connect node . \| refused: session expired)"_s);
         QVERIFY2(rows.join(u' ').contains(expected) && !rows.join(u' ').contains(u"resumed on another"_s),
                  qPrintable(rows.join(u'\n')));
         b.page.findChild<QAbstractButton*>(u"showLock"_s)->click();

@@ -47,14 +47,14 @@ private slots:
         Fixture b;
         b.writer.writeNextValue();
         b.pass(0);
-        QCOMPARE(b.cards(true), QStringList{u"you, not connected: pending: paused"_s});
+        QCOMPARE(b.cards(true), QStringList{u"you, not connected: pending (paused)"_s});
         b.pass(1000);
         QCOMPARE(b.cards(), QStringList{u"you, on node 1: committed"_s});
         b.pass(10'000);
         QCOMPARE(b.cards(), QStringList());
         b.writer.writeNextValue();
         b.pass(0);
-        QCOMPARE(b.cards(true), QStringList{u"you, on node 1: pending: paused"_s});
+        QCOMPARE(b.cards(true), QStringList{u"you, on node 1: pending (paused)"_s});
         QCOMPARE(b.cards(), QStringList{u"you, on node 1: pending"_s});
     }
 

@@ -144,7 +144,7 @@ private slots:
         const RecipeScene frozen = b.after(8000);
         QCOMPARE(frozen.cards.front().title, u"bob"_s);
         QCOMPARE(frozen.cards.back().style, RecipeCard::Style::Stale);
-        QVERIFY2(frozen.cards.back().stateText.contains(u"still believes it holds the lock"_s),
+        QVERIFY2(frozen.cards.back().stateText.contains(u"Still believes it holds the lock"_s),
                  qPrintable(frozen.cards.back().stateText));
         b.press("lockFreeze");
         QCOMPARE(b.lines.last(), u"thaw client ada"_s);
@@ -473,7 +473,7 @@ private slots:
         QVERIFY(!b.after(0).isWarning);
         b.executeCommand("client zoe: create -e -s /lock/_c_1-lock- zoe");
         const RecipeScene& scene = b.after(500);
-        QVERIFY(scene.isWarning && scene.subtitle.contains(u"do not exclude each other"_s));
+        QVERIFY(scene.isWarning && scene.subtitle.contains(u"are not mutually exclusive"_s));
         QCOMPARE(Fixture::cards(scene).last(), u"zoe: holds the lock"_s);
     }
 

@@ -296,7 +296,7 @@ private slots:
         QString problem;
         connect(&walk, &SubtreeWalk::finished, this, [&problem](const QString& text) { problem = text; });
         QTRY_VERIFY_WITH_TIMEOUT(!problem.isEmpty(), WaitTimeoutMs);
-        QCOMPARE(problem, u"The subtree is too large. Its paths exceed the limit of 256 MiB."_s);
+        QCOMPARE(problem, u"The subtree is too large. The total size of its paths exceeds the limit of 256 MiB."_s);
     }
 
     void closingTheWindowEndsItsSession() {

@@ -31,7 +31,7 @@ private slots:
         add("on P1 promised\n", "P1 is not an acceptor");
         add("on L1,P1 accepted\n", "P1 is not an acceptor");
         add("propose P1 tea\nkill P1\nrestart P1\npropose P1 tea\nexpect ballots >= 2 within 1s\n",
-            "only 1 ballots were started after 1s");
+            "the number of ballots started is only 1 after 1s");
     }
     void reportsFailingStep() {
         QFETCH(const QString, steps);

@@ -320,11 +320,11 @@ private slots:
             << record << record << QByteArray("Z")
             << "byte 133: expected a text (T or P), a transaction (X), a state (S) or a record (R)";
         QTest::newRow("length") << text << text + 1 << QByteArray("\xff\xff\xff\xff")
-                                << "byte 119: length exceeds the remaining stream";
+                                << "byte 119: length extends past the end of the stream";
         QTest::newRow("number") << record << record + 1 << QByteArray("\x02")
                                 << "byte 134: record numbers are not consecutive";
         QTest::newRow("time") << record << record + 9 << QByteArray("\xff\xff\xff\xff\xff\xff\xff\xff")
-                              << "byte 142: timestamp is invalid or earlier than the previous record";
+                              << "byte 142: timestamp is invalid or earlier than that of the previous record";
         QTest::newRow("cause") << record << record + 17 << QByteArray("\x01")
                                << "byte 150: cause does not precede its effect";
         QTest::newRow("node") << record << record + 25 << QByteArray("\x05")

@@ -186,11 +186,11 @@ private slots:
         QCOMPARE(config->warnings.size(), std::size_t{3});
         QCOMPARE(config->warnings[0].line, 2);
         QCOMPARE(config->warnings[0].text,
-                 std::string("skipACL: \"true\" leaves it disabled; only \"yes\" enables it"));
+                 std::string("skipACL: \"true\" leaves this setting disabled; only \"yes\" enables it"));
         QCOMPARE(config->warnings[1].text,
-                 std::string("forceSync: \"false\" leaves it enabled; only \"no\" disables it"));
+                 std::string("forceSync: \"false\" leaves this setting enabled; only \"no\" disables it"));
         QCOMPARE(config->warnings[2].text,
-                 std::string("enforceQuota: \"yes\" leaves it disabled; only \"true\" enables it"));
+                 std::string("enforceQuota: \"yes\" leaves this setting disabled; only \"true\" enables it"));
     }
 
     void warnsAboutInvalidValue() {

@@ -30,7 +30,7 @@ private slots:
         };
         const std::vector<LockHolderBar> whileIsolated = bars("/");
         QCOMPARE(whileIsolated.size(), std::size_t{3});
-        QCOMPARE(whileIsolated[1].label, u"zoe may be unaware"_s);
+        QCOMPARE(whileIsolated[1].label, u"zoe may be unaware of loss"_s);
         QVERIFY(!whileIsolated[0].isStale && whileIsolated[1].isStale && !whileIsolated[2].isStale);
         QVERIFY(whileIsolated[1].lane == whileIsolated[0].lane && whileIsolated[2].lane != whileIsolated[1].lane);
         QCOMPARE(whileIsolated[1].right, whileIsolated[2].right);

@@ -231,7 +231,7 @@ private:
     bool isShown(const std::string& path) const { return editor().path() == path; }
     /// Loads a large value if only its preview is shown.
     void enter() const {
-        if (find<QLabel>("znodeProblem")->text().startsWith(u"Preview of"_s))
+        if (find<QLabel>("znodeProblem")->text().startsWith(u"Preview ("_s))
             find<QWidget>("znodePrettyData")->setFocus();
     }
     /// Returns true if the editor contains the word as text or as hex.

@@ -768,7 +768,7 @@ private slots:
                 QTest::mouseClick(in<QPushButton>(d, "aclSignIn"), Qt::LeftButton);
             };
             signIn(u"wrong"_s);
-            QVERIFY2(hint->text().contains(u"Wrong password for bob"_s), qPrintable(hint->text()));
+            QVERIFY2(hint->text().contains(u"The password for bob does not match"_s), qPrintable(hint->text()));
             signIn(u"pw"_s);
             QVERIFY2(hint->text().contains(u"matches the ACL"_s), qPrintable(hint->text()));
             QTest::mouseClick(save, Qt::LeftButton);
@@ -804,7 +804,7 @@ private slots:
             in<QLineEdit>(d, "aclUser")->setText(u"bob"_s);
             in<QLineEdit>(d, "aclPassword")->setText(u"pw"_s);
             in<QPushButton>(d, "aclAddUser")->click();
-            QVERIFY(in<QLabel>(d, "aclHint")->text().contains(u"Anyone still has access"_s));
+            QVERIFY(in<QLabel>(d, "aclHint")->text().contains(u"Anyone can still access"_s));
             in<QTableWidget>(d, "aclTable")->setCurrentCell(0, 0);
             in<QPushButton>(d, "aclRemove")->click();
             QVERIFY(in<QLabel>(d, "aclHint")->text().contains(u"You may lose access"_s));
