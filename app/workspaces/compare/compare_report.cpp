@@ -219,7 +219,7 @@ private:
     }
 
     QString evidence() const {
-        constexpr int MaxListedLostWrites = 5;  // per system
+        constexpr int MaxReportedLostWrites = 5;  // per system
         const auto proof = [](const QString& title, const QStringList& lines) {
             return lines.isEmpty() ? QString()
                                    : paragraph(title) + u"<pre>%1</pre>\n"_s.arg(lines.join(u'\n').toHtmlEscaped());
@@ -234,7 +234,7 @@ private:
                 lost << lostWriteText(each);
             out += proof(asSentence(anomalyText(system)), operations) +
                    proof(tr("%1: most recent lost writes").arg(systemName(system.plan)),
-                         lost.mid(std::max<qsizetype>(0, lost.size() - MaxListedLostWrites)));
+                         lost.mid(std::max<qsizetype>(0, lost.size() - MaxReportedLostWrites)));
         }
         return out;
     }
