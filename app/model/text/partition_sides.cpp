@@ -171,6 +171,7 @@ std::vector<PartitionSide> partitionSides(const ClusterState& state, const Membe
     for (const NodeSet& sideNodes : sidesOf(state, membership)) {
         PartitionSide side{sideNodes, sideNodes.intersect(state.runningVoters()), {}};
         side.status = stateOf(side, state, membership);
+        side.isLeaderless = state.isLeaderless();
         sides.push_back(side);
     }
     return sides;
@@ -193,10 +194,10 @@ QString voteShareText(const PartitionSide& side, const Membership& membership) {
         .arg(all.size());
 }
 
-QString sideStatusText(SideStatus status) {
-    switch (status) {
+QString sideStatusText(const PartitionSide& side) {
+    switch (side.status) {
         case SideStatus::HasQuorum:
-            return PartitionText::tr("has quorum");
+            return side.isLeaderless ? PartitionText::tr("writable") : PartitionText::tr("has quorum");
         case SideStatus::Electing:
             return PartitionText::tr("electing");
         case SideStatus::LostLeader:
@@ -214,7 +215,7 @@ QString sideStatusText(SideStatus status) {
 }
 
 QString sideTitle(const PartitionSide& side, const Membership& membership) {
-    return PartitionText::tr("%1: %2").arg(voteShareText(side, membership), sideStatusText(side.status));
+    return PartitionText::tr("%1: %2").arg(voteShareText(side, membership), sideStatusText(side));
 }
 
 }  // namespace qs::app

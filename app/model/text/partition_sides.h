@@ -23,6 +23,7 @@ struct PartitionSide {
     NodeSet nodes;
     NodeSet runningVoters;  ///< The voters in `nodes` that are neither crashed nor frozen.
     SideStatus status = SideStatus::NoQuorum;
+    bool isLeaderless = false;  ///< The nodes run the AP store, which can accept writes without a majority.
     bool operator==(const PartitionSide&) const = default;
 };
 
@@ -35,7 +36,7 @@ std::vector<PartitionSide> partitionSides(const ClusterState& state, const Membe
 /// weights. With groups, it counts the groups in which the side has a majority.
 QString voteShareText(const PartitionSide& side, const Membership& membership);
 /// Returns the status as text, such as "has quorum".
-QString sideStatusText(SideStatus status);
+QString sideStatusText(const PartitionSide& side);
 /// Returns the share and the status, such as "3 of 5: has quorum".
 QString sideTitle(const PartitionSide& side, const Membership& membership);
 

@@ -149,7 +149,7 @@ Scene buildScene(const TraceIndex& index, const ViewState& state, const SceneFoc
     for (const PartitionSide& side : sides) {
         const QString share = voteShareText(side, index.membership());
         s.sides.push_back({side.nodes, side.status, sideTitle(side, index.membership()),
-                           share + QLatin1Char('\n') + sideStatusText(side.status)});
+                           share + QLatin1Char('\n') + sideStatusText(side)});
     }
     const bool isPaxos = index.settings().protocol == Protocol::Paxos;
     if (isPaxos) s.paxos = buildPaxosScene(index);

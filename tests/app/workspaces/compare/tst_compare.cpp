@@ -536,7 +536,8 @@ private slots:
         run.runFor(VirtualTime::ofMs(4000));
         const ComparisonStatePtr state = run.buildState();
         for (const SystemState& system : state->systems) {
-            QCOMPARE(system.scene.sides.at(0).title, u"3 of 5: has quorum"_s);
+            const bool isZab = &system == &state->systems.front();
+            QCOMPARE(system.scene.sides.at(0).title, isZab ? u"3 of 5: has quorum"_s : u"3 of 5: writable"_s);
             QCOMPARE(system.scene.sides.at(1).title, u"No node is running"_s);
             QVERIFY(!system.lastReadValues.at(1));
         }
