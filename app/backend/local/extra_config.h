@@ -14,7 +14,7 @@ namespace qs::app {
 inline constexpr const char* ConfigLinesVariable = "QUORUMSCOPE_SET";
 
 struct ExtraConfig {
-    TimeLimits limits;     ///< Quorumscope's defaults, overridden by the lines
+    TimeLimits limits;     ///< Quorumscope's defaults, overridden by the extra zoo.cfg lines
     QStringList warnings;  ///< for example "extra config:2: ..."
 };
 

@@ -158,7 +158,7 @@ void ExternalConnection::readFrames() {
             handleRequest(*payload);
         }
     }
-    if (!m_finished && m_input.isBroken()) end(makeText<Phrase::InvalidLength>(), true);
+    if (!m_finished && m_input.isBroken()) end(makeText<Phrase::InvalidFrameLength>(), true);
 }
 
 void ExternalConnection::detectProtocol() {

@@ -1,5 +1,5 @@
-// Holds outgoing messages until the persist they depend on is durable. Each connection is FIFO, so a held message also
-// blocks the messages behind it. Every driver of a protocol state machine uses this class.
+// Holds outgoing messages until the disk write they depend on is durable. Each connection is FIFO, so a held message
+// also blocks the messages behind it. Every driver of a protocol state machine uses this class.
 #pragma once
 
 #include <deque>
@@ -29,7 +29,7 @@ public:
         }
     }
 
-    /// Marks all persists up to and including `id` as durable, and calls `transmit` for each message that this
+    /// Marks all disk writes up to and including `id` as durable, and calls `transmit` for each message that this
     /// unblocks, in order within each connection. `transmit` must not use this outbox.
     template <class Transmit>
     void onPersisted(std::uint64_t id, const Transmit& transmit) {
@@ -48,7 +48,7 @@ public:
     void onClosed(NodeId to, std::uint32_t connection) { m_waiting.erase({to, connection}); }
 
 private:
-    /// Invariant: no queue is empty, and the first message of each waits for a persist.
+    /// Invariant: no queue is empty, and the first message of each waits for a disk write.
     std::map<std::pair<NodeId, std::uint32_t>, std::deque<Send<Message>>> m_waiting;
     std::uint64_t m_persisted = 0;
 };

@@ -54,7 +54,7 @@ struct ClientClosed {
 
 // --- Effects -------------------------------------------------------------------------------------------------------
 
-/// Sends a message. Each connection is FIFO. If `afterPersistId` is set, the message is held until the persist with
+/// Sends a message. Each connection is FIFO. If `afterPersistId` is set, the message is held until the disk write with
 /// that ID is durable, and it blocks later messages on the connection (see outbox.h).
 template <class Message>
 struct Send {

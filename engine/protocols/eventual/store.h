@@ -106,7 +106,7 @@ private:
     // Storage and replication
     std::uint64_t save(DurableOp op, Effects& out);
     void onPersisted(std::uint64_t id, Effects& out);
-    /// Accepts a client write whose causal context is `read`. Returns the ID of the persist that stores the write.
+    /// Accepts a client write whose causal context is `read`. Returns the ID of the disk write that stores the write.
     std::uint64_t acceptWrite(SessionId session, std::int32_t xid, tree::TxnBody body, const VersionVector& read,
                               Effects& out);
     VersionSet withoutObsolete(const VersionSet& known) const;
@@ -159,7 +159,7 @@ private:
     std::map<NodeId, Peer> m_peers;
     std::size_t m_reads = 0;  ///< number of reads so far; selects the peer for the next read repair
     std::map<ConnectionId, Connection> m_connections;
-    /// Connections whose next response waits for a persist; may include closed ones.
+    /// Connections whose next response waits for a disk write; may include closed ones.
     std::set<ConnectionId> m_waitForDisk;
     std::int64_t m_nextSession = 0;
     /// Local writes waiting for a quorum, by path and timestamp. Empty unless StoreRules::writes is greater than 1.

@@ -23,7 +23,7 @@ public:
     Ballot promisedBallot() const { return m_promised; }
     const std::optional<Proposal>& acceptedProposal() const { return m_accepted; }
 
-    /// Appends the state to `out` for state comparison. All persists must be durable.
+    /// Appends the state to `out` for state comparison. All disk writes must be durable.
     void appendState(StateEncoding& out) const;
 
 private:
@@ -34,7 +34,7 @@ private:
     bool m_isFaulty;                     ///< the disk lost the accepted proposal; its ballot was at most m_promised
     /// The chosen proposal, as announced by a learner; does not affect promises or votes.
     std::optional<Proposal> m_chosen;
-    std::uint64_t m_saved = 0;  ///< ID of the persist that responses must wait for
+    std::uint64_t m_saved = 0;  ///< ID of the disk write that responses must wait for
 };
 
 }  // namespace qs::paxos

@@ -1,5 +1,5 @@
-// State shared by the roles of one Paxos node. Core numbers the persists and queues messages between roles on the same
-// node. These loopback messages produce no Send effect, but they wait for their persist like any other message.
+// State shared by the roles of one Paxos node. Core numbers the disk writes and queues messages between roles on the
+// same node. These loopback messages produce no Send effect, but they wait for their persist like any other message.
 #pragma once
 
 #include <deque>
@@ -45,7 +45,7 @@ public:
         out.push_back(Emit{{event, nullptr, value}});
     }
 
-    /// Returns the ID of the last persist, or 0 if there is none.
+    /// Returns the ID of the last disk write, or 0 if there is none.
     std::uint64_t lastPersistId() const { return m_lastPersist; }
 
     void onPersisted(std::uint64_t id);
@@ -55,7 +55,7 @@ public:
 private:
     Config m_config;
     std::uint64_t m_lastPersist = 0;
-    machine::Outbox<Message> m_waiting;  ///< loopback messages waiting for a persist
+    machine::Outbox<Message> m_waiting;  ///< loopback messages waiting for a disk write
     std::deque<Message> m_loopback;      ///< loopback messages ready for delivery
 };
 

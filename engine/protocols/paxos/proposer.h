@@ -39,8 +39,8 @@ public:
     /// Returns the ballot's value, or the proposer's own value if the ballot has none yet. Empty if there is neither.
     Value intendedValue() const { return m_phase == Phase::Accept ? m_value : m_ownValue.value_or(Value()); }
 
-    /// Appends the state to `out` for state comparison, omitting responders() and pending announcements. All persists
-    /// must be durable.
+    /// Appends the state to `out` for state comparison, omitting responders() and pending announcements. All disk
+    /// writes must be durable.
     void appendState(StateEncoding& out) const;
 
 private:
@@ -50,7 +50,7 @@ private:
 
     Phase m_phase = Phase::Idle;
     std::uint32_t m_round;      ///< last round used; persisted before its PREPARE is sent
-    std::uint64_t m_saved = 0;  ///< ID of the persist that stores m_round
+    std::uint64_t m_saved = 0;  ///< ID of the disk write that stores m_round
     Ballot m_ballot;            ///< the last ballot
     /// The value submitted by a client. It is discarded once the chosen value is known. A value submitted later is
     /// tried in only one ballot.

@@ -126,7 +126,7 @@ public:
     std::uint64_t saveEnsembleId(const EnsembleId& id, Effects& out);
 
     std::uint64_t lastPersistId() const { return m_lastPersist; }
-    /// Whether every persist emitted so far is durable.
+    /// Whether every disk write emitted so far is durable.
     bool allDurable() const { return m_durable == m_lastPersist; }
     bool isDurable(std::uint64_t persist) const { return persist <= m_durable; }
     void onPersisted(std::uint64_t id) { m_durable = id; }

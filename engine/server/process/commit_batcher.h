@@ -16,7 +16,7 @@ public:
 
     /// Records an operation that the replica has just submitted.
     void onSubmitted(const zab::Persist& persist, const node::Replica& replica);
-    /// Returns the ID of the last persist in the next batch. `durable` must be greater than the previous result.
+    /// Returns the ID of the last disk write in the next batch. `durable` must be greater than the previous result.
     std::uint64_t nextBatchEnd(std::uint64_t durable);
 
 private:

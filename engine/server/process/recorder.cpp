@@ -136,7 +136,7 @@ std::string Recorder::takeSections() {
     m_writer->write(m_journal.takeBatch());
     m_streamBytes += m_out.size();
     std::string out = std::exchange(m_out, {});
-    // A new stream cannot refer to records in this one, so wait until no persist or vote is pending.
+    // A new stream cannot refer to records in this one, so wait until no disk write or vote is pending.
     if (m_streamBytes > m_repeated + m_maxStreamBytes && m_persists.isIdle() && m_votesWaiting == 0) startNewStream();
     return out;
 }

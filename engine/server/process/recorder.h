@@ -16,7 +16,7 @@ namespace qs::host {
 
 class Recorder {
 public:
-    /// Records the start of the process. Once a stream exceeds `maxStreamBytes` and no persist or vote is pending, a
+    /// Records the start of the process. Once a stream exceeds `maxStreamBytes` and no disk write or vote is pending, a
     /// new stream begins, so that the old one's transactions can be freed.
     Recorder(NodeId self, const trace::EnsembleSettings& setting, std::size_t maxStreamBytes = std::size_t{32} << 20U);
 

@@ -103,7 +103,7 @@ void WritePath::countInFlight(ClientConnection& c, const PendingRequest& request
 }
 
 std::size_t WritePath::onDisconnected(const ClientConnection& c, StepContext& ctx) {
-    // Drop the queued writes, because they would no longer count toward any limit.
+    // Drop the closed connection's queued writes. Otherwise they would escape the per-connection limits.
     if (c.writesInFlight > 0) ctx.leaderProcessor.dropQueuedWrites(ctx.config.zab.self, c.session);
     if (c.isParked) m_delayed.remove_if([&c](const auto& each) { return each.first == c.id; });
     std::size_t orphanedBytes = 0;

@@ -51,8 +51,8 @@ inline bool needsSpace(const FileOp& op) {
 
 struct Step {
     FileOp op;
-    /// Once this operation completes, all persists up to this ID are durable. The value is 0 if the operation completes
-    /// no persist.
+    /// Once this operation completes, all disk writes up to this ID are durable. The value is 0 if the operation
+    /// completes no disk write.
     std::uint64_t durablePersistId = 0;
 };
 using Steps = std::vector<Step>;

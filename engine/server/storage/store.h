@@ -92,7 +92,7 @@ private:
 };
 
 /// Adds the steps that replace the file `name` atomically by writing a temporary file and renaming it. The last step, a
-/// SyncDirectory, completes the persist with the ID `durable`.
+/// SyncDirectory, completes the disk write with the ID `durable`.
 void replaceFile(const std::string& name, std::string bytes, std::uint64_t durable, Steps& steps);
 /// Returns the name under which a snapshot is written before it is renamed.
 std::string temporarySnapshotName(Zxid zxid);

@@ -40,8 +40,8 @@ public:
     /// Executes file operations up to the next fsync.
     void runUntilSync();
     bool syncing() const { return m_syncing; }
-    /// Completes the fsync in progress, which must exist. Returns the ID of the last persist that became durable, or 0
-    /// if none did.
+    /// Completes the fsync in progress, which must exist. Returns the ID of the last disk write that became durable, or
+    /// 0 if none did.
     std::uint64_t finishSync();
 
     const DurableLog& durableLog() const { return m_durable; }

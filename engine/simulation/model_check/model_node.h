@@ -124,7 +124,7 @@ public:
 private:
     struct ConnectionEnd {
         std::uint32_t number = 0;        ///< The connection number in zab::Peer: 1 or 2.
-        std::vector<zab::Send> waiting;  ///< Messages waiting for a persist, and those queued behind them.
+        std::vector<zab::Send> waiting;  ///< Messages waiting for a disk write, and those queued behind them.
     };
 
     static std::uint32_t bit(TimerKind timer) { return 1U << static_cast<unsigned>(timer); }

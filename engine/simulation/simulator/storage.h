@@ -44,16 +44,16 @@ public:
     /// Returns the transaction that will end the log once all queued operations complete, or 0 if the protocol has no
     /// log.
     virtual trace::TxnRef lastQueuedTxn() const { return {}; }
-    /// Returns the ID of the last queued persist that is not yet durable, or 0 if there is none.
+    /// Returns the ID of the last queued disk write that is not yet durable, or 0 if there is none.
     virtual std::uint64_t lastQueuedId() const = 0;
     /// Returns the seq of the trace record that caused the first unwritten persist, or nullopt if there is none.
     virtual std::optional<std::uint64_t> firstUnwrittenCauseSeq() const = 0;
     /// Returns true if there are persists in flight and all of them are session creations.
     virtual bool isWritingOnlySessions() const { return false; }
-    /// Returns the file operations for all waiting persists. Adjacent transactions share a sync.
+    /// Returns the file operations for all waiting disk writes. Adjacent transactions share a sync.
     virtual storage::Steps write(const Journal& journal) = 0;
-    /// Call this when a file operation with Step::durable == `step` completes. Returns the ID of the last persist that
-    /// the operation made durable, or 0 if there is none.
+    /// Call this when a file operation with Step::durable == `step` completes. Returns the ID of the last disk write
+    /// that the operation made durable, or 0 if there is none.
     virtual std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal) = 0;
     /// Starts a snapshot or log compaction if one is due (see SimulatorConfig::snapCount). Appends its file operations
     /// to `out` and returns the seq of the trace record that caused them, or 0 if nothing is due. `process` must belong
@@ -64,7 +64,7 @@ public:
     }
 };
 
-/// The queue of persists that are not durable yet. All protocols use this class.
+/// The queue of disk writes that are not durable yet. All protocols use this class.
 template <class Persist>
 class PersistQueue : public Storage {
 public:
@@ -82,14 +82,14 @@ public:
     }
 
 protected:
-    /// Calls `write` with each persist that has not been written yet.
+    /// Calls `write` with each disk write that has not been written yet.
     template <class Write>
     void writeWaiting(const Write& write) {
         for (; m_inFlight < m_waiting.size(); ++m_inFlight)
             write(m_waiting[m_inFlight].persist);
     }
-    /// Calls `onDurable` with the operation of each persist up to ID `step`. During each call, the journal's cause is
-    /// set to the cause of that persist. Returns `step`.
+    /// Calls `onDurable` with the operation of each disk write up to ID `step`. During each call, the journal's cause
+    /// is set to the cause of that persist. Returns `step`.
     template <class OnDurable>
     std::uint64_t finishUpTo(std::uint64_t step, Journal& journal, const OnDurable& onDurable) {
         const std::uint64_t cause = journal.cause();
@@ -108,7 +108,7 @@ protected:
     };
 
     bool m_isOpen = false;
-    std::deque<PendingPersist> m_waiting;  ///< The persists that are not durable yet.
+    std::deque<PendingPersist> m_waiting;  ///< The disk writes that are not durable yet.
     std::size_t m_inFlight = 0;            ///< The number of entries in m_waiting that are written but not yet synced.
 };
 
@@ -145,12 +145,12 @@ public:
     std::string validate(const storage::Files& files) const override;
     StartupState open(NodeId node, bool damaged, Journal& journal) override;
 
-    /// One write of the file makes all waiting persists durable.
+    /// One write of the file makes all pending updates durable.
     storage::Steps write(const Journal& journal) override;
     std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal) override;
 
 private:
-    paxos::PaxosDurableState m_state;  ///< The state after all persists that write() has handled.
+    paxos::PaxosDurableState m_state;  ///< The state after all disk writes that write() has handled.
     paxos::PaxosDurableState m_known;  ///< The durable state according to the trace.
 };
 
