@@ -1144,7 +1144,7 @@
     </message>
     <message>
         <source>Agreement and ordering do not depend on clocks.</source>
-        <translation>一致性和顺序不依赖时钟。</translation>
+        <translation>共识和顺序均不依赖时钟。</translation>
     </message>
     <message>
         <source>Its writes get skewed timestamps.</source>
@@ -2774,7 +2774,7 @@
     </message>
     <message>
         <source>A node learns only a chosen value, and never learns two different values, even across restarts.</source>
-        <translation>节点只会学习已选定的值，且即使重启也不会学习到另一个值。</translation>
+        <translation>节点只学习已选定的值；即使重启，也不会学到两个不同的值。</translation>
     </message>
     <message>
         <source>One value per ballot</source>
@@ -2990,7 +2990,7 @@
     </message>
     <message>
         <source>Within an epoch, zxids increase by one and never wrap. No two transactions have the same zxid.</source>
-        <translation>同一 epoch 内 zxid 逐一递增且不回绕；不同事务的 zxid 互不相同。</translation>
+        <translation>同一 epoch 内，zxid 每次加 1，不会回绕；不同事务的 zxid 互不相同。</translation>
     </message>
 </context>
 <context>
@@ -3209,10 +3209,6 @@
         <translation>命令</translation>
     </message>
     <message>
-        <source>Command, for example: kill leader</source>
-        <translation>命令，例如：kill leader</translation>
-    </message>
-    <message>
         <source>kill, restart, freeze, thaw NODES
 cut, heal A-&gt;B or A&lt;-&gt;B; heal all
 hold, release, deliver, drop, duplicate [KIND] A-&gt;B; hold timers NODES; fire TIMER NODES
@@ -3233,6 +3229,10 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     <message>
         <source>Error: %1</source>
         <translation>错误：%1</translation>
+    </message>
+    <message>
+        <source>Command, such as kill leader</source>
+        <translation>输入命令，如 kill leader</translation>
     </message>
 </context>
 <context>
@@ -3796,7 +3796,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     <message>
         <source>%1 lost, %2 at risk</source>
         <comment>numbers of writes</comment>
-        <translation>%1 个已丢失，%2 个可能丢失</translation>
+        <translation>丢失 %1，风险 %2</translation>
     </message>
     <message>
         <source>will be lost when the partition heals</source>
@@ -7821,6 +7821,10 @@ token (czxid) %4</source>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>writable</source>
+        <translation>可写</translation>
     </message>
 </context>
 <context>
@@ -13151,10 +13155,6 @@ token (czxid) %4</source>
         <translation>提议者、接受者和学习者共同选定一个值</translation>
     </message>
     <message>
-        <source>Custom...</source>
-        <translation>自定义...</translation>
-    </message>
-    <message>
         <source>Custom ensemble...</source>
         <translation>自定义集群...</translation>
     </message>
@@ -13251,6 +13251,10 @@ token (czxid) %4</source>
     <message>
         <source>The lesson files are not installed.</source>
         <translation>未安装课程文件。</translation>
+    </message>
+    <message>
+        <source>More...</source>
+        <translation>更多…</translation>
     </message>
 </context>
 <context>
@@ -13484,10 +13488,6 @@ token (czxid) %4</source>
         <source>Scanning znodes…</source>
         <translation>正在扫描 znode…</translation>
     </message>
-    <message>
-        <source>This subtree cannot be moved atomically. A move supports at most 250 znodes, all of which must be persistent and have the open ACL. Duplicate the subtree and delete the original instead.</source>
-        <translation>无法以原子方式移动该子树。一次最多可移动 250 个 znode，且必须都是使用开放 ACL 的持久节点。请改为先复制子树，再删除源子树。</translation>
-    </message>
     <message numerus="yes">
         <source>%n znode(s) will be moved atomically in one transaction, with new zxids and versions.</source>
         <translation>
@@ -13499,6 +13499,10 @@ token (czxid) %4</source>
         <translation>
             <numerusform>将创建 %n 个 znode，其中的临时节点会变为持久节点。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>An atomic move supports at most 250 persistent znodes with the open ACL. Duplicate this subtree and delete the original instead.</source>
+        <translation>原子移动最多支持 250 个使用开放 ACL 的持久节点。请改为复制该子树，再删除原来的子树。</translation>
     </message>
 </context>
 <context>

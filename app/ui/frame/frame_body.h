@@ -14,7 +14,7 @@ class FrameBody : public QWidget {
     Q_OBJECT
 public:
     static constexpr int DefaultPanelWidth = 360;  ///< Unscaled pixels, as are the limits below.
-    static constexpr int MinPanelWidth = 280;
+    static constexpr int MinPanelWidth = 296;
     static constexpr int MaxPanelWidth = 640;
     static constexpr int MinHeight = 200;
 

@@ -16,7 +16,7 @@ class RailButton;
 class Rail : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int Width = 76;        ///< Unscaled pixels.
+    static constexpr int Width = 96;        ///< Unscaled pixels.
     static constexpr int NarrowWidth = 48;  ///< Width without labels.
 
     explicit Rail(QWidget* parent);

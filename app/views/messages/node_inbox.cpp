@@ -50,8 +50,8 @@ void NodeInbox::setUpTree() {
     m_tree->setToolTip(tr("Press Enter to deliver or fire the selected item, or Delete to drop it."));
     m_tree->header()->setStretchLastSection(true);
     const int charWidth = fontMetrics().averageCharWidth();
-    m_tree->header()->resizeSection(InboxModel::ItemColumn, charWidth * 23);
-    m_tree->header()->resizeSection(InboxModel::FromColumn, charWidth * 7);
+    m_tree->header()->resizeSection(InboxModel::ItemColumn, charWidth * 22);
+    m_tree->header()->resizeSection(InboxModel::FromColumn, charWidth * 8);
     m_tree->setIndentation(charWidth * 2);
     m_tree->expandToDepth(0);  // Heartbeats stay collapsed.
     for (int node = 0; node < m_model.rowCount(); ++node)

@@ -19,7 +19,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int StepWidth = 88;
-constexpr int SpeedWidth = 100;  ///< Fits the widest speed label and the menu arrow.
+constexpr int SpeedWidth = 116;  ///< Fits the widest speed label and the menu arrow.
 
 }  // namespace
 

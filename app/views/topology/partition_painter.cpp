@@ -86,9 +86,13 @@ void paintTitle(QPainter& p, const PartitionSideItem& side, const QRectF& box, c
     const auto fits = [&] { return QFontMetricsF(font).horizontalAdvance(side.title) <= box.width(); };
     while (font.pixelSize() > minSize && !fits())
         font.setPixelSize(font.pixelSize() - 1);
+    const QString& title = fits() ? side.title : side.narrowTitle;
+    const int minNarrowSize = uiFont(FontSize::Small).pixelSize();
+    while (font.pixelSize() > minNarrowSize && QFontMetricsF(font).size(0, title).width() > box.width())
+        font.setPixelSize(font.pixelSize() - 1);
     p.setFont(font);
     p.setPen(color);
-    p.drawText(box, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextWordWrap, fits() ? side.title : side.narrowTitle);
+    p.drawText(box, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextWordWrap, title);
 }
 
 /// Returns the box of the scissors icon in the middle of a gap. The age of the partition appears below it.

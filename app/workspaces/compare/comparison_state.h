@@ -103,7 +103,7 @@ struct SystemState {
     std::vector<AvailabilitySpan> availability;  ///< Covers the whole run, even when viewing history.
     /// The operations that rule out a stronger consistency model than the reported one. May be empty.
     compare::History counterexample;
-    std::vector<compare::DistanceMetrics> distanceMetrics;  ///< Results by node and distance over the whole run.
+    std::vector<compare::DistanceMetrics> distanceMetrics;  ///< Metrics for each node and link delay.
     /// Writes lost up to the displayed time. The size equals LostWriteCounts::countExcludingConcurrent().
     std::vector<compare::LostWrite> lostWrites;
 };

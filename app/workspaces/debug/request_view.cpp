@@ -135,7 +135,7 @@ void RequestView::applyStyle() {
     m_table->verticalHeader()->setDefaultSectionSize(scaled(RowHeight));
     const int letter = fontMetrics().averageCharWidth();
     for (const auto& [column, letters] :
-         {std::pair(RequestModel::Time, 13), {RequestModel::Client, 13}, {RequestModel::Latency, 10}})
+         {std::pair(RequestModel::Time, 13), {RequestModel::Client, 13}, {RequestModel::Latency, 11}})
         m_table->horizontalHeader()->resizeSection(column, letters * letter);
 }
 

@@ -146,7 +146,7 @@ Card* StartPage::createSimulateCard() {
     buttons.last()->setObjectName(u"startPaxos"_s);
     buttons.last()->setToolTip(tr("Proposers, acceptors and learners choose one value"));
     connect(buttons.last(), &QPushButton::clicked, this, &StartPage::paxosRequested);
-    buttons << new EnsembleButton(tr("Custom..."), 0);
+    buttons << new EnsembleButton(tr("More..."), 0);
     buttons.last()->setObjectName(u"startOtherEnsemble"_s);
     buttons.last()->setAccessibleName(tr("Custom ensemble..."));
     connect(buttons.last(), &QPushButton::clicked, this, &StartPage::customEnsembleRequested);
@@ -178,7 +178,7 @@ Card* StartPage::createServersCard() {
     m_cards << card;
     auto* three = named(new PageButton(tr("Start 3 servers")), u"startServers"_s);
     connect(three, &QPushButton::clicked, this, &StartPage::localClusterRequested);
-    auto* other = named(new PageButton(tr("Custom...")), u"startOtherServers"_s);
+    auto* other = named(new PageButton(tr("More...")), u"startOtherServers"_s);
     other->setAccessibleName(tr("Custom local cluster..."));
     connect(other, &QPushButton::clicked, this, &StartPage::customClusterRequested);
     auto* running = named(new PageButton(tr("Connect...")), u"startConnect"_s);

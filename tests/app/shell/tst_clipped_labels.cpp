@@ -178,7 +178,7 @@ private slots:
             for (const SystemState& system : page->displayedState()->systems)
                 for (const PartitionSideItem& side : system.scene.sides)
                     if (sides == 3 &&
-                        QFontMetrics(uiFont(FontSize::Body, true)).size(0, side.narrowTitle).width() > MaxTitleWidth)
+                        QFontMetrics(uiFont(FontSize::Small, true)).size(0, side.narrowTitle).width() > MaxTitleWidth)
                         problems << side.narrowTitle;
             QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
             for (const CompareTopologyView* view : page->findChildren<CompareTopologyView*>())

@@ -58,7 +58,7 @@ private slots:
         m_page->resize(size);
         m_page->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_page.get()));
-        QCOMPARE(test::clippedTexts(*m_page), QStringList());
+        QCOMPARE(test::clippedTexts(*m_page).join(u'\n'), QString());
         QCOMPARE(m_page->verticalScrollBar()->maximum(), 0);
         QCOMPARE(m_page->widget()->width(), size.width());
         if (language == u"zh_CN") QCOMPARE(test::englishIn(*m_page), QStringList());

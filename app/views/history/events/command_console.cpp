@@ -127,7 +127,7 @@ void CommandConsole::makeInput() {
     m_line->setObjectName(u"console"_s);
     m_line->setAccessibleName(tr("Command"));
     m_line->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
-    m_line->setPlaceholderText(tr("Command, for example: kill leader"));
+    m_line->setPlaceholderText(tr("Command, such as kill leader"));
     m_line->setClearButtonEnabled(true);
     m_line->setToolTip(
         tr("kill, restart, freeze, thaw NODES\n"

@@ -70,8 +70,8 @@ void TargetDialog::showPlan() {
         m_hint->setText(error.isEmpty() ? tr("Scanning znodes…") : error);
     } else if (plan->requests.empty()) {
         m_hint->setText(
-            tr("This subtree cannot be moved atomically. A move supports at most 250 znodes, all of which must be "
-               "persistent and have the open ACL. Duplicate the subtree and delete the original instead."));
+            tr("An atomic move supports at most 250 persistent znodes with the open ACL. Duplicate this subtree and "
+               "delete the original instead."));
     } else {
         m_hint->setText(
             moves ? tr("%n znode(s) will be moved atomically in one transaction, with new zxids and versions.", nullptr,

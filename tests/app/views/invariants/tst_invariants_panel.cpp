@@ -69,9 +69,9 @@ private slots:
             return QTextDocumentFragment::fromHtml(b.panel.findChild<QLabel*>(u"invariantSummary"_s)->text())
                 .toPlainText();
         };
-        QCOMPARE(summary(), u"1 hold · 1 not tested yet"_s);
+        QCOMPARE(summary(), u"1 satisfied · 1 not tested yet"_s);
         b.panel.addViolations({{"Z-03", 41, "2 delivered 1:5 twice"}});
-        QCOMPARE(summary(), u"1 violated · 0 hold · 1 not tested yet"_s);
+        QCOMPARE(summary(), u"1 violated · 0 satisfied · 1 not tested yet"_s);
         QTest::mouseClick(b.panel.findChild<QToolButton*>(u"invariantsUntested"_s), Qt::LeftButton);
         QApplication::processEvents();
         const auto rows = b.panel.findChildren<InvariantRow*>();

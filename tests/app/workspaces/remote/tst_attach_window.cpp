@@ -475,7 +475,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(childNamesOf("/").contains(u"closed"_s), WaitTimeoutMs);
         m_tree->setCurrentIndex(rowOf("/closed"));
         auto* label = m_window->findChild<QLabel*>(u"attachUnread"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(label->text().startsWith(u"/closed"_s), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(label->text().startsWith(u"Cannot read /closed"_s), WaitTimeoutMs);
         auto* who = m_window->findChild<QAction*>(u"attachWho"_s);
         signIn(u"bob"_s, u"secret"_s);
         QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/closed"), WaitTimeoutMs);
@@ -498,7 +498,7 @@ private slots:
     void unreadableZnodeShowsReason() {
         m_tree->setCurrentIndex(rowOf("/secret"));
         auto* label = m_window->findChild<QLabel*>(u"attachUnread"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(label->text().startsWith(u"/secret"_s), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(label->text().startsWith(u"Cannot read /secret"_s), WaitTimeoutMs);
     }
 
 private:
