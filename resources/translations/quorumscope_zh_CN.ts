@@ -13254,7 +13254,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>More...</source>
-        <translation>更多…</translation>
+        <translation>更多...</translation>
     </message>
 </context>
 <context>

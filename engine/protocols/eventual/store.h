@@ -106,7 +106,7 @@ private:
     // Storage and replication
     std::uint64_t save(DurableOp op, Effects& out);
     void onPersisted(std::uint64_t id, Effects& out);
-    /// Accepts a client write whose causal context is `read`. Returns the ID of the disk write that stores the write.
+    /// Accepts a client write whose causal context is `read`. Returns the ID of the disk write that stores it.
     std::uint64_t acceptWrite(SessionId session, std::int32_t xid, tree::TxnBody body, const VersionVector& read,
                               Effects& out);
     VersionSet withoutObsolete(const VersionSet& known) const;

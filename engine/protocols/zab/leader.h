@@ -67,7 +67,7 @@ private:
     struct Outstanding {
         tree::TxnPtr txn;
         NodeSet acks;
-        std::uint64_t persist = 0;  ///< ID of the disk write that writes the proposal to the leader's own log
+        std::uint64_t persist = 0;  ///< ID of the disk write that appends the proposal to the leader's own log
         VirtualTime proposedAt;
     };
 
