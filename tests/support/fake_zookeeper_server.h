@@ -21,12 +21,14 @@ public:
         m_address = QStringLiteral("127.0.0.1:%1").arg(m_server->serverPort());
         QObject::connect(m_server, &QTcpServer::newConnection, m_server, [this] { accept(); });
         QObject::connect(&m_thread, &QThread::finished, m_server, &QObject::deleteLater);
+        QObject::connect(&m_thread, &QThread::finished, &app::handoff::releaseFence);
         m_server->moveToThread(&m_thread);
         m_thread.start();
     }
     ~FakeZooKeeperServer() {
         m_thread.quit();
         m_thread.wait();
+        app::handoff::acquireFence();
     }
 
     const QString& address() const { return m_address; }
