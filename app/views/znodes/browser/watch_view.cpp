@@ -42,7 +42,7 @@ QWidget* WatchView::makeWatchControls() {
     for (const auto kind : {DataWatch, ExistsWatch, ChildWatch, Persistent, PersistentRecursive}) {
         m_kind->addItem(watchTypeText(kind), static_cast<int>(kind));
     }
-    m_kind->setMinimumContentsLength(5);
+    m_kind->setMinimumContentsLength(7);
     m_kind->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     auto* bar = new QWidget(this);
     hbox(bar, NoMargins, {{m_kind, 1}, m_addButton, m_removeButton})->setSpacing(4);
