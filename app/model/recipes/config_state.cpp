@@ -42,7 +42,7 @@ std::optional<std::size_t> valueAt(trace::TxnRef seen, const std::vector<ConfigV
 ConfigState configStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     ConfigState out;
     out.path = path;
-    const NodeState* node = mostUpToDateReplica(index);
+    const NodeState* node = newestReplica(index);
     if (!node || !node->tree.find(path)) return out;
     out.values = valuesOf(path, *node, index, clients);
     for (const WatchedRead& watchedRead : watchedReads(path, tree::WatchKind::DataWatch, index, clients)) {

@@ -172,7 +172,7 @@ QString describeLoss(const LostLock& lost) {
 LockState lockStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     LockState out;
     out.path = path;
-    const NodeState* node = mostUpToDateReplica(index);
+    const NodeState* node = newestReplica(index);
     if (!node) return out;
     const tree::Tree* tree = &node->tree;
     const std::vector<ContenderZnode> contenders = contendersIn(*tree, path);

@@ -12,7 +12,7 @@ namespace qs::app {
 NamingState namingStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     NamingState out;
     out.path = path;
-    const NodeState* node = mostUpToDateReplica(index);
+    const NodeState* node = newestReplica(index);
     if (!node) return out;
     const tree::Znode* parent = node->tree.find(path);
     out.parentExists = parent != nullptr;

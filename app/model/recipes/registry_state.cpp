@@ -49,7 +49,7 @@ RegisteredService serviceOf(std::string_view name, const tree::Znode& znode, con
 RegistryState registryStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     RegistryState out;
     out.path = path;
-    const NodeState* node = mostUpToDateReplica(index);
+    const NodeState* node = newestReplica(index);
     if (!node) return out;
     node->tree.forEachChild(path, [&](std::string_view name, const tree::Znode& znode) {
         if (znode.kind == tree::ZnodeKind::Ephemeral)

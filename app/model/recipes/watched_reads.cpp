@@ -15,7 +15,7 @@ std::set<SessionId> activeSessions(const TraceIndex& index) {
     std::set<SessionId> out;
     for (const auto& [connection, client] : index.clients())
         if (client.session) out.insert(client.session);
-    const NodeState* node = mostUpToDateReplica(index);
+    const NodeState* node = newestReplica(index);
     for (const auto& [name, client] : index.shownState().recipes().clients()) {
         const bool isOpen = node && node->tree.sessions().find(client.session);
         if (client.session && (isOpen || client.state == trace::ClientProcessState::Frozen)) out.insert(client.session);
@@ -45,7 +45,7 @@ QString clientNameOrSessionId(SessionId session, const RequestTracker& requests)
     return name.empty() ? shortSessionName(session, requests) : toQString(name);
 }
 
-const NodeState* mostUpToDateReplica(const TraceIndex& index) {
+const NodeState* newestReplica(const TraceIndex& index) {
     if (const NodeId leader = index.leader()) return &index.node(leader);
     const NodeState* best = nullptr;
     for (const auto& [id, node] : index.nodes())

@@ -28,6 +28,6 @@ QString clientNameOrSessionId(SessionId session, const RequestTracker& requests)
 
 /// Returns the leader at the cursor or, if there is none, the replica that has applied the most transactions. Returns
 /// nullptr if no replica is running.
-const NodeState* mostUpToDateReplica(const TraceIndex& index);
+const NodeState* newestReplica(const TraceIndex& index);
 
 }  // namespace qs::app

@@ -92,7 +92,7 @@ RecipeButtonRow::ButtonState RecipeButtonRow::addClientState() const {
         // If an external program already has a queue at this path, add a single client to it. Otherwise, start the
         // default set of clients.
         const bool isQueue = request.recipe == Recipe::Lock || request.recipe == Recipe::Election;
-        const NodeState* node = mostUpToDateReplica(m_context.run.index);
+        const NodeState* node = newestReplica(m_context.run.index);
         if (isQueue && node && !node->tree.children(m_shown->path).empty()) {
             request.path = m_shown->path;
             request.clientCount = 1;
@@ -158,7 +158,7 @@ void RecipeButtonRow::addQueueButtons() {
 // --- Registry ------------------------------------------------------------------------------------------------------
 
 std::string RecipeButtonRow::lastProvider() const {
-    const NodeState* node = mostUpToDateReplica(m_context.run.index);
+    const NodeState* node = newestReplica(m_context.run.index);
     std::string out;
     for (const auto& [name, each] : tracker().clients()) {
         const bool isInRecipe =
@@ -196,7 +196,7 @@ void RecipeButtonRow::addRegistryButtons() {
 /// Each value is named after the version that it will have.
 RecipeButtonRow::ButtonState RecipeButtonRow::publishButtonState(int values) const {
     const trace::RecipeChanged* group = tracker().recipeConfig(Recipe::Config);
-    const NodeState* node = mostUpToDateReplica(m_context.run.index);
+    const NodeState* node = newestReplica(m_context.run.index);
     if (!group || !node) return {{defaultRecipeCommand(Recipe::Config)}};
     command::RunRecipe request{Recipe::Config, m_context.run.index.tables().text(group->path)};
     const tree::Znode* znode = node->tree.find(request.path);
@@ -225,7 +225,7 @@ void RecipeButtonRow::addConfigButtons() {
 /// The request deletes the sequential znodes and then their parent.
 RecipeButtonRow::ButtonState RecipeButtonRow::deleteParentButtonState() const {
     const trace::RecipeChanged* group = tracker().recipeConfig(Recipe::Names);
-    const NodeState* node = mostUpToDateReplica(m_context.run.index);
+    const NodeState* node = newestReplica(m_context.run.index);
     const std::string path = group ? m_context.run.index.tables().text(group->path) : std::string();
     if (path.empty() || path == "/" || !node || !node->tree.find(path))
         return {{}, tr("There is no parent to delete.")};

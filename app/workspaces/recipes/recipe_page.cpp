@@ -273,7 +273,7 @@ RecipePage::PendingClients RecipePage::pendingClients() const {
     const TraceIndex& index = m_context.run.index;
     const RecipeTracker& tracker = index.shownState().recipes();
     const trace::RecipeChanged* group = tracker.recipeConfig(m_shown->recipe);
-    const NodeState* node = mostUpToDateReplica(index);
+    const NodeState* node = newestReplica(index);
     const bool isPaused = m_context.live.speedSetting().paused && index.isLive();
     if (!isPaused || !group || !node || index.tables().text(group->path) != m_shown->path) return {};
     std::set<SessionId> readers;
