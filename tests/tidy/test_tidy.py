@@ -229,7 +229,7 @@ class Translations(Tree):
     def test_engine_strings(self):
         phrase = {"engine/base/phrases_disks.def": 'PHRASE(Gone,\n       "%1 is "\n       "gone")\n'}
         self.assert_one_finding(self.findings("", "int a;\n", **phrase), "Phrases: '%1 is gone' is not translated")
-        check = {"engine/invariants/order.cpp": 'Order() : TreeCheck("Z-03", "Order", "Nothing " "overtakes.", {}) {}\n'}
+        check = {"engine/invariants/order.cpp": 'Order() : TreeChecker("Z-03", "Order", "Nothing " "overtakes.", {}) {}\n'}
         self.assertEqual([finding.split(": ", 1)[1] for finding in self.findings("", "int a;\n", **check)],
                          ["Checks: 'Nothing overtakes.' is not translated", "Checks: 'Order' is not translated"])
 
