@@ -42,10 +42,12 @@ QWidget* WatchView::makeWatchControls() {
     for (const auto kind : {DataWatch, ExistsWatch, ChildWatch, Persistent, PersistentRecursive}) {
         m_kind->addItem(watchTypeText(kind), static_cast<int>(kind));
     }
-    m_kind->setMinimumContentsLength(7);
+    m_kind->setMinimumContentsLength(5);
     m_kind->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     auto* bar = new QWidget(this);
-    hbox(bar, NoMargins, {{m_kind, 1}, m_addButton, m_removeButton})->setSpacing(4);
+    auto* buttons = new QWidget(bar);
+    hbox(buttons, NoMargins, {m_addButton, m_removeButton})->setSpacing(4);
+    vbox(bar, NoMargins, {m_kind, buttons})->setSpacing(4);
     connect(m_kind, &QComboBox::currentIndexChanged, this, &WatchView::refreshButtons);
     connect(m_addButton, &QPushButton::clicked, this,
             [this] { addWatch(static_cast<tree::WatchKind>(m_kind->currentData().toInt())); });
