@@ -8,9 +8,9 @@
 
 namespace qs::explorer {
 
-namespace {
-
 using Kind = ModelEvent::Kind;
+
+namespace {
 
 constexpr std::size_t MaxFaultFreeEvents = 10000;
 constexpr unsigned MaxBound = 100;
