@@ -4,33 +4,34 @@
 
 namespace qs::app {
 
-SimulatorBackendOptions simulatorOptions(const Options& options, quint16 clientPort) {
+SimulatorBackendOptions simulatorOptions(const CommandLineOptions& options, quint16 clientPort) {
     SimulatorBackendOptions simulator;
     simulator.config.protocol = options.protocol;
-    simulator.config.voters = options.replicas;
-    simulator.config.observers = options.observers;
+    simulator.config.voterCount = options.voterCount;
+    simulator.config.observerCount = options.observerCount;
     simulator.config.seed = options.seed;
     simulator.clientPort = clientPort;
     simulator.listenAddress = options.listenAddress;
     if (options.headless) simulator.busyPortPolicy = BusyPortPolicy::Fail;
-    simulator.speed = Speed{options.paused, !options.headless && !options.speed, options.speed.value_or(1.0)};
+    simulator.speed =
+        SpeedSettings{options.startPaused, !options.headless && !options.speed, options.speed.value_or(1.0)};
     return simulator;
 }
 
-Result<std::optional<LocalBackendOptions>> localOptions(const Options& options, quint16 clientPort) {
+Result<std::optional<LocalBackendOptions>> localOptions(const CommandLineOptions& options, quint16 clientPort) {
     using Out = std::optional<LocalBackendOptions>;
     if (!options.dataDir.isEmpty()) {
         const auto existing = ServerFiles::readClusterInfo(options.dataDir);
         if (!existing) return existing.error();
-        ManagedServers out{options.replicas, options.observers, clientPort, options.dataDir,
-                           options.extraConfig.join(u'\n')};
+        ManagedClusterOptions out{options.voterCount, options.observerCount, clientPort, options.dataDir,
+                                  options.extraConfig.join(u'\n')};
         if (*existing && !options.hasEnsembleOptions) {
             out.voters = (*existing)->membership.voters.size();
             out.observers = (*existing)->membership.observers.size();
         }
         if (*existing && !options.clientPort && (*existing)->clientPort != 0) out.clientPort = (*existing)->clientPort;
         if (*existing && options.extraConfig.isEmpty()) out.extraConfig = (*existing)->extraConfig;
-        if (options.productionTimeouts) out.extraConfig = withProductionTimeouts(out.extraConfig, true);
+        if (options.useProductionTimeouts) out.extraConfig = withProductionTimeouts(out.extraConfig, true);
         return Out(LocalBackendOptions{out, replicaProgramPath(), options.detach, options.listenAddress});
     }
     if (options.configsDir.isEmpty()) return Out();

@@ -13,14 +13,14 @@ namespace {
 constexpr int CannotWrite = 2;
 
 /// Runs the backend. If `play` is set, plays that scenario and stores its result in `report`.
-int run(const BackendKind& kind, const QString& traceFile, bool asDaemon, const std::optional<scenario::Scenario>& play,
-        std::optional<scenario::Report>& report) {
+int run(const AnyBackendOptions& kind, const QString& traceFile, bool asDaemon,
+        const std::optional<scenario::Scenario>& play, std::optional<scenario::ScenarioReport>& report) {
     std::unique_ptr<TraceFile> trace;
     if (!traceFile.isEmpty()) {
-        // Claim the directory first. A trace file inside a new cluster directory would make it look like a foreign
-        // directory.
+        // Claim the cluster directory before creating the trace file. A trace file in an unclaimed directory would make
+        // the directory appear to belong to another program.
         const auto* local = std::get_if<LocalBackendOptions>(&kind);
-        if (const auto* managed = local ? std::get_if<ManagedServers>(&local->servers) : nullptr) {
+        if (const auto* managed = local ? std::get_if<ManagedClusterOptions>(&local->servers) : nullptr) {
             if (const auto error = ServerFiles::claimDirectory(managed->directory)) return failWith(error->message());
         }
         trace = std::make_unique<TraceFile>(traceFile, settingsOf(kind));
@@ -36,8 +36,8 @@ int run(const BackendKind& kind, const QString& traceFile, bool asDaemon, const 
 
 }  // namespace
 
-int runHeadless(const BackendKind& kind, const QString& traceFile, bool asDaemon) {
-    std::optional<scenario::Report> none;
+int runHeadless(const AnyBackendOptions& kind, const QString& traceFile, bool asDaemon) {
+    std::optional<scenario::ScenarioReport> none;
     return run(kind, traceFile, asDaemon, std::nullopt, none);
 }
 
@@ -45,7 +45,7 @@ int playHeadless(const std::vector<HeadlessScenario>& branches, const QString& t
     std::vector<scenario::ScenarioResult> played;
     int worst = 0;
     for (const HeadlessScenario& branch : branches) {
-        std::optional<scenario::Report> report;
+        std::optional<scenario::ScenarioReport> report;
         const int status = run(branch.backend, traceFile, false, branch.scenario, report);
         if (QuitSignals::lastSignalNumber() != 0 && (!report || &branch != &branches.back()))
             return failWith("interrupted before the scenario finished", 128 + QuitSignals::lastSignalNumber());

@@ -5,7 +5,7 @@
 #include <QString>
 #include <vector>
 
-#include "app/backend/backend_kind.h"
+#include "app/backend/any_backend_options.h"
 #include "app/cli/junit_file.h"
 #include "engine/simulation/scenario/scenario.h"
 
@@ -22,11 +22,11 @@ namespace qs::app {
 ///   socket cannot be opened. A line on standard error gives the cause.
 ///
 /// Requires a QCoreApplication whose event loop is not running, and exclusive use of standard input and output.
-int runHeadless(const BackendKind& kind, const QString& traceFile, bool asDaemon);
+int runHeadless(const AnyBackendOptions& kind, const QString& traceFile, bool asDaemon);
 
 /// One branch of a scenario and the backend that plays it.
 struct HeadlessScenario {
-    BackendKind backend;
+    AnyBackendOptions backend;
     scenario::Scenario scenario;  ///< the simulator's options must contain the same scenario
 };
 /// Plays the branches in order and writes a report to `junit`. Returns the worst exit status, using the codes of

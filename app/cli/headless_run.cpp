@@ -29,7 +29,7 @@ constexpr const char* Help =
 
 // How long to wait for a leader before executing commands without one.
 constexpr int StartTimeoutMs = 30'000;
-constexpr int ReattachTimeoutMs = 5'000;  ///< for a cluster that was already running
+constexpr int ReattachTimeoutMs = 5'000;  ///< how long to wait for a leader in a cluster that was already running
 
 /// Writes to standard output. Returns 0 on success, or the errno value. EINTR means that SIGINT or SIGTERM arrived
 /// while standard output was full.
@@ -50,7 +50,7 @@ int writeAll(const QByteArray& bytes) {
 
 }  // namespace
 
-HeadlessRun::HeadlessRun(const BackendKind& kind, std::unique_ptr<TraceFile> trace, bool asDaemon,
+HeadlessRun::HeadlessRun(const AnyBackendOptions& kind, std::unique_ptr<TraceFile> trace, bool asDaemon,
                          const std::optional<scenario::Scenario>& play)
     : m_trace(std::move(trace)),
       m_backend(makeBackend(kind)),
@@ -76,15 +76,15 @@ HeadlessRun::HeadlessRun(const BackendKind& kind, std::unique_ptr<TraceFile> tra
 }
 
 void HeadlessRun::connectInput() {
-    connect(&m_input, &LineInput::lineRead, this, &HeadlessRun::enqueueLine);
-    connect(&m_input, &LineInput::lineTooLong, this, [this] {
-        m_lines.enqueue(QByteArray(LineInput::MaxLineBytes + 1, ' '));
+    connect(&m_input, &AsyncLineReader::lineRead, this, &HeadlessRun::enqueueLine);
+    connect(&m_input, &AsyncLineReader::lineTooLong, this, [this] {
+        m_lines.enqueue(QByteArray(AsyncLineReader::MaxLineBytes + 1, ' '));
         proceed();
     });
-    connect(&m_input, &LineInput::failed, this, [this](int error) {
+    connect(&m_input, &AsyncLineReader::readFailed, this, [this](int error) {
         if (!m_daemonServer) failStream("read standard input", error);
     });
-    connect(&m_input, &LineInput::ended, this, [this] {
+    connect(&m_input, &AsyncLineReader::inputEnded, this, [this] {
         if (m_daemonServer) return;
         m_lines.enqueue(QByteArray());
         proceed();
@@ -93,9 +93,9 @@ void HeadlessRun::connectInput() {
 
 // --- Scenarios
 
-void HeadlessRun::playWith(const BackendKind& kind) {
+void HeadlessRun::playWith(const AnyBackendOptions& kind) {
     m_input.setEnabled(false);
-    const auto end = [this](const scenario::Report& report) { endPlay(report); };
+    const auto end = [this](const scenario::ScenarioReport& report) { endPlay(report); };
     connect(&m_backend.backend(), &Backend::scenarioEnded, this, end);
     if (capabilitiesOf(kind).canPlayScenarios) return;
     m_localRunner = std::make_unique<LocalScenarioRunner>(*m_scenario, settingsOf(kind), m_dispatcher, end);
@@ -103,7 +103,7 @@ void HeadlessRun::playWith(const BackendKind& kind) {
             [this](const client::ResponseWithClientName& response) { m_localRunner->observe(response); });
 }
 
-void HeadlessRun::endPlay(const scenario::Report& report) {
+void HeadlessRun::endPlay(const scenario::ScenarioReport& report) {
     if (m_finished) return;
     print(QString::fromStdString(scenario::toText(*m_scenario, report)).trimmed());
     m_report = report;
@@ -119,13 +119,13 @@ void HeadlessRun::connectEnsemble() {
         if (leader) serve();
     });
     connect(backend, &Backend::batchReady, this, &HeadlessRun::onBatch);
-    connect(backend, &Backend::logged, this,
+    connect(backend, &Backend::messageLogged, this,
             [](const Text& line) { printDiagnostic(QString::fromStdString(line.english)); });
     connect(backend, &Backend::startFailed, this, [this](const Text& text) { finish(failWith(text.english)); });
     connect(backend, &Backend::failed, this, [this](const Text& text) {
         if (m_finished) return;
         printDiagnostic(QStringLiteral("quorumscope: the ensemble stopped: ") + QString::fromStdString(text.english));
-        // Deferred, so that the response to the command that caused the failure is printed first.
+        // Finish from the event loop, so that the response to the command that caused the failure is printed first.
         QTimer::singleShot(0, this, [this] { finish(1); });
     });
 }
@@ -176,8 +176,8 @@ void HeadlessRun::handle(const QByteArray& text) {
     } else if (text == "status") {
         m_busy = true;
         m_dispatcher.reportStatus(makeResponseCallback());
-    } else if (text.size() > LineInput::MaxLineBytes) {
-        respond(false, QStringLiteral("command too long (limit: %1 bytes)").arg(LineInput::MaxLineBytes));
+    } else if (text.size() > AsyncLineReader::MaxLineBytes) {
+        respond(false, QStringLiteral("command too long (limit: %1 bytes)").arg(AsyncLineReader::MaxLineBytes));
     } else if (const auto command = command::parse(text.toStdString()); command.ok()) {
         m_busy = true;
         m_dispatcher.execute(command.value(), trace::CommandSource::User, makeResponseCallback());
@@ -194,9 +194,9 @@ CommandDispatcher::ResponseCallback HeadlessRun::makeResponseCallback() {
     };
 }
 
-void HeadlessRun::onEndpoints(const QList<Endpoint>& endpoints) {
+void HeadlessRun::onEndpoints(const QList<ReplicaEndpoint>& endpoints) {
     m_addresses.clear();
-    for (const Endpoint& each : endpoints)
+    for (const ReplicaEndpoint& each : endpoints)
         if (each.port != 0) m_addresses.append(QStringLiteral("%1:%2").arg(m_host, QString::number(each.port)));
     if (m_isLeaderless && !m_addresses.isEmpty()) serve();
     if (!m_daemonServer || m_finished) return;
@@ -236,8 +236,8 @@ void HeadlessRun::respond(bool ok, const QString& text) {
     print(line.trimmed());
 }
 
-/// An interactive run ends if its output cannot be written. A scenario continues, because its exit code reports the
-/// result.
+/// Prints a line to standard output. A write error ends an interactive run. A scenario continues after a write error,
+/// because its exit code still reports the result.
 void HeadlessRun::print(const QString& line) {
     const int error = writeAll(QByteArray::fromStdString(toPrintableLines(line.toStdString()) + '\n'));
     if (error == 0) return;

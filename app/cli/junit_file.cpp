@@ -32,7 +32,9 @@ QString JunitFile::renameEarlierReport() {
     if (!isJunitReport(m_path)) return {};
     Result<io::DirectoryEntry> file = io::DirectoryEntry::resolve(nativePath(m_path));
     if (!file) return QString::fromStdString(file.error().message());
-    if (file->isFdLink()) return {};  // The parent process may have opened the descriptor for appending.
+    // Do not rename a file that is given as a descriptor link (/dev/fd/N). The parent process may have opened it for
+    // appending.
+    if (file->isFdLink()) return {};
     if (!renameInDirectory(*file, file->name(), file->name() + EarlierReportSuffix))
         return m_path + QStringLiteral(": cannot replace the earlier report: ") +
                QString::fromLocal8Bit(std::strerror(errno));

@@ -23,27 +23,27 @@ public:
     std::vector<NodeId> nodes(const command::NodeSelection& selection) const override {
         command::NodeRoles roles{m_runner.m_settings.membership, leader(), {}, {}};
         for (const auto& [id, node] : m_runner.m_state.nodes())
-            if (node.alive && node.zab.role == trace::Role::Following) roles.followers.insert(id);
+            if (node.isAlive && node.zab.role == trace::Role::Following) roles.followers.insert(id);
         const auto found = command::select(roles, selection);
         return found ? *found : std::vector<NodeId>();
     }
     NodeId leader() const override { return m_runner.m_state.leader(); }
     trace::Role role(NodeId node) const override {
         const NodeState& view = m_runner.m_state.node(node);
-        return view.alive ? view.zab.role : trace::Role::Down;
+        return view.isAlive ? view.zab.role : trace::Role::Down;
     }
     bool serving(NodeId node) const override {
         const NodeState& view = m_runner.m_state.node(node);
-        return view.alive && view.serving && !view.frozen;
+        return view.isAlive && view.isServing && !view.isFrozen;
     }
     const tree::Tree* treeOf(NodeId node) const override {
         const NodeState& view = m_runner.m_state.node(node);
-        return view.alive ? &view.tree : nullptr;
+        return view.isAlive ? &view.tree : nullptr;
     }
     bool converged() const override {
         std::optional<trace::TxnRef> history;
         for (const auto& [id, node] : m_runner.m_state.nodes()) {
-            if (!node.alive) continue;
+            if (!node.isAlive) continue;
             if (!serving(id) || (history && *history != node.lastAppliedTxn)) return false;
             history = node.lastAppliedTxn;
         }
@@ -53,7 +53,7 @@ public:
         return std::ranges::any_of(m_runner.m_state.clients(), [&](const auto& client) {
             const SessionId session = client.second.session;
             return session && (m_runner.m_requests.externalName(session) == name ||
-                               m_runner.m_requests.builtInClientOf(session) == name);
+                               m_runner.m_requests.builtInClientNameOf(session) == name);
         });
     }
     std::vector<std::string> clientNames() const override {
@@ -61,7 +61,8 @@ public:
         for (const auto& [connection, client] : m_runner.m_state.clients()) {
             if (!client.session) continue;
             const std::string& external = m_runner.m_requests.externalName(client.session);
-            const std::string& name = external.empty() ? m_runner.m_requests.builtInClientOf(client.session) : external;
+            const std::string& name =
+                external.empty() ? m_runner.m_requests.builtInClientNameOf(client.session) : external;
             if (!name.empty()) out.push_back(name);
         }
         return out;
@@ -70,8 +71,9 @@ public:
     std::string status() const override {
         std::string out;
         for (const auto& [id, node] : m_runner.m_state.nodes())
-            out += (out.empty() ? "" : "; ") + trace::formatNodeStatus(id, role(id), node.zab.epoch,
-                                                                       node.lastLoggedZxid, node.serving, node.frozen);
+            out +=
+                (out.empty() ? "" : "; ") + trace::formatNodeStatus(id, role(id), node.zab.epoch, node.lastLoggedZxid,
+                                                                    node.isServing, node.isFrozen);
         return out;
     }
 
@@ -91,8 +93,8 @@ LocalScenarioRunner::LocalScenarioRunner(scenario::Scenario scenario, const trac
 std::string LocalScenarioRunner::validate(const scenario::Scenario& scenario) {
     using namespace scenario;
     if (scenario.config.protocol != Protocol::Zab) return scenario.file + ": a local cluster supports only ZAB";
-    command::NodeBindings names;  // It does not matter here which nodes the names refer to.
-    for (const Step& step : scenario.steps) {
+    command::NodeBindings names;  // Validation needs only the bound names, so the node IDs are arbitrary.
+    for (const ScenarioStep& step : scenario.steps) {
         const std::string location = scenario.file + ":" + std::to_string(step.line) + ": ";
         if (const auto* leader = std::get_if<ExpectLeader>(&step.action))
             names.emplace(leader->leaderBindingName, NodeId{1});
@@ -101,7 +103,7 @@ std::string LocalScenarioRunner::validate(const scenario::Scenario& scenario) {
             if (const Text reason = command ? localUnsupportedReason(*command) : Text(); !reason.empty())
                 return location + reason.english;
         }
-        const Action& action = step.action;
+        const StepAction& action = step.action;
         if (std::holds_alternative<HandleEvents>(action))
             return location + "this step requires the simulator, because a local cluster runs in real time";
         if (std::holds_alternative<AskQuestion>(action) || std::holds_alternative<AssignTask>(action) ||
@@ -160,7 +162,8 @@ void LocalScenarioRunner::proceed() {
     }
 }
 
-/// Detects the pending command in the trace. Earlier records describe the state before the command.
+/// Checks whether the record shows that the pending command was issued. All earlier records describe the state before
+/// the command.
 void LocalScenarioRunner::checkCommandIssued(const trace::Record& record) {
     const auto* issued = trace::as<trace::CommandIssued>(record);
     if (!issued || !m_executed || m_tables.text(issued->text) != *m_executed) return;
@@ -190,9 +193,9 @@ void LocalScenarioRunner::runSteps() {
     if (!m_finished) finish();
 }
 
-LocalScenarioRunner::Progress LocalScenarioRunner::attempt(const scenario::Action& action) {
+LocalScenarioRunner::Progress LocalScenarioRunner::attempt(const scenario::StepAction& action) {
     using namespace scenario;
-    if (const auto* delay = std::get_if<Delay>(&action)) {
+    if (const auto* delay = std::get_if<DelayStep>(&action)) {
         const VirtualTime due = delay->isAbsolute ? delay->time : m_stepStart + delay->time;
         return m_now >= due ? Progress::Done : Progress::Waiting;
     }

@@ -1,5 +1,5 @@
 // Plays a scenario against a local cluster in real time. Events are read from the cluster's trace, so a step runs
-// shortly after the event that triggers it. In the simulator, it would run at the same instant.
+// shortly after the event that triggers it. In the simulator, the step and the event occur at the same instant.
 #pragma once
 
 #include <deque>
@@ -16,7 +16,7 @@ namespace qs::app {
 
 class LocalScenarioRunner {
 public:
-    using FinishedCallback = std::function<void(const scenario::Report&)>;
+    using FinishedCallback = std::function<void(const scenario::ScenarioReport&)>;
     /// `onFinished` is called once, when the last step completes or a step fails. validate() must accept the scenario,
     /// and `dispatcher` must outlive this object.
     LocalScenarioRunner(scenario::Scenario scenario, const trace::EnsembleSettings& settings,
@@ -38,7 +38,7 @@ private:
     bool isReady() const;
     void proceed();
     void runSteps();
-    Progress attempt(const scenario::Action& action);
+    Progress attempt(const scenario::StepAction& action);
     Progress execute(const scenario::RunCommand& step);
     void checkCommandIssued(const trace::Record& record);
     bool hasTimedOut(VirtualTime timeout) const { return m_now >= m_stepStart + timeout; }
@@ -52,9 +52,9 @@ private:
     const FinishedCallback m_onFinished;
     scenario::StepEvaluator m_evaluator;
     trace::Tables m_tables;
-    TreeHistories m_histories;
+    DataTreeCache m_histories;
     ClusterState m_state;
-    ClientIndex m_clients{m_tables, ClientIndex::History::Discard};
+    ClientIndex m_clients{m_tables, ClientIndex::HistoryPolicy::Discard};
     RequestTracker m_requests{m_clients, m_tables};
     std::vector<trace::CheckerStatus> m_checks;
     std::deque<trace::Record> m_queued;   ///< records that have not been applied to m_state

@@ -97,7 +97,7 @@ private:
         "Runs and visualizes a ZooKeeper-compatible ensemble on this machine.\n"
         "Standard ZooKeeper clients can connect to it.",
         "quorumscope"};
-    Options m_options;
+    CommandLineOptions m_options;
     QString m_backend = u"sim"_s;
     QString m_protocol;
     QString m_file;
@@ -106,7 +106,7 @@ private:
 };
 
 ArgumentParser::ArgumentParser() {
-    Options& out = m_options;
+    CommandLineOptions& out = m_options;
     const auto address = [&out](const QString& text) {
         return out.listenAddress.setAddress(text) && out.listenAddress.protocol() == QAbstractSocket::IPv4Protocol;
     };
@@ -130,9 +130,9 @@ ArgumentParser::ArgumentParser() {
     addOption("--protocol", "PROTOCOL", "zab (default), or eventual for a simulated AP store",
               oneOf(m_protocol, {u"zab"_s, u"eventual"_s}));
     addOption("--replicas", "N", "Number of voters, 1 to 9 (default: taken from --data-dir, or 3)",
-              integer(out.replicas, sim::bounds::Voters));
+              integer(out.voterCount, sim::bounds::VoterCountRange));
     addOption("--observers", "K", "Number of observers, 0 to 9 (default: taken from --data-dir, or 0)",
-              integer(out.observers, sim::bounds::Observers));
+              integer(out.observerCount, sim::bounds::ObserverCountRange));
     addOption("--client-port", "P", "Client port of node 1; the other nodes use consecutive ports (default: 2181)",
               integer(out.clientPort, sim::Bounds<quint16>{1, MaxPort}));
     addOption("--listen", "ADDRESS",
@@ -155,7 +155,7 @@ ArgumentParser::ArgumentParser() {
     addFlag("--production-times",
             "With --data-dir: use production timeouts (2 s ticks, 4 to 40 s sessions).\n"
             "A leader failure then blocks writes for more than half a second",
-            out.productionTimeouts)
+            out.useProductionTimeouts)
         ->needs(dataDir);
     addFlag("--detach",
             "With --backend local: keep the servers running after the GUI closes or input ends.\n"
@@ -167,7 +167,7 @@ ArgumentParser::ArgumentParser() {
     addOption("--report", "OUT.html", "With --headless compare FILE: write the report as HTML or PDF",
               fileName(out.reportPath));
     addOption("--scenario", "FILE", "Same as FILE", anyText(out.scenarioPath));
-    auto* paused = addFlag("--paused", "Start paused", out.paused)->excludes(headless);
+    auto* paused = addFlag("--paused", "Start paused", out.startPaused)->excludes(headless);
     addOption("--connect", "HOST:PORT,.../PATH",
               "Connect to a running ZooKeeper ensemble (read-only until you allow changes)",
               anyText(out.connectString));
@@ -203,7 +203,7 @@ CLI::Option* ArgumentParser::addOption(const char* name, const char* valueName, 
 }
 
 CLI::Option* ArgumentParser::addFlag(const char* name, const char* help, bool& out) {
-    // The blank value name keeps CLI11 from listing the flag's constraints in the help.
+    // A blank value name prevents CLI11 from listing the flag's constraints in the help text.
     const auto store = [&out](const QString& text) { return out = text == u"true"; };
     return addOption(name, " ", help, {store, u"no value"_s})->expected(0);
 }
@@ -211,12 +211,13 @@ CLI::Option* ArgumentParser::addFlag(const char* name, const char* help, bool& o
 ParsedArguments ArgumentParser::parse(const QStringList& arguments) {
     std::vector<std::string> tokens;
     for (const QString& argument : arguments.mid(1)) {
-        // CLI11 would take the next argument as the value of "--trace=", and that may be the input file.
+        // Handle an empty value such as "--trace=" here. CLI11 would consume the next argument as the value, and that
+        // argument may be the input file.
         const bool hasEmptyValue = argument.startsWith(u"--") && argument.indexOf(u'=') == argument.size() - 1;
         tokens.push_back(argument.chopped(hasEmptyValue ? 1 : 0).toStdString());
         if (hasEmptyValue) tokens.emplace_back();
     }
-    std::ranges::reverse(tokens);  // CLI11 reads from the back.
+    std::ranges::reverse(tokens);  // CLI11 expects the arguments in reverse order.
     try {
         m_app.parse(tokens);
         checkBackend();
@@ -243,7 +244,7 @@ void ArgumentParser::forbid(std::initializer_list<const char*> names, const QStr
 }
 
 void ArgumentParser::checkBackend() {
-    Options& out = m_options;
+    CommandLineOptions& out = m_options;
     if (const QString lines = qEnvironmentVariable(ConfigLinesVariable); !lines.isEmpty()) {
         out.extraConfig.removeAll(QString());
         out.extraConfig << lines;
@@ -267,14 +268,14 @@ void ArgumentParser::checkBackend() {
         forbid({"--observers"}, u"--protocol eventual, which has no observers"_s);
     }
     const int port = out.clientPort.value_or(SimulatorBackendOptions{}.clientPort);
-    const int nodes = out.replicas + out.observers;
+    const int nodes = out.voterCount + out.observerCount;
     requireThat(port + nodes - 1 <= MaxPort,
                 u"--client-port %1 is too high for %2 replicas; the highest port is 65535"_s.arg(port).arg(nodes));
     out.hasEnsembleOptions = given("--replicas") || given("--observers") || given("--seed") || given("--protocol");
 }
 
 void ArgumentParser::checkFiles() {
-    Options& out = m_options;
+    CommandLineOptions& out = m_options;
     const bool compares = given("--report") || (out.headless && m_file == u"compare");
     if (compares) {
         requireThat(out.headless && m_file == u"compare" && given("COMPARISON") && given("--report"),

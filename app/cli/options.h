@@ -14,24 +14,25 @@
 
 namespace qs::app {
 
-struct Options {
+struct CommandLineOptions {
     bool headless = false;
-    Protocol protocol = Protocol::Zab;  ///< Eventual requires the simulator
-    int replicas = 3;                   ///< number of voters, 1..9
-    int observers = 0;                  ///< number of observers, 0..9
+    /// The replication protocol; Protocol::Eventual is available only in the simulator.
+    Protocol protocol = Protocol::Zab;
+    int voterCount = 3;     ///< number of voters, 1..9
+    int observerCount = 0;  ///< number of observers, 0..9
     /// Data directory of a local cluster; the simulator is used if both this and `configsDir` are empty.
     QString dataDir;
-    QString configsDir;               ///< optional directory of zoo.cfg files, which are used unchanged
-    QStringList extraConfig;          ///< extra zoo.cfg lines for the servers in dataDir
-    bool productionTimeouts = false;  ///< apply production timeouts to the servers in dataDir
-    bool detach = false;              ///< keep the servers running after the GUI closes or headless input ends
+    QString configsDir;                  ///< optional directory of zoo.cfg files, which are used unchanged
+    QStringList extraConfig;             ///< extra zoo.cfg lines for the servers in dataDir
+    bool useProductionTimeouts = false;  ///< apply production timeouts to the servers in dataDir
+    bool detach = false;                 ///< keep the servers running after the GUI closes or headless input ends
     /// Client port of replica 1; defaults to the saved setting, or 2181 if headless.
     std::optional<quint16> clientPort;
     QHostAddress listenAddress{QHostAddress::LocalHost};  ///< listen address for clients
     quint64 seed = 1;
     std::optional<double> speed;  ///< virtual seconds per real second; defaults to automatic, or 1 if headless
     QString scenarioPath;         ///< optional scenario file
-    bool paused = false;          ///< the run starts paused, at virtual time 0
+    bool startPaused = false;     ///< the run starts paused, at virtual time 0
     QString connectString;        ///< optional address of an external ensemble to connect to
     QString worksheetPath;        ///< optional PDF file to generate from a lesson
     QString screenshotPath;       ///< optional PNG file to write
@@ -40,8 +41,9 @@ struct Options {
     QString comparisonPath;       ///< optional comparison file to run headless
     QString reportPath;           ///< the comparison's report, in HTML or PDF
     VirtualTime screenshotTime;   ///< virtual time of the screenshot
-    QString theme;     ///< "light" or "dark"; defaults to the saved setting (except in screenshots), then the system's
-    QString language;  ///< "en" or "zh_CN"; has the same fallbacks as `theme`
+    QString theme;  ///< "light" or "dark"; defaults to the saved setting (except in screenshots), then the system's
+    /// "en" or "zh_CN"; defaults to the saved setting (except in screenshots), then the system's.
+    QString language;
     QSize screenshotSize{1440, 900};  ///< window size of the screenshot, in pixels
     bool hasEnsembleOptions = false;  ///< --replicas, --observers, --seed or --protocol was given
 };
@@ -52,10 +54,9 @@ struct HelpRequested {
 struct VersionRequested {};
 struct BadArguments {
     QString message;          ///< the error message, not yet escaped for the terminal
-    QString junitReportPath;  ///< the value of --junit, so that an earlier report is not mistaken for the result of
-                              ///< this run
+    QString junitReportPath;  ///< the value of --junit, needed to move a stale report aside
 };
-using ParsedArguments = std::variant<Options, HelpRequested, VersionRequested, BadArguments>;
+using ParsedArguments = std::variant<CommandLineOptions, HelpRequested, VersionRequested, BadArguments>;
 
 /// `arguments` starts with the program name, as argv does.
 ParsedArguments parseArguments(const QStringList& arguments);

@@ -20,8 +20,8 @@ void onSignal(int number) {
     [[maybe_unused]] const ssize_t written = ::write(pipeEnds[1], &byte, 1);
 }
 
-/// Installs the handler for both signals. SA_RESTART is not set, so that a signal interrupts a write to a full standard
-/// output.
+/// Installs the handler for SIGINT and SIGTERM. SA_RESTART is not set, so that a signal interrupts a blocked write to
+/// standard output.
 void install(void (*handler)(int)) {
     struct sigaction action = {};
     action.sa_handler = handler;

@@ -13,7 +13,7 @@ struct Capabilities {
     /// The trace contains every client request, including reads that set no watch.
     bool tracesAllReads = false;
     /// The nodes and their data exist only in memory, so a crash or a write needs no confirmation.
-    bool inMemory = false;
+    bool isInMemory = false;
     /// Each node writes a log file.
     bool hasServerLogs = false;
     /// The servers keep running after the application exits (DaemonControl).
@@ -25,6 +25,6 @@ struct Capabilities {
 /// The simulator's capabilities. They also apply to views that show a simulated run without a backend, such as
 /// screenshots.
 inline constexpr Capabilities SimulatorCapabilities{
-    .hasTimeControl = true, .canSaveRuns = true, .canPlayScenarios = true, .tracesAllReads = true, .inMemory = true};
+    .hasTimeControl = true, .canSaveRuns = true, .canPlayScenarios = true, .tracesAllReads = true, .isInMemory = true};
 
 }  // namespace qs::app

@@ -10,7 +10,7 @@
 
 namespace qs::app {
 
-struct ReplayedAttempt;
+struct ChallengeReplay;
 
 struct Challenge {
     enum class Kind : std::uint8_t {
@@ -18,12 +18,12 @@ struct Challenge {
         BreakSafety,      ///< the user tries to get two values chosen
         PreventProgress,  ///< the user tries to prevent any value from being chosen
     };
-    /// Why it became impossible for a second value to be chosen.
+    /// Explains why the player lost, that is, why a second value can no longer be chosen.
     struct DefeatReason {
         std::string value;         ///< the only value that could still be chosen; empty if the attempt was not lost
-        NodeSet acceptedByNodes;   ///< acceptors that had accepted it
-        NodeId adoptingProposer;   ///< the proposer that had to adopt this value, if any
-        NodeId reportingAcceptor;  ///< the acceptor that reported the value to `adopter`
+        NodeSet acceptedByNodes;   ///< the acceptors that had accepted `value`
+        NodeId adoptingProposer;   ///< the proposer that had to adopt `value`, if any
+        NodeId reportingAcceptor;  ///< the acceptor that reported `value` to `adoptingProposer`
         bool operator==(const DefeatReason&) const = default;
     };
 
@@ -34,7 +34,7 @@ struct Challenge {
     DefeatReason previousDefeat = {};                 ///< how the previous attempt ended
     bool showsSolution = false;  ///< Quorumscope plays the shortest solution while the user watches
     /// The previous attempt with all its moves, or null if there was none or it had no moves.
-    std::shared_ptr<const ReplayedAttempt> previousAttempt = {};
+    std::shared_ptr<const ChallengeReplay> previousAttempt = {};
 
     /// Returns the number of acceptors for a variant. The HalfQuorum variant needs an even number.
     int acceptorCountFor(ProtocolVariant rules) const {

@@ -23,7 +23,8 @@ void LessonState::selectChoice(int choice) {
     if (m_position.stage == Stage::Question && !page()->task.text.empty()) requestContinue();
 }
 
-/// Ignores a second click, which would otherwise skip the next stage.
+/// Emits continueRequested(), unless a request is already pending. Otherwise a double click would skip the next stage
+/// of the lesson.
 void LessonState::requestContinue() {
     if (!std::exchange(m_continuePending, true)) emit continueRequested();
 }

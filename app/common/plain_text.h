@@ -19,7 +19,7 @@ QString abbreviated(const QString& text, qsizetype maxLength = MaxNameLength);
 QString toButtonText(const QString& name);
 
 /// Returns `text` prepared for word wrapping. Shortens the text to `maxLength` code units and inserts zero-width spaces
-/// into long words. Each line break counts as a full line of characters. The function is idempotent.
+/// into long words. Each line break counts toward `maxLength` as a full line of characters. The function is idempotent.
 QString toWrappableText(const QString& text, qsizetype maxLength);
 
 }  // namespace qs::app

@@ -22,7 +22,7 @@ QString saveFile(const QString& file, const std::function<void(QIODevice&)>& wri
     QBuffer buffer;
     buffer.open(QIODevice::WriteOnly);
     write(buffer);
-    // Qt's encoders write nothing if there is no memory for the image.
+    // Empty output is reported as ENOMEM, because Qt's encoders write nothing if they cannot allocate the image.
     if (buffer.data().isEmpty()) return file + QStringLiteral(": ") + QString::fromLocal8Bit(std::strerror(ENOMEM));
     return saveFile(file, buffer.data());
 }

@@ -11,11 +11,11 @@ namespace qs::app::slow_motion {
 /// How long a write message or an election message is in flight on screen.
 inline constexpr double WriteMessageDurationUs = 800'000;
 inline constexpr double ElectionMessageDurationUs = 1'200'000;
-/// How long the run pauses at a commit. Otherwise the remaining ACKs would arrive immediately, hiding the fact that a
-/// quorum is enough.
+/// How long slow motion pauses when a write commits. Without the pause, the remaining ACKs would arrive immediately and
+/// hide the fact that a quorum is enough.
 inline constexpr qint64 CommitPauseUs = 1'000'000;
-/// How long the run pauses when a Paxos proposer adopts a previously accepted value. This is the key step of the
-/// protocol, and the next messages would immediately replace its caption.
+/// How long slow motion pauses when a Paxos proposer adopts a previously accepted value. Without the pause, the next
+/// messages would immediately replace the caption for this key step.
 inline constexpr qint64 ValueAdoptedPauseUs = 5'000'000;
 
 /// Returns true for heartbeat and timer records, which no view needs to show promptly.

@@ -2,8 +2,8 @@
 
 namespace qs::app {
 
-Theme themeFor(Scheme scheme) {
-    const auto pick = [scheme](QRgb light, QRgb dark) { return QColor(scheme == Scheme::Dark ? dark : light); };
+Theme themeFor(ColorScheme scheme) {
+    const auto pick = [scheme](QRgb light, QRgb dark) { return QColor(scheme == ColorScheme::Dark ? dark : light); };
     Theme t;
     t.scheme = scheme;
     t.background = pick(0xf3f5f8, 0x141a22);
@@ -11,19 +11,19 @@ Theme themeFor(Scheme scheme) {
     t.raisedSurface = pick(0xfbfcfe, 0x222b37);
     t.border = pick(0xcfd7e1, 0x3a4656);
     t.controlBorder = pick(0xaab6c4, 0x506074);
-    t.grid = pick(0xe6eaf0, 0x2a3340);
-    t.link = pick(0x8794a5, 0x6b7b8f);
+    t.gridLine = pick(0xe6eaf0, 0x2a3340);
+    t.linkStroke = pick(0x8794a5, 0x6b7b8f);
     t.text = pick(0x18222f, 0xe8eef5);
     t.mutedText = pick(0x536173, 0xa5b3c3);
     t.accent = pick(0x1a66c9, 0x5aa9ff);
     t.textOnAccent = pick(0xffffff, 0x0b1624);
     t.selectionBackground = pick(0xe7f0fc, 0x1c3048);
-    t.leading = pick(0xa85300, 0xffb545);
-    t.following = pick(0x42566c, 0xb4c4d6);
-    t.observing = pick(0x6d4bb3, 0xbba5f2);
-    t.looking = pick(0x756000, 0xe6d05a);
-    t.down = pick(0x5e6b7a, 0x8a97a6);
-    t.frozen = pick(0x1b708a, 0x8fdcf2);
+    t.leaderNode = pick(0xa85300, 0xffb545);
+    t.followerNode = pick(0x42566c, 0xb4c4d6);
+    t.observerNode = pick(0x6d4bb3, 0xbba5f2);
+    t.lookingNode = pick(0x756000, 0xe6d05a);
+    t.downNode = pick(0x5e6b7a, 0x8a97a6);
+    t.frozenNode = pick(0x1b708a, 0x8fdcf2);
     t.proposal = pick(0xa85300, 0xffb545);
     t.ack = pick(0x42566c, 0xb4c4d6);
     t.commit = pick(0x0a7857, 0x4fd1a1);
@@ -31,15 +31,15 @@ Theme themeFor(Scheme scheme) {
     t.sync = pick(0x6d4bb3, 0xbba5f2);
     t.request = pick(0x96366b, 0xf094c4);
     t.heartbeat = pick(0x8794a5, 0x6b7b8f);
-    t.good = pick(0x0a7857, 0x4fd1a1);
-    t.bad = pick(0xbb2525, 0xff8d84);
-    t.idle = pick(0x75818f, 0x8a97a6);
-    t.leadingSoft = pick(0xfdf0e0, 0x3a2d17);
-    t.followingSoft = pick(0xeef2f6, 0x2a3543);
-    t.lookingSoft = pick(0xf7f1d8, 0x38341c);
-    t.goodSoft = pick(0xe9f5f0, 0x18312b);
-    t.badSoft = pick(0xfbeeed, 0x37262a);
-    t.clientSoft = pick(0xf9edf4, 0x3a2533);
+    t.statusOk = pick(0x0a7857, 0x4fd1a1);
+    t.statusError = pick(0xbb2525, 0xff8d84);
+    t.statusIdle = pick(0x75818f, 0x8a97a6);
+    t.leaderTint = pick(0xfdf0e0, 0x3a2d17);
+    t.followerTint = pick(0xeef2f6, 0x2a3543);
+    t.lookingTint = pick(0xf7f1d8, 0x38341c);
+    t.okTint = pick(0xe9f5f0, 0x18312b);
+    t.errorTint = pick(0xfbeeed, 0x37262a);
+    t.clientTint = pick(0xf9edf4, 0x3a2533);
     t.quorumSideBackground = pick(0xf0f8f5, 0x1a2b2b);
     t.electingSideBackground = pick(0xfbf8ec, 0x282925);
     t.noQuorumSideBackground = pick(0xfcf4f3, 0x2b252c);
@@ -47,11 +47,11 @@ Theme themeFor(Scheme scheme) {
 }
 
 Theme lightTheme() {
-    return themeFor(Scheme::Light);
+    return themeFor(ColorScheme::Light);
 }
 
 Theme darkTheme() {
-    return themeFor(Scheme::Dark);
+    return themeFor(ColorScheme::Dark);
 }
 
 }  // namespace qs::app

@@ -6,29 +6,29 @@
 
 namespace qs::app {
 
-enum class Scheme { Light, Dark };
+enum class ColorScheme { Light, Dark };
 
 struct Theme {
-    Scheme scheme = Scheme::Light;
+    ColorScheme scheme = ColorScheme::Light;
     QColor background;     ///< background of the window
     QColor surface;        ///< background of the canvas and of lists
     QColor raisedSurface;  ///< background of cards and nodes on a surface
     QColor border;         ///< panel borders
     QColor controlBorder;  ///< button and field borders
-    QColor grid;           ///< faint lines on a surface
-    QColor link;           ///< lines between nodes
+    QColor gridLine;       ///< faint lines on a surface
+    QColor linkStroke;     ///< lines between nodes
     QColor text;
     QColor mutedText;  ///< secondary text
     QColor accent;     ///< interactive and selected items, and the focus indicator
     QColor textOnAccent;
-    QColor selectionBackground;  ///< selection background
+    QColor selectionBackground;
 
-    QColor leading;
-    QColor following;
-    QColor observing;
-    QColor looking;
-    QColor down;
-    QColor frozen;
+    QColor leaderNode;
+    QColor followerNode;
+    QColor observerNode;
+    QColor lookingNode;
+    QColor downNode;
+    QColor frozenNode;
 
     QColor proposal;
     QColor ack;
@@ -38,27 +38,27 @@ struct Theme {
     QColor request;  ///< forwarded requests and responses
     QColor heartbeat;
 
-    QColor good;  ///< an invariant that holds
-    QColor bad;   ///< a violated invariant or an active fault
-    QColor idle;  ///< an invariant that has not been exercised yet
+    QColor statusOk;     ///< color of an invariant that holds
+    QColor statusError;  ///< color of a violated invariant or an active fault
+    QColor statusIdle;   ///< color of an invariant that has not been exercised yet
 
-    /// Background tints, each paired with the foreground color of the same base name.
-    QColor leadingSoft;
-    QColor followingSoft;
-    QColor lookingSoft;
-    QColor goodSoft;
-    QColor badSoft;
-    QColor clientSoft;
+    /// Pale background variants of the role, status and client colors.
+    QColor leaderTint;
+    QColor followerTint;
+    QColor lookingTint;
+    QColor okTint;
+    QColor errorTint;
+    QColor clientTint;
     /// Backgrounds for the sides of a partition: has quorum, electing a leader, and no quorum.
     QColor quorumSideBackground;
     QColor electingSideBackground;
     QColor noQuorumSideBackground;
 
-    bool isDark() const { return scheme == Scheme::Dark; }
+    bool isDark() const { return scheme == ColorScheme::Dark; }
 };
 
 Theme lightTheme();
 Theme darkTheme();
-Theme themeFor(Scheme scheme);
+Theme themeFor(ColorScheme scheme);
 
 }  // namespace qs::app

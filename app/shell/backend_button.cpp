@@ -30,8 +30,8 @@ QString BackendButton::bugDescription() const {
 BackendButton::BackendButton(const WindowInfo& info, const Run& run, RunFiles& files) : m_info(info), m_run(run) {
     setObjectName(u"backendButton"_s);
     const int nodes = run.index.membership().allMembers().size();
-    setText(info.capabilities.inMemory ? tr("Simulator: ZAB, %n node(s)", nullptr, nodes)
-                                       : tr("Local cluster: ZAB, %n node(s)", nullptr, nodes));
+    setText(info.capabilities.isInMemory ? tr("Simulator: ZAB, %n node(s)", nullptr, nodes)
+                                         : tr("Local cluster: ZAB, %n node(s)", nullptr, nodes));
     const PaxosRules& roles = run.index.settings().paxosRules;
     if (!roles.allNodes().empty())
         setText(roles.proposers == roles.acceptors ? tr("Simulator: Paxos, %n node(s)", nullptr, nodes)

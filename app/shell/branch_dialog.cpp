@@ -19,9 +19,9 @@ struct BranchDialogText {
 
 }  // namespace
 
-void chooseBranch(const scenario::Scenario& scenario, QWidget& window,
-                  const std::function<void(const scenario::Scenario& branch)>& play) {
-    if (scenario.branches.empty()) return play(scenario);
+void promptForBranch(const scenario::Scenario& scenario, QWidget& window,
+                     const std::function<void(const scenario::Scenario& branch)>& play) {
+    if (scenario.branchNames.empty()) return play(scenario);
     auto* dialog = new QDialog(&window);
     dialog->setObjectName(QStringLiteral("chooseFuture"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -30,11 +30,11 @@ void chooseBranch(const scenario::Scenario& scenario, QWidget& window,
     auto* prompt = new WrappedLabel(dialog);
     prompt->setText(
         BranchDialogText::tr("This scenario has %n branches with the same beginning. Which one do you want to play?",
-                             nullptr, static_cast<int>(scenario.branches.size())));
+                             nullptr, static_cast<int>(scenario.branchNames.size())));
     column->addWidget(prompt);
     const std::vector<scenario::Scenario> branches = scenario::expandBranches(scenario);
     for (std::size_t i = 0; i < branches.size(); ++i) {
-        auto* button = new PageButton(translated(scenario.branches[i]), dialog);
+        auto* button = new PageButton(translated(scenario.branchNames[i]), dialog);
         QObject::connect(button, &QPushButton::clicked, dialog, [dialog, play, branch = branches[i]] {
             dialog->close();
             play(branch);

@@ -11,7 +11,7 @@ namespace qs::app {
 
 /// Calls `play` with the selected branch as a standalone scenario, unless the user cancels. A scenario without branches
 /// is played immediately. `window` is the parent of the dialog.
-void chooseBranch(const scenario::Scenario& scenario, QWidget& window,
-                  const std::function<void(const scenario::Scenario& branch)>& play);
+void promptForBranch(const scenario::Scenario& scenario, QWidget& window,
+                     const std::function<void(const scenario::Scenario& branch)>& play);
 
 }  // namespace qs::app

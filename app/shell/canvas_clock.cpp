@@ -6,7 +6,7 @@ namespace qs::app {
 
 void CanvasClock::setSpeed(double speed, qint64 wallUs) {
     if (speed == m_speed) return;
-    // The new speed applies from the time shown so far, which was computed at the old speed.
+    // Before changing the speed, save the time reached at the old speed as the new starting point for extrapolation.
     m_known = std::max(m_known, displayTimeAt(wallUs));
     m_knownAtUs = wallUs;
     m_speed = speed;

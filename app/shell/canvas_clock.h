@@ -1,6 +1,8 @@
-// Extrapolates the virtual time shown in the topology view between trace batches, so that messages move smoothly.
-// Extrapolation is off at real-time speed or faster, because a new message can suddenly slow the simulation down and
-// would then be drawn too far along its path. The caller passes in the wall time; this class reads no clock.
+// Extrapolates the virtual time shown in the topology view between trace batches, so that messages move smoothly. The
+// caller supplies the wall-clock time.
+//
+// Extrapolation is disabled at real-time speed or faster. At those speeds, the simulation can slow down abruptly when a
+// message is sent, and extrapolating would draw the message too far along its path.
 #pragma once
 
 #include <QtGlobal>
@@ -17,7 +19,7 @@ public:
     /// `speed` is in virtual seconds per real second, or 0 while paused. `wallUs` is the current monotonic time in
     /// microseconds.
     void setSpeed(double speed, qint64 wallUs);
-    /// `endTime` is the virtual time at the end of the batch.
+    /// Notifies the clock that a trace batch has arrived. `endTime` is the virtual time at the end of the batch.
     void onBatchReceived(VirtualTime endTime, qint64 wallUs);
     /// Returns whether the displayed time advances between batches.
     bool isExtrapolating() const { return m_speed > 0 && m_speed < 1; }

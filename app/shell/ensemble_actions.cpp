@@ -62,7 +62,7 @@ void EnsembleActions::connectFaultHistory() {
 }
 
 void EnsembleActions::stepHistory(void (FaultHistory::*step)(), bool kills, const QString& question) {
-    if (!kills || m_info.capabilities.inMemory) return (m_history.*step)();
+    if (!kills || m_info.capabilities.isInMemory) return (m_history.*step)();
     auto* box = new QMessageBox(QMessageBox::Question, tr("Crash servers?"), question, QMessageBox::Cancel, &m_window);
     box->setObjectName(u"crashAgain"_s);
     box->setAttribute(Qt::WA_DeleteOnClose);
@@ -105,7 +105,7 @@ void EnsembleActions::confirmStopServers() {
     const auto response = QMessageBox::question(
         &m_window, tr("Stop cluster"),
         tr("The servers in %1 will stop and their clients will be disconnected. The data will be kept.")
-            .arg(m_info.folder),
+            .arg(m_info.configFolder),
         QMessageBox::Ok | QMessageBox::Cancel, QMessageBox::Cancel);
     if (response == QMessageBox::Ok) emit stopServersRequested();
 }

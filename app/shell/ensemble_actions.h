@@ -21,11 +21,13 @@ class PlaybackController;
 class EnsembleActions : public QObject {
     Q_OBJECT
 public:
-    /// `writeNext` writes or proposes the next value. `window` owns this object and its dialogs.
+    /// `writeNext` is a callback that writes the next sample value, or proposes it in a Paxos ensemble. `window` owns
+    /// this object and its dialogs.
     EnsembleActions(const WindowInfo& info, const ViewContext& context, FaultHistory& history,
                     PlaybackController& playback, std::function<void()> writeNext, QWidget& window);
 
-    /// Adds Undo and Redo. In a challenge, Undo reverts a move instead of a fault.
+    /// Adds the Undo and Redo actions to `menu`. Undo normally reverts the last fault. During a challenge, it reverts
+    /// the user's last move.
     void addUndoActionsTo(QMenu& menu);
     void addCommandsTo(QMenu& menu);
     void addShortcutsTo(PresenterMode& presenter);
@@ -38,7 +40,8 @@ signals:
 
 private:
     void connectFaultHistory();
-    /// Undoes or redoes a fault. If `kills` is set and the servers are real processes, asks `question` first.
+    /// Undoes or redoes a fault by calling `step`. If this would kill a real server process (`kills`), the user must
+    /// first confirm `question`.
     void stepHistory(void (FaultHistory::*step)(), bool kills, const QString& question);
     void confirmStopServers();
     void promptForNarration();

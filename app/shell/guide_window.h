@@ -14,8 +14,8 @@ public:
     explicit GuideWindow(QWidget* parent);
 
 private:
-    /// Opens a link. Guide pages open in this window, and other URLs in an external application. A fragment refers to a
-    /// heading in the same way as on GitHub.
+    /// Opens a link. Guide pages open in this window, and other URLs open in an external application. URL fragments are
+    /// resolved as GitHub-style heading anchors.
     void openLink(const QUrl& link);
     void scrollTo(const QString& heading);
     /// Applies the spacing for tables, lines and headings that Markdown cannot express.

@@ -55,7 +55,7 @@ void HostWindow::openNewWindow() const {
     QProcess::startDetached(QCoreApplication::applicationFilePath(), {});
 }
 
-/// The main window decides whether it may be closed.
+/// Forwards the close event to the hosted main window, which decides whether to accept it.
 void HostWindow::closeEvent(QCloseEvent* event) {
     event->setAccepted(!m_content || m_content->close());
 }

@@ -20,7 +20,7 @@ public:
     /// the caller deletes `content` before this window.
     void setContent(QWidget& content);
     void saveGeometryToSettings() const;
-    const std::shared_ptr<SharedComparison>& comparison() const { return m_comparison; }
+    const std::shared_ptr<SharedComparison>& sharedComparison() const { return m_comparison; }
     /// Returns whether the previous main window was in presenter mode, so that the next one can restore it.
     bool wasInPresenterMode() const { return m_wasPresenting; }
     void setWasInPresenterMode(bool was) { m_wasPresenting = was; }

@@ -9,8 +9,8 @@ class QMenu;
 
 namespace qs::app {
 
-/// Works around tr() and lupdate 6.4 naming contexts differently. For a class in this namespace, tr() looks up
-/// `qs::app::NAME`, while lupdate writes `NAME`, or `qs::app` if it finds no class.
+/// A translator that works around a context name mismatch between tr() and lupdate 6.4. For a class in this namespace,
+/// tr() looks up the context `qs::app::NAME`. However, lupdate writes `NAME`, or `qs::app` if it finds no class.
 class AppTranslator : public QTranslator {
     Q_OBJECT
 public:
@@ -38,7 +38,8 @@ private:
 
     QString m_name;
     AppTranslator m_appTranslator;
-    QTranslator m_qtTranslator;  ///< For Qt's own dialogs. Empty if Qt's translations are not installed.
+    /// Translates Qt's built-in dialogs. It stays empty if Qt's translation files are not installed.
+    QTranslator m_qtTranslator;
 };
 
 }  // namespace qs::app

@@ -25,7 +25,7 @@ namespace {
 
 constexpr int FrameMs = 16;
 
-LaunchOptions initialOptionsOf(const BackendKind& backendOptions) {
+LaunchOptions initialOptionsOf(const AnyBackendOptions& backendOptions) {
     if (const auto* local = std::get_if<LocalBackendOptions>(&backendOptions)) return *local;
     const auto& simulator = std::get<SimulatorBackendOptions>(backendOptions);
     return EnsembleOptions{configOf(simulator), simulator.clientPort, false};
@@ -41,7 +41,7 @@ QString EnsembleSink::disabledReason(const command::Command& command) const {
     return sentence;
 }
 
-LiveSession::LiveSession(const BackendKind& backendOptions, HostWindow& hostWindow, ThemeManager& theme,
+LiveSession::LiveSession(const AnyBackendOptions& backendOptions, HostWindow& hostWindow, ThemeManager& theme,
                          LanguageManager& language, ReopenCallback reopen, StartMode startMode,
                          std::optional<quint16> port)
     : m_handle(makeBackend(backendOptions)),
@@ -54,11 +54,12 @@ LiveSession::LiveSession(const BackendKind& backendOptions, HostWindow& hostWind
       m_reopen(std::move(reopen)),
       m_theme(theme),
       m_language(language) {
-    m_info.comparison = hostWindow.comparison();
+    m_info.comparison = hostWindow.sharedComparison();
     m_wall.start();
     connectBackendSignals();
     if (startMode == StartMode::Immediately)
-        start();  // the ensemble runs while the window is built; its signals are queued
+        // Start the ensemble while the window is being built. This is safe because the ensemble's signals are queued.
+        start();
     openWindow();
     m_window->restoreLayout();
     if (m_info.challenge.kind != Challenge::Kind::None) m_window->frame().panelColumn().setOpenPanels({u"inbox"_s});
@@ -82,7 +83,7 @@ LiveSession::LiveSession(const BackendKind& backendOptions, HostWindow& hostWind
 /// unpolished widgets would not pick up the larger font.
 void LiveSession::restorePresenterMode() {
     if (!m_hostWindow.wasInPresenterMode()) return;
-    QTimer::singleShot(0, m_window.get(), [this] { m_window->presenter().setOn(true); });
+    QTimer::singleShot(0, m_window.get(), [this] { m_window->presenterMode().setPresenting(true); });
 }
 
 void LiveSession::start() {
@@ -91,7 +92,7 @@ void LiveSession::start() {
 }
 
 void LiveSession::saveLayout() {
-    m_hostWindow.setWasInPresenterMode(m_window->presenter().isOn());
+    m_hostWindow.setWasInPresenterMode(m_window->presenterMode().isPresenting());
     m_window->saveLayout();
     m_hostWindow.saveGeometryToSettings();
 }
@@ -125,7 +126,7 @@ void LiveSession::startBackend(const LocalBackendOptions& local) {
 
 LiveSession::~LiveSession() = default;
 
-/// The frame timer runs only while the displayed time advances between batches.
+/// Updates the displayed virtual time. The animation timer runs only while that time advances between trace batches.
 void LiveSession::updateDisplayTime() {
     m_live.setDisplayTime(m_clock.displayTimeAt(wallUs()));
     if (m_clock.isExtrapolating() == m_frame.isActive()) return;
@@ -165,7 +166,7 @@ void LiveSession::rebuild() {
     const QString znode = m_run.viewState.selectedZnode();
     const int workspace = m_window->frame().currentIndex();
     openWindow();
-    m_run.viewState.selectZnode(znode);  // a new window selects the root
+    m_run.viewState.selectZnode(znode);  // Restore the selected znode, because a new window selects the root.
     m_window->restoreLayout();
     m_window->frame().open(workspace);
     restorePresenterMode();
@@ -199,13 +200,13 @@ void LiveSession::connectBackendSignals() {
     });
     connect(&backend, &Backend::commandFinished, this, [this](const QString& command, bool ok, const Text& text) {
         const QString message = translated(text);
-        m_live.reportResult(command, ok, message);
+        m_live.reportCommandResult(command, ok, message);
         if (ok) m_run.markModifiedBy(command.toStdString());
         if (!ok) emit m_live.noticePosted(MainWindow::tr("Failed: %1").arg(message));
     });
-    connect(&backend, &Backend::logged, this, [this](const Text& line) {
+    connect(&backend, &Backend::messageLogged, this, [this](const Text& line) {
         const QString message = translated(line);
-        m_live.appendLine(message);
+        m_live.appendConsoleLine(message);
         if (line.phrase != Phrase::ClientResponse)  // client responses already appear in the trace
             emit m_live.noticePosted(message);
     });
@@ -220,7 +221,7 @@ void LiveSession::connectBackendSignals() {
     connect(&backend, &Backend::leaderChanged, this, [this](NodeId leader) {
         if (leader) m_window->runFiles().saveClusterDefaults();
     });
-    connect(&backend, &Backend::usageMeasured, &m_live, &LiveStatus::setUsage);
+    connect(&backend, &Backend::usageMeasured, &m_live, &LiveStatus::setReplicaUsage);
     connect(&backend, &Backend::goalReached, this, &LiveSession::stopAt);
     connect(&backend, &Backend::runScenarioReady, this, [this](const QString& text) {
         if (m_nextAttempt) return startNextAttempt(text);
@@ -240,20 +241,20 @@ void LiveSession::connectBackendSignals() {
 }
 
 void LiveSession::connectWindowSignals() {
-    const PlaybackController& time = m_window->playback();
+    const PlaybackController& time = m_window->playbackController();
     connect(&time, &PlaybackController::speedRequested, this,
-            [this](const Speed& pace) { m_handle.call(&TimeControl::setSpeed, pace); });
+            [this](const SpeedSettings& pace) { m_handle.call(&TimeControl::setSpeed, pace); });
     connect(&time, &PlaybackController::stepEventRequested, this, [this] { m_handle.call(&TimeControl::stepEvent); });
     connect(&time, &PlaybackController::stepMessageRequested, this,
             [this] { m_handle.call(&TimeControl::stepMessage); });
-    connect(&time, &PlaybackController::goalRequested, this,
-            [this](const RunGoal& goal) { m_handle.call(&TimeControl::runUntil, goal); });
+    connect(&time, &PlaybackController::runUntilRequested, this,
+            [this](const StopCondition& goal) { m_handle.call(&TimeControl::runUntil, goal); });
     connect(&time, &PlaybackController::recordingRequested, this, &LiveSession::setRecording);
     connect(&m_live, &LiveStatus::narrationRequested, m_window.get(),
             [this](const QString& what) { m_handle.call(&RunRecorder::showCaption, what); });
     if (const LessonState* lesson = m_info.lesson.get()) {
         const auto resumeAndCall = [this](void (LessonControl::*method)()) {
-            if (m_live.speedSetting().paused) m_window->playback().setPaused(false);
+            if (m_live.speedSetting().paused) m_window->playbackController().setPaused(false);
             m_handle.call(method);
         };
         connect(lesson, &LessonState::continueRequested, m_window.get(),
@@ -265,7 +266,7 @@ void LiveSession::connectWindowSignals() {
     connect(&files, &RunFiles::newWindowRequested, this, [this] { m_hostWindow.openNewWindow(); });
     connect(&files, &RunFiles::scenarioTextRequested, this,
             [this] { m_handle.call(&RunRecorder::requestRunScenario, m_info.title); });
-    // Queued, because the receiver may delete the window, and with it `files`, which emits this signal.
+    // Use a queued connection, because the slot may delete the window, which owns the sender `files`.
     connect(&files, &RunFiles::openRequested, this, &LiveSession::switchTo, Qt::QueuedConnection);
 }
 
@@ -276,7 +277,8 @@ void LiveSession::setRecording(bool on) {
     m_handle.call(&RunRecorder::setRecording, on);
 }
 
-/// Starting a new challenge attempt can be undone, so the moves of the current attempt are fetched first.
+/// Switches to another ensemble, file or challenge attempt. Before starting a new attempt, it fetches the moves of the
+/// current one so that the user can undo the switch.
 void LiveSession::switchTo(const OpenRequest& what) {
     const auto* next = std::get_if<Challenge>(&what);
     const bool isAttempt = m_info.challenge.kind != Challenge::Kind::None && m_live.failureReason().isEmpty();
@@ -290,7 +292,7 @@ void LiveSession::startNextAttempt(const QString& run) {
     const scenario::Scenario moves = scenario::parse(run.toStdString(), {}).value();
     const bool isPlayed = !m_info.challenge.showsSolution && withoutLastMove(moves);
     m_nextAttempt->previousAttempt =
-        isPlayed ? std::make_shared<const ReplayedAttempt>(ReplayedAttempt{m_info.challenge, moves})
+        isPlayed ? std::make_shared<const ChallengeReplay>(ChallengeReplay{m_info.challenge, moves})
                  : m_info.challenge.previousAttempt;
     m_reopen(*m_nextAttempt);
 }
@@ -304,11 +306,11 @@ void LiveSession::undoLastMove(const QString& run) {
         m_isUndoPending = false;
         return emit m_live.noticePosted(MainWindow::tr("There is no move to undo."));
     }
-    const auto isBy = [](const scenario::Step& step) {
+    const auto isBy = [](const scenario::ScenarioStep& step) {
         return std::holds_alternative<scenario::SetCommandSource>(step.action);
     };
     if (std::ranges::all_of(moves->steps, isBy)) return m_reopen(m_info.challenge);
-    m_reopen(ReplayedAttempt{m_info.challenge, *moves});
+    m_reopen(ChallengeReplay{m_info.challenge, *moves});
 }
 
 /// Applies one batch and schedules the next for a later event loop iteration. At full speed another batch is always
@@ -332,7 +334,7 @@ void LiveSession::applyNextBatch() {
 void LiveSession::stopAt(quint64 record) {
     while (!m_batches.empty())
         applyNextBatch();
-    m_window->playback().handleGoalReached();
+    m_window->playbackController().handleGoalReached();
     if (m_live.speedSetting().paused && m_run.index.records().contains(record)) m_run.viewState.selectRecord(record);
     if (!std::exchange(m_isReplaying, false)) return;
     m_run.markSaved();

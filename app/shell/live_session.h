@@ -10,8 +10,8 @@
 #include <memory>
 #include <optional>
 
+#include "app/backend/any_backend_options.h"
 #include "app/backend/api/backend_handle.h"
-#include "app/backend/backend_kind.h"
 #include "app/model/run/live_status.h"
 #include "app/model/run/run.h"
 #include "app/model/store/command_sink.h"
@@ -41,8 +41,8 @@ private:
 class LiveSession : public QObject {
     Q_OBJECT
 public:
-    /// Called when the user selects another ensemble or file. The callee ends this session and opens a new one. The
-    /// call is made from a queued event, never from inside one of the window's widgets.
+    /// Called when the user selects another ensemble or file. The callback must end this session and open a new one. It
+    /// is invoked from a queued event, so it can safely delete the window.
     using ReopenCallback = std::function<void(const OpenRequest& request)>;
 
     /// When the ensemble starts. With OnDemand, the window shows the Start tab, and the ensemble starts when the user
@@ -51,7 +51,7 @@ public:
 
     /// Shows the main window in `hostWindow`. `port` is the client port from the command line. Requires: `hostWindow`,
     /// `theme` and `language` outlive the session.
-    LiveSession(const BackendKind& backendOptions, HostWindow& hostWindow, ThemeManager& theme,
+    LiveSession(const AnyBackendOptions& backendOptions, HostWindow& hostWindow, ThemeManager& theme,
                 LanguageManager& language, ReopenCallback reopen, StartMode startMode = StartMode::Immediately,
                 std::optional<quint16> port = {});
     ~LiveSession() override;
@@ -78,9 +78,10 @@ private:
     void applyNextBatch();
     void stopAt(quint64 record);
     void switchTo(const OpenRequest& what);
-    /// Replaces the current attempt with m_nextAttempt. `run` is the current run as a scenario.
+    /// Starts the challenge attempt stored in m_nextAttempt. `run` is the scenario text of the attempt being replaced.
     void startNextAttempt(const QString& run);
-    /// Reopens the challenge in the state before the last move. `run` is the current run as a scenario.
+    /// Restores the challenge to its state before the user's last move. `run` is the scenario text of the current
+    /// attempt.
     void undoLastMove(const QString& run);
 
     BackendHandle m_handle;
@@ -93,9 +94,9 @@ private:
     HostWindow& m_hostWindow;
     bool m_started = false;
     bool m_isReplaying = false;  ///< Whether a saved run is still being replayed.
-    /// Whether the run's scenario text was requested in order to undo the last move.
+    /// Whether an undo is waiting for the backend to return the scenario text of the current run.
     bool m_isUndoPending = false;
-    /// The attempt to start once the backend has returned the current run's scenario text.
+    /// The challenge attempt to start after the backend returns the scenario text of the current run.
     std::optional<Challenge> m_nextAttempt;
     ReopenCallback m_reopen;
     ThemeManager& m_theme;

@@ -17,7 +17,7 @@
 #include "app/shell/open_request.h"
 #include "app/shell/preferences.h"
 #include "app/shell/theme_manager.h"
-#include "app/workspaces/remote/attach_window.h"
+#include "app/workspaces/remote/remote_ensemble_window.h"
 
 namespace qs::app {
 
@@ -25,15 +25,16 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Saves whether the next launch starts a simulator immediately. After a local cluster, it opens on the Start tab
-/// instead, because an empty simulator on the same ports would look as if the cluster had lost its data.
-void saveStartupMode(const BackendKind& backendOptions) {
-    QSettings().setValue(u"window/started"_s, capabilitiesOf(backendOptions).inMemory);
+/// Saves whether the next launch should start a simulator immediately. If the user last ran a local cluster, the next
+/// launch shows the Start tab instead. An empty simulator on the same ports would make it look as if the cluster had
+/// lost its data.
+void saveStartupMode(const AnyBackendOptions& backendOptions) {
+    QSettings().setValue(u"window/started"_s, capabilitiesOf(backendOptions).isInMemory);
 }
 
 /// The theme and language. Changes made in the GUI are saved, while command-line values apply only to this launch.
 struct UiSettings {
-    explicit UiSettings(const Options& options)
+    explicit UiSettings(const CommandLineOptions& options)
         : language(options.language.isEmpty() ? QSettings().value(u"window/language"_s).toString() : options.language) {
         QApplication::setWindowIcon(QIcon(u":/quorumscope.svg"_s));
         theme.setTheme(options.theme.isEmpty() ? QSettings().value(u"window/theme"_s).toString() : options.theme);
@@ -49,7 +50,7 @@ struct UiSettings {
 
 }  // namespace
 
-int runGuiApplication(const Options& options) {
+int runGuiApplication(const CommandLineOptions& options) {
     UiSettings ui(options);
     SimulatorBackendOptions simulator =
         simulatorOptions(options, options.clientPort.value_or(Preferences().clientPort()));
@@ -65,8 +66,10 @@ int runGuiApplication(const Options& options) {
     }
     const auto local = localOptions(options, simulator.clientPort);
     if (!local) return failWith(local.error().message());
-    BackendKind backendOptions = *local ? BackendKind(reattachIfRunning(**local)) : BackendKind(simulator);
-    std::optional<quint16> port = options.clientPort;  // until the user selects another port
+    AnyBackendOptions backendOptions =
+        *local ? AnyBackendOptions(reattachIfRunning(**local)) : AnyBackendOptions(simulator);
+    // The port from the command line applies until the user selects another one.
+    std::optional<quint16> port = options.clientPort;
     HostWindow screen;
     std::unique_ptr<LiveSession> session;
     const LiveSession::ReopenCallback reopen = [&](const OpenRequest& what) {
@@ -90,9 +93,9 @@ int runGuiApplication(const Options& options) {
     return QApplication::exec();
 }
 
-int runGuiForExternalEnsemble(const Options& options) {
+int runGuiForExternalEnsemble(const CommandLineOptions& options) {
     const UiSettings ui(options);
-    openAttachWindow(options.connectString);
+    openRemoteEnsembleWindow(options.connectString);
     return QApplication::exec();
 }
 

@@ -7,10 +7,10 @@ namespace qs::app {
 
 /// Runs the event loop until the window is closed. Returns 0, or 2 if the scenario or the zoo.cfg files are invalid.
 /// Requires: a QApplication exists and its event loop is not running yet.
-int runGuiApplication(const Options& options);
+int runGuiApplication(const CommandLineOptions& options);
 
 /// Like runGuiApplication(), but connects to the external ensemble at `options.connect`. Requires: the address is
 /// valid.
-int runGuiForExternalEnsemble(const Options& options);
+int runGuiForExternalEnsemble(const CommandLineOptions& options);
 
 }  // namespace qs::app

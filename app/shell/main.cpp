@@ -51,12 +51,12 @@ void maskSecret(char* argument) {
 }
 
 /// Plays each branch of a scenario headless, in the simulator or on a local cluster.
-int play(Options options, quint16 port, JunitFile& junit) {
+int play(CommandLineOptions options, quint16 port, JunitFile& junit) {
     const auto branches = readBranches(options.scenarioPath);
     if (!branches) return failWith(branches.error().message());
     const qs::scenario::Scenario& first = branches->front();
-    options.replicas = first.config.voters;
-    options.observers = first.config.observers;
+    options.voterCount = first.config.voterCount;
+    options.observerCount = first.config.observerCount;
     options.hasEnsembleOptions = true;
     const auto local = localOptions(options, port);
     if (!local) return failWith(local.error().message());
@@ -75,18 +75,18 @@ int play(Options options, quint16 port, JunitFile& junit) {
     for (const qs::scenario::Scenario& branch : *branches) {
         SimulatorBackendOptions simulator = simulatorOptions(options, port);
         simulator.scenario = branch;
-        plays.push_back({*local ? BackendKind(**local) : BackendKind(simulator), branch});
+        plays.push_back({*local ? AnyBackendOptions(**local) : AnyBackendOptions(simulator), branch});
     }
     return playHeadless(plays, options.traceFile, junit);
 }
 
-int headless(int argc, char** argv, const Options& options, JunitFile& junit) {
+int headless(int argc, char** argv, const CommandLineOptions& options, JunitFile& junit) {
     const QCoreApplication application(argc, argv);
     const quint16 port = options.clientPort.value_or(SimulatorBackendOptions{}.clientPort);
     if (!options.scenarioPath.isEmpty()) return play(options, port, junit);
     const auto local = localOptions(options, port);
     if (!local) return failWith(local.error().message());
-    BackendKind backendOptions = simulatorOptions(options, port);
+    AnyBackendOptions backendOptions = simulatorOptions(options, port);
     if (*local) {
         LocalBackendOptions servers = **local;
         const bool isAlreadyRunning = isDaemonRunning(directoryOf(servers));
@@ -100,7 +100,7 @@ int headless(int argc, char** argv, const Options& options, JunitFile& junit) {
 }
 
 /// Runs a comparison and writes its report.
-int report(const Options& options) {
+int report(const CommandLineOptions& options) {
     const LanguageManager language(options.language);
     applyTheme(lightTheme());
     const QString problem = runAndWriteReport(options.comparisonPath, options.reportPath);
@@ -109,7 +109,7 @@ int report(const Options& options) {
 
 /// Renders the main window at one virtual time of a scenario to a PNG file. No display, clock or thread is involved, so
 /// the image is reproducible. Returns 0 on success, 1 if the file cannot be written, or 2 for an invalid scenario.
-int renderScreenshot(const Options& options) {
+int renderScreenshot(const CommandLineOptions& options) {
     const auto scene = SnapshotWindow::open(
         {options.scenarioPath, options.screenshotTime, options.theme, options.language, options.screenshotSize});
     if (!scene) return failWith(scene.error().message());
@@ -120,7 +120,7 @@ int renderScreenshot(const Options& options) {
 
 /// Writes the worksheet of a lesson to a PDF file. Returns 0 on success, 1 if the file cannot be written, or 2 if the
 /// scenario is invalid or has no questions.
-int printWorksheet(const Options& options) {
+int printWorksheet(const CommandLineOptions& options) {
     const LanguageManager language(options.language);
     const auto scenario = readScenario(options.scenarioPath, qs::io::PipePolicy::Allow);
     if (!scenario) return failWith(scenario.error().message());
@@ -132,8 +132,8 @@ int printWorksheet(const Options& options) {
     return problem.isEmpty() ? 0 : failWith(problem.toStdString(), 1);
 }
 
-/// Returns true if the installed fonts can draw the user interface in `language`. The list of font families cannot
-/// answer this, because it contains aliases such as "Sans Serif" even if no font is installed.
+/// Returns whether the installed fonts can render the UI in `language`. Checking the list of font families is not
+/// enough, because it contains aliases such as "Sans Serif" even if no font is installed.
 bool hasFontFor(const QString& language) {
     const LanguageManager choice(language);
     const QString translatedSample = LanguageManager::availableLanguages().first().second;
@@ -142,7 +142,7 @@ bool hasFontFor(const QString& language) {
 }
 
 /// Renders a report, a worksheet or a screenshot. Needs no display.
-int render(int argc, char** argv, const Options& options) {
+int render(int argc, char** argv, const CommandLineOptions& options) {
     qputenv("QT_QPA_PLATFORM", "offscreen");
     const QApplication application(argc, argv);
     if (!hasFontFor(options.language))
@@ -158,15 +158,16 @@ bool displayMissing() {
            qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM");
 }
 
-int window(int argc, char** argv, const Options& options) {
+int window(int argc, char** argv, const CommandLineOptions& options) {
     if (displayMissing()) return failWith("no display: set DISPLAY, or use --headless or --screenshot");
     const QApplication application(argc, argv);
     importIniSettings();
     return options.connectString.isEmpty() ? runGuiApplication(options) : runGuiForExternalEnsemble(options);
 }
 
-int run(int argc, char** argv, const Options& options, JunitFile& junit) {
-    std::signal(SIGPIPE, SIG_IGN);  // A closed pipe is a write error. It must not kill the window or the servers.
+int run(int argc, char** argv, const CommandLineOptions& options, JunitFile& junit) {
+    // Ignore SIGPIPE so that writing to a closed pipe returns an error instead of killing the process.
+    std::signal(SIGPIPE, SIG_IGN);
     if (!options.reportPath.isEmpty()) return render(argc, argv, options);
     if (options.headless) return headless(argc, argv, options, junit);
     if (!options.worksheetPath.isEmpty() || !options.screenshotPath.isEmpty()) return render(argc, argv, options);
@@ -174,7 +175,7 @@ int run(int argc, char** argv, const Options& options, JunitFile& junit) {
 }
 
 int dispatch(int argc, char** argv, const ParsedArguments& parsed) {
-    const auto* options = std::get_if<Options>(&parsed);
+    const auto* options = std::get_if<CommandLineOptions>(&parsed);
     const auto* bad = std::get_if<BadArguments>(&parsed);
     if (!options && !bad) {
         const auto* help = std::get_if<HelpRequested>(&parsed);

@@ -9,12 +9,12 @@
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
 #include "app/shell/backend_button.h"
+#include "app/shell/bind_theme.h"
 #include "app/shell/ensemble_actions.h"
 #include "app/shell/presenter_mode.h"
 #include "app/shell/run_files.h"
 #include "app/shell/settings_dialog.h"
 #include "app/shell/start_controller.h"
-#include "app/shell/themed.h"
 #include "app/shell/window_menus.h"
 #include "app/shell/window_panels.h"
 #include "app/ui/frame/panel_column.h"
@@ -24,18 +24,18 @@
 #include "app/views/faults/fault_history.h"
 #include "app/views/history/timeline/time_band.h"
 #include "app/views/history/timeline/timeline_panel.h"
-#include "app/views/playback/narrator.h"
+#include "app/views/playback/caption_controller.h"
 #include "app/views/playback/playback_controller.h"
-#include "app/views/playback/propose_controller.h"
+#include "app/views/playback/proposal_controller.h"
+#include "app/views/playback/quick_write_controller.h"
 #include "app/views/playback/time_controls.h"
-#include "app/views/playback/writer.h"
 #include "app/views/znodes/browser/znode_panel.h"
 #include "app/workspaces/compare/compare.h"
 #include "app/workspaces/debug/debug.h"
 #include "app/workspaces/explore/explore.h"
 #include "app/workspaces/recipes/recipe_page.h"
 #include "app/workspaces/recipes/recipes.h"
-#include "app/workspaces/remote/attach_window.h"
+#include "app/workspaces/remote/remote_ensemble_window.h"
 #include "app/workspaces/start/start_page.h"
 
 namespace qs::app {
@@ -61,10 +61,11 @@ QWidget* makeTimeRow(QWidget* buttons, Qt::Alignment alignment, QWidget* view, c
     return row;
 }
 
-/// Returns the goal of running until a recipe client first acquires the lock, becomes leader or reads a result.
-RunGoal firstResultOf(command::Recipe recipe) {
+/// Returns a stop condition that is met when a recipe client first acquires the lock, becomes the leader or reads a
+/// result.
+StopCondition firstResultOf(command::Recipe recipe) {
     const bool isQueue = recipe == command::Recipe::Lock || recipe == command::Recipe::Election;
-    return isQueue ? nextEventGoal<trace::ClientLockChanged>() : nextEventGoal<trace::ClientLearned>();
+    return isQueue ? stopAtNextEvent<trace::ClientLockChanged>() : stopAtNextEvent<trace::ClientLearned>();
 }
 
 }  // namespace
@@ -83,9 +84,9 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
       m_playback(new PlaybackController(m_run.index, m_run.viewState, m_live, *this)),
       m_actions(new EnsembleActions(
           m_info, m_context, *m_history, *m_playback, [this] { writeNext(); }, *this)),
-      m_writer(new Writer(m_context, *this)),
-      m_proposing(new ProposeController(m_context, this)),
-      m_narrator(new Narrator(m_context, this)),
+      m_writer(new QuickWriteController(m_context, *this)),
+      m_proposing(new ProposalController(m_context, this)),
+      m_narrator(new CaptionController(m_context, this)),
       m_files(new RunFiles(m_run, m_preferences, *this)),
       m_timeline(bindTheme(new TimelinePanel(m_run.index, m_run.viewState), m_live)),
       m_frame(makeFrame()),
@@ -101,11 +102,11 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
     if (info.lesson) m_files->markAsLesson();
     if (info.challenge.kind != Challenge::Kind::None) m_files->markAsChallengeAttempt();
     new EnterKeyFilter(this);
-    connect(&m_sink, &LiveCommandSink::rejected, &m_live, &LiveStatus::noticePosted);
+    connect(&m_sink, &LiveCommandSink::commandRejected, &m_live, &LiveStatus::noticePosted);
     connect(m_files, &RunFiles::noticePosted, &m_live, &LiveStatus::noticePosted);
     connect(m_playback, &PlaybackController::manualStepRequested, this,
             [this](const command::Command& it) { m_sink.submit(it); });
-    connect(&m_live, &LiveStatus::failed, this, [this] { m_files->setSavingDisabled(true); });
+    connect(&m_live, &LiveStatus::ensembleFailed, this, [this] { m_files->setSavingDisabled(true); });
     connect(&m_live, &LiveStatus::connectionsChanged, this, [this] { m_files->setEndpoints(m_live.endpoints()); });
     connect(&m_live, &LiveStatus::challengeRequested, m_files, &RunFiles::startChallenge);
     connect(&m_run.viewState, &ViewState::cursorChanged, this, &MainWindow::seekToCursor);
@@ -138,17 +139,17 @@ MainWindow::~MainWindow() {
 }
 
 WindowFrame* MainWindow::makeFrame() {
-    auto* bar = new CaptionBar({m_narrator->backAction(), m_narrator->forwardAction(), m_narrator->explainAction(),
+    auto* bar = new CaptionBar({m_narrator->backAction(), m_narrator->forwardAction(), m_narrator->goToCauseAction(),
                                 m_narrator->goToLiveAction(), m_playback->pauseAtCaptionsAction()});
     const auto updateCaption = [this, bar] {
-        const Narrator::CaptionParts& text = m_narrator->captionText();
+        const CaptionController::CaptionParts& text = m_narrator->captionText();
         bar->setCaption({text.title, text.description, text.explanation});
-        // A lesson has its own questions.
+        // Do not show the scenario's question during a lesson, which asks its own questions.
         const bool showsTopic =
             !m_info.lesson && !m_run.index.captions().isLastCommandFromUser(m_run.index.shownState().seq());
         bar->setRunQuestion(showsTopic ? translated(m_info.question) : QString());
     };
-    connect(m_narrator, &Narrator::changed, bar, updateCaption);
+    connect(m_narrator, &CaptionController::changed, bar, updateCaption);
     updateCaption();
     auto* band = new TimeBand(m_run.index, m_run.viewState);
     band->setClients(m_run.clients);
@@ -158,8 +159,9 @@ WindowFrame* MainWindow::makeFrame() {
     auto* frame = new WindowFrame(bar, lanes, time, this);
     time->setFocusProxy(band);
     connect(band, &TimeBand::diagramRequested, frame, &WindowFrame::toggleDiagram);
-    connect(m_narrator, &Narrator::noticeChanged, frame, [this, frame] { frame->setNotice(m_narrator->notice()); });
-    connect(frame, &WindowFrame::noticeCloseRequested, m_narrator, &Narrator::dismissNotice);
+    connect(m_narrator, &CaptionController::noticeChanged, frame,
+            [this, frame] { frame->setNotice(m_narrator->notice()); });
+    connect(frame, &WindowFrame::noticeCloseRequested, m_narrator, &CaptionController::dismissNotice);
     return frame;
 }
 
@@ -211,7 +213,7 @@ void MainWindow::startRecipe(const command::RunRecipe& recipe) {
 }
 
 void MainWindow::writeNext() {
-    if (m_run.index.settings().protocol == Protocol::Paxos) return m_proposing->proposeNext();
+    if (m_run.index.settings().protocol == Protocol::Paxos) return m_proposing->proposeNextValue();
     m_writer->writeNextValue();
 }
 
@@ -239,7 +241,7 @@ void MainWindow::showSettings() {
 void MainWindow::appendBatch(const trace::Batch& batch) {
     m_run.append(batch);
     for (const trace::Narration& narration : batch.narrations)
-        m_live.appendLine(translated(narration.message));
+        m_live.appendConsoleLine(translated(narration.message));
 }
 
 /// Seeks the trace to the cursor that the user set in a view.
@@ -265,7 +267,7 @@ void MainWindow::restoreLayout() {
 }
 
 void MainWindow::saveLayout() {
-    m_presenter->setOn(false);
+    m_presenter->setPresenting(false);
     QSettings settings;
     settings.setValue(u"window/panelWidth"_s, m_frame->body().panelWidth());
     settings.setValue(u"window/lanesHeight"_s, m_frame->diagramHeight());
@@ -273,12 +275,14 @@ void MainWindow::saveLayout() {
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {
-    // While closed() is emitted, the application quits and closes its windows. That second close event is accepted.
+    // Accept the event only if the window is already closing. Emitting closed() quits the application, which sends this
+    // window a second close event.
     event->setAccepted(m_isClosing);
     if (m_isClosing) return;
     m_files->confirmEndRun([this] {
-        if (!closeAttachWindows()) return;
-        const QScopedValueRollback guard(m_isClosing, true);  // another window can still cancel the shutdown
+        if (!closeRemoteEnsembleWindows()) return;
+        // Reset the flag afterward, because another window can still cancel the shutdown.
+        const QScopedValueRollback guard(m_isClosing, true);
         emit closed();
     });
 }

@@ -18,15 +18,15 @@ namespace qs::app {
 
 class EnsembleActions;
 class FaultHistory;
-class Narrator;
+class CaptionController;
 class PresenterMode;
-class ProposeController;
+class ProposalController;
 class RunFiles;
 class TimelinePanel;
 class PlaybackController;
 class WindowFrame;
 class WindowPanels;
-class Writer;
+class QuickWriteController;
 
 class MainWindow : public QMainWindow {
     Q_OBJECT
@@ -37,7 +37,7 @@ public:
                QWidget* parent = nullptr);
     ~MainWindow() override;
 
-    /// Takes over unsaved or unsubmitted text from a window that is about to be deleted.
+    /// Copies the user's unsaved and unsubmitted text input from the window `previous`, which is about to be deleted.
     void takeUnsavedTextFrom(MainWindow& previous);
     /// Appends a batch to the run.
     void appendBatch(const trace::Batch& batch);
@@ -46,18 +46,18 @@ public:
     bool isSettingsDialogOpen() const { return !m_settings.isNull(); }
 
     void restoreLayout();
-    /// Leaves presenter mode first, so that its layout is not saved.
+    /// Saves the window layout. Exits presenter mode first, so that the presenter layout is not saved.
     void saveLayout();
 
     WindowFrame& frame() { return *m_frame; }
-    PresenterMode& presenter() { return *m_presenter; }
-    PlaybackController& playback() { return *m_playback; }
+    PresenterMode& presenterMode() { return *m_presenter; }
+    PlaybackController& playbackController() { return *m_playback; }
     RunFiles& runFiles() { return *m_files; }
 
 signals:
     /// Emitted when the user closes the window and RunFiles has confirmed that the run can end.
     void closed();
-    /// Requests stopping the cluster that runs in the background.
+    /// Emitted when the user asks to stop the cluster that runs in the background.
     void stopClusterRequested();
 
 protected:
@@ -81,12 +81,12 @@ private:
     LiveStatus& m_live;
     FaultHistory* m_history;
     LiveCommandSink m_sink;
-    const ViewContext m_context;  ///< Shared by all views, whose commands go through m_sink.
+    const ViewContext m_context;  ///< The context shared by all views. It routes their commands through m_sink.
     PlaybackController* m_playback;
     EnsembleActions* m_actions;
-    Writer* m_writer;
-    ProposeController* m_proposing;
-    Narrator* m_narrator;
+    QuickWriteController* m_writer;
+    ProposalController* m_proposing;
+    CaptionController* m_narrator;
     RunFiles* m_files;
     TimelinePanel* m_timeline;
     WindowFrame* m_frame;

@@ -14,21 +14,22 @@ SimulatorBackendOptions challengeOptions(const Challenge& challenge) {
     out.config.variant = challenge.variant;
     out.config.paxosSettings.rules = PaxosRules::withSeparateRoles(2, challenge.acceptorCountFor(challenge.variant), 1);
     out.config.paxosSettings.rules.variant = challenge.variant;
-    out.config.paxosSettings.backoff = Backoff::None;
+    out.config.paxosSettings.backoff = BackoffPolicy::None;
     out.clientPort = 0;
     out.speed.paused = out.speed.manualDelivery = true;
     out.challenge = challenge;
     return out;
 }
 
-BackendKind resolveOptions(const OpenRequest& what, SimulatorBackendOptions before) {
+AnyBackendOptions resolveOptions(const OpenRequest& what, SimulatorBackendOptions before) {
     if (const auto* local = std::get_if<LocalBackendOptions>(&what)) {
         LocalBackendOptions servers = reattachIfRunning(*local);
-        if (std::holds_alternative<ManagedServers>(servers.servers)) servers.listenAddress = before.listenAddress;
+        if (std::holds_alternative<ManagedClusterOptions>(servers.servers))
+            servers.listenAddress = before.listenAddress;
         return servers;
     }
     if (const auto* challenge = std::get_if<Challenge>(&what)) return challengeOptions(*challenge);
-    if (const auto* moves = std::get_if<ReplayedAttempt>(&what)) {
+    if (const auto* moves = std::get_if<ChallengeReplay>(&what)) {
         SimulatorBackendOptions game = challengeOptions(moves->challenge);
         game.scenario = moves->scenario;
         game.isReplay = true;
@@ -58,8 +59,8 @@ LocalBackendOptions reattachIfRunning(LocalBackendOptions servers) {
     return servers;
 }
 
-BackendKind backendOptionsFor(const OpenRequest& request, SimulatorBackendOptions& lastOptions) {
-    BackendKind out = resolveOptions(request, lastOptions);
+AnyBackendOptions backendOptionsFor(const OpenRequest& request, SimulatorBackendOptions& lastOptions) {
+    AnyBackendOptions out = resolveOptions(request, lastOptions);
     const auto* simulator = std::get_if<SimulatorBackendOptions>(&out);
     if (!simulator || simulator->challenge.kind != Challenge::Kind::None) return out;
     const quint16 port = lastOptions.clientPort;

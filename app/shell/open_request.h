@@ -3,7 +3,7 @@
 
 #include <variant>
 
-#include "app/backend/backend_kind.h"
+#include "app/backend/any_backend_options.h"
 #include "app/backend/local/local_backend.h"
 #include "app/backend/simulator/scenario_file.h"
 #include "app/common/challenge.h"
@@ -18,19 +18,19 @@ struct ScenarioFile {
 };
 
 /// A challenge attempt to replay up to an earlier move.
-struct ReplayedAttempt {
+struct ChallengeReplay {
     Challenge challenge;
     scenario::Scenario scenario;  ///< The moves to replay, from CommandLog::text().
 };
 
-using OpenRequest = std::variant<EnsembleOptions, LocalBackendOptions, ScenarioFile, Challenge, ReplayedAttempt>;
+using OpenRequest = std::variant<EnsembleOptions, LocalBackendOptions, ScenarioFile, Challenge, ChallengeReplay>;
 
-/// Enables background mode if a daemon is already running these servers, so that they are reattached instead of
-/// restarted.
+/// Returns `servers` with background mode enabled if a daemon is already running them. The GUI then reattaches to the
+/// servers instead of restarting them.
 LocalBackendOptions reattachIfRunning(LocalBackendOptions servers);
-/// Returns the backend options for `request`. Unspecified settings come from `lastOptions`, the options of the previous
-/// simulator: the speed, the listen address and, for a scenario, the client port. Opening a simulator updates
-/// `lastOptions`.
-BackendKind backendOptionsFor(const OpenRequest& request, SimulatorBackendOptions& lastOptions);
+/// Returns the backend options for `request`. The speed and listen address default to those of the previous simulator,
+/// which are in `lastOptions`. A scenario also inherits the client port. If `request` opens a simulator, `lastOptions`
+/// is updated.
+AnyBackendOptions backendOptionsFor(const OpenRequest& request, SimulatorBackendOptions& lastOptions);
 
 }  // namespace qs::app

@@ -19,12 +19,12 @@ constexpr qreal MinScale = 1.25;
 
 PresenterMode::PresenterMode(QMainWindow& window, WindowFrame& frame)
     : QObject(&window), m_window(window), m_frame(frame) {
-    connect(&m_frame, &WindowFrame::exitPresenterModeRequested, this, [this] { setOn(false); });
+    connect(&m_frame, &WindowFrame::exitPresenterModeRequested, this, [this] { setPresenting(false); });
 }
 
 PresenterMode::~PresenterMode() = default;
 
-void PresenterMode::setOn(bool on) {
+void PresenterMode::setPresenting(bool on) {
     if (on == m_on) return;
     m_on = on;
     if (on) {
@@ -35,9 +35,10 @@ void PresenterMode::setOn(bool on) {
     emit toggled(on);
 }
 
-bool PresenterMode::isActive(const Shortcut& key) const {
+bool PresenterMode::isShortcutActive(const Shortcut& key) const {
     const Workspace& open = m_frame.workspaces().at(m_frame.currentIndex());
-    return key.workspace.isEmpty() ? open.hasTimeBar || !key.requiresRunWorkspace : key.workspace == open.name;
+    return key.requiredWorkspace.isEmpty() ? open.hasTimeBar || !key.requiresRunWorkspace
+                                           : key.requiredWorkspace == open.name;
 }
 
 void PresenterMode::enter() {
@@ -73,7 +74,7 @@ bool PresenterMode::eventFilter(QObject* watched, QEvent* event) {
     const auto modifiers = key->modifiers() & ~(Qt::KeypadModifier | Qt::ShiftModifier);
     if (!ours || modifiers != Qt::NoModifier) return QObject::eventFilter(watched, event);
     for (const Shortcut& each : m_keys) {
-        if (each.key != key->key() || !isActive(each)) continue;
+        if (each.key != key->key() || !isShortcutActive(each)) continue;
         event->accept();
         if (press && !key->isAutoRepeat()) each.action();
         return true;

@@ -21,8 +21,9 @@ public:
         int key;              ///< A Qt::Key, with no modifier other than Shift.
         QString description;  ///< Shown in the keyboard shortcuts dialog.
         std::function<void()> action;
-        bool requiresRunWorkspace = true;  ///< Whether the key works only in workspaces that show the run.
-        QString workspace = {};            ///< If set, the key works only in this workspace.
+        /// Whether the shortcut is limited to workspaces that display the current run.
+        bool requiresRunWorkspace = true;
+        QString requiredWorkspace = {};  ///< If set, the key works only in this workspace.
     };
 
     PresenterMode(QMainWindow& window, WindowFrame& frame);
@@ -31,9 +32,9 @@ public:
     void addShortcut(const Shortcut& key) { m_keys.append(key); }
     const QList<Shortcut>& shortcuts() const { return m_keys; }
     /// Returns whether the key is active in the current workspace.
-    bool isActive(const Shortcut& key) const;
-    bool isOn() const { return m_on; }
-    void setOn(bool on);
+    bool isShortcutActive(const Shortcut& key) const;
+    bool isPresenting() const { return m_on; }
+    void setPresenting(bool on);
 
 signals:
     void toggled(bool on);

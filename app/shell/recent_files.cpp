@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 RecentFiles::RecentFiles() {
     QSettings settings;
-    const int count = std::min(settings.beginReadArray(u"recentFiles"_s), MaxFiles);
+    const int count = std::min(settings.beginReadArray(u"recentFiles"_s), MaxRecentFiles);
     for (int i = 0; i < count; ++i) {
         settings.setArrayIndex(i);
         m_files.append({settings.value(u"path"_s).toString(), settings.value(u"repeat"_s).toBool(),
@@ -37,7 +37,7 @@ void RecentFiles::add(const QString& path, bool replay, qint64 seconds) {
         if (each.path == absolute && seconds == 0) seconds = each.durationSeconds;
     m_files.removeIf([&](const RecentFile& each) { return each.path == absolute; });
     m_files.prepend({absolute, replay, seconds});
-    if (m_files.size() > MaxFiles) m_files.resize(MaxFiles);
+    if (m_files.size() > MaxRecentFiles) m_files.resize(MaxRecentFiles);
     store();
 }
 

@@ -16,7 +16,7 @@ struct RecentFile {
 
 class RecentFiles {
 public:
-    static constexpr int MaxFiles = 10;
+    static constexpr int MaxRecentFiles = 10;
 
     RecentFiles();
 

@@ -58,9 +58,10 @@ void RunFiles::addOpenActionsTo(QMenu& menu) {
     addNewActionsTo(menu);
     QMenu* open = menu.addMenu(tr("&Open"));
     open->setToolTipsVisible(true);
-    open->addAction(tr("&Play from the start..."), QKeySequence::Open, this, [this] { chooseFile(false); })
+    open->addAction(tr("&Play from the start..."), QKeySequence::Open, this, [this] { promptForScenarioFile(false); })
         ->setToolTip(tr("Play a scenario file in a new ensemble"));
-    open->addAction(tr("&Continue saved run..."), QKeySequence(u"Ctrl+Shift+O"_s), this, [this] { chooseFile(true); })
+    open->addAction(tr("&Continue saved run..."), QKeySequence(u"Ctrl+Shift+O"_s), this,
+                    [this] { promptForScenarioFile(true); })
         ->setToolTip(tr("Replay a saved run and pause where it was saved"));
     m_recent = menu.addMenu(tr("Open re&cent"));
     m_recent->setObjectName(u"recentFiles"_s);
@@ -79,7 +80,7 @@ QList<QAction*> RunFiles::addSaveActionsTo(QMenu& menu) {
         m_afterSave = {};
         emit scenarioTextRequested();
     });
-    // For ZAB and the AP store, the standard Save shortcut saves a znode's data instead.
+    // Bind the standard Save shortcut only for Paxos. With ZAB and the AP store, that shortcut saves a znode's data.
     if (isPaxos()) m_save->setShortcuts({m_save->shortcut(), QKeySequence::Save});
     m_save->setEnabled(!m_savingDisabled);
     m_save->setToolTip(tr("Save the seed and commands as a scenario file that replays the run up to this point"));
@@ -133,7 +134,7 @@ void RunFiles::setInitialOptions(const LaunchOptions& ensemble) {
     const auto* local = std::get_if<LocalBackendOptions>(&ensemble);
     const auto* simulator = std::get_if<EnsembleOptions>(&ensemble);
     const bool hasServers = simulator ? simulator->simulatorConfig.protocol == Protocol::Zab
-                                      : std::holds_alternative<ManagedServers>(local->servers);
+                                      : std::holds_alternative<ManagedClusterOptions>(local->servers);
     if (m_export) m_export->setEnabled(hasServers);
     if (m_profiles) fillProfiles();
 }
@@ -221,7 +222,7 @@ void RunFiles::addRecentFile(const QString& file, bool replay, qint64 seconds) {
 }
 
 void RunFiles::openRecentFile(const RecentFile& file) {
-    if (QFileInfo::exists(file.path)) return open(file.path, file.isSavedRun);
+    if (QFileInfo::exists(file.path)) return openScenarioFile(file.path, file.isSavedRun);
     m_files.remove(file.path);
     fillRecent();
     auto* box = new QMessageBox(QMessageBox::Warning, tr("File not found"),
@@ -262,8 +263,8 @@ CurrentRunResources RunFiles::closingRun() const {
     CurrentRunResources out;
     if (local && local->detach) return out;
     if (local) out.folder = directoryOf(*local);
-    const auto* managed = local ? std::get_if<ManagedServers>(&local->servers) : nullptr;
-    for (const Endpoint& each : m_endpoints) {
+    const auto* managed = local ? std::get_if<ManagedClusterOptions>(&local->servers) : nullptr;
+    for (const ReplicaEndpoint& each : m_endpoints) {
         // A server that is down reports no port, but the run still reserves it.
         const bool isHeld = managed && each.port == 0;
         out.ports.insert(isHeld ? static_cast<quint16>(managed->clientPort + each.node.value - 1) : each.port);
@@ -286,7 +287,7 @@ void RunFiles::promptForLocalCluster(bool skipDialog) {
     if (m_local) return m_local->activateWindow();
     const CurrentRunResources closing = closingRun();
     const quint16 preferredPort = defaultPort();
-    ManagedServers defaults;
+    ManagedClusterOptions defaults;
     const quint16 free = findFreePortBlock(preferredPort, defaults.voters + defaults.observers, closing.ports);
     defaults.clientPort = free == 0 ? preferredPort : free;
     defaults.directory = QSettings().value(u"local/folder"_s, defaultFolder()).toString();
@@ -297,7 +298,7 @@ void RunFiles::promptForLocalCluster(bool skipDialog) {
     connect(dialog, &QDialog::accepted, this, [this, dialog, offered = defaults.clientPort] {
         const LocalBackendOptions chosen = dialog->options();
         // Do not make a port the default if it was suggested only because the default port was busy.
-        const auto* managed = std::get_if<ManagedServers>(&chosen.servers);
+        const auto* managed = std::get_if<ManagedClusterOptions>(&chosen.servers);
         if (managed && managed->clientPort != offered) m_preferences.setClientPort(managed->clientPort);
         confirmEndRun([this, chosen] { emit openRequested(chosen); });
     });
@@ -307,7 +308,7 @@ void RunFiles::promptForLocalCluster(bool skipDialog) {
 
 void RunFiles::startSimulator(int voters) {
     EnsembleOptions wanted;
-    wanted.simulatorConfig.voters = voters;
+    wanted.simulatorConfig.voterCount = voters;
     wanted.clientPort = defaultPort();
     confirmEndRun([this, wanted] { emit openRequested(wanted); });
 }
@@ -325,7 +326,7 @@ void RunFiles::startChallenge(const Challenge& challenge) {
     confirmEndRun(open);
 }
 
-void RunFiles::chooseFile(bool replay) {
+void RunFiles::promptForScenarioFile(bool replay) {
     FileDialog dialog(&m_window, replay ? tr("Continue saved run") : tr("Play from the start"),
                       tr("Scenarios (*.scenario);;All files (*)"));
     const QString builtInFolder = builtInScenarioDirectory();
@@ -334,17 +335,17 @@ void RunFiles::chooseFile(bool replay) {
         if (!replay && !hasLastUsedFolder()) dialog.setDirectory(builtInFolder);
     }
     const QString file = dialog.getFileName();
-    if (!file.isEmpty()) open(file, replay);
+    if (!file.isEmpty()) openScenarioFile(file, replay);
 }
 
-void RunFiles::open(const QString& file, bool replay, std::size_t page) {
+void RunFiles::openScenarioFile(const QString& file, bool replay, std::size_t page) {
     constexpr qint64 LargeFileBytes = 1 << 20;  // larger files would block the UI noticeably
     const auto onLoaded = [this, replay, page](const Result<scenario::Scenario>& scenario) {
         if (!scenario) {
             QMessageBox::warning(&m_window, tr("Cannot play file"), QString::fromStdString(scenario.error().message()));
             return;
         }
-        chooseBranch(*scenario, m_window, [this, replay, page](const scenario::Scenario& branch) {
+        promptForBranch(*scenario, m_window, [this, replay, page](const scenario::Scenario& branch) {
             confirmEndRun([this, what = ScenarioFile{branch, replay, page}] { emit openRequested(what); });
         });
     };
@@ -377,7 +378,7 @@ QStringList RunFiles::affectedClients() const {
     if (!local || local->detach) return {};
     QStringList out;
     for (const auto& [connection, client] : m_run.index.liveState().clients())
-        if (client.external && client.session) out << shortSessionName(client.session, m_run.clients.requests);
+        if (client.isExternal && client.session) out << shortSessionName(client.session, m_run.clients.requests);
     out.sort();
     return out;
 }

@@ -28,7 +28,7 @@ class NewEnsembleDialog;
 class RunFiles : public QObject {
     Q_OBJECT
 public:
-    /// `window` becomes the parent of this object and of its dialogs.
+    /// `window` becomes the Qt parent of this object and of its dialogs.
     RunFiles(Run& run, Preferences& preferences, QWidget& window);
 
     void addOpenActionsTo(QMenu& menu);
@@ -42,38 +42,43 @@ public:
     /// Sets the client port from the command line, which replaces the default port.
     void setClientPortOverride(std::optional<quint16> port) { m_port = port; }
     /// Sets the client ports of the running ensemble, which the next ensemble can reuse.
-    void setEndpoints(const QList<Endpoint>& endpoints) { m_endpoints = endpoints; }
+    void setEndpoints(const QList<ReplicaEndpoint>& endpoints) { m_endpoints = endpoints; }
 
-    /// Opens a run from the Compare tab and continues from its end.
+    /// Opens a run from the Compare tab as the current run and resumes it from its last event.
     void continueRun(const scenario::Scenario& run);
 
-    /// Sets the function that lists the znodes with unsaved edits. It returns an empty string if there are none.
+    /// Sets the callback that lists the znodes with unsaved edits. The callback returns an empty string if there are
+    /// none.
     void setUnsavedEditsProvider(std::function<QString()> unsavedTexts) { m_unsavedTexts = std::move(unsavedTexts); }
 
-    /// Calls `onConfirmed` once the current run can end, unless the user cancels. If
-    /// Preferences::confirmBeforeEndingRun() is set, the user must first save or discard an unsaved run. The user must
-    /// then also confirm stopping servers that still have clients. Discarding unsaved znode edits always needs
-    /// confirmation. `question` replaces the default prompt when the run is not the one on screen.
+    /// Asks the user to confirm ending the current run, and then calls `onConfirmed`. The user is asked, as applicable,
+    /// to:
+    /// - save or discard an unsaved run, if Preferences::confirmBeforeEndingRun() is set;
+    /// - confirm stopping servers that still have clients;
+    /// - confirm discarding unsaved znode edits.
+    /// Pass `question` to replace the default prompt, such as when the run is not on screen.
     void confirmEndRun(std::function<void()> onConfirmed, const QString& question = {});
-    /// Saves `text`, the run in scenario format, to a file that the user selects. A pending confirmEndRun() then
-    /// continues.
+    /// Saves the run's scenario text to a file that the user selects. If confirmEndRun() requested the save, the
+    /// confirmation sequence then resumes.
     void save(const QString& text);
     /// Adds a file to the recent files. `replay` marks a saved run, and `seconds` is its virtual duration, or 0 if
     /// unknown.
     void addRecentFile(const QString& file, bool replay, qint64 seconds = 0);
     const QList<RecentFile>& recentFiles() const { return m_files.files(); }
-    /// Makes the running cluster's folder the default. This is called only once the cluster is serving, so that a
-    /// folder that fails to start never becomes the default.
+    /// Saves the running cluster's folder as the default for new local clusters. Call this only after the cluster is
+    /// serving, so that a broken configuration never becomes the default.
     void saveClusterDefaults();
 
-    /// The following functions replace the current run. Those whose names start with "choose" show a dialog first.
+    /// The following functions replace the current run. Those whose names start with "promptFor" show a dialog first.
     void promptForNewEnsemble();
-    /// With `skipDialog`, starts the cluster with the default options, and shows the dialog only if they are invalid.
+    /// Asks the user for options and starts a local cluster. If `skipDialog` is set, the default options are used, and
+    /// the dialog appears only if they are invalid.
     void promptForLocalCluster(bool skipDialog = false);
-    void chooseFile(bool replay);
-    /// Reads the file before ending the current run, so that an invalid file leaves the run intact. Large files are
-    /// read in the background, and another call cancels the read. `page` is the page on which a lesson starts.
-    void open(const QString& file, bool replay, std::size_t page = 1);
+    void promptForScenarioFile(bool replay);
+    /// Opens a scenario file. The file is read before the current run ends, so an invalid file leaves the run intact.
+    /// Large files are read in the background, and a later call cancels the read. `page` is the page on which a lesson
+    /// starts.
+    void openScenarioFile(const QString& file, bool replay, std::size_t page = 1);
     void openRecentFile(const RecentFile& file);
     /// Starts a simulated ensemble with `voters` voters and default settings.
     void startSimulator(int voters);
@@ -81,9 +86,9 @@ public:
     void startPaxos();
     /// Starts an attempt at the challenge.
     void startChallenge(const Challenge& challenge);
-    /// Disables saving, so that the run ends without confirmation. Use this for a local cluster, which cannot be
-    /// replayed from a scenario, and after an internal error, because the commands are already saved by then. Unsaved
-    /// znode edits still need confirmation.
+    /// Sets whether saving is disabled. If it is, the user is not asked to save the run before it ends. Saving is
+    /// disabled for a local cluster, which cannot be replayed. It is also disabled after an internal error, when the
+    /// commands have already been saved. Discarding unsaved znode edits still needs confirmation.
     void setSavingDisabled(bool savingDisabled);
     /// Marks the run as a lesson, which ends without confirmation because it can always be replayed.
     void markAsLesson() { m_isLesson = true; }
@@ -93,14 +98,15 @@ public:
 signals:
     void recentFilesChanged();
     void openRequested(const qs::app::OpenRequest& request);
-    /// Requests a new window with a separate run.
+    /// Emitted to open a new window with a separate run.
     void newWindowRequested();
-    /// Requests the run in scenario format. The receiver responds by calling save().
+    /// Emitted to request the current run as scenario text. The receiver responds by calling save().
     void scenarioTextRequested();
     void noticePosted(const QString& line);
 
 private:
-    /// Confirms a destructive action. If the dialog is already open, its answer applies to the latest action.
+    /// A confirmation dialog for a destructive action. If another action needs confirmation while the dialog is open,
+    /// the user's answer applies to the newer action.
     struct Confirmation {
         RunFiles& owner;
         QString objectName;
@@ -123,7 +129,8 @@ private:
     void askToEndRun(const QString& question);
     /// Returns the names of the external clients that are connected to servers that stop with the run.
     QStringList affectedClients() const;
-    /// Calls `onConfirmed` after the user agrees to disconnect those clients, or immediately if there are none.
+    /// Calls `onConfirmed` after the user agrees to disconnect the external clients, or immediately if none are
+    /// connected.
     void confirmDisconnectClients(std::function<void()> onConfirmed);
     /// Calls `onConfirmed` after the user agrees to discard unsaved edits, or immediately if there are none.
     void confirmDiscardEdits(std::function<void()> onConfirmed);
@@ -132,14 +139,14 @@ private:
     Preferences& m_preferences;
     QWidget& m_window;
     RecentFiles m_files;
-    QList<QAction*> m_newActions;  ///< New ensemble, New local cluster and New window.
+    QList<QAction*> m_newActions;  ///< The "New ensemble", "New local cluster" and "New window" menu actions.
     QMenu* m_recent = nullptr;
     QMenu* m_profiles = nullptr;
     QMenu* m_removeProfile = nullptr;
     QAction* m_export = nullptr;
     std::optional<LaunchOptions> m_initialOptions;
     std::optional<quint16> m_port;
-    QList<Endpoint> m_endpoints;
+    QList<ReplicaEndpoint> m_endpoints;
     QPointer<NewEnsembleDialog> m_dialog;
     std::function<void()> m_onEndConfirmed;  ///< Called if the user agrees to end the run.
     std::function<void()> m_afterSave;       ///< Called after the run is saved. May be empty.

@@ -12,7 +12,7 @@ namespace qs::app {
 namespace {
 
 constexpr int PollIntervalMs = 50;
-constexpr int DialogDelayMs = 300;  ///< No dialog is shown for faster loads.
+constexpr int DialogDelayMs = 300;  ///< The progress dialog appears only if loading takes longer than this.
 
 }  // namespace
 

@@ -33,7 +33,7 @@ private:
 
     const LoadedCallback m_done;
     QPointer<QProgressDialog> m_dialog;
-    QTimer m_progressTimer;  ///< Polls m_percent.
+    QTimer m_progressTimer;  ///< Periodically updates the progress dialog from m_percent.
     std::atomic<int> m_percent = 0;
     std::atomic<bool> m_keepReading = true;                ///< Cleared to cancel the thread.
     std::optional<Result<scenario::Scenario>> m_scenario;  ///< Set by the thread when it finishes.

@@ -21,7 +21,7 @@ ShortcutsDialog::ShortcutsDialog(QWidget* parent) : QDialog(parent) {
     m_column->setSpacing(4);
     auto* scroll = new StableScrollArea(this);
     scroll->setWidget(body);
-    scroll->setFocusPolicy(Qt::StrongFocus);  // the arrow keys scroll
+    scroll->setFocusPolicy(Qt::StrongFocus);  // Accept keyboard focus so that the arrow keys scroll the list.
     scroll->setFocus();
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
     auto* column = new QVBoxLayout(this);
@@ -48,9 +48,9 @@ void ShortcutsDialog::collect(const QList<QAction*>& actions, ShortcutList& keys
 void ShortcutsDialog::addAllSections(const QMenuBar& menus, const PresenterMode& presenter) {
     ShortcutList presenterKeys;
     for (const PresenterMode::Shortcut& key : presenter.shortcuts())
-        if (presenter.isOn() ? presenter.isActive(key) : key.workspace.isEmpty())
+        if (presenter.isPresenting() ? presenter.isShortcutActive(key) : key.requiredWorkspace.isEmpty())
             presenterKeys.append({QKeySequence(key.key).toString(QKeySequence::NativeText), key.description});
-    if (presenter.isOn()) addSection(tr("Presenter mode"), presenterKeys);
+    if (presenter.isPresenting()) addSection(tr("Presenter mode"), presenterKeys);
     ShortcutList menuKeys;
     collect(menus.actions(), menuKeys);
     addSection(tr("Menus"), menuKeys);
@@ -81,7 +81,7 @@ void ShortcutsDialog::addAllSections(const QMenuBar& menus, const PresenterMode&
                {{tr("+, -, 0"), tr("Zoom in, zoom out, reset zoom")}, {tr("Left, Right"), tr("Pan while zoomed in")}});
     addSection(tr("Znodes"), {{tr("Ctrl+F, Ctrl+Shift+F, Ctrl+L"), tr("Filter, search the subtree, enter a path")},
                               {tr("F8, Shift+F8"), tr("Next or previous difference between two nodes")}});
-    if (!presenter.isOn()) addSection(tr("Presenter mode"), presenterKeys);
+    if (!presenter.isPresenting()) addSection(tr("Presenter mode"), presenterKeys);
 }
 
 void ShortcutsDialog::addSection(const QString& title, const ShortcutList& keys) {

@@ -20,7 +20,6 @@ public:
 
     /// Adds the sections for the menus, the views and presenter mode.
     void addAllSections(const QMenuBar& menus, const PresenterMode& presenter);
-    /// Adds one section.
     void addSection(const QString& title, const ShortcutList& keys);
 
 private:

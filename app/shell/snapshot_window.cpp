@@ -15,7 +15,7 @@ Result<std::unique_ptr<SnapshotWindow>> SnapshotWindow::open(const Settings& set
     return std::unique_ptr<SnapshotWindow>(new SnapshotWindow(*played, settings));
 }
 
-SnapshotWindow::SnapshotWindow(const PlayedScenario& played, const Settings& settings)
+SnapshotWindow::SnapshotWindow(const ScenarioPlaybackResult& played, const Settings& settings)
     : m_language(settings.language), m_run(played.settings) {
     m_theme.setTheme(settings.theme);
     const QString folder = settings.logFiles.empty() ? QString() : QFileInfo(settings.logFiles.begin()->second).path();
@@ -37,13 +37,13 @@ SnapshotWindow::SnapshotWindow(const PlayedScenario& played, const Settings& set
         info.lesson->setPosition(played.position);
         m_window->frame().open(QStringLiteral("learn"));
     }
-    settle();
+    waitForStableLayout();
 }
 
-void SnapshotWindow::settle() {
+void SnapshotWindow::waitForStableLayout() {
     emit m_live.refreshRequested();
-    // A word-wrapped label knows its height only after its width is set, and the enclosing layout updates one pass
-    // later.
+    // Several layout passes are needed. A word-wrapped label gets its height only after its width is set, and the
+    // enclosing layout updates one pass later.
     constexpr int Passes = 5;
     for (int pass = 0; pass < Passes; ++pass)
         QApplication::processEvents();

@@ -19,25 +19,26 @@ public:
     struct Settings {
         QString scenarioPath;  ///< The path of the scenario file.
         VirtualTime time;
-        QString theme;                            ///< A theme name, or empty for the system theme.
-        QString language;                         ///< A language name, or empty for the system language.
-        QSize size = {};                          ///< The window size in pixels, or invalid for the default size.
-        std::map<NodeId, QString> logFiles = {};  ///< See WindowInfo. If set, the nodes appear as a local cluster.
-        /// The lesson page and stage at which to stop. It overrides `time` unless the page is 0.
+        QString theme;     ///< A theme name, or empty for the system theme.
+        QString language;  ///< A language name, or empty for the system language.
+        QSize size = {};   ///< The window size in pixels, or invalid for the default size.
+        /// The log file of each server. If it is not empty, the window presents the nodes as a local cluster.
+        std::map<NodeId, QString> logFiles = {};
+        /// The lesson page and stage to show. It takes precedence over `time` unless the page is 0.
         LessonPosition lessonPosition = {};
-        int studentAnswer = 0;  ///< The student's answer on that page.
+        int studentAnswer = 0;  ///< The answer that the student selected on the displayed lesson page.
     };
     /// Returns an error if the scenario cannot be read. Syntax errors include the line and column.
     static Result<std::unique_ptr<SnapshotWindow>> open(const Settings& settings);
 
     MainWindow& window() const { return *m_window; }
     Run& run() { return m_run; }
-    LiveStatus& live() { return m_live; }
+    LiveStatus& liveStatus() { return m_live; }
     /// Refreshes all views and processes events until every widget has its final geometry.
-    void settle();
+    void waitForStableLayout();
 
 private:
-    SnapshotWindow(const PlayedScenario& played, const Settings& settings);
+    SnapshotWindow(const ScenarioPlaybackResult& played, const Settings& settings);
 
     /// Ignores all commands, because nothing is running.
     class Sink : public CommandSink {

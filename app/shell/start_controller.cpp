@@ -9,7 +9,7 @@
 #include "app/model/store/text.h"
 #include "app/shell/run_files.h"
 #include "app/workspaces/learn/lesson_progress.h"
-#include "app/workspaces/remote/attach_window.h"
+#include "app/workspaces/remote/remote_ensemble_window.h"
 #include "app/workspaces/start/start_page.h"
 
 namespace qs::app {
@@ -19,8 +19,8 @@ namespace {
 class StartContentBuilder {
     Q_DECLARE_TR_FUNCTIONS(StartContentBuilder)
 public:
-    static StartContent content(const QList<RecentFile>& recent) {
-        StartContent out;
+    static StartPageContent content(const QList<RecentFile>& recent) {
+        StartPageContent out;
         const QHash<QString, QString> topics = searchKeywords();
         for (const BuiltInScenario& each : listBuiltInScenarios()) {
             const int pages = static_cast<int>(each.pageCount);
@@ -35,7 +35,8 @@ public:
         const QStringList names = uniqueDisplayNames(paths);
         const QString builtInFolder = builtInScenarioDirectory();
         for (qsizetype i = 0; i < recent.size(); ++i) {
-            if (QFileInfo(paths.at(i)).path() == builtInFolder) continue;  // already listed with the questions
+            // Skip built-in scenarios, which the start page already lists.
+            if (QFileInfo(paths.at(i)).path() == builtInFolder) continue;
             QString name = names.at(i);
             if (name.endsWith(u".scenario")) name.chop(9);
             out.recentFiles.append({name, descriptionOf(recent.at(i)), paths.at(i)});
@@ -64,7 +65,7 @@ LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& make
         return out;
     };
     const auto open = [&files](const QString& file, int page) {
-        files.open(file, false, static_cast<std::size_t>(page));
+        files.openScenarioFile(file, false, static_cast<std::size_t>(page));
     };
     return {list, open, makeView, lockWorkspace};
 }
@@ -74,7 +75,7 @@ StartPage* makeStartPage(RunFiles& files, QWidget* parent) {
     QObject::connect(page, &StartPage::scenarioSelected, &files, [&files](const QString& file) {
         const auto scenario = readScenario(file);
         const int pages = scenario ? static_cast<int>(lessonPages(*scenario).size()) : 0;
-        files.open(file, false, static_cast<std::size_t>(pageToResume(file, pages)));
+        files.openScenarioFile(file, false, static_cast<std::size_t>(pageToResume(file, pages)));
     });
     QObject::connect(page, &StartPage::fileSelected, &files, [&files](const QString& path) {
         const auto recent = files.recentFiles();
@@ -82,7 +83,7 @@ StartPage* makeStartPage(RunFiles& files, QWidget* parent) {
         if (file != recent.end()) files.openRecentFile(*file);
     });
     QObject::connect(page, &StartPage::ensembleRequested, &files, &RunFiles::startSimulator);
-    QObject::connect(page, &StartPage::paxosRequested, &files, &RunFiles::startPaxos);
+    QObject::connect(page, &StartPage::paxosEnsembleRequested, &files, &RunFiles::startPaxos);
     QObject::connect(page, &StartPage::customEnsembleRequested, &files, &RunFiles::promptForNewEnsemble);
     QObject::connect(page, &StartPage::localClusterRequested, &files, [&files] { files.promptForLocalCluster(true); });
     QObject::connect(page, &StartPage::customClusterRequested, &files,
@@ -90,7 +91,7 @@ StartPage* makeStartPage(RunFiles& files, QWidget* parent) {
     QObject::connect(page, &StartPage::connectRequested, page, [page] { showConnectDialog(page->window()); });
     QObject::connect(&files, &RunFiles::recentFilesChanged, page,
                      [page, &files] { page->setContent(StartContentBuilder::content(files.recentFiles())); });
-    QObject::connect(page, &StartPage::openRequested, &files, [&files] { files.chooseFile(false); });
+    QObject::connect(page, &StartPage::openFileRequested, &files, [&files] { files.promptForScenarioFile(false); });
     return page;
 }
 

@@ -10,8 +10,8 @@ class StartPage;
 
 /// Requires: `files` outlives the page.
 StartPage* makeStartPage(RunFiles& files, QWidget* parent);
-/// Returns the built-in lessons and callbacks for the Learn tab. `makeView` creates the view of the run. For
-/// `lockWorkspace`, see LearnHooks.
+/// Returns the built-in lessons and the callbacks that the Learn tab needs. `makeView` creates the widget that displays
+/// the run. `lockWorkspace` is passed through to LearnHooks.
 LearnHooks makeLearnHooks(RunFiles& files, const std::function<QWidget*()>& makeView, const Workspace& lockWorkspace);
 
 }  // namespace qs::app

@@ -12,7 +12,7 @@ ThemeManager::ThemeManager(QObject* parent) : QObject(parent), m_system(systemSc
 
 void ThemeManager::setTheme(const QString& name) {
     m_name = name == u"light" || name == u"dark" ? name : u"system"_s;
-    const Scheme chosen = name == u"dark" ? Scheme::Dark : Scheme::Light;
+    const ColorScheme chosen = name == u"dark" ? ColorScheme::Dark : ColorScheme::Light;
     m_theme = themeFor(m_name == u"system" ? m_system : chosen);
     applyTheme(m_theme);
     emit themeChanged(m_theme);

@@ -29,7 +29,7 @@ signals:
     void themeChanged(const qs::app::Theme& theme);
 
 private:
-    const Scheme m_system;
+    const ColorScheme m_system;
     QString m_name = QStringLiteral("system");
     Theme m_theme;
 };

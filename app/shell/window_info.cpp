@@ -18,17 +18,17 @@ BilingualText titleOf(const scenario::Scenario& scenario, bool isRun) {
 }  // namespace
 
 QString WindowInfo::backendSummary() const {
-    if (capabilities.runsInBackground) return MainWindow::tr("Local cluster (background) - %1").arg(folder);
-    return capabilities.inMemory ? MainWindow::tr("Simulator - seed %1").arg(seed)
-                                 : MainWindow::tr("Local cluster - %1").arg(folder);
+    if (capabilities.runsInBackground) return MainWindow::tr("Local cluster (background) - %1").arg(configFolder);
+    return capabilities.isInMemory ? MainWindow::tr("Simulator - seed %1").arg(seed)
+                                   : MainWindow::tr("Local cluster - %1").arg(configFolder);
 }
 
-WindowInfo windowInfoFor(const BackendKind& backendOptions) {
+WindowInfo windowInfoFor(const AnyBackendOptions& backendOptions) {
     WindowInfo out;
     out.capabilities = capabilitiesOf(backendOptions);
     out.listenAddress = listenAddressOf(backendOptions);
     if (const auto* local = std::get_if<LocalBackendOptions>(&backendOptions)) {
-        out.folder = directoryOf(*local);
+        out.configFolder = directoryOf(*local);
         out.logFiles = logFilesOf(*local);
         return out;
     }

@@ -5,7 +5,7 @@
 #include <map>
 #include <memory>
 
-#include "app/backend/backend_kind.h"
+#include "app/backend/any_backend_options.h"
 #include "app/common/lesson_state.h"
 #include "app/workspaces/compare/shared_comparison.h"
 
@@ -14,7 +14,7 @@ namespace qs::app {
 struct WindowInfo {
     BilingualText title;                 ///< The scenario name, or empty if no scenario is playing.
     quint64 seed = 0;                    ///< The simulation seed, or 0 for a local cluster.
-    QString folder;                      ///< The folder of the zoo.cfg files, or empty for the simulator.
+    QString configFolder;                ///< The folder of the zoo.cfg files, or empty for the simulator.
     std::map<NodeId, QString> logFiles;  ///< The log file of each server process.
     Capabilities capabilities = SimulatorCapabilities;
     BilingualText question = {};                          ///< The question that the scenario answers. May be empty.
@@ -27,6 +27,6 @@ struct WindowInfo {
     QString backendSummary() const;
 };
 
-WindowInfo windowInfoFor(const BackendKind& backendOptions);
+WindowInfo windowInfoFor(const AnyBackendOptions& backendOptions);
 
 }  // namespace qs::app

@@ -21,13 +21,13 @@
 #include "app/views/history/events/event_list.h"
 #include "app/views/history/events/events_panel.h"
 #include "app/views/history/timeline/timeline_panel.h"
-#include "app/views/playback/narrator.h"
+#include "app/views/playback/caption_controller.h"
 #include "app/views/topology/topology_canvas.h"
 #include "app/views/znodes/browser/znode_panel.h"
 #include "app/workspaces/compare/compare_page.h"
 #include "app/workspaces/learn/lesson_list.h"
 #include "app/workspaces/learn/worksheet.h"
-#include "app/workspaces/remote/attach_window.h"
+#include "app/workspaces/remote/remote_ensemble_window.h"
 #include "app/workspaces/start/start_page.h"
 
 namespace qs::app {
@@ -129,7 +129,7 @@ void WindowMenus::addViewMenu() {
     });
     menu.addSeparator();
     const QList<QAction*> navigation{m_targets.narrator.backAction(), m_targets.narrator.forwardAction(),
-                                     m_targets.narrator.explainAction(), m_targets.narrator.goToLiveAction()};
+                                     m_targets.narrator.goToCauseAction(), m_targets.narrator.goToLiveAction()};
     menu.addActions(navigation);
     for (QAction* each : navigation + QList{lanes})
         m_runActions.addAction(each);
@@ -185,7 +185,7 @@ void WindowMenus::addPresenterKeys() {
         m_targets.presenter.addShortcut(
             {key.key, key.description, [comparison, key] { key.handler(*comparison()); }, false, u"compare"_s});
     const auto updateComparison = [this, comparison] {
-        if (ComparePage* page = comparison()) page->setPresenterMode(m_targets.presenter.isOn());
+        if (ComparePage* page = comparison()) page->setPresenterMode(m_targets.presenter.isPresenting());
     };
     connect(&m_targets.presenter, &PresenterMode::toggled, this, updateComparison);
     connect(&m_targets.frame, &WindowFrame::workspaceOpened, this, updateComparison);
@@ -201,7 +201,7 @@ void WindowMenus::addPresenterKeys() {
              if (canvas()) canvas()->setSpotlightEnabled(!canvas()->isSpotlightEnabled());
          }},
         {Qt::Key_Question, tr("Show keyboard shortcuts"), [this] { showShortcuts(); }, false},
-        {Qt::Key_Escape, tr("Exit presenter mode"), [this] { m_targets.presenter.setOn(false); }, false}};
+        {Qt::Key_Escape, tr("Exit presenter mode"), [this] { m_targets.presenter.setPresenting(false); }, false}};
     for (const PresenterMode::Shortcut& key : keys)
         m_targets.presenter.addShortcut(key);
     connect(&m_targets.presenter, &PresenterMode::toggled, this, [this](bool on) {
@@ -212,7 +212,7 @@ void WindowMenus::addPresenterKeys() {
     });
 }
 
-/// Searches in the focused view, or in the events if that view has no search.
+/// Starts a search in the focused view, or in the Events panel if the focused view does not support searching.
 void WindowMenus::find() {
     for (QWidget* at = QApplication::focusWidget(); at; at = at->parentWidget())
         if (auto* here = dynamic_cast<Searchable*>(at)) return here->focusSearchField();
@@ -230,16 +230,16 @@ void WindowMenus::zoom(int steps) {
     if (canvas()) canvas()->zoomBy(steps, QPointF(canvas()->rect().center()));
 }
 
-/// Entering presenter mode also opens the highlighted lesson, or the search result on the start page.
+/// Toggles presenter mode. Turning it on also opens the highlighted lesson or the start page's search result, if any.
 void WindowMenus::togglePresenterMode() {
     auto* start = qobject_cast<StartPage*>(m_targets.frame.currentView());
     if (start) m_targets.frame.open(u"explore"_s);
-    m_targets.presenter.setOn(!m_targets.presenter.isOn());
-    if (m_targets.presenter.isOn() && start) return start->openSearchResult();
+    m_targets.presenter.setPresenting(!m_targets.presenter.isPresenting());
+    if (m_targets.presenter.isPresenting() && start) return start->openSearchResult();
     QWidget* view = m_targets.frame.currentView();
     auto* lessons = qobject_cast<LessonList*>(view);
     if (!lessons) lessons = view->findChild<LessonList*>();
-    if (m_targets.presenter.isOn() && lessons && lessons->isVisible()) lessons->openHighlightedLesson();
+    if (m_targets.presenter.isPresenting() && lessons && lessons->isVisible()) lessons->openHighlightedLesson();
 }
 
 void WindowMenus::showShortcuts() {

@@ -12,7 +12,7 @@ namespace qs::app {
 class EnsembleActions;
 class LanguageManager;
 class LiveStatus;
-class Narrator;
+class CaptionController;
 class Preferences;
 class PresenterMode;
 class RunFiles;
@@ -32,7 +32,7 @@ public:
         WindowPanels& panels;
         EnsembleActions& ensembleActions;
         RunFiles& files;
-        Narrator& narrator;
+        CaptionController& narrator;
         TimelinePanel& timeline;
         PresenterMode& presenter;
         LiveStatus& live;
@@ -41,7 +41,7 @@ public:
         LanguageManager& language;
     };
 
-    /// Fills the menu bar of `window`, which takes ownership of this object. A workspace must be open.
+    /// Populates the menu bar of `window`, which takes ownership of this object. Requires: a workspace is open.
     WindowMenus(QMainWindow& window, const Targets& targets, const LessonState* lesson, bool hasZnodes);
 
 signals:
@@ -67,8 +67,8 @@ private:
 
     QMainWindow& m_window;
     const Targets m_targets;
-    QActionGroup m_runActions{this};    ///< Enabled in workspaces that show the run.
-    QActionGroup m_panelActions{this};  ///< Enabled in workspaces that have panels.
+    QActionGroup m_runActions{this};    ///< Actions that are enabled only in workspaces that display the current run.
+    QActionGroup m_panelActions{this};  ///< Actions that are enabled only in workspaces that have panels.
     QAction* m_find = nullptr;
     QMenu* m_canvasMenu = nullptr;
     QMenu* m_znodeMenu = nullptr;  ///< Null if the protocol has no znodes.

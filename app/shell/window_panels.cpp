@@ -5,7 +5,7 @@
 #include <map>
 
 #include "app/backend/net/listen_address.h"
-#include "app/shell/themed.h"
+#include "app/shell/bind_theme.h"
 #include "app/views/clients/clients_panel.h"
 #include "app/views/faults/active_fault_list.h"
 #include "app/views/faults/faults_panel.h"
@@ -17,10 +17,10 @@
 #include "app/views/history/txn_log/ballot_grid.h"
 #include "app/views/history/txn_log/log_grid.h"
 #include "app/views/invariants/invariants_panel.h"
-#include "app/views/messages/node_inbox.h"
-#include "app/views/messages/paxos_inbox.h"
+#include "app/views/messages/node_inbox_panel.h"
+#include "app/views/messages/paxos_inbox_panel.h"
 #include "app/views/znodes/browser/znode_panel.h"
-#include "app/workspaces/explore/challenge_box.h"
+#include "app/workspaces/explore/challenge_panel.h"
 
 namespace qs::app {
 
@@ -37,7 +37,7 @@ WindowPanels::WindowPanels(const WindowInfo& info, const ViewContext& context, W
       m_column(frame.panelColumn()) {
     m_frame.setPanels(describePanels());
     connect(&m_state, &ViewState::panelRequested, this, &WindowPanels::reveal);
-    // The timeline goes live when the user leaves the panel in which a record was selected.
+    // Return the timeline to the live view when the user leaves the panel in which a record was selected.
     connect(&m_column, &PanelColumn::focusReleased, this, [this] {
         if (m_state.cursor()) return;
         m_state.selectRecord(0);
@@ -76,8 +76,8 @@ QWidget* WindowPanels::makeZnodes() {
     updatePaused();
     connect(panel, &ZnodePanel::showRequested, this, [this] { reveal(u"znodes"_s); });
     connect(panel, &ZnodePanel::showSessionRequested, this, [this](SessionId session) {
-        m_state.selectClient(m_context.run.clients.requests.nameOf(session));
-        if (!hasRail()) return;  // The workspace itself shows the sessions.
+        m_state.selectClient(m_context.run.clients.requests.clientNameOf(session));
+        if (!hasRail()) return;  // A workspace without a sidebar shows the sessions itself.
         m_column.open(u"clients"_s);
         static_cast<ClientsPanel*>(m_column.panel(u"clients"_s))->showSession(session);
     });
@@ -95,18 +95,19 @@ QWidget* WindowPanels::makeClients() {
 
 QWidget* WindowPanels::makeMessages() {
     if (!isPaxos()) {
-        return new NodeInbox(m_index, m_state, m_context.sink, m_live);
+        return new NodeInboxPanel(m_index, m_state, m_context.sink, m_live);
     }
-    auto* inbox = new PaxosInbox(m_context);
+    auto* inbox = new PaxosInboxPanel(m_context);
     if (m_info.challenge.kind != Challenge::Kind::None) {
         const QString key = u"challenge/maxMessages"_s;
-        auto* box = new ChallengeBox(m_context, m_info.challenge, QSettings().value(key).toInt());
-        connect(box, &ChallengeBox::bestScoreChanged, this,
+        auto* box = new ChallengePanel(m_context, m_info.challenge, QSettings().value(key).toInt());
+        connect(box, &ChallengePanel::bestScoreChanged, this,
                 [key](int messages) { QSettings().setValue(key, messages); });
         emit canUndoMoveChanged(box->canUndo());
-        connect(box, &ChallengeBox::canUndoChanged, this, &WindowPanels::canUndoMoveChanged);
+        connect(box, &ChallengePanel::canUndoChanged, this, &WindowPanels::canUndoMoveChanged);
         inbox->addFooter(box);
-        connect(box, &ChallengeBox::winStateChanged, inbox, [inbox](bool isWon) { inbox->setMessagesVisible(!isWon); });
+        connect(box, &ChallengePanel::winStateChanged, inbox,
+                [inbox](bool isWon) { inbox->setMessagesVisible(!isWon); });
     }
     if (m_info.challenge.showsSolution) inbox->hideManualDeliverySwitch();
     return inbox;
@@ -122,7 +123,7 @@ QWidget* WindowPanels::makeCharts() {
 QWidget* WindowPanels::makeInvariants() {
     auto* panel = bindTheme(new InvariantsPanel, m_live);
     panel->setTraceIndex(m_index);
-    connect(panel, &InvariantsPanel::jumpRequested, this, [this](std::uint64_t record) {
+    connect(panel, &InvariantsPanel::jumpToRecordRequested, this, [this](std::uint64_t record) {
         m_column.open(u"events"_s);
         eventsPanel().list().showRecord(record);
     });
@@ -131,7 +132,7 @@ QWidget* WindowPanels::makeInvariants() {
 
 QList<Panel> WindowPanels::describePanels() {
     const auto faults = [this] {
-        return static_cast<int>(activeFaults(m_index).size()) + (m_live.armedTrigger().isEmpty() ? 0 : 1);
+        return static_cast<int>(activeFaults(m_index).size()) + (m_live.armedTriggerText().isEmpty() ? 0 : 1);
     };
     const auto violated = [this] {
         const auto& checks = m_index.checkerStatuses();

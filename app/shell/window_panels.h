@@ -18,14 +18,14 @@ public:
     /// Adds the panels to `frame`, which takes ownership of this object. `info` and `context` must outlive the panels.
     WindowPanels(const WindowInfo& info, const ViewContext& context, WindowFrame& frame);
 
-    // These two functions create the panel if it does not exist yet.
+    // znodePanel() and eventsPanel() create their panel on first use.
     ZnodePanel& znodePanel();
     EventsPanel& eventsPanel();
-    /// Takes over the unsaved text from the panels of a window that is about to be deleted.
+    /// Copies the user's unsaved text input from the panels in `previous`, which are about to be deleted.
     void takeUnsavedTextFrom(WindowPanels& previous);
 
 signals:
-    /// Reports whether the challenge has a move to undo.
+    /// Emitted when the ability to undo a challenge move changes.
     void canUndoMoveChanged(bool canUndo);
 
 private:

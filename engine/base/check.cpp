@@ -17,7 +17,8 @@ void setCheckHook(CheckHook hook) {
 void checkFailed(const char* condition, const char* file, int line) {
     std::string message = fmt::format("internal check failed: {} at {}:{}", condition, file, line);
     if (checkHook) {
-        const CheckHook hook = std::exchange(checkHook, nullptr);  // a failing hook must not call itself
+        // The hook is cleared before it runs, so a check that fails inside the hook cannot cause recursion.
+        const CheckHook hook = std::exchange(checkHook, nullptr);
         const std::string details = hook(message);
         if (!details.empty()) message += "; " + details;
     }

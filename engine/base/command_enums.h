@@ -9,11 +9,11 @@ namespace qs::command {
 
 /// The distribution of a latency around its mean: constant, exponential, or Pareto with shape 3/2.
 enum class LatencyDistribution : std::uint8_t { None, Exponential, Pareto };
-std::string_view toString(LatencyDistribution distribution);  ///< "exactly", "exp", "pareto"
+std::string_view toString(LatencyDistribution distribution);  ///< Returns "exactly", "exp" or "pareto".
 
 /// A ZooKeeper recipe that the built-in clients can run (engine/client/recipes/member.h).
 enum class Recipe : std::uint8_t { Lock, Election, Registry, Config, Names };
-std::string_view toString(Recipe recipe);  ///< the keyword in a command: "lock", "election", "registry" ...
+std::string_view toString(Recipe recipe);  ///< Returns the recipe's command keyword, such as "lock" or "election".
 
 /// Client operations. Check is valid only inside a multi.
 enum class ClientVerb : std::uint8_t {

@@ -8,16 +8,16 @@ namespace qs {
 
 namespace detail {
 
-struct AnyValue {
+struct ConvertibleToAny {
     template <class T>
     operator T() const;
 };
 
-/// Returns the largest number of initializers that the aggregate accepts.
+/// Returns the number of members of the aggregate T by finding the largest number of initializers that T accepts.
 template <class T, class... Values>
 constexpr std::size_t memberCount() {
-    if constexpr (requires { T{Values{}..., AnyValue{}}; }) {
-        return memberCount<T, Values..., AnyValue>();
+    if constexpr (requires { T{Values{}..., ConvertibleToAny{}}; }) {
+        return memberCount<T, Values..., ConvertibleToAny>();
     } else {
         return sizeof...(Values);
     }

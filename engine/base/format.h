@@ -22,7 +22,7 @@ template <qs::HasToString T>
 struct fmt::formatter<T> {
     constexpr auto parse(format_parse_context& context) { return context.begin(); }
     auto format(const T& value, format_context& context) const {
-        // fmt::format_to() would compile a copy of fmt 9's whole formatter into every module.
+        // Avoid fmt::format_to(), which in fmt 9 instantiates the entire formatting code in every module.
         const auto text = toString(value);
         return std::copy(text.begin(), text.end(), context.out());
     }

@@ -103,11 +103,11 @@ private:
     std::array<std::uint64_t, WordCount> m_words{};
 };
 
-std::string toString(NodeId n);     ///< "3"; "-" for no node
-std::string toString(Epoch e);      ///< "2"
-std::string toString(Zxid z);       ///< "2:17"
-std::string toString(SessionId s);  ///< "0x100001640c40000"
-std::string toHex(Zxid z);          ///< "0x200000011", as ZooKeeper prints it
+std::string toString(NodeId n);     ///< Returns the sid, such as "3", or "-" for no node.
+std::string toString(Epoch e);      ///< Returns the epoch in decimal.
+std::string toString(Zxid z);       ///< Returns "epoch:counter", such as "2:17".
+std::string toString(SessionId s);  ///< Returns the ID in hexadecimal, such as "0x100001640c40000".
+std::string toHex(Zxid z);          ///< Returns the zxid as ZooKeeper prints it, such as "0x200000011".
 /// Parses the output of toString(). Returns nullopt if `text` is not a session ID.
 std::optional<SessionId> parseSessionId(std::string_view text);
 /// Parses "epoch:counter" or "0x...". Returns nullopt for any other text.

@@ -20,8 +20,8 @@ struct LessonChoice {
 
 struct LessonPage {
     BilingualText question;
-    std::vector<LessonChoice> choices;  ///< Exactly one is correct.
-    BilingualText task;                 ///< Empty if the page has no task.
+    std::vector<LessonChoice> choices;  ///< The answer options. Exactly one is correct.
+    BilingualText task;                 ///< The action that the student must perform, or empty if the page has no task.
     BilingualText explanation;
 };
 
@@ -36,7 +36,7 @@ struct LessonPosition {
     };
     std::size_t pageNumber = 0;  ///< The 1-based page number, or 0 outside a lesson and before the first question.
     Stage stage = Stage::Playing;
-    /// In Stage::Task, the commands that complete the task. They refer to nodes by number.
+    /// In Stage::Task, the commands that complete the task. These commands refer to nodes by number.
     std::vector<std::string> taskCommands = {};
     bool operator==(const LessonPosition&) const = default;
 };

@@ -36,7 +36,8 @@ enum class MessageKind : std::uint8_t {
     Accepted,
     Chosen,
     Ask,
-    End,  ///< Not a packet. Marks the close of a connection and arrives after all data sent on it.
+    /// A pseudo-message that marks the close of a connection. It arrives after all data sent on that connection.
+    End,
     Write,
     Kept,
     Read,
@@ -49,7 +50,8 @@ inline constexpr MessageKind LastMessageKind = MessageKind::List;
 constexpr bool carriesPath(MessageKind kind) {
     return kind == MessageKind::Proposal || kind == MessageKind::Inform || kind == MessageKind::Write;
 }
-std::string_view toString(MessageKind v);  ///< "PROPOSAL", "ACK" ...; packets as in zookeeper-protocol.md 3.1
+/// Returns the uppercase name, such as "PROPOSAL" (zookeeper-protocol.md 3.1).
+std::string_view toString(MessageKind v);
 /// The inverse of toString(). Returns nullopt unless `text` is an uppercase message name.
 std::optional<MessageKind> parseMessageKind(std::string_view text);
 

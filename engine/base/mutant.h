@@ -10,13 +10,13 @@ namespace qs {
 
 struct Mutant {
     std::string_view name;
-    std::string_view description;  ///< A one-line description of the bug.
-    std::string_view killedBy;     ///< The ID of the checker that must detect it (verification.md 2).
+    std::string_view description;       ///< A one-line description of the bug.
+    std::string_view killingCheckerId;  ///< The ID of the checker that must detect this mutant (verification.md 2).
     /// Comma-separated row IDs from the tables in verification.md 4, such as "Z3" for a mutation of the ZAB
     /// specification or "R1" for a historical ZooKeeper bug. May be empty.
-    std::string_view references = {};
-    /// The ensemble size at which the mutant is equivalent to the correct engine, and why. Empty if there is no such
-    /// size.
+    std::string_view referenceIds = {};
+    /// Explains at which ensemble size this mutant behaves like the correct engine and so cannot be detected. Empty if
+    /// the mutant is detectable at every size.
     std::string_view equivalenceNote = {};
 };
 

@@ -17,13 +17,13 @@ NodeSet nodesFrom(int first, int count) {
 
 }  // namespace
 
-std::string_view toString(Backoff v) {
+std::string_view toString(BackoffPolicy v) {
     static constexpr std::string_view Names[] = {"none", "fixed", "random"};
     return enumName(v, Names);
 }
 
-std::optional<Backoff> parseBackoff(std::string_view text) {
-    return parseEnum<Backoff>(text);
+std::optional<BackoffPolicy> parseBackoff(std::string_view text) {
+    return parseEnum<BackoffPolicy>(text);
 }
 
 PaxosRules PaxosRules::withSeparateRoles(int proposers, int acceptors, int learners) {

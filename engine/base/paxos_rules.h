@@ -13,14 +13,14 @@
 namespace qs {
 
 /// How long a proposer waits after a REJECT before starting its next ballot.
-enum class Backoff : std::uint8_t {
+enum class BackoffPolicy : std::uint8_t {
     None,
     Fixed,   ///< The same delay for all proposers, so dueling proposers can livelock.
     Random,  ///< A new random delay for each ballot.
 };
-std::string_view toString(Backoff v);  ///< "none", "fixed", "random"
-/// Inverse of toString(); nullopt for any other text.
-std::optional<Backoff> parseBackoff(std::string_view text);
+std::string_view toString(BackoffPolicy v);  ///< Returns "none", "fixed" or "random".
+/// Parses a backoff policy name. Returns nullopt if the name is unknown.
+std::optional<BackoffPolicy> parseBackoff(std::string_view text);
 
 struct PaxosRules {
     NodeSet proposers;

@@ -52,7 +52,7 @@ public:
     /// root and that entry.
     template <class Q>
     V* findForWrite(const Q& key) {
-        // One walk is enough if no node on the path is shared.
+        // If no tree node on the search path is shared, nothing needs cloning and a single traversal suffices.
         bool shared = false;
         Node* found = m_root.get();
         for (const Ptr* at = &m_root; found; found = at->get()) {
@@ -137,7 +137,7 @@ public:
 
 private:
     class Ptr;
-    /// A node without its key.
+    /// The fields of a tree node other than its key.
     struct NodeBase {
         explicit NodeBase(V v) : value(std::move(v)) {}
         Ptr left;
@@ -279,7 +279,7 @@ private:
         updateHeight(*r);
         p = std::move(r);
     }
-    /// Restores the AVL balance at p. Requires: p is not shared.
+    /// Restores the AVL balance of the subtree rooted at `p`. Requires: no other map shares the node `p`.
     static void balance(Ptr& p) {
         const int balanceFactor = height(p->left) - height(p->right);
         if (balanceFactor > 1) {

@@ -29,7 +29,7 @@ struct PhraseEntry {
     const char* english;  ///< The English template, with placeholders.
 };
 
-inline constexpr PhraseEntry Phrases[] = {
+inline constexpr PhraseEntry PhraseTable[] = {
     {"", ""},
 #define PHRASE(name, english) {#name, english},
 #include "engine/base/phrases_checks.def"
@@ -40,11 +40,11 @@ inline constexpr PhraseEntry Phrases[] = {
 };
 
 constexpr const char* englishTemplate(Phrase phrase) {
-    return Phrases[static_cast<std::size_t>(phrase)].english;
+    return PhraseTable[static_cast<std::size_t>(phrase)].english;
 }
 
 constexpr const char* nameOf(Phrase phrase) {
-    return Phrases[static_cast<std::size_t>(phrase)].name;
+    return PhraseTable[static_cast<std::size_t>(phrase)].name;
 }
 
 constexpr std::size_t placeholderCount(Phrase phrase) {

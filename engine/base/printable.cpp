@@ -43,19 +43,19 @@ std::string toPrintableLines(std::string_view text) {
     return escapeUnprintable(text, true);
 }
 
-PrintableFilter::~PrintableFilter() {
+PrintableStreamFilter::~PrintableStreamFilter() {
     const std::ios::iostate state = m_stream.rdstate();
     m_stream.rdbuf(m_target);
     m_stream.setstate(state);
 }
 
-std::streamsize PrintableFilter::xsputn(const char* text, std::streamsize size) {
+std::streamsize PrintableStreamFilter::xsputn(const char* text, std::streamsize size) {
     const std::string escaped = toPrintableLines({text, static_cast<std::size_t>(size)});
     const auto length = static_cast<std::streamsize>(escaped.size());
     return m_target->sputn(escaped.data(), length) == length ? size : 0;
 }
 
-PrintableFilter::int_type PrintableFilter::overflow(int_type c) {
+PrintableStreamFilter::int_type PrintableStreamFilter::overflow(int_type c) {
     if (c == traits_type::eof()) return traits_type::not_eof(c);
     const char byte = traits_type::to_char_type(c);
     return xsputn(&byte, 1) == 1 ? c : traits_type::eof();

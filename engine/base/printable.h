@@ -22,13 +22,13 @@ std::string toPrintableJson(const Json& value) {
 
 /// Passes everything written to a stream through toPrintableLines() for the lifetime of this object. Each write is
 /// escaped separately, so a character must not be split across two writes.
-class PrintableFilter : private std::streambuf {
+class PrintableStreamFilter : private std::streambuf {
 public:
-    explicit PrintableFilter(std::ostream& stream) : m_stream(stream), m_target(stream.rdbuf(this)) {}
-    PrintableFilter(const PrintableFilter&) = delete;
-    PrintableFilter& operator=(const PrintableFilter&) = delete;
+    explicit PrintableStreamFilter(std::ostream& stream) : m_stream(stream), m_target(stream.rdbuf(this)) {}
+    PrintableStreamFilter(const PrintableStreamFilter&) = delete;
+    PrintableStreamFilter& operator=(const PrintableStreamFilter&) = delete;
     /// Restores the original buffer and keeps the error state of the stream.
-    ~PrintableFilter() override;
+    ~PrintableStreamFilter() override;
 
 private:
     std::streamsize xsputn(const char* text, std::streamsize size) override;

@@ -7,15 +7,17 @@
 
 namespace qs {
 
-/// Trace files store these numbers. The number 1 is retired.
+/// The enumerator values are stored in trace files and must not change. The value 1 is no longer used.
 enum class Protocol : std::uint8_t {
     Zab = 0,
     Paxos = 2,
-    Eventual = 3,  ///< The AP store. Each server responds independently, and the servers converge later.
+    /// The leaderless, eventually consistent (AP) store. Each server responds independently, and the servers converge
+    /// later.
+    Eventual = 3,
 };
 
-std::string_view toString(Protocol v);  ///< "zab", "paxos", "eventual"
-/// Inverse of toString(); nullopt for any other text.
+std::string_view toString(Protocol v);  ///< Returns "zab", "paxos" or "eventual".
+/// Parses a protocol name. Returns nullopt if the name is unknown.
 std::optional<Protocol> parseProtocol(std::string_view text);
 
 /// A deliberately broken version of a protocol that demonstrates why a rule is needed. Only the simulator supports
@@ -29,8 +31,8 @@ enum class ProtocolVariant : std::uint8_t {
     HalfQuorum,        ///< Paxos: half of the acceptors count as a quorum.
 };
 
-std::string_view toString(ProtocolVariant v);  ///< "none", "early-ack" ...
-/// Inverse of toString(); nullopt for any other text.
+std::string_view toString(ProtocolVariant v);  ///< Returns the variant's name, such as "none" or "early-ack".
+/// Parses a protocol variant name. Returns nullopt if the name is unknown.
 std::optional<ProtocolVariant> parseProtocolVariant(std::string_view text);
 /// Whether `variant` applies to `protocol`.
 bool supportsVariant(Protocol protocol, ProtocolVariant variant);

@@ -33,19 +33,19 @@ std::uint64_t Rng::next() {
     return result;
 }
 
-std::uint64_t Rng::below(std::uint64_t bound) {
+std::uint64_t Rng::uniformBelow(std::uint64_t bound) {
     QS_CHECK(bound > 0);
     const std::uint64_t limit =
-        UINT64_MAX - UINT64_MAX % bound;  // reject the tail so that every value is equally likely
+        UINT64_MAX - UINT64_MAX % bound;  // Reject values at or above this limit to avoid modulo bias.
     std::uint64_t draw = next();
     while (draw >= limit)
         draw = next();
     return draw % bound;
 }
 
-std::int64_t Rng::between(std::int64_t low, std::int64_t high) {
+std::int64_t Rng::uniformBetween(std::int64_t low, std::int64_t high) {
     QS_CHECK(low <= high);
-    return low + static_cast<std::int64_t>(below(static_cast<std::uint64_t>(high - low) + 1));
+    return low + static_cast<std::int64_t>(uniformBelow(static_cast<std::uint64_t>(high - low) + 1));
 }
 
 std::uint64_t mixHash(std::uint64_t hash, std::uint64_t value) {

@@ -15,11 +15,13 @@ public:
     explicit Rng(std::uint64_t seed);
     std::uint64_t next();
     /// Uniform in [0, bound). Requires: bound > 0.
-    std::uint64_t below(std::uint64_t bound);
+    std::uint64_t uniformBelow(std::uint64_t bound);
     /// Uniform in [low, high]. Requires: low <= high.
-    std::int64_t between(std::int64_t low, std::int64_t high);
+    std::int64_t uniformBetween(std::int64_t low, std::int64_t high);
     /// True with probability numerator/denominator.
-    bool chance(std::uint64_t numerator, std::uint64_t denominator) { return below(denominator) < numerator; }
+    bool withProbability(std::uint64_t numerator, std::uint64_t denominator) {
+        return uniformBelow(denominator) < numerator;
+    }
     /// Returns a generator with an independent sequence. Draws one number from this generator.
     Rng fork() { return Rng(next()); }
 

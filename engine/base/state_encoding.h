@@ -1,6 +1,6 @@
 // Encodes the state of a state machine as a sequence of 64-bit words, so that tools can compare states. Two states with
-// equal encodings behave identically from then on; each state machine documents any exceptions in its encoder.
-// Encodings are comparable only within one run of one build, so they are never written to a file.
+// equal encodings have the same future behavior, unless the state machine's encoder documents an exception. Encodings
+// are comparable only within one process and are never written to a file.
 #pragma once
 
 #include <compare>

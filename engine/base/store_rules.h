@@ -6,8 +6,11 @@ namespace qs {
 
 struct StoreRules {
     int readQuorum =
-        1;  ///< R: a read returns the newest version from this many servers, including the client's server.
-    int writeQuorum = 1;         ///< W: a write is acknowledged once this many servers have it on disk.
+        /// Dynamo's R: the number of servers that a read consults, including the client's own server. The newest
+        /// version is returned.
+        1;
+    /// Dynamo's W: the number of servers that must persist a write before it is acknowledged.
+    int writeQuorum = 1;
     bool keepsSiblings = false;  ///< Keep concurrent writes as siblings instead of using last-writer-wins.
     /// Whether each server responds without contacting the others. Only in that case does the store remain available
     /// during every network partition.

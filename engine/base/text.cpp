@@ -10,8 +10,8 @@ namespace qs {
 
 namespace {
 
-/// Whether each placeholder appears once, in ascending order. This guarantees that a text is never longer than its
-/// phrases and arguments combined.
+/// Whether each placeholder appears once, in ascending order. Because no argument is repeated, a formatted text is
+/// never longer than its templates and arguments combined.
 constexpr bool hasOrderedPlaceholders(Phrase phrase) {
     char next = '1';
     for (const char* c = englishTemplate(phrase); *c != 0; ++c)
@@ -19,7 +19,7 @@ constexpr bool hasOrderedPlaceholders(Phrase phrase) {
     return true;
 }
 constexpr bool allPlaceholdersOrdered() {
-    for (std::size_t i = 0; i < std::size(Phrases); ++i)
+    for (std::size_t i = 0; i < std::size(PhraseTable); ++i)
         if (!hasOrderedPlaceholders(static_cast<Phrase>(i))) return false;
     return true;
 }
@@ -62,9 +62,9 @@ Text detail::composeText(Phrase phrase, std::initializer_list<PhraseArgument> ar
 }
 
 std::optional<Phrase> phraseFromName(std::string_view name) {
-    const auto* found = std::ranges::find(Phrases, name, &PhraseEntry::name);
-    if (name.empty() || found == std::end(Phrases)) return std::nullopt;
-    return static_cast<Phrase>(found - std::begin(Phrases));
+    const auto* found = std::ranges::find(PhraseTable, name, &PhraseEntry::name);
+    if (name.empty() || found == std::end(PhraseTable)) return std::nullopt;
+    return static_cast<Phrase>(found - std::begin(PhraseTable));
 }
 
 }  // namespace qs

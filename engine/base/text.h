@@ -15,7 +15,8 @@ enum class Phrase : std::uint16_t;
 
 struct Text {
     std::string english;
-    Phrase phrase{};          ///< None for untranslated text, such as a path, a name or a number.
+    /// The message template, or Phrase::None for untranslated text such as a path, a name or a number.
+    Phrase phrase{};
     std::vector<Text> parts;  ///< One argument per placeholder, in placeholder order.
 
     Text() = default;
@@ -25,8 +26,8 @@ struct Text {
     /// Formats the English text. makeText() in phrases.h is a shorthand. Requires: one part per placeholder.
     Text(Phrase phraseId, std::vector<Text> arguments);
 
-    // These members recurse through `parts`, so they are defined out of line to avoid code bloat wherever a Text or an
-    // Error is used.
+    // Copying, assigning and destroying a Text recurses through `parts`. These functions are defined out of line to
+    // avoid code bloat.
     Text(const Text& other);
     Text(Text&& other) noexcept = default;
     Text& operator=(const Text& other);

@@ -12,7 +12,8 @@ struct TimeLimits {
     int syncLimit = 4;   ///< The heartbeat timeout between a leader and a learner, in ticks.
     VirtualTime finalizeWait = VirtualTime::ofMs(200);
     VirtualTime maxNotificationInterval = VirtualTime::ofMs(60000);
-    /// The total time allowed for a learner's connection attempts, or for an election's disk I/O if that takes longer.
+    /// The total time allowed for a learner's attempts to connect to the leader. If the disk I/O of an election can
+    /// take longer, this is the duration of that I/O instead.
     VirtualTime connectTimeout = VirtualTime::ofMs(1000);
 
     VirtualTime initTimeout() const { return VirtualTime{tick.us * initLimit}; }

@@ -20,13 +20,13 @@ enum class TimerKind : std::uint8_t {
     ReadOnlyWait,   ///< server without a leader: enter read-only mode
     Retransmit,     ///< proposer or AP store: retransmit unacknowledged messages
     Backoff,        ///< proposer: start the next ballot after a REJECT
-    Ask,            ///< learner: query the chosen value, or send it to lagging nodes
+    Ask,            ///< Paxos learner: query the chosen value, or send that value to lagging nodes
     AntiEntropy,    ///< AP store: send a digest of the local znodes to the other servers
 };
 inline constexpr TimerKind LastTimerKind = TimerKind::AntiEntropy;
 
-std::string_view toString(TimerKind v);  ///< "finalizeWait", "initLimit" ...
-/// Inverse of toString(); nullopt for any other text.
+std::string_view toString(TimerKind v);  ///< Returns the timer's name, such as "finalizeWait" or "initLimit".
+/// Parses a timer name. Returns nullopt if the name is unknown.
 std::optional<TimerKind> parseTimerKind(std::string_view text);
 
 }  // namespace qs

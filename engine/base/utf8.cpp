@@ -33,7 +33,7 @@ bool isValidSecondByte(unsigned char lead, unsigned char second) {
 std::optional<std::size_t> findInvalidUtf8(std::string_view text) {
     for (std::size_t i = 0; i < text.size();) {
         const auto lead = static_cast<unsigned char>(text[i]);
-        if (lead < 0x80) {  // Fast path: saved runs are almost entirely ASCII.
+        if (lead < 0x80) {  // Fast path for ASCII, which makes up most of the input.
             ++i;
             continue;
         }

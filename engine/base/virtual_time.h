@@ -22,7 +22,7 @@ struct VirtualTime {
     constexpr VirtualTime operator-(VirtualTime d) const { return VirtualTime{us - d.us}; }
 };
 
-/// "12.345 s" or "-0.200 s", always with three decimals; "never" for never().
+/// Formats a time in seconds with three decimals, such as "12.345 s". Returns "never" for never().
 std::string toString(VirtualTime t);
 /// Parses a duration of up to 1000 days, such as "3s", "2500ms" or "40us". Returns nullopt for any other text.
 std::optional<VirtualTime> parseDuration(std::string_view text);

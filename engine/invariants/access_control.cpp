@@ -15,8 +15,8 @@ namespace qs::check {
 
 namespace {
 
+using tree::AclPermission;
 using tree::ErrorCode;
-using tree::Perm;
 
 /// Checks each write against the identities that the client had when its server received the request. The relevant ACL
 /// is the one in effect after all earlier transactions, including those outstanding at the leader. Checks each read
@@ -53,15 +53,15 @@ public:
 
 private:
     struct Call {
-        /// The opcode, or 0 if the client reused the xid before the earlier write was committed. In that case, neither
-        /// write is checked.
+        /// The request's opcode, or 0 if the client reused the xid of an uncommitted write. Writes that share an xid
+        /// are not checked.
         std::int32_t code = 0;
         std::string path;
         IdentityHashes identities;
     };
     struct RequiredPermission {
         std::string path;
-        Perm perm;
+        AclPermission perm;
     };
 
     void onCall(const trace::ClientCall& call, const std::string& path) {
@@ -86,7 +86,7 @@ private:
             const auto required = requiredPermission(call.code, call.path);
             if (refused->code == ErrorCode::NoAuth && required) verify(r, txn, *required, call.identities, false);
         } else if (const auto* multi = std::get_if<tree::MultiTxn>(&txn.body)) {
-            if (!multi->failed()) checkParts(r, txn, *multi, call.identities);
+            if (!multi->hasFailed()) checkParts(r, txn, *multi, call.identities);
         } else if (const auto required = requiredPermission(call.code, std::string(tree::pathOf(txn.body)))) {
             verify(r, txn, *required, call.identities, true);
         }
@@ -95,10 +95,10 @@ private:
     static std::optional<RequiredPermission> requiredPermission(std::int32_t code, const std::string& path) {
         const auto parent = [&] { return std::string(tree::parentPath(path)); };
         if (path.size() < 2 && code != opcode::SetData && code != opcode::SetAcl) return std::nullopt;
-        if (opcode::isCreate(code)) return RequiredPermission{parent(), Perm::Create};
-        if (code == opcode::Delete) return RequiredPermission{parent(), Perm::Delete};
-        if (code == opcode::SetData) return RequiredPermission{path, Perm::Write};
-        if (code == opcode::SetAcl) return RequiredPermission{path, Perm::Admin};
+        if (opcode::isCreate(code)) return RequiredPermission{parent(), AclPermission::Create};
+        if (code == opcode::Delete) return RequiredPermission{parent(), AclPermission::Delete};
+        if (code == opcode::SetData) return RequiredPermission{path, AclPermission::Write};
+        if (code == opcode::SetAcl) return RequiredPermission{path, AclPermission::Admin};
         return std::nullopt;
     }
 
@@ -114,7 +114,7 @@ private:
                                [](const tree::DeleteTxn& p) { return requiredPermission(opcode::Delete, p.path); },
                                [](const tree::SetDataTxn& p) { return requiredPermission(opcode::SetData, p.path); },
                                [](const tree::CheckTxn& p) {
-                                   return std::optional(RequiredPermission{p.path, Perm::Read});
+                                   return std::optional(RequiredPermission{p.path, AclPermission::Read});
                                },
                                [](const tree::ErrorTxn&) { return std::optional<RequiredPermission>(); },
                            },
@@ -148,9 +148,10 @@ private:
         if (!node) return;
         const IdentityHashes& identities = m_identities.identitiesOf(response.connection);
         const tree::AclList& acl = node->znode.acl;
-        const std::optional<bool> administers =
-            response.opcode == opcode::GetAcl ? aclPermits(acl, Perm::Admin, identities) : std::optional(false);
-        const std::optional<bool> reads = aclPermits(acl, Perm::Read, identities);
+        const std::optional<bool> administers = response.opcode == opcode::GetAcl
+                                                    ? aclPermits(acl, AclPermission::Admin, identities)
+                                                    : std::optional(false);
+        const std::optional<bool> reads = aclPermits(acl, AclPermission::Read, identities);
         if (!administers || !reads) return;
         const bool admin = *administers;
         recordEvaluation(isRestrictedAcl(acl));

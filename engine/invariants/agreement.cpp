@@ -39,7 +39,7 @@ private:
         TxnList list;             ///< applied transactions, in order
         std::size_t checked = 0;  ///< length of the prefix of `list` that has been compared with m_order
         bool serving = false;
-        bool diverged = false;  ///< a violation was reported, so further ones are suppressed
+        bool diverged = false;  ///< a violation was reported for this node, so further violations are suppressed
     };
 
     /// Replaces the node's sequence with the history that ends at `end`.

@@ -1,6 +1,6 @@
 #include "engine/base/phrases.h"
 #include "engine/invariants/properties.h"
-#include "engine/invariants/replica_digests.h"
+#include "engine/invariants/replica_digest_comparator.h"
 #include "engine/invariants/tree_checker.h"
 
 namespace qs::check {
@@ -13,23 +13,23 @@ public:
         : TreeChecker(
               "S-04", "Multi is atomic",
               "Every replica applies all operations of a multi under one zxid, or none of them if the multi failed.",
-              std::move(tree), ReplicaDigests::eventTypes()) {}
+              std::move(tree), ReplicaDigestComparator::eventTypes()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
         const CommittedTree::CommittedTxn* step = nullptr;
         const auto found = m_digests.update(r, tables, *m_tree, step);
-        if (found == ReplicaDigests::Comparison::Skipped) return;
+        if (found == ReplicaDigestComparator::Comparison::Skipped) return;
         const auto* multi = std::get_if<tree::MultiTxn>(&tables.txn(step->txn)->body);
         if (!multi) return;
         recordEvaluation(multi->parts.size() > 1);
-        if (found != ReplicaDigests::Comparison::Diverged) return;
-        reportViolation(r, multi->failed() ? makeText<Phrase::FailedMultiApplied>(r.node, step->zxid)
-                                           : makeText<Phrase::MultiPartiallyApplied>(r.node, step->zxid));
+        if (found != ReplicaDigestComparator::Comparison::Diverged) return;
+        reportViolation(r, multi->hasFailed() ? makeText<Phrase::FailedMultiApplied>(r.node, step->zxid)
+                                              : makeText<Phrase::MultiPartiallyApplied>(r.node, step->zxid));
     }
 
 private:
-    ReplicaDigests m_digests;
+    ReplicaDigestComparator m_digests;
 };
 
 }  // namespace

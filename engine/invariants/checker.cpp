@@ -64,7 +64,7 @@ void addZabCheckers(const trace::EnsembleSettings& settings, Checkers& out) {
     out.push_back(makeLeaderCompletenessChecker());
     out.push_back(makeCommitConsistencyChecker());
     out.push_back(makeHistoryConsistencyChecker(membership));
-    out.push_back(makeCommitIsQuorumDurableChecker(membership));
+    out.push_back(makeQuorumDurabilityChecker(membership));
     out.push_back(makeAckImpliesDurableChecker(membership));
     out.push_back(makeDurableEpochsChecker());
     out.push_back(makeLogBeforeApplyChecker(membership));
@@ -85,10 +85,10 @@ void addPaxosCheckers(const trace::EnsembleSettings& settings, Checkers& out) {
     out.push_back(makeMonotonicPromisesChecker(settings.paxosRules));
     out.push_back(makePromisesHonoredChecker(settings.paxosRules));
     out.push_back(makeOneValuePerBallotChecker());
-    out.push_back(makeProposalsAreSafeChecker(settings));
+    out.push_back(makeProposalSafetyChecker(settings));
     out.push_back(makeAccuratePromisesChecker(settings.paxosRules));
     out.push_back(makeLearnerSafetyChecker(settings.paxosRules));
-    out.push_back(makeLostStateReportedChecker(settings.paxosRules));
+    out.push_back(makeStateLossChecker(settings.paxosRules));
     out.push_back(makeSoleProposerProgressChecker(settings));
 }
 
@@ -112,13 +112,13 @@ void addServiceCheckers(const CommittedTreePtr& tree, Checkers& out) {
     out.push_back(makeZnodeVersionsChecker(tree));
     out.push_back(makeSequentialNamesChecker(tree));
     out.push_back(makeSessionLifetimeChecker());
-    out.push_back(makeEphemeralsEndWithSessionChecker(tree));
+    out.push_back(makeEphemeralCleanupChecker(tree));
     out.push_back(makeWatchesFireOnceChecker());
     out.push_back(makeEventsBeforeResponsesChecker());
-    out.push_back(makeEventsInOrderChecker());
-    out.push_back(makeNoEventWithoutCauseChecker());
-    out.push_back(makeNoEventLostChecker(tree));
-    out.push_back(makeEventsRequireReadPermissionChecker(tree));
+    out.push_back(makeEventOrderChecker());
+    out.push_back(makeSpuriousEventChecker());
+    out.push_back(makeLostEventChecker(tree));
+    out.push_back(makeEventPermissionChecker(tree));
     out.push_back(makeAccessControlChecker(tree));
 }
 

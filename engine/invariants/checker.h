@@ -18,9 +18,8 @@ namespace qs::check {
 class CommittedTree;
 class DurableLogs;
 
-/// Ghost state that is shared by the checkers of one Suite, because it is expensive to build.
+/// Ghost state that is shared by the checkers of one CheckerSuite, because it is expensive to build.
 struct SharedGhostState {
-    /// Creates the initial state.
     explicit SharedGhostState(const trace::EnsembleSettings& settings);
     SharedGhostState copy() const;
 
@@ -39,10 +38,10 @@ public:
     virtual ~Checker() = default;
     /// Checks one record. The caller may skip records whose event type is not in eventTypes().
     virtual void observe(const trace::Record& record, const trace::Tables& tables) = 0;
-    /// Implemented by makeChecker().
+    /// Returns a copy of this checker. makeChecker() generates the implementation.
     virtual std::unique_ptr<Checker> clone() const = 0;
-    /// Sets the ghost state that is shared within the Suite. Does nothing for a checker that does not use it. Must be
-    /// called on every clone, which otherwise shares the original's state.
+    /// Sets the ghost state that is shared within the CheckerSuite. Does nothing for a checker that does not use shared
+    /// state. Call this on every clone, because a clone initially refers to the original's state.
     virtual void setSharedState(const SharedGhostState&) {}
     const trace::CheckerStatus& status() const { return m_status; }
     const trace::EventTypeSet& eventTypes() const { return m_eventTypes; }
@@ -50,8 +49,8 @@ public:
     std::vector<trace::Violation> takeViolations();
 
 protected:
-    /// The strings must be literals at the call site, because CheckerStatus stores only views and
-    /// tests/tidy/translations.py extracts them from there.
+    /// The ID, name and description must be string literals at the call site. CheckerStatus stores only views of them,
+    /// and tests/tidy/translations.py extracts them from the source code.
     Checker(std::string_view id, std::string_view name, std::string_view description,
             const trace::EventTypeSet& eventTypes = trace::EventTypeSet::all());
     void recordEvaluation(bool premise);
@@ -92,7 +91,7 @@ public:
 
     /// Passes the batch's records to the checkers in order, and stores the violations and statuses in the batch. If a
     /// fault outside the fault model (verification.md, section 3) preceded a violation, the violation's message
-    /// mentions that fault. No records are checked once isPartial() is true.
+    /// mentions that fault. No records are checked once isTracePartial() is true.
     void observe(trace::Batch& batch, const trace::Tables& tables);
     /// Returns the status of every checker. If isTracePartial() is true, CheckerStatus::evaluated and
     /// CheckerStatus::premiseTrue are 0, but earlier violations are retained.
@@ -111,9 +110,10 @@ private:
     std::vector<std::unique_ptr<Checker>> m_checkers;
     /// For each event type in trace::Event, the indices of the checkers that observe it.
     std::array<std::vector<std::size_t>, trace::EventTypeSet::EventTypeCount> m_observers;
-    bool m_partial = false;             ///< see isTracePartial()
-    Text m_outOfModelFault;             ///< describes the first fault outside the fault model, if any
-    std::uint64_t m_outOfModelSeq = 0;  ///< sequence number of that fault's record
+    bool m_partial = false;  ///< the trace is missing the beginning of the ensemble's history
+    Text m_outOfModelFault;  ///< describes the first fault outside the fault model, if any
+    /// Sequence number of the record of the first fault outside the fault model.
+    std::uint64_t m_outOfModelSeq = 0;
 };
 
 }  // namespace qs::check

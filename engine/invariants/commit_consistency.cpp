@@ -20,7 +20,8 @@ public:
             m_initial[established->epoch] = established->txn;
         } else if (const auto* serving = trace::as<trace::ServingStarted>(r)) {
             const auto initial = m_initial.find(serving->epoch);
-            if (initial == m_initial.end()) return;  // Z-19 reports serving in an epoch that is not established.
+            // The Z-19 checker reports a node that serves in an epoch that was never established.
+            if (initial == m_initial.end()) return;
             recordEvaluation(static_cast<bool>(initial->second));
             if (isHistoryPrefix(initial->second, serving->txn, tables)) return;
             reportViolation(r, makeText<Phrase::ServesWithoutHistory>(r.node, serving->epoch, serving->zxid,

@@ -9,9 +9,9 @@ namespace qs::check {
 
 namespace {
 
-/// Removing a committed transaction is legal in one case. The leader chose TRUNC or SNAP for a learner while the
-/// transaction was uncommitted, and committed the transaction before the learner removed it. The transaction must then
-/// be durable on a quorum that excludes this learner. The leader resends it later.
+/// Checks that a sync never removes a committed transaction from a learner's log. One exception is legal: the
+/// transaction was committed after the leader chose TRUNC or SNAP for the learner. The transaction must then be durable
+/// on a quorum that excludes this learner, and the leader resends it later.
 class CommitDurability : public LogChecker {
 public:
     explicit CommitDurability(const Membership& membership)

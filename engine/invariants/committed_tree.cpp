@@ -173,7 +173,7 @@ void CommittedTree::create(const tree::Txn& txn, const tree::CreateTxn& b, Commi
         CommittedZnodeState next = *parent;
         next.znode.cversion = increment(next.znode.cversion);
         if (b.parentCversion != next.znode.cversion) step.versionsValid = false;
-        // Adopt the transaction's value, so that a wrong version is reported only once.
+        // Adopt the transaction's cversion even if it is wrong, so that the mismatch is reported only once.
         next.znode.cversion = b.parentCversion;
         next.znode.pzxid = txn.zxid;
         if (!current(b.path)) {
@@ -234,7 +234,7 @@ void CommittedTree::setAcl(const tree::Txn& txn, const tree::SetAclTxn& b, Commi
 
 void CommittedTree::multi(const tree::Txn& txn, const tree::MultiTxn& b, CommittedTxn& step) {
     tree::ContentHash results;
-    const bool failed = b.failed();
+    const bool failed = b.hasFailed();
     for (const tree::TxnPart& part : b.parts) {
         if (const auto* error = std::get_if<tree::ErrorTxn>(&part)) {
             results.addMultiResult(error->code, true, {}, nullptr);

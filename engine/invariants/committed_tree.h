@@ -42,8 +42,8 @@ public:
     /// checkers can share one tree.
     void advance(const trace::Record& record, const trace::Tables& tables);
 
-    /// Discards the states before `oldestServed`, which is the lowest last-applied zxid of any serving server. Always
-    /// keeps the latest MinRetainedTxns transactions.
+    /// Discards the znode states that are older than `oldestServed`, the lowest last-applied zxid of any serving
+    /// server. Always keeps the latest MinRetainedTxns transactions.
     void pruneBefore(Zxid oldestServed);
     static constexpr std::size_t MinRetainedTxns = 4'096;
 

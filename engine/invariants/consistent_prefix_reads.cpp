@@ -11,8 +11,9 @@ namespace qs::check {
 
 namespace {
 
-/// A read may be stale, but must return the state at the zxid in its reply. That zxid must not be lower than in an
-/// earlier reply on the same connection. S-02 compares the connections of a session, and S-18 checks NoAuth errors.
+/// A read may be stale, but must return the state at the zxid in its reply. That zxid must not be lower than the zxid
+/// of an earlier reply on the same connection. The S-02 checker covers ordering across a session's connections, and the
+/// S-18 checker covers NoAuth errors.
 class ConsistentPrefixReads : public TreeChecker {
 public:
     explicit ConsistentPrefixReads(CommittedTreePtr tree)
@@ -69,7 +70,8 @@ private:
         c.last = std::max(c.last, response.zxid);
     }
 
-    /// A server that follows a deposed leader cannot know what a newer leader has committed.
+    /// Checks that a sync reached the last committed zxid. A server that follows a deposed leader is exempt, because it
+    /// cannot know what a newer leader has committed.
     void checkSync(const trace::Record& r, Zxid reached, Zxid committed) {
         const bool sameLeader = reached.epoch() == committed.epoch();
         recordEvaluation(sameLeader);

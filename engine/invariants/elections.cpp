@@ -55,12 +55,12 @@ private:
         std::map<NodeId, ReceivedVote> looking;
         /// The latest vote received in this election from each peer that has a leader.
         std::map<NodeId, ReceivedVote> settled;
-        std::set<std::uint32_t> joinable;        ///< rounds of the votes in `settled`
-        std::set<std::uint32_t> joinableBefore;  ///< `joinable` of the previous election
+        std::set<std::uint32_t> joinable;        ///< election rounds of the votes from peers that already have a leader
+        std::set<std::uint32_t> joinableBefore;  ///< the value that `joinable` had in the previous election
         ReceivedVote own;
         std::uint32_t round = 0;
         bool hasVoted = false;  ///< the node has voted in this election
-        /// Deadline for the elected node to start leading, or never()
+        /// Deadline for the elected node to start leading, or never() if there is none.
         VirtualTime leaderDeadline = VirtualTime::never();
         bool frozen = false;
         bool slow = false;
@@ -155,8 +155,8 @@ private:
         reportViolation(r, makeText<Phrase::WaitsForLeaderTooLong>(r.node, m_limits.initTimeout()));
     }
 
-    /// Tracks the faults that exempt a node from initLimit: being frozen or slow, clock drift, or held timers. A crash
-    /// clears the node's votes and unfreezes it. The other faults persist.
+    /// Tracks the faults that exempt a node from initLimit: a freeze, a slowdown, clock drift and suspended timers. A
+    /// crash clears the node's votes and ends a freeze, but does not clear the other faults.
     void trackFaults(const trace::Record& r, Node& node) {
         if (trace::as<trace::NodeFrozen>(r)) node.frozen = true;
         if (trace::as<trace::NodeThawed>(r)) node.frozen = false;

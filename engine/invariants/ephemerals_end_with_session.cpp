@@ -3,7 +3,7 @@
 
 #include "engine/base/phrases.h"
 #include "engine/invariants/properties.h"
-#include "engine/invariants/replica_digests.h"
+#include "engine/invariants/replica_digest_comparator.h"
 #include "engine/invariants/tree_checker.h"
 
 namespace qs::check {
@@ -17,7 +17,7 @@ public:
         : TreeChecker("S-09", "Ephemeral cleanup",
                       "Closing a session deletes exactly that session's ephemeral znodes, in one transaction, on every "
                       "replica.",
-                      std::move(tree), ReplicaDigests::eventTypes()) {}
+                      std::move(tree), ReplicaDigestComparator::eventTypes()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
@@ -31,7 +31,7 @@ public:
         });
         const CommittedTree::CommittedTxn* step = nullptr;
         const auto found = m_digests.update(r, tables, *m_tree, step);
-        if (found != ReplicaDigests::Comparison::Diverged) return;
+        if (found != ReplicaDigestComparator::Comparison::Diverged) return;
         const tree::Txn& txn = *tables.txn(step->txn);
         if (!std::holds_alternative<tree::CloseSessionTxn>(txn.body)) return;
         reportViolation(r, makeText<Phrase::WrongTreeAfterClose>(txn.session, txn.zxid, r.node));
@@ -51,7 +51,7 @@ private:
         if (const auto* create = std::get_if<tree::CreateTxn>(&txn.body)) onCreated(txn, *create);
         if (const auto* remove = std::get_if<tree::DeleteTxn>(&txn.body)) onDeleted(remove->path);
         const auto* multi = std::get_if<tree::MultiTxn>(&txn.body);
-        if (!multi || multi->failed()) return;
+        if (!multi || multi->hasFailed()) return;
         for (const tree::TxnPart& part : multi->parts) {
             if (const auto* create = std::get_if<tree::CreateTxn>(&part)) onCreated(txn, *create);
             if (const auto* remove = std::get_if<tree::DeleteTxn>(&part)) onDeleted(remove->path);
@@ -73,13 +73,13 @@ private:
         }
     }
 
-    ReplicaDigests m_digests;
+    ReplicaDigestComparator m_digests;
     std::map<SessionId, Paths> m_owned;
 };
 
 }  // namespace
 
-std::unique_ptr<Checker> makeEphemeralsEndWithSessionChecker(CommittedTreePtr tree) {
+std::unique_ptr<Checker> makeEphemeralCleanupChecker(CommittedTreePtr tree) {
     return makeChecker<EphemeralsEndWithSession>(std::move(tree));
 }
 

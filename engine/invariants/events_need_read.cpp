@@ -48,7 +48,7 @@ private:
         const IdentityHashes& identities = m_identities.identitiesOf(fired.connection);
         const auto guarded = [](const CommittedTree::CommittedZnodeState* n) { return isRestrictedAcl(n->znode.acl); };
         const auto readable = [&](const CommittedTree::CommittedZnodeState* n) {
-            return aclPermits(n->znode.acl, tree::Perm::Read, identities).value_or(true);
+            return aclPermits(n->znode.acl, tree::AclPermission::Read, identities).value_or(true);
         };
         recordEvaluation(std::ranges::any_of(states, guarded));
         if (!std::ranges::any_of(states, readable)) {
@@ -63,7 +63,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> makeEventsRequireReadPermissionChecker(CommittedTreePtr tree) {
+std::unique_ptr<Checker> makeEventPermissionChecker(CommittedTreePtr tree) {
     return makeChecker<EventsNeedRead>(std::move(tree));
 }
 

@@ -68,7 +68,8 @@ private:
     void onDropped(const trace::Record& r, const trace::MessageDropped& e) {
         const auto known = m_connections.find(e.sent);
         if (known == m_connections.end()) return;
-        // The record's node is the sender only for Lost. Otherwise the sender is unknown, so search both directions.
+        // The record identifies the sender only if a command dropped the message. For any other drop, search both
+        // directions of the connection.
         if (e.reason == trace::DropReason::DroppedByCommand) {
             m_lost.insert({known->second, r.node});
             removeMessage({known->second, r.node}, e.sent);

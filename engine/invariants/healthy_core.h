@@ -17,8 +17,8 @@ public:
     /// Applies one record, and returns true if it injects or clears a fault. The liveness deadlines are measured from
     /// the last such record.
     bool observe(const trace::Record& record, const trace::Tables& tables);
-    /// Returns the time of the last fault. A stalled link counts as a fault until the scheduled end of the stall, even
-    /// if a command clears it earlier.
+    /// Returns the time of the last fault. For a stalled link, this is the scheduled end of the stall, even if a
+    /// command clears the stall earlier.
     VirtualTime lastFaultTime() const { return m_quietSince; }
 
     /// Returns the core, or an empty set if there is none. The core contains a quorum of voters. Its nodes are healthy,

@@ -9,9 +9,9 @@ namespace qs::check {
 
 namespace {
 
-/// A leader counts as synchronized once it enters the synchronization phase, and a follower once it acknowledges
-/// NEWLEADER. This ends when the node crashes or returns to LOOKING. Two prospective leaders can have the same epoch,
-/// so only nodes with the same epoch and leader are compared.
+/// Compares the logs of synchronized voters. A leader counts as synchronized once it enters the synchronization phase,
+/// and a follower once it acknowledges NEWLEADER. A node stops being synchronized when it crashes or returns to
+/// LOOKING. Two prospective leaders can have the same epoch, so only nodes with the same epoch and leader are compared.
 class HistoryConsistency : public LogChecker {
 public:
     explicit HistoryConsistency(const Membership& membership)

@@ -17,7 +17,7 @@ const IdentityHashes& ConnectionIdentities::identitiesOf(ConnectionId connection
     return it == m_hashes.end() ? nobody : it->second;
 }
 
-std::optional<bool> aclPermits(const tree::AclList& acl, tree::Perm perm, const IdentityHashes& identities) {
+std::optional<bool> aclPermits(const tree::AclList& acl, tree::AclPermission perm, const IdentityHashes& identities) {
     if (acl->empty()) return true;
     const auto hasIdentity = [&](std::uint64_t identity) {
         return std::ranges::find(identities, identity) != identities.end();

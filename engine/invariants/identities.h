@@ -28,7 +28,7 @@ private:
 
 /// Returns whether `acl` grants `perm` to a client with these identities, or nullopt if that depends on the client's
 /// address, which is not in the trace. An empty ACL grants everything.
-std::optional<bool> aclPermits(const tree::AclList& acl, tree::Perm perm, const IdentityHashes& identities);
+std::optional<bool> aclPermits(const tree::AclList& acl, tree::AclPermission perm, const IdentityHashes& identities);
 /// Returns true unless `acl` is the open ACL, which grants everything to everyone.
 inline bool isRestrictedAcl(const tree::AclList& acl) {
     return acl != tree::openAcl() && *acl != *tree::openAcl();

@@ -7,8 +7,8 @@ namespace qs::check {
 
 namespace {
 
-/// Equal TxnRefs imply equal contents, so this also detects a transaction whose zxid was proposed with different
-/// contents.
+/// Checks that every delivered transaction was proposed. Equal TxnRefs imply equal contents, so the check also detects
+/// a transaction whose zxid was proposed with different contents.
 class Integrity : public Checker {
 public:
     Integrity()

@@ -31,7 +31,8 @@ private:
         if (later != m_initial.end()) verify(r, e.txn, *later, tables);
         const auto earlier = m_initial.lower_bound(e.epoch);
         if (earlier != m_initial.begin()) verify(r, std::prev(earlier)->second, {e.epoch, e.txn}, tables);
-        // A newly established epoch has earlier commits only if its number was reused after a disk loss.
+        // Commits can already exist for a newly established epoch only if the epoch number was reused after a disk
+        // loss.
         const auto committed = m_committed.upper_bound(e.epoch);
         if (committed != m_committed.begin()) verify(r, std::prev(committed)->second, {e.epoch, e.txn}, tables);
         m_initial.try_emplace(e.epoch, e.txn);

@@ -12,9 +12,9 @@ namespace qs::check {
 
 namespace {
 
-/// The zxid in a reply gives the write's position in the total order, so no search is needed. The checker uses the
-/// times at which the server receives a request and sends the reply. This interval lies within the one that the client
-/// observes, so it constrains more pairs of writes.
+/// Checks that writes are linearizable. The zxid in a reply gives the write's position in the total order, so no search
+/// is needed. Each write is timed from when the server receives the request until it sends the reply. This interval is
+/// shorter than the one that the client observes, which makes the check stricter.
 class LinearizableWrites : public TreeChecker {
 public:
     explicit LinearizableWrites(CommittedTreePtr tree)

@@ -55,7 +55,7 @@ private:
         std::map<ConnectionId, std::deque<VirtualTime>> pending;  ///< arrival times of the outstanding requests
     };
 
-    /// Updates the state of the record's node. Returns false if the record cannot have made isSettled() true.
+    /// Updates the state of the record's node. Returns true if isSettled() may have become true as a result.
     bool update(const trace::Record& r) {
         if (const auto* applied = trace::as<trace::Applied>(r)) {
             m_nodes[r.node].applied = applied->txn;
@@ -100,8 +100,8 @@ private:
             if (dropped->sent == m_measured) m_measured = 0;
         }
     }
-    /// Measures the core's disk latency, from the record that caused a write until the write is durable. If that record
-    /// is no longer in m_times, the oldest time in m_times is used.
+    /// Measures disk latency in the healthy core, from the record that caused a write until the write is durable. If
+    /// the causing record is no longer in m_times, the oldest time in m_times is used.
     void measureDisk(const trace::Record& r) {
         m_times.resize(TimeBufferSize);
         m_times[r.seq % TimeBufferSize] = r.at;
@@ -179,8 +179,8 @@ private:
             checkElected(r);
         }
     }
-    /// Starts the period until the next deadline. Without a leader there is no next deadline, because the violation has
-    /// already been reported.
+    /// Starts the period that ends at the next liveness deadline. If `leader` is null, no deadline is set, because the
+    /// missing leader has already been reported as a violation.
     void startPeriod(const Node* leader) {
         m_previousDeadline = m_due;
         m_due = leader ? m_due + m_limits.syncTimeout() : VirtualTime::never();
@@ -221,9 +221,9 @@ private:
     HealthyCore m_faults;
     TimeLimits m_limits;
     std::uint64_t m_measured = 0;   ///< sequence number of the sampled message's MessageSent record, or 0
-    VirtualTime m_sentAt;           ///< when that message was sent
-    VirtualTime m_maxLatency;       ///< since the last fault
-    VirtualTime m_maxWriteLatency;  ///< since the last fault
+    VirtualTime m_sentAt;           ///< time at which the sampled message was sent
+    VirtualTime m_maxLatency;       ///< highest message latency since the last fault
+    VirtualTime m_maxWriteLatency;  ///< highest disk write latency since the last fault
     static constexpr std::size_t TimeBufferSize = 4096;
     std::vector<VirtualTime> m_times;  ///< ring buffer of record times, indexed by sequence number
     std::map<NodeId, Node> m_nodes;
@@ -233,7 +233,7 @@ private:
     VirtualTime m_due = VirtualTime::never();  ///< next deadline
     VirtualTime m_previousDeadline;
     trace::TxnRef m_common;    ///< the leader's last applied transaction at the previous deadline
-    NodeSet m_stoppedServing;  ///< since the previous deadline
+    NodeSet m_stoppedServing;  ///< nodes that have stopped serving since the previous deadline
     /// Nodes from which a client has disconnected since the previous deadline, after waiting longer than syncLimit for
     /// a reply.
     NodeSet m_gaveUp;

@@ -9,8 +9,8 @@ namespace qs::check {
 
 namespace {
 
-/// A TxnLogged record is sufficient. The transaction need not be durable, because a commit can arrive before the node's
-/// own fsync completes.
+/// Checks that a voter logs each transaction before applying it. The transaction need not be durable yet, because a
+/// commit can arrive before the node's own fsync completes.
 class LogBeforeApply : public Checker {
 public:
     explicit LogBeforeApply(const Membership& membership)

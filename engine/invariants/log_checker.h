@@ -1,4 +1,4 @@
-// Base class for checkers that use the durable logs, which are shared within a Suite.
+// Base class for checkers that use the durable logs, which are shared within a CheckerSuite.
 #pragma once
 
 #include "engine/invariants/checker.h"

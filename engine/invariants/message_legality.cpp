@@ -44,7 +44,7 @@ public:
             case MessageKind::Ack:
                 if (m_learner) return false;
                 if (!isNewLeaderAck(kind, zxid)) return (m_seen & NewLeaderAck) != 0;
-                // The learner sends this ack twice: for NEWLEADER, and for UPTODATE.
+                // The learner sends two ACKs with this zxid, one for NEWLEADER and one for UPTODATE.
                 return (m_seen & NewLeaderAck) == 0 ? saw(MessageKind::NewLeader) : saw(MessageKind::UpToDate);
             case MessageKind::UpToDate:
                 return m_learner && (m_seen & NewLeaderAck) != 0 && !saw(MessageKind::UpToDate);
@@ -60,7 +60,7 @@ public:
             case MessageKind::Revalidate:
                 return saw(MessageKind::UpToDate);
             case MessageKind::Notification:
-            case MessageKind::Prepare:  // These are not sent on quorum connections.
+            case MessageKind::Prepare:  // Paxos and AP store messages are never sent on quorum connections.
             case MessageKind::Promise:
             case MessageKind::Reject:
             case MessageKind::Accept:
@@ -164,7 +164,8 @@ private:
 
     void onReceived(const trace::Record& r, const trace::MessageReceived& e) {
         const auto sent = m_sent.find(e.sent);
-        if (sent == m_sent.end()) return;  // Z-22 reports messages that were never sent or arrive twice.
+        // The Z-22 checker reports messages that were never sent or arrive twice.
+        if (sent == m_sent.end()) return;
         Node& node = m_nodes[r.node.value];
         node.handling = r.seq;
         node.from = e.from;
@@ -201,7 +202,7 @@ private:
         m_sent.erase(sent);
     }
 
-    /// Stops checking a connection that duplicated a message, which is also outside the fault model.
+    /// Stops checking a connection that duplicated a message, because duplication is outside the fault model.
     void onRepeated(const trace::MessageDuplicated& e) {
         const auto copy = m_sent.find(e.copy);
         if (copy != m_sent.end() && copy->second.connection != 0) m_lossy.insert(copy->second.connection);

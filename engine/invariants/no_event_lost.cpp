@@ -12,10 +12,13 @@ namespace qs::check {
 
 namespace {
 
-/// Checks the events that setWatches replays. Events lost on a live connection are covered by S-11. No event is
-/// required for an exists watch on a znode that was created and deleted while the client was disconnected, for a
-/// persistent watch, or for a znode that the client may not read. ZooKeeper 3.8.6 does send an event in the last case
-/// (verification.md 2, notes on S-14 and S-16).
+/// Checks the watch events that setWatches replays after a reconnect. The S-11 checker covers events lost on a live
+/// connection. No event is required for:
+/// - an exists watch on a znode that was created and deleted while the client was disconnected,
+/// - a persistent watch, or
+/// - a znode that the client may not read.
+///
+/// ZooKeeper 3.8.6 does send an event in the last case (verification.md 2, notes on S-14 and S-16).
 class NoEventLost : public TreeChecker {
 public:
     explicit NoEventLost(CommittedTreePtr tree)
@@ -73,9 +76,9 @@ private:
         const bool due = mustFire(restored.watch, node);
         recordEvaluation(due);
         if (!restored.outcome) {
-            const bool mayRead =
-                !node || aclPermits(node->znode.acl, tree::Perm::Read, m_identities.identitiesOf(response.connection))
-                             .value_or(false);
+            const bool mayRead = !node || aclPermits(node->znode.acl, tree::AclPermission::Read,
+                                                     m_identities.identitiesOf(response.connection))
+                                              .value_or(false);
             if (mayRead)
                 reportViolation(r, makeText<Phrase::WatchNotRestored>(response.session, restored.watch.zxid, path));
         } else if (*restored.outcome == Outcome::Set && due) {
@@ -107,7 +110,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> makeNoEventLostChecker(CommittedTreePtr tree) {
+std::unique_ptr<Checker> makeLostEventChecker(CommittedTreePtr tree) {
     return makeChecker<NoEventLost>(std::move(tree));
 }
 

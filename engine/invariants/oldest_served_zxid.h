@@ -1,5 +1,5 @@
-// Ghost state: the lowest last-applied zxid of any serving server. No response can reflect an older state, so the Suite
-// prunes the committed tree up to this zxid.
+// Ghost state: the lowest last-applied zxid of any serving server. No response can reflect an older state, so the
+// CheckerSuite prunes the committed tree up to this zxid.
 #pragma once
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 #include "engine/base/phrases.h"
-#include "engine/invariants/paxos_votes.h"
+#include "engine/invariants/paxos_acceptor_states.h"
 #include "engine/invariants/properties.h"
 
 namespace qs::check {
@@ -10,11 +10,12 @@ namespace {
 class AcceptorChecker : public Checker {
 protected:
     AcceptorChecker(std::string_view id, std::string_view name, std::string_view description, const PaxosRules& rules)
-        : Checker(id, name, description, PaxosVotes::eventTypes() | trace::EventTypeSet::of<trace::MessageSent>()),
+        : Checker(id, name, description,
+                  PaxosAcceptorStates::eventTypes() | trace::EventTypeSet::of<trace::MessageSent>()),
           m_rules(rules) {}
 
     PaxosRules m_rules;
-    PaxosVotes m_votes;
+    PaxosAcceptorStates m_votes;
 };
 
 class MonotonicPromises : public AcceptorChecker {
@@ -50,7 +51,7 @@ public:
                           rules) {}
 
     void observe(const trace::Record& r, const trace::Tables&) override {
-        const PaxosVotes::Acceptor& before = m_votes.acceptorState(r.node);
+        const PaxosAcceptorStates::Acceptor& before = m_votes.acceptorState(r.node);
         const Ballot minBallot = std::max(before.promisedBallot, before.lastAcceptedBallot());
         if (const auto* accepted = trace::as<trace::ValueAccepted>(r)) {
             recordEvaluation(static_cast<bool>(minBallot));
@@ -72,8 +73,8 @@ public:
     }
 };
 
-/// An acceptor may accept the same or a higher ballot while its promise is in flight, so only proposals below the
-/// promised ballot count.
+/// Checks the proposal that each promise reports. Only proposals below the promised ballot count, because an acceptor
+/// may accept the same or a higher ballot while its promise is in flight.
 class AccuratePromises : public AcceptorChecker {
 public:
     explicit AccuratePromises(const PaxosRules& rules)
@@ -87,7 +88,7 @@ public:
         const auto* sent = trace::as<trace::MessageSent>(r);
         if (!sent || sent->kind != MessageKind::Promise || sent->ballot()->isFaulty) return;
         const trace::SentBallot& promise = *sent->ballot();
-        const PaxosVotes::Acceptor& acceptor = m_votes.acceptorState(r.node);
+        const PaxosAcceptorStates::Acceptor& acceptor = m_votes.acceptorState(r.node);
         const auto report = acceptor.proposalToReport(promise.ballot);
         recordEvaluation(report || promise.other);
         if (promise.other && !acceptor.hasAccepted(promise.other, promise.value)) {
@@ -104,8 +105,8 @@ public:
     }
 };
 
-/// After a restart that detects corruption, an acceptor may still resend its earlier promises. Only promises for higher
-/// ballots must report the loss.
+/// Checks that an acceptor reports the loss of its accepted proposal after a restart detects corruption. Only promises
+/// for new, higher ballots must report the loss, because the acceptor may resend its earlier promises.
 class LostStateReported : public AcceptorChecker {
 public:
     explicit LostStateReported(const PaxosRules& rules)
@@ -118,7 +119,7 @@ public:
         m_votes.observe(r);
         const auto* sent = trace::as<trace::MessageSent>(r);
         if (!sent || sent->kind != MessageKind::Promise) return;
-        const PaxosVotes::Acceptor& acceptor = m_votes.acceptorState(r.node);
+        const PaxosAcceptorStates::Acceptor& acceptor = m_votes.acceptorState(r.node);
         const Ballot ballot = sent->ballot()->ballot;
         const bool cannotKnow = acceptor.isFaulty && ballot > acceptor.promisedAtStartup;
         recordEvaluation(cannotKnow);
@@ -138,7 +139,7 @@ std::unique_ptr<Checker> makePromisesHonoredChecker(const PaxosRules& rules) {
 std::unique_ptr<Checker> makeAccuratePromisesChecker(const PaxosRules& rules) {
     return makeChecker<AccuratePromises>(rules);
 }
-std::unique_ptr<Checker> makeLostStateReportedChecker(const PaxosRules& rules) {
+std::unique_ptr<Checker> makeStateLossChecker(const PaxosRules& rules) {
     return makeChecker<LostStateReported>(rules);
 }
 

@@ -74,7 +74,7 @@ private:
     std::set<Value> m_offered;
 };
 
-/// A node may forget a learned value and learn it again.
+/// Checks that nodes learn only the chosen value. A node may forget the value and learn it again.
 class LearnerSafety : public Checker {
 public:
     explicit LearnerSafety(const PaxosRules& rules)

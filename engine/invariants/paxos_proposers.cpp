@@ -3,7 +3,7 @@
 
 #include "engine/base/phrases.h"
 #include "engine/invariants/healthy_core.h"
-#include "engine/invariants/paxos_votes.h"
+#include "engine/invariants/paxos_acceptor_states.h"
 #include "engine/invariants/properties.h"
 
 namespace qs::check {
@@ -35,14 +35,15 @@ private:
     std::map<Ballot, trace::TextRef> m_values;
 };
 
-/// Requires a true majority, even with the `half` variant.
+/// Checks each proposal against a strict majority of acceptors, even if the protocol variant treats half of them as a
+/// quorum.
 class ProposalsAreSafe : public Checker {
 public:
     explicit ProposalsAreSafe(const trace::EnsembleSettings& settings)
         : Checker("P-06", "Proposals are safe",
                   "A proposer must adopt the value of the highest-numbered proposal reported by a quorum of acceptors. "
                   "If none is reported, the proposer may use any value.",
-                  PaxosVotes::eventTypes() | trace::EventTypeSet::of<trace::ValueProposed>()),
+                  PaxosAcceptorStates::eventTypes() | trace::EventTypeSet::of<trace::ValueProposed>()),
           m_rules(settings.paxosRules),
           m_membership(settings.membership) {}
 
@@ -94,11 +95,12 @@ private:
 
     PaxosRules m_rules;
     Membership m_membership;
-    PaxosVotes m_votes;
+    PaxosAcceptorStates m_votes;
 };
 
-/// Applies while exactly one proposer has a value and has not learned the result, and no fault affects that proposer or
-/// a quorum. Two competing proposers can livelock forever.
+/// Checks that a sole proposer learns the chosen value in bounded time. The check applies only while exactly one
+/// proposer is waiting for a result, because two competing proposers can livelock. No fault may affect the proposer,
+/// and a quorum must also be free of faults.
 class SoleProposerProgress : public Checker {
 public:
     explicit SoleProposerProgress(const trace::EnsembleSettings& settings)
@@ -108,7 +110,8 @@ public:
           m_rules(settings.paxosRules),
           m_faults(settings.membership),
           m_membership(settings.membership) {
-        // Each acceptor may reject one ballot, and each ballot may need to resend a lost message.
+        // Allow one extra ballot per acceptor, because each acceptor may reject a ballot once. Each ballot may also
+        // need to resend a lost message.
         const std::int64_t ballots = settings.membership.voters.size() + 2;
         m_timeout.us = ballots * (4 * settings.timeLimits.tick.us + 3 * settings.timeLimits.connectTimeout.us);
     }
@@ -165,7 +168,7 @@ private:
 std::unique_ptr<Checker> makeOneValuePerBallotChecker() {
     return makeChecker<OneValuePerBallot>();
 }
-std::unique_ptr<Checker> makeProposalsAreSafeChecker(const trace::EnsembleSettings& settings) {
+std::unique_ptr<Checker> makeProposalSafetyChecker(const trace::EnsembleSettings& settings) {
     return makeChecker<ProposalsAreSafe>(settings);
 }
 std::unique_ptr<Checker> makeSoleProposerProgressChecker(const trace::EnsembleSettings& settings) {

@@ -8,8 +8,8 @@ namespace qs::check {
 
 namespace {
 
-/// Checks each pair of a delivered transaction and a later epoch at most once, as soon as a node has delivered the
-/// transaction and the epoch's leader has started broadcasting.
+/// Checks that a leader has every delivered transaction from earlier epochs. Each (transaction, epoch) pair is checked
+/// at most once, when the transaction has been delivered and the epoch's leader has started broadcasting.
 class PrimaryIntegrity : public Checker {
 public:
     PrimaryIntegrity()

@@ -20,7 +20,7 @@ std::unique_ptr<Checker> makeLocalPrimaryOrderChecker(std::uint32_t startCounter
 std::unique_ptr<Checker> makeGlobalPrimaryOrderChecker();
 /// Z-11: a quorum of voters has a transaction on disk when it is committed, and has an epoch's initial history on disk
 /// when the epoch is established. The checker inspects the disks, not the acks.
-std::unique_ptr<Checker> makeCommitIsQuorumDurableChecker(const Membership& membership);
+std::unique_ptr<Checker> makeQuorumDurabilityChecker(const Membership& membership);
 
 /// Z-12: a voter acknowledges only durable data, and persists an epoch's initial history before currentEpoch.
 std::unique_ptr<Checker> makeAckImpliesDurableChecker(const Membership& membership);
@@ -51,21 +51,21 @@ std::unique_ptr<Checker> makeSequentialNamesChecker(CommittedTreePtr tree = make
 /// S-08: a session is created once. After its closeSession, only error transactions are committed for that session.
 std::unique_ptr<Checker> makeSessionLifetimeChecker();
 /// S-09: closeSession deletes exactly the session's ephemeral znodes, in the same transaction, on every replica.
-std::unique_ptr<Checker> makeEphemeralsEndWithSessionChecker(CommittedTreePtr tree = makeCommittedTree());
-/// S-10: a one-shot watch fires at most once. S-10 to S-13 skip events that setWatches replays and events for znodes
-/// that ever had a restricted ACL.
+std::unique_ptr<Checker> makeEphemeralCleanupChecker(CommittedTreePtr tree = makeCommittedTree());
+/// S-10: a one-shot watch fires at most once. The watch checkers S-10 to S-13 skip events that setWatches replays and
+/// events for znodes that ever had a restricted ACL.
 std::unique_ptr<Checker> makeWatchesFireOnceChecker();
 /// S-11: a connection receives the watch event for a change before any reply that may reflect the change.
 std::unique_ptr<Checker> makeEventsBeforeResponsesChecker();
 /// S-12: a connection receives watch events in zxid order.
-std::unique_ptr<Checker> makeEventsInOrderChecker();
+std::unique_ptr<Checker> makeEventOrderChecker();
 /// S-13: every watch event is caused by a change that the connection was watching.
-std::unique_ptr<Checker> makeNoEventWithoutCauseChecker();
+std::unique_ptr<Checker> makeSpuriousEventChecker();
 /// S-14: a client that reconnects and restores its watches receives an event for each watched znode that changed in the
 /// meantime. See no_event_lost.cpp for exceptions.
-std::unique_ptr<Checker> makeNoEventLostChecker(CommittedTreePtr tree = makeCommittedTree());
+std::unique_ptr<Checker> makeLostEventChecker(CommittedTreePtr tree = makeCommittedTree());
 /// S-16: a client receives no watch event for a znode that it may not read.
-std::unique_ptr<Checker> makeEventsRequireReadPermissionChecker(CommittedTreePtr tree = makeCommittedTree());
+std::unique_ptr<Checker> makeEventPermissionChecker(CommittedTreePtr tree = makeCommittedTree());
 /// S-18: writes, reads and getACL obey the ACLs.
 std::unique_ptr<Checker> makeAccessControlChecker(CommittedTreePtr tree = makeCommittedTree());
 
@@ -113,13 +113,13 @@ std::unique_ptr<Checker> makePromisesHonoredChecker(const PaxosRules& rules);
 /// P-05: each ballot has at most one value.
 std::unique_ptr<Checker> makeOneValuePerBallotChecker();
 /// P-06: each proposed value is consistent with a quorum of promises.
-std::unique_ptr<Checker> makeProposalsAreSafeChecker(const trace::EnsembleSettings& settings);
+std::unique_ptr<Checker> makeProposalSafetyChecker(const trace::EnsembleSettings& settings);
 /// P-07: a promise reports what the acceptor has accepted, even after a restart.
 std::unique_ptr<Checker> makeAccuratePromisesChecker(const PaxosRules& rules);
 /// P-08: a node learns only the chosen value.
 std::unique_ptr<Checker> makeLearnerSafetyChecker(const PaxosRules& rules);
-/// P-12: an acceptor that cannot read its accepted proposal reports this.
-std::unique_ptr<Checker> makeLostStateReportedChecker(const PaxosRules& rules);
+/// P-12: an acceptor that cannot read its accepted proposal reports the loss.
+std::unique_ptr<Checker> makeStateLossChecker(const PaxosRules& rules);
 /// P-13: a sole, fault-free proposer reaches a decision in bounded time.
 std::unique_ptr<Checker> makeSoleProposerProgressChecker(const trace::EnsembleSettings& settings);
 

@@ -53,7 +53,7 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Checker> makeCommitIsQuorumDurableChecker(const Membership& membership) {
+std::unique_ptr<Checker> makeQuorumDurabilityChecker(const Membership& membership) {
     return makeChecker<CommitIsQuorumDurable>(membership);
 }
 

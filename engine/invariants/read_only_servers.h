@@ -1,5 +1,5 @@
-// Tracks the servers that are in read-only mode. Their responses may reflect transactions that are never committed, so
-// checkers ignore them. Source: ZooKeeper 3.8 programmer's guide, read-only mode.
+// Tracks the servers that are in read-only mode. Checkers ignore the responses of these servers, which may reflect
+// transactions that are never committed. Source: ZooKeeper 3.8 programmer's guide, read-only mode.
 #pragma once
 
 #include "engine/trace/record/event_type_set.h"

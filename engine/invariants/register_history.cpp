@@ -112,7 +112,7 @@ private:
         if (!atEnd(m_next[e])) m_previous[m_next[e]] = e;
     }
 
-    std::vector<Entry> m_entries;  ///< [0] is the head
+    std::vector<Entry> m_entries;  ///< list entries; index 0 is the head of the list
     std::vector<std::size_t> m_next;
     std::vector<std::size_t> m_previous;
     std::vector<std::size_t> m_calls;
@@ -129,19 +129,20 @@ public:
     }
     std::size_t maxOpen() const { return m_timeline.maxOpen(); }
 
-    Linearizability run() {
+    LinearizabilityResult run() {
         std::size_t entry = m_timeline.next(Timeline::Head);
         while (m_left > 0) {
-            if (m_steps-- == 0) return Linearizability::Undecided;
-            QS_CHECK(!m_timeline.atEnd(entry));  // An operation counted in m_left still has its return in the list.
+            if (m_steps-- == 0) return LinearizabilityResult::Undecided;
+            // The list cannot end here, because every operation counted in m_left still has a return entry.
+            QS_CHECK(!m_timeline.atEnd(entry));
             if (!m_timeline[entry].isCall) {
-                if (m_taken.empty()) return Linearizability::Violated;
+                if (m_taken.empty()) return LinearizabilityResult::Violated;
                 entry = m_timeline.next(backtrack());
             } else {
                 entry = tryLinearize(m_timeline[entry].op) ? m_timeline.next(Timeline::Head) : m_timeline.next(entry);
             }
         }
-        return Linearizability::Holds;
+        return LinearizabilityResult::Holds;
     }
 
 private:
@@ -188,9 +189,9 @@ private:
 
 }  // namespace
 
-Linearizability checkRegisterLinearizability(const std::vector<RegisterOp>& ops, const SearchBudget& budget) {
+LinearizabilityResult checkRegisterLinearizability(const std::vector<RegisterOp>& ops, const SearchBudget& budget) {
     Search search(ops, budget.maxSteps);
-    if (search.maxOpen() > budget.maxConcurrentOps) return Linearizability::Undecided;
+    if (search.maxOpen() > budget.maxConcurrentOps) return LinearizabilityResult::Undecided;
     return search.run();
 }
 
@@ -198,9 +199,10 @@ RegisterHistory::Verdict RegisterHistory::verify(const SearchBudget& budget) con
     Verdict out;
     for (const auto& [name, ops] : m_ops) {
         ++out.checkedCount;
-        const Linearizability one = checkRegisterLinearizability(ops, budget);
-        if (one == Linearizability::Undecided) ++out.undecidedCount;
-        if (one == Linearizability::Violated && out.firstViolatingRegister.empty()) out.firstViolatingRegister = name;
+        const LinearizabilityResult one = checkRegisterLinearizability(ops, budget);
+        if (one == LinearizabilityResult::Undecided) ++out.undecidedCount;
+        if (one == LinearizabilityResult::Violated && out.firstViolatingRegister.empty())
+            out.firstViolatingRegister = name;
     }
     return out;
 }

@@ -22,7 +22,7 @@ struct RegisterOp {
     Kind kind = Kind::Read;
     Result result = Result::Ok;
     std::string value;  ///< the value written or read
-    /// The expected version for Set and Delete (-1 for any), or the version read (-1 if unknown)
+    /// The expected version for Set and Delete (-1 for any), or the version read (-1 if unknown).
     std::int32_t version = -1;
     VirtualTime invokedAt;
     /// When the operation returned. Ignored if the result is Unknown, because such an operation may take effect at any
@@ -30,7 +30,7 @@ struct RegisterOp {
     VirtualTime returnedAt = VirtualTime::never();
 };
 
-enum class Linearizability : std::uint8_t { Holds, Violated, Undecided };
+enum class LinearizabilityResult : std::uint8_t { Holds, Violated, Undecided };
 
 struct SearchBudget {
     std::uint64_t maxSteps = 200'000;    ///< a longer search returns Undecided
@@ -39,7 +39,7 @@ struct SearchBudget {
 
 /// Checks the operations on one register, which may be given in any order. An operation that returns at the instant
 /// when another is invoked is concurrent with it.
-Linearizability checkRegisterLinearizability(const std::vector<RegisterOp>& ops, const SearchBudget& budget = {});
+LinearizabilityResult checkRegisterLinearizability(const std::vector<RegisterOp>& ops, const SearchBudget& budget = {});
 
 /// The histories of many registers, by name.
 class RegisterHistory {

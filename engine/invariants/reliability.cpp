@@ -34,8 +34,8 @@ public:
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
             if (opcode::isWrite(response->opcode) && !m_readOnly.contains(r.node)) onResponse(r, *response);
         } else if (const auto* e = trace::as<trace::EpochEstablished>(r)) {
-            // An older epoch may be established late by delayed acks, and need not contain m_lastAcked. The epoch of
-            // m_lastAcked itself can be established again if its number is reused after a disk loss.
+            // Delayed ACKs can establish an older epoch late, and that epoch need not contain m_lastAcked. The
+            // comparison includes m_lastAcked's own epoch, because an epoch number can be reused after a disk loss.
             const bool later = m_lastAcked && e->epoch >= m_lastAckedZxid.epoch();
             recordEvaluation(later);
             if (later && !isHistoryPrefix(m_lastAcked, e->txn, tables)) {
@@ -66,7 +66,7 @@ private:
         if (it == m_requests.end()) return;
         Request& request = it->second;
         const auto* multi = std::get_if<tree::MultiTxn>(&txn.body);
-        const bool nothing = std::holds_alternative<tree::ErrorTxn>(txn.body) || (multi && multi->failed());
+        const bool nothing = std::holds_alternative<tree::ErrorTxn>(txn.body) || (multi && multi->hasFailed());
         request.txn = step.txn;
         request.effect = !nothing;
         if (request.rejected && request.effect && !request.ambiguous) reportRejectedButApplied(r, it->first, txn.zxid);

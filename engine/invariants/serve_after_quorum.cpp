@@ -29,7 +29,8 @@ public:
     }
 
 private:
-    /// The leader does not send itself an ack. Its durable currentEpoch counts as one.
+    /// Checks that a quorum has acknowledged the epoch. The leader sends no ACK to itself, so its durable currentEpoch
+    /// counts as its ACK.
     void onServing(const trace::Record& r, Epoch epoch) {
         recordEvaluation(true);
         NodeSet& acks = m_acks[epoch];

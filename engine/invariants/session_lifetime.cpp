@@ -39,7 +39,7 @@ private:
 
     CommittedOrder m_order;
     std::set<SessionId> m_open;
-    /// a RangeSet is compact here, because each server assigns consecutive session IDs.
+    /// IDs of closed sessions. A RangeSet stores them compactly, because each server assigns consecutive session IDs.
     RangeSet<std::int64_t> m_closed;
 };
 

@@ -23,7 +23,7 @@ public:
     }
 
 private:
-    /// The first leader and the sequence number of its EpochEstablished record.
+    /// For each epoch, the first established leader and the sequence number of its EpochEstablished record.
     std::map<Epoch, std::pair<NodeId, std::uint64_t>> m_leaders;
 };
 

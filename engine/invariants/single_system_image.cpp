@@ -8,8 +8,8 @@ namespace qs::check {
 
 namespace {
 
-/// Uses the last zxid that the client reports when it connects. This accounts for responses that were lost in transit,
-/// and also works for external clients.
+/// Checks that a session never sees an older state. After a reconnect, the baseline is the last zxid that the client
+/// reports. This accounts for responses that were lost in transit, and also works for external clients.
 class SingleSystemImage : public Checker {
 public:
     SingleSystemImage()

@@ -44,7 +44,7 @@ public:
     }
 
 private:
-    /// Server, session and xid.
+    /// Identifies a request by server, session and xid.
     using Request = std::tuple<NodeId, SessionId, std::int32_t>;
 
     void verify(const trace::Record& r, const trace::ClientReturn& response) {
@@ -58,7 +58,8 @@ private:
     std::set<Request> m_written;  ///< writes that are durable on their server but not yet acknowledged
 };
 
-/// Skips znodes that have children, because they can exist without a version of their own.
+/// Checks that a read returns the newest version on the server's disk. Znodes with children are skipped, because a
+/// parent can exist without a version of its own.
 class LatestLocalRead : public Checker {
 public:
     LatestLocalRead()
@@ -147,7 +148,7 @@ public:
     }
 
 private:
-    /// The timeout restarts whenever the server is affected by a fault.
+    /// Checks that no request is overdue. The timeout restarts whenever a fault affects the server.
     void verify(const trace::Record& r) {
         const auto open = m_open.find(r.node);
         if (open == m_open.end()) return;
@@ -217,7 +218,8 @@ private:
 
     static bool isRead(std::int32_t code) { return code == opcode::GetData || code == opcode::Exists; }
 
-    /// A null `session` selects all of the server's sessions.
+    /// Discards the unacknowledged writes of a session on `server`. A null `session` selects all of the server's
+    /// sessions.
     void forget(NodeId server, SessionId session) {
         std::erase_if(m_written, [&](const auto& w) {
             const auto& [node, of, xid] = w.first;
@@ -233,7 +235,8 @@ private:
                 pending.newest.emplace(server, *version);
     }
 
-    /// A lost disk counts toward the quorum, because the servers are not at fault for losing the write.
+    /// Checks that an acknowledged write is durable on a write quorum. A server that has lost its disk still counts
+    /// toward the quorum, because the protocol cannot prevent that loss.
     void checkWrite(const trace::Record& r, const trace::ClientReturn& response) {
         const auto written = m_written.extract({r.node, response.session, response.xid});
         recordEvaluation(!written.empty() && response.error == tree::ErrorCode::Ok);
@@ -272,7 +275,7 @@ private:
     std::vector<NodeId> m_servers;
     DurableVersions m_versions;
     NodeSet m_lost;  ///< servers whose disks were lost
-    /// Locally coordinated writes that are not yet acknowledged.
+    /// Unacknowledged writes, keyed by coordinating server, session and xid.
     std::map<std::tuple<NodeId, SessionId, std::int32_t>, Written> m_written;
     std::map<ConnectionId, std::map<std::int32_t, PendingRead>> m_pending;  ///< outstanding reads, by xid
 };
@@ -287,7 +290,7 @@ public:
           m_keepsSiblings(settings.storeRules.keepsSiblings) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
-        if (!m_keepsSiblings) return;  // Last-writer-wins mode.
+        if (!m_keepsSiblings) return;  // The invariant does not apply in last-writer-wins mode.
         const auto* kept = trace::as<trace::VersionStored>(r);
         if (kept) recordWrite(r, *tables.txn(kept->txn));
         const bool replaces = kept && replacesData(r.node, *kept, tables);
@@ -310,7 +313,8 @@ public:
     }
 
 private:
-    /// Returns true if a version with data is replaced. A tombstone among siblings may be purged at any time.
+    /// Returns true if the stored version replaces a version that has data. Tombstones do not count, because a
+    /// tombstone among siblings may be purged at any time.
     bool replacesData(NodeId server, const trace::VersionStored& kept, const trace::Tables& tables) const {
         const DurableVersions::Versions& own = m_versions.versions(server, tree::pathOf(tables.txn(kept.txn)->body));
         const auto gone = std::ranges::find(own, kept.replaced, &DurableVersions::Version::zxid);
@@ -323,8 +327,8 @@ private:
         return out;
     }
 
-    /// Records the versions that the writer had read. A create or delete counts as having read everything on its
-    /// server.
+    /// Records the versions that the writing client had read. A create or delete is treated as if the client had read
+    /// every version on its server.
     void recordWrite(const trace::Record& r, const tree::Txn& write) {
         const bool isOwn = write.zxid.epoch().value == r.node.value;
         if (!isOwn || m_dependencies.contains(write.zxid)) return;

@@ -107,8 +107,8 @@ public:
     }
 
 private:
-    /// Anti-entropy starts when two servers' digests differ twice in a row, and then repairs a few dozen znodes at a
-    /// time.
+    /// Returns the time allowed for convergence. Anti-entropy starts when two servers' digests differ twice in a row,
+    /// and then repairs a few dozen znodes at a time.
     VirtualTime timeout() const {
         constexpr std::int64_t ZnodesPerTick = 32;
         std::size_t maxZnodes = 0;

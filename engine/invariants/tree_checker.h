@@ -1,5 +1,5 @@
-// Base class for checkers that use the committed tree. The tree is shared within a Suite, because it is expensive to
-// build.
+// Base class for checkers that use the committed tree. The tree is shared within a CheckerSuite, because it is
+// expensive to build.
 #pragma once
 
 #include "engine/invariants/checker.h"

@@ -9,7 +9,8 @@ namespace qs::check {
 
 using tree::WatchEventType;
 
-WatchTracker::Verdict WatchTracker::update(const trace::Record& r, const trace::Tables& tables, std::string& path) {
+WatchTracker::Classification WatchTracker::update(const trace::Record& r, const trace::Tables& tables,
+                                                  std::string& path) {
     if (const auto* set = trace::as<trace::WatchSet>(r)) {
         arm(*set, r.node, tables.text(set->path));
     } else if (const auto* removed = trace::as<trace::WatchRemoved>(r)) {
@@ -28,10 +29,10 @@ WatchTracker::Verdict WatchTracker::update(const trace::Record& r, const trace::
     } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
         return classifyResponse(*response, path);
     }
-    return Verdict::Irrelevant;
+    return Classification::Irrelevant;
 }
 
-WatchTracker::Verdict WatchTracker::classifyEvent(const trace::WatchFired& e, const std::string& path) {
+WatchTracker::Classification WatchTracker::classifyEvent(const trace::WatchFired& e, const std::string& path) {
     Connection& c = m_connections[e.connection];
     const auto due = c.due.lower_bound({e.type, path, {}});
     if (due != c.due.end() && due->type == e.type && due->path == path) {
@@ -39,23 +40,23 @@ WatchTracker::Verdict WatchTracker::classifyEvent(const trace::WatchFired& e, co
         c.due.erase(due);
         c.dueZxids.erase(c.dueZxids.find(zxid));
         const bool late = !c.dueZxids.empty() && *c.dueZxids.begin() < zxid;
-        return late ? Verdict::OutOfOrder : Verdict::Expected;
+        return late ? Classification::OutOfOrder : Classification::Expected;
     }
-    if (c.setWatchesCalls > 0 || wasRestricted(path)) return Verdict::Replay;
-    return c.spent.contains(path) ? Verdict::Duplicate : Verdict::Spurious;
+    if (c.setWatchesCalls > 0 || wasRestricted(path)) return Classification::Replay;
+    return c.spent.contains(path) ? Classification::Duplicate : Classification::Spurious;
 }
 
-WatchTracker::Verdict WatchTracker::classifyResponse(const trace::ClientReturn& e, std::string& path) {
+WatchTracker::Classification WatchTracker::classifyResponse(const trace::ClientReturn& e, std::string& path) {
     const auto it = m_connections.find(e.connection);
-    if (it == m_connections.end()) return Verdict::Irrelevant;
+    if (it == m_connections.end()) return Classification::Irrelevant;
     Connection& c = it->second;
     if (opcode::isSetWatches(e.opcode) && c.setWatchesCalls > 0) --c.setWatchesCalls;
     if (!c.due.empty()) {
         path = c.due.begin()->path;
-        return Verdict::EarlyResponse;
+        return Classification::EarlyResponse;
     }
     const bool watched = !c.data.empty() || !c.child.empty() || !c.spent.empty();
-    return watched ? Verdict::Response : Verdict::Irrelevant;
+    return watched ? Classification::Response : Classification::Irrelevant;
 }
 
 void WatchTracker::arm(const trace::WatchSet& e, NodeId node, const std::string& path) {
@@ -102,7 +103,7 @@ void WatchTracker::applied(NodeId node, const tree::Txn& txn) {
                        if (*b.acl != *tree::openAcl()) m_restricted.insert(b.path);
                    },
                    [&](const tree::MultiTxn& b) {
-                       if (b.failed()) return;
+                       if (b.hasFailed()) return;
                        for (const tree::TxnPart& part : b.parts) {
                            std::visit(overload{
                                           [&](const tree::CreateTxn& p) { created(p); },
@@ -169,25 +170,25 @@ bool WatchTracker::hasRecursiveWatch(const Table& table, std::string_view path) 
 
 namespace {
 
-using Verdict = WatchTracker::Verdict;
+using Classification = WatchTracker::Classification;
 
-bool wasDue(Verdict j) {
-    return j == Verdict::Expected || j == Verdict::OutOfOrder;
+bool wasDue(Classification j) {
+    return j == Classification::Expected || j == Classification::OutOfOrder;
 }
 
-/// Base class for checkers that evaluate the verdicts of a WatchTracker.
+/// Base class for checkers that use a WatchTracker to classify records.
 class WatchChecker : public Checker {
 public:
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         std::string path;
-        const Verdict j = m_tracker.update(r, tables, path);
-        if (j != Verdict::Irrelevant) verify(r, j, path);
+        const Classification j = m_tracker.update(r, tables, path);
+        if (j != Classification::Irrelevant) verify(r, j, path);
     }
 
 protected:
     WatchChecker(std::string_view id, std::string_view name, std::string_view description)
         : Checker(id, name, description, WatchTracker::eventTypes()) {}
-    virtual void verify(const trace::Record& r, Verdict j, const std::string& path) = 0;
+    virtual void verify(const trace::Record& r, Classification j, const std::string& path) = 0;
 
 private:
     WatchTracker m_tracker;
@@ -198,10 +199,10 @@ public:
     WatchesFireOnce()
         : WatchChecker("S-10", "Watches fire once", "A one-time watch fires at most once each time it is set.") {}
 
-    void verify(const trace::Record& r, Verdict j, const std::string& path) override {
-        if (!wasDue(j) && j != Verdict::Duplicate) return;
+    void verify(const trace::Record& r, Classification j, const std::string& path) override {
+        if (!wasDue(j) && j != Classification::Duplicate) return;
         recordEvaluation(true);
-        if (j == Verdict::Duplicate) reportViolation(r, makeText<Phrase::WatchFiresAgain>(path));
+        if (j == Classification::Duplicate) reportViolation(r, makeText<Phrase::WatchFiresAgain>(path));
     }
 };
 
@@ -212,9 +213,9 @@ public:
                        "A client receives the watch event for a change before any response that reflects the change.") {
     }
 
-    void verify(const trace::Record& r, Verdict j, const std::string& path) override {
-        if (j == Verdict::Response || j == Verdict::EarlyResponse) recordEvaluation(true);
-        if (j == Verdict::EarlyResponse) {
+    void verify(const trace::Record& r, Classification j, const std::string& path) override {
+        if (j == Classification::Response || j == Classification::EarlyResponse) recordEvaluation(true);
+        if (j == Classification::EarlyResponse) {
             reportViolation(r, makeText<Phrase::ResponseBeforeEvent>(r.node, path));
         }
     }
@@ -227,10 +228,10 @@ public:
               "S-12", "Ordered watch events",
               "A client receives watch events in transaction order. Events replayed after a reconnect are exempt.") {}
 
-    void verify(const trace::Record& r, Verdict j, const std::string& path) override {
+    void verify(const trace::Record& r, Classification j, const std::string& path) override {
         if (!wasDue(j)) return;
         recordEvaluation(true);
-        if (j == Verdict::OutOfOrder) {
+        if (j == Classification::OutOfOrder) {
             reportViolation(r, makeText<Phrase::EventReordered>(path));
         }
     }
@@ -242,10 +243,10 @@ public:
         : WatchChecker("S-13", "No spurious events",
                        "Every watch event corresponds to an actual change to a watched znode.") {}
 
-    void verify(const trace::Record& r, Verdict j, const std::string& path) override {
-        if (!wasDue(j) && j != Verdict::Spurious) return;
+    void verify(const trace::Record& r, Classification j, const std::string& path) override {
+        if (!wasDue(j) && j != Classification::Spurious) return;
         recordEvaluation(true);
-        if (j == Verdict::Spurious) reportViolation(r, makeText<Phrase::SpuriousEvent>(path));
+        if (j == Classification::Spurious) reportViolation(r, makeText<Phrase::SpuriousEvent>(path));
     }
 };
 
@@ -257,10 +258,10 @@ std::unique_ptr<Checker> makeWatchesFireOnceChecker() {
 std::unique_ptr<Checker> makeEventsBeforeResponsesChecker() {
     return makeChecker<EventsBeforeResponses>();
 }
-std::unique_ptr<Checker> makeEventsInOrderChecker() {
+std::unique_ptr<Checker> makeEventOrderChecker() {
     return makeChecker<EventsInOrder>();
 }
-std::unique_ptr<Checker> makeNoEventWithoutCauseChecker() {
+std::unique_ptr<Checker> makeSpuriousEventChecker() {
     return makeChecker<NoEventWithoutCause>();
 }
 

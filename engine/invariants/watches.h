@@ -16,15 +16,15 @@ namespace qs::check {
 
 class WatchTracker {
 public:
-    enum class Verdict : std::uint8_t {
-        Irrelevant,     ///< neither a watch event nor a reply to a client with watches
-        Expected,       ///< an event that was due
-        OutOfOrder,     ///< an event that was due, but was sent before an earlier transaction's event
+    enum class Classification : std::uint8_t {
+        Irrelevant,     ///< the record is neither a watch event nor a reply to a client with watches
+        Expected,       ///< a watch event that the server was required to send
+        OutOfOrder,     ///< a required watch event that was sent before the event of an earlier transaction
         Replay,         ///< an unchecked event: a setWatches is in progress, or the path has a restricted ACL
         Duplicate,      ///< a second event from a one-shot watch
         Spurious,       ///< an event for which no watched znode changed
-        Response,       ///< a reply while no event is due
-        EarlyResponse,  ///< a reply that was sent before a due event
+        Response,       ///< a reply that was sent while no watch event was pending
+        EarlyResponse,  ///< a reply that was sent before a pending watch event
     };
     static trace::EventTypeSet eventTypes() {
         return trace::EventTypeSet::of<trace::WatchSet, trace::WatchRemoved, trace::Applied, trace::ClientCall,
@@ -32,7 +32,7 @@ public:
                                        trace::ClientReturn>();
     }
     /// Classifies one record. Sets `path` to the event's path, or for EarlyResponse to the path of the due event.
-    Verdict update(const trace::Record& record, const trace::Tables& tables, std::string& path);
+    Classification update(const trace::Record& record, const trace::Tables& tables, std::string& path);
 
 private:
     struct Event {
@@ -55,8 +55,8 @@ private:
 
     void arm(const trace::WatchSet& e, NodeId node, const std::string& path);
     void disarm(const trace::WatchRemoved& e, const std::string& path);
-    Verdict classifyEvent(const trace::WatchFired& e, const std::string& path);
-    Verdict classifyResponse(const trace::ClientReturn& e, std::string& path);
+    Classification classifyEvent(const trace::WatchFired& e, const std::string& path);
+    Classification classifyResponse(const trace::ClientReturn& e, std::string& path);
     void applied(NodeId node, const tree::Txn& txn);
     void change(NodeId node, Zxid zxid, tree::WatchEventType type, const std::string& path);
     static bool trigger(Connection& c, Table& table, const std::string& path);

@@ -1,6 +1,6 @@
 #include "engine/base/phrases.h"
 #include "engine/invariants/properties.h"
-#include "engine/invariants/replica_digests.h"
+#include "engine/invariants/replica_digest_comparator.h"
 #include "engine/invariants/tree_checker.h"
 
 namespace qs::check {
@@ -15,7 +15,7 @@ public:
         : TreeChecker("S-06", "Znode versions",
                       "Each change increments the corresponding version, cversion or aversion by one. On every "
                       "replica, mzxid and pzxid are the zxids of the last data change and the last child change.",
-                      std::move(tree), ReplicaDigests::eventTypes()) {}
+                      std::move(tree), ReplicaDigestComparator::eventTypes()) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
         m_tree->advance(r, tables);
@@ -29,16 +29,16 @@ public:
         });
         const CommittedTree::CommittedTxn* step = nullptr;
         const auto found = m_digests.update(r, tables, *m_tree, step);
-        if (found == ReplicaDigests::Comparison::Skipped) return;
+        if (found == ReplicaDigestComparator::Comparison::Skipped) return;
         recordEvaluation(true);
-        if (found == ReplicaDigests::Comparison::Diverged) {
+        if (found == ReplicaDigestComparator::Comparison::Diverged) {
             reportViolation(r,
                             makeText<Phrase::ZnodesDiffer>(step->zxid, txnName(tables.txn(step->txn)->body), r.node));
         }
     }
 
 private:
-    ReplicaDigests m_digests;
+    ReplicaDigestComparator m_digests;
 };
 
 }  // namespace

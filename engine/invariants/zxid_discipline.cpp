@@ -31,7 +31,8 @@ public:
     }
 
 private:
-    /// Transactions with consecutive zxids and numbers. One leader's transactions form one run.
+    /// A range of transactions with consecutive zxids and consecutive TxnRef indices. One leader's transactions form
+    /// one range.
     struct Run {
         trace::TxnRef first;
         std::uint32_t size = 1;

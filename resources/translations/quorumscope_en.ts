@@ -36,16 +36,6 @@
     </message>
 </context>
 <context>
-    <name>AddressBar</name>
-    <message numerus="yes">
-        <source>%n program(s) connected</source>
-        <translation>
-            <numerusform>%n program connected</numerusform>
-            <numerusform>%n programs connected</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>BackendButton</name>
     <message numerus="yes">
         <source>Simulator: ZAB, %n node(s)</source>
@@ -87,37 +77,6 @@
         <translation>
             <numerusform>Simulate &amp;%n node</numerusform>
             <numerusform>Simulate &amp;%n nodes</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>BandText</name>
-    <message numerus="yes">
-        <source>%n write(s)</source>
-        <translation>
-            <numerusform>%n write</numerusform>
-            <numerusform>%n writes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n node(s)</source>
-        <translation>
-            <numerusform>%n node</numerusform>
-            <numerusform>%n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n session(s) expired</source>
-        <translation>
-            <numerusform>%n session expired</numerusform>
-            <numerusform>%n sessions expired</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n refused</source>
-        <translation>
-            <numerusform>%n refused</numerusform>
-            <numerusform>%n refused</numerusform>
         </translation>
     </message>
 </context>
@@ -264,7 +223,7 @@
     </message>
 </context>
 <context>
-    <name>ChallengeBox</name>
+    <name>ChallengePanel</name>
     <message numerus="yes">
         <source>A value was chosen after you delivered %n message(s).</source>
         <translation>
@@ -360,6 +319,16 @@
     </message>
 </context>
 <context>
+    <name>ConnectStringBar</name>
+    <message numerus="yes">
+        <source>%n program(s) connected</source>
+        <translation>
+            <numerusform>%n program connected</numerusform>
+            <numerusform>%n programs connected</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>DataReading</name>
     <message numerus="yes">
         <source>… %n more byte(s)</source>
@@ -394,6 +363,23 @@
     </message>
 </context>
 <context>
+    <name>DuplicateOrMoveDialog</name>
+    <message numerus="yes">
+        <source>%n znode(s) will be moved atomically in one transaction, with new zxids and versions.</source>
+        <translation>
+            <numerusform>%n znode will be moved atomically in one transaction, with new zxids and versions.</numerusform>
+            <numerusform>%n znodes will be moved atomically in one transaction, with new zxids and versions.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n znode(s) will be created. Ephemeral znodes become persistent.</source>
+        <translation>
+            <numerusform>%n znode will be created. Ephemeral znodes become persistent.</numerusform>
+            <numerusform>%n znodes will be created. Ephemeral znodes become persistent.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>EnsembleButtonRow</name>
     <message numerus="yes">
         <source>%n active fault(s)</source>
@@ -420,16 +406,6 @@
         <translation>
             <numerusform>and %n more</numerusform>
             <numerusform>and %n more</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>EntryModel</name>
-    <message numerus="yes">
-        <source>%n step(s)</source>
-        <translation>
-            <numerusform>%n step</numerusform>
-            <numerusform>%n steps</numerusform>
         </translation>
     </message>
 </context>
@@ -555,7 +531,7 @@
     </message>
 </context>
 <context>
-    <name>MessageCards</name>
+    <name>MessageCardLayer</name>
     <message numerus="yes">
         <source>%n more in the Messages panel</source>
         <translation>
@@ -637,7 +613,7 @@
     </message>
 </context>
 <context>
-    <name>PaxosInbox</name>
+    <name>PaxosInboxPanel</name>
     <message numerus="yes">
         <source>%n message(s) in flight</source>
         <translation>
@@ -751,6 +727,16 @@
     </message>
 </context>
 <context>
+    <name>StartEntryModel</name>
+    <message numerus="yes">
+        <source>%n step(s)</source>
+        <translation>
+            <numerusform>%n step</numerusform>
+            <numerusform>%n steps</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>StartPage</name>
     <message numerus="yes">
         <source>%1 of %n lesson(s) done</source>
@@ -785,19 +771,33 @@
     </message>
 </context>
 <context>
-    <name>TargetDialog</name>
+    <name>TimeBandLabels</name>
     <message numerus="yes">
-        <source>%n znode(s) will be moved atomically in one transaction, with new zxids and versions.</source>
+        <source>%n write(s)</source>
         <translation>
-            <numerusform>%n znode will be moved atomically in one transaction, with new zxids and versions.</numerusform>
-            <numerusform>%n znodes will be moved atomically in one transaction, with new zxids and versions.</numerusform>
+            <numerusform>%n write</numerusform>
+            <numerusform>%n writes</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n znode(s) will be created. Ephemeral znodes become persistent.</source>
+        <source>%n node(s)</source>
         <translation>
-            <numerusform>%n znode will be created. Ephemeral znodes become persistent.</numerusform>
-            <numerusform>%n znodes will be created. Ephemeral znodes become persistent.</numerusform>
+            <numerusform>%n node</numerusform>
+            <numerusform>%n nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n session(s) expired</source>
+        <translation>
+            <numerusform>%n session expired</numerusform>
+            <numerusform>%n sessions expired</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n refused</source>
+        <translation>
+            <numerusform>%n refused</numerusform>
+            <numerusform>%n refused</numerusform>
         </translation>
     </message>
 </context>

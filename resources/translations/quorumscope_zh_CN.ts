@@ -97,7 +97,7 @@
     </message>
     <message>
         <source>Close your session and delete its ephemeral znodes</source>
-        <translation>关闭你的会话并删除其临时节点</translation>
+        <translation>关闭当前会话，并删除会话创建的临时节点</translation>
     </message>
     <message>
         <source>Not signed in.</source>
@@ -121,11 +121,11 @@
     </message>
     <message>
         <source>⚠ Sign in first. The auth scheme refers to the users you are signed in as.</source>
-        <translation>⚠ 请先登录。auth 认证方式授权的对象是当前已登录的用户。</translation>
+        <translation>⚠ 请先登录。auth 认证方式会将权限授予当前已登录的用户。</translation>
     </message>
     <message>
         <source>⚠ You entered several passwords for one user, and the auth scheme accepts all of them. Click &quot;Only me&quot; to use only the last password.</source>
-        <translation>⚠ 你为同一用户输入过多个密码，auth 认证方式会接受其中任意一个。单击“仅限我”可只使用最后输入的密码。</translation>
+        <translation>⚠ 你为同一用户输入过多个密码，使用 auth 认证方式时这些密码都会生效。单击“仅限我”可只保留最后输入的密码。</translation>
     </message>
     <message>
         <source>⚠ No entry has Admin permission, so nobody will be able to change this ACL.</source>
@@ -179,7 +179,7 @@
     </message>
     <message>
         <source>the znode has since been deleted and recreated</source>
-        <translation>该 znode 已被删除并重新创建</translation>
+        <translation>znode 已被删除并重新创建</translation>
     </message>
     <message numerus="yes">
         <source>Apply to the whole su&amp;btree (%n descendant(s))</source>
@@ -201,7 +201,7 @@
     </message>
     <message>
         <source>An entry has no identity. Enter an address for the ip scheme, or a user name and password for the digest scheme.</source>
-        <translation>有条目未填写身份。ip 认证方式需填写地址，digest 认证方式需填写用户名和密码。</translation>
+        <translation>部分条目未填写身份。ip 认证方式需填写地址，digest 认证方式需填写用户名和密码。</translation>
     </message>
 </context>
 <context>
@@ -240,7 +240,7 @@
     </message>
     <message>
         <source>Nodes %1 are partitioned from %2</source>
-        <translation>节点 %1 与节点 %2 之间出现网络分区</translation>
+        <translation>节点 %1 与节点 %2 之间发生网络分区</translation>
     </message>
     <message>
         <source>Heal</source>
@@ -262,7 +262,7 @@
     </message>
     <message>
         <source>Disk on node %1 is full: the next write crashes the node</source>
-        <translation>节点 %1 的磁盘已满：下次写入时节点将崩溃</translation>
+        <translation>节点 %1 的磁盘已满：节点将在下次写盘时崩溃</translation>
     </message>
     <message>
         <source>The next disk sync on node %1 will fail</source>
@@ -300,7 +300,7 @@
     </message>
     <message>
         <source>%1 from %2 to %3 is held</source>
-        <translation>从 %2 发往 %3 的 %1 被拦截</translation>
+        <translation>从 %2 发往 %3 的 %1 已被拦截</translation>
     </message>
     <message>
         <source>Messages from %1 to %2 are delayed by %3</source>
@@ -356,7 +356,7 @@
     </message>
     <message>
         <source>Clocks on node %1 run at %2% of normal speed</source>
-        <translation>节点 %1 的时钟以正常速率的 %2% 运行</translation>
+        <translation>节点 %1 的时钟速率为正常值的 %2%</translation>
     </message>
     <message>
         <source>Client %1 is cut off from %2</source>
@@ -415,7 +415,7 @@
     </message>
     <message>
         <source>deletions under %1</source>
-        <translation>%1 下的删除操作</translation>
+        <translation>监听 %1 下的删除操作</translation>
     </message>
     <message>
         <source>recursive on %1</source>
@@ -423,91 +423,74 @@
     </message>
 </context>
 <context>
-    <name>AddressBar</name>
+    <name>ApStoreForm</name>
     <message>
-        <source>Connect your program to</source>
-        <translation>程序连接地址</translation>
+        <source>&amp;Nodes</source>
+        <translation>节点(&amp;N)</translation>
     </message>
     <message>
-        <source>not listening yet</source>
-        <translation>尚未监听端口</translation>
+        <source>Every node stores all data, and there is no leader. Scenario option: replicas=</source>
+        <translation>每个节点都保存全部数据，没有 Leader。场景选项：replicas=</translation>
     </message>
     <message>
-        <source>Copy the connect string</source>
-        <translation>复制连接串</translation>
+        <source>&amp;Read quorum</source>
+        <translation>读法定人数(&amp;R)</translation>
     </message>
     <message>
-        <source>No programs connected</source>
-        <translation>没有已连接的程序</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n program(s) connected</source>
-        <translation>
-            <numerusform>已连接 %n 个程序</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>AttachWindow</name>
-    <message>
-        <source>&amp;Allow changes</source>
-        <translation>允许修改(&amp;A)</translation>
+        <source>The number of nodes that a read queries. The read returns the newest value found. Scenario option: r=</source>
+        <translation>每次读取需查询的节点数。读取结果取这些节点中最新的值。场景选项：r=</translation>
     </message>
     <message>
-        <source>%1 - Quorumscope</source>
-        <translation>%1 - Quorumscope</translation>
+        <source>Wr&amp;ite quorum</source>
+        <translation>写法定人数(&amp;I)</translation>
     </message>
     <message>
-        <source>The connection is read-only until you turn on this option.</source>
-        <translation>开启此选项后才能修改数据，否则连接为只读。</translation>
+        <source>A write is acknowledged once this many nodes have it on disk. If both quorums are 1, each node responds independently. Scenario option: w=</source>
+        <translation>确认写入前需完成落盘的节点数。读写法定人数都为 1 时，各节点独立响应。场景选项：w=</translation>
     </message>
     <message>
-        <source>Authenticate the session with a user name and password to access znodes protected by an ACL.</source>
-        <translation>使用用户名和密码认证会话，以访问受 ACL 保护的 znode。</translation>
+        <source>&amp;Hinted handoff</source>
+        <translation>提示移交（Hinted Handoff）(&amp;H)</translation>
     </message>
     <message>
-        <source>Servers</source>
-        <translation>服务器</translation>
+        <source>Stores writes for unreachable nodes and replays them when those nodes return. Scenario option: handoff=</source>
+        <translation>为不可达的节点暂存写入，待其恢复后重放。场景选项：handoff=</translation>
     </message>
     <message>
-        <source>&amp;Znodes</source>
-        <translation>&amp;Znode</translation>
+        <source>C&amp;oncurrent writes</source>
+        <translation>并发写入(&amp;O)</translation>
     </message>
     <message>
-        <source>Cha&amp;rts</source>
-        <translation>图表(&amp;R)</translation>
+        <source>How conflicts between concurrent writes are resolved. Scenario option: conflicts=</source>
+        <translation>并发写入的冲突解决方式。场景选项：conflicts=</translation>
     </message>
     <message>
-        <source>S&amp;essions</source>
-        <translation>会话(&amp;E)</translation>
+        <source>last writer wins</source>
+        <translation>最后写入者胜出</translation>
     </message>
     <message>
-        <source>⚠ changes allowed</source>
-        <translation>⚠ 允许修改</translation>
+        <source>keep siblings</source>
+        <translation>保留所有并发版本</translation>
     </message>
     <message>
-        <source>read-only</source>
-        <translation>只读</translation>
+        <source>&amp;Anti-entropy interval</source>
+        <translation>反熵间隔(&amp;A)</translation>
     </message>
     <message>
-        <source>&amp;Sign in...</source>
-        <translation>登录(&amp;S)...</translation>
+        <source>How often nodes compare their data to repair missed writes. Scenario option: antiEntropy=</source>
+        <translation>节点之间比对数据、补齐缺失写入的间隔。场景选项：antiEntropy=</translation>
     </message>
     <message>
-        <source>&amp;Signed in: %1</source>
-        <translation>已登录(&amp;S)：%1</translation>
+        <source>Tombstone &amp;grace period</source>
+        <translation>墓碑保留时间(&amp;G)</translation>
     </message>
     <message>
-        <source>Unsaved changes</source>
-        <translation>未保存的修改</translation>
+        <source>How long tombstones are kept. A node that is unreachable for longer than this can resurrect deleted data. If set to 0ms, a tombstone is kept until every node has it. Scenario option: grace=</source>
+        <translation>删除标记（墓碑）的保留时间。节点失联超过此时间，已删除的数据可能复活。设为 0ms 时，墓碑会保留到所有节点都收到为止。场景选项：grace=</translation>
     </message>
     <message>
-        <source>Close the window for %1? These unsaved changes will be lost: %2</source>
-        <translation>关闭 %1 的窗口？以下未保存的修改将会丢失：%2</translation>
-    </message>
-    <message>
-        <source>Discard</source>
-        <translation>放弃</translation>
+        <source>The read and write quorums cannot exceed the number of nodes.</source>
+        <translation>读写法定人数不能超过节点总数。</translation>
     </message>
 </context>
 <context>
@@ -608,7 +591,7 @@
     </message>
     <message>
         <source>Ballot %1 from %2 has no value yet.</source>
-        <translation>%2 发起的提案（编号 %1）尚未确定值。</translation>
+        <translation>%2 发起的提案（编号 %1）还没有提案值。</translation>
     </message>
     <message>
         <source>Ballot %1 from %2: a quorum has accepted %3.</source>
@@ -622,185 +605,6 @@
         <source>%1 chosen</source>
         <comment>a ballot</comment>
         <translation>%1 已选定</translation>
-    </message>
-</context>
-<context>
-    <name>BandPainter</name>
-    <message>
-        <source>node %1</source>
-        <translation>节点 %1</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 秒</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 分钟</translation>
-    </message>
-</context>
-<context>
-    <name>BandText</name>
-    <message>
-        <source>chosen: %1</source>
-        <translation>选定 %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n write(s)</source>
-        <translation>
-            <numerusform>%n 次写入</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 deleted</source>
-        <translation>%1 已删除</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n node(s)</source>
-        <translation>
-            <numerusform>%n 个节点</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>node %1</source>
-        <translation>节点 %1</translation>
-    </message>
-    <message>
-        <source>nodes %1</source>
-        <translation>节点 %1</translation>
-    </message>
-    <message>
-        <source>healed</source>
-        <translation>已恢复</translation>
-    </message>
-    <message>
-        <source>links cut</source>
-        <translation>多条链路断开</translation>
-    </message>
-    <message>
-        <source>link cut</source>
-        <translation>链路断开</translation>
-    </message>
-    <message>
-        <source>partition %1</source>
-        <translation>网络分区 %1</translation>
-    </message>
-    <message>
-        <source>%1 crashed</source>
-        <translation>%1 已崩溃</translation>
-    </message>
-    <message>
-        <source>%1 restarted</source>
-        <translation>%1 重启</translation>
-    </message>
-    <message>
-        <source>%1 frozen</source>
-        <translation>%1 已冻结</translation>
-    </message>
-    <message>
-        <source>%1 thawed</source>
-        <translation>%1 已解冻</translation>
-    </message>
-    <message>
-        <source>%1 slow</source>
-        <translation>%1 变慢</translation>
-    </message>
-    <message>
-        <source>cleared</source>
-        <translation>已恢复</translation>
-    </message>
-    <message>
-        <source>disk fault: %1</source>
-        <translation>%1 磁盘故障</translation>
-    </message>
-    <message>
-        <source>clock skew: %1</source>
-        <translation>%1 时钟偏差</translation>
-    </message>
-    <message>
-        <source>messages held</source>
-        <translation>消息被拦截</translation>
-    </message>
-    <message>
-        <source>released</source>
-        <translation>已放行</translation>
-    </message>
-    <message>
-        <source>slow link</source>
-        <translation>链路变慢</translation>
-    </message>
-    <message>
-        <source>connection reset</source>
-        <translation>连接重置</translation>
-    </message>
-    <message>
-        <source>%1: connection reset</source>
-        <comment>a client</comment>
-        <translation>%1：连接重置</translation>
-    </message>
-    <message>
-        <source>%1 isolated</source>
-        <comment>a client</comment>
-        <translation>%1 被隔离</translation>
-    </message>
-    <message>
-        <source>%1 delayed</source>
-        <comment>a client</comment>
-        <translation>%1 延迟</translation>
-    </message>
-    <message>
-        <source>%1 recovered</source>
-        <comment>a client</comment>
-        <translation>%1 已恢复</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n session(s) expired</source>
-        <translation>
-            <numerusform>%n 个会话过期</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1: session expired</source>
-        <comment>a client</comment>
-        <translation>%1：会话过期</translation>
-    </message>
-    <message>
-        <source>no quorum</source>
-        <translation>未形成多数派</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n refused</source>
-        <translation>
-            <numerusform>%n 次被拒绝</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>refused</source>
-        <translation>被拒绝</translation>
-    </message>
-    <message>
-        <source>no response</source>
-        <translation>无响应</translation>
-    </message>
-    <message>
-        <source>ballot %1</source>
-        <translation>提案编号 %1</translation>
-    </message>
-    <message>
-        <source>no ballot yet</source>
-        <translation>尚无提案</translation>
-    </message>
-    <message>
-        <source>leaderless</source>
-        <translation>无需 Leader</translation>
-    </message>
-    <message>
-        <source>node %1 leads, epoch %2</source>
-        <translation>Leader 为节点 %1，epoch %2</translation>
-    </message>
-    <message>
-        <source>no leader</source>
-        <translation>无 Leader</translation>
     </message>
 </context>
 <context>
@@ -985,6 +789,118 @@
     </message>
 </context>
 <context>
+    <name>CaptionController</name>
+    <message>
+        <source>&amp;Back to previous caption</source>
+        <translation>上一条解说(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>后退</translation>
+    </message>
+    <message>
+        <source>&amp;Forward to next caption</source>
+        <translation>下一条解说(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Forward</source>
+        <translation>前进</translation>
+    </message>
+    <message>
+        <source>&amp;Why? Go to cause</source>
+        <translation>为什么？转到起因(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Why?</source>
+        <translation>为什么？</translation>
+    </message>
+    <message>
+        <source>&amp;Go to live</source>
+        <translation>回到当前(&amp;G)</translation>
+    </message>
+    <message>
+        <source>Go to live</source>
+        <translation>回到当前</translation>
+    </message>
+    <message>
+        <source>Go to the previous caption (Alt+Left)</source>
+        <translation>转到上一条解说（Alt+Left）</translation>
+    </message>
+    <message>
+        <source>Return to the live view and follow new events (Ctrl+End)</source>
+        <translation>回到当前状态并持续显示最新事件（Ctrl+End）</translation>
+    </message>
+    <message>
+        <source>Go to the event that caused this one (Ctrl+Left)</source>
+        <translation>转到此事件的起因（Ctrl+Left）</translation>
+    </message>
+    <message>
+        <source>No earlier event caused this one.</source>
+        <translation>此事件并非由之前的事件引发。</translation>
+    </message>
+    <message>
+        <source>Run until the next caption, then pause (Alt+Right)</source>
+        <translation>运行到下一条解说后暂停（Alt+Right）</translation>
+    </message>
+    <message>
+        <source>Go to the next caption, or go live after the last caption (Alt+Right)</source>
+        <translation>转到下一条解说；若已是最后一条，则回到当前状态（Alt+Right）</translation>
+    </message>
+    <message>
+        <source>The ensemble has stopped.</source>
+        <translation>集群已停止。</translation>
+    </message>
+    <message>
+        <source>“%1”</source>
+        <translation>“%1”</translation>
+    </message>
+    <message>
+        <source>Nothing has happened yet.</source>
+        <translation>尚无事件发生。</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <comment>a title before its sentence</comment>
+        <translation>%1。</translation>
+    </message>
+    <message>
+        <source>Safety violated: %1</source>
+        <translation>违反安全性：%1</translation>
+    </message>
+    <message>
+        <source>Invariant violated: %1</source>
+        <translation>违反不变式：%1</translation>
+    </message>
+    <message>
+        <source>Your command.</source>
+        <translation>你执行的命令。</translation>
+    </message>
+    <message>
+        <source>Scenario command.</source>
+        <translation>场景执行的命令。</translation>
+    </message>
+    <message>
+        <source>External client request.</source>
+        <translation>外部客户端的请求。</translation>
+    </message>
+    <message>
+        <source>Fuzzer command.</source>
+        <translation>模糊测试执行的命令。</translation>
+    </message>
+    <message>
+        <source>No event in the ensemble caused this command.</source>
+        <translation>此命令并非由集群内的事件引发。</translation>
+    </message>
+    <message>
+        <source>Command: %1</source>
+        <translation>命令：%1</translation>
+    </message>
+    <message>
+        <source>%1 sent this request.</source>
+        <translation>%1 发送了该请求。</translation>
+    </message>
+</context>
+<context>
     <name>CaptionFormatter</name>
     <message>
         <source>Node %1 restarted</source>
@@ -992,7 +908,7 @@
     </message>
     <message>
         <source>It loads its data from disk and reconciles with the other nodes.</source>
-        <translation>该节点从磁盘加载数据，并与其他节点比对、同步。</translation>
+        <translation>该节点从磁盘加载数据，并与其他节点同步。</translation>
     </message>
     <message>
         <source>It must sync with a leader before it accepts writes.</source>
@@ -1108,7 +1024,7 @@
     </message>
     <message>
         <source>Delays can cause timeouts, but never break agreement or ordering.</source>
-        <translation>延迟可能导致超时，但不会破坏一致性（Agreement）和顺序。</translation>
+        <translation>延迟可能导致超时，但不会破坏共识，也不会打乱消息顺序。</translation>
     </message>
     <message>
         <source>Node %1&apos;s timers are paused</source>
@@ -1120,11 +1036,11 @@
     </message>
     <message>
         <source>Meanwhile, it does not retransmit or run anti-entropy.</source>
-        <translation>在此期间，该节点不会重传消息，也不会执行反熵。</translation>
+        <translation>在此期间，该节点不会重传消息，也不会执行反熵同步。</translation>
     </message>
     <message>
         <source>Safety does not depend on timers, but elections and session expiry may stall.</source>
-        <translation>安全性不依赖定时器，但选举和会话过期可能停滞。</translation>
+        <translation>安全性不依赖定时器，但选举和会话超时检测可能停滞。</translation>
     </message>
     <message>
         <source>Node %1 is slow</source>
@@ -1160,7 +1076,7 @@
     </message>
     <message>
         <source>This delays its clients and any request that needs its response.</source>
-        <translation>该节点的客户端请求，以及需要该节点响应的请求，都会变慢。</translation>
+        <translation>连接到该节点的客户端会变慢，需要该节点参与的请求也会变慢。</translation>
     </message>
     <message>
         <source>It is the leader, so every write is delayed.</source>
@@ -1168,7 +1084,7 @@
     </message>
     <message>
         <source>Every quorum includes a slow node, so every decision is delayed.</source>
-        <translation>任意多数派都包含慢节点，因此每次决议都会变慢。</translation>
+        <translation>任意多数派都包含慢节点，因此每次达成共识都会变慢。</translation>
     </message>
     <message>
         <source>Its clients are delayed, but commits are not.</source>
@@ -1232,7 +1148,7 @@
     </message>
     <message>
         <source>Every quorum includes a slow disk, so every decision is delayed.</source>
-        <translation>任意多数派都包含慢磁盘，因此每次决议都会变慢。</translation>
+        <translation>任意多数派都包含磁盘较慢的节点，因此每次达成共识都会变慢。</translation>
     </message>
     <message>
         <source>A node exits when it hits a disk error.</source>
@@ -1240,7 +1156,7 @@
     </message>
     <message>
         <source>It never acknowledges data that is not durable.</source>
-        <translation>节点不会确认尚未持久化的数据。</translation>
+        <translation>数据持久化之前，节点绝不会发送确认。</translation>
     </message>
     <message>
         <source>It ACKs only after a disk sync.</source>
@@ -1272,7 +1188,7 @@
     </message>
     <message>
         <source>Node %1&apos;s disk is stalled</source>
-        <translation>节点 %1 的磁盘已挂起</translation>
+        <translation>节点 %1 的磁盘 I/O 已挂起</translation>
     </message>
     <message>
         <source>Node %1 is out of file handles</source>
@@ -1280,7 +1196,7 @@
     </message>
     <message>
         <source>Node %1&apos;s disk has partial writes</source>
-        <translation>节点 %1 的磁盘出现部分写入</translation>
+        <translation>节点 %1 的磁盘写入不完整</translation>
     </message>
     <message>
         <source>Each write() stores only half of the data.</source>
@@ -1334,7 +1250,7 @@
     </message>
     <message>
         <source>Nodes %1 are partitioned from %2</source>
-        <translation>节点 %1 与节点 %2 之间出现网络分区</translation>
+        <translation>节点 %1 与节点 %2 之间发生网络分区</translation>
     </message>
     <message>
         <source>No messages can cross the partition.</source>
@@ -1380,7 +1296,7 @@
     </message>
     <message>
         <source>This is within the fault model. Servers retransmit and run anti-entropy.</source>
-        <translation>这属于故障模型的范围：服务器会重传消息并执行反熵。</translation>
+        <translation>此故障在故障模型范围内：服务器会重传消息并执行反熵同步。</translation>
     </message>
     <message>
         <source>Votes are resent until a leader is elected, so this can only delay the election.</source>
@@ -1534,7 +1450,7 @@
     </message>
     <message>
         <source>Two leaders can now commit conflicting writes, which violates an invariant.</source>
-        <translation>两个 Leader 可能提交相互冲突的写入，这违反了不变式。</translation>
+        <translation>此时两个 Leader 可能提交相互冲突的写入，违反不变式。</translation>
     </message>
     <message>
         <source>Node %1 leads epoch %2</source>
@@ -1613,7 +1529,7 @@
     </message>
     <message>
         <source>Its last write is not in the leader&apos;s recent log, so its state is replaced.</source>
-        <translation>该节点的最后一次写入不在 Leader 的近期日志中，因此需要整体替换该节点的状态。</translation>
+        <translation>该节点的最后一条事务不在 Leader 的近期日志中，因此需要用快照覆盖本地状态。</translation>
     </message>
     <message>
         <source>Node %1 observes node %2</source>
@@ -1665,7 +1581,7 @@
     </message>
     <message>
         <source>It proposes %1 but can reach only %2.</source>
-        <translation>该节点发起提案 %1，但只能访问 %2。</translation>
+        <translation>该节点发起提案 %1，但只能与 %2通信。</translation>
     </message>
     <message>
         <source>The client gets no response, but the write may still be committed later.</source>
@@ -1735,7 +1651,7 @@
     </message>
     <message>
         <source>Every future leader will have the write unless these disks lose data.</source>
-        <translation>只要这些磁盘不丢失数据，后续的每个 Leader 都会拥有该写入。</translation>
+        <translation>只要这些磁盘不丢失数据，此后每任 Leader 的日志都会包含该写入。</translation>
     </message>
     <message>
         <source>Reads are served locally by one node, so they can be stale.</source>
@@ -1775,7 +1691,7 @@
     </message>
     <message>
         <source>Node %1 could reach only %2.</source>
-        <translation>节点 %1 当时只能访问 %2。</translation>
+        <translation>节点 %1 当时只能与 %2通信。</translation>
     </message>
     <message>
         <source>Node %1 had no leader.</source>
@@ -1853,7 +1769,7 @@
     </message>
     <message>
         <source>A command forced the session to expire.</source>
-        <translation>会话因执行命令而强制过期，并非超时。</translation>
+        <translation>会话已被命令强制置为过期。</translation>
     </message>
     <message>
         <source>The client did not reconnect in time after node %1 crashed.</source>
@@ -1891,7 +1807,7 @@
     </message>
     <message>
         <source>The client may not know its session expired. Pending requests have unknown outcomes.</source>
-        <translation>客户端可能仍在运行，尚未察觉会话已过期。未完成的请求结果未知。</translation>
+        <translation>客户端可能尚未察觉会话已过期，未完成的请求结果未知。</translation>
     </message>
     <message>
         <source>%1 connected to node %2</source>
@@ -2002,7 +1918,7 @@
     <message numerus="yes">
         <source>read %1: %n write(s) behind</source>
         <translation>
-            <numerusform>读到 %1，落后 %n 次写入</numerusform>
+            <numerusform>读到 %1，落后最新数据 %n 次写入</numerusform>
         </translation>
     </message>
     <message>
@@ -2051,7 +1967,7 @@
     </message>
     <message>
         <source>acknowledged, then lost</source>
-        <translation>已确认，随后丢失</translation>
+        <translation>写入已确认，但随后丢失</translation>
     </message>
     <message>
         <source>committed; session lost</source>
@@ -2072,7 +1988,7 @@
     </message>
 </context>
 <context>
-    <name>ChallengeBox</name>
+    <name>ChallengePanel</name>
     <message>
         <source>Attempt %1</source>
         <translation>第 %1 次尝试</translation>
@@ -2131,11 +2047,11 @@
     </message>
     <message>
         <source>An acceptor lost votes stored on its disk. No protocol tolerates this fault, so this attempt does not count.</source>
-        <translation>某个接受者磁盘上的投票记录已丢失。任何协议都无法容忍这种故障，因此本次尝试无效。</translation>
+        <translation>某个接受者丢失了磁盘上的投票记录。任何协议都无法容忍这种故障，因此本次尝试无效。</translation>
     </message>
     <message>
         <source>Safety violated: two values were chosen.</source>
-        <translation>违反了安全性（safety）：选定了两个值。</translation>
+        <translation>安全性（safety）被破坏：选定了两个不同的值。</translation>
     </message>
     <message>
         <source>No new record because you used hints.</source>
@@ -2187,7 +2103,7 @@
     </message>
     <message>
         <source>This is impossible in correct Paxos. Any two quorums share an acceptor, which reports the accepted value to the later proposer. Select a different variant above. Each variant has a single bug.</source>
-        <translation>正确的 Paxos 不可能出现这种情况。任意两个多数派必有共同的接受者，该接受者会把已接受的值告知后来的提议者。请在上方选择其他变体，每个变体都有一处缺陷。</translation>
+        <translation>正确的 Paxos 不可能出现这种情况。任意两个多数派至少有一个共同的接受者，它会把已接受的值告知后来的提议者。请在上方选择其他变体，每个变体都有一处缺陷。</translation>
     </message>
     <message>
         <source>There is no known solution from here. Start over.</source>
@@ -2238,7 +2154,7 @@
     </message>
     <message>
         <source>Quorum is only %1 of %2 acceptors</source>
-        <translation>多数派只需 %1 个接受者（共 %2 个）</translation>
+        <translation>法定人数仅为 %1 个接受者（共 %2 个）</translation>
     </message>
     <message>
         <source>Correct Paxos</source>
@@ -2246,7 +2162,7 @@
     </message>
     <message>
         <source>%1 reported %3 to %2, so %2 proposes %3.</source>
-        <translation>%1 向 %2 报告了 %3，因此 %2 提议 %3。</translation>
+        <translation>%1 告知 %2 已接受 %3，因此 %2 改为提议 %3。</translation>
     </message>
     <message>
         <source>Only %1 can still be chosen.</source>
@@ -2254,11 +2170,11 @@
     </message>
     <message>
         <source>Every quorum includes %1, which will report %2.</source>
-        <translation>任何多数派都包含 %1，而该接受者会报告值 %2。</translation>
+        <translation>任何多数派都包含 %1，因此提议者必然会得知值 %2。</translation>
     </message>
     <message>
         <source>Last time, %1 reported %3 to %2, so %2 had to propose %3.</source>
-        <translation>上次 %1 向 %2 报告了 %3，因此 %2 只能提议 %3。</translation>
+        <translation>上次尝试中，%1 告知 %2 已接受 %3，因此 %2 只能提议 %3。</translation>
     </message>
     <message>
         <source>Last time, only %1 could still be chosen.</source>
@@ -2381,7 +2297,7 @@
     </message>
     <message>
         <source>Only heartbeats were sent in this time range.</source>
-        <translation>该时间段内除心跳外没有在途消息。</translation>
+        <translation>该时间段内只发送过心跳消息。</translation>
     </message>
     <message>
         <source>The run has not started.</source>
@@ -2421,7 +2337,7 @@
     </message>
     <message>
         <source>link %1→%2 held</source>
-        <translation>链路 %1→%2 被拦截</translation>
+        <translation>链路 %1→%2 消息被拦截</translation>
     </message>
     <message>
         <source>link %1→%2 delayed</source>
@@ -2550,7 +2466,7 @@
     </message>
     <message>
         <source>A read or write succeeds only if the znode&apos;s ACL permits it, and fails with NoAuth only if the ACL denies it. Password hashes are visible only with ADMIN permission.</source>
-        <translation>读写操作仅在 znode 的 ACL 允许时成功，且仅在 ACL 不允许时返回 NoAuth。密码哈希仅对拥有 ADMIN 权限的客户端可见。</translation>
+        <translation>仅当 znode 的 ACL 允许时，读写操作才会成功；仅当 ACL 拒绝时，才会返回 NoAuth。密码哈希仅对拥有 ADMIN 权限的客户端可见。</translation>
     </message>
     <message>
         <source>ACK implies durable</source>
@@ -2574,7 +2490,7 @@
     </message>
     <message>
         <source>Every replica applies all operations of a multi under one zxid, or none of them if the multi failed.</source>
-        <translation>每个副本在同一 zxid 下应用 multi 的全部操作；multi 失败时则全部不应用。</translation>
+        <translation>每个副本都以同一个 zxid 应用 multi 中的全部操作；若 multi 失败，则不应用任何操作。</translation>
     </message>
     <message>
         <source>Commit consistency</source>
@@ -2582,7 +2498,7 @@
     </message>
     <message>
         <source>A node serves clients in an epoch only after delivering that epoch&apos;s entire initial history.</source>
-        <translation>节点只有在交付某个 epoch 的完整初始历史后，才会在该 epoch 提供服务。</translation>
+        <translation>节点必须先交付某个 epoch 的全部初始历史事务，才能在这个 epoch 内对外提供服务。</translation>
     </message>
     <message>
         <source>Commit durability</source>
@@ -2598,7 +2514,7 @@
     </message>
     <message>
         <source>A read returns the state after all transactions up to the zxid in its response. A sync covers every transaction that the leader had committed when the sync was issued.</source>
-        <translation>读操作返回的是应用完截至响应中 zxid 的全部事务后的状态。sync 保证服务器追上 Leader 在 sync 发起时已提交的全部事务。</translation>
+        <translation>读操作返回的状态恰好包含响应中的 zxid 及之前的全部事务。sync 保证服务器追上 sync 发起时 Leader 已提交的全部事务。</translation>
     </message>
     <message>
         <source>Durable epochs</source>
@@ -2670,7 +2586,7 @@
     </message>
     <message>
         <source>Every write response matches a committed transaction. A write that starts after another has completed gets a higher zxid.</source>
-        <translation>每个写响应都对应一个已提交的事务。若写入在另一次写入完成后才发起，则后发起的写入 zxid 更大。</translation>
+        <translation>每个写响应都对应一个已提交的事务。若一次写入在另一次写入完成后才发起，则它的 zxid 一定更大。</translation>
     </message>
     <message>
         <source>Liveness</source>
@@ -2742,7 +2658,7 @@
     </message>
     <message>
         <source>A promise reports the highest-numbered proposal that the acceptor has accepted below the promised ballot. It never reports a proposal that was not accepted.</source>
-        <translation>接受者作出承诺时，会从编号小于本次承诺的已接受提案中，报告编号最大的一个；不会报告未接受过的提案。</translation>
+        <translation>接受者在承诺中报告的，必须是编号小于所承诺编号的已接受提案中编号最大的一个，且不得报告从未接受的提案。</translation>
     </message>
     <message>
         <source>Lost state is reported</source>
@@ -2806,7 +2722,7 @@
     </message>
     <message>
         <source>Before its first broadcast, a leader has every transaction from earlier epochs that any node has delivered or will deliver.</source>
-        <translation>之前各 epoch 的事务，只要已被或将被任一节点交付，Leader 在首次广播前就必定已持有。</translation>
+        <translation>Leader 在首次广播前，必须已持有更早 epoch 中所有已被或将被任一节点交付的事务。</translation>
     </message>
     <message>
         <source>Local primary order</source>
@@ -2854,7 +2770,7 @@
     </message>
     <message>
         <source>No node serves clients in an epoch until a quorum of voters has acknowledged that epoch&apos;s leader.</source>
-        <translation>某个 epoch 的 Leader 获得多数派投票节点确认之前，任何节点都不会在该 epoch 提供服务。</translation>
+        <translation>在 Leader 获得多数派投票节点的确认之前，任何节点都不会在这个 Leader 的 epoch 内提供服务。</translation>
     </message>
     <message>
         <source>Session lifetime</source>
@@ -2910,7 +2826,7 @@
     </message>
     <message>
         <source>An acknowledged write is durable on a write quorum. A read returns data at least as recent as what some read quorum held when the read began.</source>
-        <translation>已确认的写入必已落盘，且副本数达到写法定人数（W）。读到的数据不会旧于读取开始时某一组服务器持有的数据，该组服务器的数量达到读法定人数（R）。</translation>
+        <translation>已确认的写入必已在至少 W（写法定人数）台服务器上落盘。读到的数据不会比读取开始时某 R（读法定人数）台服务器持有的数据更旧。</translation>
     </message>
     <message>
         <source>No lost updates</source>
@@ -2918,7 +2834,7 @@
     </message>
     <message>
         <source>When concurrent writes are kept as siblings, a version is discarded only if a client reads it and then overwrites it.</source>
-        <translation>将并发写入保留为并存版本时，只有客户端先读取再覆盖某个版本，该版本才会被丢弃。</translation>
+        <translation>若并发写入以多个并存版本（sibling）的形式保留，则一个版本只有被客户端读取并覆盖后才会丢弃。</translation>
     </message>
     <message>
         <source>Last writer wins</source>
@@ -3012,7 +2928,7 @@
     </message>
     <message>
         <source>cut off from %1</source>
-        <translation>已与 %1 断开</translation>
+        <translation>与 %1 的链路已切断</translation>
     </message>
     <message>
         <source>Break connection</source>
@@ -3076,7 +2992,7 @@
     </message>
     <message>
         <source>This client needs a name before commands can refer to it. Double-click it in the Sessions list to name it.</source>
-        <translation>此客户端尚未命名，无法在命令中引用。请在会话列表中双击该客户端进行命名。</translation>
+        <translation>此客户端尚未命名，无法在命令中引用。请先在会话列表中双击并命名。</translation>
     </message>
     <message>
         <source>This client is isolated from all servers.</source>
@@ -3176,7 +3092,7 @@
     </message>
 </context>
 <context>
-    <name>CodeText</name>
+    <name>CodeSnippetBox</name>
     <message>
         <source>Copied</source>
         <translation>已复制</translation>
@@ -3194,7 +3110,7 @@
     </message>
     <message>
         <source>Every command, typed or clicked, is logged here with its response.</source>
-        <translation>通过输入或单击执行的所有命令及其响应都会记录在此处。</translation>
+        <translation>所有命令（无论手动输入还是通过界面触发）及响应都会记录在此处。</translation>
     </message>
     <message>
         <source>Show command log</source>
@@ -3207,6 +3123,10 @@
     <message>
         <source>Command</source>
         <translation>命令</translation>
+    </message>
+    <message>
+        <source>Command, such as kill leader</source>
+        <translation>输入命令，如 kill leader</translation>
     </message>
     <message>
         <source>kill, restart, freeze, thaw NODES
@@ -3229,10 +3149,6 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     <message>
         <source>Error: %1</source>
         <translation>错误：%1</translation>
-    </message>
-    <message>
-        <source>Command, such as kill leader</source>
-        <translation>输入命令，如 kill leader</translation>
     </message>
 </context>
 <context>
@@ -3283,7 +3199,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>Partitions are inevitable. You choose the trade-off.</source>
-        <translation>网络分区无法避免，能选择的只是如何取舍。</translation>
+        <translation>网络分区无法避免，如何取舍由你决定。</translation>
     </message>
     <message>
         <source>Start both systems from scratch with the same workload</source>
@@ -3322,11 +3238,11 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>Already shown in the other pane.</source>
-        <translation>已在另一侧显示。</translation>
+        <translation>已在另一个窗格中显示。</translation>
     </message>
     <message>
         <source>Show the reads and writes behind the metrics, including anomalies and lost writes</source>
-        <translation>查看这些指标所统计的读写操作，包括一致性异常和丢失的写入</translation>
+        <translation>查看指标背后的具体读写操作，包括一致性异常和丢失的写入</translation>
     </message>
     <message>
         <source>Return to the live state</source>
@@ -3412,7 +3328,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     <message>
         <source>%1 is replaying the same run</source>
         <comment>a system name</comment>
-        <translation>%1 正在重放相同的运行过程</translation>
+        <translation>正在用 %1 重放本次运行</translation>
     </message>
 </context>
 <context>
@@ -3435,7 +3351,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>Click to replay the same run on a different system.</source>
-        <translation>单击可换用其他系统重放相同的运行过程。</translation>
+        <translation>单击可换用其他系统重放本次运行。</translation>
     </message>
 </context>
 <context>
@@ -3562,7 +3478,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>Each point represents one node at one distance setting.</source>
-        <translation>每个数据点表示一个节点在某一距离下的表现。</translation>
+        <translation>每个数据点对应一个节点在某种距离设置下的测量结果。</translation>
     </message>
     <message>
         <source>To get exactly the same results, save these lines to a file and run %1.</source>
@@ -3605,7 +3521,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>CAP does not mean picking two out of three. Network partitions (P) happen. During a partition, no system can both respond to every request on every node (availability, A) and behave like a single copy of the data (consistency, C). A system may also give up some of each. &quot;Fresh reads&quot; are part of C: a system that gives up only fresh reads still keeps writes in a single order, but may return stale values.</source>
-        <translation>CAP 并不是三选二。网络分区（P）无法避免。分区期间，任何系统都无法既让每个节点响应所有请求（可用性，A），又表现得如同只有一份数据（一致性，C）。系统也可能两者各放弃一部分。“读取的实时性”是 C 的一部分：只放弃这一点的系统仍能保证写入的全局顺序，但可能读到旧数据。</translation>
+        <translation>CAP 并不是三选二。网络分区（P）无法避免。分区期间，任何系统都无法既让每个节点响应所有请求（可用性，A），又表现得如同只有一份数据（一致性，C）。系统也可能两者各放弃一部分。“读到最新数据”是 C 的一部分：只放弃这一点的系统仍能保证写入全局有序，但可能读到旧数据。</translation>
     </message>
     <message>
         <source>CAP, partition %1: %2.</source>
@@ -3739,7 +3655,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>reads lag but follow a single order</source>
-        <translation>读取有滞后，但符合同一全局顺序</translation>
+        <translation>读到的数据有滞后，但全局顺序一致</translation>
     </message>
     <message>
         <source>per session</source>
@@ -3751,7 +3667,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>no single order explains all reads</source>
-        <translation>不存在符合所有读取结果的全局顺序</translation>
+        <translation>没有一种全局顺序能解释所有读取结果</translation>
     </message>
     <message>
         <source>none</source>
@@ -3759,7 +3675,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>a client&apos;s reads went back in time</source>
-        <translation>有客户端读到的值发生回退</translation>
+        <translation>有客户端先读到新值、后读到旧值</translation>
     </message>
     <message>
         <source>Stale reads</source>
@@ -3787,7 +3703,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>the sides are exchanging writes</source>
-        <translation>两侧正在同步写入</translation>
+        <translation>分区两侧正在同步数据</translation>
     </message>
     <message>
         <source>%1 at risk</source>
@@ -3796,7 +3712,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     <message>
         <source>%1 lost, %2 at risk</source>
         <comment>numbers of writes</comment>
-        <translation>丢失 %1，风险 %2</translation>
+        <translation>丢失 %1，可能丢失 %2</translation>
     </message>
     <message>
         <source>will be lost when the partition heals</source>
@@ -3817,7 +3733,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     <message numerus="yes">
         <source>clients read siblings %n time(s), e.g. %1</source>
         <translation>
-            <numerusform>客户端 %n 次读到多个并发版本，如 %1</numerusform>
+            <numerusform>客户端读到多个并发版本 %n 次，如 %1</numerusform>
         </translation>
     </message>
     <message>
@@ -4059,7 +3975,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>%1 (CP for writes only)</source>
-        <translation>%1（仅写入是 CP）</translation>
+        <translation>%1（仅写入满足 CP）</translation>
     </message>
     <message>
         <source>(no value)</source>
@@ -4125,7 +4041,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
     </message>
     <message>
         <source>The sides are exchanging writes.</source>
-        <translation>两侧正在同步写入。</translation>
+        <translation>分区两侧正在同步数据。</translation>
     </message>
     <message>
         <source>No faults.</source>
@@ -4143,7 +4059,7 @@ is running</source>
     </message>
     <message>
         <source>ZooKeeper&apos;s protocol. A leader orders all writes and a quorum acknowledges each one, so a side without a quorum accepts no writes. This makes writes consistent (the C in CAP). ZAB is CP only for writes: reads do not go through a quorum, so ZAB as a whole is not linearizable.</source>
-        <translation>ZooKeeper 使用的协议。Leader 为所有写入排序，每次写入都需多数派确认，因此未形成多数派的一侧不接受写入。这保证了写入的一致性（CAP 中的 C）。ZAB 仅对写入而言是 CP：读取不经多数派确认，因此整体上不满足线性一致性（linearizability）。</translation>
+        <translation>ZooKeeper 使用的协议。Leader 为所有写入排序，每次写入都需多数派确认，因此无法形成多数派的一侧不接受写入。这保证了写入的一致性（CAP 中的 C）。ZAB 只有写入满足 CP：读取不经多数派确认，因此整体上不满足线性一致性（linearizability）。</translation>
     </message>
     <message>
         <source>ZAB with sync</source>
@@ -4156,7 +4072,7 @@ is running</source>
     </message>
     <message>
         <source>sync, then read (CP for writes)</source>
-        <translation>先 sync 再读（写入是 CP）</translation>
+        <translation>先 sync 再读（写入满足 CP）</translation>
     </message>
     <message>
         <source>In this variant, each client calls sync before it reads. The client&apos;s node first catches up with the leader, so reads are slower and a side without a leader cannot serve them. A stale read is possible only if an isolated leader has not yet detected the partition.</source>
@@ -4190,7 +4106,7 @@ is running</source>
     </message>
     <message>
         <source>needs a majority (CP for writes)</source>
-        <translation>需要多数派（写入是 CP）</translation>
+        <translation>需要多数派（写入满足 CP）</translation>
     </message>
     <message>
         <source>Reads are served by the client&apos;s local node and may be stale.</source>
@@ -4290,7 +4206,7 @@ is running</source>
     </message>
     <message>
         <source>The value of this key as last read by a client on this side. Writes are numbered, so a higher number means a later write.</source>
-        <translation>此侧客户端最近一次读到的值。对该键的写入按顺序编号，数字越大表示写入越晚。</translation>
+        <translation>本侧客户端最近一次读到的值。写入的值按顺序递增，数字越大表示写入越晚。</translation>
     </message>
     <message>
         <source>Right-click to inject a fault into both systems.</source>
@@ -4520,58 +4436,28 @@ is running</source>
     </message>
 </context>
 <context>
-    <name>ConnectionPanel</name>
+    <name>ConnectStringBar</name>
     <message>
-        <source>no session yet</source>
-        <translation>尚无会话</translation>
-    </message>
-    <message>
-        <source>Connect string</source>
-        <translation>连接串</translation>
-    </message>
-    <message>
-        <source>Copy the connect string</source>
-        <translation>复制连接串</translation>
-    </message>
-    <message>
-        <source>Client library</source>
-        <translation>客户端库</translation>
-    </message>
-    <message>
-        <source>Connection snippet</source>
-        <translation>连接示例代码</translation>
-    </message>
-    <message>
-        <source>Copy the snippet</source>
-        <translation>复制示例代码</translation>
-    </message>
-    <message>
-        <source>No external clients are connected. Run the zkCli.sh or C client command in a terminal, or paste a library snippet into your code.</source>
-        <translation>尚无外部客户端连接。可在终端中运行 zkCli.sh 或 C 客户端命令，也可将客户端库的示例代码粘贴到程序中。</translation>
-    </message>
-    <message>
-        <source>Connected clients</source>
-        <translation>已连接的客户端</translation>
-    </message>
-    <message>
-        <source>Client</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>Session</source>
-        <translation>会话</translation>
+        <source>Connect your program to</source>
+        <translation>程序连接地址</translation>
     </message>
     <message>
         <source>not listening yet</source>
         <translation>尚未监听端口</translation>
     </message>
     <message>
-        <source>unknown</source>
-        <translation>未知</translation>
+        <source>Copy the connect string</source>
+        <translation>复制连接串</translation>
+    </message>
+    <message>
+        <source>No programs connected</source>
+        <translation>没有已连接的程序</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n program(s) connected</source>
+        <translation>
+            <numerusform>已连接 %n 个程序</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -4728,7 +4614,7 @@ is running</source>
     </message>
     <message>
         <source>Display format, remembered for each znode</source>
-        <translation>显示格式（每个 znode 分别记住此设置）</translation>
+        <translation>显示格式（按 znode 分别保存）</translation>
     </message>
     <message>
         <source>Text</source>
@@ -4995,6 +4881,65 @@ Select one of the last two items in the Partition menu.</source>
     </message>
 </context>
 <context>
+    <name>DuplicateOrMoveDialog</name>
+    <message>
+        <source>Move %1</source>
+        <translation>移动 %1</translation>
+    </message>
+    <message>
+        <source>Duplicate %1</source>
+        <translation>复制 %1</translation>
+    </message>
+    <message>
+        <source>&amp;Move</source>
+        <translation>移动(&amp;M)</translation>
+    </message>
+    <message>
+        <source>&amp;Duplicate</source>
+        <translation>复制(&amp;D)</translation>
+    </message>
+    <message>
+        <source>New &amp;path</source>
+        <translation>新路径(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Invalid path: %1.</source>
+        <translation>路径无效：%1。</translation>
+    </message>
+    <message>
+        <source>This znode already exists.</source>
+        <translation>该 znode 已存在。</translation>
+    </message>
+    <message>
+        <source>The new path cannot be inside the source subtree.</source>
+        <translation>新路径不能位于源子树内。</translation>
+    </message>
+    <message>
+        <source>The parent znode does not exist.</source>
+        <translation>父节点不存在。</translation>
+    </message>
+    <message>
+        <source>Scanning znodes…</source>
+        <translation>正在扫描 znode…</translation>
+    </message>
+    <message>
+        <source>An atomic move supports at most 250 persistent znodes with the open ACL. Duplicate this subtree and delete the original instead.</source>
+        <translation>原子移动最多支持 250 个使用开放 ACL 的持久节点。请改为复制该子树，再删除原来的子树。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n znode(s) will be moved atomically in one transaction, with new zxids and versions.</source>
+        <translation>
+            <numerusform>将在同一个事务中以原子方式移动 %n 个 znode，并重新生成 zxid 和版本号。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n znode(s) will be created. Ephemeral znodes become persistent.</source>
+        <translation>
+            <numerusform>将创建 %n 个 znode，其中的临时节点会变为持久节点。</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>EditorNotice</name>
     <message>
         <source>Merge…</source>
@@ -5093,7 +5038,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>W&amp;ithhold the best candidate&apos;s votes</source>
-        <translation>拦截最优候选者的选票(&amp;I)</translation>
+        <translation>拦截最佳候选节点的选票(&amp;I)</translation>
     </message>
     <message>
         <source>F&amp;reeze leader</source>
@@ -5117,7 +5062,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>The servers in %1 will stop and their clients will be disconnected. The data will be kept.</source>
-        <translation>%1 中的服务器将停止，其客户端将断开连接。数据会保留。</translation>
+        <translation>%1 中的服务器将停止运行，客户端连接将断开，数据会保留。</translation>
     </message>
     <message>
         <source>Pause or resume (also Space)</source>
@@ -5157,7 +5102,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Hold the best candidate&apos;s votes until another node wins</source>
-        <translation>拦截最优候选者的选票，直到其他节点当选</translation>
+        <translation>拦截最佳候选节点的选票，直到其他节点当选</translation>
     </message>
     <message>
         <source>Disarm the fault trigger</source>
@@ -5317,7 +5262,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>First se&amp;quence number under /</source>
-        <translation>/ 下的起始序号(&amp;Q)</translation>
+        <translation>根节点（/）下的起始序号(&amp;Q)</translation>
     </message>
     <message>
         <source>Use a value near 2147483647 to make sequence numbers overflow and become negative. Scenario option: firstSequence=</source>
@@ -5329,7 +5274,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>How long an election waits for a better vote after reaching a quorum. Scenario option: finalizeWait=</source>
-        <translation>选举获得多数派选票后，继续等待更优选票的时间。场景选项：finalizeWait=</translation>
+        <translation>选举中获得多数派选票后，继续等待更优选票的时间。场景选项：finalizeWait=</translation>
     </message>
     <message>
         <source>Voter wei&amp;ghts</source>
@@ -5345,7 +5290,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>A hierarchical quorum needs more than half of the weight in a majority of the groups. Scenario option: groups=</source>
-        <translation>分层多数派要求在过半数的组中分别获得过半的权重。场景选项：groups=</translation>
+        <translation>分层多数派要求在超过半数的分组中，各获得超过一半的权重。场景选项：groups=</translation>
     </message>
     <message>
         <source>ZAB</source>
@@ -5374,12 +5319,23 @@ Select one of the last two items in the Partition menu.</source>
     <message numerus="yes">
         <source>%1: not enough ports below 65536 for %n node(s).</source>
         <translation>
-            <numerusform>%1：65536 以下的端口不够 %n 个节点使用。</numerusform>
+            <numerusform>%1：端口号须小于 65536，剩余端口不足以分配给 %n 个节点。</numerusform>
         </translation>
     </message>
     <message>
         <source>Weights and groups: %1.</source>
         <translation>权重与分组：%1。</translation>
+    </message>
+</context>
+<context>
+    <name>EnsembleFormResult</name>
+    <message>
+        <source>%1: enter a whole number from %2 to %3.</source>
+        <translation>%1：请输入 %2 到 %3 之间的整数。</translation>
+    </message>
+    <message>
+        <source>%1: enter a duration from %2 to %3, such as 10ms or 2s.</source>
+        <translation>%1：请输入 %2 到 %3 之间的时长，如 10ms 或 2s。</translation>
     </message>
 </context>
 <context>
@@ -5397,19 +5353,6 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>Node %1</source>
         <translation>节点 %1</translation>
-    </message>
-</context>
-<context>
-    <name>EntryModel</name>
-    <message>
-        <source>demo</source>
-        <translation>演示</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n step(s)</source>
-        <translation>
-            <numerusform>%n 步</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -5473,6 +5416,61 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>Explore</source>
         <translation>探索</translation>
+    </message>
+</context>
+<context>
+    <name>ExternalClientPanel</name>
+    <message>
+        <source>no session yet</source>
+        <translation>尚无会话</translation>
+    </message>
+    <message>
+        <source>Connect string</source>
+        <translation>连接串</translation>
+    </message>
+    <message>
+        <source>Copy the connect string</source>
+        <translation>复制连接串</translation>
+    </message>
+    <message>
+        <source>Client library</source>
+        <translation>客户端库</translation>
+    </message>
+    <message>
+        <source>Connection snippet</source>
+        <translation>连接示例代码</translation>
+    </message>
+    <message>
+        <source>Copy the snippet</source>
+        <translation>复制示例代码</translation>
+    </message>
+    <message>
+        <source>No external clients are connected. Run the zkCli.sh or C client command in a terminal, or paste a library snippet into your code.</source>
+        <translation>尚无外部客户端连接。可在终端中运行 zkCli.sh 或 C 客户端命令，也可将客户端库的示例代码粘贴到程序中。</translation>
+    </message>
+    <message>
+        <source>Connected clients</source>
+        <translation>已连接的客户端</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Session</source>
+        <translation>会话</translation>
+    </message>
+    <message>
+        <source>not listening yet</source>
+        <translation>尚未监听端口</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
     </message>
 </context>
 <context>
@@ -5571,7 +5569,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>slow down a node</source>
-        <translation>减慢节点的处理速度</translation>
+        <translation>降低节点的处理速度</translation>
     </message>
     <message>
         <source>Distribution</source>
@@ -5611,7 +5609,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>complete the held sync</source>
-        <translation>完成被拦截的刷盘</translation>
+        <translation>放行被拦截的刷盘操作</translation>
     </message>
     <message>
         <source>short writes</source>
@@ -5735,7 +5733,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>3s sets the clock ahead, -3s sets it back, 0ms resets it</source>
-        <translation>3s 表示调快，-3s 表示调慢，0ms 表示恢复准确</translation>
+        <translation>3s 表示调快 3 秒，-3s 表示调慢 3 秒，0ms 表示清除偏移</translation>
     </message>
     <message>
         <source>Type</source>
@@ -5774,7 +5772,7 @@ Select one of the last two items in the Partition menu.</source>
     <name>FaultTrigger</name>
     <message>
         <source>This action requires the simulator. A local cluster runs in real time.</source>
-        <translation>此操作需要使用模拟器。本地集群按真实时间运行。</translation>
+        <translation>此操作仅适用于模拟器，因为本地集群按真实时间运行。</translation>
     </message>
     <message>
         <source>There is no leader to crash.</source>
@@ -5805,7 +5803,7 @@ Select one of the last two items in the Partition menu.</source>
     <name>FindBar</name>
     <message>
         <source>&amp;Include data</source>
-        <translation>包括数据(&amp;I)</translation>
+        <translation>同时搜索数据(&amp;I)</translation>
     </message>
     <message>
         <source>Search</source>
@@ -5891,22 +5889,11 @@ Select one of the last two items in the Partition menu.</source>
     </message>
 </context>
 <context>
-    <name>FormResult</name>
-    <message>
-        <source>%1: enter a whole number from %2 to %3.</source>
-        <translation>%1：请输入 %2 到 %3 之间的整数。</translation>
-    </message>
-    <message>
-        <source>%1: enter a duration from %2 to %3, such as 10ms or 2s.</source>
-        <translation>%1：请输入 %2 到 %3 之间的时长，如 10ms 或 2s。</translation>
-    </message>
-</context>
-<context>
     <name>FutureChoice</name>
     <message numerus="yes">
         <source>This scenario has %n branches with the same beginning. Which one do you want to play?</source>
         <translation>
-            <numerusform>此场景有 %n 个开头相同的分支。要播放哪一个？</numerusform>
+            <numerusform>此场景有 %n 个分支，开头部分相同。要播放哪个分支？</numerusform>
         </translation>
     </message>
 </context>
@@ -5923,101 +5910,6 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>write</source>
         <translation>写入</translation>
-    </message>
-</context>
-<context>
-    <name>GridText</name>
-    <message>
-        <source>logged</source>
-        <translation>已写入日志</translation>
-    </message>
-    <message>
-        <source>durable</source>
-        <translation>已落盘</translation>
-    </message>
-    <message>
-        <source>acked</source>
-        <translation>已确认</translation>
-    </message>
-    <message>
-        <source>committed</source>
-        <translation>已提交</translation>
-    </message>
-    <message>
-        <source>applied</source>
-        <translation>已应用</translation>
-    </message>
-    <message>
-        <source>removed</source>
-        <translation>已移除</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>at %1</source>
-        <translation>于 %1</translation>
-    </message>
-    <message>
-        <source>+%1 ms</source>
-        <translation>+%1 ms</translation>
-    </message>
-    <message>
-        <source>truncated (not in the leader&apos;s history)</source>
-        <translation>已截断（不在 Leader 的历史中）</translation>
-    </message>
-    <message>
-        <source>discarded when a snapshot was installed</source>
-        <translation>安装快照时被丢弃</translation>
-    </message>
-    <message>
-        <source>lost in a disk failure</source>
-        <translation>因磁盘故障丢失</translation>
-    </message>
-    <message>
-        <source>lost in a crash before it was synced</source>
-        <translation>落盘前因崩溃丢失</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>appended to the log</source>
-        <translation>写入日志</translation>
-    </message>
-    <message>
-        <source>persisted in a snapshot</source>
-        <translation>随快照落盘</translation>
-    </message>
-    <message>
-        <source>synced to disk</source>
-        <translation>落盘</translation>
-    </message>
-    <message>
-        <source>ACK received by the leader</source>
-        <translation>Leader 收到 ACK</translation>
-    </message>
-    <message>
-        <source>committed by the leader</source>
-        <translation>已由 Leader 提交</translation>
-    </message>
-    <message>
-        <source>applied to the data tree</source>
-        <translation>应用到数据树</translation>
-    </message>
-    <message>
-        <source>A client opened a session. This is logged as a transaction but does not change any znode.</source>
-        <translation>客户端创建了会话。该操作会作为事务写入日志，但不修改任何 znode。</translation>
-    </message>
-    <message>
-        <source>On node %1:</source>
-        <translation>在节点 %1 上：</translation>
-    </message>
-    <message>
-        <source>Node %1 does not have this transaction.</source>
-        <translation>节点 %1 上没有该事务。</translation>
     </message>
 </context>
 <context>
@@ -6064,7 +5956,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>each watches its predecessor</source>
-        <translation>各自监听前一个 znode</translation>
+        <translation>只监听前一个 znode</translation>
     </message>
     <message>
         <source>all watch the leader, then retry</source>
@@ -6202,7 +6094,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>G&amp;o to write</source>
-        <translation>定位写入(&amp;O)</translation>
+        <translation>跳转到此次写入(&amp;O)</translation>
     </message>
     <message>
         <source>you</source>
@@ -6259,7 +6151,7 @@ Select one of the last two items in the Partition menu.</source>
     <message>
         <source>%1 may be unaware of loss</source>
         <comment>the argument is a client that has lost the lock</comment>
-        <translation>%1 可能不知锁已丢失</translation>
+        <translation>%1 可能尚未察觉锁已丢失</translation>
     </message>
 </context>
 <context>
@@ -6321,7 +6213,7 @@ Select one of the last two items in the Partition menu.</source>
     <name>Inbox</name>
     <message>
         <source>Outside the fault model: a connection never drops or duplicates individual messages. To do so anyway, select &quot;Allow drops and duplicates&quot;.</source>
-        <translation>超出故障模型：连接中的单条消息不会丢失或重复。如仍要执行，请先勾选“允许丢弃和重复消息”。</translation>
+        <translation>超出故障模型：同一连接上不会出现单条消息丢失或重复。如仍要执行，请先勾选“允许丢弃和重复消息”。</translation>
     </message>
     <message>
         <source>Only messages can be dropped or duplicated.</source>
@@ -6353,7 +6245,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>The message is already blocked.</source>
-        <translation>该消息已被阻塞。</translation>
+        <translation>此消息已处于阻塞状态。</translation>
     </message>
     <message>
         <source>This message is not held. It is queued behind another message.</source>
@@ -6377,11 +6269,11 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>%1, vote unreadable</source>
-        <translation>%1，无法读取投票记录</translation>
+        <translation>%1，无法读取已接受的值</translation>
     </message>
     <message>
         <source>%1 for a new ballot</source>
-        <translation>%1，请求以新的提案编号重试</translation>
+        <translation>%1（请求发起新一轮提案）</translation>
     </message>
     <message>
         <source>%1 %4: accepted %2 in %3</source>
@@ -6459,7 +6351,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Node %3: %1, %2</source>
-        <extracomment>%1: &quot;3 messages&quot;, %2: &quot;2 timers&quot;, %3: a number</extracomment>
+        <extracomment>%1 is a count such as &quot;3 messages&quot;, %2 is a count such as &quot;2 timers&quot;, and %3 is the node ID</extracomment>
         <translation>节点 %3：%1，%2</translation>
     </message>
     <message numerus="yes">
@@ -6532,7 +6424,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Select the violating record in the Events panel</source>
-        <translation>在事件面板中选中违反该不变式的记录</translation>
+        <translation>在事件面板中选中导致不变式被违反的记录</translation>
     </message>
     <message>
         <source>%1 %2</source>
@@ -6563,7 +6455,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>%1 not tested yet</source>
-        <translation>%1 项尚未检验</translation>
+        <translation>%1 项尚未检查</translation>
     </message>
     <message>
         <source>Entire run: %1</source>
@@ -6572,7 +6464,7 @@ Select one of the last two items in the Partition menu.</source>
     <message numerus="yes">
         <source>%n not tested yet</source>
         <translation>
-            <numerusform>%n 项尚未检验</numerusform>
+            <numerusform>%n 项尚未检查</numerusform>
         </translation>
     </message>
 </context>
@@ -6688,7 +6580,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>The simulation keeps running, so feel free to experiment. Right-click a node to inject a fault, or open the Explore tab for more tools.</source>
-        <translation>模拟仍在运行，可以自由实验。右键单击节点可注入故障，“探索”页中还有更多工具。</translation>
+        <translation>模拟仍在运行，可以随意尝试。右键单击节点可注入故障，“探索”页中还有更多工具。</translation>
     </message>
     <message>
         <source>Finish</source>
@@ -6734,7 +6626,7 @@ Select one of the last two items in the Partition menu.</source>
     <name>LiveCommandSink</name>
     <message>
         <source>You cannot make changes while viewing history. Return to the live view (Ctrl+End) first.</source>
-        <translation>查看历史时无法进行更改。请先单击“回到当前”（Ctrl+End）。</translation>
+        <translation>查看历史记录时无法执行操作。请先单击“回到当前”（Ctrl+End）。</translation>
     </message>
     <message>
         <source>Not available while viewing history.</source>
@@ -6784,7 +6676,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>A background daemon runs the servers. Open the folder again to reattach.</source>
-        <translation>服务器由后台守护进程运行。再次打开此文件夹即可重新连接。</translation>
+        <translation>服务器由后台守护进程托管。再次打开此文件夹即可重新连接。</translation>
     </message>
     <message>
         <source>&amp;Browse...</source>
@@ -6840,7 +6732,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Port %1 is in use, and there are not enough free ports above it.</source>
-        <translation>端口 %1 已被占用，大于该端口号的空闲端口也不足。</translation>
+        <translation>端口 %1 已被占用，后续的空闲端口也不足。</translation>
     </message>
     <message>
         <source>Port %1 is in use. Ports %2 to %3 are free.</source>
@@ -6921,7 +6813,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>kazoo and Curator locks are not mutually exclusive: each ignores the other&apos;s znodes</source>
-        <translation>kazoo 与 Curator 的锁互不排斥：双方都会忽略对方创建的 znode</translation>
+        <translation>kazoo 与 Curator 的锁之间不互斥：双方都会忽略对方创建的 znode</translation>
     </message>
     <message>
         <source>next</source>
@@ -7044,11 +6936,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>This client was never notified that it had lost the lock.</source>
-        <translation>该客户端从未得知自己已失去锁。</translation>
+        <translation>客户端从未收到锁已失效的通知。</translation>
     </message>
     <message>
         <source>This client overwrote the new holder&apos;s data.</source>
-        <translation>该客户端覆盖了新持有者写入的数据。</translation>
+        <translation>此客户端覆盖了新持有者写入的数据。</translation>
     </message>
     <message>
         <source>The new holder had not written yet, so the stale token went undetected.</source>
@@ -7104,7 +6996,7 @@ token (czxid) %4</source>
     <message>
         <source>%1 holds lock %2. The lock&apos;s znode contains %3.</source>
         <comment>client, lock path, description of the data</comment>
-        <translation>%1 持有锁 %2，锁的 znode 包含%3。</translation>
+        <translation>%1 持有锁 %2，锁节点的数据为%3。</translation>
     </message>
     <message>
         <source>%1 lost the lock earlier. %2</source>
@@ -7136,6 +7028,101 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>LogGridText</name>
+    <message>
+        <source>logged</source>
+        <translation>已写入日志</translation>
+    </message>
+    <message>
+        <source>durable</source>
+        <translation>已落盘</translation>
+    </message>
+    <message>
+        <source>acked</source>
+        <translation>已确认</translation>
+    </message>
+    <message>
+        <source>committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>applied</source>
+        <translation>已应用</translation>
+    </message>
+    <message>
+        <source>removed</source>
+        <translation>已移除</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>at %1</source>
+        <translation>于 %1</translation>
+    </message>
+    <message>
+        <source>+%1 ms</source>
+        <translation>+%1 ms</translation>
+    </message>
+    <message>
+        <source>truncated (not in the leader&apos;s history)</source>
+        <translation>已截断（不在 Leader 的历史中）</translation>
+    </message>
+    <message>
+        <source>discarded when a snapshot was installed</source>
+        <translation>安装快照时被丢弃</translation>
+    </message>
+    <message>
+        <source>lost in a disk failure</source>
+        <translation>因磁盘故障丢失</translation>
+    </message>
+    <message>
+        <source>lost in a crash before it was synced</source>
+        <translation>落盘前因崩溃丢失</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>appended to the log</source>
+        <translation>写入日志</translation>
+    </message>
+    <message>
+        <source>persisted in a snapshot</source>
+        <translation>随快照落盘</translation>
+    </message>
+    <message>
+        <source>synced to disk</source>
+        <translation>落盘</translation>
+    </message>
+    <message>
+        <source>ACK received by the leader</source>
+        <translation>Leader 收到 ACK</translation>
+    </message>
+    <message>
+        <source>committed by the leader</source>
+        <translation>已由 Leader 提交</translation>
+    </message>
+    <message>
+        <source>applied to the data tree</source>
+        <translation>应用到数据树</translation>
+    </message>
+    <message>
+        <source>A client opened a session. This is logged as a transaction but does not change any znode.</source>
+        <translation>客户端创建了会话。该操作会作为事务写入日志，但不修改任何 znode。</translation>
+    </message>
+    <message>
+        <source>On node %1:</source>
+        <translation>在节点 %1 上：</translation>
+    </message>
+    <message>
+        <source>Node %1 does not have this transaction.</source>
+        <translation>节点 %1 上没有该事务。</translation>
+    </message>
+</context>
+<context>
     <name>LossText</name>
     <message>
         <source>%1 s</source>
@@ -7155,11 +7142,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>It may have kept working until %1.</source>
-        <translation>该客户端可能持续工作到 %1。</translation>
+        <translation>该客户端可能直到 %1才停止工作。</translation>
     </message>
     <message>
         <source>It was notified at %1 and must stop on its own.</source>
-        <translation>该客户端于 %1收到通知，须自行停止工作。</translation>
+        <translation>该客户端于 %1收到会话过期通知，必须自行停止工作。</translation>
     </message>
     <message>
         <source>It reconnected with a new session at %1.</source>
@@ -7180,7 +7167,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 It may have kept working for %2 after %3 acquired the lock.</source>
-        <translation>%1在 %3 获得锁之后，该客户端可能又工作了 %2。</translation>
+        <translation>%1%3 获得锁之后，原持有者可能仍继续工作了 %2。</translation>
     </message>
 </context>
 <context>
@@ -7213,7 +7200,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>The scenario has ended. You are in control now.</source>
-        <translation>场景已结束，现在由你操作。</translation>
+        <translation>场景已播放完毕，现在可以自由操作。</translation>
     </message>
     <message>
         <source>There is no move to undo.</source>
@@ -7296,7 +7283,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Theirs (version %1)</source>
-        <translation>对方的版本（版本 %1）</translation>
+        <translation>其他客户端的版本（版本 %1）</translation>
     </message>
     <message>
         <source>Base (version %1)</source>
@@ -7330,47 +7317,12 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>MessageCards</name>
+    <name>MessageCardLayer</name>
     <message numerus="yes">
         <source>%n more in the Messages panel</source>
         <translation>
             <numerusform>另有 %n 条消息，见消息面板</numerusform>
         </translation>
-    </message>
-</context>
-<context>
-    <name>MessageList</name>
-    <message>
-        <source>Fire</source>
-        <translation>触发</translation>
-    </message>
-    <message>
-        <source>Deliver</source>
-        <translation>投递</translation>
-    </message>
-    <message>
-        <source>Pending messages and timers</source>
-        <translation>待处理的消息和定时器</translation>
-    </message>
-    <message>
-        <source>Drop</source>
-        <translation>丢弃</translation>
-    </message>
-    <message>
-        <source>Duplicate</source>
-        <translation>重复</translation>
-    </message>
-    <message>
-        <source>Drop the message so that it never arrives.</source>
-        <translation>丢弃该消息，接收方将不会收到。</translation>
-    </message>
-    <message>
-        <source>Fire the timer now.</source>
-        <translation>立即触发该定时器。</translation>
-    </message>
-    <message>
-        <source>Deliver only this message now.</source>
-        <translation>立即投递该消息，其他消息继续等待。</translation>
     </message>
 </context>
 <context>
@@ -7421,118 +7373,6 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>Narrator</name>
-    <message>
-        <source>&amp;Back to previous caption</source>
-        <translation>上一条解说(&amp;B)</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>后退</translation>
-    </message>
-    <message>
-        <source>&amp;Forward to next caption</source>
-        <translation>下一条解说(&amp;F)</translation>
-    </message>
-    <message>
-        <source>Forward</source>
-        <translation>前进</translation>
-    </message>
-    <message>
-        <source>&amp;Why? Go to cause</source>
-        <translation>为什么？转到起因(&amp;W)</translation>
-    </message>
-    <message>
-        <source>Why?</source>
-        <translation>为什么？</translation>
-    </message>
-    <message>
-        <source>&amp;Go to live</source>
-        <translation>回到当前(&amp;G)</translation>
-    </message>
-    <message>
-        <source>Go to live</source>
-        <translation>回到当前</translation>
-    </message>
-    <message>
-        <source>Go to the previous caption (Alt+Left)</source>
-        <translation>转到上一条解说（Alt+Left）</translation>
-    </message>
-    <message>
-        <source>Return to the live view and follow new events (Ctrl+End)</source>
-        <translation>回到当前状态并持续显示最新事件（Ctrl+End）</translation>
-    </message>
-    <message>
-        <source>Go to the event that caused this one (Ctrl+Left)</source>
-        <translation>转到此事件的起因（Ctrl+Left）</translation>
-    </message>
-    <message>
-        <source>No earlier event caused this one.</source>
-        <translation>此事件并非由之前的事件引发。</translation>
-    </message>
-    <message>
-        <source>Run until the next caption, then pause (Alt+Right)</source>
-        <translation>运行到下一条解说后暂停（Alt+Right）</translation>
-    </message>
-    <message>
-        <source>Go to the next caption, or go live after the last caption (Alt+Right)</source>
-        <translation>转到下一条解说；若已是最后一条，则回到当前状态（Alt+Right）</translation>
-    </message>
-    <message>
-        <source>The ensemble has stopped.</source>
-        <translation>集群已停止。</translation>
-    </message>
-    <message>
-        <source>“%1”</source>
-        <translation>“%1”</translation>
-    </message>
-    <message>
-        <source>Nothing has happened yet.</source>
-        <translation>尚无事件发生。</translation>
-    </message>
-    <message>
-        <source>%1.</source>
-        <comment>a title before its sentence</comment>
-        <translation>%1。</translation>
-    </message>
-    <message>
-        <source>Safety violated: %1</source>
-        <translation>违反安全性：%1</translation>
-    </message>
-    <message>
-        <source>Invariant violated: %1</source>
-        <translation>违反不变式：%1</translation>
-    </message>
-    <message>
-        <source>Your command.</source>
-        <translation>你执行的命令。</translation>
-    </message>
-    <message>
-        <source>Scenario command.</source>
-        <translation>场景执行的命令。</translation>
-    </message>
-    <message>
-        <source>External client request.</source>
-        <translation>外部客户端的请求。</translation>
-    </message>
-    <message>
-        <source>Fuzzer command.</source>
-        <translation>模糊测试执行的命令。</translation>
-    </message>
-    <message>
-        <source>No event in the ensemble caused this command.</source>
-        <translation>此命令并非由集群内的事件引发。</translation>
-    </message>
-    <message>
-        <source>Command: %1</source>
-        <translation>命令：%1</translation>
-    </message>
-    <message>
-        <source>%1 sent this request.</source>
-        <translation>%1 发送了该请求。</translation>
-    </message>
-</context>
-<context>
     <name>NetworkShapes</name>
     <message>
         <source>Isolate leader</source>
@@ -7564,7 +7404,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>The two halves cannot reach each other, but a bridge node can reach both.</source>
-        <translation>两侧节点互不连通，但都能与中间的桥接节点通信。</translation>
+        <translation>两侧节点无法直接通信，但都能与桥接节点通信。</translation>
     </message>
     <message>
         <source>Each node can reach only its two neighbors.</source>
@@ -7625,14 +7465,14 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>NodeInbox</name>
+    <name>NodeInboxPanel</name>
     <message>
         <source>Allow dr&amp;ops and duplicates</source>
         <translation>允许丢弃和重复消息(&amp;O)</translation>
     </message>
     <message>
         <source>ZAB assumes reliable FIFO connections. Dropping or duplicating a single message breaks this assumption, so later violations are marked as outside the fault model.</source>
-        <translation>ZAB 假设连接可靠且按序传输（FIFO）。丢弃或重复发送单条消息会破坏这一假设，因此之后违反不变式的情况都将标记为“超出故障模型”。</translation>
+        <translation>ZAB 假设连接可靠且按序传输（FIFO）。丢弃或重复发送单条消息会破坏这一假设，此后出现的不变式违反都将标记为“超出故障模型”。</translation>
     </message>
     <message>
         <source>Pending messages and timers by node</source>
@@ -7791,6 +7631,10 @@ token (czxid) %4</source>
         <translation>%1/%2 个投票节点</translation>
     </message>
     <message>
+        <source>writable</source>
+        <translation>可写</translation>
+    </message>
+    <message>
         <source>has quorum</source>
         <translation>已形成多数派</translation>
     </message>
@@ -7821,10 +7665,6 @@ token (czxid) %4</source>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>writable</source>
-        <translation>可写</translation>
     </message>
 </context>
 <context>
@@ -7869,7 +7709,7 @@ token (czxid) %4</source>
     <name>Paxos</name>
     <message>
         <source>%1 and %2 are both chosen, which violates agreement</source>
-        <translation>%1 和 %2 都被选定，违反了一致性（Agreement）</translation>
+        <translation>%1 和 %2 都被选定，违反了“只能选定一个值”的共识要求</translation>
     </message>
     <message>
         <source>%1 is chosen, but another value can still be chosen</source>
@@ -7877,29 +7717,29 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 is chosen, but no running node knows it</source>
-        <translation>%1 已被选定，但运行中的节点均未得知</translation>
+        <translation>%1 已被选定，但运行中的节点均不知道此结果</translation>
     </message>
     <message>
         <source>%1 is chosen, but no node knows it yet</source>
-        <translation>%1 已被选定，但尚无节点得知</translation>
+        <translation>%1 已被选定，但尚无节点得知此结果</translation>
     </message>
     <message>
         <source>%1 is chosen, and every node knows it</source>
-        <translation>%1 已被选定，所有节点均已得知</translation>
+        <translation>%1 已被选定，所有节点均已得知此结果</translation>
     </message>
     <message numerus="yes">
         <source>%1 is chosen and known to %n node(s)</source>
         <translation>
-            <numerusform>%1 已被选定，%n 个节点已得知</numerusform>
+            <numerusform>%1 已被选定，已有 %n 个节点得知此结果</numerusform>
         </translation>
     </message>
     <message>
         <source>%1 is chosen, and %2 knows it</source>
-        <translation>%1 已被选定，%2 已得知</translation>
+        <translation>%1 已被选定，%2 已得知此结果</translation>
     </message>
     <message>
         <source>%1 is chosen, and %2 know it</source>
-        <translation>%1 已被选定，%2 已得知</translation>
+        <translation>%1 已被选定，%2 已得知此结果</translation>
     </message>
     <message>
         <source>No proposals yet: any value can be chosen</source>
@@ -7964,7 +7804,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Play the role of the network and deliver each message yourself</source>
-        <translation>由你扮演网络，手动投递每条消息</translation>
+        <translation>由你控制网络，手动投递每条消息</translation>
     </message>
     <message>
         <source>&amp;Break it: get two values chosen</source>
@@ -7980,7 +7820,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>No messages are in flight. Propose a value.</source>
-        <translation>没有待投递的消息。请先提议一个值。</translation>
+        <translation>当前没有在途消息。请先发起一个提案。</translation>
     </message>
     <message>
         <source>No node is running.</source>
@@ -8015,7 +7855,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>It continues where it left off.</source>
-        <translation>该节点从暂停处继续执行。</translation>
+        <translation>进程从暂停处继续执行。</translation>
     </message>
     <message numerus="yes">
         <source>%n link(s) cut</source>
@@ -8079,7 +7919,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>It is proposing %1, so %2 must wait for a later ballot.</source>
-        <translation>该提议者正在提议 %1，因此 %2 须等到后续提案。</translation>
+        <translation>该提议者正在提议 %1，%2 只能留待后续提案处理。</translation>
     </message>
     <message>
         <source>%1 received %2</source>
@@ -8107,7 +7947,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>A quorum has promised. %1 can propose once the promises arrive.</source>
-        <translation>多数派已作出承诺，%1 收到这些承诺后即可发起提议。</translation>
+        <translation>多数派已作出承诺，%1 收到这些承诺后即可发出提案。</translation>
     </message>
     <message numerus="yes">
         <source>%1 needs %n more promise(s) to propose a value.</source>
@@ -8129,7 +7969,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Because of the injected bug, %1 does not learn about %2.</source>
-        <translation>由于注入的缺陷，%1 无法得知 %2。</translation>
+        <translation>由于注入的缺陷，%1 无法得知已被接受的值 %2。</translation>
     </message>
     <message>
         <source>It reports to %1 that it accepted %2 in ballot %3.</source>
@@ -8169,7 +8009,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 accepted the value in ballot %2, the highest reported.</source>
-        <translation>%1 接受过该值，其提案编号 %2 是已报告的最大编号。</translation>
+        <translation>%1 接受过该值（提案编号 %2），这是各承诺中编号最大的提案。</translation>
     </message>
     <message>
         <source>%1&apos;s promise reported accepting the value in ballot %2.</source>
@@ -8189,7 +8029,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 must adopt the value from the highest reported ballot, not %2. It also knows that a value is already chosen.</source>
-        <translation>%1 必须采用已报告提案中编号最大者的值，而不是 %2。该提议者也已得知有值被选定。</translation>
+        <translation>%1 必须采用各承诺中编号最大的提案的值，而不能提议 %2。此外，该提议者已得知有值被选定。</translation>
     </message>
     <message>
         <source>That value may already be chosen, so %1 drops its own value, %2.</source>
@@ -8277,7 +8117,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 was already chosen, so this violates agreement.</source>
-        <translation>此前已选定 %1，这违反了一致性（Agreement）。</translation>
+        <translation>此前已选定 %1，这违反了“只能选定一个值”的共识要求。</translation>
     </message>
     <message>
         <source>%1 wants %2, but every quorum includes %3, which will report the chosen value.</source>
@@ -8285,7 +8125,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Every quorum includes %1, so every later ballot will find %2.</source>
-        <translation>任意多数派都包含 %1，因此后续提案都会得知 %2。</translation>
+        <translation>任意多数派都包含 %1，因此后续提案的提议者都会得知 %2。</translation>
     </message>
     <message>
         <source>Chosen</source>
@@ -8301,7 +8141,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 announced it.</source>
-        <translation>%1 通告了该结果。</translation>
+        <translation>该结果由 %1 通知。</translation>
     </message>
     <message>
         <source>It was chosen in ballot %1.</source>
@@ -8420,7 +8260,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Bac&amp;koff after rejection</source>
-        <translation>被拒绝后的退避(&amp;K)</translation>
+        <translation>被拒绝后退避(&amp;K)</translation>
     </message>
     <message>
         <source>Without backoff, two proposers can preempt each other forever (livelock). Scenario option: backoff=</source>
@@ -8452,7 +8292,7 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>PaxosInbox</name>
+    <name>PaxosInboxPanel</name>
     <message>
         <source>No messages in flight.</source>
         <translation>没有在途消息。</translation>
@@ -8462,6 +8302,41 @@ token (czxid) %4</source>
         <translation>
             <numerusform>%n 条在途消息</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>PaxosMessageList</name>
+    <message>
+        <source>Fire</source>
+        <translation>触发</translation>
+    </message>
+    <message>
+        <source>Deliver</source>
+        <translation>投递</translation>
+    </message>
+    <message>
+        <source>Pending messages and timers</source>
+        <translation>待处理的消息和定时器</translation>
+    </message>
+    <message>
+        <source>Drop</source>
+        <translation>丢弃</translation>
+    </message>
+    <message>
+        <source>Duplicate</source>
+        <translation>重复</translation>
+    </message>
+    <message>
+        <source>Drop the message so that it never arrives.</source>
+        <translation>丢弃该消息，接收方将不会收到。</translation>
+    </message>
+    <message>
+        <source>Fire the timer now.</source>
+        <translation>立即触发该定时器。</translation>
+    </message>
+    <message>
+        <source>Deliver only this message now.</source>
+        <translation>立即投递该消息，其他消息继续等待。</translation>
     </message>
 </context>
 <context>
@@ -8546,7 +8421,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>No ballots yet. Vote tallies will appear here.</source>
-        <translation>尚未发起提案。每轮的计票结果将显示在此处。</translation>
+        <translation>尚未发起提案。各提案的计票结果将显示在此处。</translation>
     </message>
     <message>
         <source>A client requested the value %1.</source>
@@ -8554,15 +8429,15 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>No client has requested a value.</source>
-        <translation>尚无客户端请求提议。</translation>
+        <translation>尚无客户端提交待提议的值。</translation>
     </message>
     <message>
         <source>Proposing %1 in ballot %2.</source>
-        <translation>正在以提案编号 %2 提议 %1。</translation>
+        <translation>正在提议值 %1（提案编号 %2）。</translation>
     </message>
     <message>
         <source>Collecting promises for ballot %1.</source>
-        <translation>正在为提案编号 %1 收集承诺。</translation>
+        <translation>正在收集接受者的承诺（提案编号 %1）。</translation>
     </message>
     <message>
         <source>No promise is stored on disk.</source>
@@ -8614,11 +8489,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>preempted by a higher ballot</source>
-        <translation>已被更大的提案编号抢占</translation>
+        <translation>已被编号更大的提案抢占</translation>
     </message>
     <message>
         <source>promised by %1; preempted</source>
-        <translation>%1 已承诺；已被抢占</translation>
+        <translation>%1 已承诺；提案已被抢占</translation>
     </message>
     <message>
         <source>promised by %1 (quorum)</source>
@@ -8648,17 +8523,17 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>accepted by %1; preempted</source>
-        <translation>%1 已接受；已被抢占</translation>
+        <translation>%1 已接受；提案已被抢占</translation>
     </message>
     <message numerus="yes">
         <source>accepted by %1; %n more needed</source>
         <translation>
-            <numerusform>%1 已接受；还差 %n 票</numerusform>
+            <numerusform>%1 已接受；还需 %n 个接受者接受</numerusform>
         </translation>
     </message>
 </context>
 <context>
-    <name>PendingDialogs</name>
+    <name>PendingDialogTracker</name>
     <message>
         <source>no response yet</source>
         <translation>尚未收到响应</translation>
@@ -8712,7 +8587,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>node %1 is serving in epoch %2, but the leader has acks from only %3 of %4 voters</source>
-        <translation>节点 %1 已在 epoch %2 中提供服务，但 Leader 只收到 %3 个 ACK（共 %4 个投票节点）</translation>
+        <translation>节点 %1 已在 epoch %2 中提供服务，但 %4 个投票节点中只有 %3 个向 Leader 发送了 ACK</translation>
     </message>
     <message>
         <source>node %1 started serving in epoch %2 at zxid %3, but the epoch&apos;s initial history ends at %4</source>
@@ -8736,7 +8611,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 was chosen, but no client proposed it</source>
-        <translation>%1 被选定，但没有客户端提议过该值</translation>
+        <translation>值 %1 被选定，但没有任何客户端提议过这个值</translation>
     </message>
     <message>
         <source>%1 promised ballot %2 after promising ballot %3</source>
@@ -8756,11 +8631,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 proposed %2 in ballot %3, but no quorum of promises allows that value</source>
-        <translation>%1 提议了值 %2（提案编号 %3），但根据任何一个多数派的承诺，都不能提议该值</translation>
+        <translation>%1 以提案编号 %3 提议了值 %2，但没有任何多数派的承诺允许提议这个值</translation>
     </message>
     <message>
         <source>%1 proposed %2 in ballot %3, but %4 promised that ballot and had already accepted %5</source>
-        <translation>%1 提议了值 %2（提案编号 %3），但对该编号作出承诺的 %4 此前已接受值 %5</translation>
+        <translation>%1 以提案编号 %3 提议了值 %2，但 %4 在对这一编号作出承诺之前已接受值 %5</translation>
     </message>
     <message>
         <source>%1 reported no accepted value in a promise, but had accepted %2 in ballot %3</source>
@@ -8832,11 +8707,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>node %1 established its epoch at %2 (%3), but none of the %4 voters has that transaction on disk</source>
-        <translation>节点 %1 基于 %2（%3）建立了 epoch，但 %4 个投票节点均未将该事务落盘</translation>
+        <translation>节点 %1 建立的 epoch 以事务 %2（%3）为起点，但 %4 个投票节点均未将此事务落盘</translation>
     </message>
     <message>
         <source>node %1 established its epoch at %2 (%3), but of %4 voters, only node %5 has that transaction on disk</source>
-        <translation>节点 %1 基于 %2（%3）建立了 epoch，但 %4 个投票节点中只有节点 %5 已将该事务落盘</translation>
+        <translation>节点 %1 建立的 epoch 以事务 %2（%3）为起点，但 %4 个投票节点中只有节点 %5 已将此事务落盘</translation>
     </message>
     <message>
         <source>%1 from node %2 reached node %3 although an earlier message on the same connection was lost</source>
@@ -8860,19 +8735,19 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>node %1 rejected a valid %2 from node %3 (%4)</source>
-        <translation>节点 %1 拒绝了来自节点 %3 的合法 %2（%4）</translation>
+        <translation>节点 %1 拒绝了节点 %3 发来的合法 %2 消息（%4）</translation>
     </message>
     <message>
         <source>node %1 accepted an out-of-order %2 from node %3</source>
-        <translation>节点 %1 接受了来自节点 %3 的乱序 %2</translation>
+        <translation>节点 %1 接受了节点 %3 发来的乱序 %2 消息</translation>
     </message>
     <message>
         <source>node %1 had to reject an out-of-order %2 from node %3</source>
-        <translation>节点 %1 收到并拒绝了来自节点 %3 的乱序 %2</translation>
+        <translation>节点 %3 发来的 %2 消息顺序错误，已被节点 %1 拒绝</translation>
     </message>
     <message>
         <source>node %1 did not reply to %2 from node %3, which is LOOKING</source>
-        <translation>节点 %3 处于 LOOKING 状态，但节点 %1 未回复该节点发来的 %2</translation>
+        <translation>节点 %1 未回复处于 LOOKING 状态的节点 %3 发来的 %2</translation>
     </message>
     <message>
         <source>the connection is closed</source>
@@ -8920,7 +8795,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>node %1 cannot start because its disk is in a state that no crash should produce</source>
-        <translation>节点 %1 无法启动：磁盘状态异常，仅发生崩溃不应导致这种状态</translation>
+        <translation>节点 %1 无法启动：磁盘数据异常，且这种异常不应由崩溃引起</translation>
     </message>
     <message>
         <source>acceptedEpoch on the disk of node %1 decreased from %2 to %3</source>
@@ -8968,7 +8843,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>the sequence number of %1 does not follow %2</source>
-        <translation>%1 的序号不在 %2 之后</translation>
+        <translation>%1 的序号不是 %2 的后续序号</translation>
     </message>
     <message>
         <source>%1 (%2) from session %3 was allowed although the ACL of %4 forbids it</source>
@@ -9012,7 +8887,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>session %1 was already closed when its transaction %2 (%3) was committed</source>
-        <translation>会话 %1 关闭后，其事务 %2（%3）仍被提交</translation>
+        <translation>会话 %1 已关闭，但它的事务 %2（%3）仍被提交</translation>
     </message>
     <message>
         <source>session %1 received an event for %2 without having read permission</source>
@@ -9040,7 +8915,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>the event for %1 arrived before the event for an earlier transaction</source>
-        <translation>%1 的事件先于更早事务的事件到达</translation>
+        <translation>%1 的 Watch 事件乱序：比更早事务触发的事件先到达</translation>
     </message>
     <message>
         <source>an event was sent for %1 although nothing being watched had changed</source>
@@ -9072,11 +8947,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 on %2 was served at zxid %3, but an earlier response on the same connection had zxid %4</source>
-        <translation>对 %2 执行 %1 的结果基于 zxid %3，但同一连接此前已返回过 zxid %4</translation>
+        <translation>对 %2 执行 %1 时读到的是 zxid %3 的状态，但同一连接此前已返回过 zxid %4</translation>
     </message>
     <message>
         <source>%1 on %2 was served at zxid %3, which is not committed</source>
-        <translation>对 %2 执行 %1 的结果基于 zxid %3，但对应的事务并未提交</translation>
+        <translation>对 %2 执行 %1 时读到的是 zxid %3 的状态，但这个事务尚未提交</translation>
     </message>
     <message>
         <source>%1 on %2 returned a result that does not match the znode at zxid %3</source>
@@ -9132,7 +9007,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>node %1 acknowledged %2 from session %3 before persisting the write</source>
-        <translation>节点 %1 在落盘前就确认了会话 %3 的 %2</translation>
+        <translation>节点 %1 尚未将写入落盘，就对会话 %3 的 %2 请求返回了成功</translation>
     </message>
     <message>
         <source>the znodes on the disk of node %1 changed across a restart</source>
@@ -9144,11 +9019,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>node %1 returned a stale version of %2, although all but %3 of the servers had a newer version when the read started</source>
-        <translation>节点 %1 返回了 %2 的旧版本，但读取开始时，只有 %3 台服务器尚未持有较新的版本</translation>
+        <translation>节点 %1 返回了 %2 的旧版本，但读取开始时，除 %3 台服务器外，其余服务器都已持有较新的版本</translation>
     </message>
     <message>
         <source>node %1 discarded version %2 of %3, although no client had read and then overwritten that version</source>
-        <translation>节点 %1 丢弃了 %3 的版本 %2，但没有客户端在读取该版本后将其覆盖</translation>
+        <translation>节点 %1 丢弃了 %3 的版本 %2，但此版本从未被客户端先读取再覆盖</translation>
     </message>
     <message>
         <source>node %1 responded to a read of %2 without returning its newest version (%3)</source>
@@ -9476,7 +9351,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>short writes enabled on %1</source>
-        <translation>已对 %1 的磁盘注入短写故障</translation>
+        <translation>已对 %1 的磁盘注入部分写入（short write）故障</translation>
     </message>
     <message>
         <source>fsync now fails on %1</source>
@@ -9928,11 +9803,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 is an external client, so faults can target only its connection and session</source>
-        <translation>%1 是外部客户端，只能对其连接和会话注入故障</translation>
+        <translation>%1 是外部客户端，故障注入仅限于连接和会话</translation>
     </message>
     <message>
         <source>the servers need the password, but only its hash is available; use auth digest %1:PASSWORD</source>
-        <translation>服务器需要明文密码，但当前只有其哈希值；请使用 auth digest %1:PASSWORD</translation>
+        <translation>服务器需要明文密码，但当前只有密码的哈希值；请使用 auth digest %1:PASSWORD</translation>
     </message>
     <message>
         <source>this recipe is already running at %1</source>
@@ -10012,7 +9887,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>port %1 is in use, and no higher port range is free</source>
-        <translation>端口 %1 已被占用，且其后没有空闲的端口段</translation>
+        <translation>端口 %1 已被占用，更高的端口中也没有连续可用的端口段</translation>
     </message>
     <message>
         <source>port %1 is in use; the next free range is %2 to %3 (--client-port %4)</source>
@@ -10047,10 +9922,6 @@ token (czxid) %4</source>
         <translation>超时（%1 ms 内未收到数据）</translation>
     </message>
     <message>
-        <source>invalid frame length</source>
-        <translation>帧长度无效</translation>
-    </message>
-    <message>
         <source>not a connect request: the length prefix is %1</source>
         <translation>不是连接请求：长度前缀为 %1</translation>
     </message>
@@ -10080,7 +9951,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>cannot wipe the data of externally configured servers</source>
-        <translation>服务器由外部配置，无法清除其数据</translation>
+        <translation>无法清除外部配置的服务器上的数据</translation>
     </message>
     <message>
         <source>%1 has not executed the command yet</source>
@@ -10124,7 +9995,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>the cluster was stopped on request</source>
-        <translation>集群已按请求停止</translation>
+        <translation>集群已收到停止请求并退出</translation>
     </message>
     <message>
         <source>the cluster daemon has exited</source>
@@ -10160,7 +10031,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>the cluster running in %1 has different members</source>
-        <translation>%1 中已有集群在运行，但其成员与当前配置不同</translation>
+        <translation>%1 中正在运行的集群与当前配置的成员不同</translation>
     </message>
     <message>
         <source>the trace exceeds %1 MiB; further activity is not shown</source>
@@ -10276,7 +10147,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>received a transaction that is not newer than the last log entry</source>
-        <translation>收到的事务不比最后一条日志记录新</translation>
+        <translation>收到的事务 zxid 不大于最后一条日志记录的 zxid</translation>
     </message>
     <message>
         <source>received a configuration that cannot be parsed</source>
@@ -10296,11 +10167,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>server %1 has data but this ensemble is empty, so that server must be the leader</source>
-        <translation>服务器 %1 持有数据而当前集群为空，必须由该服务器担任 Leader</translation>
+        <translation>服务器 %1 持有数据而当前集群为空，因此只能由它担任 Leader</translation>
     </message>
     <message>
         <source>server %1 belongs to another ensemble; ignoring its votes</source>
-        <translation>服务器 %1 属于其他集群，忽略其选票</translation>
+        <translation>服务器 %1 属于其他集群，已忽略它的选票</translation>
     </message>
     <message>
         <source>the client closed the connection</source>
@@ -10315,6 +10186,10 @@ token (czxid) %4</source>
         <translation>会话已结束</translation>
     </message>
     <message>
+        <source>invalid frame length</source>
+        <translation>帧长度无效</translation>
+    </message>
+    <message>
         <source>not serving yet</source>
         <translation>尚未开始服务</translation>
     </message>
@@ -10324,11 +10199,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>one transaction triggered too many watch events for the client</source>
-        <translation>单个事务为该客户端触发了过多 Watch 事件</translation>
+        <translation>单个事务触发的客户端 Watch 事件过多</translation>
     </message>
     <message>
         <source>the reads queued before the client&apos;s write are too large</source>
-        <translation>排在该客户端写请求之前的读请求数据量过大</translation>
+        <translation>客户端写请求之前积压的读请求数据量过大</translation>
     </message>
     <message>
         <source>the client&apos;s watches use too much memory</source>
@@ -10412,7 +10287,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>too few servers responded to the client&apos;s request</source>
-        <translation>响应该客户端请求的服务器数量不足</translation>
+        <translation>响应客户端请求的服务器数量不足</translation>
     </message>
     <message>
         <source>the AP store supports only create, set, get, exists, delete and listing children</source>
@@ -10519,7 +10394,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Step e&amp;vent</source>
-        <translation>单步执行事件(&amp;V)</translation>
+        <translation>单步执行一个事件(&amp;V)</translation>
     </message>
     <message>
         <source>&amp;Step</source>
@@ -10575,7 +10450,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>An invariant is &amp;violated</source>
-        <translation>违反不变式(&amp;V)</translation>
+        <translation>不变式被违反(&amp;V)</translation>
     </message>
     <message numerus="yes">
         <source>&amp;%n virtual second(s) from now</source>
@@ -10605,7 +10480,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Pau&amp;se at each caption</source>
-        <translation>每条解说后暂停(&amp;S)</translation>
+        <translation>每条解说出现时暂停(&amp;S)</translation>
     </message>
     <message>
         <source>&amp;Other speeds</source>
@@ -10621,7 +10496,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>No messages are in flight. Propose a value.</source>
-        <translation>没有在途消息。请提议一个值。</translation>
+        <translation>当前没有在途消息。请先发起一个提案。</translation>
     </message>
     <message>
         <source>Replay from here to the live state (Space)</source>
@@ -10704,7 +10579,7 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>ProposeController</name>
+    <name>ProposalController</name>
     <message>
         <source>No proposer is running.</source>
         <translation>当前没有正在运行的提议者。</translation>
@@ -10716,6 +10591,81 @@ token (czxid) %4</source>
     <message>
         <source>The node is not running.</source>
         <translation>该节点未在运行。</translation>
+    </message>
+</context>
+<context>
+    <name>QuickWriteController</name>
+    <message>
+        <source>Write here</source>
+        <translation>在此写入</translation>
+    </message>
+    <message>
+        <source>Read here</source>
+        <translation>在此读取</translation>
+    </message>
+    <message>
+        <source>Add a client here</source>
+        <translation>在此添加客户端</translation>
+    </message>
+    <message>
+        <source>Write custom data here...</source>
+        <translation>通过此节点写入自定义数据…</translation>
+    </message>
+    <message>
+        <source>Write the next value to %1</source>
+        <translation>将下一个值写入 %1</translation>
+    </message>
+    <message>
+        <source>Read %1 from this node&apos;s local copy</source>
+        <translation>从该节点的本地副本读取 %1</translation>
+    </message>
+    <message>
+        <source>This client is running a recipe and does not accept requests. Use the Recipes tab to control the client.</source>
+        <translation>此客户端正在运行典型应用示例，不能手动发送请求。请在“典型应用”标签页中操作。</translation>
+    </message>
+    <message>
+        <source>This client is frozen.</source>
+        <translation>该客户端已冻结。</translation>
+    </message>
+    <message>
+        <source>Write</source>
+        <translation>写入</translation>
+    </message>
+    <message>
+        <source>Read</source>
+        <translation>读取</translation>
+    </message>
+    <message>
+        <source>Thaw</source>
+        <translation>解冻</translation>
+    </message>
+    <message>
+        <source>Freeze</source>
+        <translation>冻结</translation>
+    </message>
+    <message>
+        <source>Close session</source>
+        <translation>关闭会话</translation>
+    </message>
+    <message>
+        <source>any node</source>
+        <translation>任意节点</translation>
+    </message>
+    <message>
+        <source>node %1</source>
+        <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>&amp;Path</source>
+        <translation>路径(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Data</source>
+        <translation>数据(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Node</source>
+        <translation>节点(&amp;N)</translation>
     </message>
 </context>
 <context>
@@ -10832,7 +10782,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Every client has the maximum number of names.</source>
-        <translation>每个客户端的名称数量都已达上限。</translation>
+        <translation>每个客户端获取的名称数都已达上限。</translation>
     </message>
     <message>
         <source>Delete parent</source>
@@ -10881,7 +10831,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Its writes can be stopped only by checking fencing token %1.</source>
-        <translation>只有校验 fencing token（%1），才能阻止该客户端写入。</translation>
+        <translation>只有校验 fencing 令牌（%1），才能阻止该客户端写入。</translation>
     </message>
     <message>
         <source>%1 is the leader</source>
@@ -10976,7 +10926,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>The next holder has not written yet, so fencing cannot tell the lock was lost.</source>
-        <translation>锁的下一个持有者尚未写入，因此 fencing 无法发现原有的锁已失效。</translation>
+        <translation>锁的下一个持有者尚未写入，因此 fencing 机制无法发现该客户端已失去锁。</translation>
     </message>
     <message>
         <source>Newer data overwritten</source>
@@ -11032,7 +10982,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>It continues where it left off.</source>
-        <translation>该节点从暂停处继续执行。</translation>
+        <translation>进程从暂停处继续执行。</translation>
     </message>
     <message>
         <source>It is unaware of what happened while it was frozen.</source>
@@ -11046,7 +10996,7 @@ token (czxid) %4</source>
     <message>
         <source>%1 is partly isolated</source>
         <comment>a client</comment>
-        <translation>%1 被部分隔离</translation>
+        <translation>%1 与部分节点隔离</translation>
     </message>
     <message>
         <source>It cannot communicate with %1.</source>
@@ -11299,7 +11249,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Connected to %1 in read-only mode (no quorum).</source>
-        <translation>已连接到 %1（只读模式，未形成多数派）。</translation>
+        <translation>已连接到 %1（未形成多数派，处于只读模式）。</translation>
     </message>
     <message>
         <source>Connected to %1.</source>
@@ -11312,6 +11262,88 @@ token (czxid) %4</source>
     <message>
         <source>Not connected, retrying. %1</source>
         <translation>未连接，正在重试。%1</translation>
+    </message>
+</context>
+<context>
+    <name>RemoteEnsembleWindow</name>
+    <message>
+        <source>&amp;Allow changes</source>
+        <translation>允许修改(&amp;A)</translation>
+    </message>
+    <message>
+        <source>%1 - Quorumscope</source>
+        <translation>%1 - Quorumscope</translation>
+    </message>
+    <message>
+        <source>The connection is read-only until you turn on this option.</source>
+        <translation>开启此选项后才能修改数据，否则连接为只读。</translation>
+    </message>
+    <message>
+        <source>Authenticate the session with a user name and password to access znodes protected by an ACL.</source>
+        <translation>使用用户名和密码认证会话，以访问受 ACL 保护的 znode。</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>&amp;Znodes</source>
+        <translation>&amp;Znode</translation>
+    </message>
+    <message>
+        <source>Cha&amp;rts</source>
+        <translation>图表(&amp;R)</translation>
+    </message>
+    <message>
+        <source>S&amp;essions</source>
+        <translation>会话(&amp;E)</translation>
+    </message>
+    <message>
+        <source>⚠ changes allowed</source>
+        <translation>⚠ 允许修改</translation>
+    </message>
+    <message>
+        <source>read-only</source>
+        <translation>只读</translation>
+    </message>
+    <message>
+        <source>&amp;Sign in...</source>
+        <translation>登录(&amp;S)...</translation>
+    </message>
+    <message>
+        <source>&amp;Signed in: %1</source>
+        <translation>已登录(&amp;S)：%1</translation>
+    </message>
+    <message>
+        <source>Unsaved changes</source>
+        <translation>未保存的修改</translation>
+    </message>
+    <message>
+        <source>Close the window for %1? These unsaved changes will be lost: %2</source>
+        <translation>关闭 %1 的窗口？以下未保存的修改将会丢失：%2</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>放弃</translation>
+    </message>
+</context>
+<context>
+    <name>RemoteSessionPage</name>
+    <message>
+        <source>Address, session or server</source>
+        <translation>地址、会话或服务器</translation>
+    </message>
+    <message>
+        <source>Sessions</source>
+        <translation>会话</translation>
+    </message>
+    <message>
+        <source>Ephemera&amp;l znodes</source>
+        <translation>临时节点(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Cannot list the clients of %1 because the four-letter command &quot;cons&quot; is not allowed. Add this line to zoo.cfg: 4lw.commands.whitelist=srvr,cons,dump</source>
+        <translation>%1 未启用四字命令 cons，无法获取客户端列表。请在 zoo.cfg 中添加：4lw.commands.whitelist=srvr,cons,dump</translation>
     </message>
 </context>
 <context>
@@ -11366,7 +11398,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Cannot jump to this zxid because the ensemble&apos;s history is not recorded.</source>
-        <translation>未记录此集群的历史，无法跳转到该 zxid。</translation>
+        <translation>此集群没有历史记录，无法跳转到指定的 zxid。</translation>
     </message>
     <message>
         <source>Not connected. %1 will load when a server is reachable.</source>
@@ -11390,7 +11422,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Znode %1 does not exist. Its nearest existing ancestor is %2.</source>
-        <translation>znode %1 不存在。现存的最近一级祖先节点是 %2。</translation>
+        <translation>znode %1 不存在，路径中已存在的最深一级是 %2。</translation>
     </message>
     <message>
         <source>Cannot list the children of %1: %2.</source>
@@ -11402,7 +11434,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>the znode has since been deleted and recreated</source>
-        <translation>该 znode 已被删除并重新创建</translation>
+        <translation>znode 已被删除并重新创建</translation>
     </message>
     <message>
         <source>changes are no longer allowed</source>
@@ -11739,7 +11771,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>&amp;Save this ensemble...</source>
-        <translation>保存此集群(&amp;S)...</translation>
+        <translation>保存此集群的配置(&amp;S)...</translation>
     </message>
     <message>
         <source>Save this ensemble&apos;s startup settings as a named profile</source>
@@ -11831,7 +11863,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>If you leave this ensemble, your unsaved edits will be lost: %1</source>
-        <translation>离开此集群后，以下未保存的修改将会丢失：%1</translation>
+        <translation>切换或关闭此集群后，以下未保存的修改将会丢失：%1</translation>
     </message>
     <message>
         <source>Discard</source>
@@ -12024,349 +12056,6 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>SceneText</name>
-    <message>
-        <source>discovery</source>
-        <translation>协商新 epoch</translation>
-    </message>
-    <message>
-        <source>syncing</source>
-        <translation>正在同步</translation>
-    </message>
-    <message>
-        <source>epoch %1</source>
-        <translation>epoch %1</translation>
-    </message>
-    <message>
-        <source>votes for %1</source>
-        <translation>投给 %1</translation>
-    </message>
-    <message>
-        <source>close session</source>
-        <translation>关闭会话</translation>
-    </message>
-    <message>
-        <source>%1 committed</source>
-        <translation>%1 已提交</translation>
-    </message>
-    <message>
-        <source>%1 proposed</source>
-        <translation>%1 已提议</translation>
-    </message>
-    <message>
-        <source>%1 of %2 ACKs</source>
-        <translation>ACK %1/%2</translation>
-    </message>
-    <message>
-        <source>disk full</source>
-        <translation>磁盘已满</translation>
-    </message>
-    <message>
-        <source>disk failing</source>
-        <translation>磁盘故障</translation>
-    </message>
-    <message>
-        <source>syncs skipped</source>
-        <translation>跳过刷盘</translation>
-    </message>
-    <message>
-        <source>disk slow</source>
-        <translation>磁盘缓慢</translation>
-    </message>
-    <message>
-        <source>syncs held</source>
-        <translation>刷盘被拦截</translation>
-    </message>
-    <message>
-        <source>fd limit hit</source>
-        <translation>文件描述符耗尽</translation>
-    </message>
-    <message>
-        <source>short writes</source>
-        <translation>短写（每次只写一半）</translation>
-    </message>
-    <message>
-        <source>slow: %1 ms/event</source>
-        <translation>缓慢：%1 ms/事件</translation>
-    </message>
-    <message>
-        <source>wall clock %1</source>
-        <translation>系统时钟 %1</translation>
-    </message>
-    <message>
-        <source>clock rate %1%</source>
-        <translation>时钟速率 %1%</translation>
-    </message>
-    <message>
-        <source>all</source>
-        <translation>全部</translation>
-    </message>
-    <message>
-        <source>%1→%2 held: %3</source>
-        <translation>%1→%2 已拦截 %3 条</translation>
-    </message>
-    <message>
-        <source>%1→%2 +%3 ms</source>
-        <translation>%1→%2 +%3 ms</translation>
-    </message>
-    <message>
-        <source>%1→%2 about +%3 ms</source>
-        <translation>%1→%2 约 +%3 ms</translation>
-    </message>
-    <message>
-        <source>%1→%2 stalled, %3 s left</source>
-        <translation>%1→%2 阻塞，剩余 %3 秒</translation>
-    </message>
-    <message>
-        <source>-%1 ms</source>
-        <translation>-%1 ms</translation>
-    </message>
-    <message>
-        <source>+%1 ms</source>
-        <translation>+%1 ms</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 秒</translation>
-    </message>
-    <message>
-        <source>%1 min</source>
-        <translation>%1 分钟</translation>
-    </message>
-    <message>
-        <source>resends its vote</source>
-        <translation>重发选票</translation>
-    </message>
-    <message>
-        <source>stops waiting for a better vote</source>
-        <translation>停止等待更优的选票</translation>
-    </message>
-    <message>
-        <source>times out while joining (initLimit)</source>
-        <translation>加入集群超时（initLimit）</translation>
-    </message>
-    <message>
-        <source>pings followers and checks for a quorum</source>
-        <translation>向 Follower 发送心跳，并检查是否仍有多数派支持</translation>
-    </message>
-    <message>
-        <source>times out waiting for the leader (syncLimit)</source>
-        <translation>等待 Leader 超时（syncLimit）</translation>
-    </message>
-    <message>
-        <source>retries connecting to the leader</source>
-        <translation>重试连接 Leader</translation>
-    </message>
-    <message>
-        <source>checks for expired sessions</source>
-        <translation>检查过期会话</translation>
-    </message>
-    <message>
-        <source>checks for empty containers</source>
-        <translation>检查空的容器节点</translation>
-    </message>
-    <message>
-        <source>enters read-only mode</source>
-        <translation>进入只读模式</translation>
-    </message>
-    <message>
-        <source>resends unanswered messages</source>
-        <translation>重发未获响应的消息</translation>
-    </message>
-    <message>
-        <source>starts its next ballot</source>
-        <translation>发起下一轮提案</translation>
-    </message>
-    <message>
-        <source>asks for the chosen value</source>
-        <translation>查询选定的值</translation>
-    </message>
-    <message>
-        <source>sends its digest to its peers (anti-entropy)</source>
-        <translation>向其他节点发送数据摘要（反熵）</translation>
-    </message>
-    <message>
-        <source>none</source>
-        <translation>无</translation>
-    </message>
-    <message>
-        <source>Node %1 is down. Data synced to its disk is preserved.</source>
-        <translation>节点 %1 已宕机。已持久化的数据仍保留在磁盘上。</translation>
-    </message>
-    <message>
-        <source>Node %1 is frozen. It processes nothing, and the other nodes are not notified.</source>
-        <translation>节点 %1 已冻结，不再处理任何事件，其他节点也不会收到通知。</translation>
-    </message>
-    <message>
-        <source>Node %1 is the leader in epoch %2. Its last zxid is %3.</source>
-        <translation>节点 %1 是 epoch %2 的 Leader，最新 zxid 为 %3。</translation>
-    </message>
-    <message>
-        <source>Node %1 is following node %2 in epoch %3. Its last zxid is %4.</source>
-        <translation>节点 %1 在 epoch %3 中跟随节点 %2，最新 zxid 为 %4。</translation>
-    </message>
-    <message>
-        <source>Node %1 is LOOKING in election round %2 and is voting for node %3 (last zxid %4).</source>
-        <translation>节点 %1 处于 LOOKING 状态（第 %2 轮选举），投票给节点 %3（最新 zxid 为 %4）。</translation>
-    </message>
-    <message>
-        <source>Node %1 is looking for a leader.</source>
-        <translation>节点 %1 正在寻找 Leader。</translation>
-    </message>
-    <message>
-        <source>Node %1</source>
-        <translation>节点 %1</translation>
-    </message>
-    <message>
-        <source>The log is empty.</source>
-        <translation>事务日志为空。</translation>
-    </message>
-    <message>
-        <source>On disk: %1</source>
-        <translation>磁盘上的事务：%1</translation>
-    </message>
-    <message>
-        <source>Log: %1 (all applied)</source>
-        <translation>事务日志：%1（均已应用）</translation>
-    </message>
-    <message>
-        <source>Log: %1 (applied up to %2)</source>
-        <translation>事务日志：%1（已应用至 %2）</translation>
-    </message>
-    <message>
-        <source>Votes for node %1 (last zxid %2): %3 (quorum)</source>
-        <translation>节点 %1（最新 zxid 为 %2）的得票来自：%3（已形成多数派）</translation>
-    </message>
-    <message>
-        <source>Votes for node %1 (last zxid %2): %3 (no quorum)</source>
-        <translation>节点 %1（最新 zxid 为 %2）的得票来自：%3（未形成多数派）</translation>
-    </message>
-    <message>
-        <source>Data tree digest: %1</source>
-        <translation>数据树摘要：%1</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>%1 → %2: %3</source>
-        <translation>%1 → %2：%3</translation>
-    </message>
-    <message>
-        <source>Sent %1 ms ago.</source>
-        <translation>%1 ms 前发出。</translation>
-    </message>
-    <message>
-        <source>This message is held or its link is cut. Delivery resumes when the fault is cleared.</source>
-        <translation>该消息已被拦截，或所在链路已切断。故障清除后将继续投递。</translation>
-    </message>
-    <message>
-        <source>Waiting for manual delivery.</source>
-        <translation>等待手动投递。</translation>
-    </message>
-    <message>
-        <source>Arrives in %1 ms.</source>
-        <translation>将在 %1 ms 后到达。</translation>
-    </message>
-    <message>
-        <source>Proposal %1: %2</source>
-        <translation>提案 %1：%2</translation>
-    </message>
-    <message>
-        <source>Proposed by node %1, %2 ms ago.</source>
-        <translation>由节点 %1 于 %2 ms 前发起。</translation>
-    </message>
-    <message>
-        <source>Persisted by: %1</source>
-        <translation>已写入磁盘的节点：%1</translation>
-    </message>
-    <message>
-        <source>Leader has ACKs from: %1</source>
-        <translation>Leader 已收到以下节点的 ACK：%1</translation>
-    </message>
-    <message>
-        <source>Commit latency: %1</source>
-        <translation>提交耗时：%1</translation>
-    </message>
-    <message>
-        <source>Acknowledged by a quorum. Waiting for earlier proposals to commit.</source>
-        <translation>已获得多数派确认，正在等待之前的提案提交。</translation>
-    </message>
-    <message>
-        <source>No quorum yet. The proposal can still be lost.</source>
-        <translation>尚未获得多数派确认，该提案仍可能丢失。</translation>
-    </message>
-    <message>
-        <source>%1, on node %2</source>
-        <translation>%1，连接到节点 %2</translation>
-    </message>
-    <message>
-        <source>The Write button uses this client.</source>
-        <translation>“写入”按钮使用此客户端。</translation>
-    </message>
-    <message>
-        <source>This is an external client.</source>
-        <translation>这是外部客户端。</translation>
-    </message>
-    <message>
-        <source>Session %1, timeout %2 ms.</source>
-        <translation>会话 %1，超时时间 %2 ms。</translation>
-    </message>
-    <message>
-        <source>This side has a quorum and an active leader, so writes are committed.</source>
-        <translation>此分区已形成多数派，且 Leader 正常服务，写入可以提交。</translation>
-    </message>
-    <message>
-        <source>This side has a quorum but no active leader yet. Clients wait until a leader is elected.</source>
-        <translation>此分区已形成多数派，但尚无 Leader 提供服务。客户端需等待选举完成。</translation>
-    </message>
-    <message>
-        <source>This side has a quorum but cannot reach the leader. The nodes will time out and elect a new leader.</source>
-        <translation>此分区已形成多数派，但无法连接 Leader。节点将在超时后选出新的 Leader。</translation>
-    </message>
-    <message>
-        <source>The nodes on this side have not yet detected the loss of quorum. They still accept writes but cannot commit them.</source>
-        <translation>此分区的节点尚未察觉自己已不构成多数派，仍会接受写请求，但无法提交。</translation>
-    </message>
-    <message>
-        <source>This side has no quorum. It serves reads from local data, which may be stale.</source>
-        <translation>此分区未形成多数派，仅用本地数据响应读请求，可能读到旧数据。</translation>
-    </message>
-    <message>
-        <source>This side has too few nodes to acknowledge requests. Writes are still stored and may overwrite other values when the partition heals.</source>
-        <translation>此分区的节点太少，无法确认请求。但写入仍会被保存，并可能在网络恢复后覆盖其他值。</translation>
-    </message>
-    <message>
-        <source>This side has no quorum, so its nodes do not serve clients.</source>
-        <translation>此分区未形成多数派，节点不提供服务。</translation>
-    </message>
-    <message>
-        <source>Partitioned for %1. No messages pass between the sides.</source>
-        <translation>网络分区已持续 %1，各分区之间无法通信。</translation>
-    </message>
-    <message>
-        <source>Link %1 → %2: messages may be dropped, duplicated or reordered.</source>
-        <translation>链路 %1 → %2：消息可能丢失、重复或乱序。</translation>
-    </message>
-    <message>
-        <source>Link %1 → %2: a FIFO channel.</source>
-        <translation>链路 %1 → %2：先进先出（FIFO）通道。</translation>
-    </message>
-    <message>
-        <source>Link %1 → %2 is cut. Messages are queued.</source>
-        <translation>链路 %1 → %2 已切断，消息正在排队。</translation>
-    </message>
-    <message>
-        <source>Link %1 → %2 is cut. Data is queued in order, and neither end sees an error.</source>
-        <translation>链路 %1 → %2 已切断。数据按序排队，两端均不会收到错误。</translation>
-    </message>
-    <message>
-        <source>At %1:</source>
-        <translation>时刻 %1：</translation>
-    </message>
-</context>
-<context>
     <name>ServerCharts</name>
     <message>
         <source>Each server is polled every five seconds.</source>
@@ -12526,7 +12215,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>isolated, %1 s left</source>
-        <translation>已隔离，剩余 %1 秒</translation>
+        <translation>已隔离，%1 秒后过期</translation>
     </message>
     <message>
         <source>expires in %1 s</source>
@@ -12606,7 +12295,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1: the session has expired. The client cannot detect this while isolated.</source>
-        <translation>%1：会话已过期。客户端在隔离期间无法感知。</translation>
+        <translation>%1：会话已过期，但客户端处于隔离状态，无法得知会话已过期。</translation>
     </message>
     <message>
         <source>%1, timeout %2 ms. The leader expires the session at the first tick after the timeout.</source>
@@ -12632,25 +12321,6 @@ token (czxid) %4</source>
     <message>
         <source>Watches</source>
         <translation>Watch</translation>
-    </message>
-</context>
-<context>
-    <name>SessionPage</name>
-    <message>
-        <source>Address, session or server</source>
-        <translation>地址、会话或服务器</translation>
-    </message>
-    <message>
-        <source>Sessions</source>
-        <translation>会话</translation>
-    </message>
-    <message>
-        <source>Ephemera&amp;l znodes</source>
-        <translation>临时节点(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Cannot list the clients of %1 because the four-letter command &quot;cons&quot; is not allowed. Add this line to zoo.cfg: 4lw.commands.whitelist=srvr,cons,dump</source>
-        <translation>%1 未启用四字命令 cons，无法列出其客户端。请在 zoo.cfg 中添加：4lw.commands.whitelist=srvr,cons,dump</translation>
     </message>
 </context>
 <context>
@@ -12777,7 +12447,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>&amp;Ask before ending an unsaved run</source>
-        <translation>结束运行前，如未保存则询问(&amp;A)</translation>
+        <translation>结束未保存的运行前先询问(&amp;A)</translation>
     </message>
     <message>
         <source>Settings</source>
@@ -12785,7 +12455,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Show messages without movement or pulsing</source>
-        <translation>消息静止显示，不移动也不闪烁</translation>
+        <translation>显示消息时不使用移动和闪烁动画</translation>
     </message>
     <message>
         <source>First client port</source>
@@ -12940,7 +12610,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Widen or narrow the cells, follow the latest entry</source>
-        <translation>加宽或缩窄单元格、跟随最新日志条目</translation>
+        <translation>调宽单元格、调窄单元格、跟踪最新日志条目</translation>
     </message>
     <message>
         <source>Timeline</source>
@@ -12992,7 +12662,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Zoom in, zoom out, go to the start, follow live</source>
-        <translation>放大、缩小、跳到开头、跟随最新</translation>
+        <translation>放大、缩小、跳到开头、跟踪最新事件</translation>
     </message>
     <message>
         <source>Charts</source>
@@ -13039,7 +12709,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>This session is signed in as %1.</source>
-        <translation>此会话已以 %1 的身份登录。</translation>
+        <translation>当前会话的登录用户为 %1。</translation>
     </message>
     <message>
         <source>ZooKeeper does not verify the password at sign-in. An incorrect password grants no access.</source>
@@ -13121,6 +12791,19 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>StartEntryModel</name>
+    <message>
+        <source>demo</source>
+        <translation>演示</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n step(s)</source>
+        <translation>
+            <numerusform>%n 步</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>StartPage</name>
     <message>
         <source>Search questions, examples and files</source>
@@ -13153,6 +12836,10 @@ token (czxid) %4</source>
     <message>
         <source>Proposers, acceptors and learners choose one value</source>
         <translation>提议者、接受者和学习者共同选定一个值</translation>
+    </message>
+    <message>
+        <source>More...</source>
+        <translation>更多...</translation>
     </message>
     <message>
         <source>Custom ensemble...</source>
@@ -13220,7 +12907,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Watch the answer play out.</source>
-        <translation>观看模拟演示，了解答案。</translation>
+        <translation>观看模拟演示，揭晓答案。</translation>
     </message>
     <message>
         <source>Predict, try it, and learn why.</source>
@@ -13252,10 +12939,6 @@ token (czxid) %4</source>
         <source>The lesson files are not installed.</source>
         <translation>未安装课程文件。</translation>
     </message>
-    <message>
-        <source>More...</source>
-        <translation>更多...</translation>
-    </message>
 </context>
 <context>
     <name>StatView</name>
@@ -13280,7 +12963,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>The leader, node %1, can reach only %2. Writes cannot commit.</source>
-        <translation>Leader（节点 %1）只能访问 %2，写入无法提交。</translation>
+        <translation>Leader（节点 %1）只能与 %2通信，写入无法提交。</translation>
     </message>
     <message>
         <source>Node %1 is elected and will accept writes once a quorum syncs.</source>
@@ -13350,77 +13033,6 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>StoreForm</name>
-    <message>
-        <source>&amp;Nodes</source>
-        <translation>节点(&amp;N)</translation>
-    </message>
-    <message>
-        <source>Every node stores all data, and there is no leader. Scenario option: replicas=</source>
-        <translation>每个节点都保存全部数据，没有 Leader。场景选项：replicas=</translation>
-    </message>
-    <message>
-        <source>&amp;Read quorum</source>
-        <translation>读法定人数(&amp;R)</translation>
-    </message>
-    <message>
-        <source>The number of nodes that a read queries. The read returns the newest value found. Scenario option: r=</source>
-        <translation>每次读取需查询的节点数。读取结果取这些节点中最新的值。场景选项：r=</translation>
-    </message>
-    <message>
-        <source>Wr&amp;ite quorum</source>
-        <translation>写法定人数(&amp;I)</translation>
-    </message>
-    <message>
-        <source>A write is acknowledged once this many nodes have it on disk. If both quorums are 1, each node responds independently. Scenario option: w=</source>
-        <translation>确认写入前需完成落盘的节点数。读写法定人数都为 1 时，各节点独立响应。场景选项：w=</translation>
-    </message>
-    <message>
-        <source>&amp;Hinted handoff</source>
-        <translation>提示移交（Hinted Handoff）(&amp;H)</translation>
-    </message>
-    <message>
-        <source>Stores writes for unreachable nodes and replays them when those nodes return. Scenario option: handoff=</source>
-        <translation>为不可达的节点暂存写入，待其恢复后重放。场景选项：handoff=</translation>
-    </message>
-    <message>
-        <source>C&amp;oncurrent writes</source>
-        <translation>并发写入(&amp;O)</translation>
-    </message>
-    <message>
-        <source>How conflicts between concurrent writes are resolved. Scenario option: conflicts=</source>
-        <translation>并发写入的冲突解决方式。场景选项：conflicts=</translation>
-    </message>
-    <message>
-        <source>last writer wins</source>
-        <translation>最后写入者胜出</translation>
-    </message>
-    <message>
-        <source>keep siblings</source>
-        <translation>保留所有并发版本</translation>
-    </message>
-    <message>
-        <source>&amp;Anti-entropy interval</source>
-        <translation>反熵间隔(&amp;A)</translation>
-    </message>
-    <message>
-        <source>How often nodes compare their data to repair missed writes. Scenario option: antiEntropy=</source>
-        <translation>节点之间比对数据、补齐缺失写入的间隔。场景选项：antiEntropy=</translation>
-    </message>
-    <message>
-        <source>Tombstone &amp;grace period</source>
-        <translation>墓碑保留时间(&amp;G)</translation>
-    </message>
-    <message>
-        <source>How long tombstones are kept. A node that is unreachable for longer than this can resurrect deleted data. If set to 0ms, a tombstone is kept until every node has it. Scenario option: grace=</source>
-        <translation>删除标记（墓碑）的保留时间。节点失联超过此时间，已删除的数据可能复活。设为 0ms 时，墓碑会保留到所有节点都收到为止。场景选项：grace=</translation>
-    </message>
-    <message>
-        <source>The read and write quorums cannot exceed the number of nodes.</source>
-        <translation>读写法定人数不能超过节点总数。</translation>
-    </message>
-</context>
-<context>
     <name>SubtreeWalk</name>
     <message>
         <source>Cannot read %1: %2.</source>
@@ -13447,65 +13059,6 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>TargetDialog</name>
-    <message>
-        <source>Move %1</source>
-        <translation>移动 %1</translation>
-    </message>
-    <message>
-        <source>Duplicate %1</source>
-        <translation>复制 %1</translation>
-    </message>
-    <message>
-        <source>&amp;Move</source>
-        <translation>移动(&amp;M)</translation>
-    </message>
-    <message>
-        <source>&amp;Duplicate</source>
-        <translation>复制(&amp;D)</translation>
-    </message>
-    <message>
-        <source>New &amp;path</source>
-        <translation>新路径(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Invalid path: %1.</source>
-        <translation>路径无效：%1。</translation>
-    </message>
-    <message>
-        <source>This znode already exists.</source>
-        <translation>该 znode 已存在。</translation>
-    </message>
-    <message>
-        <source>The new path cannot be inside the source subtree.</source>
-        <translation>新路径不能位于源子树内。</translation>
-    </message>
-    <message>
-        <source>The parent znode does not exist.</source>
-        <translation>父节点不存在。</translation>
-    </message>
-    <message>
-        <source>Scanning znodes…</source>
-        <translation>正在扫描 znode…</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n znode(s) will be moved atomically in one transaction, with new zxids and versions.</source>
-        <translation>
-            <numerusform>将在同一个事务中以原子方式移动 %n 个 znode，并重新生成 zxid 和版本号。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n znode(s) will be created. Ephemeral znodes become persistent.</source>
-        <translation>
-            <numerusform>将创建 %n 个 znode，其中的临时节点会变为持久节点。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>An atomic move supports at most 250 persistent znodes with the open ACL. Duplicate this subtree and delete the original instead.</source>
-        <translation>原子移动最多支持 250 个使用开放 ACL 的持久节点。请改为复制该子树，再删除原来的子树。</translation>
-    </message>
-</context>
-<context>
     <name>TaskCard</name>
     <message>
         <source>Try it: %1</source>
@@ -13525,7 +13078,7 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>TaskHint</name>
+    <name>TaskHintOverlay</name>
     <message>
         <source>Right-click, then %1</source>
         <translation>右键单击，选择“%1”</translation>
@@ -13580,7 +13133,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 at %2</source>
-        <translation>%1，时间 %2</translation>
+        <translation>%1（发生于 %2）</translation>
     </message>
     <message>
         <source>Clients that believed they held the lock. Where two bars overlap, one client was wrong.</source>
@@ -13593,6 +13146,185 @@ token (czxid) %4</source>
     <message>
         <source>Click to go to this time. Double-click to open the sequence diagram.</source>
         <translation>单击跳转到该时刻，双击打开时序图。</translation>
+    </message>
+</context>
+<context>
+    <name>TimeBandLabels</name>
+    <message>
+        <source>chosen: %1</source>
+        <translation>选定 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n write(s)</source>
+        <translation>
+            <numerusform>%n 次写入</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 deleted</source>
+        <translation>%1 已删除</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>node %1</source>
+        <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>nodes %1</source>
+        <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>healed</source>
+        <translation>已恢复</translation>
+    </message>
+    <message>
+        <source>links cut</source>
+        <translation>多条链路断开</translation>
+    </message>
+    <message>
+        <source>link cut</source>
+        <translation>链路断开</translation>
+    </message>
+    <message>
+        <source>partition %1</source>
+        <translation>网络分区 %1</translation>
+    </message>
+    <message>
+        <source>%1 crashed</source>
+        <translation>%1 已崩溃</translation>
+    </message>
+    <message>
+        <source>%1 restarted</source>
+        <translation>%1 重启</translation>
+    </message>
+    <message>
+        <source>%1 frozen</source>
+        <translation>%1 已冻结</translation>
+    </message>
+    <message>
+        <source>%1 thawed</source>
+        <translation>%1 已解冻</translation>
+    </message>
+    <message>
+        <source>%1 slow</source>
+        <translation>%1 变慢</translation>
+    </message>
+    <message>
+        <source>cleared</source>
+        <translation>已恢复</translation>
+    </message>
+    <message>
+        <source>disk fault: %1</source>
+        <translation>%1 磁盘故障</translation>
+    </message>
+    <message>
+        <source>clock skew: %1</source>
+        <translation>%1 时钟偏差</translation>
+    </message>
+    <message>
+        <source>messages held</source>
+        <translation>消息被拦截</translation>
+    </message>
+    <message>
+        <source>released</source>
+        <translation>已放行</translation>
+    </message>
+    <message>
+        <source>slow link</source>
+        <translation>链路变慢</translation>
+    </message>
+    <message>
+        <source>connection reset</source>
+        <translation>连接重置</translation>
+    </message>
+    <message>
+        <source>%1: connection reset</source>
+        <comment>a client</comment>
+        <translation>%1：连接重置</translation>
+    </message>
+    <message>
+        <source>%1 isolated</source>
+        <comment>a client</comment>
+        <translation>%1 被隔离</translation>
+    </message>
+    <message>
+        <source>%1 delayed</source>
+        <comment>a client</comment>
+        <translation>%1 延迟</translation>
+    </message>
+    <message>
+        <source>%1 recovered</source>
+        <comment>a client</comment>
+        <translation>%1 已恢复</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n session(s) expired</source>
+        <translation>
+            <numerusform>%n 个会话过期</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: session expired</source>
+        <comment>a client</comment>
+        <translation>%1：会话过期</translation>
+    </message>
+    <message>
+        <source>no quorum</source>
+        <translation>未形成多数派</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n refused</source>
+        <translation>
+            <numerusform>%n 次被拒绝</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>被拒绝</translation>
+    </message>
+    <message>
+        <source>no response</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>ballot %1</source>
+        <translation>提案编号 %1</translation>
+    </message>
+    <message>
+        <source>no ballot yet</source>
+        <translation>尚无提案</translation>
+    </message>
+    <message>
+        <source>leaderless</source>
+        <translation>无需 Leader</translation>
+    </message>
+    <message>
+        <source>node %1 leads, epoch %2</source>
+        <translation>Leader 为节点 %1，epoch %2</translation>
+    </message>
+    <message>
+        <source>no leader</source>
+        <translation>无 Leader</translation>
+    </message>
+</context>
+<context>
+    <name>TimeBandPainter</name>
+    <message>
+        <source>node %1</source>
+        <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 分钟</translation>
     </message>
 </context>
 <context>
@@ -13709,7 +13441,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Go to the effect of the selected event (Ctrl+Right)</source>
-        <translation>跳转到所选事件引发的事件（Ctrl+Right）</translation>
+        <translation>跳转到由所选事件触发的后续事件（Ctrl+Right）</translation>
     </message>
     <message>
         <source>Click an event to see what caused it.</source>
@@ -14025,7 +13757,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Silently skip syncs</source>
-        <translation>刷盘报告成功但未落盘</translation>
+        <translation>跳过刷盘但仍报告成功</translation>
     </message>
     <message>
         <source>Wipe disk</source>
@@ -14034,6 +13766,349 @@ token (czxid) %4</source>
     <message>
         <source>Flip a bit in the log</source>
         <translation>翻转日志中的一个比特</translation>
+    </message>
+</context>
+<context>
+    <name>TopologyText</name>
+    <message>
+        <source>discovery</source>
+        <translation>协商新 epoch</translation>
+    </message>
+    <message>
+        <source>syncing</source>
+        <translation>正在同步</translation>
+    </message>
+    <message>
+        <source>epoch %1</source>
+        <translation>epoch %1</translation>
+    </message>
+    <message>
+        <source>votes for %1</source>
+        <translation>投给 %1</translation>
+    </message>
+    <message>
+        <source>close session</source>
+        <translation>关闭会话</translation>
+    </message>
+    <message>
+        <source>%1 committed</source>
+        <translation>%1 已提交</translation>
+    </message>
+    <message>
+        <source>%1 proposed</source>
+        <translation>%1 已提议</translation>
+    </message>
+    <message>
+        <source>%1 of %2 ACKs</source>
+        <translation>已收到 %1/%2 个 ACK</translation>
+    </message>
+    <message>
+        <source>disk full</source>
+        <translation>磁盘已满</translation>
+    </message>
+    <message>
+        <source>disk failing</source>
+        <translation>磁盘故障</translation>
+    </message>
+    <message>
+        <source>syncs skipped</source>
+        <translation>跳过刷盘</translation>
+    </message>
+    <message>
+        <source>disk slow</source>
+        <translation>磁盘缓慢</translation>
+    </message>
+    <message>
+        <source>syncs held</source>
+        <translation>刷盘被拦截</translation>
+    </message>
+    <message>
+        <source>fd limit hit</source>
+        <translation>文件描述符耗尽</translation>
+    </message>
+    <message>
+        <source>short writes</source>
+        <translation>短写（每次只写一半）</translation>
+    </message>
+    <message>
+        <source>slow: %1 ms/event</source>
+        <translation>处理缓慢：每个事件 %1 ms</translation>
+    </message>
+    <message>
+        <source>wall clock %1</source>
+        <translation>系统时钟 %1</translation>
+    </message>
+    <message>
+        <source>clock rate %1%</source>
+        <translation>时钟速率 %1%</translation>
+    </message>
+    <message>
+        <source>all</source>
+        <translation>全部</translation>
+    </message>
+    <message>
+        <source>%1→%2 held: %3</source>
+        <translation>%1→%2 已拦截：%3</translation>
+    </message>
+    <message>
+        <source>%1→%2 +%3 ms</source>
+        <translation>%1→%2 +%3 ms</translation>
+    </message>
+    <message>
+        <source>%1→%2 about +%3 ms</source>
+        <translation>%1→%2 约 +%3 ms</translation>
+    </message>
+    <message>
+        <source>%1→%2 stalled, %3 s left</source>
+        <translation>%1→%2 阻塞，剩余 %3 秒</translation>
+    </message>
+    <message>
+        <source>-%1 ms</source>
+        <translation>-%1 ms</translation>
+    </message>
+    <message>
+        <source>+%1 ms</source>
+        <translation>+%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 分钟</translation>
+    </message>
+    <message>
+        <source>resends its vote</source>
+        <translation>重发选票</translation>
+    </message>
+    <message>
+        <source>stops waiting for a better vote</source>
+        <translation>停止等待更优的选票</translation>
+    </message>
+    <message>
+        <source>times out while joining (initLimit)</source>
+        <translation>加入集群超时（initLimit）</translation>
+    </message>
+    <message>
+        <source>pings followers and checks for a quorum</source>
+        <translation>向 Follower 发送心跳，并检查是否仍有多数派支持</translation>
+    </message>
+    <message>
+        <source>times out waiting for the leader (syncLimit)</source>
+        <translation>等待 Leader 超时（syncLimit）</translation>
+    </message>
+    <message>
+        <source>retries connecting to the leader</source>
+        <translation>重试连接 Leader</translation>
+    </message>
+    <message>
+        <source>checks for expired sessions</source>
+        <translation>检查过期会话</translation>
+    </message>
+    <message>
+        <source>checks for empty containers</source>
+        <translation>检查是否有空的容器节点</translation>
+    </message>
+    <message>
+        <source>enters read-only mode</source>
+        <translation>进入只读模式</translation>
+    </message>
+    <message>
+        <source>resends unanswered messages</source>
+        <translation>重发未获响应的消息</translation>
+    </message>
+    <message>
+        <source>starts its next ballot</source>
+        <translation>发起下一轮提案</translation>
+    </message>
+    <message>
+        <source>asks for the chosen value</source>
+        <translation>查询选定的值</translation>
+    </message>
+    <message>
+        <source>sends its digest to its peers (anti-entropy)</source>
+        <translation>向其他节点发送数据摘要（反熵）</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>Node %1 is down. Data synced to its disk is preserved.</source>
+        <translation>节点 %1 已宕机。已持久化的数据仍保留在磁盘上。</translation>
+    </message>
+    <message>
+        <source>Node %1 is frozen. It processes nothing, and the other nodes are not notified.</source>
+        <translation>节点 %1 已冻结，不再处理任何事件，其他节点也不会收到通知。</translation>
+    </message>
+    <message>
+        <source>Node %1 is the leader in epoch %2. Its last zxid is %3.</source>
+        <translation>节点 %1 是 epoch %2 的 Leader，最新 zxid 为 %3。</translation>
+    </message>
+    <message>
+        <source>Node %1 is following node %2 in epoch %3. Its last zxid is %4.</source>
+        <translation>节点 %1 是节点 %2 的 Follower（epoch %3），最新 zxid 为 %4。</translation>
+    </message>
+    <message>
+        <source>Node %1 is LOOKING in election round %2 and is voting for node %3 (last zxid %4).</source>
+        <translation>节点 %1 处于 LOOKING 状态（第 %2 轮选举），投票给节点 %3（最新 zxid 为 %4）。</translation>
+    </message>
+    <message>
+        <source>Node %1 is looking for a leader.</source>
+        <translation>节点 %1 正在寻找 Leader。</translation>
+    </message>
+    <message>
+        <source>Node %1</source>
+        <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>The log is empty.</source>
+        <translation>事务日志为空。</translation>
+    </message>
+    <message>
+        <source>On disk: %1</source>
+        <translation>磁盘上的事务：%1</translation>
+    </message>
+    <message>
+        <source>Log: %1 (all applied)</source>
+        <translation>事务日志：%1（均已应用）</translation>
+    </message>
+    <message>
+        <source>Log: %1 (applied up to %2)</source>
+        <translation>事务日志：%1（已应用至 %2）</translation>
+    </message>
+    <message>
+        <source>Votes for node %1 (last zxid %2): %3 (quorum)</source>
+        <translation>投票给节点 %1（最新 zxid 为 %2）的节点：%3（已形成多数派）</translation>
+    </message>
+    <message>
+        <source>Votes for node %1 (last zxid %2): %3 (no quorum)</source>
+        <translation>投票给节点 %1（最新 zxid 为 %2）的节点：%3（未形成多数派）</translation>
+    </message>
+    <message>
+        <source>Data tree digest: %1</source>
+        <translation>数据树摘要：%1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%1 → %2: %3</source>
+        <translation>%1 → %2：%3</translation>
+    </message>
+    <message>
+        <source>Sent %1 ms ago.</source>
+        <translation>%1 ms 前发出。</translation>
+    </message>
+    <message>
+        <source>This message is held or its link is cut. Delivery resumes when the fault is cleared.</source>
+        <translation>该消息已被拦截，或所在链路已切断。故障清除后将继续投递。</translation>
+    </message>
+    <message>
+        <source>Waiting for manual delivery.</source>
+        <translation>等待手动投递。</translation>
+    </message>
+    <message>
+        <source>Arrives in %1 ms.</source>
+        <translation>将在 %1 ms 后到达。</translation>
+    </message>
+    <message>
+        <source>Proposal %1: %2</source>
+        <translation>提案 %1：%2</translation>
+    </message>
+    <message>
+        <source>Proposed by node %1, %2 ms ago.</source>
+        <translation>由节点 %1 于 %2 ms 前发起。</translation>
+    </message>
+    <message>
+        <source>Persisted by: %1</source>
+        <translation>已写入磁盘的节点：%1</translation>
+    </message>
+    <message>
+        <source>Leader has ACKs from: %1</source>
+        <translation>Leader 已收到以下节点的 ACK：%1</translation>
+    </message>
+    <message>
+        <source>Commit latency: %1</source>
+        <translation>提交耗时：%1</translation>
+    </message>
+    <message>
+        <source>Acknowledged by a quorum. Waiting for earlier proposals to commit.</source>
+        <translation>已获得多数派确认，正在等待之前的提案提交。</translation>
+    </message>
+    <message>
+        <source>No quorum yet. The proposal can still be lost.</source>
+        <translation>尚未获得多数派确认，该提案仍可能丢失。</translation>
+    </message>
+    <message>
+        <source>%1, on node %2</source>
+        <translation>%1，连接到节点 %2</translation>
+    </message>
+    <message>
+        <source>The Write button uses this client.</source>
+        <translation>“写入”按钮使用此客户端。</translation>
+    </message>
+    <message>
+        <source>This is an external client.</source>
+        <translation>这是外部客户端。</translation>
+    </message>
+    <message>
+        <source>Session %1, timeout %2 ms.</source>
+        <translation>会话 %1，超时时间 %2 ms。</translation>
+    </message>
+    <message>
+        <source>This side has a quorum and an active leader, so writes are committed.</source>
+        <translation>此分区已形成多数派，且 Leader 正常服务，写入可以提交。</translation>
+    </message>
+    <message>
+        <source>This side has a quorum but no active leader yet. Clients wait until a leader is elected.</source>
+        <translation>此分区已形成多数派，但尚无 Leader 提供服务。客户端需等待选举完成。</translation>
+    </message>
+    <message>
+        <source>This side has a quorum but cannot reach the leader. The nodes will time out and elect a new leader.</source>
+        <translation>此分区已形成多数派，但无法连接 Leader。节点将在超时后选出新的 Leader。</translation>
+    </message>
+    <message>
+        <source>The nodes on this side have not yet detected the loss of quorum. They still accept writes but cannot commit them.</source>
+        <translation>此分区的节点尚未察觉自己已不构成多数派，仍会接受写请求，但无法提交。</translation>
+    </message>
+    <message>
+        <source>This side has no quorum. It serves reads from local data, which may be stale.</source>
+        <translation>此分区未形成多数派，仅用本地数据响应读请求，可能读到旧数据。</translation>
+    </message>
+    <message>
+        <source>This side has too few nodes to acknowledge requests. Writes are still stored and may overwrite other values when the partition heals.</source>
+        <translation>此分区的节点数不足，请求无法得到确认。但写入的数据仍会保存，网络恢复后可能覆盖其他值。</translation>
+    </message>
+    <message>
+        <source>This side has no quorum, so its nodes do not serve clients.</source>
+        <translation>此分区未形成多数派，节点不提供服务。</translation>
+    </message>
+    <message>
+        <source>Partitioned for %1. No messages pass between the sides.</source>
+        <translation>网络分区已持续 %1，各分区之间无法通信。</translation>
+    </message>
+    <message>
+        <source>Link %1 → %2: messages may be dropped, duplicated or reordered.</source>
+        <translation>链路 %1 → %2：消息可能丢失、重复或乱序。</translation>
+    </message>
+    <message>
+        <source>Link %1 → %2: a FIFO channel.</source>
+        <translation>链路 %1 → %2：先进先出（FIFO）通道。</translation>
+    </message>
+    <message>
+        <source>Link %1 → %2 is cut. Messages are queued.</source>
+        <translation>链路 %1 → %2 已切断，消息正在排队。</translation>
+    </message>
+    <message>
+        <source>Link %1 → %2 is cut. Data is queued in order, and neither end sees an error.</source>
+        <translation>链路 %1 → %2 已切断。数据按序排队，两端均不会收到错误。</translation>
+    </message>
+    <message>
+        <source>At %1:</source>
+        <translation>时刻 %1：</translation>
     </message>
 </context>
 <context>
@@ -14188,7 +14263,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>timers held until fired manually</source>
-        <translation>定时器已暂停，等待手动触发</translation>
+        <translation>定时器已暂停，需手动触发</translation>
     </message>
     <message>
         <source>timers released</source>
@@ -14261,7 +14336,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1 for a new ballot</source>
-        <translation>%1，请求使用新的提案编号</translation>
+        <translation>%1（请求发起新一轮提案）</translation>
     </message>
     <message>
         <source>%1, accepted value unreadable</source>
@@ -14269,7 +14344,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1, already promised %2</source>
-        <translation>%1，已承诺提案编号 %2</translation>
+        <translation>%1，已对提案编号 %2 作出承诺</translation>
     </message>
     <message>
         <source>%1, previously accepted &quot;%2&quot; in ballot %3</source>
@@ -14297,7 +14372,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>message #%1 lost: superseded</source>
-        <translation>消息 #%1 丢失：被更新的消息取代</translation>
+        <translation>消息 #%1 丢失：已被后续消息取代</translation>
     </message>
     <message>
         <source>message #%1 lost: dropped by a command</source>
@@ -14409,7 +14484,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>is synchronizing followers for epoch %1</source>
-        <translation>正在为 epoch %1 同步 Follower</translation>
+        <translation>正在向 Follower 同步数据（epoch %1）</translation>
     </message>
     <message>
         <source>won the election, waiting for followers</source>
@@ -14515,23 +14590,23 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>started ballot %1</source>
-        <translation>以提案编号 %1 发起提案</translation>
+        <translation>发起提案（编号 %1）</translation>
     </message>
     <message>
         <source>proposed &quot;%1&quot; in ballot %2; no promise reported an accepted value</source>
-        <translation>以提案编号 %2 提议“%1”：各承诺均未报告已接受的值</translation>
+        <translation>提议“%1”（提案编号 %2）：收到的承诺中没有已接受的值</translation>
     </message>
     <message>
         <source>proposed &quot;%1&quot; in ballot %2 because %3 accepted that value in ballot %4</source>
-        <translation>以提案编号 %2 提议“%1”，因为 %3 已接受该值（提案编号 %4）</translation>
+        <translation>提议“%1”（提案编号 %2）：%3 此前已在编号为 %4 的提案中接受了这个值</translation>
     </message>
     <message>
         <source>abandoned ballot %1 because %2 promised ballot %3</source>
-        <translation>放弃提案编号 %1：%2 已承诺提案编号 %3</translation>
+        <translation>放弃编号为 %1 的提案：%2 已对提案编号 %3 作出承诺</translation>
     </message>
     <message>
         <source>promised ballot %1</source>
-        <translation>承诺提案编号 %1</translation>
+        <translation>对提案编号 %1 作出承诺</translation>
     </message>
     <message>
         <source>accepted &quot;%1&quot; in ballot %2</source>
@@ -14547,19 +14622,19 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>has promised ballot %1, but its accepted value is unreadable</source>
-        <translation>已承诺提案编号 %1，但已接受的值无法读取</translation>
+        <translation>已对提案编号 %1 作出承诺，但无法读取已接受的值</translation>
     </message>
     <message>
         <source>has not promised or accepted anything</source>
-        <translation>尚未承诺或接受任何提案</translation>
+        <translation>尚未作出承诺，也未接受任何提案</translation>
     </message>
     <message>
         <source>has promised ballot %1 but has not accepted a value</source>
-        <translation>已承诺提案编号 %1，尚未接受任何值</translation>
+        <translation>已对提案编号 %1 作出承诺，尚未接受任何值</translation>
     </message>
     <message>
         <source>has promised ballot %1 and accepted &quot;%2&quot; in ballot %3</source>
-        <translation>已承诺提案编号 %1，并已接受“%2”（提案编号 %3）</translation>
+        <translation>已对提案编号 %1 作出承诺，并已接受“%2”（提案编号 %3）</translation>
     </message>
     <message>
         <source>stored %1</source>
@@ -14655,7 +14730,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>the node has no quorum</source>
-        <translation>节点无法连通多数派</translation>
+        <translation>节点无法与多数派通信</translation>
     </message>
     <message>
         <source>the node has no leader yet</source>
@@ -14868,7 +14943,7 @@ token (czxid) %4</source>
     <message numerus="yes">
         <source>↓ %n below</source>
         <translation>
-            <numerusform>↓ 下级 %n 处差异</numerusform>
+            <numerusform>↓ 子树中有 %n 处差异</numerusform>
         </translation>
     </message>
     <message>
@@ -14916,7 +14991,7 @@ token (czxid) %4</source>
     <message numerus="yes">
         <source>%1 has %n byte(s)</source>
         <translation>
-            <numerusform>%1 的数据为 %n 字节</numerusform>
+            <numerusform>%1 的数据长度为 %n 字节</numerusform>
         </translation>
     </message>
 </context>
@@ -15107,7 +15182,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Toggle the spotlight on the selection</source>
-        <translation>开启或关闭所选对象的聚光灯效果</translation>
+        <translation>开启或关闭对所选对象的突出显示</translation>
     </message>
     <message>
         <source>Show keyboard shortcuts</source>
@@ -15154,7 +15229,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
     <message>
         <source>Connected clients, and how to connect your own</source>
-        <translation>已连接的客户端及连接方法</translation>
+        <translation>查看已连接的客户端，了解如何接入自己的客户端</translation>
     </message>
     <message>
         <source>Faults</source>
@@ -15269,82 +15344,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
     <message>
         <source>%1: stopped after %2 of %3 steps. The request in flight may still be applied.</source>
-        <translation>%1：已在完成 %2 步后停止（共 %3 步）。已发出的请求仍可能生效。</translation>
-    </message>
-</context>
-<context>
-    <name>Writer</name>
-    <message>
-        <source>Write here</source>
-        <translation>在此写入</translation>
-    </message>
-    <message>
-        <source>Read here</source>
-        <translation>在此读取</translation>
-    </message>
-    <message>
-        <source>Add a client here</source>
-        <translation>在此添加客户端</translation>
-    </message>
-    <message>
-        <source>Write custom data here...</source>
-        <translation>在此写入自定义数据…</translation>
-    </message>
-    <message>
-        <source>Write the next value to %1</source>
-        <translation>将下一个值写入 %1</translation>
-    </message>
-    <message>
-        <source>Read %1 from this node&apos;s local copy</source>
-        <translation>从该节点的本地副本读取 %1</translation>
-    </message>
-    <message>
-        <source>This client is running a recipe and does not accept requests. Use the Recipes tab to control the client.</source>
-        <translation>该客户端正在运行典型应用，无法手动发送请求。请在“典型应用”标签页中控制该客户端。</translation>
-    </message>
-    <message>
-        <source>This client is frozen.</source>
-        <translation>该客户端已冻结。</translation>
-    </message>
-    <message>
-        <source>Write</source>
-        <translation>写入</translation>
-    </message>
-    <message>
-        <source>Read</source>
-        <translation>读取</translation>
-    </message>
-    <message>
-        <source>Thaw</source>
-        <translation>解冻</translation>
-    </message>
-    <message>
-        <source>Freeze</source>
-        <translation>冻结</translation>
-    </message>
-    <message>
-        <source>Close session</source>
-        <translation>关闭会话</translation>
-    </message>
-    <message>
-        <source>any node</source>
-        <translation>任意节点</translation>
-    </message>
-    <message>
-        <source>node %1</source>
-        <translation>节点 %1</translation>
-    </message>
-    <message>
-        <source>&amp;Path</source>
-        <translation>路径(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;Data</source>
-        <translation>数据(&amp;D)</translation>
-    </message>
-    <message>
-        <source>&amp;Node</source>
-        <translation>节点(&amp;N)</translation>
+        <translation>%1：已停止，完成了 %3 步中的 %2 步。已发出的请求仍可能生效。</translation>
     </message>
 </context>
 <context>
@@ -15934,23 +15934,23 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
     <message>
         <source>until deleted (persistent)</source>
-        <translation>直到被删除（持久节点）</translation>
+        <translation>一直保留，直至显式删除（持久节点）</translation>
     </message>
     <message>
         <source>until session %1 ends (ephemeral)</source>
-        <translation>直到会话 %1 结束（临时节点）</translation>
+        <translation>会话 %1 结束时自动删除（临时节点）</translation>
     </message>
     <message>
         <source>until session %1 of %2 ends (ephemeral)</source>
-        <translation>直到客户端 %2 的会话 %1 结束（临时节点）</translation>
+        <translation>客户端 %2 的会话 %1 结束时自动删除（临时节点）</translation>
     </message>
     <message>
         <source>until its last child is deleted (container)</source>
-        <translation>直到最后一个子节点被删除（容器节点）</translation>
+        <translation>最后一个子节点删除后自动删除（容器节点）</translation>
     </message>
     <message>
         <source>until it has no children and is unmodified for %1 ms (TTL)</source>
-        <translation>直到没有子节点且 %1 毫秒内未被修改（TTL 节点）</translation>
+        <translation>无子节点且 %1 毫秒内未被修改时自动删除（TTL 节点）</translation>
     </message>
     <message>
         <source>Data</source>
@@ -15977,7 +15977,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message numerus="yes">
         <source>%1, changed %n time(s), last by %2</source>
         <translation>
-            <numerusform>%1 个，已变更 %n 次，最近由事务 %2 变更</numerusform>
+            <numerusform>%1 个，共变更 %n 次，最后一次变更的事务为 %2</numerusform>
         </translation>
     </message>
     <message>
@@ -16027,7 +16027,7 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     </message>
     <message>
         <source>the ACL denies access to this client</source>
-        <translation>ACL 拒绝该客户端访问</translation>
+        <translation>此客户端没有 ACL 访问权限</translation>
     </message>
     <message>
         <source>the ACL has an unknown scheme or an invalid identity</source>

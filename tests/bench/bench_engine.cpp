@@ -67,7 +67,7 @@ public:
     /// Sends one operation and advances virtual time by one Slice.
     void step() {
         const std::string client = "client c" + std::to_string(++m_operations % Clients + 1) + ": ";
-        const std::string path = "/n" + std::to_string(m_rng.below(200));
+        const std::string path = "/n" + std::to_string(m_rng.uniformBelow(200));
         if (m_operations % 2 == 0) {
             execute(client + "get " + path);
         } else if (!m_created[path]) {
@@ -101,7 +101,7 @@ private:
         m_nextFault = m_simulator.now() + FaultInterval;
         m_repairAt = m_simulator.now() + FaultDuration;
         const Membership& membership = m_simulator.membership();
-        const bool isDiskFault = m_rng.chance(1, 3);
+        const bool isDiskFault = m_rng.withProbability(1, 3);
         m_faults +=
             execute(isDiskFault ? campaign::drawDiskFault(membership, m_rng) : campaign::drawFault(membership, m_rng));
     }
@@ -163,7 +163,7 @@ BENCHMARK_CAPTURE(loadAndFaults, all_checks_on, true)->Unit(benchmark::kMillisec
 
 sim::Simulator settled(int voters) {
     sim::SimulatorConfig c;
-    c.voters = voters;
+    c.voterCount = voters;
     sim::Simulator simulator(c);
     simulator.runUntil(VirtualTime::ofMs(3000));
     return simulator;

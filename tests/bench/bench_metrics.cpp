@@ -28,9 +28,9 @@ double timeOf(Work work) {
     return static_cast<double>(std::clock() - before) / CLOCKS_PER_SEC;
 }
 
-void readAllMetrics(const System& system, VirtualTime deadline) {
-    const History& history = system.history();
-    QVERIFY(availabilityOf(history, deadline, {}, system.simulator().now()).overall.succeeded > 20'000);
+void readAllMetrics(const ComparedSystem& system, VirtualTime deadline) {
+    const OperationHistory& history = system.history();
+    QVERIFY(availabilityOf(history, deadline, {}, system.simulator().now()).overall.successCount > 20'000);
     QVERIFY(classifyConsistency(history, system.lineage()) != ConsistencyLevel::Linearizable);
     QVERIFY(countStaleReads(history).count > 0);
     QVERIFY(writesAtRisk(history, system.lineage(), system.partitions().back().sides).empty());
@@ -45,11 +45,11 @@ class BenchMetrics : public QObject {
     Q_OBJECT
 private slots:
     void metricsAreFasterThanSimulation() {
-        const Plan plan = parsePlan(Busy, "busy").value();
+        const ComparisonPlan plan = parsePlan(Busy, "busy").value();
         Comparison comparison(plan);
         const double simulating = timeOf([&] { comparison.runUntil(plan.endTime); });
         double analyzing = 0;
-        for (const System& system : comparison.systems()) {
+        for (const ComparedSystem& system : comparison.systems()) {
             const double seconds = timeOf([&] { readAllMetrics(system, plan.workload.deadline); });
             const auto operations = static_cast<double>(system.history().size());
             QCOMPARE(operations, 30'000.0);

@@ -86,7 +86,7 @@ private slots:
             for (int zoom = 0; zoom < 60; ++zoom) {
                 m_view->setTheme(darkTheme());  // discards all cached images
                 for (int i = 0; i <= Scrolls; ++i) {
-                    m_view->scrollToPixel(m_view->axis().length() / 2 + 20.0 * i);
+                    m_view->scrollToPixel(m_view->axis().totalWidth() / 2 + 20.0 * i);
                     paint(frame, i == 0 ? redraws : scrolls);
                 }
                 m_view->zoomBy(1.3);

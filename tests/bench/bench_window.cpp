@@ -101,7 +101,7 @@ SimulatorBackendOptions optionsFor(const std::string& steps) {
     SimulatorBackendOptions out;
     out.clientPort = 0;
     out.scenario = scenario::parse(begin + steps, "steps").value();
-    out.speed = app::Speed{false, false, 1};
+    out.speed = app::SpeedSettings{false, false, 1};
     return out;
 }
 
@@ -140,7 +140,7 @@ private slots:
     void startAndIdle() {
         SimulatorBackendOptions simulator;
         simulator.clientPort = 0;
-        simulator.speed = qs::app::Speed{false, false, 1};  // in slow motion, an election takes ten seconds
+        simulator.speed = qs::app::SpeedSettings{false, false, 1};  // in slow motion, an election takes ten seconds
         FirstPaint paint;
         qApp->installEventFilter(&paint);
         LiveSession session(simulator, m_screen, m_theme, m_language, {});
@@ -159,7 +159,7 @@ private slots:
         SimulatorBackendOptions simulator;
         simulator.clientPort = 0;
         simulator.scenario = busyRun();
-        simulator.speed = app::Speed{false, false, 1000};
+        simulator.speed = app::SpeedSettings{false, false, 1000};
         LiveSession session(simulator, m_screen, m_theme, m_language, {});
         QElapsedTimer sinceIteration;
         double cpuAtIteration = 0;

@@ -86,7 +86,7 @@ class Typist {
 public:
     /// If `fixture` is not null, its ensemble creates, updates and deletes children of /folder after each action.
     explicit Typist(QWidget& window, Fixture* fixture = nullptr)
-        : m_fixture(fixture), m_text(window.findChild<DataEdit*>()) {
+        : m_fixture(fixture), m_text(window.findChild<ZnodeDataEdit*>()) {
         window.resize(fixture ? 400 : 1100, 900);
         window.show();
         if (!QTest::qWaitForWindowActive(&window)) qFatal("the window never became active");
@@ -181,7 +181,7 @@ private:
     }
 
     Fixture* m_fixture;
-    const DataEdit* m_text;
+    const ZnodeDataEdit* m_text;
     Peak m_action;
     Peak m_between;
     Peak m_records;
@@ -367,7 +367,7 @@ private slots:
         b.panel.revealZnode("/值0");
         typist.press("arrows between values", b.view, {Key_Down, Key_Down, Key_Up});
         QVERIFY2(typist.takeMaxBlocks() <= 40'000, "arrow key cost must not grow with the size of the value");
-        auto* text = b.panel.findChild<DataEdit*>(u"znodeData"_s);
+        auto* text = b.panel.findChild<ZnodeDataEdit*>(u"znodeData"_s);
         auto* editor = b.panel.findChild<ZnodeEditor*>();
         auto* beginning = b.panel.findChild<QWidget*>(u"znodePrettyData"_s);
         const auto enter = [beginning] { beginning->setFocus(); };

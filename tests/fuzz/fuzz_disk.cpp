@@ -106,7 +106,7 @@ void recover(const storage::Files& files) {
         disk.execute(storage::Create{name});
         disk.execute(storage::Append{name, content});
     }
-    for (const storage::Step& step : found->repairs)
+    for (const storage::Step& step : found->repairSteps)
         disk.execute(step.op);
     const auto again = storage::recover(disk.read());
     QS_CHECK(again.ok() && !again->hadTornTail && !again->hadUnfinishedOperation);

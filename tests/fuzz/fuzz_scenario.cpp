@@ -1,6 +1,6 @@
 // Fuzzes the scenario parser. An input must either be rejected with a location or round-trip. Short scenarios are also
 // run for two virtual seconds.
-#include "engine/simulation/scenario/runner.h"
+#include "engine/simulation/scenario/scenario_runner.h"
 #include "tests/fuzz/target.h"
 
 using namespace qs;
@@ -17,7 +17,7 @@ void runAWhile(const scenario::Scenario& s) {
     }
     if (s.steps.size() > FewSteps || s.config.voters + s.config.observers > 5) return;
     if (s.config.latency < VirtualTime::ofMs(1) || s.config.tick < VirtualTime::ofMs(50)) return;
-    scenario::Runner(s).runUntil(VirtualTime::ofMs(2000));
+    scenario::ScenarioRunner(s).runUntil(VirtualTime::ofMs(2000));
 }
 
 }  // namespace
@@ -31,7 +31,7 @@ void fuzz::run(std::string_view text) {
     const std::string written = scenario::format(*parsed);
     const auto again = scenario::parse(written, "f");
     QS_CHECK(again.ok());
-    QS_CHECK(again->steps == parsed->steps && again->branches == parsed->branches);
+    QS_CHECK(again->steps == parsed->steps && again->branchNames == parsed->branchNames);
     QS_CHECK(scenario::format(*again) == written);
     if (text.size() <= ShortText) runAWhile(scenario::expandBranches(*parsed).front());
 }

@@ -9,7 +9,7 @@
 
 #include "engine/server/replay/input_log.h"
 #include "engine/server/wire/peer_packets.h"
-#include "engine/simulation/scenario/runner.h"
+#include "engine/simulation/scenario/scenario_runner.h"
 #include "engine/trace/stream/stream_writer.h"
 #include "engine/zookeeper/codec/snapshot.h"
 #include "engine/zookeeper/codec/txn_record.h"
@@ -146,7 +146,7 @@ void make(const std::filesystem::path& folder, const std::filesystem::path& root
     Corpus commands(folder, "fuzz_command");
     Corpus traces(folder, "fuzz_trace");
     Corpus disk(folder, "fuzz_disk");
-    Corpus peers(folder, "fuzz_peer_bytes");
+    Corpus peerConnections(folder, "fuzz_peer_bytes");
     Corpus inputs(folder, "fuzz_inputs");
     for (scenario::Scenario& s : scenarios(root, scenarioCorpus)) {
         for (const scenario::Step& step : s.steps) {
@@ -154,7 +154,7 @@ void make(const std::filesystem::path& folder, const std::filesystem::path& root
         }
         if (s.config.voters > 3) continue;
         if (s.steps.size() > 25) s.steps.detach().resize(25);
-        scenario::Runner runner(s);
+        scenario::ScenarioRunner runner(s);
         runner.run();
         const trace::Batch batch = runner.takeBatch();
         std::string stream;

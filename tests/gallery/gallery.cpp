@@ -59,7 +59,7 @@ QWidget* wholeWindow(SnapshotWindow& scene) {
 Arrange panel(const QString& name, const std::function<void(SnapshotWindow&)>& before = {}) {
     return [=](SnapshotWindow& scene) -> QWidget* {
         scene.window().frame().panelColumn().open(name);
-        scene.settle();
+        scene.waitForStableLayout();
         if (before) before(scene);
         return &scene.window();
     };
@@ -67,7 +67,7 @@ Arrange panel(const QString& name, const std::function<void(SnapshotWindow&)>& b
 
 QWidget* presenterMode(SnapshotWindow& scene) {
     const QSize size = scene.window().size();
-    scene.window().presenter().setOn(true);
+    scene.window().presenterMode().setPresenting(true);
     scene.window().setWindowState(Qt::WindowNoState);
     scene.window().resize(size);
     return &scene.window();
@@ -76,14 +76,14 @@ QWidget* presenterMode(SnapshotWindow& scene) {
 QWidget* presenterModeWithSpotlight(SnapshotWindow& scene) {
     scene.run().viewState.selectNode(NodeId{2});
     QWidget* window = presenterMode(scene);
-    for (const PresenterMode::Shortcut& key : scene.window().presenter().shortcuts())
-        if (key.key == Qt::Key_S && scene.window().presenter().isActive(key)) key.action();
+    for (const PresenterMode::Shortcut& key : scene.window().presenterMode().shortcuts())
+        if (key.key == Qt::Key_S && scene.window().presenterMode().isShortcutActive(key)) key.action();
     return window;
 }
 
 QWidget* settings(SnapshotWindow& scene) {
     scene.window().showSettings();
-    scene.settle();
+    scene.waitForStableLayout();
     return scene.window().findChild<SettingsDialog*>();
 }
 
@@ -94,7 +94,7 @@ Arrange dialog(Args... args) {
         auto* out = new Dialog(args..., &scene.window());
         out->setAttribute(Qt::WA_DeleteOnClose);
         out->show();
-        scene.settle();
+        scene.waitForStableLayout();
         return out;
     };
 }
@@ -114,7 +114,7 @@ QWidget* startPage(SnapshotWindow& scene) {
 Arrange recipe(const QString& name) {
     return [name](SnapshotWindow& scene) -> QWidget* {
         scene.window().frame().open(u"recipes"_s);
-        scene.settle();
+        scene.waitForStableLayout();
         scene.window().findChild<QAbstractButton*>(u"recipe-"_s + name)->click();
         return &scene.window();
     };
@@ -184,7 +184,7 @@ void showSessions(SnapshotWindow& scene) {
 
 /// Shows the connection instructions for external clients, using the longest snippet.
 void connectClient(SnapshotWindow& scene) {
-    scene.live().setEndpoints({{NodeId{1}, 2181}, {NodeId{2}, 2182}, {NodeId{3}, 2183}});
+    scene.liveStatus().setEndpoints({{NodeId{1}, 2181}, {NodeId{2}, 2182}, {NodeId{3}, 2183}});
     scene.window().findChild<QTabWidget*>(u"clientTabs"_s)->setCurrentIndex(1);
     scene.window().findChild<QComboBox*>(u"clientLibrary"_s)->setCurrentText(u"Curator"_s);
 }
@@ -392,9 +392,9 @@ QList<Shot> shotsOfRecipes() {
 
 /// Shows the Debug tab with the client "billing" selected.
 QWidget* debugging(SnapshotWindow& scene) {
-    scene.live().setEndpoints({{NodeId{1}, 2181}, {NodeId{2}, 2182}, {NodeId{3}, 2183}});
+    scene.liveStatus().setEndpoints({{NodeId{1}, 2181}, {NodeId{2}, 2182}, {NodeId{3}, 2183}});
     scene.window().frame().open(u"debug"_s);
-    scene.settle();
+    scene.waitForStableLayout();
     scene.run().viewState.selectClient("billing");
     scene.window().findChild<QTreeView*>(u"znodeTree"_s)->expandToDepth(2);
     scene.run().viewState.selectZnode(u"/config/billing"_s);
@@ -438,7 +438,7 @@ QList<Shot> shotsOfDebug() {
 QList<Shot> shots() {
     const QString overview = u"zab_overview"_s;
     const QString partition = u"minority_partition"_s;
-    ManagedServers servers;
+    ManagedClusterOptions servers;
     servers.directory = u"/srv/ensemble"_s;
     return shotsOfPanels() + shotsOfTopology() + shotsOfPaxos() + shotsOfLessons() + shotsOfRecipes() + shotsOfDebug() +
            QList<Shot>{
@@ -493,7 +493,7 @@ bool draw(const Shot& each, const QDir& folder) {
         return false;
     }
     QWidget* shown = each.arrange(**scene);
-    (*scene)->settle();
+    (*scene)->waitForStableLayout();
     return shown->grab().save(folder.filePath(each.name + u".png"_s));
 }
 

@@ -19,7 +19,7 @@ int main(int argc, char** argv) {
     QTextStream out(stdout);
     std::optional<TlsOptions> tls;
     if (arguments.size() > 3) {
-        const LoadedTls loaded = loadTls({true, arguments.value(3), arguments.value(4), arguments.value(5)}, {});
+        const TlsLoadResult loaded = loadTls({true, arguments.value(3), arguments.value(4), arguments.value(5)}, {});
         if (!loaded.error.isEmpty()) {
             out << loaded.error << '\n';
             return 2;

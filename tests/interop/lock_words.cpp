@@ -28,8 +28,8 @@ int main(int argc, char** argv) {
     for (auto batch = reader.next(1); batch && !batch->records.empty(); batch = reader.next(1)) {
         run.append(*batch);
         LockState now = lockStateOf(argv[2], run.index, run.clients);
-        const auto watches =
-            std::ranges::count_if(now.queue, [](const LockEntry& entry) { return entry.watchedEntry.has_value(); });
+        const auto watches = std::ranges::count_if(
+            now.queue, [](const LockEntry& entry) { return entry.watchedEntryIndex.has_value(); });
         const std::ptrdiff_t size = std::ssize(now.queue) + watches;
         if (size < peak) continue;
         peak = size;
@@ -37,7 +37,7 @@ int main(int argc, char** argv) {
     }
     for (const LockEntry& entry : lock.queue) {
         out << entry.clientLabel << (entry.isHolder ? " holds" : " waits");
-        if (entry.watchedEntry) out << ", watches " << lock.queue[*entry.watchedEntry].clientLabel;
+        if (entry.watchedEntryIndex) out << ", watches " << lock.queue[*entry.watchedEntryIndex].clientLabel;
         if (!entry.data.isEmpty()) out << "; " << entry.data;
         out << '\n';
     }

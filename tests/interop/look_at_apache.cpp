@@ -22,7 +22,7 @@ class TestConnectToApache : public QObject, test::AttachDriver {
 private slots:
     void init() {
         const QString folder = qEnvironmentVariable("QS_FOLDER");
-        const LoadedTls loaded =
+        const TlsLoadResult loaded =
             loadTls({true, folder + u"/ca.pem"_s, folder + u"/client.pem"_s, folder + u"/client.key"_s}, {});
         QCOMPARE(loaded.error, QString());
         open(SavedConnection{qEnvironmentVariable("QS_SERVERS")}, loaded.tls);

@@ -53,5 +53,5 @@ int main(int argc, char** argv) {
         press(label);
         typed.setEnabled(true);
     });
-    return runGuiApplication(std::get<Options>(parseArguments(QCoreApplication::arguments())));
+    return runGuiApplication(std::get<CommandLineOptions>(parseArguments(QCoreApplication::arguments())));
 }

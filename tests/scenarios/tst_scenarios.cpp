@@ -4,7 +4,7 @@
 #include <QRegularExpression>
 #include <QTest>
 
-#include "engine/simulation/scenario/runner.h"
+#include "engine/simulation/scenario/scenario_runner.h"
 
 using namespace qs;
 
@@ -62,8 +62,8 @@ private slots:
         const scenario::Scenario s = read(file);
         QByteArray got;
         for (const scenario::Scenario& branch : scenario::expandBranches(s)) {
-            if (!s.branches.empty()) got += "=== " + QByteArray::fromStdString(branch.name.text) + "\n";
-            scenario::Runner runner(branch);
+            if (!s.branchNames.empty()) got += "=== " + QByteArray::fromStdString(branch.name.text) + "\n";
+            scenario::ScenarioRunner runner(branch);
             runner.run();
             QVERIFY2(!runner.failure(), runner.failure() ? runner.failure()->message().c_str() : "");
             QCOMPARE(runner.report().exitCode(), 0);
@@ -103,7 +103,7 @@ private slots:
         QVERIFY(again->steps == s.steps);
         QVERIFY(again->name == s.name);
         QVERIFY(again->question == s.question);
-        QVERIFY(again->branches == s.branches);
+        QVERIFY(again->branchNames == s.branchNames);
         QCOMPARE(scenario::format(*again), scenario::format(s));
     }
 
@@ -116,7 +116,7 @@ private slots:
         const scenario::Scenario s = read(file);
         const std::size_t pages = scenario::lessonPages(s).size();
         for (std::size_t first = 1; first <= pages; ++first) {
-            scenario::Runner runner(s, scenario::Runner::TranscriptMode::Narration);
+            scenario::ScenarioRunner runner(s, scenario::ScenarioRunner::TranscriptMode::Narration);
             runner.startLesson(first);
             std::size_t explained = 0;
             while (!runner.finished()) {
@@ -182,9 +182,9 @@ private slots:
         if (!file.contains("/resources/")) return;
         const scenario::Scenario s = read(file);
         std::vector<BilingualText> texts{s.name, s.question};
-        texts.insert(texts.end(), s.branches.begin(), s.branches.end());
+        texts.insert(texts.end(), s.branchNames.begin(), s.branchNames.end());
         std::size_t textCount = 0;
-        for (const scenario::Step& step : s.steps) {
+        for (const scenario::ScenarioStep& step : s.steps) {
             const auto* say = std::get_if<scenario::ShowCaption>(&step.action);
             if (!say) continue;
             texts.push_back(say->text);

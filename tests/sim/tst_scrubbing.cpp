@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "app/model/history/trace_index.h"
-#include "app/model/text/status_sentence.h"
+#include "app/model/text/write_availability_text.h"
 #include "tests/support/random_run.h"
 #include "tests/support/state_summary.h"
 
@@ -21,7 +21,7 @@ class TstScrubbing : public QObject {
     Q_OBJECT
 
     static QString seen(const TraceIndex& index) {
-        return test::summaryOf(index.shownState()) + statusSentence(index.shownState(), index.membership());
+        return test::summaryOf(index.shownState()) + writeAvailabilityText(index.shownState(), index.membership());
     }
 
 private slots:
@@ -44,7 +44,7 @@ private slots:
                 times.push_back(at);
             Rng rng(seed);
             for (std::size_t i = 0; i < times.size(); ++i) {
-                std::swap(times[i], times[i + rng.below(times.size() - i)]);
+                std::swap(times[i], times[i + rng.uniformBelow(times.size() - i)]);
                 index.seekToTime(times[i]);
                 const QString shown = seen(index);
                 const QString& expected = live.at(times[i]);

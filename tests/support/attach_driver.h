@@ -1,4 +1,4 @@
-// Operates an AttachWindow like a user and reads what it displays.
+// Operates an RemoteEnsembleWindow like a user and reads what it displays.
 #pragma once
 
 #include <QAction>
@@ -11,7 +11,7 @@
 
 #include "app/views/znodes/browser/znode_tree_model.h"
 #include "app/views/znodes/editor/znode_editor.h"
-#include "app/workspaces/remote/attach_window.h"
+#include "app/workspaces/remote/remote_ensemble_window.h"
 
 namespace qs::test {
 
@@ -29,7 +29,7 @@ protected:
     static constexpr int WaitTimeoutMs = 30'000;
 
     void open(const app::SavedConnection& connection, const std::optional<app::TlsOptions>& tls = {}) {
-        m_window = new app::AttachWindow(connection, tls);
+        m_window = new app::RemoteEnsembleWindow(connection, tls);
         m_window->show();
         m_tree = part<QTreeView>("attachTree");
     }
@@ -65,7 +65,7 @@ protected:
     app::ZnodeEditor& editor() const { return *m_window->findChild<app::ZnodeEditor*>(); }
     QString statusMessage() const { return part<QLabel>("attachSaid")->text(); }
 
-    app::AttachWindow* m_window = nullptr;
+    app::RemoteEnsembleWindow* m_window = nullptr;
     QTreeView* m_tree = nullptr;
 };
 

@@ -80,11 +80,11 @@ private:
         socket.close();
     }
 
-    std::string reply(QTcpSocket& socket, const codec::ClientFrame& frame) {
+    std::string reply(QTcpSocket& socket, const codec::DecodedRequest& frame) {
         codec::ReplyBody body;
         if (!m_text.empty()) {
             body.data = tree::Data(m_text);
-            body.acl = {{tree::AllPerms, "world", "anyone"}, {tree::AllPerms, m_text, m_text}};
+            body.acl = {{tree::AllPermissions, "world", "anyone"}, {tree::AllPermissions, m_text, m_text}};
         }
         if (std::holds_alternative<tree::CloseSessionRequest>(frame.request)) ++closedSessions;
         const auto* exists = std::get_if<codec::ExistsRequest>(&frame.request);

@@ -5,7 +5,7 @@
 #include <QString>
 #include <vector>
 
-#include "engine/server/control/collector.h"
+#include "engine/server/control/trace_collector.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::test {
@@ -29,7 +29,7 @@ std::vector<const trace::Record*> all(const trace::Batch& batch) {
 }
 
 /// Feeds one server's encoded trace sections to the collector. Returns an error message, or an empty string on success.
-inline QString feed(control::Collector& collector, NodeId server, const std::string& sections) {
+inline QString feed(control::TraceCollector& collector, NodeId server, const std::string& sections) {
     const auto error = collector.feed(server, sections);
     return error ? QString::fromStdString(error->message()) : QString();
 }

@@ -35,7 +35,7 @@ inline std::string createOf(std::uint64_t xid, const std::string& path, std::uin
 /// not part of the run.
 class RandomRun {
 public:
-    explicit RandomRun(std::uint64_t seed) : m_rng(seed), m_left(10 + m_rng.below(60)), run(createRun(seed)) {}
+    explicit RandomRun(std::uint64_t seed) : m_rng(seed), m_left(10 + m_rng.uniformBelow(60)), run(createRun(seed)) {}
 
     /// Performs the next action and returns its part of the trace, or nullopt if the run has ended.
     std::optional<trace::Batch> advance() {
@@ -53,11 +53,11 @@ private:
         Rng rng(seed * 31);
         sim::SimulatorConfig config;
         config.seed = seed;
-        config.voters = 1 + static_cast<int>(rng.below(5));
-        config.observers = static_cast<int>(rng.below(2));
-        config.snapCount = 1 + rng.below(20);
-        config.readOnly = rng.chance(1, 4);
-        if (rng.chance(2, 3)) return app::SimulatorRun(config);
+        config.voterCount = 1 + static_cast<int>(rng.uniformBelow(5));
+        config.observerCount = static_cast<int>(rng.uniformBelow(2));
+        config.snapCount = 1 + rng.uniformBelow(20);
+        config.isReadOnlyModeEnabled = rng.withProbability(1, 4);
+        if (rng.withProbability(2, 3)) return app::SimulatorRun(config);
         auto played =
             scenario::parse(
                 "expect leader as A\nclient p at all\nrepeat 3 client p: create -s /p\nsettle\non A committed\n"
@@ -68,16 +68,16 @@ private:
         return app::SimulatorRun(played);
     }
 
-    std::string node() { return std::to_string(1 + m_rng.below(6)); }
+    std::string node() { return std::to_string(1 + m_rng.uniformBelow(6)); }
     std::string nodes() {
         static constexpr const char* Sets[] = {"leader", "follower", "followers", "minority", "all"};
-        return m_rng.chance(1, 2) ? node() : Sets[m_rng.below(std::size(Sets))];
+        return m_rng.withProbability(1, 2) ? node() : Sets[m_rng.uniformBelow(std::size(Sets))];
     }
     std::string link() {
         const std::string from = nodes();
-        return from + (m_rng.chance(1, 2) ? "->" : "<->") + nodes();
+        return from + (m_rng.withProbability(1, 2) ? "->" : "<->") + nodes();
     }
-    std::string millis() { return std::to_string(1 + m_rng.below(3000)) + "ms"; }
+    std::string millis() { return std::to_string(1 + m_rng.uniformBelow(3000)) + "ms"; }
 
     /// Returns a random command. In the patterns, {n}, {l} and {t} are placeholders for nodes, a link and a duration.
     std::string randomCommand() {
@@ -128,7 +128,7 @@ private:
                                                    "client d: multi create /m; delete /a",
                                                    "client c: get -w /a",
                                                    "client d: close"};
-        std::string out = Patterns[m_rng.below(std::size(Patterns))];
+        std::string out = Patterns[m_rng.uniformBelow(std::size(Patterns))];
         const auto put = [&out](std::string_view placeholder, const std::string& value) {
             const auto at = out.find(placeholder);
             if (at != std::string::npos) out.replace(at, placeholder.size(), value);
@@ -142,19 +142,19 @@ private:
     }
 
     void act() {
-        const std::uint64_t kind = m_rng.below(10);
+        const std::uint64_t kind = m_rng.uniformBelow(10);
         if (kind < 4) {
             const auto command = command::parse(randomCommand());
             if (!command) qFatal("%s", command.error().message().c_str());
             (void)run.execute(*command, trace::CommandSource::User, false);
         } else if (kind < 6) {
-            run.runUntil(run.simulator().now() + VirtualTime{static_cast<std::int64_t>(m_rng.below(900'000))});
+            run.runUntil(run.simulator().now() + VirtualTime{static_cast<std::int64_t>(m_rng.uniformBelow(900'000))});
         } else if (kind < 7) {
-            for (std::uint64_t i = m_rng.below(40); i > 0; --i)
+            for (std::uint64_t i = m_rng.uniformBelow(40); i > 0; --i)
                 run.step();
         } else if (kind < 8) {
             run.settle();
-        } else if (m_rng.chance(1, 8)) {
+        } else if (m_rng.withProbability(1, 8)) {
             m_narration = "Who \"leads\"? \xe8\xb0\x81";
             run.logCaption(m_narration);
         } else {
@@ -167,17 +167,17 @@ private:
         const auto execute = [this](const command::Command& command, bool keepAlive = false) {
             (void)run.execute(command, trace::CommandSource::ExternalClient, keepAlive);
         };
-        const ConnectionId connection{static_cast<std::uint32_t>(1 + 2 * m_rng.below(4))};
-        switch (m_rng.below(6)) {
+        const ConnectionId connection{static_cast<std::uint32_t>(1 + 2 * m_rng.uniformBelow(4))};
+        switch (m_rng.uniformBelow(6)) {
             case 0:
             case 1:
-                execute(
-                    command::OpenClientConnection{connection, NodeId{static_cast<std::uint8_t>(1 + m_rng.below(3))}});
+                execute(command::OpenClientConnection{connection,
+                                                      NodeId{static_cast<std::uint8_t>(1 + m_rng.uniformBelow(3))}});
                 execute(command::SendClientBytes{connection, handshake()});
                 break;
             case 2:
             case 3:
-                execute(command::SendClientBytes{connection, createOf(++m_xid, "/o", m_rng.below(4))});
+                execute(command::SendClientBytes{connection, createOf(++m_xid, "/o", m_rng.uniformBelow(4))});
                 break;
             case 4:
                 execute(command::SendClientBytes{connection, frame(bigEndian(m_rng.next(), 8))}, true);

@@ -19,7 +19,7 @@ struct RunFixture : CommandSink {
     explicit RunFixture(int voters = 3) : simulator(configOf(voters)) { pass(3000); }
     static sim::SimulatorConfig configOf(int voters) {
         sim::SimulatorConfig out;
-        out.voters = voters;
+        out.voterCount = voters;
         return out;
     }
     void executeCommand(const std::string& text) {

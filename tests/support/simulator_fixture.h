@@ -49,8 +49,8 @@ public:
 private:
     static sim::SimulatorConfig configOf(int voters, int observers) {
         sim::SimulatorConfig out;
-        out.voters = voters;
-        out.observers = observers;
+        out.voterCount = voters;
+        out.observerCount = observers;
         return out;
     }
 };

@@ -12,9 +12,9 @@ inline QString summaryOf(const app::ClusterState& state) {
     for (const auto& [id, node] : state.nodes()) {
         out += QStringLiteral("|%1 %2%3%4 %5 %6 %7 %8 %9")
                    .arg(id.value)
-                   .arg(node.alive)
-                   .arg(node.frozen)
-                   .arg(node.serving)
+                   .arg(node.isAlive)
+                   .arg(node.isFrozen)
+                   .arg(node.isServing)
                    .arg(static_cast<int>(node.zab.role))
                    .arg(node.zab.epoch.value)
                    .arg(node.lastLoggedZxid.value)
@@ -24,13 +24,13 @@ inline QString summaryOf(const app::ClusterState& state) {
                    .arg(node.processingDelay.us)
                    .arg(node.clockOffset.us)
                    .arg(node.zab.vote.zxid.value);
-        for (const trace::DiskChanged& fault : node.disk.toEvents())
+        for (const trace::DiskChanged& fault : node.diskFaults.toEvents())
             out += QStringLiteral(" d%1 %2").arg(static_cast<int>(fault.state)).arg(fault.factor);
         for (const auto& [kind, timer] : node.timers)
-            out += QStringLiteral(" t%1").arg(timer.due.us);
+            out += QStringLiteral(" t%1").arg(timer.dueAt.us);
     }
     for (const auto& [seq, flight] : state.inFlightMessages())
-        out += QStringLiteral("|f%1 %2 %3").arg(seq).arg(flight.held).arg(flight.progressAt(state.now()));
+        out += QStringLiteral("|f%1 %2 %3").arg(seq).arg(flight.isBlocked).arg(flight.progressAt(state.now()));
     for (const app::ProposalState& p : state.zab().proposals())
         out += QStringLiteral("|p%1 %2 %3").arg(p.zxid.value).arg(p.ackedBy.bits()).arg(p.isCommitted);
     for (const auto& [id, client] : state.clients())
@@ -38,13 +38,13 @@ inline QString summaryOf(const app::ClusterState& state) {
     const auto link = [](const auto& ends) {
         return QStringLiteral("%1%2").arg(ends.first.value).arg(ends.second.value);
     };
-    for (const auto& cut : state.cuts())
+    for (const auto& cut : state.cutLinks())
         out += u'c' + link(cut);
-    for (const auto& [ends, delay] : state.delays())
+    for (const auto& [ends, delay] : state.linkDelays())
         out += u'd' + link(ends) + QString::number(delay.by.us);
-    for (const auto& [ends, until] : state.clogs())
+    for (const auto& [ends, until] : state.linkStalls())
         out += u'g' + link(ends) + QString::number(until.us);
-    for (const trace::HoldChanged& hold : state.holds())
+    for (const trace::HoldChanged& hold : state.messageHolds())
         out += u'h' + link(std::pair(hold.from, hold.to)) + QString::number(hold.path.index);
     return out;
 }

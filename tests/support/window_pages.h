@@ -12,7 +12,7 @@ namespace qs::test {
 inline void makeSmall(app::SnapshotWindow& scene) {
     scene.window().resize(1, 1);
     scene.window().frame().body().setPanelWidth(1);
-    scene.settle();
+    scene.waitForStableLayout();
 }
 
 /// Calls `visit` once for each panel while it is open, and once for each page of each tab widget in it.
@@ -21,13 +21,13 @@ void eachPage(app::SnapshotWindow& scene, Look visit) {
     app::PanelColumn& panels = scene.window().frame().panelColumn();
     for (const app::Panel& panel : panels.panels()) {
         panels.open(panel.name);
-        scene.settle();
+        scene.waitForStableLayout();
         visit();
         for (QTabWidget* tabs : panels.findChildren<QTabWidget*>()) {
             if (!tabs->isVisible()) continue;
             for (int i = 0; i < tabs->count(); ++i) {
                 tabs->setCurrentIndex(i);
-                scene.settle();
+                scene.waitForStableLayout();
                 visit();
             }
         }

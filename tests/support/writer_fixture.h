@@ -4,14 +4,14 @@
 #include <QWidget>
 
 #include "app/model/clients/placed_clients.h"
-#include "app/views/playback/writer.h"
+#include "app/views/playback/quick_write_controller.h"
 #include "tests/support/run_fixture.h"
 
 namespace qs::app {
 
 struct WriterFixture : RunFixture {
     QWidget window;
-    Writer& writer = *new Writer(context, window);
+    QuickWriteController& writer = *new QuickWriteController(context, window);
 
     using RunFixture::RunFixture;
     /// Returns the last request of the single client pinned to the node.

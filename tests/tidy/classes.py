@@ -17,7 +17,7 @@ MAX_METHODS = 40
 EXCEPTIONS = {
     "app/views/history/timeline/TimelineView": "A sequence diagram is about to replace it.",
     "engine/protocols/zab/Core": "It holds the state that all roles share. Almost half of its methods are accessors.",
-    "engine/server/control/Collector": "It is one merge algorithm, and only slightly over the limit.",
+    "engine/server/control/TraceCollector": "It is one merge algorithm, and only slightly over the limit.",
     "engine/trace/command/Parser": "A recursive-descent parser has one method per production of the grammar.",
 }
 

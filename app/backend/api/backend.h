@@ -58,15 +58,17 @@ public:
     }
 
 signals:
-    /// The next part of the trace, usually at most one per frame (16 ms). One consumer calls acknowledge() for each.
+    /// Delivers the next batch of trace records, usually at most once per frame (16 ms). Exactly one consumer must call
+    /// acknowledge() for each batch.
     void batchReady(qs::trace::BatchPtr batch);
     void commandFinished(const QString& command, bool ok, const qs::Text& text);
     void statusReported(const QString& text);
-    /// A built-in client has received a response. Only emitted without Capabilities::canPlayScenarios.
+    /// A built-in client has received a response. Emitted only by backends that do not set
+    /// Capabilities::canPlayScenarios.
     void clientResponseReceived(const qs::client::ResponseWithClientName& response);
-    /// Only emitted with Capabilities::canPlayScenarios.
-    void scenarioEnded(const qs::scenario::Report& report);
-    void endpointsChanged(const QList<qs::app::Endpoint>& endpoints);
+    /// The scenario has finished. Emitted only by backends that set Capabilities::canPlayScenarios.
+    void scenarioEnded(const qs::scenario::ScenarioReport& report);
+    void endpointsChanged(const QList<qs::app::ReplicaEndpoint>& endpoints);
     void clientsChanged(const QList<qs::app::ExternalClient>& clients);
     /// `leader` is the established leader, or null if no leader is serving.
     void leaderChanged(qs::NodeId leader);
@@ -79,18 +81,18 @@ signals:
     void rateMeasured(double recordsPerSecond, double measuredSpeed);
     /// Emitted once a second by backends with server processes, with one entry for each running process.
     void usageMeasured(const QList<qs::app::ReplicaUsage>& usage);
-    /// The backend has paused at the goal of TimeControl::runUntil() or at the end of a replay. `recordSeq` is the
-    /// sequence number of the record that met the goal, or 0 if no single record did.
+    /// The backend has paused because the stop condition of TimeControl::runUntil() was met or a replay ended.
+    /// `recordSeq` is the sequence number of the trace record that met the condition, or 0 if no single record did.
     void goalReached(quint64 recordSeq);
     /// The result of RunRecorder::requestRunScenario(): a scenario that reproduces the run up to now.
     void runScenarioReady(const QString& text);
     /// The backend could not start because a port is in use or its directory or configuration is unusable. `text` is a
     /// one-line message, which may suggest the next free port range.
     void startFailed(const qs::Text& text);
-    /// The backend stopped unexpectedly or lost the connection to its daemon. After a failed internal check in the
-    /// simulator, `text` names the file that contains the seed and the commands.
+    /// The backend stopped unexpectedly or lost the connection to its daemon. If an assertion failed in the simulator,
+    /// `text` names a file with the seed and commands that reproduce the failure.
     void failed(const qs::Text& text);
-    void logged(const qs::Text& line);
+    void messageLogged(const qs::Text& line);
     /// The scenario has ended early because the user intervened.
     void scenarioInterrupted();
     /// The lesson has advanced to another page or stage.

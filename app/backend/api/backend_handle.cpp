@@ -31,11 +31,11 @@ void releaseOnEmit(Backend& backend, Signals... each) {
 
 BackendHandle::BackendHandle(std::unique_ptr<Backend> backend)
     : m_backend(std::move(backend)), m_acquireFilter(std::make_unique<AcquireFilter>()) {
-    // batchReady is omitted because Backend::emitBatch() calls handoff::releaseFence() for each batch.
+    // batchReady is not listed here, because Backend::emitBatch() already calls handoff::releaseFence() for each batch.
     releaseOnEmit(*m_backend, &Backend::commandFinished, &Backend::statusReported, &Backend::endpointsChanged,
                   &Backend::clientsChanged, &Backend::leaderChanged, &Backend::speedChanged, &Backend::rateMeasured,
                   &Backend::usageMeasured, &Backend::goalReached, &Backend::runScenarioReady, &Backend::startFailed,
-                  &Backend::failed, &Backend::logged, &Backend::scenarioInterrupted, &Backend::lessonAdvanced);
+                  &Backend::failed, &Backend::messageLogged, &Backend::scenarioInterrupted, &Backend::lessonAdvanced);
     QCoreApplication::instance()->installEventFilter(m_acquireFilter.get());
     m_thread.setObjectName(QStringLiteral("ensemble"));
     m_backend->moveToThread(&m_thread);

@@ -4,8 +4,8 @@
 
 #include <QString>
 
-#include "app/common/run_goal.h"
-#include "app/common/speed.h"
+#include "app/common/speed_settings.h"
+#include "app/common/stop_condition.h"
 #include "engine/base/bilingual_text.h"
 
 namespace qs::app {
@@ -15,17 +15,18 @@ class TimeControl {
 public:
     virtual ~TimeControl() = default;
 
-    virtual void setSpeed(const Speed& speed) = 0;
-    /// Reports that the UI has processed the trace up to `recordSeq`. If Speed::pausesAtCaptions is set, the simulation
-    /// waits for this call after each record that may produce a caption.
+    virtual void setSpeed(const SpeedSettings& speed) = 0;
+    /// Reports that the UI has processed the trace up to `recordSeq`. If SpeedSettings::pausesAtCaptions is set, the
+    /// simulation waits for this call after each record that may produce a caption.
     virtual void resumeAfter(quint64 recordSeq) = 0;
     /// Executes the pending requests of external clients and then the next event. Does nothing unless paused.
     virtual void stepEvent() = 0;
     /// Executes events until a node receives a message, not counting heartbeats and messages that open a session. If no
     /// such message arrives within one virtual second, time does not advance. Does nothing unless paused.
     virtual void stepMessage() = 0;
-    /// Runs until the goal is met, then pauses and emits Backend::goalReached(). setSpeed() cancels the goal.
-    virtual void runUntil(const RunGoal& goal) = 0;
+    /// Runs until the stop condition is met, then pauses and emits Backend::goalReached(). Calling setSpeed() cancels
+    /// the condition.
+    virtual void runUntil(const StopCondition& goal) = 0;
 };
 
 /// Advances a lesson that is waiting for the student.
@@ -46,8 +47,9 @@ public:
 
     /// Emits Backend::runScenarioReady() with a scenario called `name`. Does nothing if the backend has stopped.
     virtual void requestRunScenario(const BilingualText& name) = 0;
-    /// While recording is on, requestRunScenario() adds a comment to the scenario where the recording starts. This is
-    /// at the first command after this call, not counting commands from external clients.
+    /// Turns recording on or off. While recording is on, the scenario from requestRunScenario() has a comment that
+    /// marks where the recording starts. The comment precedes the first later command that is not from an external
+    /// client.
     virtual void setRecording(bool on) = 0;
     /// Adds a caption to the run, like the scenario step `say`.
     virtual void showCaption(const QString& caption) = 0;

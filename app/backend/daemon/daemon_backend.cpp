@@ -24,7 +24,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int RetryIntervalMs = 16;
-constexpr qint64 MaxAttempts = 20'000 / RetryIntervalMs;  ///< connection attempts while a new daemon starts
+/// Maximum number of connection attempts while a new daemon starts.
+constexpr qint64 MaxAttempts = 20'000 / RetryIntervalMs;
 /// Maximum number of connection attempts after the launched daemon has exited. A daemon exits if another daemon already
 /// manages the cluster, so a later attempt may still succeed.
 constexpr qint64 MaxAttemptsAfterExit = 4'000 / RetryIntervalMs;
@@ -38,7 +39,7 @@ constexpr std::size_t RecordsPerBatch = 4096;
 /// Returns the daemon's command-line arguments.
 QStringList argumentsFor(const LocalBackendOptions& options) {
     QStringList out{u"--headless"_s, u"--detach"_s, u"--backend"_s, u"local"_s};
-    const auto* managed = std::get_if<ManagedServers>(&options.servers);
+    const auto* managed = std::get_if<ManagedClusterOptions>(&options.servers);
     if (!managed) return out << u"--configs"_s << directoryOf(options);
     out << u"--data-dir"_s << managed->directory << u"--replicas"_s << QString::number(managed->voters)
         << u"--observers"_s << QString::number(managed->observers) << u"--client-port"_s
@@ -86,12 +87,12 @@ void DaemonBackend::onConnected() {
     if (m_state != State::Connecting) return;
     m_state = State::Connected;
     QTimer::singleShot(SilenceWarningMs, m_socket.get(), [this] {
-        if (m_state == State::Connected) emit logged(qs::makeText<Phrase::DaemonUnresponsive>());
+        if (m_state == State::Connected) emit messageLogged(qs::makeText<Phrase::DaemonUnresponsive>());
     });
 }
 
 void DaemonBackend::launchDaemon() {
-    const auto* managed = std::get_if<ManagedServers>(&m_options.servers);
+    const auto* managed = std::get_if<ManagedClusterOptions>(&m_options.servers);
     const QString directory = directoryOf(m_options);
     std::optional<Error> unsafe =
         managed ? ServerFiles::claimDirectory(directory) : io::checkTrustedPath(nativePath(directory));
@@ -176,11 +177,11 @@ void DaemonBackend::stop() {
 void DaemonBackend::stopCluster() {
     if (!isConnected()) return;
     m_state = State::Stopping;
-    m_socket->write(daemon_protocol::encode(daemon_protocol::Shutdown{}));
+    m_socket->write(daemon_protocol::encode(daemon_protocol::ShutdownRequest{}));
 }
 
-/// The daemon needs the plaintext password. The copy of the command in commandFinished() is logged, so it contains only
-/// the hash.
+/// Sends the command to the daemon with its plaintext password. The command text in commandFinished() is logged, so
+/// that copy contains only the password hash.
 void DaemonBackend::execute(const command::Command& command, trace::CommandSource) {
     sendRequest(
         {QString::fromStdString(command::format(command)), QString::fromStdString(command::formatRedacted(command))});
@@ -190,8 +191,8 @@ void DaemonBackend::reportStatus() {
     sendRequest({});
 }
 
-/// Sends the request, or queues it until Hello arrives. A daemon that is about to exit also accepts connections and
-/// would lose the request.
+/// Sends the request, or queues it until the daemon's Hello arrives. A request sent earlier could be lost, because a
+/// daemon that is about to exit still accepts connections.
 void DaemonBackend::sendRequest(const PendingRequest& request) {
     m_pending.enqueue(request);
     if (m_state == State::Stopped) return failPendingRequests();
@@ -206,7 +207,8 @@ void DaemonBackend::read() {
     }
 }
 
-/// Handles one message or reads more bytes. Returns false, after emitting the buffered trace, if nothing is available.
+/// Handles one message from the daemon, or reads more bytes from the socket. If no input is available, emits the
+/// buffered trace and returns false.
 bool DaemonBackend::readOnce() {
     if (m_state == State::Stopped) return false;
     auto message = m_decoder.next();
@@ -235,21 +237,21 @@ bool DaemonBackend::handleMessage(const daemon_protocol::Message& message) {
                 emit speedChanged(1.0, {});
                 return true;
             },
-            [this](const daemon_protocol::Trace& m) { return handleTrace(m); },
+            [this](const daemon_protocol::TraceChunk& m) { return handleTrace(m); },
             [this](const daemon_protocol::Response& m) { return completeNextRequest(m.ok, m.text), true; },
             [this](const daemon_protocol::EndpointsUpdate& m) { return emit endpointsChanged(m.endpoints), true; },
             [this](const daemon_protocol::LeaderUpdate& m) { return emit leaderChanged(m.leader), true; },
             [this](const daemon_protocol::RecordRate& m) { return emit rateMeasured(m.recordsPerSecond, 1.0), true; },
             [this](const daemon_protocol::UsageReport& m) { return emit usageMeasured(m.usage), true; },
-            [this](const daemon_protocol::LogLine& m) { return emit logged(m.text), true; },
-            [this](const daemon_protocol::TraceUnavailable& m) { return emit logged(m.reason), true; },
+            [this](const daemon_protocol::LogLine& m) { return emit messageLogged(m.text), true; },
+            [this](const daemon_protocol::TraceUnavailable& m) { return emit messageLogged(m.reason), true; },
             [this](const daemon_protocol::ClusterFailed& m) { return failWithReason(m.reason), false; },
             [this](const auto&) { return failWithReason(qs::makeText<Phrase::DaemonProtocolError>()), false; },
         },
         message);
 }
 
-bool DaemonBackend::handleTrace(const daemon_protocol::Trace& message) {
+bool DaemonBackend::handleTrace(const daemon_protocol::TraceChunk& message) {
     m_sections.assign(message.sections.constData(), static_cast<std::size_t>(message.sections.size()));
     if (!m_reader) {
         auto reader = trace::StreamReader::open(m_sections);

@@ -46,7 +46,7 @@ private:
     void completeNextRequest(bool ok, const Text& text);
     void failPendingRequests();
     bool handleMessage(const daemon_protocol::Message& message);
-    bool handleTrace(const daemon_protocol::Trace& message);
+    bool handleTrace(const daemon_protocol::TraceChunk& message);
     void flushTrace();
     struct PendingRequest {
         QString command;          ///< empty for a status request
@@ -66,7 +66,7 @@ private:
     qint64 m_attemptsAfterExit = 0;        ///< number of refused connections since the launched daemon exited
     State m_state = State::Connecting;
     daemon_protocol::Decoder m_decoder;
-    std::string m_sections;  ///< the trace sections that m_reader reads
+    std::string m_sections;  ///< encoded trace data that m_reader decodes
     std::optional<trace::StreamReader> m_reader;
     trace::Batch m_batch;  ///< trace data that has been read but not yet emitted
     VirtualTime m_emittedUpTo;

@@ -13,8 +13,8 @@ namespace qs::app::daemon_protocol {
 
 namespace {
 
-/// Guards against corrupt length fields. The daemon has the same limit for the whole trace, so no valid message is
-/// larger.
+/// Maximum message size, which guards against a corrupt length field. No valid message is larger, because the daemon
+/// applies the same limit to the whole trace.
 constexpr qint64 MaxMessageBytes = qint64{512} << 20;
 constexpr QDataStream::Version StreamVersion = QDataStream::Qt_6_0;
 
@@ -73,7 +73,8 @@ public:
         value = VirtualTime{us};
     }
     void operator()(Text& text) { text = readText(0); }
-    /// Stops at the end of the input, so that a corrupt count cannot cause a large allocation.
+    /// Reads a list. Reading stops at the end of the input, so that a corrupt element count cannot cause a large
+    /// allocation.
     template <class T>
     void operator()(QList<T>& list) {
         quint32 count = 0;
@@ -83,7 +84,7 @@ public:
     }
 
 private:
-    /// Maximum nesting depth of phrases. One response can nest the error messages of up to 63 servers.
+    /// Maximum nesting depth of a decoded Text. One response can nest the error messages of up to 63 servers.
     static constexpr int MaxTextDepth = 64;
 
     Text readText(int depth) {
@@ -120,12 +121,12 @@ QByteArray encode(Message message) {
     stream.setVersion(StreamVersion);
     stream << quint32{0} << quint8(message.index());
     std::visit(FieldWriter(stream), message);
-    qToBigEndian(static_cast<quint32>(out.size() - LengthBytes), out.data());
+    qToBigEndian(static_cast<quint32>(out.size() - LengthFieldBytes), out.data());
     return out;
 }
 
 qint64 frameSize(QByteArrayView bytes) {
-    return LengthBytes + qFromBigEndian<quint32>(bytes.data());
+    return LengthFieldBytes + qFromBigEndian<quint32>(bytes.data());
 }
 
 Result<std::optional<Message>> Decoder::next() {
@@ -134,11 +135,11 @@ Result<std::optional<Message>> Decoder::next() {
         m_input.remove(0, std::exchange(m_offset, 0));
         return std::optional<Message>();
     };
-    if (in.size() < LengthBytes) return needMore();
+    if (in.size() < LengthFieldBytes) return needMore();
     const qint64 length = frameSize(in);
-    if (length > MaxMessageBytes || length == LengthBytes) return Error{{}, "invalid message length"};
+    if (length > MaxMessageBytes || length == LengthFieldBytes) return Error{{}, "invalid message length"};
     if (in.size() < length) return needMore();
-    QDataStream stream(QByteArray::fromRawData(in.data() + LengthBytes, length - LengthBytes));
+    QDataStream stream(QByteArray::fromRawData(in.data() + LengthFieldBytes, length - LengthFieldBytes));
     stream.setVersion(StreamVersion);
     quint8 kind = 0;
     stream >> kind;

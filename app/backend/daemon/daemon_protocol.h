@@ -22,12 +22,12 @@ struct Hello {
     quint32 version = Version;
     bool operator==(const Hello&) const = default;
 };
-/// Sections of a trace stream (engine/trace/stream/stream_writer.h). The first Trace of a connection begins with the
-/// stream's header.
-struct Trace {
+/// Carries sections of a trace stream (engine/trace/stream/stream_writer.h). The first TraceChunk on a connection
+/// begins with the stream's header.
+struct TraceChunk {
     VirtualTime endTime;  ///< the trace is complete up to this time
     QByteArray sections;  ///< may be empty
-    bool operator==(const Trace&) const = default;
+    bool operator==(const TraceChunk&) const = default;
 };
 /// The response to a Request. Responses are sent in request order.
 struct Response {
@@ -36,7 +36,7 @@ struct Response {
     bool operator==(const Response&) const = default;
 };
 struct EndpointsUpdate {
-    QList<Endpoint> endpoints;
+    QList<ReplicaEndpoint> endpoints;
     bool operator==(const EndpointsUpdate&) const = default;
 };
 struct LeaderUpdate {
@@ -55,7 +55,7 @@ struct LogLine {
     Text text;
     bool operator==(const LogLine&) const = default;
 };
-/// The daemon cannot store any more of the trace and sends no further Trace messages. Other messages continue.
+/// The daemon cannot store any more of the trace and sends no further TraceChunk messages. Other messages continue.
 struct TraceUnavailable {
     Text reason;
     bool operator==(const TraceUnavailable&) const = default;
@@ -73,12 +73,12 @@ struct Request {
     bool operator==(const Request&) const = default;
 };
 /// Asks the daemon to stop the cluster.
-struct Shutdown {
-    bool operator==(const Shutdown&) const = default;
+struct ShutdownRequest {
+    bool operator==(const ShutdownRequest&) const = default;
 };
 
-using Message = std::variant<Hello, Trace, Response, EndpointsUpdate, LeaderUpdate, RecordRate, UsageReport, LogLine,
-                             TraceUnavailable, ClusterFailed, Request, Shutdown>;
+using Message = std::variant<Hello, TraceChunk, Response, EndpointsUpdate, LeaderUpdate, RecordRate, UsageReport,
+                             LogLine, TraceUnavailable, ClusterFailed, Request, ShutdownRequest>;
 
 QByteArray encode(Message message);
 
@@ -94,9 +94,9 @@ private:
 };
 
 /// Size of the length field before each message.
-inline constexpr qint64 LengthBytes = 4;
+inline constexpr qint64 LengthFieldBytes = 4;
 /// Returns the size of the first message in `bytes`, including its length field. `bytes` must contain at least
-/// LengthBytes bytes.
+/// LengthFieldBytes bytes.
 qint64 frameSize(QByteArrayView bytes);
 
 }  // namespace qs::app::daemon_protocol

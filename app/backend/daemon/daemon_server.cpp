@@ -38,7 +38,7 @@ DaemonServer::DaemonServer(const QString& directory, const trace::EnsembleSettin
     connect(&m_server, &QLocalServer::newConnection, this, &DaemonServer::accept);
     connect(&m_socketCheckTimer, &QTimer::timeout, this, &DaemonServer::restoreSocketFile);
     const Backend* from = &backend.backend();
-    connect(from, &Backend::endpointsChanged, this, [this](const QList<Endpoint>& endpoints) {
+    connect(from, &Backend::endpointsChanged, this, [this](const QList<ReplicaEndpoint>& endpoints) {
         m_endpoints = {endpoints};
         broadcast(m_endpoints);
     });
@@ -50,7 +50,8 @@ DaemonServer::DaemonServer(const QString& directory, const trace::EnsembleSettin
             [this](double records, double) { broadcast(daemon_protocol::RecordRate{records}); });
     connect(from, &Backend::usageMeasured, this,
             [this](const QList<ReplicaUsage>& usage) { broadcast(daemon_protocol::UsageReport{usage}); });
-    connect(from, &Backend::logged, this, [this](const Text& line) { broadcast(daemon_protocol::LogLine{line}); });
+    connect(from, &Backend::messageLogged, this,
+            [this](const Text& line) { broadcast(daemon_protocol::LogLine{line}); });
     connect(from, &Backend::failed, this,
             [this](const Text& reason) { broadcast(daemon_protocol::ClusterFailed{reason}); });
 }
@@ -103,7 +104,8 @@ void DaemonServer::accept() {
         m_subscribers[socket];
         connect(socket, &QLocalSocket::readyRead, this, [this, socket] { readMessages(socket); });
         connect(socket, &QLocalSocket::bytesWritten, this, [this, socket] { sendTrace(socket); });
-        // Queued: a write in a loop over m_subscribers may emit this signal, and the slot changes m_subscribers.
+        // Use a queued connection, because the slot modifies m_subscribers and the signal can be emitted while
+        // m_subscribers is being iterated.
         connect(
             socket, &QLocalSocket::disconnected, this,
             [this, socket] {
@@ -139,12 +141,13 @@ void DaemonServer::handleRequestMessage(QLocalSocket* socket, const daemon_proto
     const CommandDispatcher::ResponseCallback respond = [requester](bool ok, const Text& text) {
         if (requester) requester->write(daemon_protocol::encode(daemon_protocol::Response{ok, text}));
     };
-    if (std::holds_alternative<daemon_protocol::Shutdown>(message)) return emit shutdownRequested();
+    if (std::holds_alternative<daemon_protocol::ShutdownRequest>(message)) return emit shutdownRequested();
     const auto* request = std::get_if<daemon_protocol::Request>(&message);
     if (!request) return socket->abort();
     if (request->command.isEmpty()) return m_dispatcher.reportStatus(respond);
     const auto command = command::parse(request->command.toStdString());
-    if (!command) {  // reportStatus() is used only to queue the error behind earlier responses.
+    // Call reportStatus() only so that the parse error is sent after the responses to earlier requests.
+    if (!command) {
         const Text reason = command.error().message();
         return m_dispatcher.reportStatus([respond, reason](bool, const Text&) { respond(false, reason); });
     }
@@ -160,7 +163,7 @@ void DaemonServer::feed(const trace::Batch& batch) {
         if (hasData) {
             sendTrace(socket);
         } else if (subscriber.sentBytes == m_spool.size() && socket->bytesToWrite() == 0 && subscriber.sentBytes > 0) {
-            socket->write(daemon_protocol::encode(daemon_protocol::Trace{batch.endTime, {}}));
+            socket->write(daemon_protocol::encode(daemon_protocol::TraceChunk{batch.endTime, {}}));
         }
     }
 }

@@ -28,7 +28,7 @@ public:
     ~DaemonServer() override;
 
     /// Starts accepting connections, unless already listening. Returns an error message, or an empty text on success.
-    /// The cluster must be running, which guarantees that no other process manages its servers.
+    /// Call this only while the cluster is running, because no other process can be managing the servers at that point.
     Text listen();
     /// Stops accepting connections. Existing connections stay open.
     void close();
@@ -43,7 +43,7 @@ signals:
 private:
     struct Subscriber {
         daemon_protocol::Decoder decoder;
-        qint64 sentBytes = 0;  ///< offset in m_spool
+        qint64 sentBytes = 0;  ///< number of bytes of the stored trace that have been sent to this GUI
     };
     void restoreSocketFile();
     void accept();

@@ -25,7 +25,8 @@ bool isPrivateDirectory(const QString& directory) {
            status.st_uid == ::getuid() && (status.st_mode & 077U) == 0;
 }
 
-/// Returns the candidate directories for the socket in order of preference. Creates the one in /tmp if it is missing.
+/// Returns the candidate directories for the socket in order of preference. Creates the per-user directory in /tmp if
+/// it is missing.
 QStringList socketDirectories() {
     QStringList out;
     const QString runtimeDir = qEnvironmentVariable("XDG_RUNTIME_DIR");

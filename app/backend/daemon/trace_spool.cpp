@@ -22,7 +22,7 @@ bool TraceSpool::append(const trace::Batch& batch) {
         QFile::remove(m_file.fileName());
     }
     m_writer.write(batch);
-    const QByteArray message = daemon_protocol::encode(daemon_protocol::Trace{
+    const QByteArray message = daemon_protocol::encode(daemon_protocol::TraceChunk{
         batch.endTime, QByteArray(m_sections.data(), static_cast<qsizetype>(m_sections.size()))});
     m_sections.clear();
     if (m_size + message.size() > m_maxBytes) {
@@ -43,9 +43,9 @@ QByteArray TraceSpool::read(qint64 offset, qint64 maxBytes) {
         m_file.seek(offset);
         return m_file.read(count);
     };
-    QByteArray out = from(std::min(std::max(maxBytes, daemon_protocol::LengthBytes), m_size - offset));
+    QByteArray out = from(std::min(std::max(maxBytes, daemon_protocol::LengthFieldBytes), m_size - offset));
     qint64 end = 0;
-    for (qint64 next = 0; end + daemon_protocol::LengthBytes <= out.size(); end = next) {
+    for (qint64 next = 0; end + daemon_protocol::LengthFieldBytes <= out.size(); end = next) {
         next = end + daemon_protocol::frameSize(QByteArrayView(out).sliced(end));
         if (next <= out.size()) continue;
         if (end == 0) return from(next);  // The first message alone exceeds `maxBytes`.

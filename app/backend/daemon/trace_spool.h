@@ -1,4 +1,4 @@
-// Stores a cluster's full trace for GUIs that attach later. The trace is stored as Trace messages in an unlinked
+// Stores a cluster's full trace for GUIs that attach later. The trace is stored as TraceChunk messages in an unlinked
 // temporary file, which is deleted when this process exits.
 #pragma once
 

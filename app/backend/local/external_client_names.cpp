@@ -43,8 +43,8 @@ std::string ExternalClientNames::assignName(ConnectionId connection, const PeerP
                                             const ProgramNames::NameStatusLookup& statusOf) {
     const SessionId session = m_connections.at(connection).session;
     if (const auto known = m_names.find(session); known != m_names.end()) return known->second;
-    // The trace is processed with a delay, so this session may predate the isolation of a client. In that case, it must
-    // not take over the isolated client's name.
+    // A session that was opened before a client was isolated must not take over that client's name. Such a session can
+    // still be unnamed here, because the trace is processed with a delay.
     std::string name = m_programs.chooseName(program, [&](const std::string& each) {
         command::ClientNameStatus use = statusOf(each);
         if (use.isExternal && !m_connections.at(connection).isolatedAtOpen.contains(each))

@@ -42,8 +42,9 @@ public:
 private:
     struct Connection {
         NodeId node;
-        SessionId session;                          ///< null until the client opens a session
-        std::set<std::string> isolatedAtOpen = {};  ///< copy of m_isolated when the session was opened
+        SessionId session;  ///< null until the client opens a session
+        /// Names of the clients that were isolated when this session was opened.
+        std::set<std::string> isolatedAtOpen = {};
     };
 
     void forget(SessionId session);
@@ -51,8 +52,8 @@ private:
     std::map<ConnectionId, Connection> m_connections;  ///< open external connections
     std::map<SessionId, std::string> m_names;          ///< names of open sessions
     std::map<std::string, SessionId> m_byName;         ///< the reverse of m_names
-    std::set<SessionId> m_open;                        ///< see isSessionOpen()
-    std::set<std::string> m_isolated;                  ///< isolated clients, according to the trace so far
+    std::set<SessionId> m_open;        ///< sessions that a client has opened or resumed and that have not ended
+    std::set<std::string> m_isolated;  ///< isolated clients, according to the trace so far
     ProgramNames m_programs;
 };
 

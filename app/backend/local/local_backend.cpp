@@ -20,7 +20,7 @@ namespace {
 constexpr int FrameMs = 16;
 constexpr int CloseSessionsTimeoutMs = 1'000;  ///< total time allowed for closing all sessions
 constexpr std::chrono::seconds ControlAckTimeout{3};
-/// Records older than this are assumed to have arrived, because servers report immediately.
+/// Maximum delay before a server's trace record reaches this process. All older records are assumed to have arrived.
 constexpr VirtualTime MaxReportDelay = VirtualTime::ofMs(20);
 /// The session timeout of built-in clients, in ticks. The simulator uses the same value.
 constexpr int SessionTicks = 8;
@@ -45,7 +45,7 @@ std::map<NodeId, QString> logFilesOf(const LocalBackendOptions& options) {
 
 trace::EnsembleSettings settingsOf(const LocalBackendOptions& options) {
     trace::EnsembleSettings out{};
-    if (const auto* managed = std::get_if<ManagedServers>(&options.servers)) {
+    if (const auto* managed = std::get_if<ManagedClusterOptions>(&options.servers)) {
         const auto lines = parseExtraConfig(managed->extraConfig);
         out = {Membership::ofSize(managed->voters, managed->observers), lines ? lines->limits : TimeLimits{}};
     } else {
@@ -63,15 +63,15 @@ LocalBackend::LocalBackend(const LocalBackendOptions& options)
       m_responses(ControlAckTimeout),
       m_trace(settingsOf(options), std::bind_front(&LocalBackend::onBatch, this), this),
       m_servers(settingsOf(options).membership, m_trace, m_responses, this) {
-    connect(&m_trace, &TraceSource::logged, this, &LocalBackend::logged);
-    connect(&m_trace, &TraceSource::rateMeasured, this, &LocalBackend::rateMeasured);
+    connect(&m_trace, &LocalTraceSource::messageLogged, this, &LocalBackend::messageLogged);
+    connect(&m_trace, &LocalTraceSource::rateMeasured, this, &LocalBackend::rateMeasured);
     connect(&m_servers, &ServerSupervisor::leaderChanged, this, &LocalBackend::leaderChanged);
     connect(&m_servers, &ServerSupervisor::endpointsChanged, this, &LocalBackend::endpointsChanged);
     connect(&m_servers, &ServerSupervisor::usageMeasured, this, &LocalBackend::usageMeasured);
     connect(&m_servers, &ServerSupervisor::serverExited, this, [this](const Text& message) {
         if (m_stopped) return;
-        if (!m_servers.hasFailedToStart()) return emit logged(message);
-        stop();  // The likely cause is a configuration, disk or port problem.
+        if (!m_servers.hasFailedToStart()) return emit messageLogged(message);
+        stop();  // The cluster failed to start, probably because of a configuration, disk or port problem.
         emit failed(message);
     });
     connect(&m_frameTimer, &QTimer::timeout, this, [this] {
@@ -111,14 +111,14 @@ void LocalBackend::stop() {
     m_servers.shutDown();
 }
 
-bool LocalBackend::prepare(const ManagedServers& managed) {
+bool LocalBackend::prepare(const ManagedClusterOptions& managed) {
     const auto reject = [this](const Error& error) {
         emit startFailed(error.message());
         return false;
     };
     if (const auto lines = parseExtraConfig(managed.extraConfig); !lines) return reject(lines.error());
-    // Check this first. Servers running in this directory also occupy the ports, but choosing other ports would not
-    // help.
+    // Check whether the directory is in use before checking the ports. Servers running in the directory also occupy the
+    // ports, and an error that suggests other ports would be misleading.
     if (const auto error = ServerFiles::checkNotInUse(managed.directory)) return reject(*error);
     auto ports = choosePorts(managed);
     if (!ports) return false;
@@ -147,9 +147,9 @@ bool LocalBackend::prepare(const ServerSet& set) {
     return true;
 }
 
-std::optional<std::vector<ServerPorts>> LocalBackend::choosePorts(const ManagedServers& managed) {
+std::optional<std::vector<ServerPorts>> LocalBackend::choosePorts(const ManagedClusterOptions& managed) {
     const int count = m_servers.membership().allMembers().size();
-    if (const PortBlock clients = probePortBlock(managed.clientPort, count); clients.busyPort != 0) {
+    if (const PortBlockResult clients = probePortBlock(managed.clientPort, count); clients.busyPort != 0) {
         emit startFailed(portInUseText(clients, count));
         return std::nullopt;
     }
@@ -189,7 +189,7 @@ void LocalBackend::startClients() {
                     m_trace.write({}, {trace::ResponseReceived{session, response.error, response.zxid}});
                 if (m_clients->recipes().contains(response.client)) return;
                 if (response.withdrawn || response.connectionLoss) m_target->recordAbandonedRequest(response);
-                emit logged(client::formatResponse(response));
+                emit messageLogged(client::formatResponse(response));
                 emit clientResponseReceived(response);
             });
 }

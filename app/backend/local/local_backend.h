@@ -17,19 +17,20 @@ namespace qs::app {
 /// Returns the path of quorumscope-replica, which is in the same directory as this executable.
 QString replicaProgramPath();
 
-/// Servers whose configuration Quorumscope generates.
-struct ManagedServers {
+/// The options of a cluster whose configuration files Quorumscope generates.
+struct ManagedClusterOptions {
     int voters = 3;
     int observers = 0;
     quint16 clientPort = 2181;  ///< client port of server 1; server N has clientPort + N - 1
     QString directory;          ///< holds the configuration files, data and logs
     QString extraConfig;        ///< extra lines for every zoo.cfg
-    bool operator==(const ManagedServers&) const = default;
+    bool operator==(const ManagedClusterOptions&) const = default;
 };
 
 struct LocalBackendOptions {
-    /// A ServerSet describes existing servers, whose configuration files are used unchanged.
-    std::variant<ManagedServers, ServerSet> servers;
+    /// Either the options for generated servers, or a ServerSet of existing servers whose configuration files are used
+    /// unchanged.
+    std::variant<ManagedClusterOptions, ServerSet> servers;
     QString programPath = replicaProgramPath();  ///< path of quorumscope-replica
     bool detach = false;                         ///< a daemon manages the servers; see DaemonBackend
     /// The listen address for clients. Ignored for a ServerSet, whose zoo.cfg files specify the address.
@@ -63,17 +64,17 @@ public:
 
 private:
     /// Creates the servers. Returns false and emits startFailed if they cannot be started.
-    bool prepare(const ManagedServers& managed);
+    bool prepare(const ManagedClusterOptions& managed);
     bool prepare(const ServerSet& set);
     /// Returns the ports of all servers, ordered by ID. Emits startFailed and returns nullopt if a client port is in
     /// use or there are not enough other free ports.
-    std::optional<std::vector<ServerPorts>> choosePorts(const ManagedServers& managed);
+    std::optional<std::vector<ServerPorts>> choosePorts(const ManagedClusterOptions& managed);
     void startClients();
     void onBatch(trace::BatchPtr batch);
 
     const LocalBackendOptions m_options;
     ResponseQueue m_responses;
-    TraceSource m_trace;
+    LocalTraceSource m_trace;
     ServerSupervisor m_servers;
     std::optional<LocalClients> m_clients;     ///< Set while the cluster is running.
     std::optional<LocalFaultTarget> m_target;  ///< Set while the cluster is running.

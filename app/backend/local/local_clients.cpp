@@ -28,8 +28,8 @@ executor::ClientInfo LocalClients::clientInfo(const std::string& client) const {
     if (it == m_clients.end()) return out;
     const ClientSocket& socket = *it->second.socket;
     out.startCommand = &it->second.startedBy;
-    out.process = {socket.state(), socket.stateMachine().closed()};
-    out.connected = socket.connected();
+    out.process = {socket.state(), socket.stateMachine().isClosed()};
+    out.connected = socket.isConnected();
     out.session = socket.stateMachine().session();
     return out;
 }
@@ -61,8 +61,9 @@ void LocalClients::closeAll(const QDeadlineTimer& deadline) {
     std::vector<ClientSocket*> closing;
     for (const auto& [name, client] : m_clients) {
         ClientSocket& socket = *client.socket;
-        if (socket.state() != trace::ClientProcessState::Running || !socket.stateMachine().established()) continue;
-        disconnect(&socket, &ClientSocket::inputProcessed, this, nullptr);  // Prevents the recipe from continuing.
+        if (socket.state() != trace::ClientProcessState::Running || !socket.stateMachine().isEstablished()) continue;
+        // Prevents the client's recipe from sending further requests.
+        disconnect(&socket, &ClientSocket::inputProcessed, this, nullptr);
         client::Request close;
         close.verb = client::Verb::Close;
         socket.submit(close);
@@ -81,7 +82,7 @@ void LocalClients::handleClientEffects(const std::string& client, const client::
             emit responseReceived(client::withClientName(client, *response), machine.session());
         m_recipeClients.step(client, effect, recipeEffects);
     }
-    if (machine.closed()) m_recipeClients.remove(client, recipeEffects);
+    if (machine.isClosed()) m_recipeClients.remove(client, recipeEffects);
     applyEffects(recipeEffects);
 }
 
@@ -116,7 +117,7 @@ void LocalClients::applyAction(const std::string& name, command::ClientAction::K
         case Thaw:
             reportState(name, trace::ClientProcessState::Running);
             client.thaw();
-            m_recipeClients.thaw(name, client.stateMachine().established(), effects);
+            m_recipeClients.thaw(name, client.stateMachine().isEstablished(), effects);
             applyEffects(std::exchange(effects, {}));
             client.processBacklog();
             m_recipeClients.applySettings(name, effects);
@@ -145,7 +146,7 @@ void LocalClients::applyEffects(const recipe::RecipeClients::Effects& effects) {
                     QTimer::singleShot(std::chrono::milliseconds(recipe::Lock::WriteInterval.ms()), this, [this, e] {
                         recipe::RecipeClients::Effects next;
                         m_recipeClients.doWork(e.client, e.token,
-                                               m_clients.at(e.client).socket->stateMachine().established(), next);
+                                               m_clients.at(e.client).socket->stateMachine().isEstablished(), next);
                         applyEffects(next);
                     });
                 },

@@ -30,11 +30,11 @@ public:
 
     executor::ClientInfo clientInfo(const std::string& client) const;
     const recipe::RecipeClients& recipes() const { return m_recipeClients; }
-    /// The next five functions require a command that the executor has validated.
+    /// Starts a built-in client. This function and the four after it require a command that the executor has validated.
     void startClient(const command::StartClient& command, std::vector<NodeId> servers);
     void sendRequest(const command::ClientRequest& command);
     void resetConnection(const command::ResetClient& command);
-    /// Returns the result of recipe::RecipeClients::runRecipe().
+    /// Starts or updates the recipe's clients, and returns the command's response. See recipe::RecipeClients::run().
     Text runRecipe(const command::RunRecipe& command, const std::function<bool(const std::string&)>& isTaken);
     void applyAction(const std::string& name, command::ClientAction::Kind action);
     /// Closes the sessions of all running clients, so that their ephemeral znodes do not outlive this process. Blocks

@@ -16,7 +16,7 @@ Result<Text> LocalFaultTarget::execute(const command::Command& command, trace::C
     if (request && request->isPasswordHashed && client(request->client).startCommand &&
         !recipes().contains(request->client))
         return Error{{}, makeText<Phrase::PasswordIsHashed>(request->data.substr(0, request->data.find(':')))};
-    Result<Text> response = executor::Executor(*this, command, source).execute();
+    Result<Text> response = executor::CommandExecutor(*this, command, source).execute();
     m_trace.setCause(0);
     return response;
 }
@@ -32,7 +32,7 @@ command::NodeRoles LocalFaultTarget::nodeRoles() const {
 
 executor::NodeInfo LocalFaultTarget::node(NodeId id) const {
     const ServerProcess& process = m_servers.process(id);
-    return {process.alive(), process.frozen(), m_disks.contains(id) && m_disks.at(id).hasAnyFault()};
+    return {process.isAlive(), process.isFrozen(), m_disks.contains(id) && m_disks.at(id).hasAnyFault()};
 }
 
 Text LocalFaultTarget::start(NodeId id) {
@@ -66,7 +66,8 @@ Text LocalFaultTarget::damageDisk(NodeId id, const command::DiskFault&) {
 
 // --- Links ---------------------------------------------------------------------------------------------------------
 
-/// While a direction is cut, neither end connects to the other, and the receiver does not read from the sender.
+/// Cuts or restores one direction of a link. While a direction is cut, neither server connects to the other, and the
+/// receiver does not read from the sender.
 void LocalFaultTarget::setCut(Link link, bool cut) {
     m_cuts.insert(link);
     if (!cut) m_cuts.erase(link);
@@ -103,7 +104,8 @@ executor::ClientInfo LocalFaultTarget::client(const std::string& name) const {
     return info;
 }
 
-/// Publishes the latest records first, because a client may learn its session ID before the trace reports the session.
+/// Returns true if the session is open. Publishes the latest trace records first, because a client may learn its
+/// session ID before the trace reports the session.
 bool LocalFaultTarget::hasSession(SessionId session) {
     if (!m_external.isSessionOpen(session)) m_trace.publish(monotonicNow());
     return m_external.isSessionOpen(session);
@@ -137,7 +139,7 @@ void LocalFaultTarget::trackClients(const trace::Batch& batch) {
     for (const ConnectionId unnamed : m_external.update(batch, m_trace.collector().tables())) {
         const auto from = m_trace.collector().clientEndpoint(unnamed);
         PeerProgram program;
-        if (from && m_external.connectionCount() <= MaxProgramLookups)
+        if (from && m_external.connectionCount() <= MaxConnectionsForLookup)
             program = findPeerProgram(from->second, m_servers.clientPort(from->first));
         const std::string name = m_external.assignName(unnamed, program, [this](const std::string& candidate) {
             const executor::ClientInfo info = client(candidate);
@@ -155,10 +157,12 @@ void LocalFaultTarget::nameClient(ConnectionId connection, const std::string& na
     const std::string before = m_external.rename(connection, name);
     const auto fault = m_clientFaults.extract(before);
     if (!fault) return;
-    // The views detect a rename by this order of records, which the simulator also uses.
+    // Record the fault under the new name before clearing it under the old name. The views recognize a rename by this
+    // order, which the simulator also uses.
     recordFault(name, fault.mapped());
     recordFault(before, {});
-    for (const SessionId stale : m_clientFaults[name].sessions)  // These belong to a former client with this name.
+    // These sessions belong to a former client that had the same name.
+    for (const SessionId stale : m_clientFaults[name].sessions)
         sendFault(stale, {});
     m_clientFaults[name] = fault.mapped();
 }

@@ -12,7 +12,7 @@ namespace qs::app {
 
 class LocalFaultTarget final : executor::FaultTarget {
 public:
-    LocalFaultTarget(ServerSupervisor& servers, TraceSource& traceSource, LocalClients& clients)
+    LocalFaultTarget(ServerSupervisor& servers, LocalTraceSource& traceSource, LocalClients& clients)
         : m_servers(servers), m_trace(traceSource), m_clients(clients) {}
 
     Result<Text> execute(const command::Command& command, trace::CommandSource source);
@@ -24,7 +24,8 @@ public:
 private:
     using Link = executor::Link;
     struct ClientFault : command::ClientFault {
-        /// All sessions of the client since the fault began. The client may try to resume a session that has ended.
+        /// All sessions that the client has had since the fault was injected. Ended sessions are kept, because the
+        /// client may try to resume one.
         std::set<SessionId> sessions = {};
     };
 
@@ -72,7 +73,7 @@ private:
     void sendFault(SessionId session, const command::ClientFault& fault);
 
     ServerSupervisor& m_servers;
-    TraceSource& m_trace;
+    LocalTraceSource& m_trace;
     LocalClients& m_clients;
     ExternalClientNames m_external;
     std::set<Link> m_cuts;

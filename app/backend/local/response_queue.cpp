@@ -10,7 +10,8 @@ void ResponseQueue::enqueue(std::function<void()> respond, std::function<void(No
     deliverReady();
 }
 
-/// Also updates m_expectedAcks, because an acknowledgment may arrive before the next enqueue().
+/// Also applies the acknowledgment to m_expectedAcks, because it may arrive before the response that waits for it is
+/// enqueued.
 void ResponseQueue::acknowledge(NodeId process, std::uint64_t count) {
     const auto forgetDone = [&](SequenceNumbers& awaited) {
         const auto it = awaited.find(process);

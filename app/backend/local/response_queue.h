@@ -20,9 +20,12 @@ public:
 
     /// Makes the next response wait until `process` has acknowledged its control commands up to `sequence`.
     void expectAck(NodeId process, std::uint64_t sequence) { m_expectedAcks[process] = sequence; }
-    /// Queues a response. `respond` is called after all earlier responses, once the expected acknowledgments have
-    /// arrived. These are the ones registered with expectAck() since the previous enqueue(). On timeout, `onTimeout` is
-    /// called instead, with the ID of a late process. `onTimeout` may be omitted if no acknowledgment is expected.
+    /// Queues a response. `respond` is called once all earlier responses have been delivered and the expected
+    /// acknowledgments have arrived. An acknowledgment is expected for each expectAck() call since the previous
+    /// enqueue().
+    ///
+    /// On timeout, `onTimeout` is called instead, with the ID of a process that has not acknowledged. `onTimeout` may
+    /// be omitted if no acknowledgment is expected.
     void enqueue(std::function<void()> respond, std::function<void(NodeId late)> onTimeout = {});
     /// Records that `process` has executed its first `count` control commands.
     void acknowledge(NodeId process, std::uint64_t count);

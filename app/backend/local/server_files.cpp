@@ -44,8 +44,8 @@ QString describe(const Membership& membership) {
            counted(membership.observers.size(), u"observer"_s);
 }
 
-/// Returns the group and weight lines. ZooKeeper ignores weights without groups, so in that case all voters form one
-/// group.
+/// Returns the group and weight lines of zoo.cfg. ZooKeeper ignores weights unless groups are defined, so weighted
+/// voters without groups are written as a single group.
 QString quorumLines(const Membership& members) {
     QString out;
     std::vector<NodeSet> groups = members.groups;
@@ -62,7 +62,7 @@ QString quorumLines(const Membership& members) {
     return out;
 }
 
-QString serverLines(const ServerPlan& plan) {
+QString serverLines(const ServerFilesConfig& plan) {
     QString out;
     for (const NodeId each : plan.membership.allMembers().nodes()) {
         const ServerPorts& at = plan.ports.at(each.value - 1U);
@@ -94,7 +94,8 @@ QString markerPath(const QString& directory) {
 /// Returns true if Quorumscope created the cluster in `directory`.
 bool isClusterDirectory(const QString& directory) {
     if (QFileInfo(markerPath(directory)).isFile()) return true;
-    // Earlier versions wrote no marker. Their directories have a lock file and a zoo.cfg with our standard lines.
+    // Earlier versions of Quorumscope wrote no marker file. Recognize their directories by the lock file and the
+    // generated lines in zoo.cfg.
     QFile config(configPath(directory, NodeId{1}));
     return QFileInfo(lockPath(directory)).isFile() && QFileInfo(config).isFile() && config.open(QIODevice::ReadOnly) &&
            config.read(io::MaxConfigBytes).contains(CommonSettings);
@@ -128,7 +129,7 @@ Result<std::unique_ptr<QFile>> lockFile(const QString& path) {
 
 }  // namespace
 
-QString zooConfigText(NodeId server, const QString& dataDir, const ServerPlan& plan) {
+QString zooConfigText(NodeId server, const QString& dataDir, const ServerFilesConfig& plan) {
     const Membership& members = plan.membership;
     QString out = u"tickTime=%1\ninitLimit=%2\nsyncLimit=%3\n"_s.arg(plan.limits.tick.ms())
                       .arg(plan.limits.initLimit)
@@ -144,19 +145,19 @@ QString zooConfigText(NodeId server, const QString& dataDir, const ServerPlan& p
     return plan.extraConfig.isEmpty() ? out : out + QString::fromLatin1(ExtraConfigHeader) + plan.extraConfig + u'\n';
 }
 
-Result<std::optional<ServerFiles::ClusterInfo>> ServerFiles::readClusterInfo(const QString& directory) {
+Result<std::optional<ServerFiles::ExistingClusterInfo>> ServerFiles::readClusterInfo(const QString& directory) {
     const QString absolute = QDir(directory).absolutePath();
     const QString firstConfig = configPath(absolute, NodeId{1});
     if (const auto error = io::checkTrustedPath(nativePath(absolute))) return *error;
     QFile in(firstConfig);
-    if (!isClusterDirectory(absolute) || !QFileInfo(in).isFile()) return std::optional<ClusterInfo>();
+    if (!isClusterDirectory(absolute) || !QFileInfo(in).isFile()) return std::optional<ExistingClusterInfo>();
     if (!in.open(QIODevice::ReadOnly)) return fileError(firstConfig, in.errorString());
     const QString text = QString::fromUtf8(in.read(io::MaxConfigBytes));
     const auto config = config::parseZooConfig(text.toStdString(), firstConfig.toStdString());
     if (!config) return config.error();
-    ClusterInfo out{config->isEnsemble() ? config->ensemble.membership() : Membership::ofSize(1, 0),
-                    {},
-                    config->clientAddress ? config->clientAddress->port : quint16{0}};
+    ExistingClusterInfo out{config->isEnsemble() ? config->ensemble.membership() : Membership::ofSize(1, 0),
+                            {},
+                            config->clientAddress ? config->clientAddress->port : quint16{0}};
     const QString begin = QString::fromLatin1(ExtraConfigHeader);
     if (const qsizetype at = text.indexOf(begin); at >= 0) out.extraConfig = text.mid(at + begin.size()).trimmed();
     return std::optional(out);
@@ -185,7 +186,7 @@ std::optional<Error> ServerFiles::claimDirectory(const QString& directory) {
     if (auto error = checkDirectory(absolute)) return error;
     if (const int reason = makePrivateDirectory(absolute))
         return fileError(absolute, u"cannot create the directory: "_s + QString::fromLocal8Bit(std::strerror(reason)));
-    // Another user may have created a part of the path since the first check.
+    // Check the directory again, because another user may have created part of the path since the first check.
     if (auto error = checkDirectory(absolute)) return error;
     const QFileInfo info(absolute);
     if (!info.isReadable() || !info.isWritable()) return fileError(absolute, u"the directory is not writable"_s);
@@ -193,14 +194,14 @@ std::optional<Error> ServerFiles::claimDirectory(const QString& directory) {
     if (::chmod(nativePath(absolute).c_str(), S_IRWXU) != 0)
         return fileError(absolute, QString::fromLocal8Bit(std::strerror(errno)));
     if (auto error = checkEntries(absolute)) return error;
-    // The marker is an empty file, so its creation is atomic. A concurrent start never sees a nonempty directory
-    // without a marker.
+    // The marker is an empty file, so it is created atomically. Another process that starts concurrently therefore
+    // never sees a nonempty directory without a marker.
     QFile marker(markerPath(absolute));
     if (!marker.open(QIODevice::Append)) return fileError(marker.fileName(), marker.errorString());
     return std::nullopt;
 }
 
-Result<ServerEntries> writeServerFiles(const QString& directory, const ServerPlan& plan) {
+Result<ServerEntries> writeServerFiles(const QString& directory, const ServerFilesConfig& plan) {
     const QString absolute = QDir(directory).absolutePath();
     ServerEntries out;
     for (const NodeId server : plan.membership.allMembers().nodes()) {
@@ -219,7 +220,7 @@ Result<ServerEntries> writeServerFiles(const QString& directory, const ServerPla
     return out;
 }
 
-Result<ServerFiles> ServerFiles::open(const QString& directory, const ServerPlan& plan) {
+Result<ServerFiles> ServerFiles::open(const QString& directory, const ServerFilesConfig& plan) {
     const QString absolute = QDir(directory).absolutePath();
     if (const auto error = claimDirectory(absolute)) return *error;
     auto lock = lockFile(lockPath(absolute));
@@ -242,7 +243,7 @@ QString ServerFiles::logPath(const QString& directory, NodeId server) {
 
 QString ServerFiles::wipe(NodeId server) const {
     const std::filesystem::path data = nativePath(m_servers.at(server).dataDir);
-    // A symbolic link may have been added since open().
+    // Check the directory tree again, because a symbolic link may have been added since open().
     if (const auto unsafe = io::checkDirectoryTreeOwnership(data.parent_path()))
         return QString::fromStdString(unsafe->message());
     std::error_code error;

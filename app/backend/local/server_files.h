@@ -18,7 +18,7 @@
 namespace qs::app {
 
 /// The configuration to write. Member IDs start at 1 and are consecutive.
-struct ServerPlan {
+struct ServerFilesConfig {
     Membership membership;
     TimeLimits limits;
     std::vector<ServerPorts> ports;        ///< ordered by member ID
@@ -29,11 +29,11 @@ struct ServerPlan {
 };
 
 /// Returns the contents of zoo.cfg for `server`.
-QString zooConfigText(NodeId server, const QString& dataDir, const ServerPlan& plan);
+QString zooConfigText(NodeId server, const QString& dataDir, const ServerFilesConfig& plan);
 
 /// Writes N/zoo.cfg and N/data/myid for each server N. Creates `directory` if necessary. Overwrites these two files and
 /// leaves all others unchanged. Errors include the path.
-Result<ServerEntries> writeServerFiles(const QString& directory, const ServerPlan& plan);
+Result<ServerEntries> writeServerFiles(const QString& directory, const ServerFilesConfig& plan);
 
 class ServerFiles {
 public:
@@ -42,16 +42,16 @@ public:
     /// - another process holds the lock,
     /// - the existing cluster has a different membership, or
     /// - Quorumscope did not create the existing contents.
-    static Result<ServerFiles> open(const QString& directory, const ServerPlan& plan);
+    static Result<ServerFiles> open(const QString& directory, const ServerFilesConfig& plan);
 
-    struct ClusterInfo {
+    struct ExistingClusterInfo {
         Membership membership;
         QString extraConfig;
         quint16 clientPort = 0;  ///< client port of server 1 in the last run, or 0 if its zoo.cfg has none
     };
     /// Returns the cluster in the directory, or nullopt if Quorumscope has not created one there. Returns an error with
     /// the path if a file cannot be read.
-    static Result<std::optional<ClusterInfo>> readClusterInfo(const QString& directory);
+    static Result<std::optional<ExistingClusterInfo>> readClusterInfo(const QString& directory);
     /// Returns the error that open() would return if another process holds the lock, or nullopt if the lock is free.
     static std::optional<Error> checkNotInUse(const QString& directory);
     /// Checks that `directory` can hold a cluster, without modifying it. The directory must be missing, be empty or

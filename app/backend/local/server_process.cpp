@@ -110,7 +110,7 @@ void ServerProcess::setReadEnabled(bool on) {
     if (m_channel && m_channel->notifier && !m_channelBroken) m_channel->notifier->setEnabled(on);
 }
 
-/// The channel can fill up while the child is frozen.
+/// Drops the command if the control channel is full, which can happen while the child is frozen.
 std::uint64_t ServerProcess::sendCommand(const control::ControlCommand& controlCommand) {
     const std::string line = control::toLine(controlCommand) + '\n';
     if (::send(m_channel->parentFd(), line.data(), line.size(), MSG_DONTWAIT | MSG_NOSIGNAL) > 0) ++m_commandsSent;
@@ -118,7 +118,7 @@ std::uint64_t ServerProcess::sendCommand(const control::ControlCommand& controlC
 }
 
 void ServerProcess::kill() {
-    if (!alive()) return;
+    if (!isAlive()) return;
     m_killing = true;
     m_process.kill();
     m_process.waitForFinished(ExitTimeoutMs);
@@ -136,7 +136,7 @@ void ServerProcess::thaw() {
 }
 
 void ServerProcess::terminate() {
-    if (!alive() || m_frozen) return;
+    if (!isAlive() || m_frozen) return;
     m_killing = true;
     m_process.terminate();
 }
@@ -144,7 +144,7 @@ void ServerProcess::terminate() {
 /// Keeps reading the child's reports, because unread reports could block the child and prevent it from exiting.
 void ServerProcess::waitForExit(const QDeadlineTimer& deadline) {
     constexpr int PollIntervalMs = 5;
-    while (alive() && !m_frozen && !deadline.hasExpired()) {
+    while (isAlive() && !m_frozen && !deadline.hasExpired()) {
         if (!m_process.waitForFinished(PollIntervalMs) && m_channel) read();
     }
 }
@@ -176,7 +176,7 @@ bool ServerProcess::readSome() {
         if (!*message) return true;
         if (const auto* status = std::get_if<control::Status>(&**message)) {
             setStatus(*status);
-        } else if (const auto* done = std::get_if<control::ChannelReader::CommandsDone>(&**message)) {
+        } else if (const auto* done = std::get_if<control::ChannelReader::CommandsCompleted>(&**message)) {
             emit commandsAcknowledged(done->commandCount);
         } else {
             emit traceReceived(std::get<control::ChannelReader::TraceSections>(**message).bytes);

@@ -21,25 +21,25 @@ public:
     ServerProcess(const QString& program, const QString& config, const QString& log, QObject* parent = nullptr);
     ~ServerProcess() override;
 
-    bool alive() const { return m_process.state() != QProcess::NotRunning; }
-    bool frozen() const { return m_frozen; }
+    bool isAlive() const { return m_process.state() != QProcess::NotRunning; }
+    bool isFrozen() const { return m_frozen; }
     /// The last status that the child reported. The role is Down while the child is not running.
     const control::Status& status() const { return m_status; }
     qint64 pid() const { return m_process.processId(); }
 
     /// Starts the child with the faults in `commands` already active. Returns an error message, or an empty string on
-    /// success. Requires !alive().
+    /// success. The child must not be running.
     QString start(const std::vector<control::ControlCommand>& commands);
     /// Rotates the log if it is too large. Call this periodically.
     void rotateLog();
     /// Enables or disables reading from the control channel. The child blocks once too many reports are unread.
     void setReadEnabled(bool on);
     /// Sends a control command and returns the number of commands sent since the child started. A frozen child executes
-    /// the command when it is thawed. The command is dropped if the channel is full. Requires alive().
+    /// the command when it is thawed. The command is dropped if the channel is full. The child must be running.
     std::uint64_t sendCommand(const control::ControlCommand& controlCommand);
     /// Sends SIGKILL and waits for the child to exit.
     void kill();
-    /// Requires: alive().
+    /// Suspends the child process, which must be running.
     void freeze();
     void thaw();
     /// Sends SIGTERM, unless the child is frozen.
@@ -70,7 +70,7 @@ private:
     std::unique_ptr<Channel> m_channel;
     control::ChannelReader m_reader;
     control::Status m_status;
-    std::uint64_t m_commandsSent = 0;  ///< since the child started
+    std::uint64_t m_commandsSent = 0;  ///< number of control commands sent since the child started
     bool m_channelBroken = false;      ///< the channel is closed or contained undecodable data
     bool m_frozen = false;
     bool m_killing = false;

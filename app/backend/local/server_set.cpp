@@ -19,14 +19,15 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int MaxDepth = 3;
-/// Bounds the search, because the user may choose a very large directory tree.
+/// Maximum number of directories to search for configuration files. The user may choose a very large directory tree.
 constexpr int MaxDirectories = 300;
 
 Result<std::string> readConfigFile(const QString& path) {
     return io::readFile(path.toStdString(), io::MaxConfigBytes);
 }
 
-/// Returns true if the file is a ZooKeeper server configuration. Other programs also use *.cfg files.
+/// Returns true if the file is a ZooKeeper server configuration. The extension is not enough, because other programs
+/// also use *.cfg files.
 bool isZooConfig(const QString& path) {
     if (QFileInfo(path).fileName().startsWith(u"zoo"_s)) return true;
     static const QRegularExpression dataDir(u"^[ \\t]*dataDir[ \\t]*[=:]"_s, QRegularExpression::MultilineOption);
@@ -79,7 +80,8 @@ Result<ParsedServer> parseServer(const QString& path) {
     ParsedServer out{NodeId{1}, std::move(config).value(), {path, {}, {}, {}}};
     out.entry.dataDir = QDir(QString::fromStdString(out.config.dataDir)).absolutePath();
     out.entry.logPath = out.entry.dataDir + u"/quorumscope.log"_s;
-    // A user who can modify these paths could make the server overwrite arbitrary files.
+    // Check who can modify the configuration file and data directories. Another user with write access could make the
+    // server overwrite arbitrary files.
     const QString logDir =
         out.config.dataLogDir.empty() ? out.entry.dataDir : QString::fromStdString(out.config.dataLogDir);
     for (const QString& used : {QFileInfo(path).absolutePath(), path, out.entry.dataDir, logDir,

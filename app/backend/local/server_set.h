@@ -32,7 +32,7 @@ struct ServerSet {
     QString directory;  ///< contains the configuration files, possibly in subdirectories
     ServerEntries servers;
     Membership membership;  ///< exactly the members in `servers`
-    TimeLimits limits;      ///< tickTime, initLimit and syncLimit come from the zoo.cfg files
+    TimeLimits limits;      ///< timeouts, with tickTime, initLimit and syncLimit taken from the zoo.cfg files
 };
 
 /// Returns an error about `path`.

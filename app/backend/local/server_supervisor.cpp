@@ -6,7 +6,7 @@
 
 namespace qs::app {
 
-ServerSupervisor::ServerSupervisor(Membership membership, TraceSource& traceSource, ResponseQueue& responses,
+ServerSupervisor::ServerSupervisor(Membership membership, LocalTraceSource& traceSource, ResponseQueue& responses,
                                    QObject* parent)
     : QObject(parent), m_membership(std::move(membership)), m_trace(traceSource), m_responses(responses) {
     connect(&m_usageTimer, &QTimer::timeout, this, &ServerSupervisor::measureUsage);
@@ -27,7 +27,7 @@ void ServerSupervisor::createServers(const QString& program, ServerEntries entri
         const auto onExit = [this, server, log = entry.logPath.toStdString()](const Text& reason) {
             emit serverExited(makeText<Phrase::ServerExited>(server, reason, log));
         };
-        // Queued, because the receiver may destroy the ServerProcess that emits the signal.
+        // Use a queued connection, because the slot may destroy the ServerProcess that emits the signal.
         connect(child, &ServerProcess::exitedUnexpectedly, this, onExit, Qt::QueuedConnection);
         connect(&m_logTimer, &QTimer::timeout, child, &ServerProcess::rotateLog);
     }
@@ -67,7 +67,7 @@ NodeId ServerSupervisor::leader() const {
 bool ServerSupervisor::hasFailedToStart() const {
     NodeSet voters;
     for (const auto& [server, s] : m_servers)
-        if (s.process->alive() && m_membership.voters.contains(server)) voters.insert(server);
+        if (s.process->isAlive() && m_membership.voters.contains(server)) voters.insert(server);
     return !m_hasServed && !m_membership.isQuorum(voters);
 }
 
@@ -77,7 +77,7 @@ std::string ServerSupervisor::statusText() const {
         const control::Status& now = s.process->status();
         out +=
             (out.empty() ? "" : "; ") + trace::formatNodeStatus(server, now.role, now.epoch, m_trace.lastZxid(server),
-                                                                now.serving, s.process->frozen());
+                                                                now.serving, s.process->isFrozen());
     }
     return out;
 }
@@ -92,8 +92,8 @@ Text ServerSupervisor::start(NodeId server, const std::vector<control::ControlCo
     return makeText<Phrase::ServerFailedToStart>(server, error.toStdString());
 }
 
-/// The trace records the time at which SIGKILL was sent, because other servers notice the crash before ServerProcess
-/// reports it.
+/// Kills the server. The trace records the crash at the time SIGKILL was sent, because other servers notice the crash
+/// before ServerProcess reports the exit.
 void ServerSupervisor::kill(NodeId server) {
     m_killedAt = monotonicNow();
     m_servers.at(server).process->kill();
@@ -113,9 +113,9 @@ void ServerSupervisor::thaw(NodeId server) {
 
 void ServerSupervisor::send(NodeId server, const control::ControlCommand& controlCommand) {
     ServerProcess& child = *m_servers.at(server).process;
-    if (!child.alive()) return;
+    if (!child.isAlive()) return;
     const std::uint64_t sequence = child.sendCommand(controlCommand);
-    if (!child.frozen()) m_responses.expectAck(server, sequence);
+    if (!child.isFrozen()) m_responses.expectAck(server, sequence);
 }
 
 void ServerSupervisor::applyBackpressure() {
@@ -145,16 +145,16 @@ void ServerSupervisor::onExited(NodeId server) {
 }
 
 void ServerSupervisor::announceEndpoints() {
-    QList<Endpoint> out;
+    QList<ReplicaEndpoint> out;
     for (const auto& [server, s] : m_servers)
-        out.append({server, s.process->alive() ? clientPort(server) : quint16{0}});
+        out.append({server, s.process->isAlive() ? clientPort(server) : quint16{0}});
     emit endpointsChanged(out);
 }
 
 void ServerSupervisor::measureUsage() {
     QList<ReplicaUsage> out;
     for (auto& [server, s] : m_servers) {
-        if (!s.process->alive()) continue;
+        if (!s.process->isAlive()) continue;
         if (const auto usage = s.monitor.sample(s.process->pid())) out.append({server, *usage});
     }
     emit usageMeasured(out);

@@ -6,12 +6,12 @@
 #include <memory>
 #include <optional>
 
+#include "app/backend/local/local_trace_source.h"
 #include "app/backend/local/port_reservation.h"
 #include "app/backend/local/process_monitor.h"
 #include "app/backend/local/response_queue.h"
 #include "app/backend/local/server_files.h"
 #include "app/backend/local/server_process.h"
-#include "app/backend/local/trace_source.h"
 #include "app/common/clients.h"
 
 namespace qs::app {
@@ -20,7 +20,7 @@ class ServerSupervisor : public QObject {
     Q_OBJECT
 public:
     /// `responses` is notified of every control command and its completion.
-    ServerSupervisor(Membership membership, TraceSource& traceSource, ResponseQueue& responses, QObject* parent);
+    ServerSupervisor(Membership membership, LocalTraceSource& traceSource, ResponseQueue& responses, QObject* parent);
 
     /// Creates the servers without starting them. `files` is set if Quorumscope manages the servers' directory.
     void createServers(const QString& program, ServerEntries entries, std::optional<ServerFiles> files = {});
@@ -52,7 +52,7 @@ public:
 
 signals:
     void leaderChanged(qs::NodeId leader);
-    void endpointsChanged(const QList<qs::app::Endpoint>& endpoints);
+    void endpointsChanged(const QList<qs::app::ReplicaEndpoint>& endpoints);
     void usageMeasured(const QList<qs::app::ReplicaUsage>& usage);
     /// A server has exited unexpectedly. The receiver may call shutDown().
     void serverExited(const qs::Text& message);
@@ -62,7 +62,7 @@ private:
         std::unique_ptr<ServerProcess> process;
         ProcessMonitor monitor;
         PortReservation ports;        ///< Reserves the server's ports while it is down.
-        bool announcedAlive = false;  ///< The state that endpointsChanged last reported.
+        bool announcedAlive = false;  ///< Whether the last endpointsChanged signal reported the server as running.
     };
 
     void onStatus(NodeId server);
@@ -70,13 +70,13 @@ private:
     void measureUsage();
 
     const Membership m_membership;
-    TraceSource& m_trace;
+    LocalTraceSource& m_trace;
     ResponseQueue& m_responses;
     std::optional<ServerFiles> m_files;
     ServerEntries m_entries;
     NodeId m_leader;
     bool m_hasServed = false;
-    std::optional<VirtualTime> m_killedAt;  ///< Set during kill(), on the monotonic clock.
+    std::optional<VirtualTime> m_killedAt;  ///< Monotonic time at which SIGKILL was sent. Set only during kill().
     QTimer m_logTimer{this};
     QTimer m_usageTimer{this};
     std::map<NodeId, Server> m_servers;

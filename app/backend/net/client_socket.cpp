@@ -31,7 +31,7 @@ void ClientSocket::step(const client::Input& input) {
     applyEffects(effects);
 }
 
-bool ClientSocket::connected() const {
+bool ClientSocket::isConnected() const {
     return m_socket && m_socket->state() == QAbstractSocket::ConnectedState;
 }
 
@@ -40,7 +40,7 @@ void ClientSocket::breakConnection() {
 }
 
 void ClientSocket::waitForClose(const QDeadlineTimer& deadline) {
-    while (!m_machine.closed() && m_socket && !deadline.hasExpired())
+    while (!m_machine.isClosed() && m_socket && !deadline.hasExpired())
         if (!m_socket->waitForReadyRead(static_cast<int>(deadline.remainingTime()))) return;
 }
 
@@ -94,7 +94,7 @@ void ClientSocket::connectTo(NodeId server) {
     connect(socket, &QTcpSocket::readyRead, this, [this, generation, socket] {
         handleInput(generation, client::BytesReceived{socket->readAll().toStdString()});
     });
-    // Queued, because the state may change while the client is handling an input.
+    // Use a queued connection, because the socket's state may change while the client is handling another input.
     connect(
         socket, &QTcpSocket::stateChanged, this,
         [this, generation, socket, server](QAbstractSocket::SocketState state) {

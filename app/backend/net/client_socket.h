@@ -32,10 +32,10 @@ public:
 
     void start();
     void submit(const client::Request& request) { step(client::Submit{request}); }
-    /// Aborts the connection, as a network failure would. A frozen client notices when it is thawed. Requires
-    /// connected().
+    /// Aborts the connection, as a network failure would. A frozen client notices when it is thawed. The client must be
+    /// connected.
     void breakConnection();
-    bool connected() const;
+    bool isConnected() const;
     /// Waits until a pending close request has ended the session. Returns early if the connection is lost or `deadline`
     /// expires.
     void waitForClose(const QDeadlineTimer& deadline);

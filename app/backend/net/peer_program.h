@@ -7,7 +7,7 @@
 namespace qs::app {
 
 /// findPeerProgram() is expensive, so it is skipped when the number of external connections exceeds this limit.
-inline constexpr std::size_t MaxProgramLookups = 16;
+inline constexpr std::size_t MaxConnectionsForLookup = 16;
 
 struct PeerProgram {
     std::string name;  ///< the process name, sanitized for use as a client name; empty if unknown

@@ -18,7 +18,7 @@ quint16 findFreePortBlock(int from, int count, const std::set<quint16>& closing)
     return 0;
 }
 
-PortBlock probePortBlock(quint16 first, int count, const std::set<quint16>& closing) {
+PortBlockResult probePortBlock(quint16 first, int count, const std::set<quint16>& closing) {
     for (int port = first; port < first + count; ++port) {
         if (findFreePortBlock(port, 1, closing) != port)
             return {0, static_cast<quint16>(port), findFreePortBlock(port + 1, count, closing)};
@@ -30,7 +30,7 @@ Text portRangeError(int first, int count) {
     return first + count - 1 > MaxPort ? makeText<Phrase::ClientPortTooHigh>(first, count) : Text();
 }
 
-Text portInUseText(const PortBlock& block, int count) {
+Text portInUseText(const PortBlockResult& block, int count) {
     if (block.nextFreePort == 0) return makeText<Phrase::PortInUseNoneFree>(block.busyPort);
     return makeText<Phrase::PortInUseOthersFree>(block.busyPort, block.nextFreePort, block.nextFreePort + count - 1,
                                                  block.nextFreePort);

@@ -40,7 +40,8 @@ void ProgramNames::rename(const std::string& before, const std::string& name) {
     holder->assignedAt = ++m_assignments;
 }
 
-/// Prefers the most recent name under which the process is isolated. Otherwise returns its most recent unused name.
+/// Returns the most recent name under which the process was isolated. If there is none, returns the most recent of the
+/// process's names that is not in use.
 std::string ProgramNames::reusableName(qint64 process, const NameStatusLookup& statusOf) const {
     std::string out;
     std::pair<bool, std::uint64_t> best;

@@ -39,7 +39,7 @@ public:
 private:
     struct Holder {
         std::string name;
-        QByteArray launchHash;         ///< as in PeerProgram
+        QByteArray launchHash;         ///< hash of the program's command line and working directory
         qint64 process = 0;            ///< the last process that used the name
         std::uint64_t assignedAt = 0;  ///< value of m_assignments when the name was last assigned
     };

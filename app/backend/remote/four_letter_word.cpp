@@ -21,7 +21,7 @@ void sendFourLetterWord(const ServerEndpoint& endpoint, const std::optional<TlsO
     QTcpSocket* socket = makeSocket(tls, context);
     socket->setReadBufferSize(maxBytes + 1);
     auto* timeout = new QTimer(socket);
-    // The server closes the connection after responding.
+    // The response is complete when the server closes the connection.
     const auto finish = [socket, timeout, maxBytes, done](const QString& error) {
         socket->disconnect();
         timeout->stop();

@@ -9,9 +9,9 @@
 namespace qs::app {
 
 /// The size limit for a response that lists sessions or ephemeral znodes.
-inline constexpr qint64 MaxListingBytes = 16 << 20;
+inline constexpr qint64 MaxListingResponseBytes = 16 << 20;
 /// The size limit for a response to srvr, which is normally below 1 KiB.
-inline constexpr qint64 MaxStatusBytes = 64 << 10;
+inline constexpr qint64 MaxSrvrResponseBytes = 64 << 10;
 
 /// Returns the error message for a response of more than `maxBytes`.
 QString responseTooLargeMessage(qint64 maxBytes);
@@ -23,7 +23,7 @@ void sendFourLetterWord(const ServerEndpoint& endpoint, const std::optional<TlsO
                         qint64 maxBytes, QObject* context,
                         const std::function<void(const QByteArray& response, const QString& error)>& done);
 /// Returns true if the response says that the word is not whitelisted in zoo.cfg.
-inline bool isNotWhitelisted(const QByteArray& response) {
+inline bool isWhitelistRejection(const QByteArray& response) {
     return response.contains("not in the whitelist");
 }
 

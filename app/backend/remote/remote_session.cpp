@@ -27,7 +27,7 @@ client::ClientConfig configFor(const client::ConnectString& ensemble) {
     out.timeoutMs = 10'000;
     out.reconnectBackoff = VirtualTime::ofMs(1000);
     out.sendTimeout = VirtualTime::ofMs(10'000);
-    out.readOnly = true;
+    out.allowReadOnly = true;
     return out;
 }
 
@@ -90,11 +90,12 @@ void RemoteSession::closeAndDelete() {
     qRemovePostRoutine(waitForClosingSessions);
     qAddPostRoutine(waitForClosingSessions);
     post([this] {
-        // Reconnecting would also send the pending writes, which the user has abandoned.
-        if (!m_socket->connected()) return thread()->quit();
+        // Do not reconnect just to close the session. Reconnecting would also send the pending writes, which the user
+        // has abandoned.
+        if (!m_socket->isConnected()) return thread()->quit();
         closeSession();
         connect(m_socket, &ClientSocket::inputProcessed, this, [this] {
-            if (!m_socket->connected()) thread()->quit();
+            if (!m_socket->isConnected()) thread()->quit();
         });
         QTimer::singleShot(ShutdownTimeoutMs, this, [this] { thread()->quit(); });
     });
@@ -107,7 +108,7 @@ void RemoteSession::closeSession() {
     m_socket->submit(close);
 }
 
-/// Drops events in excess of the number of watches set, so that a server cannot flood the GUI thread.
+/// Drops watch events in excess of the number of watches set, so that a server cannot flood the GUI thread.
 client::Effects RemoteSession::sanitized(const client::Effects& effects) {
     client::Effects out;
     for (const client::Effect& effect : effects) {
@@ -140,7 +141,7 @@ void RemoteSession::openSocket(int generation) {
     connect(m_socket, &ClientSocket::inputProcessed, this, [this, generation](const client::Effects& effects) {
         const client::Client& machine = m_socket->stateMachine();
         const auto step =
-            std::make_shared<StepResult>(StepResult{sanitized(effects), machine.session(), machine.established()});
+            std::make_shared<StepResult>(StepResult{sanitized(effects), machine.session(), machine.isEstablished()});
         handoff::releaseFence();
         emit stepCompleted(generation, step);
     });

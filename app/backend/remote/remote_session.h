@@ -1,6 +1,6 @@
-// Runs a RemoteClient's socket on a separate thread, because decoding a long list of children would block the UI. The
-// object outlives the RemoteClient until the session is closed. At exit, the application waits for the session to
-// close.
+// Runs a RemoteClient's socket on a separate thread, because decoding a long list of children would block the UI. A
+// RemoteSession outlives its RemoteClient until the ZooKeeper session is closed. At exit, the application waits for the
+// session to close.
 #pragma once
 
 #include <functional>
@@ -29,7 +29,7 @@ public:
 
     /// Closes the previous session and opens a new one. Signals identify the new session by `generation`.
     void open(int generation);
-    /// open() must have been called.
+    /// Submits a request to the current session. open() must have been called.
     void submit(const client::Request& request);
     /// Closes the session if a server is connected. This must be the last call, and open() must have been called.
     void closeAndDelete();

@@ -18,7 +18,8 @@ std::optional<ServerReport> parseServerReport(const QByteArray& response) {
     out.mode = QString::fromUtf8(lines.value("Mode"));
     out.zxid = Zxid{lines.value("Zxid").toULongLong(nullptr, 16)};
     const QList<QByteArray> latency = lines.value("Latency min/avg/max").split('/');
-    constexpr double MaxLatencyMs = 1e12;  // The charts cannot scale an axis to infinity or NaN.
+    // Limits the reported latency, because the charts cannot scale an axis to infinity or NaN.
+    constexpr double MaxLatencyMs = 1e12;
     if (const double ms = latency.value(1).toDouble(); ms >= 0 && ms <= MaxLatencyMs) out.meanLatencyMs = ms;
     out.maxLatencyMs = latency.value(2).toLongLong();
     out.requestsReceived = std::max<qint64>(0, lines.value("Received").toLongLong());

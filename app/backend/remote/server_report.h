@@ -22,12 +22,13 @@ struct ServerReport {
     qint64 znodeCount = 0;
 };
 
-/// Returns nullopt if this is not a srvr response, for example because srvr is not whitelisted or the server is not
-/// serving requests.
+/// Parses a srvr response. Returns nullopt for any other text, such as the error sent when srvr is not whitelisted or
+/// the server is not serving requests.
 std::optional<ServerReport> parseServerReport(const QByteArray& response);
 
-/// Returns the mean request latency between two reports, in ms. A server reports only its lifetime mean, to four
-/// decimal places. Returns nullopt if the server has restarted or has handled too few requests for an accurate result.
+/// Returns the mean latency, in ms, of the requests between two reports. The result is derived from the server's
+/// lifetime means, which are rounded to four decimal places. Returns nullopt if the server has restarted or has handled
+/// too few requests for an accurate result.
 std::optional<double> meanLatencyMsBetween(const ServerReport& before, const ServerReport& now);
 
 }  // namespace qs::app

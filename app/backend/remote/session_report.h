@@ -26,12 +26,12 @@ struct ConnectedClient {
 /// The ephemeral znode paths of each session that owns any.
 using EphemeralsBySession = std::map<SessionId, QStringList>;
 
-/// Skips connections without a session, such as the one that sent the query.
+/// Parses the response to cons. Skips connections without a session, such as the one that sent the query.
 QList<ConnectedClient> parseConnections(const QByteArray& cons);
 EphemeralsBySession parseEphemerals(const QByteArray& dump);
 
-/// Variants of the functions above for the AdminServer's JSON responses. They return nullopt if the input is not a
-/// valid response.
+/// Parse the AdminServer's JSON responses to the connections and dump commands. Both functions return nullopt if the
+/// input is not a valid response.
 std::optional<QList<ConnectedClient>> parseAdminConnections(const QByteArray& json);
 std::optional<EphemeralsBySession> parseAdminEphemerals(const QByteArray& json);
 

@@ -82,8 +82,8 @@ private:
 
 }  // namespace
 
-LoadedTls loadTls(const TlsFiles& files, const QString& passphrase) {
-    LoadedTls out{{QSslConfiguration::defaultConfiguration(), files.verifyHostname}, {}};
+TlsLoadResult loadTls(const TlsFiles& files, const QString& passphrase) {
+    TlsLoadResult out{{QSslConfiguration::defaultConfiguration(), files.verifyHostname}, {}};
     TlsReader reader(passphrase);
     if (!files.caCertificatesPath.isEmpty())
         out.tls.configuration.setCaCertificates(reader.certificates(files.caCertificatesPath));

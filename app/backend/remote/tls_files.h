@@ -12,16 +12,16 @@ struct TlsFiles {
     QString caCertificatesPath;  ///< trusted CA certificates (PEM); empty to use the system's
     QString certificatePath;     ///< optional client certificate (PEM, or PKCS #12 with its key)
     QString keyPath;             ///< private key (PEM); empty if it is in the certificate file
-    bool verifyHostname = true;  ///< as in Tls
+    bool verifyHostname = true;  ///< reject certificates that do not match the host name
     bool operator==(const TlsFiles&) const = default;
 };
 
-struct LoadedTls {
+struct TlsLoadResult {
     TlsOptions tls;
     /// An error message that starts with the file name, or empty if all files were loaded.
     QString error;
 };
 /// Loads the files. `passphrase` is empty if the key is not encrypted. Requires `files.enabled`.
-LoadedTls loadTls(const TlsFiles& files, const QString& passphrase);
+TlsLoadResult loadTls(const TlsFiles& files, const QString& passphrase);
 
 }  // namespace qs::app

@@ -21,16 +21,16 @@ std::string oneLine(std::string text) {
 /// same. An `at` step executes every event that is due by its time. If a command ran between events of the same
 /// instant, `step` with an event count is used instead.
 std::string stepTo(const scenario::ExecutedCommand& next, VirtualTime at, std::uint64_t events) {
-    const std::uint64_t passed = next.eventsHandled - events;
+    const std::uint64_t passed = next.handledEventCount - events;
     if (next.hasSimultaneousEvents)
         return passed == 0 ? "" : "step" + (passed > 1 ? " " + std::to_string(passed) : "") + "\n";
-    return next.at == at && passed == 0 ? "" : "at " + formatDuration(next.at) + "\n";
+    return next.executionTime == at && passed == 0 ? "" : "at " + formatDuration(next.executionTime) + "\n";
 }
 
 }  // namespace
 
 CommandLog::CommandLog(const sim::SimulatorConfig& config, const BilingualText& question)
-    : m_header((question.text.empty() ? "" : "question " + scenario::quoted(question) + "\n") +
+    : m_header((question.text.empty() ? "" : "question " + scenario::formatQuotedText(question) + "\n") +
                scenario::formatEnsembleLine(config) + "\n") {}
 
 void CommandLog::add(const scenario::ExecutedCommand& executed, bool keepAlive) {
@@ -38,12 +38,12 @@ void CommandLog::add(const scenario::ExecutedCommand& executed, bool keepAlive) 
     const bool isExplicit = !executed.isSettle && executed.source != trace::CommandSource::ExternalClient;
     if (m_recording && isExplicit && !m_recorded) m_recorded = m_steps.size();
     std::string step = stepTo(executed, m_last.at, m_last.events);
-    m_last.at = executed.at;
-    m_last.events = executed.eventsHandled;
+    m_last.at = executed.executionTime;
+    m_last.events = executed.handledEventCount;
     if (executed.isSettle) {
         step += "settle\n";
     } else if (!executed.narration.text.empty()) {
-        step += "say " + scenario::quoted(executed.narration) + "\n";
+        step += "say " + scenario::formatQuotedText(executed.narration) + "\n";
     } else {
         if (executed.source != m_last.source)
             step += "by " + scenario::keywordFor(scenario::SourceKeywords, executed.source) + "\n";
@@ -65,7 +65,7 @@ void CommandLog::setRecording(bool on) {
 }
 
 std::string CommandLog::textWithEnd(const BilingualText& name, const std::string& end) const {
-    std::string out = (name.text.empty() ? "" : "scenario " + scenario::quoted(name) + "\n") + m_header;
+    std::string out = (name.text.empty() ? "" : "scenario " + scenario::formatQuotedText(name) + "\n") + m_header;
     const std::size_t begin = out.size();
     out += m_steps.read();
     if (m_recorded) out.insert(begin + *m_recorded, "# recording starts here\n");

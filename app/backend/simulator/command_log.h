@@ -1,7 +1,8 @@
 // Logs every command that the simulator executed, with its position in the run. The log and the configuration fully
 // determine the run, so toScenarioText() returns a scenario that reproduces the same trace. The log is used to save a
-// run and to report a failed internal check. Keep-alive pings for external clients are marked with a comment. They are
-// needed for replay, but a reader can ignore them.
+// run and to report a failed assertion.
+//
+// Keep-alive pings for external clients are logged because a replay needs them. A comment marks each one.
 #pragma once
 
 #include <QString>
@@ -9,7 +10,7 @@
 #include <string>
 
 #include "app/backend/simulator/spooled_text.h"
-#include "engine/simulation/scenario/runner.h"
+#include "engine/simulation/scenario/scenario_runner.h"
 
 namespace qs::app {
 
@@ -21,8 +22,8 @@ public:
     void add(const scenario::ExecutedCommand& executed, bool keepAlive = false);
     /// Removes the last command, which the simulator rejected. Call this at most once per add().
     void dropLast();
-    /// While recording is on, toScenarioText() inserts a comment where the recording starts. This is at the first
-    /// command after this call, not counting commands from external clients.
+    /// Turns recording on or off. While recording is on, toScenarioText() inserts a comment that marks where the
+    /// recording starts. The comment precedes the first later command that is not from an external client.
     void setRecording(bool on);
 
     /// Returns the run as a scenario called `name`, which may be empty. The scenario runs up to the position of `end`;
@@ -52,7 +53,8 @@ private:
     Position m_last;
     UndoState m_undo;
     bool m_recording = false;
-    /// Offset of the comment in m_steps, or nullopt if no command has been recorded yet.
+    /// Offset in m_steps of the comment that marks the start of the recording, or nullopt if no command has been
+    /// recorded yet.
     std::optional<std::size_t> m_recorded;
 };
 

@@ -33,8 +33,9 @@ std::string pingReply(Zxid zxid) {
                               static_cast<std::int32_t>(codec::Opcode::Ping), {});
 }
 
-/// Returns the request without its password. The replica responds as it would to the original request. The exception is
-/// a password hash from an external client, which is rejected because saved runs contain such hashes.
+/// Returns the auth request without its plaintext password. The replica responds as it would to the original request,
+/// with one exception. A client that authenticates with a password hash is rejected, because anyone could copy such a
+/// hash from a saved run.
 codec::AuthRequest withoutPassword(codec::AuthRequest auth) {
     if (auth.scheme == "ip" || (auth.scheme == "digest" && !auth.credentials)) return auth;
     if (auth.scheme == "digest")
@@ -51,9 +52,10 @@ std::string withoutPassword(const std::string& payload) {
         if (const auto* auth = std::get_if<codec::AuthRequest>(&frame->request))
             return codec::encodeRequest(frame->xid, withoutPassword(*auth));
         if (const auto* sasl = std::get_if<codec::SaslRequest>(&frame->request))
-            return codec::encodeRequest(frame->xid, *sasl);  // The codec drops the token.
+            return codec::encodeRequest(frame->xid, *sasl);  // The codec omits the SASL token when encoding.
     }
-    return frameOf(payload.substr(0, RequestHeaderBytes));  // Still malformed, like the original.
+    // Forward only the header, so that the request stays malformed but contains no password.
+    return frameOf(payload.substr(0, RequestHeaderBytes));
 }
 
 }  // namespace
@@ -98,7 +100,7 @@ void ExternalConnection::tick(WallMs now, VirtualTime virtualNow) {
         return;
     }
     if (m_phase != Phase::Established) return;
-    // The client's input is being deferred, so it does not count as silent.
+    // Do not time out the client while the gateway is deferring its input.
     if (!canForward() || !wantsInput()) m_lastReceived = now;
     if (now - m_lastReceived > m_timeoutMs) {
         end(makeText<Phrase::IdleTimeout>(m_timeoutMs), true);
@@ -227,7 +229,8 @@ void ExternalConnection::establish(const std::string& payload, WallMs now, Virtu
     m_timeoutMs = response->timeoutMs;
     m_session = response->session;
     m_nextPingAt = virtualNow;  // Ping immediately to get the server's zxid, which ping responses must include.
-    m_lastReceived = now;       // The client has been waiting for this response.
+    // Restart the client's timeout, because it was silent only while waiting for this response.
+    m_lastReceived = now;
     m_phase = Phase::Established;
 }
 

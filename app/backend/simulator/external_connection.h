@@ -3,7 +3,6 @@
 // Source: zookeeper-protocol.md, section 2.
 // Differences: this class responds to the client's pings itself and sends its own pings to the replica, because a
 // session depends on both real and virtual time (see SimulatorClock).
-// SimulatorClock): this class answers the client's pings itself and sends its own pings to the replica.
 #pragma once
 
 #include <cstddef>
@@ -39,9 +38,9 @@ public:
     static constexpr std::size_t MaxQueuedBytes = 2u << 20;
     /// Maximum number of outstanding requests. Further requests are deferred.
     static constexpr int MaxOutstandingRequests = 64;
-    /// Limit on the estimated total size of the responses to all outstanding requests. It prevents one client from
-    /// starving the others, because a small request can return a megabyte and the simulator drains one client's queue
-    /// at a time.
+    /// Limit on the estimated total size of the responses to a client's outstanding requests. A small request can
+    /// return a megabyte, and the simulator drains one client's queue at a time. Without this limit, one client could
+    /// starve the others.
     static constexpr std::size_t ResponseBudgetBytes = 1u << 20;
     /// Estimated response size until the first response arrives.
     static constexpr std::size_t InitialResponseEstimate = ResponseBudgetBytes / 16;
@@ -53,8 +52,8 @@ public:
     /// The client's session, or 0 until the replica has granted one.
     SessionId session() const { return m_session; }
     std::int32_t timeoutMs() const { return m_timeoutMs; }
-    /// Whether the client is waiting for a response, and since when. The wait starts at its request or at the previous
-    /// response, whichever is later.
+    /// Returns true if the client is waiting for a response. waitingSince() returns the time of the request or of the
+    /// previous response, whichever is later.
     bool isAwaitingResponse() const { return !m_finished && (m_phase == Phase::Connecting || m_outstanding > 0); }
     WallMs waitingSince() const { return m_waitingSince; }
 
@@ -74,7 +73,8 @@ public:
     void extendTimeout(WallMs span);
     /// While the replica is frozen, the client's pings go unanswered. They are answered when it thaws.
     void setFrozen(bool frozen);
-    /// Set while the client is not reading its responses. Its requests are deferred in the meantime.
+    /// Sets whether the socket's output buffer is full because the client is not reading responses. The client's
+    /// requests are deferred while the buffer is full.
     void setOutputFull(bool full);
 
     // --- outputs
@@ -83,7 +83,7 @@ public:
     std::string takeOutput();
     /// Returns true if the socket should be closed. Pending output must be written first, unless isAbortiveClose() is
     /// true.
-    bool finished() const { return m_finished; }
+    bool isFinished() const { return m_finished; }
     bool isAbortiveClose() const { return m_isAbortiveClose; }
     /// Returns why the connection was closed, for the log, or an empty text after a normal close.
     const Text& closeReason() const { return m_closeReason; }
@@ -123,7 +123,7 @@ private:
     std::string m_toClient;                                  ///< bytes for the socket
     std::vector<ExternalCommand> m_commands;
     std::size_t m_commandBytes = 0;  ///< total payload size of m_commands
-    bool m_openTaken = false;        ///< the simulator knows about this connection
+    bool m_openTaken = false;        ///< the command that opens this connection has been passed to the simulator
     /// No close command is needed, because the simulator has already dropped this connection.
     bool m_replicaClosed = false;
     bool m_frozen = false;

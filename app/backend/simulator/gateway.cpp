@@ -40,8 +40,8 @@ Gateway::~Gateway() {
     }
 }
 
-PortBlock Gateway::listen(quint16 first, BusyPortPolicy busyPortPolicy) {
-    PortBlock out;
+PortBlockResult Gateway::listen(quint16 first, BusyPortPolicy busyPortPolicy) {
+    PortBlockResult out;
     out.busyPort = openBlock(first);
     if (out.busyPort == 0) {
         out.firstPort = first;
@@ -80,7 +80,8 @@ void Gateway::reopenPorts() {
     for (Port& port : m_ports) {
         if (!port.server || !port.alive) continue;
         if (port.server->isListening()) {
-            port.server->resumeAccepting();  // QTcpServer pauses when the process runs out of descriptors.
+            // QTcpServer stops accepting connections when the process runs out of file descriptors.
+            port.server->resumeAccepting();
         } else {
             changed = port.server->listen(m_address, port.number) || changed;
         }
@@ -101,12 +102,12 @@ void Gateway::closeAll() {
     emit clientsChanged({});
 }
 
-QList<Endpoint> Gateway::endpoints() const {
-    QList<Endpoint> out;
+QList<ReplicaEndpoint> Gateway::endpoints() const {
+    QList<ReplicaEndpoint> out;
     for (std::size_t i = 0; i < m_ports.size(); ++i) {
         const Port& port = m_ports[i];
         const bool open = port.server && port.server->isListening();
-        out.append(Endpoint{nodeAt(i), open ? port.number : quint16{0}});
+        out.append(ReplicaEndpoint{nodeAt(i), open ? port.number : quint16{0}});
     }
     return out;
 }
@@ -121,7 +122,7 @@ QList<ExternalClient> Gateway::clients() const {
 
 PeerProgram Gateway::programOf(ConnectionId connection) const {
     const auto it = m_clients.find(connection);
-    if (it == m_clients.end() || !it->second.socket || m_clients.size() > MaxProgramLookups) return {};
+    if (it == m_clients.end() || !it->second.socket || m_clients.size() > MaxConnectionsForLookup) return {};
     return findPeerProgram(it->second.socket->peerPort(), it->second.socket->localPort());
 }
 
@@ -162,7 +163,7 @@ void Gateway::setNodeState(NodeId node, bool alive, bool silent) {
         flushClient(client);
     }
     if (reopen && !port.server->listen(m_address, port.number)) {
-        emit logged(makeText<Phrase::PortTaken>(port.number, node));
+        emit messageLogged(makeText<Phrase::PortTaken>(port.number, node));
     }
     if (died || reopen) emit endpointsChanged(endpoints());
     emitPendingSignals();
@@ -175,7 +176,7 @@ void Gateway::accept(NodeId node) {
         const QString address =
             QStringLiteral("%1:%2").arg(socket->peerAddress().toString(), QString::number(socket->peerPort()));
         if (countAt(node) >= MaxClientsPerReplica) {
-            emit logged(makeText<Phrase::ConnectionRefused>(address.toStdString(), node, MaxClientsPerReplica));
+            emit messageLogged(makeText<Phrase::ConnectionRefused>(address.toStdString(), node, MaxClientsPerReplica));
             socket->abort();
             socket->deleteLater();
             continue;
@@ -188,7 +189,7 @@ void Gateway::accept(NodeId node) {
                              .first->second;
         client.logic.setFrozen(port.silent);
         connect(socket, &QTcpSocket::readyRead, this, [this, id] { read(id, false); });
-        // Queued, because a failed write emits this signal inside flushClient().
+        // Use a queued connection, because a failed write emits this signal from inside flushClient().
         connect(
             socket, &QTcpSocket::disconnected, this, [this, id] { read(id, true); }, Qt::QueuedConnection);
         m_clientsChanged = true;
@@ -205,7 +206,7 @@ void Gateway::read(ConnectionId id, bool disconnected) {
 }
 
 void Gateway::readFrom(Client& client) {
-    while (client.socket->bytesAvailable() > 0 && client.logic.wantsInput() && !client.logic.finished()) {
+    while (client.socket->bytesAvailable() > 0 && client.logic.wantsInput() && !client.logic.isFinished()) {
         const QByteArray bytes = client.socket->read(ReadChunk);
         client.logic.onClientBytes({bytes.constData(), static_cast<std::size_t>(bytes.size())}, m_clock.elapsed());
     }
@@ -219,7 +220,7 @@ void Gateway::flushClient(Client& client) {
         client.socket->flush();
     }
     client.logic.setOutputFull(client.socket->bytesToWrite() > MaxUnsentBytes);
-    if (!client.logic.finished()) return;
+    if (!client.logic.isFinished()) return;
     if (!client.logic.closeReason().empty()) log(client, client.logic.closeReason());
     closeSocket(client);
 }
@@ -254,12 +255,12 @@ void Gateway::reserveConnectionIds(ConnectionId upTo) {
     m_nextConnection = std::max(m_nextConnection, (upTo.value + 1) | 1U);
 }
 
-void Gateway::deliver(const std::vector<sim::ClientOutput>& outputs, VirtualTime virtualNow) {
-    for (const sim::ClientOutput& output : outputs) {
+void Gateway::deliver(const std::vector<sim::ExternalClientOutput>& outputs, VirtualTime virtualNow) {
+    for (const sim::ExternalClientOutput& output : outputs) {
         const auto it = m_clients.find(output.connection);
         if (it == m_clients.end()) continue;
         Client& client = it->second;
-        client.logic.onReplicaBytes(output.bytes, output.closed, m_clock.elapsed(), virtualNow);
+        client.logic.onReplicaBytes(output.bytes, output.isConnectionClosed, m_clock.elapsed(), virtualNow);
         flushClient(client);
     }
     removeClosedClients();
@@ -316,7 +317,7 @@ VirtualTime Gateway::nextPingAt() const {
 }
 
 void Gateway::log(const Client& client, const Text& what) {
-    emit logged(makeText<Phrase::ConnectionEnded>(client.address.toStdString(), client.logic.node(), what));
+    emit messageLogged(makeText<Phrase::ConnectionEnded>(client.address.toStdString(), client.logic.node(), what));
 }
 
 void Gateway::removeClosedClients() {

@@ -37,14 +37,14 @@ public:
     ~Gateway() override;
 
     /// Opens one port per replica, starting at `first`.
-    PortBlock listen(quint16 first, BusyPortPolicy busyPortPolicy);
+    PortBlockResult listen(quint16 first, BusyPortPolicy busyPortPolicy);
     /// Closes all ports and resets all connections without notifying the simulator.
     void closeAll();
     /// Reserves the connection IDs up to `upTo` for a scenario's connections.
     void reserveConnectionIds(ConnectionId upTo);
-    QList<Endpoint> endpoints() const;
+    QList<ReplicaEndpoint> endpoints() const;
     QList<ExternalClient> clients() const;
-    /// Returns the program that owns the connection. The result is empty if there are more than MaxProgramLookups
+    /// Returns the program that owns the connection. The result is empty if there are more than MaxConnectionsForLookup
     /// connections.
     PeerProgram programOf(ConnectionId connection) const;
     /// Returns the number of connections with queued commands.
@@ -58,7 +58,7 @@ public:
     void setNodeState(NodeId node, bool alive, bool silent);
     /// Stops responding to pings on each connection for which `isIsolated` returns true.
     void applyIsolation(const std::function<bool(ConnectionId)>& isIsolated);
-    void deliver(const std::vector<sim::ClientOutput>& outputs, VirtualTime virtualNow);
+    void deliver(const std::vector<sim::ExternalClientOutput>& outputs, VirtualTime virtualNow);
     /// Removes and returns the queued commands of all connections, preserving the order within each connection.
     std::vector<ExternalCommand> takeCommands();
     /// Resets a connection because the simulator rejected one of its commands. `reason` is logged.
@@ -73,9 +73,9 @@ public:
 
 signals:
     void commandsAvailable();
-    void endpointsChanged(const QList<qs::app::Endpoint>& endpoints);
+    void endpointsChanged(const QList<qs::app::ReplicaEndpoint>& endpoints);
     void clientsChanged(const QList<qs::app::ExternalClient>& clients);
-    void logged(const qs::Text& line);
+    void messageLogged(const qs::Text& line);
 
 private:
     struct Port {
@@ -88,7 +88,7 @@ private:
         ExternalConnection logic;
         QTcpSocket* socket;  ///< null once closed
         QString address;
-        bool isIsolated = false;  ///< see applyIsolation()
+        bool isIsolated = false;  ///< the client is partitioned from its replica, so its pings go unanswered
     };
 
     NodeId nodeAt(std::size_t index) const { return NodeId{static_cast<std::uint8_t>(index + 1)}; }

@@ -54,8 +54,8 @@ void GatewayBridge::nameClient(const command::SendClientBytes& handshake) {
 
 void GatewayBridge::updateGateway() {
     for (const command::NameClient& named : m_run.takeRenames()) {
-        // Look up the old name, which the process has just released. Ignore faults, because they have already moved to
-        // the new name.
+        // Find the name that the process had before the rename. The lookup ignores faults, because they have already
+        // been transferred to the new name.
         const auto statusOf = [this](const std::string& each) {
             return command::ClientNameStatus{false, m_run.simulator().clientNameStatus(each).isExternal, {}};
         };
@@ -63,9 +63,9 @@ void GatewayBridge::updateGateway() {
                           named.name);
     }
     for (const NodeId node : m_run.simulator().membership().allMembers().nodes())
-        m_gateway.setNodeState(node, m_run.simulator().alive(node),
-                               m_run.simulator().frozen(node) || m_run.simulator().poweredOff(node));
-    m_gateway.applyIsolation([this](ConnectionId client) { return m_run.simulator().isCutOff(client); });
+        m_gateway.setNodeState(node, m_run.simulator().isAlive(node),
+                               m_run.simulator().isFrozen(node) || m_run.simulator().isPoweredOff(node));
+    m_gateway.applyIsolation([this](ConnectionId client) { return m_run.simulator().isClientPartitioned(client); });
     const auto outputs = m_run.simulator().takeClientOutput();
     if (!outputs.empty()) m_gateway.deliver(outputs, m_run.simulator().now());
 }

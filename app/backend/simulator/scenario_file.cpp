@@ -7,7 +7,7 @@
 #include "app/common/save_file.h"
 #include "engine/base/io/output_file.h"
 #include "engine/base/phrases.h"
-#include "engine/simulation/scenario/runner.h"
+#include "engine/simulation/scenario/scenario_runner.h"
 
 namespace qs::app {
 
@@ -56,13 +56,13 @@ std::optional<Error> writeScenario(const QString& file, const QString& text) {
 }
 
 std::optional<scenario::Scenario> withoutLastMove(scenario::Scenario run) {
-    std::vector<scenario::Step>& steps = run.steps.detach();
+    std::vector<scenario::ScenarioStep>& steps = run.steps.detach();
     trace::CommandSource source = trace::CommandSource::Scenario;
     VirtualTime lastMoveTime;
     auto last = steps.end();
     for (auto step = steps.begin(); step != steps.end(); ++step) {
         if (const auto* by = std::get_if<scenario::SetCommandSource>(&step->action)) source = by->source;
-        const auto* until = std::get_if<scenario::Delay>(&step->action);
+        const auto* until = std::get_if<scenario::DelayStep>(&step->action);
         const bool hasRun = until && until->time > lastMoveTime;
         const bool isMove =
             source == trace::CommandSource::User && std::holds_alternative<scenario::RunCommand>(step->action);
@@ -77,7 +77,7 @@ std::optional<scenario::Scenario> withoutLastMove(scenario::Scenario run) {
 
 namespace {
 
-PlayedScenario resultOf(scenario::Runner& runner) {
+ScenarioPlaybackResult resultOf(scenario::ScenarioRunner& runner) {
     const scenario::Scenario& scenario = runner.scenario();
     return {scenario.name, scenario.question, scenario.config.seed, runner.simulator().ensembleSettings(),
             runner.takeBatch()};
@@ -85,28 +85,28 @@ PlayedScenario resultOf(scenario::Runner& runner) {
 
 }  // namespace
 
-Result<PlayedScenario> playScenario(const QString& file, VirtualTime until) {
+Result<ScenarioPlaybackResult> playScenario(const QString& file, VirtualTime until) {
     const auto branches = readBranches(file);
     if (!branches) return branches.error();
-    scenario::Runner runner(branches->front(), scenario::Runner::TranscriptMode::Narration);
+    scenario::ScenarioRunner runner(branches->front(), scenario::ScenarioRunner::TranscriptMode::Narration);
     constexpr std::uint64_t MaxRecords = 2'000'000;
-    runner.limitTrace(MaxRecords, "for a screenshot");
+    runner.setTraceLimit(MaxRecords, "for a screenshot");
     runner.runUntil(until);
     if (const auto exceeded = runner.exceededLimit()) return Error{file.toStdString(), *exceeded};
     return resultOf(runner);
 }
 
-Result<PlayedScenario> playLesson(const QString& file, std::size_t page, LessonPosition::Stage stage) {
+Result<ScenarioPlaybackResult> playLesson(const QString& file, std::size_t page, LessonPosition::Stage stage) {
     const auto lesson = readScenario(file);
     if (!lesson) return lesson.error();
-    scenario::Runner runner(*lesson, scenario::Runner::TranscriptMode::Narration);
+    scenario::ScenarioRunner runner(*lesson, scenario::ScenarioRunner::TranscriptMode::Narration);
     runner.startLesson(page);
     while (runner.lessonPosition().stage != stage && !runner.finished()) {
         runner.continueLesson();
         runner.completeTaskForStudent();
         runner.step();
     }
-    PlayedScenario out = resultOf(runner);
+    ScenarioPlaybackResult out = resultOf(runner);
     out.pages = lessonPages(*lesson);
     out.position = runner.lessonPosition();
     return out;

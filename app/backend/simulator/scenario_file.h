@@ -43,7 +43,7 @@ std::optional<Error> writeScenario(const QString& file, const QString& text);
 /// if there is nothing to undo.
 std::optional<scenario::Scenario> withoutLastMove(scenario::Scenario run);
 
-struct PlayedScenario {
+struct ScenarioPlaybackResult {
     BilingualText name;
     BilingualText question;
     std::uint64_t seed = 0;
@@ -55,9 +55,9 @@ struct PlayedScenario {
 /// Plays a scenario, or its first branch, up to `until` at full speed on the calling thread. Used for screenshots. The
 /// simulation continues to `until` after the last step, but a failed step ends the run. Returns the same errors as
 /// readScenario(), or an error if the run exceeds a limit.
-Result<PlayedScenario> playScenario(const QString& file, VirtualTime until);
+Result<ScenarioPlaybackResult> playScenario(const QString& file, VirtualTime until);
 /// Like playScenario(), but plays a lesson up to the given page and stage. The page must exist, and the lesson must
 /// wait at that stage.
-Result<PlayedScenario> playLesson(const QString& file, std::size_t page, LessonPosition::Stage stage);
+Result<ScenarioPlaybackResult> playLesson(const QString& file, std::size_t page, LessonPosition::Stage stage);
 
 }  // namespace qs::app

@@ -11,8 +11,8 @@ namespace qs::app {
 
 namespace {
 
-// Timer intervals. The quiet interval applies while the only events are heartbeats and timers that are not being
-// animated.
+// Intervals of the timer that drives the simulation. QuietTickMs applies while the only events are heartbeats and
+// timers that the UI does not animate.
 constexpr int TickMs = 5;
 constexpr int QuietTickMs = 20;
 constexpr int PausedTickMs = 50;
@@ -62,7 +62,7 @@ void SimulatorBackend::start() {
         createRun();
         if (!openPorts()) return;
         const bool isDemo = m_options.scenario && !m_options.isReplay && m_options.lessonPage == 0;
-        if (isDemo && m_clock.speed() == Speed{}) {
+        if (isDemo && m_clock.speed() == SpeedSettings{}) {
             m_run->skipFirstElection();
             propagate();
         }
@@ -84,8 +84,8 @@ void SimulatorBackend::createRun() {
         m_run.emplace(*m_options.scenario);
         if (m_options.isReplay) {
             m_run->limitReplayTraceSize();
-            m_goal = RunGoal{RunGoal::Kind::ScenarioEnd};
-            m_clock.setSpeed(Speed{false, true, m_options.speed.factor});
+            m_goal = StopCondition{StopCondition::Kind::ScenarioEnd};
+            m_clock.setSpeed(SpeedSettings{false, true, m_options.speed.factor});
         }
         if (m_options.lessonPage > 0) m_run->startLesson(m_options.lessonPage);
     } else {
@@ -101,15 +101,15 @@ bool SimulatorBackend::openPorts() {
     m_bridge.emplace(*m_gateway, *m_run);
     connect(m_gateway.get(), &Gateway::endpointsChanged, this, &Backend::endpointsChanged);
     connect(m_gateway.get(), &Gateway::clientsChanged, this, &Backend::clientsChanged);
-    connect(m_gateway.get(), &Gateway::logged, this, &Backend::logged);
+    connect(m_gateway.get(), &Gateway::messageLogged, this, &Backend::messageLogged);
     connect(m_gateway.get(), &Gateway::commandsAvailable, this, &SimulatorBackend::onRequestsPending);
     if (m_options.scenario) m_gateway->reserveConnectionIds(lastExternalConnection(*m_options.scenario));
     if (m_options.clientPort == 0 || simulator().config().protocol == Protocol::Paxos) return true;
     Text error = portRangeError(m_options.clientPort, nodes);
     if (error.empty()) {
-        const PortBlock block = m_gateway->listen(m_options.clientPort, m_options.busyPortPolicy);
+        const PortBlockResult block = m_gateway->listen(m_options.clientPort, m_options.busyPortPolicy);
         if (block.firstPort != 0 && block.busyPort != 0)
-            emit logged(
+            emit messageLogged(
                 qs::makeText<Phrase::UsingFallbackPorts>(block.busyPort, block.firstPort, block.firstPort + nodes - 1));
         if (block.firstPort != 0) return true;
         error = portInUseText(block, nodes);
@@ -118,7 +118,7 @@ bool SimulatorBackend::openPorts() {
     if (m_stopped) {
         emit startFailed(error);
     } else {
-        emit logged(qs::makeText<Phrase::NoExternalClients>(error));
+        emit messageLogged(qs::makeText<Phrase::NoExternalClients>(error));
     }
     return !m_stopped;
 }
@@ -202,7 +202,7 @@ void SimulatorBackend::showCaption(const QString& sentence) {
     });
 }
 
-void SimulatorBackend::setSpeed(const Speed& speed) {
+void SimulatorBackend::setSpeed(const SpeedSettings& speed) {
     guarded([&] {
         if (!replaying()) m_goal.reset();
         pump();
@@ -225,7 +225,7 @@ void SimulatorBackend::resumeAfter(quint64 record) {
 
 void SimulatorBackend::stepEvent() {
     stepWhilePaused([this] {
-        if (!m_run->step()) emit logged(qs::makeText<Phrase::NothingPending>());
+        if (!m_run->step()) emit messageLogged(qs::makeText<Phrase::NothingPending>());
         propagate();
     });
 }
@@ -243,7 +243,7 @@ void SimulatorBackend::stepMessage() {
             if (m_gateway->nextPingAt() <= simulator().now()) m_gateway->tick(simulator().now());
             serveRequests(deadline);
         }
-        if (!delivered()) emit logged(qs::makeText<Phrase::NoMessagesInFlight>());
+        if (!delivered()) emit messageLogged(qs::makeText<Phrase::NoMessagesInFlight>());
     });
 }
 
@@ -259,18 +259,18 @@ void SimulatorBackend::stepWhilePaused(const std::function<void()>& step) {
     });
 }
 
-void SimulatorBackend::runUntil(const RunGoal& goal) {
+void SimulatorBackend::runUntil(const StopCondition& goal) {
     if (replaying()) return;
     guarded([&] {
         m_goal.reset();
         pump();
-        if (goal.kind == RunGoal::Kind::Time && goal.time <= simulator().now()) {
-            emit logged(qs::makeText<Phrase::TimeAlreadyPassed>());
+        if (goal.kind == StopCondition::Kind::Time && goal.time <= simulator().now()) {
+            emit messageLogged(qs::makeText<Phrase::TimeAlreadyPassed>());
             return stopAtGoal(0);
         }
         collect();
         m_goal = goal;
-        Speed speed = m_clock.speed();
+        SpeedSettings speed = m_clock.speed();
         speed.paused = false;
         m_clock.setSpeed(speed);
         m_timer->start(TickMs);
@@ -286,7 +286,7 @@ void SimulatorBackend::tick() {
         if (isConsumerBehind()) return;
         collect();
         const trace::Batch& pending = m_reporter->pendingBatch();
-        const Speed& speed = m_clock.speed();
+        const SpeedSettings& speed = m_clock.speed();
         const bool animated = m_clock.speedFactor() != 0 && m_clock.speedFactor() < 1;
         const bool quiet = !simulator().activity().isActive() && !animated && pending.narrations.empty() &&
                            std::ranges::all_of(pending.records, slow_motion::isHeartbeatOrTimerRecord);
@@ -296,7 +296,7 @@ void SimulatorBackend::tick() {
             return;
         m_reporter->reportSpeed(m_clock.speedReport(now - std::exchange(m_lastPublishUs, now)));
         m_reporter->reportRate(now);
-        const bool slowMotion = !speed.paused && (speed.automatic || speed.factor < 1);
+        const bool slowMotion = !speed.paused && (speed.autoSlowMotion || speed.factor < 1);
         m_reporter->reportClientWait(slowMotion, m_gateway->longestWaitMs(), now);
         m_reporter->publish();
     });
@@ -315,17 +315,17 @@ void SimulatorBackend::onRequestsPending() {
     const int waiting = m_gateway->pendingConnectionCount();
     if (waiting <= m_loggedWaiting) return;
     m_loggedWaiting = waiting;
-    emit logged(waiting == 1 ? qs::makeText<Phrase::OneConnectionWaiting>()
-                             : qs::makeText<Phrase::ConnectionsWaiting>(waiting));
+    emit messageLogged(waiting == 1 ? qs::makeText<Phrase::OneConnectionWaiting>()
+                                    : qs::makeText<Phrase::ConnectionsWaiting>(waiting));
 }
 
 void SimulatorBackend::pump() {
     const qint64 now = wallUs();
     const qint64 passed = now - std::exchange(m_lastPumpUs, now);
-    const Speed& speed = m_clock.speed();
+    const SpeedSettings& speed = m_clock.speed();
     if (speed.paused || m_unread != 0 || isConsumerBehind()) return m_clock.discardBudget();
     m_pumping = true;
-    m_run->setPauseAtCaptions((speed.automatic || speed.pausesAtCaptions) && !m_goal);
+    m_run->setPauseAtCaptions((speed.autoSlowMotion || speed.pausesAtCaptions) && !m_goal);
     m_clock.addBudget(passed);
     const QDeadlineTimer deadline = timeSlice();
     bool hasMore = true;
@@ -350,20 +350,20 @@ bool SimulatorBackend::advanceOnce(const QDeadlineTimer& deadline) {
         m_clock.discardBudget();
         return false;
     }
-    const Speed& speed = m_clock.speed();
+    const SpeedSettings& speed = m_clock.speed();
     const VirtualTime now = simulator().now();
     m_clock.updateSpeed(simulator().activity(), now);
-    const bool fullSpeed = m_goal && m_goal->fullSpeed;
+    const bool fullSpeed = m_goal && m_goal->runAtFullSpeed;
     VirtualTime until = fullSpeed ? now + Stride : m_clock.budgetEndTime(now);
     if (until == now) return false;
     until = std::min({until, now + Stride, m_gateway->nextPingAt()});
-    if (m_goal && m_goal->kind == RunGoal::Kind::Time) until = std::min(until, m_goal->time);
+    if (m_goal && m_goal->kind == StopCondition::Kind::Time) until = std::min(until, m_goal->time);
     const auto next = m_run->nextEventTime();
     // Slow motion advances from event to event, because each event can change the speed.
-    const bool slowMotion = speed.automatic && !fullSpeed;
+    const bool slowMotion = speed.autoSlowMotion && !fullSpeed;
     if (slowMotion) until = std::min(until, next.value_or(until));
     until = std::max(until, now);
-    const bool mayStopAtEvent = m_goal ? m_goal->kind != RunGoal::Kind::Time : speed.pausesAtCaptions;
+    const bool mayStopAtEvent = m_goal ? m_goal->kind != StopCondition::Kind::Time : speed.pausesAtCaptions;
     if (mayStopAtEvent && next && *next <= until) {
         m_run->step();
     } else {
@@ -371,7 +371,8 @@ bool SimulatorBackend::advanceOnce(const QDeadlineTimer& deadline) {
     }
     m_clock.spendBudget(simulator().now() - now);
     propagate();
-    if (slowMotion && simulator().activity().isActive()) collect();  // The clock must see a commit immediately.
+    // Collect the trace after every event, so that the clock can pause exactly at a commit.
+    if (slowMotion && simulator().activity().isActive()) collect();
     if (!speed.paused && !replaying() && m_gateway->nextPingAt() <= simulator().now()) {
         m_gateway->tick(simulator().now());
         serveRequests(deadline);
@@ -419,7 +420,8 @@ void SimulatorBackend::propagate() {
     m_reporter->reportChanges();
     if (m_goal) return checkGoal();
     if (!m_clock.speed().pausesAtCaptions || m_clock.speed().paused) return;
-    // Wait until the UI has processed records that may produce a caption, so that it can pause there.
+    // If a new record may produce a caption, wait until the UI has processed the record. This lets the UI pause the run
+    // at the caption.
     const auto records = collect().records;
     if (std::ranges::all_of(records, slow_motion::isHeartbeatOrTimerRecord)) return;
     m_unread = records.back().seq;
@@ -429,18 +431,18 @@ void SimulatorBackend::propagate() {
 void SimulatorBackend::checkGoal() {
     const auto [records, violations] = collect();
     switch (m_goal->kind) {
-        case RunGoal::Kind::Time:
+        case StopCondition::Kind::Time:
             if (simulator().now() >= m_goal->time) stopAtGoal(0);
             return;
-        case RunGoal::Kind::ScenarioEnd:
-            if (!m_run->playing()) stopAtGoal(0);
+        case StopCondition::Kind::ScenarioEnd:
+            if (!m_run->isPlayingScenario()) stopAtGoal(0);
             return;
-        case RunGoal::Kind::Violation:
+        case StopCondition::Kind::Violation:
             if (!violations.empty()) stopAtGoal(violations.front().recordSeq);
             return;
-        case RunGoal::Kind::Event:
-        case RunGoal::Kind::RoleChange:
-        case RunGoal::Kind::Committed:
+        case StopCondition::Kind::Event:
+        case StopCondition::Kind::RoleChange:
+        case StopCondition::Kind::Committed:
             break;
     }
     const auto met = std::ranges::find_if(records, [this](const trace::Record& each) { return m_goal->isMetBy(each); });
@@ -448,7 +450,7 @@ void SimulatorBackend::checkGoal() {
 }
 
 void SimulatorBackend::stopAtGoal(quint64 record) {
-    Speed speed = m_clock.speed();
+    SpeedSettings speed = m_clock.speed();
     speed.paused = true;
     speed.manualDelivery = replaying() && m_options.speed.manualDelivery;
     m_goal.reset();

@@ -1,6 +1,6 @@
 // The simulator backend. It drives a SimulatorRun from a real-time timer at the speed that SimulatorClock sets.
-// GatewayBridge serves external clients, and SimulatorReporter emits the trace. A failed internal check (QS_CHECK)
-// stops only this backend.
+// GatewayBridge serves external clients, and SimulatorReporter emits the trace. A failed assertion (QS_CHECK) stops
+// only this backend.
 #pragma once
 
 #include <QDeadlineTimer>
@@ -25,12 +25,13 @@ struct SimulatorBackendOptions {
     /// The scenario is a saved run. The simulator replays it at full speed, rejects other commands in the meantime, and
     /// pauses at the end.
     bool isReplay = false;
-    std::size_t lessonPage = 0;  ///< starts the scenario as a lesson at this page; 0 plays it without a student
-    quint16 clientPort = 2181;   ///< client port of replica 1; 0 disables external clients
+    /// Lesson page to start at, or 0 to play the scenario without pausing for a student.
+    std::size_t lessonPage = 0;
+    quint16 clientPort = 2181;                            ///< client port of replica 1; 0 disables external clients
     QHostAddress listenAddress{QHostAddress::LocalHost};  ///< listen address for external clients
     BusyPortPolicy busyPortPolicy = BusyPortPolicy::NextBlock;
     /// The initial speed. For a saved run, the speed and manualDelivery settings take effect after the replay.
-    Speed speed;
+    SpeedSettings speed;
     Challenge challenge = {};  ///< the challenge that the user is playing; the simulator ignores it
 };
 
@@ -51,11 +52,11 @@ public:
     void execute(const command::Command& command, trace::CommandSource source) override;
     void reportStatus() override;
 
-    void setSpeed(const Speed& speed) override;
+    void setSpeed(const SpeedSettings& speed) override;
     void resumeAfter(quint64 record) override;
     void stepEvent() override;
     void stepMessage() override;
-    void runUntil(const RunGoal& goal) override;
+    void runUntil(const StopCondition& goal) override;
 
     void continueLesson() override;
     void performTask() override;
@@ -66,23 +67,24 @@ public:
 
 private:
     void createRun();
-    /// Returns false if the backend has stopped because the ports are required but unavailable.
+    /// Opens the client ports. If the ports are required but unavailable, stops the backend and returns false.
     bool openPorts();
-    /// Runs `work` if the backend is running. A failed internal check in `work` stops the backend.
+    /// Runs `work` if the backend is running. A failed assertion in `work` stops the backend.
     template <class Work>
     void guarded(Work&& work);
     void fail(const Text& reason);
-    /// Catches up with the clock, runs `action` and propagates its effects.
+    /// Advances the simulation to the current time, runs `action`, and passes its effects to the gateway and the UI.
     void intervene(const std::function<void()>& action);
     /// If paused, executes the requests that arrived during the pause, runs `step`, and publishes the trace.
     void stepWhilePaused(const std::function<void()>& step);
 
     void tick();
     void onRequestsPending();
-    /// Advances virtual time as far as the speed or the goal allows, then serves external clients. Does nothing while
-    /// paused or while the consumer is behind.
+    /// Advances virtual time as far as the speed or the stop condition allows, then serves external clients. Does
+    /// nothing while the simulation is paused or too many trace batches are unacknowledged.
     void pump();
-    /// Advances virtual time by one stride. Returns false if the clock grants no more time or the goal is met.
+    /// Advances virtual time by one short interval. Returns false if the clock's time budget is spent or the stop
+    /// condition is met.
     bool advanceOnce(const QDeadlineTimer& deadline);
     /// Executes the events up to `until`. Stops early at the deadline, because a single instant can have many events.
     void workUntil(VirtualTime until, const QDeadlineTimer& deadline);
@@ -90,24 +92,25 @@ private:
     void serveRequests(const QDeadlineTimer& deadline);
     /// Returns true while the simulation is paused so that the user can read the scenario's last caption.
     bool waitsForReader();
-    /// With manual delivery, completes everything except messages and timers. No virtual time passes.
+    /// In manual delivery mode, completes all pending work except message deliveries and timers. No virtual time
+    /// passes.
     void settle();
-    /// Propagates the simulation's effects to the gateway and the UI, and pauses if the goal is met. Must be called
-    /// after every simulation step.
+    /// Propagates the simulation's effects to the gateway and the UI, and pauses if the stop condition is met. Must be
+    /// called after every simulation step.
     void propagate();
     void checkGoal();
     void stopAtGoal(quint64 record);
     SimulatorReporter::CollectedTrace collect();
     void flush();
 
-    bool replaying() const { return m_goal && m_goal->kind == RunGoal::Kind::ScenarioEnd; }
+    bool replaying() const { return m_goal && m_goal->kind == StopCondition::Kind::ScenarioEnd; }
     qint64 wallUs() const { return m_wall.nsecsElapsed() / 1000; }
     sim::Simulator& simulator() { return m_run->simulator(); }
 
     const SimulatorBackendOptions m_options;
     SimulatorClock m_clock;
-    std::optional<RunGoal> m_goal;
-    // start() creates these five on the backend's thread.
+    std::optional<StopCondition> m_goal;
+    // start() creates the run, reporter, gateway, bridge and timer on the backend's thread.
     std::optional<SimulatorRun> m_run;
     std::optional<SimulatorReporter> m_reporter;
     std::unique_ptr<Gateway> m_gateway;
@@ -116,9 +119,11 @@ private:
     QElapsedTimer m_wall;
     qint64 m_lastPumpUs = 0;
     qint64 m_lastPublishUs = 0;
-    qint64 m_captionReadUs = 0;  ///< when the user will have read the scenario's last caption, or 0
-    std::uint64_t m_unread = 0;  ///< the record that the UI must process before time continues, or 0
-    int m_loggedWaiting = 0;     ///< number of waiting external connections last logged during this pause
+    qint64 m_captionReadUs = 0;  ///< real time by which the user should have read the scenario's last caption, or 0
+    /// Sequence number of the record that the UI must process before the simulation continues, or 0.
+    std::uint64_t m_unread = 0;
+    /// Last logged count of the external connections that are waiting for the pause to end.
+    int m_loggedWaiting = 0;
     bool m_pumping = false;
     bool m_stopped = false;
 };

@@ -9,7 +9,7 @@
 
 namespace qs::app {
 
-void SimulatorClock::setSpeed(const Speed& speed) {
+void SimulatorClock::setSpeed(const SpeedSettings& speed) {
     m_speed = speed;
     m_budgetUs = 0;
     m_holdUs = m_cooldownUs = 0;
@@ -42,7 +42,7 @@ void SimulatorClock::updateSpeed(const sim::SimulatorActivity& activity, Virtual
     m_activity = activity;
     if (m_speed.paused) {
         m_factor = 0;
-    } else if (!m_speed.automatic) {
+    } else if (!m_speed.autoSlowMotion) {
         m_factor = m_speed.factor;
     } else {
         // A message takes at most 1.2 times the mean latency, unless a fault delays it.
@@ -53,8 +53,8 @@ void SimulatorClock::updateSpeed(const sim::SimulatorActivity& activity, Virtual
 }
 
 void SimulatorClock::observe(std::span<const trace::Record> records) {
-    if (m_speed.paused || !m_speed.automatic || m_cooldownUs > 0) return;
-    // Opening a session does not count as activity, so the clock does not hold at its commit.
+    if (m_speed.paused || !m_speed.autoSlowMotion || m_cooldownUs > 0) return;
+    // The clock pauses only at the commit of a client write, not at the commit that opens a session.
     const bool isWriting = m_activity.kind == sim::SimulatorActivity::Kind::Replicating;
     const auto isEarly = [this](const trace::Record& r) { return slow_motion::isEarlyCommit(r, m_voters); };
     const qint64 holdUs = std::ranges::any_of(records, slow_motion::isValueAdopted) ? slow_motion::ValueAdoptedPauseUs
@@ -93,7 +93,7 @@ qint64 SimulatorClock::readingTimeUs(const BilingualText& text) {
 SimulatorClock::SpeedReport SimulatorClock::speedReport(qint64 wallUs) {
     if (m_speed.paused) return {0, makeText<Phrase::Paused>()};
     if (m_waitingForReader) return {0, makeText<Phrase::PausedForCaption>()};
-    if (!m_speed.automatic) return {m_speed.factor, QString::number(m_speed.factor).toStdString() + "x"};
+    if (!m_speed.autoSlowMotion) return {m_speed.factor, QString::number(m_speed.factor).toStdString() + "x"};
     if (m_activity.isActive()) m_lastActiveSpeed = slowMotionSpeed();
     m_idleUs = m_activity.isActive() ? 0 : std::min(m_idleUs + wallUs, IdleDelayUs);
     if (m_idleUs < IdleDelayUs) return {m_lastActiveSpeed, makeText<Phrase::SlowForMessages>()};

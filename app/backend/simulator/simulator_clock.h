@@ -28,7 +28,8 @@ public:
     static constexpr double FsyncDurationUs = 250'000;
     /// Minimum real time between two automatic pauses, so that a busy ensemble does not pause at every commit.
     static constexpr qint64 MinAutoPauseIntervalUs = 4'000'000;
-    /// Granted real time beyond this limit is discarded, so that the simulator never catches up in a burst.
+    /// Maximum real time that can accumulate in the budget. Any excess is discarded, so that the simulator never
+    /// catches up in a burst.
     static constexpr qint64 MaxBudgetUs = 50'000;
     /// In slow motion, speedReport() returns "1x" only after this much idle real time, so that the label does not
     /// flicker.
@@ -37,10 +38,10 @@ public:
     explicit SimulatorClock(const sim::SimulatorConfig& simulator = {})
         : m_latency(simulator.latency),
           m_fsync(simulator.fsyncTime),
-          m_voters(simulator.protocol == Protocol::Zab ? simulator.voters : 0) {}
+          m_voters(simulator.protocol == Protocol::Zab ? simulator.voterCount : 0) {}
 
-    void setSpeed(const Speed& speed);
-    const Speed& speed() const { return m_speed; }
+    void setSpeed(const SpeedSettings& speed);
+    const SpeedSettings& speed() const { return m_speed; }
     /// Updates the speed for the activity at `now`. Call this before budgetEndTime().
     void updateSpeed(const sim::SimulatorActivity& activity, VirtualTime now);
     /// Virtual time per unit of real time, or 0 while paused.
@@ -80,13 +81,13 @@ private:
     VirtualTime m_latency;  ///< mean message latency between replicas
     VirtualTime m_fsync;    ///< mean fsync duration
     int m_voters;           ///< number of ZAB voters, or 0 for other protocols
-    Speed m_speed;
+    SpeedSettings m_speed;
     double m_factor = 1;
     sim::SimulatorActivity m_activity;
     VirtualTime m_changedAt;        ///< virtual time of the last change to m_activity
     double m_budgetUs = 0;          ///< real time that has been granted but not spent
-    qint64 m_holdUs = 0;            ///< real time remaining in the current hold
-    qint64 m_cooldownUs = 0;        ///< real time until the next hold is allowed
+    qint64 m_holdUs = 0;            ///< real time remaining in the current automatic pause
+    qint64 m_cooldownUs = 0;        ///< real time until the next automatic pause is allowed
     qint64 m_idleUs = IdleDelayUs;  ///< real time since the last activity, capped at IdleDelayUs
     double m_lastActiveSpeed = 1;
     bool m_waitingForReader = false;

@@ -21,8 +21,8 @@ SimulatorReporter::CollectedTrace SimulatorReporter::collect() {
     return {std::span(m_pending.records).subspan(records), std::span(m_pending.violations).subspan(violations)};
 }
 
-/// Logs why the scenario ended early, and removes that message from the captions. A lesson shows its failure next to
-/// the question, so the failure is logged only for custom lessons, to help their authors.
+/// Logs why the scenario ended early, and removes that message from the captions. The failure of a built-in lesson is
+/// not logged, because the lesson already displays it. The failure of a custom lesson is logged to help its author.
 void SimulatorReporter::reportEarlyEnd() {
     const std::string message = m_run.failure().value_or(Error()).message();
     std::erase_if(m_pending.narrations, [&](const trace::Narration& saying) { return saying.message.text == message; });
@@ -30,7 +30,7 @@ void SimulatorReporter::reportEarlyEnd() {
     const LessonPosition::Stage stage = m_run.lessonPosition().stage;
     if (stage == LessonPosition::Stage::Finished) return;
     const bool builtIn = QFileInfo(m_scenarioFile).path() == builtInScenarioDirectory();
-    if (stage != LessonPosition::Stage::Failed || !builtIn) emit m_backend.logged(message);
+    if (stage != LessonPosition::Stage::Failed || !builtIn) emit m_backend.messageLogged(message);
 }
 
 void SimulatorReporter::addCaption(const std::string& caption) {
@@ -45,7 +45,7 @@ void SimulatorReporter::publish() {
 
 void SimulatorReporter::reportChanges() {
     for (const client::ResponseWithClientName& response : m_run.takeResponses())
-        emit m_backend.logged(client::formatResponse(response));
+        emit m_backend.messageLogged(client::formatResponse(response));
     reportLessonProgress();
     const NodeId leader = m_run.simulator().leader();
     if (std::exchange(m_leader, leader) != leader) emit m_backend.leaderChanged(leader);
@@ -75,7 +75,8 @@ void SimulatorReporter::reportRate(qint64 nowUs) {
 
 void SimulatorReporter::reportClientWait(bool slowMotion, qint64 longestWaitMs, qint64 nowUs) {
     constexpr qint64 OverdueMs = 1'000;
-    constexpr qint64 HoldUs = 5'000'000;  // The report stays on for this long after the last overdue request.
+    // An external client is reported as delayed for this long after its last overdue request.
+    constexpr qint64 HoldUs = 5'000'000;
     if (longestWaitMs > OverdueMs) m_lastLongWaitUs = nowUs;
     if (!slowMotion) m_lastLongWaitUs = 0;
     const bool waits = m_lastLongWaitUs > 0 && nowUs - m_lastLongWaitUs < HoldUs;

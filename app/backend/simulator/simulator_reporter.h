@@ -57,7 +57,7 @@ private:
     NodeId m_leader;
     std::optional<SimulatorClock::SpeedReport> m_speed;
     bool m_clientWaits = false;
-    qint64 m_lastLongWaitUs = 0;  ///< when a request was last overdue, or 0
+    qint64 m_lastLongWaitUs = 0;  ///< real time at which an external client's request was last overdue, or 0
     // The current rate measurement: its start in real and virtual time, and the number of records since then.
     qint64 m_rateSinceUs = 0;
     VirtualTime m_rateSince;

@@ -22,7 +22,7 @@ void append(trace::Batch& to, trace::Batch from) {
 
 ConnectionId lastExternalConnection(const scenario::Scenario& scenario) {
     ConnectionId last;
-    for (const scenario::Step& step : scenario.steps) {
+    for (const scenario::ScenarioStep& step : scenario.steps) {
         const auto* done = std::get_if<scenario::RunCommand>(&step.action);
         if (!done || !done->text.starts_with("conn ") || done->text.find(" open ") == std::string::npos) continue;
         const auto command = command::parse(done->text);
@@ -36,16 +36,18 @@ SimulatorRun::SimulatorRun(const sim::SimulatorConfig& config)
     : m_simulator(config), m_suite(m_simulator->ensembleSettings()), m_log(config) {}
 
 SimulatorRun::SimulatorRun(const scenario::Scenario& scenario)
-    : m_runner(std::in_place, scenario, scenario::Runner::TranscriptMode::Narration),
+    : m_runner(std::in_place, scenario, scenario::ScenarioRunner::TranscriptMode::Narration),
       m_log(scenario.config, scenario.question) {
-    m_runner->cancelWhen([] { return QThread::currentThread()->isInterruptionRequested(); });
+    m_runner->setCancelPredicate([] { return QThread::currentThread()->isInterruptionRequested(); });
 }
 
 void SimulatorRun::limitReplayTraceSize() {
-    // The limit grows with the number of steps, so that a small file cannot produce a huge trace.
+    // The limit on trace records grows with the number of scenario steps, so that a small file cannot produce a huge
+    // trace.
     constexpr std::uint64_t MaxIdleRecords = 10'000'000;
     constexpr std::uint64_t MaxRecordsPerStep = 100;
-    m_runner->limitTrace(MaxIdleRecords + MaxRecordsPerStep * m_runner->scenario().steps.size(), "for this saved run");
+    m_runner->setTraceLimit(MaxIdleRecords + MaxRecordsPerStep * m_runner->scenario().steps.size(),
+                            "for this saved run");
 }
 
 void SimulatorRun::takeCommands() {
@@ -106,8 +108,8 @@ void SimulatorRun::skipFirstElection() {
     constexpr std::uint64_t MaxEvents = 50'000;
     if (simulator().config().protocol != Protocol::Zab) return;
     setPauseAtCaptions(true);
-    while (playing() && !unreadCaption() && !simulator().leader() &&
-           nextEventTime().value_or(VirtualTime::never()) <= MaxDuration && simulator().eventsHandled() < MaxEvents)
+    while (isPlayingScenario() && !unreadCaption() && !simulator().leader() &&
+           nextEventTime().value_or(VirtualTime::never()) <= MaxDuration && simulator().handledEventCount() < MaxEvents)
         step();
 }
 
@@ -130,7 +132,7 @@ void SimulatorRun::performTask() {
 }
 
 bool SimulatorRun::willDeliverMessageBy(VirtualTime latest) const {
-    std::optional<scenario::Runner> runner = m_runner;
+    std::optional<scenario::ScenarioRunner> runner = m_runner;
     std::optional<sim::Simulator> standalone = m_simulator;
     const sim::Simulator& ahead = runner ? runner->simulator() : *standalone;
     const std::uint64_t before = ahead.activity().deliveredCount;

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "app/backend/simulator/command_log.h"
-#include "engine/simulation/scenario/runner.h"
+#include "engine/simulation/scenario/scenario_runner.h"
 
 namespace qs::app {
 
@@ -21,9 +21,9 @@ public:
     sim::Simulator& simulator() { return m_runner ? m_runner->simulator() : *m_simulator; }
     const sim::Simulator& simulator() const { return m_runner ? std::as_const(*m_runner).simulator() : *m_simulator; }
     /// Returns true if the scenario has steps left and no step has failed.
-    bool playing() const { return m_runner.has_value(); }
+    bool isPlayingScenario() const { return m_runner.has_value(); }
 
-    /// See scenario::Runner. The scenario pauses after each caption until markCaptionRead() is called.
+    /// Sets whether the scenario pauses after each caption until markCaptionRead() is called.
     void setPauseAtCaptions(bool on);
     const BilingualText* unreadCaption() const { return m_runner ? m_runner->unreadNarration() : nullptr; }
     void markCaptionRead();
@@ -32,15 +32,15 @@ public:
     /// a caption introduces it.
     void skipFirstElection();
     /// Limits the trace size of a saved run that is replayed at full speed, because the GUI keeps the whole trace in
-    /// memory. Requires playing().
+    /// memory. A scenario must be playing.
     void limitReplayTraceSize();
     /// Returns the error of the step that ended the scenario, or nullopt if no step has failed.
     const std::optional<Error>& failure() const { return m_failure; }
     /// Returns the scenario's result, or nullopt if it is still playing or there is no scenario.
-    const std::optional<scenario::Report>& report() const { return m_report; }
-    /// Returns true if the scenario ended early because the user intervened. A user command that affects nodes, links
-    /// or timers interrupts the scenario. So does a step that fails after a client command from the user. Lessons are
-    /// never interrupted.
+    const std::optional<scenario::ScenarioReport>& report() const { return m_report; }
+    /// Returns true if the scenario ended early because the user intervened. This happens if a user command affects
+    /// nodes, links or timers, or if a step fails after the user has issued a client command. Lessons are never
+    /// interrupted.
     bool isInterrupted() const { return m_isInterrupted; }
 
     /// Starts the scenario as a lesson. See scenario::Runner.
@@ -53,8 +53,8 @@ public:
     std::optional<VirtualTime> nextEventTime() const;
     /// Executes everything up to and including `until`, which must not be in the past.
     void runUntil(VirtualTime until);
-    /// Executes one event, or calls scenario::Runner::step() while a scenario is playing. Returns false if nothing is
-    /// pending.
+    /// Executes one event, or calls scenario::ScenarioRunner::step() while a scenario is playing. Returns false if
+    /// nothing is pending.
     bool step();
     /// Returns true if a replica will receive a non-routine message (see sim::Activity) by `latest`. Runs ahead on a
     /// copy of the simulation, which is more expensive while a scenario is playing.
@@ -64,7 +64,8 @@ public:
 
     /// Logs a caption, like the scenario step `say`.
     void logCaption(const std::string& caption);
-    /// Lets the simulator settle and logs the step. Returns false if there was no pending work.
+    /// Completes all pending work except message deliveries and timers, and logs this as a scenario step. Returns false
+    /// if there was no such work.
     bool settle();
 
     /// Returns the trace since the previous call, including any violations.
@@ -86,17 +87,18 @@ private:
     void checkScenarioEnd();
     void releaseRunner();
 
-    /// Plays the scenario. Once it has ended, or if there is no scenario, m_simulator and m_suite are set instead.
-    std::optional<scenario::Runner> m_runner;
+    /// Plays the scenario. Empty if there is no scenario or it has ended, in which case m_simulator and m_suite are
+    /// set.
+    std::optional<scenario::ScenarioRunner> m_runner;
     std::optional<sim::Simulator> m_simulator;
     std::optional<check::CheckerSuite> m_suite;
     CommandLog m_log;
     LessonPosition m_lessonPosition;  ///< position at which the lesson ended
-    trace::Batch m_batch;             ///< the last batch of m_runner, until it is taken
+    trace::Batch m_batch;             ///< the scenario's final trace batch, kept until takeBatch() returns it
     std::vector<client::ResponseWithClientName> m_responses;
     std::vector<command::NameClient> m_renames;
     std::optional<Error> m_failure;
-    std::optional<scenario::Report> m_report;
+    std::optional<scenario::ScenarioReport> m_report;
     bool m_isLesson = false;        ///< startLesson() was called
     bool m_hasUserCommand = false;  ///< the user issued a command while the scenario was playing
     bool m_isInterrupted = false;

@@ -45,8 +45,9 @@ void CallList::add(const trace::Record& record) {
     m_calls.push_back({seqOf(record), 0, m_index.clientIndex().lastApplied(record.node), 0, 0});
 }
 
-/// A client that cannot establish a session keeps retrying. To avoid flooding the list, a failed attempt is listed only
-/// if the session has expired, or the first time the client is rejected for having seen a newer zxid than the node.
+/// Lists a disconnect. Clients retry failed connection attempts indefinitely, so most failed attempts are omitted. An
+/// attempt is listed if the session has expired, or if it is the first one rejected because the client has seen a newer
+/// zxid than the node.
 void CallList::onDisconnected(const trace::Record& record, const trace::ClientDisconnected& disconnected) {
     const Text& reason = m_index.tables().translatableText(disconnected.reason);
     abortPending(record, [&disconnected](const auto& open) { return open.first.first == disconnected.connection; });
@@ -56,7 +57,7 @@ void CallList::onDisconnected(const trace::Record& record, const trace::ClientDi
     if (!disconnected.session && !isNotable) return;
     add(record);
     if (reason.phrase != Phrase::ClientClosed) return;
-    if (const auto client = m_resetCommands.extract(m_requests.nameOf(disconnected.session)))
+    if (const auto client = m_resetCommands.extract(m_requests.clientNameOf(disconnected.session)))
         m_calls.back().endSeq = client.mapped();
     if (const auto connection = m_closeCommands.extract(disconnected.connection))
         m_calls.back().endSeq = connection.mapped();
@@ -65,10 +66,10 @@ void CallList::onDisconnected(const trace::Record& record, const trace::ClientDi
 void CallList::onReturn(const trace::Record& record, const trace::ClientReturn& response) {
     const auto open = m_pending.find({response.connection, response.xid});
     if (open == m_pending.end()) return;
-    Call& call = m_calls[open->second.callIndex];
+    ClientCallEntry& call = m_calls[open->second.callIndex];
     call.lastApplied = m_index.clientIndex().lastApplied(record.node);
     const ClientLinkFault fault = faultOf(response.session, record);
-    if (fault.cutFrom.contains(record.node)) {
+    if (fault.unreachableNodes.contains(record.node)) {
         open->second.blockedResponseSeq = seqOf(record);
         open->second.returnedAt = record.at;
         return;
@@ -85,8 +86,8 @@ void CallList::onFault(const trace::Record& record, const std::string& client) {
     if (hasChanged && !isCausedByRename(record, m_index.records())) add(record);
     std::erase_if(m_pending, [&](const auto& each) {
         const PendingCall& open = each.second;
-        const bool arrives = open.blockedResponseSeq != 0 && !fault.cutFrom.contains(open.node) &&
-                             m_requests.nameOf(open.session) == client;
+        const bool arrives = open.blockedResponseSeq != 0 && !fault.unreachableNodes.contains(open.node) &&
+                             m_requests.clientNameOf(open.session) == client;
         if (!arrives) return false;
         m_calls[open.callIndex].endSeq = open.blockedResponseSeq;
         m_calls[open.callIndex].responseDelayMs = msOf(record.at - open.returnedAt + fault.delay);
@@ -105,7 +106,7 @@ void CallList::abortPending(const trace::Record& record, Predicate shouldAbort) 
 }
 
 ClientLinkFault CallList::faultOf(SessionId session, const trace::Record& record) const {
-    return m_index.intervals().clientFault(m_requests.nameOf(session), record.seq);
+    return m_index.intervals().clientFault(m_requests.clientNameOf(session), record.seq);
 }
 
 }  // namespace qs::app

@@ -13,9 +13,9 @@
 
 namespace qs::app {
 
-struct Call {
-    /// Sequence number of the record that started the call: ClientCall, WatchFired, SessionOpened, SessionExpired,
-    /// ClientDisconnected or ClientLinkChanged.
+struct ClientCallEntry {
+    /// Sequence number of the record that started this entry. The record is a ClientCall, WatchFired, SessionOpened,
+    /// SessionExpired, ClientDisconnected or ClientLinkChanged.
     std::uint32_t beginSeq = 0;
     /// Sequence number of the record that ended the call. For a ClientCall, this is its ClientReturn or the record that
     /// closed the connection, or 0 while the call is pending. For a ClientDisconnected, this is the command that reset
@@ -28,12 +28,12 @@ struct Call {
 
 class CallList final : public Projection {
 public:
-    /// Requires: `index` and `requests` receive each record before this projection.
+    /// Requires: `index` and `requests` must apply each trace record before this object does.
     CallList(const TraceIndex& index, const RequestTracker& requests) : m_index(index), m_requests(requests) {}
 
     void apply(const trace::Record& record) override;
     /// Returns all calls, ordered by `beginSeq`.
-    const std::vector<Call>& all() const { return m_calls; }
+    const std::vector<ClientCallEntry>& entries() const { return m_calls; }
 
 private:
     /// A request that is waiting for its response.
@@ -55,12 +55,13 @@ private:
 
     const TraceIndex& m_index;
     const RequestTracker& m_requests;
-    std::vector<Call> m_calls;
+    std::vector<ClientCallEntry> m_calls;
     std::map<RequestKey, PendingCall> m_pending;  ///< Includes requests whose response is blocked by a cut link.
     std::map<std::string, std::uint32_t> m_resetCommands;  ///< The latest connection reset command, by client name.
     /// The latest close command for each unnamed client's connection.
     std::map<ConnectionId, std::uint32_t> m_closeCommands;
-    std::set<std::string> m_listedRejections;  ///< The "client is ahead of the server" rejections already listed.
+    /// Identifies the listed rejections of clients that had seen a newer zxid than the server.
+    std::set<std::string> m_listedRejections;
 };
 
 }  // namespace qs::app

@@ -20,9 +20,9 @@ struct SessionText {
 /// Returns the time at which the connection was closed or either end was frozen, or never() if it is still active.
 VirtualTime inactiveSince(const ConnectionSpan& span, const TraceIndex& index, const ClientIndex& clientIndex) {
     const VirtualTime now = index.now();
-    if (!span.isOpenAt(now)) return span.to;
+    if (!span.isOpenAt(now)) return span.closedAt;
     const auto server = index.nodes().find(span.node);
-    const bool isServed = server == index.nodes().end() || !server->second.frozen;
+    const bool isServed = server == index.nodes().end() || !server->second.isFrozen;
     // A frozen built-in client keeps its connection but stops sending pings.
     const RecipeClient* client = index.shownState().recipes().clientOf(span.session);
     const bool isClientFrozen = client && client->state == trace::ClientProcessState::Frozen;
@@ -38,7 +38,7 @@ VirtualTime inactiveSince(const ConnectionSpan& span, const TraceIndex& index, c
 ClientInfo::ClientInfo(TraceIndex& index)
     : sessions(index.clientIndex()),
       requests(sessions, index.tables()),
-      expiries(index, requests),
+      expiryTracker(index, requests),
       locks(sessions, index.tables()),
       calls(index, requests),
       m_index(index) {
@@ -48,13 +48,13 @@ ClientInfo::ClientInfo(TraceIndex& index)
 void ClientInfo::apply(const trace::Record& record) {
     requests.apply(record);
     m_responses.insert(m_responses.end(), requests.responses().begin(), requests.responses().end());
-    expiries.apply(record);
+    expiryTracker.apply(record);
     locks.apply(record);
     calls.apply(record);
 }
 
 void ClientInfo::finishBatch() {
-    expiries.advance(m_index.liveState().now());
+    expiryTracker.advance(m_index.liveState().now());
     for (const RequestOutcome& response : std::exchange(m_responses, {}))
         emit responseReceived(response);
     const std::size_t first = std::exchange(m_reportedWatches, sessions.watchEvents().size());
@@ -74,11 +74,11 @@ SessionLifetime sessionLifetime(SessionId session, std::int32_t timeoutMs, const
     VirtualTime since;
     if (span) {
         const std::string nameAtCursor =
-            clients.requests.nameAt(clients.requests.nameOf(session), index.shownState().seq());
+            clients.requests.nameAt(clients.requests.clientNameOf(session), index.shownState().seq());
         const VirtualTime cut = index.intervals().clientLinkCutTime(nameAtCursor, span->node, now);
         out.isPartitioned = !cut.isNever();
-        out.isExternal = span->external;
-        since = std::min(inactiveSince(*span, index, clientIndex), std::max(cut, span->from));
+        out.isExternal = span->isExternal;
+        since = std::min(inactiveSince(*span, index, clientIndex), std::max(cut, span->openedAt));
     }
     if (since.isNever()) return out;
     const VirtualTime leading = index.intervals().lastLeaderStartTime(now);
@@ -91,10 +91,12 @@ SessionLifetime sessionLifetime(SessionId session, std::int32_t timeoutMs, const
 NodeId replicaToShow(const TraceIndex& index, NodeId previous) {
     if (index.leader()) return index.leader();
     const auto before = index.nodes().find(previous);
-    if (before != index.nodes().end() && before->second.alive) return previous;
-    const auto isBehind = [](const auto& a, const auto& b) { return a.second.applied < b.second.applied; };
+    if (before != index.nodes().end() && before->second.isAlive) return previous;
+    const auto isBehind = [](const auto& a, const auto& b) {
+        return a.second.lastAppliedZxid < b.second.lastAppliedZxid;
+    };
     const auto newest = std::ranges::max_element(index.nodes(), isBehind);
-    return newest == index.nodes().end() || !newest->second.alive ? previous : newest->first;
+    return newest == index.nodes().end() || !newest->second.isAlive ? previous : newest->first;
 }
 
 QString lifetimeText(const SessionLifetime& lifetime) {
@@ -128,14 +130,14 @@ QString shortSessionName(SessionId session, const RequestTracker& requests) {
 }
 
 QString clientName(SessionId session, const RequestTracker& requests) {
-    const std::string& client = requests.builtInClientOf(session);
+    const std::string& client = requests.builtInClientNameOf(session);
     if (isGuiClient(client)) return SessionText::tr("client \"%1\"").arg(QString::fromStdString(client));
     if (!client.empty()) return SessionText::tr("client %1").arg(QString::fromStdString(client));
     return QString::fromStdString(requests.externalName(session));
 }
 
 QString clientListName(SessionId session, const RequestTracker& requests) {
-    const std::string& name = requests.nameOf(session);
+    const std::string& name = requests.clientNameOf(session);
     return name.empty() ? toText(session) : clientListName(name);
 }
 

@@ -1,5 +1,5 @@
-// Client information that TraceIndex does not store: responses to requests, and the history of sessions and their
-// watches. A Run tracks it from the first record, so views that are created later see the full history.
+// Tracks the client information that TraceIndex does not store: responses, session expiries, lock ownership and the
+// list of calls. Tracking starts at the first record of the run, so views that are created later see the full history.
 #pragma once
 
 #include <QObject>
@@ -23,14 +23,14 @@ public:
 
     const ClientIndex& sessions;
     RequestTracker requests;
-    ExpiryTracker expiries;
+    ExpiryTracker expiryTracker;
     LockTracker locks;
     CallList calls;
 
 signals:
     /// Emitted when a request from a built-in client gets a response or fails with connection loss.
     void responseReceived(const qs::app::RequestOutcome& response);
-    /// Emitted when watches fire. The new entries in ClientIndex::fired() start at index `first`.
+    /// Emitted when watches fire. The new entries in ClientIndex::watchEvents() start at index `first`.
     void watchesFired(std::size_t first);
 
 private:
@@ -41,8 +41,8 @@ private:
     std::size_t m_reportedWatches = 0;
 };
 
-/// Returns the node whose data tree the session and znode lists should show. This is the leader if there is one.
-/// Otherwise it is `previous`, the node shown so far, or the most up-to-date node if `previous` has crashed.
+/// Returns the node whose data tree the session and znode lists should show. The leader is preferred. Without a leader,
+/// the currently shown node (`previous`) is kept. If that node has crashed, the most up-to-date node is returned.
 NodeId replicaToShow(const TraceIndex& index, NodeId previous);
 
 /// The time remaining until a session expires.
@@ -54,12 +54,12 @@ struct SessionLifetime {
         Expired,   ///< The session has timed out and its closeSession transaction is in flight.
     };
     State state = State::Renewed;
-    /// Time until the session expires. It is the full timeout for Renewed and NoLeader, and 0 for Expired. The leader
-    /// checks for expiry once per tick, so an Expiring session can last up to one tick longer.
+    /// The time until the session expires. It equals the full timeout in the Renewed and NoLeader states, and 0 in the
+    /// Expired state. The leader checks for expiry once per tick, so a session can last up to one tick longer.
     VirtualTime remaining;
     bool isPartitioned = false;  ///< Whether the link between the client and its node is cut.
-    /// Whether the client is external. The trace does not record external pings, so such a client may have been idle
-    /// for longer than `remaining` suggests, even in the Renewed state.
+    /// Whether the client is external. The trace does not record pings from external clients, so `remaining` may be an
+    /// overestimate for them.
     bool isExternal = false;
 };
 SessionLifetime sessionLifetime(SessionId session, std::int32_t timeoutMs, const TraceIndex& index,
@@ -77,7 +77,7 @@ QString clientName(SessionId session, const RequestTracker& requests);
 /// Returns the name to show in a list of clients, such as "ada", "python3", or "you" for the GUI's client. Returns the
 /// session ID if the client is unnamed.
 QString clientListName(SessionId session, const RequestTracker& requests);
-/// Overload that takes the client name used in commands.
+/// Returns the name to show in a list of clients. `client` is the name used in console commands.
 QString clientListName(const std::string& client);
 /// Returns a client's name for the start of a sentence, such as `Client ada` or `Client "you"`.
 QString capitalizedClientName(const std::string& client);

@@ -8,11 +8,12 @@ namespace qs::app {
 
 namespace {
 
-/// The maximum delay from a rejection to the same client's new session, and from that session's start to its naming.
+/// The maximum delay for attributing two events to the same client. It applies between a rejected reconnect and a new
+/// session, and between the start of a session and the assignment of its client name.
 constexpr VirtualTime MaxMatchDelay = VirtualTime::ofMs(5000);
 
 bool isExternal(const ConnectionSpan* span) {
-    return span && span->external;
+    return span && span->isExternal;
 }
 
 }  // namespace
@@ -21,7 +22,7 @@ void ExpiryTracker::apply(const trace::Record& r) {
     if (const auto* expired = trace::as<trace::SessionExpired>(r)) {
         onExpired(r, expired->session);
     } else if (const auto* call = trace::as<trace::ClientCall>(r); call && !m_running.empty()) {
-        if (verbOf(call->opcode) == command::ClientVerb::Close) onClientExited(call->session, r.at);
+        if (verbForOpcode(call->opcode) == command::ClientVerb::Close) onClientExited(call->session, r.at);
     } else if (const auto* disconnected = trace::as<trace::ClientDisconnected>(r)) {
         if (!disconnected->session &&
             m_index.tables().translatableText(disconnected->reason).phrase == Phrase::SessionExpired)
@@ -35,7 +36,7 @@ void ExpiryTracker::apply(const trace::Record& r) {
 
 void ExpiryTracker::advance(VirtualTime now) {
     std::erase_if(m_unnamedSessions, [&](const Event& opened) {
-        if (m_requests.nameOf(opened.session).empty()) return now - opened.at > MaxMatchDelay;
+        if (m_requests.clientNameOf(opened.session).empty()) return now - opened.at > MaxMatchDelay;
         onNewSession(opened);
         return true;
     });
@@ -48,22 +49,24 @@ void ExpiryTracker::onExpired(const trace::Record& record, SessionId session) {
     const ConnectionSpan* last = m_index.clientIndex().connectionOf(session, record.at);
     m_unnotifiedExpiries.push_back({record.seq, record.at, session, isExternal(last)});
     m_running.push_back(m_unnotifiedExpiries.back());
-    const bool isFaulty = m_index.intervals().clientFault(m_requests.nameOf(session), record.seq).isActive();
-    if (last && last->isClosedByClient && last->to <= record.at && !isFaulty) onClientExited(session, last->to);
+    const bool isFaulty = m_index.intervals().clientFault(m_requests.clientNameOf(session), record.seq).isActive();
+    if (last && last->isClosedByClient && last->closedAt <= record.at && !isFaulty)
+        onClientExited(session, last->closedAt);
 }
 
 /// Records the exit time for all of the client's expired sessions.
 void ExpiryTracker::onClientExited(SessionId session, VirtualTime at) {
-    const std::string& name = m_requests.nameOf(session);
+    const std::string& name = m_requests.clientNameOf(session);
     std::erase_if(m_running, [&](const Event& each) {
-        const bool isSameClient = each.session == session || (!name.empty() && m_requests.nameOf(each.session) == name);
+        const bool isSameClient =
+            each.session == session || (!name.empty() && m_requests.clientNameOf(each.session) == name);
         if (isSameClient) m_exitTimes.emplace(each.session, at);
         return isSameClient;
     });
 }
 
-/// Attributes a rejection to an expired session. A client that was partitioned gets one rejection for each queued
-/// connection attempt. A client that appears to have exited is considered only if there is no other candidate.
+/// Determines which expired session a rejected reconnect belongs to. A partitioned client can be rejected several
+/// times, once for each queued connection attempt. Clients that appear to have exited are considered last.
 void ExpiryTracker::onRejected(Event rejection) {
     std::vector<SessionId> running;
     std::vector<SessionId> ended;
@@ -82,10 +85,12 @@ void ExpiryTracker::onRejected(Event rejection) {
     m_rejections.push_back(rejection);
 }
 
-/// Attributes the latest unattributed rejection to the client that opened a new session after it.
+/// Handles a new session. The latest rejected reconnect from an unknown client is attributed to the client that opened
+/// this session.
 void ExpiryTracker::onNewSession(const Event& opened) {
     const auto expired = std::ranges::find_if(m_unnotifiedExpiries, [&](const Event& each) {
-        return each.seq < opened.seq && m_requests.nameOf(each.session) == m_requests.nameOf(opened.session);
+        return each.seq < opened.seq &&
+               m_requests.clientNameOf(each.session) == m_requests.clientNameOf(opened.session);
     });
     if (expired == m_unnotifiedExpiries.end()) return;
     for (auto rejection = m_rejections.rbegin(); rejection != m_rejections.rend(); ++rejection) {
@@ -107,7 +112,7 @@ void ExpiryTracker::recordNotice(SessionId session, ExpiryNotice notice) {
 
 ExpiryNotice ExpiryTracker::noticeFor(SessionId session, VirtualTime t) const {
     if (const auto known = m_notices.find(session); known != m_notices.end())
-        return known->second.at <= t ? known->second : ExpiryNotice{};
+        return known->second.noticeTime <= t ? known->second : ExpiryNotice{};
     const auto expired = std::ranges::find(m_unnotifiedExpiries, session, &Event::session);
     if (expired == m_unnotifiedExpiries.end()) return {ExpiryNotice::Kind::Unknown};
     const auto later = std::ranges::upper_bound(m_rejections, expired->seq, {}, &Event::seq);

@@ -1,7 +1,6 @@
-// Tracks expired sessions and when each client learned of the expiry. A server cannot notify the client; it can only
-// reject the session when the client reconnects. The record of that rejection has no session ID, so the tracker infers
-// the session. Either only one client could have reconnected, or the client is identified by the new session that it
-// opens next.
+// Tracks expired sessions and when each client learned of the expiry. A client learns of it only when a server rejects
+// its reconnect attempt. The trace record of that rejection has no session ID, so the tracker infers the session. The
+// inference succeeds if only one client could have reconnected, or if the rejected client then opens a new session.
 #pragma once
 
 #include <map>
@@ -21,21 +20,24 @@ struct ExpiryNotice {
         NewSession,  ///< The client restarted, or opened a new session without trying to resume the old one.
     };
     Kind kind = Kind::None;
-    VirtualTime at = VirtualTime::never();  ///< The time of a Notified or NewSession notice, otherwise never().
+    /// When the client was notified or opened a new session, or never() if neither is known to have happened.
+    VirtualTime noticeTime = VirtualTime::never();
 };
 
 class ExpiryTracker final : public Projection {
 public:
-    /// How long to wait for a client to reconnect. An application can keep running long after its session expires.
+    /// How long to wait for the client of an expired session to reconnect. The wait is long because an application can
+    /// keep running well after its session expires.
     static constexpr VirtualTime ReconnectTimeout = VirtualTime::ofMs(600'000);
 
-    /// Requires: `index` and `requests` receive each record before this projection.
+    /// Requires: `index` and `requests` must apply each trace record before this object does.
     ExpiryTracker(const TraceIndex& index, const RequestTracker& requests) : m_index(index), m_requests(requests) {}
 
     void apply(const trace::Record& r) override;
-    /// Matches newly named sessions to the expired sessions they replace, and stops waiting for overdue clients.
+    /// Matches each client's new session to the expired session that it replaces, once the client's name is known.
+    /// Stops waiting for clients that have not reconnected within ReconnectTimeout.
     void advance(VirtualTime now);
-    /// Returns what the client of an expired session knows at time `t`.
+    /// Returns whether and when the client had learned, as of time `t`, that `session` expired.
     ExpiryNotice noticeFor(SessionId session, VirtualTime t) const;
     /// Returns when the client of an expired session appears to have exited, or never() if it appears to be running. A
     /// client is assumed to have exited if it closed a later session, or if it disconnected and did not reconnect even
@@ -43,7 +45,7 @@ public:
     VirtualTime exitTime(SessionId session) const;
     /// Returns the session that record `seq` rejected as expired, or a null ID if the session is unknown.
     SessionId rejectedSession(std::uint64_t seq) const;
-    /// Returns the number of clients that have an expiry notice.
+    /// Returns the number of clients for which an ExpiryNotice has been recorded.
     std::size_t noticeCount() const { return m_notices.size(); }
 
 private:
@@ -64,9 +66,10 @@ private:
     const TraceIndex& m_index;
     const RequestTracker& m_requests;
     std::vector<Event> m_unnotifiedExpiries;  ///< Expiries whose clients have not been notified, oldest first.
-    std::vector<Event> m_rejections;          ///< Oldest first.
-    std::vector<Event> m_unnamedSessions;     ///< New sessions whose client name is not known yet.
-    std::vector<Event> m_running;             ///< Expiries whose clients are still running.
+    /// Reconnect attempts that were rejected because the session had expired, oldest first.
+    std::vector<Event> m_rejections;
+    std::vector<Event> m_unnamedSessions;  ///< New sessions whose client name is not known yet.
+    std::vector<Event> m_running;          ///< Expiries whose clients are still running.
     std::map<SessionId, ExpiryNotice> m_notices;
     std::map<SessionId, VirtualTime> m_exitTimes;
 };

@@ -109,12 +109,13 @@ std::string guiClientName(const RequestTracker& requests) {
 
 void GuiClient::send(ClientRequest request) {
     request.client = guiClientName(m_requests);
-    if (std::exchange(m_startedClient, request.client) != request.client && !m_requests.hasStarted(request.client))
+    if (std::exchange(m_startedClient, request.client) != request.client &&
+        !m_requests.hasClientStarted(request.client))
         m_sink.submit(command::StartClient{request.client, {command::NodeSelector::all()}});
     m_sink.submit(std::move(request));
 }
 
-QString GuiClient::requestText(ClientRequest request) {
+QString GuiClient::requestPreviewText(ClientRequest request) {
     request.client = ClientName;
     return elidedCommandText(commandText(request));
 }

@@ -26,16 +26,16 @@ enum class CreateMode {
 /// defaults to the open ACL.
 command::ClientRequest createRequest(const std::string& path, const std::string& data, CreateMode mode,
                                      std::int64_t ttlMs = 0, const std::string& acl = {});
-/// Build setData, delete and setACL requests. The server rejects them unless `version` matches the znode's data version
-/// or `aversion` matches its ACL version. Pass -1 to match any version.
+/// These functions build setData, delete and setACL requests. The server rejects a request unless `version` matches the
+/// znode's data version (`aversion` and the ACL version for setACL). Pass -1 to match any version.
 command::ClientRequest setRequest(const std::string& path, const std::string& data, std::int32_t version);
 command::ClientRequest deleteRequest(const std::string& path, std::int32_t version);
 command::ClientRequest setAclRequest(const std::string& path, const std::string& acl, std::int32_t aversion);
-/// Adds the identity "user:password" (scheme digest) to the client's session.
+/// Builds a request that adds the digest identity "user:password" to the client's session.
 command::ClientRequest authRequest(const std::string& userAndPassword);
 command::ClientRequest watchRequest(const std::string& path, tree::WatchKind kind);
 command::ClientRequest unwatchRequest(const std::string& path);
-/// Closes the client's session, which deletes its ephemeral znodes.
+/// Builds a request that closes the client's session, which deletes its ephemeral znodes.
 command::ClientRequest closeRequest(const std::string& client);
 /// Returns a command that resets a client's connection. The connection ID is needed only for an external client that
 /// has no name usable in commands.
@@ -50,22 +50,24 @@ class GuiClient {
 public:
     static constexpr const char* ClientName = "you";
 
-    /// `requests` is the run's tracker, which shows whether the client has already been started.
+    /// `requests` is used to check whether the GUI's client has already been started in this run.
     GuiClient(CommandSink& sink, const RequestTracker& requests) : m_sink(sink), m_requests(requests) {}
 
     /// Sends the request from the GUI's client, starting the client first if necessary.
     void send(command::ClientRequest request);
-    /// Returns whether this object has sent a request. Any earlier responses belong to other senders.
+    /// Returns whether send() has been called on this object. Responses that arrive before the first call belong to
+    /// other senders.
     bool hasSentRequest() const { return !m_startedClient.empty(); }
-    /// Submits any other command unchanged.
+    /// Forwards a command to the command sink unchanged. Use send() for client requests.
     void submit(const command::Command& command) { m_sink.submit(command); }
     /// Returns the command that send() would submit, shortened by elidedCommandText() for tooltips and cards.
-    static QString requestText(command::ClientRequest request);
+    static QString requestPreviewText(command::ClientRequest request);
 
 private:
     CommandSink& m_sink;
     const RequestTracker& m_requests;
-    std::string m_startedClient;  ///< The client that this object has started. The tracker may not know about it yet.
+    /// The name of the client that this object started. The RequestTracker may not have seen the start command yet.
+    std::string m_startedClient;
 };
 
 }  // namespace qs::app

@@ -3,17 +3,17 @@
 #include <algorithm>
 
 #include "app/model/clients/expiry_tracker.h"
-#include "engine/client/recipes/contender.h"
+#include "engine/client/recipes/lock_contender.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::app {
 
-/// A node that installs a snapshot applies several transactions with a single record.
+/// A single record can cover several transactions, because a node applies them all at once when it installs a snapshot.
 void LockTracker::apply(const trace::Record& record) {
     m_seq = record.seq;
     m_now = record.at;
     const auto* call = m_lost.empty() ? nullptr : trace::as<trace::ClientCall>(record);
-    if (call && verbOf(call->opcode) == command::ClientVerb::Delete) markReleased(m_tables.text(call->path));
+    if (call && verbForOpcode(call->opcode) == command::ClientVerb::Delete) markReleased(m_tables.text(call->path));
     const auto* applied = trace::as<trace::Applied>(record);
     if (!applied || applied->txn.index <= m_applied.index) return;
     std::vector<trace::TxnRef> newTxns;
@@ -30,7 +30,7 @@ void LockTracker::applyTxn(const tree::Txn& txn) {
         if (const auto* deletion = std::get_if<tree::DeleteTxn>(&part)) dequeue(deletion->path, false);
     };
     change(txn.body);
-    if (const auto* multi = std::get_if<tree::MultiTxn>(&txn.body); multi && !multi->failed())
+    if (const auto* multi = std::get_if<tree::MultiTxn>(&txn.body); multi && !multi->hasFailed())
         std::ranges::for_each(multi->parts, change);
     if (!std::holds_alternative<tree::CloseSessionTxn>(txn.body)) return;
     const auto owned = m_owned.extract(txn.session);
@@ -44,12 +44,13 @@ void LockTracker::enqueue(const tree::CreateTxn& create, const tree::Txn& txn) {
     const auto contender = recipe::parseContender(tree::baseName(create.path));
     if (!contender) return;
     LockHold lockHold{std::string(tree::parentPath(create.path)), txn.session, txn.zxid, create.data, {}};
-    lockHold.matchesLockNodePattern = contender->kind != recipe::Contender::Kind::Unknown;
+    lockHold.hasLockRecipeName = contender->kind != recipe::LockContender::Kind::Unknown;
     m_owned[txn.session].insert(create.path);
     Queue& queue = m_queues[{lockHold.path, static_cast<int>(contender->library)}];
     const auto [entry, isNew] = queue.emplace(EntryKey{contender->sequenceNumber, create.path}, lockHold);
     if (!isNew || entry != queue.begin()) return;
-    // The sequence number overflowed or was set manually.
+    // The new znode sorts before the current holder and displaces it. This happens if the sequence number overflowed or
+    // was set manually.
     if (queue.size() > 1) endHold(std::next(entry)->second, false);
     beginHold(std::move(lockHold));
 }
@@ -83,7 +84,7 @@ void LockTracker::markReleased(const std::string& znode) {
     const auto lost = m_lost.extract(znode);
     if (!lost) return;
     for (LockHold& each : m_lockHolds)
-        if (each.isLostToSessionExpiry && each.token == lost.mapped().token && each.path == lost.mapped().path)
+        if (each.endedBySessionExpiry && each.token == lost.mapped().token && each.path == lost.mapped().path)
             each.releasedAt = m_now;
 }
 
@@ -97,8 +98,8 @@ void LockTracker::beginHold(LockHold lockHold) {
 void LockTracker::dropBefore(std::uint64_t seq) {
     std::erase_if(m_lockHolds, [&](const LockHold& each) {
         return each.acquiredSeq < seq &&
-               (each.isLostToSessionExpiry ? m_now - each.deletedAt > ExpiryTracker::ReconnectTimeout
-                                           : !each.deletedAt.isNever());
+               (each.endedBySessionExpiry ? m_now - each.deletedAt > ExpiryTracker::ReconnectTimeout
+                                          : !each.deletedAt.isNever());
     });
 }
 
@@ -107,7 +108,7 @@ void LockTracker::endHold(const LockHold& lockHold, bool isLost) {
         return each.token == lockHold.token && each.deletedAt.isNever() && each.path == lockHold.path;
     });
     open->deletedAt = m_now;
-    open->isLostToSessionExpiry = isLost;
+    open->endedBySessionExpiry = isLost;
 }
 
 }  // namespace qs::app

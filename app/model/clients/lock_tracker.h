@@ -1,5 +1,5 @@
-// Tracks lock holders over the whole run. It uses only transactions, so it also detects the locks of external clients.
-// The holder is the ephemeral sequential znode with the lowest sequence number in its queue.
+// Tracks lock holders over the whole run. Holders are derived from transactions, so the locks of external clients are
+// also detected. A lock is held by the owner of the ephemeral sequential znode with the lowest sequence number.
 #pragma once
 
 #include <map>
@@ -13,40 +13,43 @@ namespace qs::app {
 
 /// The interval during which a znode was at the head of its lock queue.
 struct LockHold {
-    std::string path;  ///< The parent of the znode.
+    std::string path;  ///< The lock path, which is the parent of the holder's znode.
     SessionId session;
     Zxid token;       ///< The czxid of the znode, used as the fencing token.
     tree::Data data;  ///< The initial data of the znode.
     VirtualTime acquiredAt;
     VirtualTime deletedAt = VirtualTime::never();  ///< When the znode was deleted, or never() if it still exists.
-    bool isLostToSessionExpiry = false;            ///< Whether the znode was deleted because its session expired.
-    bool matchesLockNodePattern = false;           ///< Whether the znode's name is specific to a lock recipe.
-    /// When the client tried to delete the already lost znode, as client libraries do on unlock, or never() if it has
-    /// not tried.
+    bool endedBySessionExpiry = false;             ///< Whether the znode was deleted because its session expired.
+    bool hasLockRecipeName = false;                ///< Whether the znode's name is specific to a lock recipe.
+    /// When the client tried to release the lock after it had already lost it, or never() if it has not tried. A
+    /// release attempt is a request to delete the lock znode.
     VirtualTime releasedAt = VirtualTime::never();
-    std::uint64_t acquiredSeq = 0;  ///< The record at which the lock was acquired.
+    std::uint64_t acquiredSeq = 0;  ///< Sequence number of the trace record at which the lock was acquired.
 };
 
 class LockTracker final : public Projection {
 public:
-    /// When this many holds are stored, finished holds in the older half are dropped, except recently lost ones.
+    /// The limit on stored LockHold entries. At the limit, the finished entries in the older half are dropped. Entries
+    /// for recently lost locks are kept.
     static constexpr std::size_t MaxLockHolds = 4096;
 
-    /// Requires: `clients` receives each record before this projection.
+    /// Requires: `clients` must apply each trace record before this object does.
     LockTracker(const ClientIndex& clients, const trace::Tables& tables) : m_clients(clients), m_tables(tables) {}
 
     void apply(const trace::Record& record) override;
-    /// Drops finished holds that began before `seq`, unless the holder may not know yet that it lost the lock.
+    /// Drops the finished LockHold entries that began before record `seq`. An entry is kept if its client may not know
+    /// yet that it lost the lock.
     void dropBefore(std::uint64_t seq) override;
-    /// Returns the holds in order of acquisition.
+    /// Returns the intervals during which locks were held, in order of acquisition.
     const std::vector<LockHold>& lockHolds() const { return m_lockHolds; }
 
 private:
-    /// A queue's parent path and the recipe::Contender::Family of its znodes.
+    /// Identifies a lock queue by its parent path and the naming scheme (recipe::LockContender::Family) of its znodes.
     using QueueKey = std::pair<std::string, int>;
     /// A znode's sequence number and path.
     using EntryKey = std::pair<std::int64_t, std::string>;
-    /// The current and future holds of one lock. A queue is never empty, and its first entry is also in m_lockHolds.
+    /// The holder and the waiters of one lock. A queue is never empty. Its first entry is the holder, which is also
+    /// stored in m_lockHolds.
     using Queue = std::map<EntryKey, LockHold>;
 
     void applyTxn(const tree::Txn& txn);
@@ -58,13 +61,14 @@ private:
 
     const ClientIndex& m_clients;
     const trace::Tables& m_tables;
-    std::uint64_t m_seq = 0;  ///< The last record.
+    std::uint64_t m_seq = 0;  ///< Sequence number of the last applied record.
     VirtualTime m_now;        ///< The time of the last record.
     trace::TxnRef m_applied;  ///< The latest transaction that any node has applied.
     std::map<QueueKey, Queue> m_queues;
     std::map<SessionId, std::set<std::string>> m_owned;  ///< The paths of the queued znodes, by owner.
     std::vector<LockHold> m_lockHolds;
-    std::map<std::string, LockHold> m_lost;  ///< Recently lost holds that were not released, by znode path.
+    /// Locks that were recently lost and that their clients have not tried to release, keyed by znode path.
+    std::map<std::string, LockHold> m_lost;
 };
 
 }  // namespace qs::app

@@ -17,9 +17,9 @@ bool isActiveAt(const BuiltInClient& client, VirtualTime t) {
 /// Returns when the client lost its session, or nullopt if it has received a response since.
 std::optional<VirtualTime> lostAt(const BuiltInClient& client, const std::optional<RequestOutcome>& last,
                                   VirtualTime now) {
-    const auto later = std::ranges::upper_bound(client.lostSessions, now, {}, &LostSession::at);
+    const auto later = std::ranges::upper_bound(client.lostSessions, now, {}, &LostSession::expiredAt);
     if (later == client.lostSessions.begin()) return {};
-    const VirtualTime at = std::prev(later)->at;
+    const VirtualTime at = std::prev(later)->expiredAt;
     const VirtualTime newest = !last                         ? VirtualTime()
                                : last->respondedAt.isNever() ? last->requestedAt
                                                              : last->respondedAt;
@@ -47,17 +47,18 @@ ClientLinkState linkStateOf(const ClusterState& state, const std::string& client
 
 std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTracker& requests) {
     std::vector<PlacedClient> out;
-    std::map<std::pair<SessionId, std::string>, std::size_t> placed;  // index in `out`
+    // Maps a session and client name to the client's index in `out`.
+    std::map<std::pair<SessionId, std::string>, std::size_t> placed;
     std::set<std::string> names;
     for (const auto& [connection, view] : state.clients()) {
         if (!view.session) continue;
         const std::string& name =
-            view.external ? requests.externalName(view.session) : requests.builtInClientOf(view.session);
-        const PlacedClient client{view.node, name, connection, view.since, false, view.external};
+            view.isExternal ? requests.externalName(view.session) : requests.builtInClientNameOf(view.session);
+        const PlacedClient client{view.node, name, connection, view.connectedSince, false, view.isExternal};
         names.insert(name);
         // A frozen node keeps the old connection of a client that has reconnected elsewhere, possibly with a new
         // session.
-        const bool isOwn = !view.external && !name.empty();
+        const bool isOwn = !view.isExternal && !name.empty();
         const std::pair key(isOwn ? SessionId() : view.session, isOwn ? name : std::string());
         const auto [at, isNew] = placed.try_emplace(key, out.size());
         if (isNew) {
@@ -75,7 +76,7 @@ std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTrac
     for (PlacedClient& client : out) {
         const auto process = client.isExternal ? processes.end() : processes.find(client.name);
         client.isFrozen = process != processes.end() && process->second.state == trace::ClientProcessState::Frozen;
-        client.link = linkStateOf(state, requests.nameAt(client.name, state.seq()), client.node);
+        client.linkState = linkStateOf(state, requests.nameAt(client.name, state.seq()), client.node);
         const auto isBuiltIn = requests.clients().find(client.name);
         client.isPinned = !client.isExternal && isBuiltIn != requests.clients().end() && isBuiltIn->second.pinnedNode;
         if (!client.name.empty()) client.lastRequest = requests.history().lastRequest(client.name, state.now());
@@ -89,8 +90,9 @@ std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTrac
 NodeId servingNodeOf(const std::string& client, const ClusterState& state, const RequestTracker& requests) {
     const ClientConnectionState* newest = nullptr;
     for (const auto& [connection, view] : state.clients()) {
-        const bool isSameClient = view.session && !view.external && requests.builtInClientOf(view.session) == client;
-        if (isSameClient && (!newest || newest->since <= view.since)) newest = &view;
+        const bool isSameClient =
+            view.session && !view.isExternal && requests.builtInClientNameOf(view.session) == client;
+        if (isSameClient && (!newest || newest->connectedSince <= view.connectedSince)) newest = &view;
     }
     return newest ? newest->node : NodeId{};
 }

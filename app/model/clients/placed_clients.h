@@ -1,6 +1,6 @@
-// Assigns each client to exactly one node at a given time. A pinned client is always shown at its node, even while that
-// node is not serving. Any other disconnected client is shown at the node that received its last request or, before its
-// first connection, at the node it tries first.
+// Determines the node at which each client is drawn at a given time. A client that connects to only one node is always
+// drawn there. Any other disconnected client is drawn at the node that received its last request. A client that has
+// never connected is drawn at the node that it tries first.
 #pragma once
 
 #include <vector>
@@ -22,11 +22,11 @@ struct PlacedClient {
     VirtualTime connectedSince = {};  ///< When the session was established on this connection.
     bool isPinned = false;            ///< Whether the client connects only to this node.
     bool isExternal = false;
-    bool isFrozen = false;                           ///< Whether the client process is frozen.
-    ClientLinkState link = ClientLinkState::Good;    ///< The state of the link to `node`.
-    std::optional<RequestOutcome> lastRequest = {};  ///< The last request and its response.
-    /// When a built-in client lost its session. This is nullopt if the client never lost one or has received a response
-    /// since.
+    bool isFrozen = false;                              ///< Whether the client process is frozen.
+    ClientLinkState linkState = ClientLinkState::Good;  ///< The state of the link to `node`.
+    std::optional<RequestOutcome> lastRequest = {};     ///< The last request and its response.
+    /// When a built-in client lost its session. The value is nullopt if the client never lost a session or has received
+    /// a response since the loss.
     std::optional<VirtualTime> sessionLostAt = {};
 };
 
@@ -42,7 +42,8 @@ std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTrac
 /// Returns the node that serves a built-in client, or a null ID if no node does.
 NodeId servingNodeOf(const std::string& client, const ClusterState& state, const RequestTracker& requests);
 
-/// Returns the most recently started active client that is pinned to `node`, or an empty string if there is none.
+/// Returns the name of the most recently started active client that connects only to `node`, or an empty string if
+/// there is none.
 std::string pinnedClientOf(NodeId node, const RequestTracker& requests);
 
 }  // namespace qs::app

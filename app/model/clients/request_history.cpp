@@ -12,8 +12,9 @@ namespace {
 /// Truncates the request's data and operations to what elidedCommandText() can show, because the request is copied on
 /// every frame.
 RequestOutcome truncated(RequestOutcome outcome) {
-    constexpr std::size_t MaxBytes = 4 * MaxCommandLength;  // up to four bytes per UTF-8 character
-    constexpr std::size_t MaxParts = MaxCommandLength / 4;  // each operation takes more than four characters
+    constexpr std::size_t MaxBytes = 4 * MaxCommandLength;  // A UTF-8 character takes up to four bytes.
+    // The text of each operation is longer than four characters.
+    constexpr std::size_t MaxParts = MaxCommandLength / 4;
     const auto truncate = [](auto& all, std::size_t maxSize) {
         if (all.size() <= maxSize) return;
         all.resize(maxSize);
@@ -31,7 +32,7 @@ RequestOutcome truncated(RequestOutcome outcome) {
 void RequestHistory::addPending(std::uint64_t number, RequestOutcome request) {
     std::deque<Entry>& entries = m_entries[request.client];
     entries.push_back({number, truncated(std::move(request))});
-    if (entries.size() > MaxRequests) entries.pop_front();
+    if (entries.size() > MaxRequestsPerClient) entries.pop_front();
 }
 
 void RequestHistory::update(std::uint64_t number, const RequestOutcome& request) {

@@ -30,7 +30,7 @@ struct RequestOutcome {
 class RequestHistory {
 public:
     /// The maximum number of requests stored per client, and the maximum number of external clients tracked.
-    static constexpr std::size_t MaxRequests = 32;
+    static constexpr std::size_t MaxRequestsPerClient = 32;
     static constexpr std::size_t MaxExternalClients = 64;
 
     /// Records a pending request. `number` must be greater than that of the client's earlier requests.

@@ -19,7 +19,8 @@ constexpr tree::ErrorCode OperationTimeout{-7};
 /// The number of recent transactions that errorOfMulti() searches.
 constexpr std::uint32_t MaxSearchDepth = 4096;
 
-/// The opcodes that each verb can send. Check has none, because it occurs only as part of a multi.
+/// Maps each opcode to the command verb that sends it. The check operation is omitted because it occurs only inside a
+/// multi.
 constexpr std::pair<Opcode, ClientVerb> VerbsByOpcode[] = {
     {Opcode::Create, ClientVerb::Create},
     {Opcode::Create2, ClientVerb::Create},
@@ -67,7 +68,7 @@ tree::ErrorCode errorOfMulti(SessionId session, std::int32_t xid, const trace::T
         const tree::TxnPtr& txn = tables.txn({count - back});
         if (txn->session != session || txn->cxid != xid) continue;
         const auto* multi = std::get_if<tree::MultiTxn>(&txn->body);
-        if (!multi || !multi->failed()) return tree::ErrorCode::Ok;
+        if (!multi || !multi->hasFailed()) return tree::ErrorCode::Ok;
         for (const tree::TxnPart& part : multi->parts) {
             const auto* refused = std::get_if<tree::ErrorTxn>(&part);
             if (refused && refused->code != tree::ErrorCode::Ok) return refused->code;
@@ -79,13 +80,13 @@ tree::ErrorCode errorOfMulti(SessionId session, std::int32_t xid, const trace::T
 
 }  // namespace
 
-std::optional<ClientVerb> verbOf(std::int32_t opcode) {
+std::optional<ClientVerb> verbForOpcode(std::int32_t opcode) {
     for (const auto& [known, verb] : VerbsByOpcode)
         if (known == static_cast<Opcode>(opcode)) return verb;
     return std::nullopt;
 }
 
-const std::string& RequestTracker::builtInClientOf(SessionId session) const {
+const std::string& RequestTracker::builtInClientNameOf(SessionId session) const {
     static const std::string noName;
     if (const auto named = m_names.find(session); named != m_names.end()) return named->second;
     const auto guessed = m_guesses.find(session);
@@ -98,8 +99,8 @@ const std::string& RequestTracker::externalName(SessionId session) const {
     return it == m_externalNames.end() ? noName : it->second;
 }
 
-const std::string& RequestTracker::nameOf(SessionId session) const {
-    const std::string& isBuiltIn = builtInClientOf(session);
+const std::string& RequestTracker::clientNameOf(SessionId session) const {
+    const std::string& isBuiltIn = builtInClientNameOf(session);
     return isBuiltIn.empty() ? externalName(session) : isBuiltIn;
 }
 
@@ -153,8 +154,8 @@ void RequestTracker::apply(const trace::Record& record) {
 std::set<std::string_view> RequestTracker::connectedClients() const {
     std::set<std::string_view> out;
     for (const ConnectionId id : m_index->openConnections())
-        if (const ConnectionSpan* span = m_index->connection(id); !span->hasExpired)
-            out.insert(builtInClientOf(span->session));
+        if (const ConnectionSpan* span = m_index->connection(id); !span->hasSessionExpired)
+            out.insert(builtInClientNameOf(span->session));
     return out;
 }
 
@@ -176,9 +177,10 @@ void RequestTracker::onOpened(const trace::Record& record, const trace::SessionO
     } else if (given) {
         nameExternal(opened.session, given.mapped());
     }
-    if (const ConnectionSpan* span = m_index->connection(opened.connection); span && span->external) return;
-    if (const auto known = m_clients.find(builtInClientOf(opened.session)); known != m_clients.end()) {
-        // The session survived because the leader that expired it failed before closing it.
+    if (const ConnectionSpan* span = m_index->connection(opened.connection); span && span->isExternal) return;
+    if (const auto known = m_clients.find(builtInClientNameOf(opened.session)); known != m_clients.end()) {
+        // The client's session is no longer considered lost, because the leader that expired it failed before closing
+        // it.
         std::erase_if(known->second.lostSessions,
                       [&](const LostSession& lost) { return lost.session == opened.session; });
         return;
@@ -196,7 +198,7 @@ void RequestTracker::onOpened(const trace::Record& record, const trace::SessionO
 
 void RequestTracker::onExpired(SessionId session, VirtualTime at) {
     std::erase_if(m_named, [session](const auto& named) { return named.second == session; });
-    const auto client = m_clients.find(builtInClientOf(session));
+    const auto client = m_clients.find(builtInClientNameOf(session));
     if (client != m_clients.end()) client->second.lostSessions.push_back({session, at});
 }
 
@@ -227,10 +229,11 @@ void RequestTracker::onCommand(const trace::Record& record, const std::string& t
     }
 }
 
-/// A rename also applies to the client's earlier sessions. The name assigned on connect does not count as a rename.
+/// Handles a command that names a client. The new name also applies to the client's earlier sessions. The initial name
+/// that a client gets when it connects does not count as a rename.
 void RequestTracker::onNamed(const trace::Record& record, const command::NameClient& named) {
     const ConnectionSpan* span = m_index->connection(named.connection);
-    const bool hasSession = span && span->session && span->to.isNever();
+    const bool hasSession = span && span->session && span->closedAt.isNever();
     const std::string before =
         hasSession ? externalName(span->session) : std::exchange(m_connectionNames[named.connection], named.name);
     if (hasSession) nameExternal(span->session, named.name);
@@ -243,8 +246,8 @@ void RequestTracker::onNamed(const trace::Record& record, const command::NameCli
             renameExternal(session, named.name + name.substr(before.size()));
 }
 
-/// Assigns the name that commands use for the session's client. A restarted program reuses the name of its previous
-/// instance, whose session may still be alive. That session gets a numeric suffix so that names stay unique.
+/// Assigns `name` to the external client that owns `session`. A restarted program reuses its name, and its old session
+/// may still be alive. In that case, the old session's name gets a numeric suffix to keep names unique.
 void RequestTracker::nameExternal(SessionId session, const std::string& name) {
     std::erase_if(m_named, [session](const auto& named) { return named.second == session; });
     const auto [holder, isFree] = m_named.try_emplace(name, session);
@@ -266,7 +269,7 @@ void RequestTracker::renameExternal(SessionId session, const std::string& name) 
 bool RequestTracker::matches(const TrackedRequest& tracked, const trace::ClientCall& call,
                              const std::string& path) const {
     const command::ClientRequest& request = tracked.request.request;
-    if (verbOf(call.opcode) != request.verb) return false;
+    if (verbForOpcode(call.opcode) != request.verb) return false;
     const auto client = m_clients.find(request.client);
     const std::string& prefix = client == m_clients.end() ? std::string() : client->second.chroot;
     const std::string& relativePath = request.path;
@@ -301,13 +304,13 @@ std::optional<std::string> RequestTracker::callerOf(const trace::Record& record,
         return std::ranges::any_of(m_index->openConnections(), [&](ConnectionId id) {
             const ConnectionSpan& span = *m_index->connection(id);
             const auto named = m_names.find(span.session);
-            return !span.hasExpired && named != m_names.end() && named->second == name;
+            return !span.hasSessionExpired && named != m_names.end() && named->second == name;
         });
     });
     if (callers.empty()) return std::nullopt;
     const auto earlier = std::ranges::count_if(m_index->openConnections(), [&](ConnectionId id) {
         const ConnectionSpan& other = *m_index->connection(id);
-        return id < call.connection && !other.external && other.node == record.node && other.session &&
+        return id < call.connection && !other.isExternal && other.node == record.node && other.session &&
                !m_names.contains(other.session);
     });
     const std::size_t rank = std::min(static_cast<std::size_t>(earlier), callers.size() - 1);
@@ -318,13 +321,14 @@ std::optional<std::string> RequestTracker::callerOf(const trace::Record& record,
 
 void RequestTracker::onCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path) {
     if (!m_index->openConnections().contains(call.connection)) return;
-    if (m_index->connection(call.connection)->external) return onExternalCall(record, call, path);
+    if (m_index->connection(call.connection)->isExternal) return onExternalCall(record, call, path);
     const auto caller = callerOf(record, call, path);
     if (!caller || !m_clients.contains(*caller)) return;  // lock recipe clients send requests without a command
     std::deque<TrackedRequest>& waiting = m_waiting[*caller];
     const auto isMatch = [&](const TrackedRequest& tracked) { return matches(tracked, call, path); };
     const auto found = std::find_if(waiting.begin(), waiting.end(), isMatch);
-    if (found == waiting.end()) return;  // sent by the client on its own, like setWatches after a reconnect
+    // The client sent this request on its own, such as setWatches after a reconnect.
+    if (found == waiting.end()) return;
     // A client's requests arrive in order, so those sent before `found` were lost in transit.
     for (auto lost = waiting.begin(); lost != found; ++lost)
         finishWithConnectionLoss(*lost, record.at);
@@ -337,7 +341,7 @@ void RequestTracker::onCall(const trace::Record& record, const trace::ClientCall
 
 void RequestTracker::onExternalCall(const trace::Record& record, const trace::ClientCall& call,
                                     const std::string& path) {
-    const auto verb = verbOf(call.opcode);
+    const auto verb = verbForOpcode(call.opcode);
     if (verb == ClientVerb::Close)
         std::erase_if(m_named, [&call](const auto& named) { return named.second == call.session; });
     if (!verb || !isTracked(*verb)) return;
@@ -377,8 +381,8 @@ void RequestTracker::onReturn(const trace::Record& record, const trace::ClientRe
         const std::string& path = tables.text(tracked.path);
         const check::DurableVersions::Versions& versions = m_disks.versions(record.node, path);
         tracked.request.getResult = versions.empty()
-                                        ? readResult(path, m_index->lastApplied(record.node), m_committed, tables)
-                                        : readResult(versions, tables);
+                                        ? reconstructRead(path, m_index->lastApplied(record.node), m_committed, tables)
+                                        : reconstructRead(versions, tables);
     }
     if (verb == ClientVerb::Close && ok) m_clients[tracked.request.client].closedAt = record.at;
     finish(std::move(tracked), record.at);

@@ -1,7 +1,7 @@
-// Tracks the requests of the built-in clients and matches each one to its response using only trace records. This lets
-// the GUI show an error where the write was made, and label each session with its client's name. Records do not
-// identify the client behind a connection, so the tracker infers it from the first call of each session. Requests from
-// external clients are added to the history with whatever details the records contain.
+// Matches each request from a built-in client to its response, using only trace records. The GUI uses the result to
+// report errors and to label sessions with client names. Records do not identify the client behind a connection, so the
+// tracker infers the client from the first request of each session. Requests from external clients are also stored,
+// with fewer details.
 #pragma once
 
 #include <deque>
@@ -21,7 +21,7 @@ namespace qs::app {
 /// A session that the leader expired.
 struct LostSession {
     SessionId session;
-    VirtualTime at;
+    VirtualTime expiredAt;
 };
 
 /// A built-in client, from its start until it closes its session.
@@ -31,48 +31,49 @@ struct BuiltInClient {
     NodeId firstNode;    ///< The node that the client tries first, or null if unknown.
     VirtualTime startedAt;
     std::uint64_t startCommandSeq = 0;            ///< Sequence number of the command that started the client.
-    VirtualTime closedAt = VirtualTime::never();  ///< never() until the client closes its session.
+    VirtualTime closedAt = VirtualTime::never();  ///< When the client closed its session, or never() if it has not.
     std::uint64_t requestCount = 0;
     bool isClosing = false;  ///< The client is closing its session and accepts no more requests.
-    /// Expired sessions, oldest first. The client opens a new session after each.
+    /// The client's expired sessions, oldest first. The client opens a new session after each expiry.
     std::vector<LostSession> lostSessions = {};
 };
 
 /// A `name` command that renamed an external client.
 struct ClientRename {
-    std::uint64_t seq = 0;  ///< The record of the command.
+    std::uint64_t seq = 0;  ///< Sequence number of the rename command's trace record.
     std::string oldName;
     std::string newName;
-    bool hasSession = true;  ///< Whether the client had a session. Views show names only for such clients.
+    /// Whether the client had a session when it was renamed. Views do not show the names of clients without a session.
+    bool hasSession = true;
 };
 
 /// Returns the command verb for an opcode, or nullopt for calls that a client makes on its own, such as setWatches.
-std::optional<command::ClientVerb> verbOf(std::int32_t opcode);
+std::optional<command::ClientVerb> verbForOpcode(std::int32_t opcode);
 
 class RequestTracker final : public Projection {
 public:
     /// Constructs an empty tracker for views that show no clients. It must not receive records.
     RequestTracker() = default;
-    /// Requires: `index` receives each record before this projection.
+    /// Requires: `index` must apply each trace record before this object does.
     RequestTracker(const ClientIndex& index, const trace::Tables& tables) : m_index(&index), m_tables(&tables) {}
 
     void apply(const trace::Record& record) override;
-    /// Returns the requests from built-in clients that the last record completed, including those that failed with
-    /// connection loss.
+    /// Returns the outcomes of the built-in client requests that were completed by the last applied record. Requests
+    /// that failed with connection loss are included.
     const std::vector<RequestOutcome>& responses() const { return m_responses; }
     /// Returns whether a command in the trace has started this client.
-    bool hasStarted(const std::string& client) const { return m_clients.contains(client); }
+    bool hasClientStarted(const std::string& client) const { return m_clients.contains(client); }
     /// Returns all clients started by commands, keyed by name.
     const std::map<std::string, BuiltInClient>& clients() const { return m_clients; }
     const RequestHistory& history() const { return m_history; }
     /// Returns the name of the session's built-in client, or an empty string if the client is external or not known
     /// yet. The name is a guess until the client sends its first request.
-    const std::string& builtInClientOf(SessionId session) const;
+    const std::string& builtInClientNameOf(SessionId session) const;
     /// Returns the name of an external session, such as "client 1", or an empty string if the session is not tracked.
     const std::string& externalName(SessionId session) const;
     /// Returns the name that commands use for the session's client, built-in or external, or an empty string if it has
     /// none.
-    const std::string& nameOf(SessionId session) const;
+    const std::string& clientNameOf(SessionId session) const;
     /// Returns the current name of the client that was called `client` at record `seq`. The GUI shows only current
     /// names.
     std::string currentName(std::string client, std::uint64_t seq) const;
@@ -120,9 +121,11 @@ private:
     std::vector<RequestOutcome> m_responses;
     std::map<ConnectionId, std::string> m_connectionNames;  ///< Names of external clients that have no session yet.
     std::vector<ClientRename> m_renamings;                  ///< Oldest first.
-    std::map<SessionId, std::string> m_names;               ///< Client names confirmed by a call.
-    std::map<SessionId, std::string> m_guesses;             ///< Guessed client names for sessions with no call yet.
-    std::set<std::string> m_hadSession;                     ///< Every name that has ever been in m_names.
+    /// The client name of each session, as confirmed by a request from that session.
+    std::map<SessionId, std::string> m_names;
+    /// The guessed client name of each session that has not sent a request yet.
+    std::map<SessionId, std::string> m_guesses;
+    std::set<std::string> m_hadSession;  ///< The names of all clients that have ever had a confirmed session.
     std::map<SessionId, std::string> m_externalNames;
     std::map<std::string, int> m_nameReuseCounts;  ///< The number of earlier sessions that had each name.
     std::map<std::string, SessionId> m_named;      ///< Live sessions, keyed by the name that a command gave them.

@@ -1,5 +1,6 @@
-// Stores bands, which are time intervals during which a fault was active or a replica was not serving. Each key has at
-// most one open band. To bound memory, old bands with the same key are merged when they are close together.
+// Stores chart bands. A band is a time interval during which a fault was active or a replica was not serving. At most
+// one band is open for each kind and location. To bound memory, old bands of the same kind and location are merged when
+// they are close together.
 #pragma once
 
 #include <algorithm>
@@ -24,7 +25,7 @@ template <class Kind>
 struct Band {
     BandKey<Kind> key;
     VirtualTime begin;
-    VirtualTime end = VirtualTime::never();  ///< never() if the end is not known yet.
+    VirtualTime end = VirtualTime::never();  ///< When the band ends, or never() if that is not known yet.
 };
 
 template <class Kind>
@@ -61,7 +62,7 @@ public:
     }
 
     static constexpr std::size_t MaxClosedBands = 2048;
-    /// Bands that ended within this window are never merged with earlier ones.
+    /// Bands that ended less than this long ago are never merged with earlier bands.
     static constexpr VirtualTime RecentWindow = VirtualTime::ofMs(120'000);
 
 private:

@@ -37,8 +37,8 @@ StepDownReason stepDownReason(const trace::Record& r, const NodeState& before, c
                closed->peer == before.zab.leader;
     };
     if (cause && closesLeaderConnection(*cause)) return StepDownReason::ConnectionLost;
-    // A refused connection leaves no record. In that case, the cause of `r` is the record that triggered the attempt
-    // one round trip earlier.
+    // Check whether the role change happened at the same time as its cause. A refused connection leaves no record, so
+    // its recorded cause is the event that triggered the connection attempt one round trip earlier.
     const bool isImmediate = cause && cause->at == r.at;
     const auto* fired = isImmediate ? trace::as<trace::TimerFired>(*cause) : nullptr;
     if (fired) return reasonForTimeout(fired->timer, before.zab.role);
@@ -48,13 +48,14 @@ StepDownReason stepDownReason(const trace::Record& r, const NodeState& before, c
         return isExhausted ? StepDownReason::ZxidRollover : StepDownReason::Unknown;
     }
     if (isImmediate && !trace::as<trace::CommandIssued>(*cause)) return StepDownReason::Unknown;
-    // A command that resets connections causes their ConnectionClosed records and then `r`.
+    // Search backward for a command that reset the node's connections. Such a command is followed by ConnectionClosed
+    // records and then by the role change `r`.
     for (std::uint64_t seq = r.seq - 1; records.contains(seq); --seq) {
         const trace::Record& earlier = records.at(seq);
         if (earlier.at != r.at || earlier.cause != r.cause) break;
         if (closesLeaderConnection(earlier)) return StepDownReason::ConnectionLost;
     }
-    return isImmediate || before.serving ? StepDownReason::Unknown : StepDownReason::ConnectionRefused;
+    return isImmediate || before.isServing ? StepDownReason::Unknown : StepDownReason::ConnectionRefused;
 }
 
 NodeSet reachableVoters(NodeId node, const ClusterState& state, const std::set<Link>& cuts) {
@@ -73,7 +74,7 @@ PaxosStepInfo paxosStepInfo(const trace::Record& r, const ClusterState& before, 
     const PaxosNodeState& node = paxos.node(r.node);
     PaxosStepInfo out;
     out.hasLostAcceptorState = paxos.hasLostAcceptorState();
-    out.hasLearned = node.learnedValue.index != 0;
+    out.hasLearnedChosenValue = node.learnedValue.index != 0;
     const auto missing = [&](Ballot ballot, NodeSet BallotState::*role) {
         const auto known = paxos.ballots().find(ballot);
         NodeSet nodes = known == paxos.ballots().end() ? NodeSet() : known->second.*role;
@@ -94,12 +95,12 @@ PaxosStepInfo paxosStepInfo(const trace::Record& r, const ClusterState& before, 
         out.isReportedByQuorum = paxos.isReportedByQuorum(r.node, proposed->from);
     } else if (trace::as<trace::BallotAbandoned>(r)) {
         out.value = node.requestedValue;
-        out.failedBallots = paxos.failedBallotCount() + 1;
+        out.abandonedBallotCount = paxos.failedBallotCount() + 1;
     } else if (const auto* chosen = trace::as<trace::ValueChosen>(r)) {
-        if (!paxos.chosenValues().empty()) out.previouslyChosen = paxos.chosenValues().back().value;
+        if (!paxos.chosenValues().empty()) out.previouslyChosenValue = paxos.chosenValues().back().value;
         for (const NodeId proposer : paxos.rules().proposers.nodes()) {
             const trace::TextRef wants = paxos.node(proposer).requestedValue;
-            if (wants.index == 0 || wants == chosen->value || !before.node(proposer).alive) continue;
+            if (wants.index == 0 || wants == chosen->value || !before.node(proposer).isAlive) continue;
             out.value = wants;
             rival = proposer;
         }
@@ -176,7 +177,8 @@ public:
                 [&](const trace::ClientReturn& e) { return readServed(e); },
                 [&](const trace::RequestAbandoned&) { return abandoned(); },
                 [&](const trace::ValueSubmitted&) {
-                    // An idle proposer starts a ballot instead, which gets its own caption.
+                    // Caption the request only if a ballot is in progress. An idle proposer starts a new ballot, which
+                    // gets its own caption.
                     return m_before.paxos().node(m_r.node).isBallotInProgress ? paxosStep() : none();
                 },
                 [&](const trace::VotesRead& e) { return e.isFaulty ? paxosStep() : none(); },
@@ -208,9 +210,9 @@ private:
         out.kind = kind;
         out.record = m_r;
         out.firstSeq = m_r.seq;
-        out.firstAt = m_r.at;
+        out.firstRecordTime = m_r.at;
         out.lastSeq = m_r.seq;
-        out.lastAt = m_r.at;
+        out.lastRecordTime = m_r.at;
         out.node = m_r.node;
         if (m_r.node) out.nodes.insert(m_r.node);
         return out;
@@ -219,7 +221,8 @@ private:
     /// Returns whether the client is writing after it lost the lock.
     bool isLate(const trace::ResourceWritten& e) const {
         const auto client = m_before.recipes().clients().find(m_context.records.tables().text(e.client));
-        return e.token < e.highest || (client != m_before.recipes().clients().end() && client->second.hasExpired);
+        return e.token < e.highest ||
+               (client != m_before.recipes().clients().end() && client->second.hasSessionExpired);
     }
 
     std::optional<Caption> forSession(CaptionKind kind, SessionId session) const {
@@ -228,10 +231,10 @@ private:
         return out;
     }
 
-    /// `cause` is the sequence number of the record that caused the expiry.
+    /// Returns the caption for an expired session. `cause` is the sequence number of the record that caused the expiry.
     std::optional<Caption> expired(CaptionKind kind, SessionId session, std::uint64_t cause) const {
         std::optional<Caption> out = forSession(kind, session);
-        out->isExpired = true;
+        out->isSessionExpired = true;
         const bool isForced =
             m_context.records.contains(cause) && trace::as<trace::CommandIssued>(m_context.records.at(cause));
         if (isForced) out->expiryCause = ExpiryCause::Forced;
@@ -240,10 +243,10 @@ private:
         out->otherNode = sessionState->node;
         if (isForced) return out;
         const NodeState& node = m_before.node(sessionState->node);
-        const auto cut = [&](NodeId from, NodeId to) { return m_before.cuts().contains({from, to}); };
-        if (!node.alive) {
+        const auto cut = [&](NodeId from, NodeId to) { return m_before.cutLinks().contains({from, to}); };
+        if (!node.isAlive) {
             out->expiryCause = ExpiryCause::NodeDown;
-        } else if (node.frozen) {
+        } else if (node.isFrozen) {
             out->expiryCause = ExpiryCause::NodeFrozen;
         } else if (cut(m_r.node, sessionState->node) || cut(sessionState->node, m_r.node)) {
             out->expiryCause = ExpiryCause::NodePartitioned;
@@ -261,7 +264,7 @@ private:
     std::optional<Caption> rejected(const trace::MessageReceived& e) const {
         if (e.kind != trace::MessageKind::Accept || !m_context.records.contains(e.sent)) return none();
         const auto& sent = std::get<trace::MessageSent>(m_context.records.at(e.sent).event);
-        const bool isLate = sent.ballot()->ballot < m_before.paxos().node(m_r.node).minBallot();
+        const bool isLate = sent.ballot()->ballot < m_before.paxos().node(m_r.node).minAcceptableBallot();
         return isLate ? paxosStep() : none();
     }
 
@@ -269,8 +272,8 @@ private:
     std::optional<Caption> stopped(CaptionKind kind) const {
         std::optional<Caption> out = make(kind);
         out->previousRole = m_before.node(m_r.node).zab.role;
-        out->uncommittedCount = m_before.zab().undecidedCount(m_r.node);
-        out->pendingWrites = m_context.clients.pendingWritesAt(m_r.node);
+        out->uncommittedProposalCount = m_before.zab().uncommittedProposalCount(m_r.node);
+        out->pendingWriteCount = m_context.clients.pendingWriteCountAt(m_r.node);
         return out;
     }
 
@@ -278,10 +281,10 @@ private:
         if (!e.resumed) return none();
         const SessionState* sessionState = m_context.clients.session(e.session);
         const bool stayed = sessionState && sessionState->node == m_r.node;
-        if (stayed && sessionState->pendingWrites == 0) return none();
+        if (stayed && sessionState->pendingWriteCount == 0) return none();
         std::optional<Caption> out = forSession(CaptionKind::SessionMoved, e.session);
         if (sessionState) out->otherNode = sessionState->node;
-        if (sessionState) out->pendingWrites = sessionState->pendingWrites;
+        if (sessionState) out->pendingWriteCount = sessionState->pendingWriteCount;
         return out;
     }
 
@@ -292,8 +295,8 @@ private:
         return issued && issued->source == trace::CommandSource::User ? issued : nullptr;
     }
 
-    /// Returns a caption if the user added a client at this node. There is no caption if the client was given a request
-    /// right away, because the request has its own captions. Retries after a refused connection also get none.
+    /// Returns a caption if the user added a client at this node. A client that sends a request immediately gets no
+    /// caption, because the request has its own. A retry after a refused connection also gets no caption.
     std::optional<Caption> clientAdded() const {
         const trace::Tables& tables = m_context.records.tables();
         const trace::CommandIssued* userCommand = this->userCommand();
@@ -317,7 +320,7 @@ private:
         if (m_before.recipes().clientOf(e.session)) return none();
         if (m_before.isLeaderless()) return none();  // ClusterState does not track the data of an AP store
         const auto client = m_before.clients().find(e.connection);
-        if (client == m_before.clients().end() || client->second.external) return none();
+        if (client == m_before.clients().end() || client->second.isExternal) return none();
         constexpr std::uint64_t MaxSearchDepth = 256;
         for (std::uint64_t seq = m_r.seq - 1; m_context.records.contains(seq) && seq + MaxSearchDepth > m_r.seq;
              --seq) {
@@ -334,14 +337,14 @@ private:
 
     std::optional<Caption> abandoned() const {
         std::optional<Caption> out = make(CaptionKind::RequestAbandoned);
-        out->nodes = reachableVoters(m_r.node, m_before, m_before.cuts());
+        out->nodes = reachableVoters(m_r.node, m_before, m_before.cutLinks());
         return out;
     }
 
     std::optional<Caption> disconnected(const trace::ClientDisconnected& e) const {
         std::optional<Caption> out = make(CaptionKind::ResponsesLost);
-        out->pendingWrites = m_context.clients.pendingWritesOf(e.connection);
-        if (out->pendingWrites > 0) return out;
+        out->pendingWriteCount = m_context.clients.pendingWriteCountOf(e.connection);
+        if (out->pendingWriteCount > 0) return out;
         const trace::CommandIssued* userCommand = this->userCommand();
         const std::string text = userCommand ? m_context.records.tables().text(userCommand->text) : std::string();
         const bool isReset = text.starts_with("reset client ") || text.starts_with("conn ");
@@ -364,7 +367,7 @@ private:
 
     std::optional<Caption> link(const trace::LinkChanged& e) const {
         const bool cut = e.state == trace::LinkState::Cut;
-        std::set<Link> cuts = m_before.cuts();
+        std::set<Link> cuts = m_before.cutLinks();
         if (cut) {
             cuts.insert({e.from, e.to});
         } else {
@@ -385,7 +388,7 @@ private:
             out->previousRole = node.zab.role;
             out->otherNode = node.zab.leader;
             out->reason = stepDownReason(m_r, node, m_context.records);
-            out->uncommittedCount = m_before.zab().undecidedCount(m_r.node);
+            out->uncommittedProposalCount = m_before.zab().uncommittedProposalCount(m_r.node);
             return out;
         }
         if (e.role == Role::Leading && e.phase == Phase::Discovery && node.zab.role == Role::Looking) return elected();
@@ -425,8 +428,8 @@ private:
         out->nodes = NodeSet{e.acks};
         out->hasQuorum = m_context.membership.isQuorum(out->nodes);
         const auto fate = m_context.undecidedProposals.outcomeInEpoch(e.epoch, e.txn, m_context.records.tables());
-        out->uncommittedCount = fate.keptCount;
-        out->droppedCount = fate.droppedCount;
+        out->uncommittedProposalCount = fate.keptCount;
+        out->droppedProposalCount = fate.droppedCount;
         return out;
     }
 
@@ -441,17 +444,17 @@ private:
     bool isErrorTxn(trace::TxnRef txn) const {
         const tree::TxnBody& body = m_context.records.tables().txn(txn)->body;
         const auto* multi = std::get_if<tree::MultiTxn>(&body);
-        return std::holds_alternative<tree::ErrorTxn>(body) || (multi && multi->failed());
+        return std::holds_alternative<tree::ErrorTxn>(body) || (multi && multi->hasFailed());
     }
 
     std::optional<Caption> proposed(const trace::Proposed& e) const {
         if (opensSession(e.txn, m_context.records.tables()) || isErrorTxn(e.txn)) return none();
-        const NodeSet linked = reachableVoters(m_r.node, m_before, m_before.cuts());
+        const NodeSet linked = reachableVoters(m_r.node, m_before, m_before.cutLinks());
         const bool hasQuorum = m_context.membership.isQuorum(linked);
         if (hasQuorum && isFromRecipe(e.txn)) return none();
         std::optional<Caption> out = make(hasQuorum ? CaptionKind::FirstProposal : CaptionKind::ProposalWithoutQuorum);
         out->nodes = linked;
-        out->uncommittedCount = m_before.zab().undecidedCount(m_r.node) + 1;
+        out->uncommittedProposalCount = m_before.zab().uncommittedProposalCount(m_r.node) + 1;
         out->isBuiltInWrite = isFromBuiltInClient(e.txn);
         return out;
     }

@@ -18,9 +18,9 @@ enum class CaptionKind : std::uint8_t {
     VotesChanged,     ///< `nodes` now vote for `otherNode`.
     LeaderElected,    ///< `node` won the election with the votes of `nodes`.
     EpochEstablished,
-    SyncChosen,             ///< `node` synchronizes `nodes`.
-    LearnersJoined,         ///< `nodes` started serving as learners of `otherNode`.
-    FirstProposal,          ///< A proposal. CaptionLog keeps only the first after an idle period.
+    SyncChosen,      ///< `node` synchronizes `nodes`.
+    LearnersJoined,  ///< `nodes` started serving as learners of `otherNode`.
+    FirstProposal,   ///< The leader made a proposal. CaptionLog keeps only the first proposal after an idle period.
     ProposalWithoutQuorum,  ///< A proposal from a leader that cannot reach a quorum.
     Committed,
     SessionClosed,  ///< The leader closed a session and deleted its ephemeral znodes.
@@ -46,8 +46,8 @@ enum class CaptionKind : std::uint8_t {
     DiskCrash,    ///< The process exited because of a disk error.
     DiskAltered,  ///< Durable data was lost, or was corrupted while the replica was down.
     ReadOnly,
-    PaxosStep,    ///< A Paxos step, identified by the record's event.
-    RecipeStep,   ///< A recipe step or a client fault, identified by the record's event.
+    PaxosStep,    ///< A step of the Paxos protocol. The event in Caption::record specifies which step.
+    RecipeStep,   ///< A step of a ZooKeeper recipe, or a client fault. The event in Caption::record specifies which.
     ClientAdded,  ///< A client started by the user connected to `node` and is still idle.
     ClientReset,  ///< The user reset a client's connection to `node`.
 };
@@ -77,55 +77,76 @@ using Link = std::pair<NodeId, NodeId>;  ///< Sender and receiver.
 
 /// Details of a PaxosStep, captured at the time of the event.
 struct PaxosStepInfo {
-    /// For BallotPromised, the value that the acceptor has accepted. For ValueProposed and BallotAbandoned, the value
-    /// that the proposer's client requested. For ValueChosen, a competing value that Caption::otherNode requested.
+    /// A value whose meaning depends on the event. For BallotPromised, it is the value that the acceptor has accepted.
+    /// For ValueProposed and BallotAbandoned, it is the value that the proposer's client requested. For ValueChosen, it
+    /// is a competing value that Caption::otherNode requested.
     trace::TextRef value;
-    Ballot acceptedBallot;            ///< BallotPromised: the ballot in which `value` was accepted.
-    trace::TextRef previouslyChosen;  ///< ValueChosen: a value chosen earlier, or 0.
-    int acceptorsNeeded = 0;          ///< The number of additional acceptors needed for a quorum.
-    int failedBallots = 0;            ///< BallotAbandoned: consecutive abandoned ballots, including this one.
+    Ballot acceptedBallot;  ///< For a BallotPromised event, the ballot in which the acceptor accepted `value`.
+    /// For a ValueChosen event, the value that was chosen earlier, or 0 if there is none.
+    trace::TextRef previouslyChosenValue;
+    int acceptorsNeeded = 0;  ///< The number of additional acceptors needed for a quorum.
+    /// For a BallotAbandoned event, the number of consecutive abandoned ballots, including this one.
+    int abandonedBallotCount = 0;
     bool isAcceptedValueUnreadable =
-        false;  ///< BallotPromised: the acceptor cannot read its vote, so the promise does not count.
-    bool isReportedByQuorum = false;  ///< ValueProposed: a quorum of promises reported the same ballot
-    bool hasLearned = false;  ///< ValueProposed, BallotAbandoned: the proposer had already learned the chosen value
+        /// For a BallotPromised event, whether the acceptor's accepted value is unreadable. If so, its promise does not
+        /// count toward a quorum.
+        false;
+    /// For a ValueProposed event, whether a quorum of promises reported the same accepted ballot.
+    bool isReportedByQuorum = false;
+    /// For ValueProposed and BallotAbandoned events, whether the proposer had already learned the chosen value.
+    bool hasLearnedChosenValue = false;
     bool hasLostAcceptorState = false;  ///< An acceptor lost a promise or an accepted value from its disk.
 };
 
 struct Caption {
     CaptionKind kind{};
-    trace::Record record;        ///< The last record covered. The caption describes the state right after it.
-    std::uint64_t firstSeq = 0;  ///< Sequence number of the first record covered.
-    VirtualTime firstAt;         ///< The time of record `firstSeq`.
-    /// The last message that `record.node` sent in the same step as `record`, or `record` itself if it sent none.
+    /// The last trace record that the caption covers. The caption describes the state just after this record.
+    trace::Record record;
+    std::uint64_t firstSeq = 0;   ///< Sequence number of the first trace record that the caption covers.
+    VirtualTime firstRecordTime;  ///< The time of record `firstSeq`.
+    /// Sequence number of the last message that the node sent while handling the captioned event. It equals
+    /// `record.seq` if the node sent no message.
     std::uint64_t lastSeq = 0;
-    VirtualTime lastAt;   ///< The time of record `lastSeq`.
-    int recordCount = 1;  ///< The number of records covered.
+    VirtualTime lastRecordTime;  ///< The time of record `lastSeq`.
+    int recordCount = 1;         ///< The number of trace records that the caption covers.
     NodeId node;
-    NodeId otherNode;  ///< A candidate, a leader, or the last node of an expired session.
+    /// The second node involved in the event. Depending on `kind`, it is a candidate, a leader, or the node that last
+    /// served a session.
+    NodeId otherNode;
     NodeSet nodes;
     std::vector<Link> links;
-    std::set<SessionId> sessions;  ///< SessionMoved, ClientReset, WatchFired: the affected sessions.
-    /// ElectionStarted, Joined, Killed, Frozen, DiskCrash: the role of `node` before the record.
+    /// The affected sessions, for SessionMoved, ClientReset and WatchFired captions.
+    std::set<SessionId> sessions;
+    /// The role of `node` before the event. It is set for ElectionStarted, LearnersJoined, Killed, Frozen and DiskCrash
+    /// captions.
     trace::Role previousRole = trace::Role::Down;
     StepDownReason reason = StepDownReason::Unknown;
-    bool isExpired = false;     ///< SessionExpired, SessionClosed: the leader expired the session.
-    ExpiryCause expiryCause{};  ///< SessionExpired, SessionClosed: why the session expired.
+    /// Whether the leader expired the session, for SessionExpired and SessionClosed captions.
+    bool isSessionExpired = false;
+    ExpiryCause expiryCause{};  ///< Why the session expired, for SessionExpired and SessionClosed captions.
     /// The number of uncommitted proposals on `node`. For EpochEstablished, the number of uncommitted proposals from
     /// earlier epochs that are in the history of `node`.
-    int uncommittedCount = 0;
-    int droppedCount =
-        0;  ///< EpochEstablished: the number of uncommitted proposals missing from the history of `node`.
-    int pendingWrites = 0;             ///< Writes pending at `node`. For SessionMoved, writes that got no response.
-    trace::MessageKind messageKind{};  ///< MessageLost, MessageDuplicated: the message type.
-    /// Whether `nodes` forms a quorum. For Committed, SessionClosed and EpochEstablished, `nodes` are the voters that
-    /// acked. For LeaderElected, they are the voters for the leader. For LinksHealed, this field instead means that all
-    /// links are healed.
+    int uncommittedProposalCount = 0;
+    int droppedProposalCount =
+        /// For an EpochEstablished caption, the number of uncommitted proposals that are missing from the new leader's
+        /// history.
+        0;
+    /// The number of writes pending at `node`. For a SessionMoved caption, it is the number of writes that got no
+    /// response.
+    int pendingWriteCount = 0;
+    /// The type of the affected message, for MessageLost and MessageDuplicated captions.
+    trace::MessageKind messageKind{};
+    /// Whether `nodes` forms a quorum. For Committed, SessionClosed and EpochEstablished captions, `nodes` holds the
+    /// voters that sent an ACK. For LeaderElected, it holds the nodes that voted for the leader. LinksHealed captions
+    /// reuse this field to indicate that all links are healed.
     bool hasQuorum = false;
     bool isBuiltInWrite =
-        false;  ///< FirstProposal, ProposalWithoutQuorum, Committed: a built-in client sent the write.
+        /// Whether a built-in client sent the write, for FirstProposal, ProposalWithoutQuorum and Committed captions.
+        false;
     PaxosStepInfo paxos = {};
-    trace::TextRef text;  ///< ReadServed: the znode path. ClientAdded: the command that started the client.
-    tree::Data data;      ///< ReadServed: the data that `node` returned.
+    /// The znode path for a ReadServed caption, or the command that started the client for a ClientAdded caption.
+    trace::TextRef text;
+    tree::Data data;  ///< The data that `node` returned, for a ReadServed caption.
 
     /// Returns the record's event, which must be of type E.
     template <class E>
@@ -135,7 +156,7 @@ struct Caption {
 };
 
 struct CaptionContext {
-    const ClusterState& stateBefore;  ///< The state before the record.
+    const ClusterState& stateBefore;  ///< The cluster state before the captioned record.
     const Membership& membership;
     const RecordStore& records;                    ///< All records up to the captioned one, and possibly later ones.
     const UndecidedProposals& undecidedProposals;  ///< The undecided proposals before the record.

@@ -21,12 +21,13 @@ public:
         : m_caption(caption), m_log(log), m_records(records) {}
 
     std::uint64_t find() const {
-        if (m_caption.isExpired) return sessionExpiryCause();
+        if (m_caption.isSessionExpired) return sessionExpiryCause();
         const auto* gaveUp = trace::as<trace::RequestAbandoned>(m_caption.record);
         if (gaveUp && gaveUp->outcome != trace::AbandonReason::OutcomeUnknown) return rejectionCause(gaveUp->outcome);
         const auto* proposed = trace::as<trace::ValueProposed>(m_caption.record);
         if (proposed && proposed->reporter) return reportingPromise(*proposed);
-        // Nodes may learn a value from several ballots. The caption names the last one.
+        // A ValueLearned caption can cover nodes that learned the value in different ballots. It names only the last
+        // ballot.
         const bool isLearned = trace::as<trace::ValueLearned>(m_caption.record) != nullptr;
         const trace::Record& first = isLearned ? m_caption.record : m_records.at(m_caption.firstSeq);
         if (m_caption.kind == CaptionKind::PaxosStep) {
@@ -59,10 +60,10 @@ private:
                                     [seq](const Caption& each) { return each.record.seq < seq; });
     }
 
-    /// Returns the record of the earlier caption that covers `r`, or 0.
+    /// Returns the sequence number of the earlier caption that covers record `r`, or 0 if there is none.
     std::uint64_t captionCovering(const trace::Record& r) const {
-        for (auto it = firstFrom(r.seq);
-             it != m_log.captions().end() && isEarlier(*it) && it->firstAt - r.at < CaptionLog::MaxCaptionDuration;
+        for (auto it = firstFrom(r.seq); it != m_log.captions().end() && isEarlier(*it) &&
+                                         it->firstRecordTime - r.at < CaptionLog::MaxCaptionDuration;
              ++it) {
             const bool covers = it->firstSeq <= r.seq && it->record.event.index() == r.event.index();
             if (covers && (!r.node || it->nodes.contains(r.node) || it->node == r.node)) return it->record.seq;
@@ -70,8 +71,9 @@ private:
         return 0;
     }
 
-    /// Returns the record of an earlier caption from the same Paxos step as `r`, such as the proposal for an ACCEPT, or
-    /// 0. The records of one step share a cause, so they are not linked to each other.
+    /// Returns the sequence number of an earlier caption from the same Paxos step as `r`, or 0 if there is none. For
+    /// example, an ACCEPT message maps to its proposal. A search is needed because the records of one step are not
+    /// linked to each other.
     std::uint64_t captionInSameStep(const trace::Record& r) const {
         for (std::uint64_t seq = r.seq - 1; m_records.contains(seq); --seq) {
             const trace::Record& other = m_records.at(seq);
@@ -81,8 +83,8 @@ private:
         return 0;
     }
 
-    /// Returns the caption record of the promise that reported the value to the proposer, or the message's record if
-    /// the promise has no caption.
+    /// Finds the promise that reported the proposed value to the proposer. Returns the sequence number of the promise's
+    /// caption, or of the promise message if it has no caption.
     std::uint64_t reportingPromise(const trace::ValueProposed& proposed) const {
         std::uint64_t message = 0;
         std::uint64_t seq = m_caption.firstSeq;
@@ -101,8 +103,8 @@ private:
         return message;
     }
 
-    /// Returns the latest active fault that could have blocked messages to `timer.node`, or 0. `timer` is the record of
-    /// a timeout or a refused request.
+    /// Returns the sequence number of the latest active fault that could have blocked messages to `timer.node`, or 0 if
+    /// there is none. `timer` is the record of a timeout or a refused request.
     std::uint64_t blockingFault(const trace::Record& timer) const {
         NodeSet recovered;         // nodes that are running again
         std::set<Link> connected;  // links that have been healed
@@ -140,7 +142,8 @@ private:
         return 0;
     }
 
-    /// Returns the active fault that prevented the node from accepting the request, or 0.
+    /// Returns the sequence number of the active fault that prevented the node from accepting the request, or 0 if
+    /// there is none.
     std::uint64_t rejectionCause(trace::AbandonReason outcome) const {
         if (outcome != trace::AbandonReason::ServerUnresponsive) return blockingFault(m_caption.record);
         return newestBefore([this](const Caption& each) {
@@ -150,7 +153,7 @@ private:
         });
     }
 
-    /// Returns the record of the latest earlier caption that satisfies `f`, or 0.
+    /// Returns the sequence number of the most recent earlier caption that satisfies `f`, or 0 if there is none.
     template <class F>
     std::uint64_t newestBefore(const F& f) const {
         for (auto it = firstFrom(m_caption.firstSeq); it != m_log.captions().begin();)
@@ -185,7 +188,8 @@ private:
         return newestBefore(causesExpiry);
     }
 
-    /// Returns the heal that unblocked a message, or 0 if the message did not wait on a cut link.
+    /// Returns the sequence number of the record that healed the link on which the message was waiting, or 0 if the
+    /// message did not wait on a cut link.
     std::uint64_t unblockingHeal(const trace::Record& r, const trace::MessageReceived& received) const {
         if (!m_records.contains(received.sent)) return 0;
         const VirtualTime sent = m_records.at(received.sent).at;
@@ -205,7 +209,8 @@ private:
 
 }  // namespace
 
-std::vector<std::uint64_t> messagesOf(const Caption& caption, const RecordStore& records, std::uint64_t maxSeq) {
+std::vector<std::uint64_t> paxosMessageSeqsOf(const Caption& caption, const RecordStore& records,
+                                              std::uint64_t maxSeq) {
     const trace::Record& event = caption.record;
     if (const auto* refused = trace::as<trace::MessageReceived>(event);
         refused && caption.kind == CaptionKind::PaxosStep)
@@ -227,8 +232,8 @@ std::vector<std::uint64_t> messagesOf(const Caption& caption, const RecordStore&
     };
     if (!begun && !promised && !abandoned && !(proposed && proposed->reporter)) return {};
     std::vector<std::uint64_t> out;
-    // For a proposal or an abandoned ballot, the related response precedes the event. Other messages are sent at or
-    // after it.
+    // A proposal or an abandoned ballot is triggered by a response, so the related message precedes the event. For
+    // other events, the related messages are sent at the same time or later.
     const bool followsResponse = proposed || abandoned;
     std::uint64_t seq = followsResponse ? event.seq : maxSeq;
     for (int steps = 0; records.contains(seq) && steps < MaxChainLength && (followsResponse || seq >= caption.firstSeq);
@@ -240,7 +245,7 @@ std::vector<std::uint64_t> messagesOf(const Caption& caption, const RecordStore&
     return out;
 }
 
-std::uint64_t causeOf(const Caption& caption, const CaptionLog& log, const RecordStore& records) {
+std::uint64_t causeSeqOf(const Caption& caption, const CaptionLog& log, const RecordStore& records) {
     return CauseFinder(caption, log, records).find();
 }
 

@@ -1,6 +1,7 @@
-// Finds the earlier event that caused a caption. The trace links each record to its cause, but some causes are
-// implicit. A timeout is attributed to the fault that blocked the messages. A message that waited on a cut link is
-// attributed to the heal. A Paxos message is attributed to the step that sent it.
+// Finds the earlier event that caused a captioned event. The trace links each record to its cause, but some causes must
+// be inferred. A timeout is attributed to the fault that blocked the node's messages. A message that waited on a cut
+// link is attributed to the command that healed the link. A Paxos message is attributed to the protocol step that sent
+// it.
 #pragma once
 
 #include "app/model/history/caption_log.h"
@@ -9,11 +10,11 @@ namespace qs::app {
 
 /// Returns the sequence number of the record that caused the caption's event, or 0 if there is none. The result is
 /// either a captioned record or the originating command.
-std::uint64_t causeOf(const Caption& caption, const CaptionLog& log, const RecordStore& records);
+std::uint64_t causeSeqOf(const Caption& caption, const CaptionLog& log, const RecordStore& records);
 
 /// Returns the sequence numbers of the MessageSent records for the Paxos messages that the caption describes, up to
 /// record `maxSeq`. These are the messages that the step sent or the response that triggered the step. The result may
 /// be empty.
-std::vector<std::uint64_t> messagesOf(const Caption& caption, const RecordStore& records, std::uint64_t maxSeq);
+std::vector<std::uint64_t> paxosMessageSeqsOf(const Caption& caption, const RecordStore& records, std::uint64_t maxSeq);
 
 }  // namespace qs::app

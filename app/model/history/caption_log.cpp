@@ -30,7 +30,8 @@ VirtualTime mergeWindow(CaptionKind kind) {
             return VirtualTime::ofMs(200);
         case CaptionKind::LinksCut:
         case CaptionKind::LinksHealed:
-            return VirtualTime::ofMs(25);  // one click issues several commands while time is running
+            // One click can issue several commands at slightly different virtual times.
+            return VirtualTime::ofMs(25);
         case CaptionKind::HoldStarted:
         case CaptionKind::HoldEnded:
         case CaptionKind::TimingFault:
@@ -80,7 +81,8 @@ bool canMerge(const Caption& a, const Caption& b, const trace::Tables& tables) {
         case CaptionKind::SessionExpired:
             return a.expiryCause == b.expiryCause;
         case CaptionKind::SessionClosed:
-            return a.isExpired == b.isExpired && a.otherNode == b.otherNode && a.expiryCause == b.expiryCause;
+            return a.isSessionExpired == b.isSessionExpired && a.otherNode == b.otherNode &&
+                   a.expiryCause == b.expiryCause;
         case CaptionKind::ProposalWithoutQuorum:
             return a.node == b.node && !a.isBuiltInWrite && !b.isBuiltInWrite;
         case CaptionKind::ResponsesLost:
@@ -107,14 +109,14 @@ bool stillHolds(const Caption& older, const ClusterState& before) {
         const NodeState& node = before.node(id);
         switch (older.kind) {
             case CaptionKind::ElectionStarted:
-                return node.zab.role == trace::Role::Looking && node.alive;
+                return node.zab.role == trace::Role::Looking && node.isAlive;
             case CaptionKind::VotesChanged:
                 return node.zab.role == trace::Role::Looking && node.zab.vote.leader == older.otherNode;
             case CaptionKind::LearnersJoined:
-                return node.serving && node.zab.leader == older.otherNode;
+                return node.isServing && node.zab.leader == older.otherNode;
             case CaptionKind::PaxosStep: {
                 const auto* accepted = trace::as<trace::ValueAccepted>(older.record);
-                return !accepted || before.paxos().node(id).promised == accepted->ballot;
+                return !accepted || before.paxos().node(id).promisedBallot == accepted->ballot;
             }
             default:
                 return true;
@@ -125,14 +127,15 @@ bool stillHolds(const Caption& older, const ClusterState& before) {
 /// Extends `newer` to also cover the records of `older`.
 void absorb(Caption& newer, const Caption& older) {
     newer.firstSeq = older.firstSeq;
-    newer.firstAt = older.firstAt;
+    newer.firstRecordTime = older.firstRecordTime;
     newer.recordCount += older.recordCount;
-    newer.pendingWrites += older.pendingWrites;
-    if (newer.sessions == older.sessions) newer.otherNode = older.otherNode;  // the same client moved again
+    newer.pendingWriteCount += older.pendingWriteCount;
+    // The same client moved again, so keep its original node.
+    if (newer.sessions == older.sessions) newer.otherNode = older.otherNode;
     newer.sessions.insert(older.sessions.begin(), older.sessions.end());
     newer.links.insert(newer.links.begin(), older.links.begin(), older.links.end());
-    // In these captions, `nodes` holds the voters that acked a proposal or that the leader can reach. That set is
-    // specific to one proposal, so only the latest is kept.
+    // Do not merge the node sets of proposal and commit captions. Each set holds the voters that acked or could receive
+    // one specific proposal, so only the latest set is kept.
     if (newer.kind == CaptionKind::Committed || newer.kind == CaptionKind::SessionClosed) return;
     if (newer.kind == CaptionKind::ProposalWithoutQuorum) return;
     newer.nodes = newer.nodes.unite(older.nodes);
@@ -167,7 +170,8 @@ void CaptionLog::apply(const trace::Record& r) {
     if (trace::as<trace::MessageSent>(r)) extendToMessage(r);
 }
 
-/// Extends the latest caption to the message `sent` if both belong to the same step, that is, they have the same cause.
+/// Extends the latest caption to include the message `sent` if the caption's record and the message have the same
+/// cause.
 void CaptionLog::extendToMessage(const trace::Record& sent) {
     if (m_captions.empty()) return;
     Caption& newest = m_captions.back();
@@ -175,18 +179,18 @@ void CaptionLog::extendToMessage(const trace::Record& sent) {
     if (sent.node != captioned.node || sent.cause != captioned.cause || sent.at - captioned.at > MaxStepDuration)
         return;
     newest.lastSeq = sent.seq;
-    newest.lastAt = sent.at;
+    newest.lastRecordTime = sent.at;
 }
 
-/// Appends `found`. If a recent caption describes the same thing and is still accurate, that caption is merged into
-/// `found`.
+/// Appends the caption `found`. A recent caption that describes the same kind of event is merged into it if that
+/// caption is still accurate.
 void CaptionLog::mergeAndAppend(Caption found) {
     const VirtualTime maxGap = mergeWindow(found.kind);
     const VirtualTime now = found.record.at;
     const auto oldest = m_captions.end() - std::min<std::ptrdiff_t>(LookBack, std::ssize(m_captions));
     for (auto it = m_captions.end(); maxGap.us > 0 && it != oldest;) {
         --it;
-        const bool joins = now - it->record.at < maxGap && now - it->firstAt < MaxCaptionDuration;
+        const bool joins = now - it->record.at < maxGap && now - it->firstRecordTime < MaxCaptionDuration;
         if (!joins || !canMerge(*it, found, m_records.tables()) || !stillHolds(*it, m_before)) continue;
         absorb(found, *it);
         m_captions.erase(it);
@@ -240,7 +244,8 @@ Cursor CaptionLog::cursorFor(const Caption& caption) const {
     const trace::Narration* narration = lastNarration(caption.lastSeq);
     const bool hasNarration =
         narration && narration->precedingSeq >= caption.record.seq;  // the narration would hide the caption
-    return hasNarration ? Cursor{caption.record.at, caption.record.seq} : Cursor{caption.lastAt, caption.lastSeq};
+    return hasNarration ? Cursor{caption.record.at, caption.record.seq}
+                        : Cursor{caption.lastRecordTime, caption.lastSeq};
 }
 
 std::optional<Cursor> CaptionLog::previousCaptionCursor(std::uint64_t seq) const {

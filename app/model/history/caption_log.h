@@ -13,7 +13,7 @@ namespace qs::app {
 
 class CaptionLog final : public Projection {
 public:
-    /// Requires: `clients` and `before` receive each record after this projection.
+    /// Requires: `clients` and `before` must apply each trace record after this object does.
     CaptionLog(const Membership& membership, const RecordStore& records, const ClientIndex& clients,
                const ClusterState& before)
         : m_membership(membership), m_records(records), m_clients(clients), m_before(before) {}
@@ -22,8 +22,8 @@ public:
     /// Drops the captions whose newest record precedes `seq`.
     void dropBefore(std::uint64_t seq) override;
 
-    /// Adds scenario narration. Requires: record `narration.after` has been applied, and all earlier narration has been
-    /// added.
+    /// Adds scenario narration. Requires: record `narration.precedingSeq` has been applied, and all earlier narration
+    /// has been added.
     void addNarration(trace::Narration narration) { m_narrations.push_back(std::move(narration)); }
 
     const std::deque<Caption>& captions() const { return m_captions; }
@@ -34,19 +34,21 @@ public:
     const trace::Narration* narrationAt(std::uint64_t seq) const;
     /// Returns whether the last command at or before record `seq` came from the user rather than the scenario.
     bool isLastCommandFromUser(std::uint64_t seq) const;
-    /// Return the previous and the next stop relative to record `seq`, or nullopt if there is none. A stop is a
-    /// position that has a caption or narration.
+    /// These functions return the nearest position before or after record `seq` that has a caption or narration, or
+    /// nullopt if there is none.
     std::optional<Cursor> previousCaptionCursor(std::uint64_t seq) const;
     std::optional<Cursor> nextCaptionCursor(std::uint64_t seq) const;
-    /// Returns the position that best illustrates the caption: just after the messages of its step were sent.
+    /// Returns the cursor position at which to show the caption. It is just after the node sent the messages triggered
+    /// by the captioned event.
     Cursor cursorFor(const Caption& caption) const;
 
     static constexpr std::size_t MaxCaptions = 20'000;
-    /// A proposal gets a caption if it follows at least this long a period without proposals.
+    /// A proposal gets a caption only if no other proposal was made during this period before it.
     static constexpr VirtualTime IdlePeriod = VirtualTime::ofMs(1000);
     /// The maximum time that one caption can cover.
     static constexpr VirtualTime MaxCaptionDuration = VirtualTime::ofMs(5000);
-    /// The maximum delay between an event and the messages of its step, which may have to wait for a slow disk write.
+    /// The maximum delay between an event and the messages that it triggers. The messages may have to wait for a slow
+    /// disk write.
     static constexpr VirtualTime MaxStepDuration = VirtualTime::ofMs(100);
 
 private:
@@ -68,8 +70,8 @@ private:
     std::uint64_t m_lastDiskFailure = 0;  ///< Sequence number of the last DiskFailed record, or 0.
     UndecidedProposals m_undecided;
     struct CommandEntry {
-        std::uint64_t seq = 0;    ///< The command's record.
-        bool isFromUser = false;  ///< False for a scenario command.
+        std::uint64_t seq = 0;    ///< Sequence number of the command's trace record.
+        bool isFromUser = false;  ///< True if the user issued the command, and false if a scenario did.
     };
     std::vector<CommandEntry> m_commands;
 };

@@ -45,7 +45,8 @@ void TraceIndex::applyBatch(const trace::Batch& batch) {
 
 void TraceIndex::seek(std::uint64_t seq, VirtualTime time) {
     const ClusterState& keyframe = *std::prev(std::ranges::upper_bound(m_keyframes, seq, {}, &ClusterState::seq));
-    // m_past can only move forward, because advance() removes proposals that an earlier state needs.
+    // Reuse the cached past state only when seeking forward. It cannot be rewound, because advance() removes proposals
+    // that earlier states contain.
     const bool canContinue = m_past && m_past->seq() <= seq && m_past->now() <= time && m_past->seq() >= keyframe.seq();
     if (!canContinue) m_past = keyframe;
     for (std::uint64_t next = m_past->seq() + 1; next <= seq; ++next)

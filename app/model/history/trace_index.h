@@ -1,5 +1,5 @@
-// The GUI's view of a run's trace: all records, and the cluster state at the cursor, which is either live or in the
-// past. It lives on the GUI thread and receives data from the engine only in batches.
+// Stores a run's trace records for the GUI and provides the cluster state at the cursor. The cursor either follows the
+// live run or points to a past time. The index lives on the GUI thread and receives records from the engine in batches.
 #pragma once
 
 #include <QObject>
@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "app/model/history/activity.h"
+#include "app/model/history/activity_history.h"
 #include "app/model/history/caption_log.h"
 #include "app/model/state/client_index.h"
 #include "app/model/state/cluster_state.h"
@@ -24,9 +24,9 @@ public:
     /// Applies all further records to `projection`, after the built-in projections. Requires: `projection` exists
     /// whenever applyBatch() is called.
     void attach(Projection& projection) { m_projections.push_back(&projection); }
-    /// Applies a batch. A cursor in the past does not move. Call notifyUpdated() afterward.
+    /// Applies a batch of trace records. If the cursor points to a past time, it stays there. Call notifyUpdated()
+    /// afterward.
     void applyBatch(const trace::Batch& batch);
-    /// Emits updated().
     void notifyUpdated() { emit updated(); }
     /// Calls applyBatch() and notifyUpdated(). Use this when no other model needs updating in between.
     void append(const trace::Batch& batch) {
@@ -54,11 +54,13 @@ public:
     VirtualTime now() const { return shownState().now(); }
     const std::map<NodeId, NodeState>& nodes() const { return shownState().nodes(); }
     const NodeState& node(NodeId id) const { return shownState().node(id); }
-    bool isLinkCut(NodeId from, NodeId to) const { return shownState().cuts().contains({from, to}); }
-    const std::set<std::pair<NodeId, NodeId>>& cuts() const { return shownState().cuts(); }
-    const std::vector<ActiveHold>& holds() const { return shownState().holds(); }
-    const std::map<std::pair<NodeId, NodeId>, trace::LinkDelayed>& delays() const { return shownState().delays(); }
-    const std::map<std::pair<NodeId, NodeId>, VirtualTime>& clogs() const { return shownState().clogs(); }
+    bool isLinkCut(NodeId from, NodeId to) const { return shownState().cutLinks().contains({from, to}); }
+    const std::set<std::pair<NodeId, NodeId>>& cutLinks() const { return shownState().cutLinks(); }
+    const std::vector<ActiveHold>& messageHolds() const { return shownState().messageHolds(); }
+    const std::map<std::pair<NodeId, NodeId>, trace::LinkDelayed>& linkDelays() const {
+        return shownState().linkDelays();
+    }
+    const std::map<std::pair<NodeId, NodeId>, VirtualTime>& linkStalls() const { return shownState().linkStalls(); }
     const std::map<std::uint64_t, InFlightMessage>& inFlightMessages() const { return shownState().inFlightMessages(); }
     const std::deque<ProposalState>& proposals() const { return shownState().zab().proposals(); }
     const std::map<ConnectionId, ClientConnectionState>& clients() const { return shownState().clients(); }
@@ -66,12 +68,13 @@ public:
     /// Returns the data tree after transaction `txn`.
     tree::Tree treeAfter(trace::TxnRef txn) const { return m_histories.treeAfter(txn, tables()); }
 
-    /// Return the live invariant statuses and violations, even while the cursor is in the past.
+    /// These functions return the latest invariant statuses and violations, even while the cursor points to a past
+    /// time.
     const std::vector<trace::CheckerStatus>& checkerStatuses() const { return m_checks; }
     const std::vector<trace::Violation>& violations() const { return m_violations; }
     const IntervalIndex& intervals() const { return m_intervals; }
     const ClientIndex& clientIndex() const { return m_clients; }
-    const Activity& activity() const { return m_activity; }
+    const ActivityHistory& activity() const { return m_activity; }
     const CaptionLog& captions() const { return m_captions; }
 
 signals:
@@ -87,13 +90,14 @@ private:
 
     trace::EnsembleSettings m_settings;
     RecordStore m_records;
-    mutable TreeHistories m_histories;  ///< A cache with no observable side effects.
+    /// Caches reconstructed data trees. It is mutable because caching has no observable effect.
+    mutable DataTreeCache m_histories;
     ClusterState m_live;
     std::deque<ClusterState> m_keyframes;  ///< Copies of earlier states, ordered by seq().
     std::optional<ClusterState> m_past;
     IntervalIndex m_intervals;
     ClientIndex m_clients;
-    Activity m_activity;
+    ActivityHistory m_activity;
     CaptionLog m_captions;
     /// The projections, in the order in which they receive a record. While a projection handles a record, the earlier
     /// projections have already applied it and the later ones have not.

@@ -10,20 +10,20 @@ namespace qs::app {
 
 namespace {
 
-/// Returns the latest values, oldest first.
+/// Returns the most recent values of the znode at `path`, oldest first.
 std::vector<ConfigValue> valuesOf(const std::string& path, const NodeState& node, const TraceIndex& index,
                                   const ClientInfo& clients) {
     std::vector<ConfigValue> out;
     const auto add = [&](const tree::Txn& txn, std::int32_t version, const tree::Data& data) {
         out.push_back({version, txn.zxid, contentPreview(data), clientNameOrSessionId(txn.session, clients.requests)});
     };
-    walkBack(node.lastAppliedTxn, index.tables(), [&](const tree::Txn& txn, const tree::TxnBody& body) {
+    walkHistoryBackward(node.lastAppliedTxn, index.tables(), [&](const tree::Txn& txn, const tree::TxnBody& body) {
         const auto* set = std::get_if<tree::SetDataTxn>(&body);
         const auto* create = std::get_if<tree::CreateTxn>(&body);
         if (set && set->path == path) add(txn, set->version, set->data);
         const bool isFirst = create && create->path == path;
         if (isFirst) add(txn, 0, create->data);
-        return !isFirst && out.size() < ConfigState::MaxValues;
+        return !isFirst && out.size() < ConfigState::MaxRecentValues;
     });
     std::ranges::reverse(out);
     return out;

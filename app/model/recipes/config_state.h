@@ -15,7 +15,7 @@ struct ConfigValue {
     std::int32_t version = 0;  ///< The znode's data version.
     Zxid zxid;
     QString text;
-    QString writer;        ///< The client that wrote the value.
+    QString writerName;    ///< The client that wrote the value.
     bool wasRead = false;  ///< Whether any client read the value with a watch.
 };
 
@@ -28,14 +28,14 @@ struct ConfigReader {
 };
 
 struct ConfigState {
-    static constexpr std::size_t MaxValues = 8;
+    static constexpr std::size_t MaxRecentValues = 8;
 
     std::string path;
-    std::vector<ConfigValue> values;  ///< The latest MaxValues values, oldest first. The last is current.
+    std::vector<ConfigValue> values;  ///< The latest MaxRecentValues values, oldest first. The last is current.
     std::vector<ConfigReader> readers;
 };
 
-/// Returns an empty state if the znode does not exist.
+/// Returns the state of the configuration recipe at `path`, or an empty state if the znode does not exist.
 ConfigState configStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
 
 }  // namespace qs::app

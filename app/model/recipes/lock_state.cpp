@@ -8,7 +8,7 @@
 #include "app/model/recipes/watched_reads.h"
 #include "app/model/state/recipe_tracker.h"
 #include "app/model/store/znode_text.h"
-#include "engine/client/recipes/contender.h"
+#include "engine/client/recipes/lock_contender.h"
 
 namespace qs::app {
 
@@ -26,8 +26,8 @@ struct ContenderZnode {
     std::int64_t number = 0;
     std::string name;
     const tree::Znode* znode = nullptr;
-    recipe::Contender::Kind kind{};
-    recipe::Contender::Library family{};
+    recipe::LockContender::Kind kind{};
+    recipe::LockContender::Library family{};
 };
 
 std::vector<ContenderZnode> contendersIn(const tree::Tree& tree, const std::string& path) {
@@ -62,7 +62,8 @@ int countNotified(const std::string& path, const TraceIndex& index, const Client
     return out;
 }
 
-/// Finds the entry that the client at `position` watches, and counts the client if a release wakes it.
+/// Finds the queue entry that the client at `position` watches. Increments the wakeup count if releasing the lock would
+/// notify this client.
 void findWatch(LockState& state, std::size_t position, const std::map<std::string_view, std::size_t>& positions,
                const TraceIndex& index, const ClientIndex& clientIndex) {
     const VirtualTime now = index.now();
@@ -80,9 +81,9 @@ void findWatch(LockState& state, std::size_t position, const std::map<std::strin
         const auto watched = positions.find(tree::baseName(path));
         // A session can have several entries, each with its own watch.
         if (watched == positions.end() || watched->second >= position) continue;
-        entry.watchedEntry = std::max(entry.watchedEntry.value_or(0), watched->second);
+        entry.watchedEntryIndex = std::max(entry.watchedEntryIndex.value_or(0), watched->second);
     }
-    if (!ofParent && entry.watchedEntry != std::size_t{0}) return;
+    if (!ofParent && entry.watchedEntryIndex != std::size_t{0}) return;
     ++state.wakeupCount;
     state.hasHerdEffect = state.wakeupCount > 1 && (state.hasHerdEffect || !entry.isReader);
 }
@@ -91,19 +92,21 @@ QString secondsText(VirtualTime at) {
     return LossText::tr("%1 s").arg(static_cast<double>(at.ms()) / 1000, 0, 'f', 1);
 }
 
-/// Describes what the client knows about the loss and how long it may have kept working.
+/// Describes whether the client knows that it lost the lock, and how long it may have kept working.
 QString noticeText(const LostLock& lost) {
     using enum ExpiryNotice::Kind;
     const bool mayWork = lost.activeUntil.isNever();
     const QString until = mayWork ? QString() : secondsText(lost.activeUntil);
-    if (lost.activeUntil <= lost.lostAt && lost.activeUntil < lost.notice.at)
+    if (lost.activeUntil <= lost.lostAt && lost.activeUntil < lost.expiryNotice.noticeTime)
         return LossText::tr("It disconnected at %1 and has probably exited.").arg(until);
     if (mayWork)
-        return lost.notice.kind == None ? LossText::tr("It has not been notified and may still be working.")
-                                        : LossText::tr("It may still be working, unaware of the expiry.");
-    if (lost.notice.at > lost.activeUntil) return LossText::tr("It may have kept working until %1.").arg(until);
-    return lost.notice.kind == Notified ? LossText::tr("It was notified at %1 and must stop on its own.").arg(until)
-                                        : LossText::tr("It reconnected with a new session at %1.").arg(until);
+        return lost.expiryNotice.kind == None ? LossText::tr("It has not been notified and may still be working.")
+                                              : LossText::tr("It may still be working, unaware of the expiry.");
+    if (lost.expiryNotice.noticeTime > lost.activeUntil)
+        return LossText::tr("It may have kept working until %1.").arg(until);
+    return lost.expiryNotice.kind == Notified
+               ? LossText::tr("It was notified at %1 and must stop on its own.").arg(until)
+               : LossText::tr("It reconnected with a new session at %1.").arg(until);
 }
 
 }  // namespace
@@ -118,8 +121,8 @@ QString lockDataText(const tree::Data& written, const QString& clientLabel) {
 }
 
 VirtualTime assumedHeldUntil(const LockHold& lost, const ClientInfo& clients) {
-    const VirtualTime notifiedAt = clients.expiries.noticeFor(lost.session, VirtualTime::never()).at;
-    return std::min({lost.releasedAt, clients.expiries.exitTime(lost.session), notifiedAt});
+    const VirtualTime notifiedAt = clients.expiryTracker.noticeFor(lost.session, VirtualTime::never()).noticeTime;
+    return std::min({lost.releasedAt, clients.expiryTracker.exitTime(lost.session), notifiedAt});
 }
 
 std::vector<LostLock> lostLocks(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
@@ -127,11 +130,11 @@ std::vector<LostLock> lostLocks(const std::string& path, const TraceIndex& index
     const std::vector<LockHold>& lockHolds = clients.locks.lockHolds();
     // A client that has exited can still reach the head of the queue, but it never uses the lock.
     const auto isKnown = [&clients](const LockHold& each) {
-        return each.acquiredAt <= clients.expiries.exitTime(each.session);
+        return each.acquiredAt <= clients.expiryTracker.exitTime(each.session);
     };
     std::vector<LostLock> out;
     for (auto each = lockHolds.rbegin(); each != lockHolds.rend() && out.size() < MaxLost; ++each) {
-        if (!each->isLostToSessionExpiry || each->deletedAt > now ||
+        if (!each->endedBySessionExpiry || each->deletedAt > now ||
             now - each->deletedAt > ExpiryTracker::ReconnectTimeout || !isKnown(*each))
             continue;
         if ((!path.empty() && each->path != path) || index.shownState().recipes().clientOf(each->session)) continue;
@@ -140,16 +143,16 @@ std::vector<LostLock> lostLocks(const std::string& path, const TraceIndex& index
                       lockHolderName(*each, clients.requests),
                       each->token,
                       each->deletedAt,
-                      clients.expiries.noticeFor(each->session, now),
+                      clients.expiryTracker.noticeFor(each->session, now),
                       workEnd <= now ? workEnd : VirtualTime::never()};
-        lost.matchesLockNodePattern = each->matchesLockNodePattern;
+        lost.hasLockRecipeName = each->hasLockRecipeName;
         const auto next = std::find_if(each.base(), lockHolds.end(), [&](const LockHold& later) {
             return later.path == lost.path && later.acquiredAt >= lost.lostAt && later.session != each->session &&
                    isKnown(later);
         });
         if (next != lockHolds.end() && next->acquiredAt <= now &&
             (next->acquiredAt == lost.lostAt || next->acquiredAt < workEnd)) {
-            lost.nextHolder = lockHolderName(*next, clients.requests);
+            lost.nextHolderName = lockHolderName(*next, clients.requests);
             lost.nextAcquiredAt = next->acquiredAt;
             if (next->acquiredAt == lost.lostAt) lost.nextToken = next->token;
         }
@@ -159,14 +162,14 @@ std::vector<LostLock> lostLocks(const std::string& path, const TraceIndex& index
     return out;
 }
 
-QString describeLoss(const LostLock& lost) {
+QString describeLostLock(const LostLock& lost) {
     QString summary =
         LossText::tr("The client's session expired at %1. %2").arg(secondsText(lost.lostAt), noticeText(lost));
-    if (lost.nextHolder.isEmpty()) return summary;
+    if (lost.nextHolderName.isEmpty()) return summary;
     if (lost.activeUntil.isNever() || lost.activeUntil <= lost.nextAcquiredAt)
-        return LossText::tr("%1 Meanwhile, %2 acquired the lock.").arg(summary, lost.nextHolder);
+        return LossText::tr("%1 Meanwhile, %2 acquired the lock.").arg(summary, lost.nextHolderName);
     return LossText::tr("%1 It may have kept working for %2 after %3 acquired the lock.")
-        .arg(summary, secondsText(lost.activeUntil - lost.nextAcquiredAt), lost.nextHolder);
+        .arg(summary, secondsText(lost.activeUntil - lost.nextAcquiredAt), lost.nextHolderName);
 }
 
 LockState lockStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
@@ -178,18 +181,18 @@ LockState lockStateOf(const std::string& path, const TraceIndex& index, const Cl
     const std::vector<ContenderZnode> contenders = contendersIn(*tree, path);
     out.queueLength = contenders.size();
     std::map<std::string_view, std::size_t> positions;
-    /// The entries queued so far by one client library.
+    /// Summarizes the earlier entries in a lock queue that were created by the same client library.
     struct Predecessors {
         bool isEmpty = true;
         std::set<SessionId> writers = {};
     };
-    std::map<recipe::Contender::Library, Predecessors> families;
+    std::map<recipe::LockContender::Library, Predecessors> families;
     for (const ContenderZnode& each : contenders) {
-        if (out.queue.size() == LockState::MaxEntries) break;
+        if (out.queue.size() == LockState::MaxQueueEntries) break;
         const QString clientLabel = clientNameOrSessionId(each.znode->owner, clients.requests);
         LockEntry entry{each.name, each.znode->owner, each.znode->czxid, clientLabel,
                         lockDataText(each.znode->data, clientLabel)};
-        entry.isReader = each.kind == recipe::Contender::Kind::Reader;
+        entry.isReader = each.kind == recipe::LockContender::Kind::Reader;
         // A client that holds the write lock can also take the read lock.
         auto& [isEmpty, writers] = families[each.family];
         const bool isFree = writers.empty() || (writers.size() == 1 && writers.contains(entry.session));
@@ -199,19 +202,20 @@ LockState lockStateOf(const std::string& path, const TraceIndex& index, const Cl
         entry.timeoutMs = session ? session->timeoutMs : 0;
         entry.lifetime = sessionLifetime(entry.session, entry.timeoutMs, index, clients);
         if (!entry.isReader) writers.insert(entry.session);
-        out.isLockQueue = out.isLockQueue || each.kind != recipe::Contender::Kind::Unknown;
+        out.isLockQueue = out.isLockQueue || each.kind != recipe::LockContender::Kind::Unknown;
         positions.emplace(each.name, out.queue.size());
         out.queue.push_back(std::move(entry));
     }
-    out.hasMixedLibraries =
-        families.contains(recipe::Contender::Library::Kazoo) && families.contains(recipe::Contender::Library::Curator);
+    out.hasMixedLibraries = families.contains(recipe::LockContender::Library::Kazoo) &&
+                            families.contains(recipe::LockContender::Library::Curator);
     for (std::size_t i = 1; i < out.queue.size(); ++i)
         findWatch(out, i, positions, index, clients.sessions);
-    out.isLockQueue = out.isLockQueue ||
-                      std::ranges::any_of(out.queue, [](const auto& entry) { return entry.watchedEntry.has_value(); });
+    out.isLockQueue = out.isLockQueue || std::ranges::any_of(out.queue, [](const auto& entry) {
+                          return entry.watchedEntryIndex.has_value();
+                      });
     out.notifiedClientCount = countNotified(path, index, clients.sessions);
     out.recentLosses = lostLocks(path, index, clients);
-    out.isLockQueue = out.isLockQueue || std::ranges::any_of(out.recentLosses, &LostLock::matchesLockNodePattern);
+    out.isLockQueue = out.isLockQueue || std::ranges::any_of(out.recentLosses, &LostLock::hasLockRecipeName);
     return out;
 }
 

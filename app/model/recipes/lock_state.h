@@ -13,36 +13,40 @@ namespace qs::app {
 
 /// An entry in a lock queue.
 struct LockEntry {
-    std::string znodeName;  ///< The znode name.
+    std::string znodeName;
     SessionId session;
     Zxid token;  ///< The znode's czxid, which can be used as a fencing token.
     QString clientLabel;
     QString data;  ///< Formatted by lockDataText().
     bool isHolder = false;
-    bool isReader = false;  ///< Whether the entry requests the shared side of a read/write lock.
-    /// Index of the closest preceding entry that the client watches, or nullopt if the trace shows no such watch.
-    std::optional<std::size_t> watchedEntry = {};
+    bool isReader = false;  ///< Whether the entry requests the read lock of a read/write lock.
+    /// The queue index of the closest preceding entry whose znode this client watches, or nullopt if the client watches
+    /// none.
+    std::optional<std::size_t> watchedEntryIndex = {};
     std::int32_t timeoutMs = 0;  ///< The session timeout.
     SessionLifetime lifetime = {};
 };
 
 /// An external client that lost the lock when its session expired.
 struct LostLock {
-    std::string path;  ///< The parent of the client's znode.
+    std::string path;  ///< The lock path, which is the parent of the client's znode.
     QString clientLabel;
     Zxid token;
-    VirtualTime lostAt;  ///< When the znode was deleted.
-    ExpiryNotice notice;
-    VirtualTime activeUntil;  ///< The result of assumedHeldUntil(), or never() if that is after the cursor.
-    QString nextHolder = {};  ///< The first client to hold the lock while this one may still have been working, if any.
-    Zxid nextToken = {};      ///< The token of `nextHolder`, or 0 if the lock was not handed over immediately.
-    VirtualTime nextAcquiredAt = {};      ///< When `nextHolder` acquired the lock.
-    bool matchesLockNodePattern = false;  ///< Whether the znode's name is specific to a lock recipe.
+    VirtualTime lostAt;  ///< When the client's lock znode was deleted.
+    ExpiryNotice expiryNotice;
+    /// When the client stopped assuming that it held the lock, or never() if it still assumes so at the cursor time.
+    VirtualTime activeUntil;
+    /// The first client that acquired the lock while the expired client may still have been working, or empty if there
+    /// is none.
+    QString nextHolderName = {};
+    Zxid nextToken = {};  ///< The token of `nextHolderName`, or 0 if the lock was not handed over immediately.
+    VirtualTime nextAcquiredAt = {};  ///< When `nextHolderName` acquired the lock.
+    bool hasLockRecipeName = false;   ///< Whether the znode's name is specific to a lock recipe.
 };
 
 struct LockState {
-    /// Longer queues are truncated to this many entries.
-    static constexpr std::size_t MaxEntries = 200;
+    /// The maximum number of entries in `queue`. Longer lock queues are truncated.
+    static constexpr std::size_t MaxQueueEntries = 200;
 
     std::string path;              ///< The parent of the lock znodes.
     std::vector<LockEntry> queue;  ///< Sorted by sequence number. The first entry holds the lock.
@@ -51,14 +55,16 @@ struct LockState {
     int wakeupCount = 0;
     /// Whether a release wakes several waiters although only one can acquire the lock (the herd effect).
     bool hasHerdEffect = false;
-    /// Whether the znodes form a lock, based on their names or on one client watching another's znode.
+    /// Whether the znodes appear to be a lock queue. This is inferred from their names, or from one client watching
+    /// another client's znode.
     bool isLockQueue = false;
     /// Whether both kazoo and Curator use this path. The two libraries ignore each other's znodes, so each has its own
     /// holder.
     bool hasMixedLibraries = false;
-    /// The number of clients notified by the last deletion from the queue, or 0 if it was not recent.
+    /// The number of clients notified when a znode was last deleted from the queue, or 0 if no znode was deleted
+    /// recently.
     int notifiedClientCount = 0;
-    std::vector<LostLock> recentLosses = {};  ///< The result of lostLocks().
+    std::vector<LostLock> recentLosses = {};  ///< The external clients that recently lost this lock, newest first.
 };
 
 /// Returns the lock queue under `path` at the cursor. It is empty if there are no ephemeral sequential znodes.
@@ -67,9 +73,9 @@ LockState lockStateOf(const std::string& path, const TraceIndex& index, const Cl
 /// Returns the last few external clients that lost the lock at `path` in the ten minutes before the cursor, newest
 /// first. An empty `path` matches all locks.
 std::vector<LostLock> lostLocks(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
-/// Describes the loss in a few sentences: when it happened, when the client was notified, who acquired the lock next,
-/// and how long the two may have overlapped.
-QString describeLoss(const LostLock& lost);
+/// Describes a lost lock in a few sentences. The text states when the session expired, when the client was notified,
+/// and who acquired the lock next. It also states how long both clients may have acted as the holder.
+QString describeLostLock(const LostLock& lost);
 
 /// Returns when the client stopped assuming that it held the lost lock, or never() if it still assumes so. A client
 /// stops when it is notified, opens a new session, releases the lock or exits. Client libraries do not interrupt

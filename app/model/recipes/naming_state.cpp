@@ -5,7 +5,7 @@
 #include "app/model/recipes/watched_reads.h"
 #include "app/model/store/history_walk.h"
 #include "app/model/store/text.h"
-#include "engine/client/recipes/contender.h"
+#include "engine/client/recipes/lock_contender.h"
 
 namespace qs::app {
 
@@ -18,7 +18,7 @@ NamingState namingStateOf(const std::string& path, const TraceIndex& index, cons
     out.parentExists = parent != nullptr;
     if (parent) out.nextNumber = parent->cversion;
     std::map<std::int64_t, std::size_t> newest;  // index in out.names of the newest name with each number
-    walkBack(node->lastAppliedTxn, index.tables(), [&](const tree::Txn& txn, const tree::TxnBody& body) {
+    walkHistoryBackward(node->lastAppliedTxn, index.tables(), [&](const tree::Txn& txn, const tree::TxnBody& body) {
         const auto* create = std::get_if<tree::CreateTxn>(&body);
         if (!create || create->kind == tree::ZnodeKind::Ephemeral || tree::parentPath(create->path) != path)
             return true;
@@ -31,7 +31,7 @@ NamingState namingStateOf(const std::string& path, const TraceIndex& index, cons
         const bool isDeleted = !now || now->czxid != txn.zxid;
         out.names.push_back({numbered->sequenceNumber, toQString(name),
                              clientNameOrSessionId(txn.session, clients.requests), !isNew, isDeleted});
-        return out.names.size() < NamingState::MaxNames;
+        return out.names.size() < NamingState::MaxRecentNames;
     });
     return out;
 }

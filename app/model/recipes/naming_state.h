@@ -13,17 +13,18 @@ namespace qs::app {
 struct AssignedName {
     std::int64_t number = 0;
     QString znodeName;
-    QString clientLabel;       ///< The client that created the znode.
-    bool isDuplicate = false;  ///< The number was also assigned under an earlier parent with the same path.
+    QString clientLabel;  ///< The client that created the znode.
+    /// Whether the same number was assigned before the parent znode was deleted and recreated.
+    bool isDuplicate = false;
     bool isDeleted = false;
 };
 
 struct NamingState {
-    static constexpr std::size_t MaxNames = 200;
+    static constexpr std::size_t MaxRecentNames = 200;
 
     std::string path;
-    std::vector<AssignedName> names;  ///< The latest MaxNames names, newest first, including deleted ones.
-    std::int64_t nextNumber = 0;      ///< The next sequence number, unless another child is created first.
+    std::vector<AssignedName> names;  ///< The latest MaxRecentNames names, newest first, including deleted ones.
+    std::int64_t nextNumber = 0;      ///< The sequence number that the next child of the parent znode will get.
     bool parentExists = false;
 };
 

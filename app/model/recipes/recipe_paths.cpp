@@ -1,6 +1,6 @@
 #include "app/model/recipes/recipe_paths.h"
 
-#include "engine/client/recipes/contender.h"
+#include "engine/client/recipes/lock_contender.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::app {
@@ -40,7 +40,7 @@ void RecipePaths::addPath(Recipe recipe, std::string_view path) {
     if (!paths.empty() && paths.front() == path) return;
     std::erase(paths, path);
     paths.emplace_front(path);
-    if (paths.size() > MaxPaths) paths.pop_back();
+    if (paths.size() > MaxPathsPerRecipe) paths.pop_back();
 }
 
 }  // namespace qs::app

@@ -11,12 +11,12 @@ namespace qs::app {
 
 class RecipePaths {
 public:
-    static constexpr std::size_t MaxPaths = 50;
+    static constexpr std::size_t MaxPathsPerRecipe = 50;
 
     /// Scans the transactions added since the last call.
     void scanNewTxns(const trace::Tables& tables);
-    /// Returns up to MaxPaths paths, newest first. Locks and elections both use ephemeral sequential znodes and cannot
-    /// be told apart.
+    /// Returns up to MaxPathsPerRecipe paths at which the recipe may be in use, newest first. The lock and election
+    /// recipes share their paths, because both use ephemeral sequential znodes.
     const std::deque<std::string>& pathsFor(command::Recipe recipe) const;
 
 private:

@@ -40,7 +40,7 @@ RegisteredService serviceOf(std::string_view name, const tree::Znode& znode, con
     if (const RecipeClient* recipeClient = index.shownState().recipes().clientOf(znode.owner))
         out.processState = recipeClient->state;
     if (out.lifetime.state != SessionLifetime::State::Renewed)
-        out.unresponsiveFor = VirtualTime::ofMs(out.timeoutMs) - out.lifetime.remaining;
+        out.timeSinceHeartbeat = VirtualTime::ofMs(out.timeoutMs) - out.lifetime.remaining;
     return out;
 }
 

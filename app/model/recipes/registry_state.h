@@ -14,17 +14,17 @@ struct RegisteredService {
     QString name;  ///< The znode name.
     SessionId session;
     std::int32_t timeoutMs = 0;  ///< The session timeout.
-    SessionLifetime lifetime;    ///< The registration is removed when the session ends.
+    SessionLifetime lifetime;    ///< The time until the instance's session expires and its registration is removed.
     /// The process state of a built-in client. External clients are assumed to be running.
     trace::ClientProcessState processState = trace::ClientProcessState::Running;
-    VirtualTime unresponsiveFor;  ///< Time since the last heartbeat, or 0 if the session is being renewed.
+    VirtualTime timeSinceHeartbeat;  ///< Time since the last heartbeat, or 0 if the session is being renewed.
 };
 
 struct RegistryConsumer {
     QString clientLabel;
-    std::size_t cachedCount = 0;   ///< The number of instances in the consumer's cached list.
-    QStringList staleInstances;    ///< Cached instances that are no longer registered.
-    QStringList missingInstances;  ///< Registered instances that the consumer has not seen yet.
+    std::size_t cachedInstanceCount = 0;  ///< The number of instances in the consumer's cached list.
+    QStringList staleInstances;           ///< Cached instances that are no longer registered.
+    QStringList missingInstances;         ///< Registered instances that the consumer has not seen yet.
     bool isFrozen = false;
 };
 

@@ -9,8 +9,8 @@ namespace qs::app {
 
 namespace {
 
-/// Returns the sessions whose clients may still hold a cached value. A built-in client may be disconnected, and a
-/// frozen one does not know that its session has expired.
+/// Returns the sessions whose clients may still have a cached value. This includes built-in clients that are
+/// disconnected, or that are frozen and unaware that their session has expired.
 std::set<SessionId> activeSessions(const TraceIndex& index) {
     std::set<SessionId> out;
     for (const auto& [connection, client] : index.clients())
@@ -41,7 +41,7 @@ std::vector<WatchedRead> watchedReads(const std::string& path, tree::WatchKind k
 }
 
 QString clientNameOrSessionId(SessionId session, const RequestTracker& requests) {
-    const std::string& name = requests.builtInClientOf(session);
+    const std::string& name = requests.builtInClientNameOf(session);
     return name.empty() ? shortSessionName(session, requests) : toQString(name);
 }
 
@@ -49,7 +49,7 @@ const NodeState* newestReplica(const TraceIndex& index) {
     if (const NodeId leader = index.leader()) return &index.node(leader);
     const NodeState* best = nullptr;
     for (const auto& [id, node] : index.nodes())
-        if (node.alive && (!best || node.applied > best->applied)) best = &node;
+        if (node.isAlive && (!best || node.lastAppliedZxid > best->lastAppliedZxid)) best = &node;
     return best;
 }
 

@@ -13,7 +13,7 @@ namespace qs::app {
 struct WatchedRead {
     QString clientLabel;
     SessionId session;
-    /// The server's last applied transaction at each read, newest first. Never empty.
+    /// The server's last applied transaction at the time of each read, newest first. The list is never empty.
     std::vector<trace::TxnRef> lastAppliedAtReads;
     bool isFrozen = false;  ///< Whether this is a built-in client whose process is frozen.
 };

@@ -84,7 +84,7 @@ void EventLogModel::rebuild() {
     readNewRecords();
 }
 
-void EventLogModel::setShowAll(bool all) {
+void EventLogModel::setShowAllRecords(bool all) {
     if (all == m_showAll) return;
     m_showAll = all;
     rebuild();

@@ -1,7 +1,7 @@
-// The model for the Events panel: notable records as text, newest last. Heartbeats, timers and similar records are
-// hidden by default. A client's repeated failed attempts to connect to a node are collapsed into one row with a count,
-// as are the links that one command cuts or heals. Row text is generated on demand. Filtering is time-sliced so that a
-// long run does not block the UI.
+// The model for the Events panel. It lists notable trace records as text, newest last. Heartbeats, timers and similar
+// records are hidden by default. Repeated connection failures are collapsed into one row with a count. The links cut or
+// healed by one command also share a row. Row text is generated on demand, and filtering is time-sliced to keep the UI
+// responsive.
 #pragma once
 
 #include <QAbstractTableModel>
@@ -26,13 +26,14 @@ public:
 
     /// Sets the source of the client names used in the rows. Requires: `clients` outlives the model.
     void setClients(const ClientInfo& clients) { m_clients = &clients; }
-    /// Reads the records that were appended to the store. Large batches are finished later from a timer.
+    /// Reads the records that were appended to the store. If there are many, a timer continues reading them later so
+    /// that the UI stays responsive.
     void readNewRecords();
     /// Synchronously reads all records up to `seq`. Requires: no filter is set, because filtering formats every record
     /// and is slow.
     void readUpTo(quint64 seq);
     /// Sets whether to list all records, including heartbeats and timers.
-    void setShowAll(bool all);
+    void setShowAllRecords(bool all);
     /// Lists only the records whose text contains `text`, ignoring case. An empty string clears the filter.
     void setFilter(const QString& text);
 
@@ -59,7 +60,8 @@ private:
     std::map<std::pair<NodeId, std::uint32_t>, std::uint32_t> m_failedConnects;
     /// The row of the first link that a command cut or healed, by the command's sequence number and the new state.
     std::map<std::pair<std::uint64_t, trace::LinkState>, std::uint32_t> m_links;
-    std::map<std::uint32_t, int> m_collapsedCounts;  ///< The number of extra records in each row, by sequence number.
+    /// The number of additional records collapsed into each row, keyed by the row's sequence number.
+    std::map<std::uint32_t, int> m_collapsedCounts;
     QTimer m_readTimer;
     bool m_showAll = false;
     QString m_filter;

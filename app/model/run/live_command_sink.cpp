@@ -35,7 +35,8 @@ bool selectsByRole(const command::Command& command) {
 
 bool LiveCommandSink::checkLive() {
     if (m_index.isLive()) return true;
-    emit rejected(tr("You cannot make changes while viewing history. Return to the live view (Ctrl+End) first."));
+    emit commandRejected(
+        tr("You cannot make changes while viewing history. Return to the live view (Ctrl+End) first."));
     return false;
 }
 

@@ -1,5 +1,5 @@
 // Forwards commands while the view is live, and rejects them while the user is viewing history. It also drops the
-// second command of a double-click, so that "kill leader" does not crash the next leader too.
+// second command of a double-click, so that double-clicking "Crash leader" does not crash two leaders.
 #pragma once
 
 #include <QElapsedTimer>
@@ -27,13 +27,13 @@ public:
     QString disabledReason(const command::Command& command) const override;
 
 signals:
-    void rejected(const QString& reason);
+    void commandRejected(const QString& reason);
 
 private:
-    /// Returns true if the view is live. Otherwise emits rejected() and returns false.
+    /// Returns true if the view is live. Otherwise emits commandRejected() and returns false.
     bool checkLive();
-    /// Returns whether `commands` repeat the last command that selected nodes by role, so quickly that the repeat must
-    /// be a double-click.
+    /// Returns whether `commands` came from the second click of a double-click. Only commands that select nodes by
+    /// role, such as "kill leader", are checked.
     bool isDoubleClick(std::span<const command::Command> commands);
 
     CommandSink& m_sink;

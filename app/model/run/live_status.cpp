@@ -6,7 +6,7 @@
 
 namespace qs::app {
 
-void LiveStatus::setSpeedSetting(const Speed& speedSetting) {
+void LiveStatus::setSpeedSetting(const SpeedSettings& speedSetting) {
     if (std::exchange(m_speedSetting, speedSetting) != speedSetting) emit playbackChanged();
 }
 
@@ -30,7 +30,7 @@ void LiveStatus::setDisplayTime(VirtualTime displayTime) {
     if (std::exchange(m_displayTime, displayTime) != displayTime) emit displayTimeChanged();
 }
 
-void LiveStatus::setEndpoints(const QList<Endpoint>& endpoints) {
+void LiveStatus::setEndpoints(const QList<ReplicaEndpoint>& endpoints) {
     if (std::exchange(m_endpoints, endpoints) != endpoints) emit connectionsChanged();
 }
 
@@ -38,13 +38,13 @@ void LiveStatus::setExternalClients(const QList<ExternalClient>& clients) {
     if (std::exchange(m_clients, clients) != clients) emit connectionsChanged();
 }
 
-void LiveStatus::setUsage(const QList<ReplicaUsage>& usage) {
-    if (std::exchange(m_usage, usage) != usage) emit usageChanged();
+void LiveStatus::setReplicaUsage(const QList<ReplicaUsage>& usage) {
+    if (std::exchange(m_usage, usage) != usage) emit replicaUsageChanged();
 }
 
 void LiveStatus::setFailureReason(const QString& reason) {
     m_failure = reason;
-    emit failed();
+    emit ensembleFailed();
 }
 
 void LiveStatus::setAppearance(const Appearance& appearance) {
@@ -52,7 +52,7 @@ void LiveStatus::setAppearance(const Appearance& appearance) {
     emit appearanceChanged();
 }
 
-void LiveStatus::setArmedTrigger(const QString& text) {
+void LiveStatus::setArmedTriggerText(const QString& text) {
     if (std::exchange(m_armedTrigger, text) != text) emit armedTriggerChanged();
 }
 
@@ -60,15 +60,15 @@ void LiveStatus::setHintedCommand(const QString& command) {
     if (std::exchange(m_hintedStep, command) != command) emit hintChanged();
 }
 
-void LiveStatus::appendLine(const QString& line) {
-    if (m_lines.size() == MaxLines) m_lines.pop_front();
+void LiveStatus::appendConsoleLine(const QString& line) {
+    if (m_lines.size() == MaxConsoleLines) m_lines.pop_front();
     m_lines.push_back(line);
     ++m_totalLineCount;
-    emit lineAppended();
+    emit consoleLineAppended();
 }
 
-void LiveStatus::reportResult(const QString& command, bool ok, const QString& text) {
-    appendLine((ok ? tr("%1    - %2") : tr("%1    - failed: %2")).arg(elidedCommandText(command), text));
+void LiveStatus::reportCommandResult(const QString& command, bool ok, const QString& text) {
+    appendConsoleLine((ok ? tr("%1    - %2") : tr("%1    - failed: %2")).arg(elidedCommandText(command), text));
     emit commandFinished(command, ok, text);
 }
 

@@ -1,5 +1,5 @@
-// The status of a live run that is not part of the trace: speed, endpoints, external clients, command results and
-// appearance. The session writes it and views read it. It is stored so that views created later do not miss anything.
+// Holds the status of a live run that is not part of the trace: speed, endpoints, external clients, command results and
+// appearance. Views read the status from here, so a view that is created later still sees the current values.
 #pragma once
 
 #include <QList>
@@ -9,7 +9,7 @@
 #include "app/common/capabilities.h"
 #include "app/common/challenge.h"
 #include "app/common/clients.h"
-#include "app/common/speed.h"
+#include "app/common/speed_settings.h"
 #include "app/common/theme_colors.h"
 #include "app/common/usage.h"
 #include "engine/base/text.h"
@@ -36,11 +36,11 @@ class LiveStatus : public QObject {
     Q_OBJECT
 public:
     /// The maximum size of consoleLines().
-    static constexpr std::size_t MaxLines = 2000;
+    static constexpr std::size_t MaxConsoleLines = 2000;
 
     using QObject::QObject;
 
-    const Speed& speedSetting() const { return m_speedSetting; }
+    const SpeedSettings& speedSetting() const { return m_speedSetting; }
     const SpeedStatus& speed() const { return m_speed; }
     const Capabilities& capabilities() const { return m_capabilities; }
     bool isRecording() const { return m_recording; }
@@ -48,14 +48,14 @@ public:
     bool isExternalClientWaiting() const { return m_isExternalClientWaiting; }
     /// Returns the virtual time to display, which advances smoothly between trace batches.
     VirtualTime displayTime() const { return m_displayTime; }
-    const QList<Endpoint>& endpoints() const { return m_endpoints; }
+    const QList<ReplicaEndpoint>& endpoints() const { return m_endpoints; }
     const QList<ExternalClient>& externalClients() const { return m_clients; }
-    const QList<ReplicaUsage>& usage() const { return m_usage; }
+    const QList<ReplicaUsage>& replicaUsage() const { return m_usage; }
     /// Returns why the ensemble stopped or failed to start, or an empty string while it is running.
     const QString& failureReason() const { return m_failure; }
     const Appearance& appearance() const { return m_appearance; }
     /// Returns a description of the armed fault trigger, or an empty string if there is none.
-    const QString& armedTrigger() const { return m_armedTrigger; }
+    const QString& armedTriggerText() const { return m_armedTrigger; }
     /// Returns the command suggested by the current challenge hint, or an empty string if no hint is shown.
     const QString& hintedCommand() const { return m_hintedStep; }
     /// Returns the latest lines of the console log, oldest first.
@@ -63,46 +63,46 @@ public:
     /// Returns the total number of lines appended, including those dropped from consoleLines().
     quint64 totalLineCount() const { return m_totalLineCount; }
 
-    void setSpeedSetting(const Speed& speedSetting);
+    void setSpeedSetting(const SpeedSettings& speedSetting);
     void setSpeed(const SpeedStatus& speed);
     void setCapabilities(const Capabilities& capabilities);
     void setRecording(bool on);
     void setExternalClientWaiting(bool waiting);
     void setDisplayTime(VirtualTime displayTime);
-    void setEndpoints(const QList<Endpoint>& endpoints);
+    void setEndpoints(const QList<ReplicaEndpoint>& endpoints);
     void setExternalClients(const QList<ExternalClient>& clients);
-    void setUsage(const QList<ReplicaUsage>& usage);
+    void setReplicaUsage(const QList<ReplicaUsage>& usage);
     void setFailureReason(const QString& reason);
     void setAppearance(const Appearance& appearance);
-    void setArmedTrigger(const QString& text);
+    void setArmedTriggerText(const QString& text);
     void setHintedCommand(const QString& command);
     /// Appends a line that is not a command result, such as scenario narration or a port error.
-    void appendLine(const QString& line);
+    void appendConsoleLine(const QString& line);
     /// Appends a command and its result. `ok` is true if the command succeeded.
-    void reportResult(const QString& command, bool ok, const QString& text);
+    void reportCommandResult(const QString& command, bool ok, const QString& text);
 
 signals:
     void playbackChanged();  ///< The speed, capabilities, recording state or isExternalClientWaiting() changed.
     void displayTimeChanged();
     void connectionsChanged();  ///< endpoints() or externalClients() changed.
-    void usageChanged();
-    void failed();
+    void replicaUsageChanged();
+    void ensembleFailed();
     void appearanceChanged();
     void armedTriggerChanged();
     void hintChanged();
-    /// Requests turning manual delivery on or off.
+    /// Emitted to turn manual message delivery on or off.
     void manualDeliveryRequested(bool on);
-    /// Requests running until the next caption and then pausing.
+    /// Emitted to run the simulation until the next caption appears and then pause it.
     void nextCaptionRequested();
-    /// Requests starting or restarting a challenge.
+    /// Emitted to start or restart a challenge.
     void challengeRequested(const qs::app::Challenge& challenge);
-    /// Requests undoing the last move in a challenge.
+    /// Emitted to undo the last move in a challenge.
     void undoMoveRequested();
-    /// Requests disarming the fault trigger.
-    void disarmRequested();
-    /// Requests adding the user's narration to the run.
+    /// Emitted to cancel the pending fault trigger.
+    void disarmTriggerRequested();
+    /// Emitted to add narration text from the user to the run.
     void narrationRequested(const QString& text);
-    void lineAppended();
+    void consoleLineAppended();
     void commandFinished(const QString& command, bool ok, const QString& text);
     /// Emitted to show the user a notice that is unrelated to events in the run. Views may also emit this signal.
     void noticePosted(const QString& text);
@@ -110,13 +110,13 @@ signals:
     void refreshRequested();
 
 private:
-    Speed m_speedSetting;
+    SpeedSettings m_speedSetting;
     SpeedStatus m_speed;
     Capabilities m_capabilities = SimulatorCapabilities;
     bool m_recording = false;
     bool m_isExternalClientWaiting = false;
     VirtualTime m_displayTime;
-    QList<Endpoint> m_endpoints;
+    QList<ReplicaEndpoint> m_endpoints;
     QList<ExternalClient> m_clients;
     QList<ReplicaUsage> m_usage;
     QString m_failure;

@@ -27,12 +27,12 @@ inline const InFlightMessage* nextToDeliver(const ClusterState& state, std::uint
     const auto& inFlightMessages = state.inFlightMessages();
     auto next = inFlightMessages.find(selected);
     if (next == inFlightMessages.end())
-        next = std::ranges::find_if(inFlightMessages, [](const auto& each) { return !each.second.held; });
+        next = std::ranges::find_if(inFlightMessages, [](const auto& each) { return !each.second.isBlocked; });
     return next == inFlightMessages.end() ? nullptr : &next->second;
 }
 
-/// Returns the next manual step: the one suggested by the current hint, or else the delivery of nextToDeliver().
-/// Returns nullopt if no message is in flight.
+/// Returns the command for the next step of manual delivery. This is the command suggested by the current hint, if any.
+/// Otherwise it delivers the message chosen by nextToDeliver(). Returns nullopt if there is no message to deliver.
 inline std::optional<command::Command> nextManualStepCommand(const ClusterState& state, std::uint64_t selected,
                                                              const LiveStatus& live) {
     if (!live.hintedCommand().isEmpty()) return command::parse(live.hintedCommand().toStdString()).value();

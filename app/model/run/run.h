@@ -22,7 +22,7 @@ struct Run {
         clients.finishBatch();
         eventLog.readNewRecords();
         viewState.selectClient(clients.requests.currentName(viewState.selectedClient(), before));
-        index.notifyUpdated();  // last, so that views see up-to-date client information
+        index.notifyUpdated();  // Notify the views last, so that they see up-to-date client information.
         m_unsaved =
             m_unsaved || std::ranges::any_of(batch.records, [this](const auto& each) { return isUnsavedChange(each); });
     }
@@ -31,7 +31,8 @@ struct Run {
     /// saved.
     bool hasUnsavedChanges() const { return m_unsaved; }
     void markSaved() { m_unsaved = false; }
-    /// Marks the run as modified by a new command, as opposed to one replayed from an earlier run.
+    /// Marks the run as modified by the command `text`, unless the GUI issued that command automatically. Do not call
+    /// this for replayed commands.
     void markModifiedBy(const std::string& text) { m_unsaved = m_unsaved || text != m_automaticCommand; }
     /// Marks the run as a replay of a file, whose commands are already saved. `lastConnection` is the last external
     /// connection in that file, or 0 if there is none.
@@ -61,13 +62,14 @@ private:
         const bool ofSession = std::holds_alternative<tree::CreateSessionTxn>(txn.body) ||
                                std::holds_alternative<tree::CloseSessionTxn>(txn.body);
         const ConnectionSpan* span = ofSession ? nullptr : clients.sessions.connectionOf(txn.session, record.at);
-        return span && span->external && span->id > m_lastReplayedConnection;
+        return span && span->isExternal && span->id > m_lastReplayedConnection;
     }
 
     bool m_unsaved = false;
     bool m_isReplay = false;
     ConnectionId m_lastReplayedConnection;
-    std::string m_automaticCommand;  ///< The command text, or empty if there is none.
+    /// The text of the command that the GUI issues automatically, or empty if there is none.
+    std::string m_automaticCommand;
 };
 
 }  // namespace qs::app

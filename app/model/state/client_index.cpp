@@ -22,8 +22,8 @@ bool isPersistent(tree::WatchKind kind) {
 }  // namespace
 
 std::optional<tree::WatcherType> WatchSpan::watchTablesAt(VirtualTime t) const {
-    const bool data = from <= t && t < dataWatchEnd;
-    const bool child = from <= t && t < childWatchEnd;
+    const bool data = startTime <= t && t < dataWatchEnd;
+    const bool child = startTime <= t && t < childWatchEnd;
     if (data && child) return tree::WatcherType::AnyWatches;
     if (data) return tree::WatcherType::DataWatches;
     if (child) return tree::WatcherType::ChildWatches;
@@ -42,13 +42,14 @@ void ClientIndex::apply(const trace::Record& record) {
 /// Closes the connection. This invalidates `span` unless the index keeps history.
 void ClientIndex::close(ConnectionSpan& span, VirtualTime at) {
     if (m_open.erase(span.id) == 0) return;
-    span.to = at;
+    span.closedAt = at;
     for (WatchSpan& watch : span.watches) {
         watch.dataWatchEnd = std::min(watch.dataWatchEnd, at);
         watch.childWatchEnd = std::min(watch.childWatchEnd, at);
     }
     const auto state = m_sessions.find(span.session);
-    if (state != m_sessions.end() && state->second.isBuiltIn) state->second.pendingWrites = pendingWritesOf(span.id);
+    if (state != m_sessions.end() && state->second.isBuiltIn)
+        state->second.pendingWriteCount = pendingWriteCountOf(span.id);
     m_activeWatches.erase(span.id);
     if (m_keepsHistory) return;
     std::vector<ConnectionId>& ofSession = m_bySession[span.session];
@@ -65,7 +66,7 @@ void ClientIndex::onSession(const trace::Record& record) {
         m_activeWatches.erase(connected->connection);
     } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
         const auto span = m_connections.find(opened->connection);
-        m_sessions[opened->session] = {record.node, span != m_connections.end() && !span->second.external};
+        m_sessions[opened->session] = {record.node, span != m_connections.end() && !span->second.isExternal};
         if (span == m_connections.end()) return;
         span->second.session = opened->session;
         m_bySession[opened->session].push_back(opened->connection);
@@ -75,14 +76,14 @@ void ClientIndex::onSession(const trace::Record& record) {
         span->second.isClosedByClient = m_tables.translatableText(disconnected->reason).phrase == Phrase::ClientClosed;
         close(span->second, record.at);
     } else if (trace::as<trace::NodeKilled>(record)) {
-        // A killed process does not report the connections that end with it.
+        // Close the killed node's connections here, because a killed process emits no disconnect records.
         for (const ConnectionId id : std::set(m_open))
             if (ConnectionSpan& span = m_connections.at(id); span.node == record.node) close(span, record.at);
     } else if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
         if (m_keepsHistory) m_expired.emplace(expired->session, record.at);
         if (const auto ofSession = m_bySession.find(expired->session); ofSession != m_bySession.end()) {
             for (const ConnectionId id : ofSession->second)
-                m_connections.at(id).hasExpired = true;
+                m_connections.at(id).hasSessionExpired = true;
         }
         const auto state = m_sessions.find(expired->session);
         if (state == m_sessions.end()) return;
@@ -157,12 +158,12 @@ const SessionState* ClientIndex::session(SessionId id) const {
     return it == m_sessions.end() ? nullptr : &it->second;
 }
 
-int ClientIndex::pendingWritesOf(ConnectionId connection) const {
+int ClientIndex::pendingWriteCountOf(ConnectionId connection) const {
     const auto counts = [&](const auto& each) { return each.second.isWrite && each.first.first == connection; };
     return static_cast<int>(std::ranges::count_if(m_pending, counts));
 }
 
-int ClientIndex::pendingWritesAt(NodeId node) const {
+int ClientIndex::pendingWriteCountAt(NodeId node) const {
     const auto counts = [&](const auto& each) { return each.second.isWrite && each.second.node == node; };
     return static_cast<int>(std::ranges::count_if(m_pending, counts));
 }
@@ -184,7 +185,7 @@ const ConnectionSpan* ClientIndex::connectionOf(SessionId session, VirtualTime t
     for (auto id = it->second.rbegin(); id != it->second.rend(); ++id) {
         const ConnectionSpan& span = m_connections.at(*id);
         if (span.isOpenAt(t)) return &span;
-        if (!closed && span.from <= t) closed = &span;
+        if (!closed && span.openedAt <= t) closed = &span;
     }
     return closed;
 }
@@ -194,7 +195,7 @@ VirtualTime ClientIndex::lastDisconnectTime(SessionId session, VirtualTime t) co
     const auto it = m_bySession.find(session);
     if (it == m_bySession.end()) return out;
     for (const ConnectionId id : it->second)
-        if (const VirtualTime to = m_connections.at(id).to; to <= t) out = std::max(out, to);
+        if (const VirtualTime to = m_connections.at(id).closedAt; to <= t) out = std::max(out, to);
     return out;
 }
 
@@ -210,7 +211,7 @@ std::vector<trace::TxnRef> ClientIndex::lastAppliedAtReads(SessionId session, co
         const std::vector<WatchSpan>& watches = m_connections.at(*id).watches;
         const auto last = std::min(NewestWatches, std::ssize(watches));
         for (auto watch = watches.rbegin(); watch != watches.rbegin() + last; ++watch)
-            if (watch->kind == kind && watch->from <= t && m_tables.text(watch->path) == path)
+            if (watch->kind == kind && watch->startTime <= t && m_tables.text(watch->path) == path)
                 out.push_back(watch->lastApplied);
     }
     return out;

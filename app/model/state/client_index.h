@@ -14,34 +14,37 @@
 
 namespace qs::app {
 
-/// A watch's lifetime in the server's data and child watch tables (tree::WatchTable). Another watch on the same path
-/// can replace a persistent watch in just one of the tables.
+/// The lifetime of a watch. The server keeps data watches and child watches in separate tables (tree::WatchTable). Each
+/// table has its own end time, because a new watch on the same path can replace a persistent watch in only one of them.
 struct WatchSpan {
     tree::WatchKind kind{};
     trace::TextRef path;
     std::uint64_t setSeq = 0;   ///< Sequence number of the WatchSet record.
     trace::TxnRef lastApplied;  ///< The server's last applied transaction when the watch was set.
-    VirtualTime from;
-    /// When the watch left the data table. It equals `from` if the watch was never in that table, and never() if it
-    /// still is.
+    VirtualTime startTime;
+    /// When the watch was removed from the server's data watch table. It equals `startTime` if the watch was never in
+    /// that table, and never() if the watch is still there.
     VirtualTime dataWatchEnd;
-    VirtualTime childWatchEnd;  ///< When the watch left the child table, with the same special values.
-    /// Returns the tables that contain the watch at `t`, or nullopt if neither does.
+    /// When the watch was removed from the server's child watch table. It equals `startTime` if the watch was never in
+    /// that table, and never() if the watch is still there.
+    VirtualTime childWatchEnd;
+    /// Returns which of the server's watch tables (data, child or both) contain the watch at time `t`, or nullopt if
+    /// neither does.
     std::optional<tree::WatcherType> watchTablesAt(VirtualTime t) const;
 };
 
 struct ConnectionSpan {
     NodeId node;
-    bool external = false;
+    bool isExternal = false;
     SessionId session;  ///< Null until the handshake completes.
-    VirtualTime from;
-    VirtualTime to = VirtualTime::never();
+    VirtualTime openedAt;
+    VirtualTime closedAt = VirtualTime::never();
     std::vector<WatchSpan> watches;
     ConnectionId id;
     bool isClosedByClient = false;
     /// Whether the session expired after this connection attached to it. The connection may still be open.
-    bool hasExpired = false;
-    bool isOpenAt(VirtualTime t) const { return from <= t && t < to; }
+    bool hasSessionExpired = false;
+    bool isOpenAt(VirtualTime t) const { return openedAt <= t && t < closedAt; }
 };
 
 struct WatchEvent {
@@ -56,8 +59,8 @@ struct WatchEvent {
 /// The state of a session since it was last opened or resumed.
 struct SessionState {
     NodeId node;
-    bool isBuiltIn = false;            ///< Whether the client is a built-in client.
-    int pendingWrites = 0;             ///< The number of writes pending when a built-in client lost its connection.
+    bool isBuiltIn = false;
+    int pendingWriteCount = 0;         ///< The number of writes pending when a built-in client lost its connection.
     bool hasExpired = false;           ///< A leader has expired the session.
     std::uint64_t expiryCauseSeq = 0;  ///< The record that caused the expiry, or 0 if it is unknown.
 };
@@ -74,40 +77,42 @@ struct PendingRequest {
 
 class ClientIndex final : public Projection {
 public:
-    /// With Discard, the index ignores watches and forgets closed connections and expiry times.
-    enum class History { Keep, Discard };
+    /// Whether the index keeps history. With Discard, it ignores watches and does not retain closed connections or
+    /// expiry times.
+    enum class HistoryPolicy { Keep, Discard };
 
-    explicit ClientIndex(const trace::Tables& tables, History history = History::Keep)
-        : m_tables(tables), m_keepsHistory(history == History::Keep) {}
+    explicit ClientIndex(const trace::Tables& tables, HistoryPolicy history = HistoryPolicy::Keep)
+        : m_tables(tables), m_keepsHistory(history == HistoryPolicy::Keep) {}
 
     void apply(const trace::Record& record) override;
 
-    // The state after the last applied record.
+    // The following accessors return the state after the last applied record.
 
     const std::set<ConnectionId>& openConnections() const { return m_open; }
     /// Returns the session's state, or nullptr if no node has served the session or its closeSession transaction is
     /// committed.
     const SessionState* session(SessionId id) const;
     const std::map<RequestKey, PendingRequest>& pendingRequests() const { return m_pending; }
-    int pendingWritesOf(ConnectionId connection) const;
-    int pendingWritesAt(NodeId node) const;
-    /// Returns the requests that were pending until the last record closed their connection or killed their node.
+    int pendingWriteCountOf(ConnectionId connection) const;
+    int pendingWriteCountAt(NodeId node) const;
+    /// Returns the pending requests that were aborted because the last applied record closed their connection or killed
+    /// their node.
     const std::vector<RequestKey>& abortedRequests() const { return m_aborted; }
     /// Returns the last transaction that the node has applied, or TxnRef 0 if there is none.
     trace::TxnRef lastApplied(NodeId node) const;
 
-    // The history of the run.
+    // The following accessors query the history of the whole run.
 
     /// Returns the connection with this ID, or nullptr.
     const ConnectionSpan* connection(ConnectionId id) const;
-    /// Returns the session's newest connection that is open at `t`. If none is open, returns the newest closed one, or
-    /// nullptr. The newest connection is not always the open one, because an abandoned attempt can connect late and
-    /// close again.
+    /// Returns the session's newest connection that is open at `t`. If none is open, returns the newest closed
+    /// connection, or nullptr if there is none. Open connections take priority because an abandoned attempt can create
+    /// a newer connection that closes immediately.
     const ConnectionSpan* connectionOf(SessionId session, VirtualTime t) const;
     /// Returns the last time up to `t` at which one of the session's connections closed, or 0 if none has.
     VirtualTime lastDisconnectTime(SessionId session, VirtualTime t) const;
-    /// Returns the server's last applied transaction for each watch of this kind that the session set on `path` up to
-    /// `t`, newest first. Only recent connections and watches are examined.
+    /// Finds the watches of this kind that the session set on `path` up to time `t`. Returns the server's last applied
+    /// transaction at the time each was set, newest first. Only recent connections and watches are examined.
     std::vector<trace::TxnRef> lastAppliedAtReads(SessionId session, const std::string& path, tree::WatchKind kind,
                                                   VirtualTime t) const;
     /// Returns when a leader first expired the session, or never() if it has not expired.

@@ -12,13 +12,13 @@ bool opensSession(trace::TxnRef txn, const trace::Tables& tables) {
 }
 
 double InFlightMessage::progressAt(VirtualTime now) const {
-    if (held || endAt <= startAt) return startFraction;
+    if (isBlocked || endAt <= startAt) return startFraction;
     const double done = static_cast<double>((now - startAt).us) / static_cast<double>((endAt - startAt).us);
     return startFraction + (1.0 - startFraction) * std::clamp(done, 0.0, 1.0);
 }
 
 ClusterState::ClusterState(const trace::EnsembleSettings& settings, const trace::Tables& tables,
-                           TreeHistories& histories)
+                           DataTreeCache& histories)
     : m_tables(&tables),
       m_histories(&histories),
       m_paxos(settings.paxosRules),
@@ -42,7 +42,7 @@ void ClusterState::advance(VirtualTime time) {
 NodeSet ClusterState::runningVoters() const {
     NodeSet out;
     for (const auto& [id, node] : m_nodes)
-        if (node.isVoter && node.alive && !node.frozen) out.insert(id);
+        if (node.isVoter && node.isAlive && !node.isFrozen) out.insert(id);
     return out;
 }
 
@@ -53,11 +53,11 @@ void ClusterState::endProcess(NodeState& node) {
     dead.id = node.id;
     dead.isVoter = node.isVoter;
     dead.hasStarted = node.hasStarted;
-    dead.disk = node.disk;  // machine-level faults outlive the process
+    dead.diskFaults = node.diskFaults;  // Disk faults persist after the process dies.
     dead.processingDelay = node.processingDelay;
     dead.clockOffset = node.clockOffset;
     dead.clockRatePerMille = node.clockRatePerMille;
-    dead.timersHeld = node.timersHeld;
+    dead.hasManualTimers = node.hasManualTimers;
     dead.lastLoggedTxn = node.lastLoggedTxn;
     std::erase_if(m_clients, [&](const auto& c) { return c.second.node == dead.id; });
     node = std::move(dead);
@@ -84,15 +84,15 @@ void ClusterState::hold(std::uint64_t sent, VirtualTime at) {
     const auto it = m_inFlightMessages.find(sent);
     if (it == m_inFlightMessages.end()) return;
     it->second.startFraction = it->second.progressAt(at);
-    it->second.held = true;
+    it->second.isBlocked = true;
 }
 
 void ClusterState::release(const trace::MessageReleased& e, VirtualTime at) {
     const auto it = m_inFlightMessages.find(e.sent);
     if (it == m_inFlightMessages.end()) return;
     InFlightMessage& f = it->second;
-    if (!f.held) f.startFraction = f.progressAt(at);
-    f.held = false;
+    if (!f.isBlocked) f.startFraction = f.progressAt(at);
+    f.isBlocked = false;
     f.startAt = at;
     f.endAt = e.expectedAt;
 }
@@ -127,12 +127,12 @@ void ClusterState::apply(const trace::Record& r) {
         overload{
             [&](const trace::CommandIssued& e) { m_staged = e.source == trace::CommandSource::Scenario ? r.seq : 0; },
             [&](const trace::NodeStarted&) {
-                node.hasStarted = node.alive = true;
+                node.hasStarted = node.isAlive = true;
                 m_paxos.onNodeStarted(node.id);
             },
             [&](const trace::NodeKilled&) { endProcess(node); },
-            [&](const trace::NodeFrozen&) { node.frozen = true; },
-            [&](const trace::NodeThawed&) { node.frozen = false; },
+            [&](const trace::NodeFrozen&) { node.isFrozen = true; },
+            [&](const trace::NodeThawed&) { node.isFrozen = false; },
             [&](const trace::LinkChanged& e) {
                 if (e.state == trace::LinkState::Cut) {
                     m_cuts.insert({e.from, e.to});
@@ -173,7 +173,7 @@ void ClusterState::apply(const trace::Record& r) {
                 if (it == m_clients.end()) return;
                 it->second.session = e.session;
                 it->second.timeoutMs = e.timeoutMs;
-                it->second.since = r.at;
+                it->second.connectedSince = r.at;
             },
             [&](const trace::SessionExpired& e) { m_recipes.markExpired(e.session); },
             [&](const trace::InFamily<trace::PaxosEvents> auto&) { m_paxos.apply(r); },
@@ -188,7 +188,7 @@ void ClusterState::apply(const trace::Record& r) {
                     node.lastLoggedTxn = tables.previous(node.lastLoggedTxn);
             },
             [&](const trace::DiskLost&) { loseDisk(node); },
-            [&](const trace::DiskChanged& e) { node.disk.apply(e); },
+            [&](const trace::DiskChanged& e) { node.diskFaults.apply(e); },
             [&](const trace::HoldChanged& e) { onHold(e, r.cause != 0 && r.cause == m_staged); },
             [&](const trace::LinkDelayed& e) {
                 m_delays.erase({e.from, e.to});
@@ -205,7 +205,7 @@ void ClusterState::apply(const trace::Record& r) {
             [&](const trace::DiskDamaged& e) {
                 if (tables.translatableText(e.what).phrase == Phrase::DiskWiped) m_paxos.onDiskLost(node.id);
             },
-            [&](const trace::TimersHeld& e) { node.timersHeld = e.on; },
+            [&](const trace::TimersHeld& e) { node.hasManualTimers = e.on; },
             [](const trace::InFamily<IgnoredEvents> auto&) {},
         },
         r.event);

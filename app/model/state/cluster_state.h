@@ -10,36 +10,37 @@
 #include "app/model/state/paxos_state.h"
 #include "app/model/state/recipe_tracker.h"
 #include "app/model/state/zab_state.h"
+#include "app/model/store/data_tree_cache.h"
 #include "app/model/store/projection.h"
-#include "app/model/store/tree_histories.h"
 #include "engine/trace/record/disk_faults.h"
 #include "engine/trace/record/ensemble_settings.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::app {
 
-/// An armed timer. The trace does not record rearming or cancellation, so the timer may fire after `due` or not at all.
+/// An armed timer. The trace does not record rearming or cancellation, so the timer may fire after `dueAt` or not at
+/// all.
 struct TimerState {
     VirtualTime setAt;
-    VirtualTime due;
+    VirtualTime dueAt;
 };
 
 struct NodeState {
     NodeId id;
     bool isVoter = true;
     bool hasStarted = false;  ///< Whether the replica has ever been started.
-    bool alive = false;
-    bool frozen = false;
-    bool serving = false;
-    ZabNodeState zab;  ///< Keeps its initial value for other protocols.
-    trace::DiskFaults disk;
+    bool isAlive = false;
+    bool isFrozen = false;
+    bool isServing = false;
+    ZabNodeState zab;  ///< The ZAB state. It keeps its default value if the node runs another protocol.
+    trace::DiskFaults diskFaults;
     VirtualTime processingDelay;             ///< The injected processing time per event, or 0 at normal speed.
     VirtualTime clockOffset;                 ///< How far the node's wall clock is ahead. May be negative.
     std::uint32_t clockRatePerMille = 1000;  ///< The clock rate, where 1000 is real time.
-    bool timersHeld = false;                 ///< Whether timers fire only on command.
+    bool hasManualTimers = false;            ///< Whether timers fire only on command.
     Zxid lastLoggedZxid;                     ///< The last logged zxid, or 0 while the process is down.
     trace::TxnRef lastLoggedTxn;             ///< The last logged transaction. It is retained while the process is down.
-    Zxid applied;
+    Zxid lastAppliedZxid;
     trace::TxnRef lastAppliedTxn;  ///< The last transaction applied to `tree`.
     std::map<trace::TimerKind, TimerState> timers;
     tree::Tree tree;
@@ -50,17 +51,21 @@ struct InFlightMessage {
     std::uint64_t sentSeq = 0;  ///< Sequence number of the MessageSent record.
     trace::MessageSent message{};
     NodeId from;
-    bool held = false;         ///< Whether a cut link, a hold or a missing connection blocks the message.
-    double startFraction = 0;  ///< Progress from 0 to 1 at startAt, or the current progress while held.
+    /// Whether the message is blocked by a cut link, a rule that holds messages, or a missing connection.
+    bool isBlocked = false;
+    /// The fraction of the link (0 to 1) that the message had traveled at `startAt`. A blocked message stays at this
+    /// position.
+    double startFraction = 0;
     VirtualTime startAt;
     VirtualTime endAt;
     /// Returns the message's progress at `now`, from 0 at the sender to 1 at the receiver.
     double progressAt(VirtualTime now) const;
 };
 
-/// An active hold on a link.
+/// An active rule that holds back messages on a link until they are released.
 struct ActiveHold : trace::HoldChanged {
-    /// Whether a scenario added the hold only to show messages one at a time. Such a hold is not displayed as a fault.
+    /// Whether a scenario is holding the messages only to show them one at a time. If so, the GUI does not display a
+    /// fault.
     bool isForPresentation = false;
 };
 
@@ -68,9 +73,9 @@ struct ClientConnectionState {
     ConnectionId connection;
     NodeId node;
     SessionId session;  ///< Null until the handshake completes.
-    bool external = false;
+    bool isExternal = false;
     std::int32_t timeoutMs = 0;
-    VirtualTime since;  ///< When the session was established on this connection.
+    VirtualTime connectedSince;  ///< When the session was established on this connection.
 };
 
 /// Returns whether the transaction creates a session. Session creation is implicit, so it is not reported as a write.
@@ -79,11 +84,11 @@ bool opensSession(trace::TxnRef txn, const trace::Tables& tables);
 class ClusterState final : public Projection {
 public:
     /// `tables` and `histories` are used only by apply() and are shared between copies.
-    ClusterState(const trace::EnsembleSettings& settings, const trace::Tables& tables, TreeHistories& histories);
+    ClusterState(const trace::EnsembleSettings& settings, const trace::Tables& tables, DataTreeCache& histories);
 
     void apply(const trace::Record& r) override;
-    /// Advances to `time` when there are no new records. Committed proposals are removed after 1.5 s, except that the
-    /// latest one remains until its leader steps down.
+    /// Advances the state to `time` when there are no new records. Committed proposals are removed after 1.5 s. The
+    /// latest committed proposal is kept until its leader steps down.
     void advance(VirtualTime time);
 
     VirtualTime now() const { return m_now; }
@@ -91,13 +96,13 @@ public:
     std::uint64_t seq() const { return m_seq; }
     const std::map<NodeId, NodeState>& nodes() const { return m_nodes; }
     const NodeState& node(NodeId id) const { return m_nodes.at(id); }
-    const std::set<std::pair<NodeId, NodeId>>& cuts() const { return m_cuts; }
+    const std::set<std::pair<NodeId, NodeId>>& cutLinks() const { return m_cuts; }
     /// Returns the time of the most recent link cut, even if it has since been healed.
     VirtualTime lastCutTime() const { return m_cutAt; }
-    const std::vector<ActiveHold>& holds() const { return m_holds; }
-    const std::map<std::pair<NodeId, NodeId>, trace::LinkDelayed>& delays() const { return m_delays; }
+    const std::vector<ActiveHold>& messageHolds() const { return m_holds; }
+    const std::map<std::pair<NodeId, NodeId>, trace::LinkDelayed>& linkDelays() const { return m_delays; }
     /// Returns the time at which each link's stall ends, which may be in the past.
-    const std::map<std::pair<NodeId, NodeId>, VirtualTime>& clogs() const { return m_clogs; }
+    const std::map<std::pair<NodeId, NodeId>, VirtualTime>& linkStalls() const { return m_clogs; }
     /// Returns the faults on client links, by client name.
     const std::map<std::string, trace::ClientLinkChanged>& clientFaults() const { return m_clientFaults; }
     const std::map<std::uint64_t, InFlightMessage>& inFlightMessages() const { return m_inFlightMessages; }
@@ -106,9 +111,9 @@ public:
     bool isLeaderless() const { return m_isLeaderless; }
     /// Returns the AP store's configuration, such as how many nodes take part in a request.
     const StoreRules& storeRules() const { return m_store; }
-    /// Returns the Paxos state, which has no nodes for other protocols.
+    /// Returns the Paxos state. It contains no nodes if the ensemble runs another protocol.
     const PaxosState& paxos() const { return m_paxos; }
-    /// Returns the ZAB state, which has no proposals for other protocols.
+    /// Returns the ZAB state. It contains no proposals if the ensemble runs another protocol.
     const ZabState& zab() const { return m_zab; }
     /// Returns the built-in clients that run recipes.
     const RecipeTracker& recipes() const { return m_recipes; }
@@ -126,7 +131,7 @@ private:
     void onHold(const trace::HoldChanged& e, bool isStaged);
 
     const trace::Tables* m_tables;
-    TreeHistories* m_histories;
+    DataTreeCache* m_histories;
     VirtualTime m_now;
     std::uint64_t m_seq = 0;
     std::map<NodeId, NodeState> m_nodes;

@@ -43,21 +43,21 @@ void IntervalIndex::applyToNode(const trace::Record& r, std::vector<NodeSpan>& s
     const auto set = [&](FaultKind kind, bool active) { setFault(r, kind, r.node, {}, active); };
     NodeSpan next = spans.back();
     if (trace::as<trace::NodeStarted>(r)) {
-        next.alive = true;
+        next.isAlive = true;
         set(FaultKind::Dead, false);
     } else if (trace::as<trace::NodeKilled>(r)) {
         // A dead process is not frozen. Faults of its machine, such as a slow disk, remain.
-        next = {.seq = next.seq, .from = next.from, .epoch = {}};
+        next = {.seq = next.seq, .startTime = next.startTime, .epoch = {}};
         set(FaultKind::Frozen, false);
         set(FaultKind::Dead, true);
     } else if (trace::as<trace::NodeFrozen>(r) || trace::as<trace::NodeThawed>(r)) {
-        next.frozen = trace::as<trace::NodeFrozen>(r) != nullptr;
-        set(FaultKind::Frozen, next.frozen);
+        next.isFrozen = trace::as<trace::NodeFrozen>(r) != nullptr;
+        set(FaultKind::Frozen, next.isFrozen);
     } else if (trace::as<trace::ServingStarted>(r)) {
-        next.serving = true;
+        next.isServing = true;
         if (next.role == trace::Role::Leading) m_leaderStarts.push_back(r.at);
     } else if (trace::as<trace::ServingStopped>(r)) {
-        next.serving = false;
+        next.isServing = false;
     } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
         next.role = role->role;
         next.phase = role->phase;
@@ -71,7 +71,7 @@ void IntervalIndex::applyToNode(const trace::Record& r, std::vector<NodeSpan>& s
     }
     if (next == spans.back()) return;
     next.seq = r.seq;
-    next.from = r.at;
+    next.startTime = r.at;
     spans.push_back(next);
 }
 
@@ -157,7 +157,8 @@ VirtualTime IntervalIndex::clientLinkCutTime(const std::string& client, NodeId n
     const auto changes = m_clients.find(client);
     if (changes == m_clients.end()) return out;
     for (const ClientChange& change : changes->second)
-        if (change.at <= t) out = change.fault.cutFrom.contains(node) ? std::min(out, change.at) : VirtualTime::never();
+        if (change.at <= t)
+            out = change.fault.unreachableNodes.contains(node) ? std::min(out, change.at) : VirtualTime::never();
     return out;
 }
 

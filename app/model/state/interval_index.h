@@ -1,5 +1,5 @@
-// The intervals of a run: when each fault was active, and when each node had which role. Queries take a sequence
-// number, so a view that reads the trace later can look up the state at any record without tracking it again.
+// Indexes the intervals during which each fault was active and each node had a given role. Queries take a sequence
+// number, so views can look up the state at any record without replaying the trace.
 #pragma once
 
 #include <map>
@@ -22,34 +22,37 @@ struct FaultSpan {
     FaultKind kind;
     NodeId from;                 ///< The faulty node, or the sender of the faulty link.
     NodeId to;                   ///< The receiver of the faulty link, or null for a node fault.
-    std::uint64_t beginSeq = 0;  ///< The record that began the fault.
-    /// The record that ended the fault, or 0. A stall also ends at `endAt` without such a record.
+    std::uint64_t beginSeq = 0;  ///< Sequence number of the record that started the fault.
+    /// Sequence number of the record that ended the fault, or 0 if there is none. A link stall can end at `endAt`
+    /// without a record.
     std::uint64_t endSeq = 0;
     VirtualTime beginAt;
     VirtualTime endAt = VirtualTime::never();
-    /// The record from which the user sees this span as a fault. It normally equals `beginSeq`. If a scenario holds
-    /// messages only to present them one at a time, it is 0 until a non-scenario command changes the holds on the link.
+    /// Sequence number of the record from which the GUI shows this interval as a fault. It normally equals `beginSeq`.
+    /// It is 0 while a scenario holds messages only to show them one at a time. It is set once a command from outside
+    /// the scenario changes which messages are held on the link.
     std::uint64_t injectedSeq = 0;
 };
 
-/// The state of a node from the record `seq` until its next span begins.
+/// An interval during which a node's state does not change. It starts at record `seq` and lasts until the node's next
+/// NodeSpan.
 struct NodeSpan {
     std::uint64_t seq = 0;
-    VirtualTime from;
+    VirtualTime startTime;
     trace::Role role = trace::Role::Down;
     trace::Phase phase = trace::Phase::None;
     Epoch epoch;
-    bool alive = false;
-    bool frozen = false;
-    bool serving = false;
+    bool isAlive = false;
+    bool isFrozen = false;
+    bool isServing = false;
     bool operator==(const NodeSpan&) const = default;
 };
 
 /// The faults between a client and the nodes.
 struct ClientLinkFault {
-    NodeSet cutFrom;
+    NodeSet unreachableNodes;
     VirtualTime delay;
-    bool isActive() const { return !cutFrom.empty() || delay.us != 0; }
+    bool isActive() const { return !unreachableNodes.empty() || delay.us != 0; }
     bool operator==(const ClientLinkFault&) const = default;
 };
 
@@ -69,7 +72,8 @@ public:
     const FaultSpan* lastFault(FaultKind kind, NodeId from, NodeId to, std::uint64_t seq) const;
     bool isCut(NodeId from, NodeId to, std::uint64_t seq) const;
 
-    /// Returns the spans of a member of the ensemble, in order. The first one starts with the run.
+    /// Returns the intervals of constant state for `node`, in chronological order. The first interval begins at the
+    /// start of the run.
     const std::vector<NodeSpan>& spans(NodeId node) const { return m_nodes.at(node); }
     /// Returns the state of a member after the record `seq`.
     const NodeSpan& spanAt(NodeId node, std::uint64_t seq) const;
@@ -97,16 +101,20 @@ private:
 
     const RecordStore& m_records;
     std::vector<FaultSpan> m_faults;
-    /// Indices into m_faults by kind and location, ascending. Only the last one of each can be active.
+    /// Ascending indices into m_faults, keyed by fault kind and location. Only the last fault in each list can be
+    /// active.
     std::map<std::tuple<FaultKind, NodeId, NodeId>, std::vector<std::size_t>> m_byLocation;
-    std::multimap<std::uint64_t, std::size_t> m_changedBy;  ///< Indices into m_faults by record.
-    std::map<std::pair<NodeId, NodeId>, int> m_holds;       ///< The number of holds on each link.
+    /// Indices into m_faults, keyed by the sequence number of the record that changed the fault.
+    std::multimap<std::uint64_t, std::size_t> m_changedBy;
+    /// The number of active rules that hold messages on each link.
+    std::map<std::pair<NodeId, NodeId>, int> m_holds;
     std::map<NodeId, std::vector<NodeSpan>> m_nodes;
     std::vector<VirtualTime> m_leaderStarts;
     std::map<std::string, std::vector<ClientChange>> m_clients;
 };
 
-/// Returns whether a `name` command caused the record. That command moves the faults of a client to its new name.
+/// Returns whether the record was caused by a command that renames a client. Such a command transfers the client's
+/// faults to the new name.
 bool isCausedByRename(const trace::Record& r, const RecordStore& records);
 
 /// Returns the ResetClient or CloseClientConnection command in the record. Returns nullopt for any other record, or if

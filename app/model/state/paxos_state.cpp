@@ -49,14 +49,14 @@ void PaxosState::apply(const trace::Record& r) {
         ++m_failedBallots;
         node.isBallotInProgress = false;
     } else if (const auto* promised = trace::as<trace::BallotPromised>(r)) {
-        node.promised = promised->ballot;
+        node.promisedBallot = promised->ballot;
         if (node.pendingPromise <= promised->ballot) node.pendingPromise = {};
         m_ballots[promised->ballot].promisedBy.insert(r.node);
-        // The trace has no message for the promise that a node makes to itself.
+        // A node that is both proposer and acceptor sends itself no message, so record its own promise here.
         if (promised->ballot == node.ballot && !node.isAcceptedValueUnreadable)
             node.reportedBallots[r.node] = node.acceptedBallot;
     } else if (const auto* accepted = trace::as<trace::ValueAccepted>(r)) {
-        node.promised = std::max(node.promised, accepted->ballot);
+        node.promisedBallot = std::max(node.promisedBallot, accepted->ballot);
         if (node.pendingPromise <= accepted->ballot) node.pendingPromise = {};
         node.acceptedValue = accepted->value;
         node.acceptedBallot = accepted->ballot;
@@ -87,15 +87,16 @@ void PaxosState::onMessageReceived(NodeId id, NodeId sender, const trace::Messag
         found->second.reportedBallots[sender] = message.ballot()->other;
     const bool isRequest = message.kind == MessageKind::Prepare || message.kind == MessageKind::Accept;
     if (!isRequest || !m_rules.acceptors.contains(id)) return;
-    if (ballot > found->second.minBallot()) found->second.pendingPromise = ballot;
+    if (ballot > found->second.minAcceptableBallot()) found->second.pendingPromise = ballot;
 }
 
-/// Applies the state that a starting acceptor read from disk, which may be older than what the trace reported.
+/// Applies the state that an acceptor read from disk at startup. This state may be older than the state last reported
+/// in the trace.
 void PaxosState::readVotes(PaxosNodeState& node, NodeId id, const trace::VotesRead& e) {
-    const bool hasLost = e.promised < node.promised || (!e.isFaulty && e.accepted < node.acceptedBallot);
+    const bool hasLost = e.promised < node.promisedBallot || (!e.isFaulty && e.accepted < node.acceptedBallot);
     m_hasLostVotes = m_hasLostVotes || hasLost;
     m_lacksBallots = m_lacksBallots || (hasLost && m_hasEvicted);
-    node.promised = e.promised;
+    node.promisedBallot = e.promised;
     node.isAcceptedValueUnreadable = e.isFaulty;
     if (e.isFaulty) return;
     node.acceptedValue = e.value;
@@ -140,7 +141,7 @@ NodeSet PaxosState::nodesThatLearned(trace::TextRef value) const {
 Ballot PaxosState::minPromise() const {
     Ballot lowest{std::numeric_limits<std::uint64_t>::max()};
     for (const NodeId acceptor : m_rules.acceptors.nodes())
-        lowest = std::min(lowest, m_nodes.at(acceptor).promised);
+        lowest = std::min(lowest, m_nodes.at(acceptor).promisedBallot);
     return lowest;
 }
 
@@ -171,11 +172,11 @@ bool PaxosState::isReportedByQuorum(NodeId proposer, Ballot ballot) const {
     return m_rules.isQuorum(reporters);
 }
 
-bool PaxosState::canChoose(Ballot ballot) const {
+bool PaxosState::canBallotSucceed(Ballot ballot) const {
     const auto found = m_ballots.find(ballot);
     NodeSet voters = found == m_ballots.end() ? NodeSet() : found->second.acceptedBy;
     for (const NodeId acceptor : m_rules.acceptors.nodes())
-        if (m_nodes.at(acceptor).promised <= ballot) voters.insert(acceptor);
+        if (m_nodes.at(acceptor).promisedBallot <= ballot) voters.insert(acceptor);
     return m_rules.isQuorum(voters);
 }
 
@@ -194,10 +195,10 @@ ChoosableValues PaxosState::choosableValues(const trace::Tables& tables) const {
     std::map<NodeId, paxos::AcceptorHistory> acceptors;
     std::map<Ballot, paxos::Value> proposed;
     for (const NodeId acceptor : m_rules.acceptors.nodes())
-        acceptors[acceptor].promisedBallot = m_nodes.at(acceptor).promised;
+        acceptors[acceptor].promisedBallot = m_nodes.at(acceptor).promisedBallot;
     for (const auto& [ballot, view] : m_ballots) {
         for (const NodeId node : view.promisedBy.nodes())
-            acceptors[node].promises.insert(ballot);
+            acceptors[node].promisedBallotHistory.insert(ballot);
         if (view.value.index == 0) continue;
         const std::string& value = tables.text(view.value);
         proposed[ballot] = value;

@@ -13,22 +13,26 @@ namespace qs::app {
 
 /// The state of one Paxos node. Fields for roles that the node does not have are empty.
 struct PaxosNodeState {
-    trace::TextRef requestedValue;    ///< Proposer: the value that a client requested, or 0.
-    Ballot ballot;                    ///< Proposer: its latest ballot.
-    bool isBallotInProgress = false;  ///< Proposer: whether `ballot` is in progress.
-    trace::TextRef proposedValue;     ///< Proposer: the value proposed in `ballot`, or 0.
-    /// Proposer: the last accepted ballot reported by each acceptor whose promise for `ballot` has arrived.
+    /// The value that a client asked this proposer to propose, or 0 if there is none.
+    trace::TextRef requestedValue;
+    Ballot ballot;                    ///< The proposer's latest ballot.
+    bool isBallotInProgress = false;  ///< Whether the proposer's latest ballot is still in progress.
+    trace::TextRef proposedValue;     ///< The value that the proposer proposed in `ballot`, or 0 if there is none.
+    /// The last accepted ballot that each acceptor reported to this proposer in its promise for `ballot`.
     std::map<NodeId, Ballot> reportedBallots;
-    trace::TextRef inferredChosenValue;      ///< Proposer: a value that a quorum of promises proved chosen, or 0.
-    bool hasLostDisk = false;                ///< Proposer: it may have forgotten which ballots it has used.
-    Ballot promised;                         ///< Acceptor: the highest promise persisted to disk.
-    Ballot pendingPromise;                   ///< Acceptor: a higher promise that is not persisted yet, if any.
-    trace::TextRef acceptedValue;            ///< Acceptor: the last accepted value, or 0.
-    Ballot acceptedBallot;                   ///< Acceptor: the ballot in which that value was accepted.
-    bool isAcceptedValueUnreadable = false;  ///< Acceptor: its accepted value is unreadable.
+    /// The value that the proposer knows was chosen because a quorum of promises reported it, or 0 if there is none.
+    trace::TextRef inferredChosenValue;
+    /// Whether the proposer has lost its disk and may have forgotten which ballots it used.
+    bool hasLostDisk = false;
+    Ballot promisedBallot;  ///< The highest ballot that the acceptor has promised and persisted to disk.
+    /// A ballot higher than `promisedBallot` that the acceptor is about to promise but has not persisted yet, if any.
+    Ballot pendingPromise;
+    trace::TextRef acceptedValue;            ///< The last value that the acceptor accepted, or 0 if there is none.
+    Ballot acceptedBallot;                   ///< The ballot in which the acceptor accepted `acceptedValue`.
+    bool isAcceptedValueUnreadable = false;  ///< Whether the acceptor cannot read its accepted value from disk.
     trace::TextRef learnedValue;             ///< The value that the node knows was chosen, or 0.
     /// Returns the lowest ballot that the acceptor does not reject.
-    Ballot minBallot() const { return std::max(promised, pendingPromise); }
+    Ballot minAcceptableBallot() const { return std::max(promisedBallot, pendingPromise); }
 };
 
 struct BallotState {
@@ -47,16 +51,19 @@ struct ChosenValue {
 
 /// A proposal in which the proposer had to replace its own value with one reported in a promise.
 struct ForcedProposal {
-    NodeId proposer;           ///< Null if there has been no such proposal.
-    NodeId reportingAcceptor;  ///< The acceptor that sent the promise.
+    NodeId proposer;           ///< The proposer that had to replace its value, or null if no proposer has had to.
+    NodeId reportingAcceptor;  ///< The acceptor whose promise reported the value.
     trace::TextRef value;
 };
 
 /// The values that can still be chosen.
 struct ChoosableValues {
-    bool isKnown = false;                     ///< False if the run has had more ballots than PaxosState stores.
-    bool allowsAnyValue = false;              ///< Whether any value can be chosen, including one not proposed yet.
-    std::vector<trace::TextRef> values = {};  ///< In order of first appearance. Empty if `allowsAnyValue` is set.
+    /// Whether the set of choosable values is known. It is unknown if the run has had more ballots than PaxosState
+    /// stores.
+    bool isKnown = false;
+    bool allowsAnyValue = false;  ///< Whether any value can be chosen, including one not proposed yet.
+    /// The choosable values in order of first appearance. The list is empty if `allowsAnyValue` is set.
+    std::vector<trace::TextRef> values = {};
 };
 
 class PaxosState {
@@ -64,14 +71,14 @@ public:
     /// The maximum number of ballots stored. Ballots that can no longer affect the outcome are evicted first.
     static constexpr std::size_t MaxBallots = 32;
 
-    /// For other protocols, `rules` has no nodes.
+    /// If the ensemble does not run Paxos, `rules` contains no nodes.
     explicit PaxosState(const PaxosRules& rules);
 
     /// Applies the record if it is a Paxos event.
     void apply(const trace::Record& r);
     /// Handles a message that `node` received from `sender`.
     void onMessageReceived(NodeId node, NodeId sender, const trace::MessageSent& message);
-    /// Resets the volatile state, because a new process knows only what is on disk.
+    /// Resets the node's volatile state, because a restarted process retains only what is on disk.
     void onNodeStarted(NodeId node);
     void onNodeKilled(NodeId node);
     void onDiskLost(NodeId node);
@@ -79,7 +86,7 @@ public:
     const PaxosRules& rules() const { return m_rules; }
     const PaxosNodeState& node(NodeId id) const { return m_nodes.at(id); }
     const std::map<Ballot, BallotState>& ballots() const { return m_ballots; }
-    /// Returns all values in order of first appearance.
+    /// Returns all Paxos values seen in the run, in order of first appearance.
     const std::vector<trace::TextRef>& values() const { return m_values; }
     /// Returns the index of `value` in values(), which must contain it.
     int indexOf(trace::TextRef value) const;
@@ -89,7 +96,7 @@ public:
     NodeSet nodesThatLearned(trace::TextRef value) const;
     /// Returns whether any node has ever learned a chosen value.
     bool wasAnyValueLearned() const { return m_wasLearned; }
-    /// Returns the most recent forced proposal.
+    /// Returns the most recent proposal in which a proposer had to adopt a value reported in a promise.
     const ForcedProposal& lastForcedProposal() const { return m_forced; }
     /// Returns the number of consecutive abandoned ballots.
     int failedBallotCount() const { return m_failedBallots; }
@@ -98,8 +105,8 @@ public:
 
     /// Returns whether a quorum of the promises that `proposer` received report a vote in `ballot`.
     bool isReportedByQuorum(NodeId proposer, Ballot ballot) const;
-    /// Returns whether a quorum has accepted the ballot or still can.
-    bool canChoose(Ballot ballot) const;
+    /// Returns whether a quorum has accepted the ballot or could still accept it.
+    bool canBallotSucceed(Ballot ballot) const;
     /// Returns how many more acceptors `nodes` needs to form a quorum.
     int acceptorsNeededForQuorum(NodeSet nodes) const;
     ChoosableValues choosableValues(const trace::Tables& tables) const;

@@ -11,7 +11,7 @@ void RecipeTracker::apply(const trace::Record& r, const trace::Tables& tables) {
         const std::string& name = tables.text(named->client);
         m_clients[name].session = named->session;
         m_clients[name].recipe = named->recipe;
-        m_clients[name].hasExpired = false;
+        m_clients[name].hasSessionExpired = false;
         m_bySession[named->session] = name;
     } else if (const auto* believed = trace::as<trace::ClientLockChanged>(r)) {
         RecipeClient& client = m_clients[tables.text(believed->client)];
@@ -27,7 +27,7 @@ void RecipeTracker::apply(const trace::Record& r, const trace::Tables& tables) {
         RecipeClient& client = m_clients[tables.text(written->client)];
         client.lastWriteAt = r.at;
         m_highestToken = std::max(written->highest, written->refused ? Zxid{} : written->token);
-        if (written->token < written->highest || client.hasExpired)
+        if (written->token < written->highest || client.hasSessionExpired)
             m_lastStaleWrite = {tables.text(written->client), written->token, written->highest, written->refused, r.at};
     }
 }
@@ -36,7 +36,7 @@ void RecipeTracker::markExpired(SessionId session) {
     const auto owner = m_bySession.find(session);
     if (owner == m_bySession.end()) return;
     RecipeClient& client = m_clients.at(owner->second);
-    client.hasExpired = client.hasExpired || client.session == session;
+    client.hasSessionExpired = client.hasSessionExpired || client.session == session;
 }
 
 const trace::RecipeChanged* RecipeTracker::recipeConfig(command::Recipe recipe) const {
@@ -48,7 +48,7 @@ std::string RecipeTracker::holderName(command::Recipe recipe) const {
     std::string out;
     Zxid newest;
     for (const auto& [name, client] : m_clients) {
-        if (client.recipe != recipe || client.hasExpired || client.token <= newest) continue;
+        if (client.recipe != recipe || client.hasSessionExpired || client.token <= newest) continue;
         newest = client.token;
         out = name;
     }

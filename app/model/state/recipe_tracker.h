@@ -1,6 +1,6 @@
-// Tracks the built-in recipe clients from their own records: which clients believe they hold a lock, and what has been
-// written to the shared resource. This is the clients' view and is part of ClusterState. LockState and similar types
-// give the ensemble's view.
+// Tracks the built-in recipe clients: which clients believe that they hold a lock, and what they have written to the
+// shared resource. The data comes from the clients' own trace records and is part of ClusterState. LockState and
+// similar types describe the same recipes as the servers see them.
 #pragma once
 
 #include <map>
@@ -16,20 +16,20 @@ struct RecipeClient {
     command::Recipe recipe{};
     trace::ClientProcessState state = trace::ClientProcessState::Running;
     VirtualTime stateSince;  ///< When the client entered `state`.
-    Zxid token;              ///< The token of the lock that the client believes it holds, or 0.
-    Zxid lastToken;          ///< The token of the client's current or last lock, or 0 if it never held one.
+    Zxid token;      ///< The fencing token of the lock that the client believes it holds, or 0 if it holds none.
+    Zxid lastToken;  ///< The fencing token of the client's current or most recent lock, or 0 if it never held one.
     VirtualTime heldSince;
-    VirtualTime lastWriteAt;  ///< The time of the client's last write to the shared resource.
-    bool hasExpired = false;  ///< Whether `session` has expired. The client may not know yet.
+    VirtualTime lastWriteAt;         ///< The time of the client's last write to the shared resource.
+    bool hasSessionExpired = false;  ///< Whether `session` has expired. The client may not know yet.
 };
 
 /// A write to the shared resource that the lock protects.
 struct ResourceWrite {
     std::string client;
     Zxid token;
-    Zxid highestToken;  ///< The highest token that the resource had seen before this write.
+    Zxid highestToken;  ///< The highest fencing token that the resource had seen before this write.
     bool isRejected = false;
-    VirtualTime at;
+    VirtualTime writtenAt;
 };
 
 class RecipeTracker {
@@ -45,10 +45,10 @@ public:
     /// Returns the client that owns the session, or nullptr.
     const RecipeClient* clientOf(SessionId session) const;
     /// Returns the name of the client that believes it is the lock holder or leader, or an empty string if there is
-    /// none. Frozen clients count, but clients with an expired session do not. If several qualify, the one with the
-    /// newest token is returned.
+    /// none. Frozen clients are considered, but clients with an expired session are not. If several clients qualify,
+    /// the one with the highest fencing token is returned.
     std::string holderName(command::Recipe recipe) const;
-    /// Returns the highest token that the shared resource has seen, or 0.
+    /// Returns the highest fencing token that the shared resource has seen, or 0 if it has seen none.
     Zxid highestToken() const { return m_highestToken; }
     /// Returns the latest write made with a stale token or by a client whose session had expired, if any.
     const std::optional<ResourceWrite>& lastStaleWrite() const { return m_lastStaleWrite; }

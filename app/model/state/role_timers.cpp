@@ -19,7 +19,7 @@ bool isTimerActiveInRole(trace::TimerKind kind, const NodeState& node) {
         case TimerKind::ContainerTick:
             return node.zab.role == Role::Leading;
         case TimerKind::SessionTick:
-            return node.zab.role == Role::Leading || node.zab.readOnly;
+            return node.zab.role == Role::Leading || node.zab.isReadOnly;
         case TimerKind::LeaderTimeout:
             return isLearner;
         case TimerKind::Retransmit:

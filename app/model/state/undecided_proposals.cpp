@@ -14,9 +14,9 @@ void UndecidedProposals::apply(const trace::Record& r) {
     }
 }
 
-UndecidedProposals::Outcome UndecidedProposals::outcomeInEpoch(Epoch epoch, trace::TxnRef txn,
-                                                               const trace::Tables& tables) const {
-    Outcome out;
+UndecidedProposals::OutcomeCounts UndecidedProposals::outcomeInEpoch(Epoch epoch, trace::TxnRef txn,
+                                                                     const trace::Tables& tables) const {
+    OutcomeCounts out;
     Zxid lowest;
     for (const auto& [ref, zxid] : m_undecided) {
         if (zxid.epoch() >= epoch || opensSession({ref}, tables)) continue;

@@ -12,16 +12,16 @@ class UndecidedProposals {
 public:
     void apply(const trace::Record& r);
 
-    struct Outcome {
+    struct OutcomeCounts {
         int keptCount = 0;
         int droppedCount = 0;
     };
-    /// Counts the earlier proposals that are kept and dropped when `epoch` starts with the history up to `txn`. Session
-    /// creations are not counted.
-    Outcome outcomeInEpoch(Epoch epoch, trace::TxnRef txn, const trace::Tables& tables) const;
+    /// Counts how many uncommitted proposals from earlier epochs are kept and how many are dropped when `epoch` begins.
+    /// `txn` is the last transaction in the new leader's history. Session creations are not counted.
+    OutcomeCounts outcomeInEpoch(Epoch epoch, trace::TxnRef txn, const trace::Tables& tables) const;
 
 private:
-    std::map<std::uint32_t, Zxid> m_undecided;  ///< Keyed by TxnRef::index.
+    std::map<std::uint32_t, Zxid> m_undecided;  ///< The zxid of each undecided proposal, keyed by TxnRef::index.
 };
 
 }  // namespace qs::app

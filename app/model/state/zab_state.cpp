@@ -11,24 +11,24 @@ namespace {
 
 constexpr VirtualTime CommittedRetention = VirtualTime::ofMs(1500);
 
-/// An event that ZabState does not handle.
+/// Matches the trace events that ZabState does not handle.
 template <class E>
 concept UnhandledEvent = !trace::InFamily<E, trace::LogEvents> && !trace::InFamily<E, trace::ZabEvents>;
 
-void resetTree(NodeState& node, trace::TxnRef txn, const trace::Tables& tables, TreeHistories& histories) {
+void resetTree(NodeState& node, trace::TxnRef txn, const trace::Tables& tables, DataTreeCache& histories) {
     node.tree = histories.treeAfter(txn, tables);
     node.lastAppliedTxn = txn;
-    node.applied = tables.zxid(txn);
+    node.lastAppliedZxid = tables.zxid(txn);
 }
 
-void applyTxn(NodeState& node, trace::TxnRef txn, const trace::Tables& tables, TreeHistories& histories) {
+void applyTxn(NodeState& node, trace::TxnRef txn, const trace::Tables& tables, DataTreeCache& histories) {
     if (tables.previous(txn) != node.lastAppliedTxn) {
         resetTree(node, txn, tables, histories);
         return;
     }
     node.tree.apply(*tables.txn(txn));
     node.lastAppliedTxn = txn;
-    node.applied = tables.zxid(txn);
+    node.lastAppliedZxid = tables.zxid(txn);
     histories.maybeAddKeyframe(txn, node.tree);
 }
 
@@ -37,7 +37,7 @@ void applyTxn(NodeState& node, trace::TxnRef txn, const trace::Tables& tables, T
 NodeId leaderOf(const std::map<NodeId, NodeState>& nodes) {
     const NodeState* best = nullptr;
     for (const auto& [id, node] : nodes) {
-        if (!node.serving || node.zab.role != trace::Role::Leading) continue;
+        if (!node.isServing || node.zab.role != trace::Role::Leading) continue;
         if (!best || node.zab.epoch > best->zab.epoch) best = &node;
     }
     return best ? best->id : NodeId{};
@@ -95,7 +95,7 @@ void ZabState::onDiskLost(NodeId node) {
         p.persistedBy.erase(node);
 }
 
-int ZabState::undecidedCount(NodeId leader) const {
+int ZabState::uncommittedProposalCount(NodeId leader) const {
     const auto it = m_undecided.find(leader);
     return it == m_undecided.end() ? 0 : it->second;
 }
@@ -143,7 +143,7 @@ void ZabState::onCommitted(const trace::Committed& e, VirtualTime at) {
 
 // --- Applying records ----------------------------------------------------------------------------------------------
 
-void ZabState::apply(const trace::Record& r, NodeState& node, const trace::Tables& tables, TreeHistories& histories) {
+void ZabState::apply(const trace::Record& r, NodeState& node, const trace::Tables& tables, DataTreeCache& histories) {
     std::visit(overload{
                    [](const UnhandledEvent auto&) {},
                    [&](const trace::TxnLogged& e) {
@@ -157,8 +157,8 @@ void ZabState::apply(const trace::Record& r, NodeState& node, const trace::Table
                    [&](const trace::Committed& e) { onCommitted(e, r.at); },
                    [&](const trace::Applied& e) { applyTxn(node, e.txn, tables, histories); },
                    [&](const trace::TreeReset& e) { resetTree(node, e.txn, tables, histories); },
-                   [&](const trace::ServingStarted&) { node.serving = true; },
-                   [&](const trace::ServingStopped&) { node.serving = false; },
+                   [&](const trace::ServingStarted&) { node.isServing = true; },
+                   [&](const trace::ServingStopped&) { node.isServing = false; },
                    [&](const trace::RoleChanged& e) { changeRole(node, e); },
                    [&](const trace::VoteChanged& e) {
                        node.zab.vote = {e.voteFor, e.zxid, e.peerEpoch, e.round};
@@ -170,7 +170,7 @@ void ZabState::apply(const trace::Record& r, NodeState& node, const trace::Table
                        if (ProposalState* p = proposal(e.zxid, r.node)) p->ackedBy.insert(e.by);
                    },
                    [](const trace::PacketRejected&) {},
-                   [&](const trace::ReadOnlyChanged& e) { node.zab.readOnly = e.on; },
+                   [&](const trace::ReadOnlyChanged& e) { node.zab.isReadOnly = e.on; },
                },
                r.event);
 }

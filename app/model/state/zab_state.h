@@ -5,7 +5,7 @@
 #include <deque>
 #include <map>
 
-#include "app/model/store/tree_histories.h"
+#include "app/model/store/data_tree_cache.h"
 #include "engine/trace/record/record.h"
 
 namespace qs::app {
@@ -27,7 +27,7 @@ struct ZabNodeState {
     /// treated as a follower with no leader.
     NodeId leader;
     Epoch epoch;
-    bool readOnly = false;                  ///< Whether the node is serving reads without a leader.
+    bool isReadOnly = false;                ///< Whether the node is serving reads without a leader.
     VoteState vote;                         ///< The node's latest vote. Meaningful only while LOOKING.
     std::map<NodeId, VoteState> peerVotes;  ///< The latest vote from each peer since entering LOOKING.
 };
@@ -51,7 +51,7 @@ struct ProposalState {
 class ZabState {
 public:
     /// Applies the record if it is a log or ZAB event. `node` is the record's node.
-    void apply(const trace::Record& r, NodeState& node, const trace::Tables& tables, TreeHistories& histories);
+    void apply(const trace::Record& r, NodeState& node, const trace::Tables& tables, DataTreeCache& histories);
     /// Handles an ACK that the leader received. An ACK of NEWLEADER has counter 0 and covers the whole log.
     void onAck(NodeId leader, NodeId from, Zxid zxid);
     /// Removes old committed proposals. See ClusterState::advance().
@@ -64,7 +64,7 @@ public:
     /// because they are implicit.
     const std::deque<ProposalState>& proposals() const { return m_proposals; }
     /// Returns the number of uncommitted proposals from `leader`.
-    int undecidedCount(NodeId leader) const;
+    int uncommittedProposalCount(NodeId leader) const;
 
 private:
     void changeRole(NodeState& node, const trace::RoleChanged& e);

@@ -5,7 +5,8 @@
 
 namespace qs::app {
 
-/// Separates the name from the suffix. Names used in commands never contain it.
+/// Separates a program name from its numeric suffix, as in "ann #1". Client names used in commands never contain this
+/// separator.
 inline constexpr const char* SuffixSeparator = " #";
 
 /// Returns the program name for a session name, such as "ann" for both "ann" and "ann #1".

@@ -5,8 +5,9 @@
 
 namespace qs::app {
 
-/// A projection receives each record of a run once, in order. Its constructor takes whatever else it reads, such as the
-/// trace tables or another projection. TraceIndex defines the order in which projections receive a record.
+/// A projection builds view state by applying each trace record of a run once, in order. Dependencies, such as the
+/// trace tables or other projections, are passed to its constructor. TraceIndex defines the order in which projections
+/// receive each record.
 class Projection {
 public:
     virtual ~Projection() = default;

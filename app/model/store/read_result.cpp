@@ -21,7 +21,7 @@ const tree::Data* written(const Change& change, const std::string& path) {
 const tree::Data* writtenBy(trace::TxnRef txn, const std::string& path, const trace::Tables& tables) {
     const tree::TxnBody& body = tables.txn(txn)->body;
     const auto* multi = std::get_if<tree::MultiTxn>(&body);
-    if (!multi || multi->failed()) return written(body, path);
+    if (!multi || multi->hasFailed()) return written(body, path);
     for (auto part = multi->parts.rbegin(); part != multi->parts.rend(); ++part)
         if (const tree::Data* data = written(*part, path)) return data;
     return nullptr;
@@ -33,8 +33,8 @@ std::string prefixOf(const tree::Data& data) {
 
 }  // namespace
 
-ReadResult readResult(const std::string& path, trace::TxnRef lastApplied, trace::TxnRef committed,
-                      const trace::Tables& tables) {
+ReadResult reconstructRead(const std::string& path, trace::TxnRef lastApplied, trace::TxnRef committed,
+                           const trace::Tables& tables) {
     ReadResult out;
     int steps = 0;
     for (trace::TxnRef at = committed; at && tables.zxid(at) > tables.zxid(lastApplied) && ++steps < MaxSteps;
@@ -53,7 +53,7 @@ ReadResult readResult(const std::string& path, trace::TxnRef lastApplied, trace:
     return out;
 }
 
-ReadResult readResult(const check::DurableVersions::Versions& versions, const trace::Tables& tables) {
+ReadResult reconstructRead(const check::DurableVersions::Versions& versions, const trace::Tables& tables) {
     ReadResult out;
     for (auto version = versions.rbegin(); version != versions.rend(); ++version) {
         if (version->isDeletion) continue;

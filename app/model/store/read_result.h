@@ -11,10 +11,12 @@
 namespace qs::app {
 
 struct ReadResult {
-    /// Only the start of each value is kept. Many reads of one large znode would otherwise exhaust memory.
+    /// The maximum number of bytes kept from each value. Without a limit, repeated reads of a large znode would exhaust
+    /// memory.
     static constexpr std::size_t MaxValueBytes = 1200;
 
-    /// The data, or nullopt if it was not found within the search limit. Siblings are on separate lines, newest first.
+    /// The data that was read, or nullopt if it was not found within the search limit. Conflicting versions in an AP
+    /// store are on separate lines, newest first.
     std::optional<std::string> data;
     int unappliedWriteCount = 0;  ///< Committed writes to the znode that the node had not applied yet.
     bool operator==(const ReadResult&) const = default;
@@ -22,9 +24,9 @@ struct ReadResult {
 
 /// Returns the result of reading `path`. `lastApplied` is the node's last applied transaction, and `committed` is the
 /// ensemble's last committed transaction.
-ReadResult readResult(const std::string& path, trace::TxnRef lastApplied, trace::TxnRef committed,
-                      const trace::Tables& tables);
-/// Overload for an AP store. `versions` are the versions on the node's disk.
-ReadResult readResult(const check::DurableVersions::Versions& versions, const trace::Tables& tables);
+ReadResult reconstructRead(const std::string& path, trace::TxnRef lastApplied, trace::TxnRef committed,
+                           const trace::Tables& tables);
+/// Returns the result of a read from an AP store. `versions` are the versions of the value on the node's disk.
+ReadResult reconstructRead(const check::DurableVersions::Versions& versions, const trace::Tables& tables);
 
 }  // namespace qs::app

@@ -35,8 +35,9 @@ private:
     static constexpr std::size_t ChunkSize = 4096;
     /// Storage for ChunkSize records. Chunks are never reallocated, which avoids pauses in long runs.
     struct Chunk {
-        std::vector<trace::Record> records;                 ///< The full capacity is reserved up front.
-        std::array<std::uint32_t, ChunkSize> lastEffect{};  ///< Each record's latest effect, or 0.
+        std::vector<trace::Record> records;  ///< The full capacity is reserved up front.
+        /// For each record, the sequence number of the latest record that it caused, or 0 if there is none.
+        std::array<std::uint32_t, ChunkSize> lastEffect{};
         /// For each record, the previous record with the same cause, or 0.
         std::array<std::uint32_t, ChunkSize> previousEffect{};
     };

@@ -17,10 +17,10 @@ void ViewState::setCursor(const std::optional<Cursor>& cursor) {
     emit cursorChanged();
 }
 
-void ViewState::setShown(MessageKind kind, bool shown) {
-    if (isShown(kind) == shown) return;
+void ViewState::setMessageKindShown(MessageKind kind, bool shown) {
+    if (isMessageKindShown(kind) == shown) return;
     m_hidden.set(static_cast<std::size_t>(kind), !shown);
-    emit filterChanged();
+    emit messageFilterChanged();
 }
 
 }  // namespace qs::app

@@ -17,7 +17,8 @@ namespace qs::app {
 /// A position in history, either just after a record or at a time between two records.
 struct Cursor {
     VirtualTime time;
-    quint64 recordSeq = 0;  ///< The record just before the cursor, or 0 to position by time alone.
+    /// Sequence number of the record just before the cursor, or 0 if only `time` defines the position.
+    quint64 recordSeq = 0;
     bool operator==(const Cursor&) const = default;
 };
 
@@ -38,23 +39,23 @@ public:
     /// Returns the position in history, or nullopt if the view is live.
     const std::optional<Cursor>& cursor() const { return m_cursor; }
     /// Returns whether messages of this kind are drawn and listed individually.
-    bool isShown(MessageKind kind) const { return !m_hidden.test(static_cast<std::size_t>(kind)); }
+    bool isMessageKindShown(MessageKind kind) const { return !m_hidden.test(static_cast<std::size_t>(kind)); }
 
     void selectLock(const std::string& path) { select(m_lock, path); }
     void selectNode(NodeId node) { select(m_node, node); }
     void selectRecord(quint64 seq) { select(m_record, seq); }
     void selectZnode(const QString& path) { select(m_path, path); }
     void selectClient(const std::string& name) { select(m_client, name); }
-    /// Sets the cursor and emits cursorChanged() if it changed. Passing nullopt goes live, clears the selected record,
-    /// and always emits the signal.
+    /// Sets the cursor and emits cursorChanged() if it changed. Passing nullopt returns to the live view, clears the
+    /// selected record, and always emits the signal.
     void setCursor(const std::optional<Cursor>& cursor);
-    void setShown(MessageKind kind, bool shown);
+    void setMessageKindShown(MessageKind kind, bool shown);
 
 signals:
     void selectionChanged();  ///< Emitted when a selection changes.
     void cursorChanged();
-    void filterChanged();
-    /// Requests that the named panel be opened.
+    void messageFilterChanged();
+    /// Emitted to open the panel with the given name.
     void panelRequested(const QString& panel);
 
 private:

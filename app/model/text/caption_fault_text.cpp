@@ -67,7 +67,7 @@ public:
                         tr("It has no leader and serves reads from local data."),
                         tr("Reads may return uncommitted data or miss committed writes.")};
             default:
-                break;  // handled by CaptionFormatter
+                break;  // CaptionFormatter handles these caption kinds.
         }
         QS_CHECK(false);
         return {};
@@ -81,7 +81,7 @@ private:
     static QString deliveryNote() { return tr("Queued messages arrive in order unless their connection was closed."); }
 
     int linkCount() const { return countLinks(m_c.links); }
-    QString linkText() const { return listLinks(m_c.links, m_index.tables()); }
+    QString linkText() const { return linkListText(m_c.links, m_index.tables()); }
 
     // --- Node faults -----------------------------------------------------------------------------------------------
 
@@ -90,11 +90,11 @@ private:
         QString title = m_c.previousRole == Role::Leading ? tr("The leader, node %1, crashed") : tr("Node %1 crashed");
         if (power) title = tr("Node %1 lost power");
         QString what = power ? tr("Data not synced to disk is lost.") : tr("Its data on disk is intact.");
-        if (m_c.previousRole == Role::Leading && m_c.uncommittedCount > 0)
-            what =
-                tr("Its %n uncommitted write(s) may be committed later or discarded.", nullptr, m_c.uncommittedCount);
-        if (m_c.pendingWrites > 0)
-            what = tr("%n write(s) got no response, so the outcome is unknown.", nullptr, m_c.pendingWrites);
+        if (m_c.previousRole == Role::Leading && m_c.uncommittedProposalCount > 0)
+            what = tr("Its %n uncommitted write(s) may be committed later or discarded.", nullptr,
+                      m_c.uncommittedProposalCount);
+        if (m_c.pendingWriteCount > 0)
+            what = tr("%n write(s) got no response, so the outcome is unknown.", nullptr, m_c.pendingWriteCount);
         return {title.arg(node()), what, status()};
     }
 
@@ -136,7 +136,7 @@ private:
     CaptionText partlyCleared() const {
         return {tr("One link fault cleared"),
                 tr("Another fault still blocks or delays messages on %1.")
-                    .arg(listLinks(remainingFaults(), m_index.tables())),
+                    .arg(linkListText(remainingFaults(), m_index.tables())),
                 {}};
     }
 
@@ -168,7 +168,7 @@ private:
     QString slowDiskImpact() const {
         if (isLeaderless()) return tr("A write is acknowledged once enough servers have it on disk.");
         const auto isQuick = [](const NodeState& node) {
-            return !node.disk.has(trace::DiskState::Slow) && !node.disk.has(trace::DiskState::Held);
+            return !node.diskFaults.has(trace::DiskState::Slow) && !node.diskFaults.has(trace::DiskState::Held);
         };
         return hasQuorumOf(isQuick) ? tr("Commits are not delayed.")
                                     : tr("Every quorum includes a slow disk, so every decision is delayed.");
@@ -233,7 +233,7 @@ private:
         const NodeSet side = minoritySide();
         if (side.empty()) {
             const auto reach =
-                isLeaderless() ? std::nullopt : connectivityOf(m_index.shownState(), m_index.membership());
+                isLeaderless() ? std::nullopt : connectivitySummaryOf(m_index.shownState(), m_index.membership());
             if (reach) return {reach->title, reach->quorumSummary, status()};
             return {tr("%n link(s) cut", nullptr, linkCount()), tr("Messages on %1 are blocked.").arg(linkText()),
                     status()};
@@ -294,10 +294,10 @@ private:
 std::vector<Link> faultyLinks(const Caption& caption, const ClusterState& state) {
     std::vector<Link> out;
     std::ranges::copy_if(caption.links, std::back_inserter(out), [&](const Link& link) {
-        const auto clog = state.clogs().find(link);
-        return state.cuts().contains(link) || state.delays().contains(link) ||
-               (clog != state.clogs().end() && clog->second > state.now()) ||
-               std::ranges::any_of(state.holds(), [&](const trace::HoldChanged& hold) {
+        const auto clog = state.linkStalls().find(link);
+        return state.cutLinks().contains(link) || state.linkDelays().contains(link) ||
+               (clog != state.linkStalls().end() && clog->second > state.now()) ||
+               std::ranges::any_of(state.messageHolds(), [&](const trace::HoldChanged& hold) {
                    return hold.from == link.first && hold.to == link.second;
                });
     });
@@ -311,7 +311,7 @@ int countLinks(const std::vector<Link>& links) {
     return static_cast<int>(pairs.size());
 }
 
-QString listLinks(const std::vector<Link>& links, const trace::Tables& tables) {
+QString linkListText(const std::vector<Link>& links, const trace::Tables& tables) {
     constexpr qsizetype MaxListed = 4;
     const std::set<Link> sorted(links.begin(), links.end());
     QStringList out;

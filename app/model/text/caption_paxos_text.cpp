@@ -90,7 +90,7 @@ private:
         return {};
     }
 
-    /// A value that arrives during a ballot does not start a new ballot.
+    /// Describes a value submitted while a ballot is in progress. Such a value does not start a new ballot.
     CaptionText offered(const trace::ValueSubmitted& e) const {
         const PaxosNodeState& proposer = m_paxos.node(m_c.node);
         const QString value = text(e.value);
@@ -152,7 +152,7 @@ private:
                 : (hasCompetingValue(e) ? tr("%1 accepted the value in ballot %2, the highest reported.")
                                         : tr("%1's promise reported accepting the value in ballot %2."))
                       .arg(nodePhrase(e.reporter, m_tables), toQString(e.from));
-        const bool knows = m_c.paxos.isReportedByQuorum || m_c.paxos.hasLearned;
+        const bool knows = m_c.paxos.isReportedByQuorum || m_c.paxos.hasLearnedChosenValue;
         if (m_c.paxos.value.index == 0 || m_c.paxos.value == e.value)
             return {tr("%1 proposes %2 again").arg(node(), value), what,
                     knows ? tr("%1 knows that a value is already chosen.").arg(node())
@@ -183,12 +183,12 @@ private:
 
     CaptionText abandoned(const trace::BallotAbandoned& e) const {
         constexpr int LivelockThreshold = 3;
-        const bool retries = m_c.paxos.value.index != 0 && !m_c.paxos.hasLearned;
+        const bool retries = m_c.paxos.value.index != 0 && !m_c.paxos.hasLearnedChosenValue;
         const QString why = !retries ? tr("%1 has nothing left to propose, so it does not retry.").arg(node())
-                            : m_c.paxos.failedBallots >= LivelockThreshold
+                            : m_c.paxos.abandonedBallotCount >= LivelockThreshold
                                 ? tr("%n ballot(s) in a row failed because the proposers preempt each other. This "
                                      "livelock is safe, but can last forever.",
-                                     nullptr, m_c.paxos.failedBallots)
+                                     nullptr, m_c.paxos.abandonedBallotCount)
                                 : tr("%1 retries with a higher ballot.").arg(node());
         return {tr("Ballot %1 is rejected").arg(toQString(e.ballot)),
                 tr("%1 has promised a higher ballot, %2.").arg(nodePhrase(e.by, m_tables), toQString(e.promised)), why};
@@ -213,9 +213,10 @@ private:
     CaptionText rejected(const trace::MessageReceived& e) const {
         const trace::SentBallot& late = *std::get<trace::MessageSent>(m_index.records().at(e.sent).event).ballot();
         const QString value = text(late.value);
-        // The state shows a promise only once it is on disk, but the acceptor enforces the promise earlier.
+        // Check whether the higher promises are on disk yet. An acceptor rejects lower ballots while it is still
+        // persisting its promise, but PaxosState shows the promise only afterward.
         const bool isWritten = std::ranges::all_of(
-            m_c.nodes.nodes(), [&](NodeId each) { return m_paxos.node(each).promised > late.ballot; });
+            m_c.nodes.nodes(), [&](NodeId each) { return m_paxos.node(each).promisedBallot > late.ballot; });
         if (!single())
             return {tr("%1 reject %2").arg(nodes(), value),
                     isWritten ? tr("They have promised a higher ballot.")
@@ -223,7 +224,7 @@ private:
                     status()};
         return {tr("%1 rejects %2").arg(node(), value),
                 tr("It promised ballot %1, but %2 was sent in ballot %3.")
-                    .arg(toQString(m_paxos.node(m_c.node).minBallot()), value, toQString(late.ballot)),
+                    .arg(toQString(m_paxos.node(m_c.node).minAcceptableBallot()), value, toQString(late.ballot)),
                 status()};
     }
 
@@ -233,10 +234,11 @@ private:
         const QString what = tr("%1 accepted %2 in ballot %3, forming a quorum (%4 of %5).")
                                  .arg(nodesPhrase(by, m_tables), value, toQString(e.ballot), QString::number(by.size()),
                                       QString::number(m_rules.acceptors.size()));
-        if (m_c.paxos.previouslyChosen.index != 0)
-            return {tr("A second value is chosen"), what,
-                    tr("%1 was already chosen, so this violates agreement.").arg(text(m_c.paxos.previouslyChosen)) +
-                        u' ' + unsafeReason()};
+        if (m_c.paxos.previouslyChosenValue.index != 0)
+            return {
+                tr("A second value is chosen"), what,
+                tr("%1 was already chosen, so this violates agreement.").arg(text(m_c.paxos.previouslyChosenValue)) +
+                    u' ' + unsafeReason()};
         const QString why = m_c.otherNode
                                 ? tr("%1 wants %2, but every quorum includes %3, which will report the chosen value.")
                                       .arg(nodePhrase(m_c.otherNode, m_tables), text(m_c.paxos.value),
@@ -269,7 +271,7 @@ private:
 
     QString crashDetails() const {
         if (m_rules.acceptors.contains(m_c.node)) {
-            if (m_index.shownState().node(m_c.node).disk.has(trace::DiskState::Lying))
+            if (m_index.shownState().node(m_c.node).diskFaults.has(trace::DiskState::Lying))
                 return tr("Its disk ignores fsync, so a power failure can lose promises and votes.");
             return m_rules.variant == ProtocolVariant::VolatilePromises
                        ? tr("Because of the injected bug, it forgets its promises.")
@@ -293,8 +295,8 @@ private:
                                                   : tr("It has lost its value, but never reuses a ballot.");
     }
 
-    /// Returns the acceptor's highest promise if the injected bug made it forget that promise. With the bug, a promise
-    /// is persisted only together with an accepted value.
+    /// Returns the highest ballot that the acceptor promised and then forgot because of the injected bug, if any. The
+    /// bug persists a promise only when the acceptor also accepts a value.
     Ballot forgottenPromise() const {
         if (m_rules.variant != ProtocolVariant::VolatilePromises) return {};
         const auto& ballots = m_paxos.ballots();
@@ -306,7 +308,7 @@ private:
     }
 
     int linkCount() const { return countLinks(m_c.links); }
-    QString linkText() const { return listLinks(m_c.links, m_tables); }
+    QString linkText() const { return linkListText(m_c.links, m_tables); }
 
     const Caption& m_c;
     const TraceIndex& m_index;
@@ -321,7 +323,8 @@ std::optional<CaptionText> paxosCaptionText(const Caption& caption, const TraceI
     std::optional<CaptionText> text = PaxosCaptions(caption, index).format();
     if (!text) return {};
     for (QString* each : {&text->title, &text->summary, &text->explanation})
-        if (!each->isEmpty()) each->front() = each->front().toUpper();  // the text may start with "node 2"
+        // Capitalize the first letter, because the text may start with "node 2".
+        if (!each->isEmpty()) each->front() = each->front().toUpper();
     return text;
 }
 

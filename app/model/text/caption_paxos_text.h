@@ -7,7 +7,8 @@
 
 namespace qs::app {
 
-/// Returns nullopt if the text in caption_fault_text.h applies. Requires: the ensemble runs Paxos.
+/// Returns the Paxos-specific text for the caption, or nullopt if the generic fault text (caption_fault_text.h)
+/// applies. Requires: the ensemble runs Paxos.
 std::optional<CaptionText> paxosCaptionText(const Caption& caption, const TraceIndex& index);
 
 }  // namespace qs::app

@@ -114,9 +114,10 @@ CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index, c
     if (const auto* believed = trace::as<trace::ClientLockChanged>(caption.record)) {
         const auto& clients = index.shownState().recipes().clients();
         const auto client = clients.find(tables.text(believed->client));
-        // The state can be ahead of the caption, so check that it still shows this attempt.
-        const bool hasExpired =
-            client != clients.end() && client->second.hasExpired && client->second.heldSince == caption.record.at;
+        // The displayed state may be later than the caption, so check that it still refers to the same lock
+        // acquisition.
+        const bool hasExpired = client != clients.end() && client->second.hasSessionExpired &&
+                                client->second.heldSince == caption.record.at;
         return RecipeCaptions::format(*believed, nameOf(*believed), hasExpired);
     }
     if (const auto* written = trace::as<trace::ResourceWritten>(caption.record))

@@ -5,7 +5,7 @@
 
 namespace qs::app {
 
-/// Requires: the caption is a RecipeStep.
+/// Returns the text for a recipe caption. Requires: the caption's kind is RecipeStep.
 CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index, const RequestTracker& requests);
 
 }  // namespace qs::app

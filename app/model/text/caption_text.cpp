@@ -10,7 +10,7 @@
 #include "app/model/text/caption_paxos_text.h"
 #include "app/model/text/caption_recipe_text.h"
 #include "app/model/text/paxos_text.h"
-#include "app/model/text/status_sentence.h"
+#include "app/model/text/write_availability_text.h"
 
 namespace qs::app {
 
@@ -144,9 +144,10 @@ private:
             what = tr("It failed to sync with a quorum within %1 s.").arg(seconds(limits.initTimeout()));
         if (m_c.reason == StepDownReason::ZxidRollover) what = tr("It ran out of zxids for its epoch.");
         return {tr("Node %1 stepped down").arg(node()), what,
-                m_c.uncommittedCount == 0 ? status()
-                                          : tr("Its %n uncommitted write(s) may be committed later or discarded.",
-                                               nullptr, m_c.uncommittedCount)};
+                m_c.uncommittedProposalCount == 0
+                    ? status()
+                    : tr("Its %n uncommitted write(s) may be committed later or discarded.", nullptr,
+                         m_c.uncommittedProposalCount)};
     }
 
     CaptionText votesChanged() const {
@@ -158,7 +159,7 @@ private:
     CaptionText elected() const {
         if (!m_c.hasQuorum)
             return {tr("Node %1 believes it was elected").arg(node()),
-                    tr("It has votes from %1.").arg(minorityText(m_c.nodes, m_membership)), status()};
+                    tr("It has votes from %1.").arg(minorityVotersText(m_c.nodes, m_membership)), status()};
         return {tr("Node %1 is elected").arg(node()),
                 tr("It has votes from %1 of %2 nodes.").arg(m_c.nodes.size()).arg(voters()),
                 tr("It cannot accept writes until a quorum syncs with its history.")};
@@ -168,7 +169,7 @@ private:
         const QString epoch = toQString(m_c.event<trace::EpochEstablished>().epoch);
         if (!m_c.hasQuorum)
             return {tr("Epoch %1 started without a quorum").arg(epoch),
-                    tr("Node %1 synced with only %2.").arg(node(), minorityText(m_c.nodes, m_membership)),
+                    tr("Node %1 synced with only %2.").arg(node(), minorityVotersText(m_c.nodes, m_membership)),
                     tr("Two leaders can now commit conflicting writes, which violates an invariant.")};
         return {tr("Node %1 leads epoch %2").arg(node(), epoch),
                 tr("%1 of %2 nodes have synced with its history.").arg(m_c.nodes.size()).arg(voters()),
@@ -177,12 +178,14 @@ private:
 
     /// Describes the outcome of the proposals that were undecided when the epoch started.
     QString earlierProposalsOutcome() const {
-        QString kept = tr("This commits %n pending write(s) in the leader's log.", nullptr, m_c.uncommittedCount);
+        QString kept =
+            tr("This commits %n pending write(s) in the leader's log.", nullptr, m_c.uncommittedProposalCount);
         QString dropped =
-            tr("%n pending write(s) not in the leader's log will be discarded.", nullptr, m_c.droppedCount);
-        if (m_c.uncommittedCount > 0 && m_c.droppedCount > 0) return tr("%1 %2", "two sentences").arg(kept, dropped);
-        if (m_c.uncommittedCount > 0) return kept;
-        if (m_c.droppedCount > 0) return dropped;
+            tr("%n pending write(s) not in the leader's log will be discarded.", nullptr, m_c.droppedProposalCount);
+        if (m_c.uncommittedProposalCount > 0 && m_c.droppedProposalCount > 0)
+            return tr("%1 %2", "two sentences").arg(kept, dropped);
+        if (m_c.uncommittedProposalCount > 0) return kept;
+        if (m_c.droppedProposalCount > 0) return dropped;
         return tr("Earlier leaders can no longer commit anything.");
     }
 
@@ -241,21 +244,22 @@ private:
 
     CaptionText proposalWithoutQuorum() const {
         const QString write = TxnText::describeBriefly(m_tables.txn(m_c.event<trace::Proposed>().txn)->body);
-        return {tr("Node %1 cannot commit").arg(node()),
-                isIsolated()
-                    ? tr("It proposes %1 but cannot reach any other node.").arg(write)
-                    : tr("It proposes %1 but can reach only %2.").arg(write, minorityText(m_c.nodes, m_membership)),
-                tr("The client gets no response, but the write may still be committed later.")};
+        return {
+            tr("Node %1 cannot commit").arg(node()),
+            isIsolated()
+                ? tr("It proposes %1 but cannot reach any other node.").arg(write)
+                : tr("It proposes %1 but can reach only %2.").arg(write, minorityVotersText(m_c.nodes, m_membership)),
+            tr("The client gets no response, but the write may still be committed later.")};
     }
 
     CaptionText committed() const {
         const auto& e = m_c.event<trace::Committed>();
         const tree::TxnBody& body = m_tables.txn(e.txn)->body;
         if (!m_c.hasQuorum)
-            return {
-                tr("Committed without a quorum"),
-                tr("Write %1 was persisted by only %2.").arg(toQString(e.zxid), minorityText(m_c.nodes, m_membership)),
-                tr("A future leader may lack this write, which violates an invariant.")};
+            return {tr("Committed without a quorum"),
+                    tr("Write %1 was persisted by only %2.")
+                        .arg(toQString(e.zxid), minorityVotersText(m_c.nodes, m_membership)),
+                    tr("A future leader may lack this write, which violates an invariant.")};
         const QString where = ackSummary(e);
         if (m_c.recordCount > 1)
             return {tr("%n write(s) committed", nullptr, m_c.recordCount),
@@ -264,14 +268,14 @@ private:
         if (const auto* error = std::get_if<tree::ErrorTxn>(&body))
             return {tr("Write failed"),
                     tr("%1 (%2).").arg(capitalized(errorReasonText(error->code)), toQString(error->code)), inOrder};
-        if (const auto* multi = std::get_if<tree::MultiTxn>(&body); multi && multi->failed())
+        if (const auto* multi = std::get_if<tree::MultiTxn>(&body); multi && multi->hasFailed())
             return {tr("Write failed"), tr("One operation in the multi failed, so none was applied."), inOrder};
         return {std::holds_alternative<tree::DeleteTxn>(body) ? tr("Deleted") : tr("Committed"),
                 tr("%1: %2.").arg(TxnText::describeOutcome(body), where), durabilityNote()};
     }
 
-    /// Describes which voters have acknowledged the write as of the cursor. For an older write, describes the voters
-    /// whose ACKs committed it.
+    /// Describes which voters have acknowledged the write as of the displayed time. If the write is no longer tracked,
+    /// describes the voters whose ACKs formed the commit quorum.
     QString ackSummary(const trace::Committed& e) const {
         NodeSet acked = m_c.nodes;
         for (const ProposalState& p : m_index.proposals())
@@ -302,7 +306,8 @@ private:
         return {tr("Read"), tr("On node %1, %2.").arg(node(), TxnText::describeValue(path, m_c.data)), why};
     }
 
-    /// Uses the past tense because the caption may still be shown after the node finds a leader.
+    /// Describes a request that the client abandoned. The text uses the past tense because it may still be shown after
+    /// the node finds a leader.
     CaptionText abandoned() const {
         const auto refused = [&](const QString& what) {
             return CaptionText{tr("Refused"), what, tr("It had no effect.") + u' ' + status()};
@@ -312,7 +317,8 @@ private:
                 return refused(tr("Node %1 did not respond.").arg(node()));
             case trace::AbandonReason::NoQuorum:
                 if (isIsolated()) return refused(tr("Node %1 could not reach any other node.").arg(node()));
-                return refused(tr("Node %1 could reach only %2.").arg(node(), minorityText(m_c.nodes, m_membership)));
+                return refused(
+                    tr("Node %1 could reach only %2.").arg(node(), minorityVotersText(m_c.nodes, m_membership)));
             case trace::AbandonReason::NoLeader:
                 return refused(tr("Node %1 had no leader.").arg(node()));
             case trace::AbandonReason::OutcomeUnknown:
@@ -323,7 +329,8 @@ private:
     }
 
     CaptionText responsesLost() const {
-        return {tr("Connection loss"), tr("%n write(s) may or may not have been applied.", nullptr, m_c.pendingWrites),
+        return {tr("Connection loss"),
+                tr("%n write(s) may or may not have been applied.", nullptr, m_c.pendingWriteCount),
                 tr("Node %1 disconnected without responding. Read the znode to check the outcome.").arg(node())};
     }
 
@@ -341,16 +348,17 @@ private:
 
     CaptionText sessionClosed() const {
         if (m_c.recordCount > 1)
-            return {m_c.isExpired ? tr("%n session(s) expired", nullptr, m_c.recordCount)
-                                  : tr("%n session(s) closed", nullptr, m_c.recordCount),
-                    tr("Their ephemeral znodes were deleted."), m_c.isExpired ? expiryReason() : ephemeralsNote()};
+            return {m_c.isSessionExpired ? tr("%n session(s) expired", nullptr, m_c.recordCount)
+                                         : tr("%n session(s) closed", nullptr, m_c.recordCount),
+                    tr("Their ephemeral znodes were deleted."),
+                    m_c.isSessionExpired ? expiryReason() : ephemeralsNote()};
         const tree::Txn& txn = *m_tables.txn(m_c.event<trace::Committed>().txn);
         const auto& deleted = std::get<tree::CloseSessionTxn>(txn.body).paths;
         const QString title =
-            (m_c.isExpired ? tr("%1 lost its session", "a client") : tr("%1 closed its session", "a client"))
+            (m_c.isSessionExpired ? tr("%1 lost its session", "a client") : tr("%1 closed its session", "a client"))
                 .arg(client(txn.session));
-        const QString why = m_c.isExpired ? expiryReason() : ephemeralsNote();
-        if (deleted.empty() && m_c.isExpired) return {title, tr("It had no ephemeral znodes."), why};
+        const QString why = m_c.isSessionExpired ? expiryReason() : ephemeralsNote();
+        if (deleted.empty() && m_c.isSessionExpired) return {title, tr("It had no ephemeral znodes."), why};
         if (deleted.empty()) return {title, tr("The session ended normally."), tr("It had no ephemeral znodes.")};
         return {title,
                 tr("This deleted %n ephemeral znode(s): %1.", nullptr, static_cast<int>(deleted.size()))
@@ -371,7 +379,8 @@ private:
         return out.join(tr(", "));
     }
 
-    /// Uses the past tense because the caption may still be shown after the fault is healed.
+    /// Explains why the session expired. The text uses the past tense because it may still be shown after the fault is
+    /// healed.
     QString expiryReason() const {
         switch (m_c.expiryCause) {
             case ExpiryCause::ClientSilent:
@@ -403,13 +412,15 @@ private:
         QString title = tr("%1 connected to node %2", "a client").arg(clientLabel, node());
         if (m_c.otherNode == m_c.node) title = tr("%1 reconnected to node %2", "a client").arg(clientLabel, node());
         if (m_c.sessions.size() > 1) title = tr("%n client(s) moved to other nodes", nullptr, clients());
-        if (m_c.pendingWrites > 0)
-            return {title, tr("%n write(s) got no response, so the outcome is unknown.", nullptr, m_c.pendingWrites),
+        if (m_c.pendingWriteCount > 0)
+            return {title,
+                    tr("%n write(s) got no response, so the outcome is unknown.", nullptr, m_c.pendingWriteCount),
                     status()};
         return {title, status(), sessionSurvivalNote()};
     }
 
-    /// Returns an empty string for an AP store, whose sessions own nothing.
+    /// Returns a note that watches and ephemeral znodes survive a reconnect. The note is empty for an AP store, which
+    /// has neither.
     QString sessionSurvivalNote() const {
         if (m_index.shownState().isLeaderless()) return {};
         return tr("A session survives a reconnect, along with its watches and ephemeral znodes.");
@@ -421,12 +432,12 @@ private:
         return {tr("%1 connected to node %2", "a client").arg(clientLabel, node()), nodeService(), status()};
     }
 
-    /// Describes how the caption's node serves its clients at the cursor.
+    /// Describes how the node serves its clients at the displayed time.
     QString nodeService() const {
         const NodeState& view = m_index.node(m_c.node);
-        if (!view.alive || view.frozen) return tr("Node %1 is not responding.").arg(node());
-        if (view.zab.readOnly) return tr("Node %1 has no leader and serves only reads.").arg(node());
-        if (!view.serving) return tr("Node %1 has no leader and is not serving clients.").arg(node());
+        if (!view.isAlive || view.isFrozen) return tr("Node %1 is not responding.").arg(node());
+        if (view.zab.isReadOnly) return tr("Node %1 has no leader and serves only reads.").arg(node());
+        if (!view.isServing) return tr("Node %1 has no leader and is not serving clients.").arg(node());
         if (m_index.shownState().isLeaderless())
             return (m_index.shownState().storeRules().isAlwaysAvailable()
                         ? tr("Node %1 responds without contacting other nodes.")

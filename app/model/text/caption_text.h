@@ -14,12 +14,12 @@ namespace qs::app {
 struct CaptionText {
     QString title;    ///< A short headline with no final period.
     QString summary;  ///< What happened, in one sentence.
-    /// Why the event is or is not safe. After a fault or an election, this says which nodes accept writes at the
-    /// cursor. May be empty.
+    /// Why the event is or is not safe. For a fault or an election, the text instead lists the nodes that currently
+    /// accept writes. May be empty.
     QString explanation;
 };
 
-/// `requests` provides the client names.
+/// Returns the display text for the caption. `requests` provides the client names.
 CaptionText captionText(const Caption& caption, const TraceIndex& index, const RequestTracker& requests);
 
 }  // namespace qs::app

@@ -15,10 +15,11 @@ struct PartitionText {
 };
 
 bool isRunning(const NodeState& node) {
-    return node.alive && !node.frozen;
+    return node.isAlive && !node.isFrozen;
 }
 
-/// Returns the sides that `nodes` form, or an empty list if there are no clean sides.
+/// Splits `nodes` into fully connected groups that cannot reach each other. Returns an empty list if the cut links do
+/// not form such groups.
 std::vector<NodeSet> sidesOf(const std::set<std::pair<NodeId, NodeId>>& cuts, const std::vector<NodeId>& nodes) {
     if (cuts.empty()) return {};
     std::vector<NodeSet> sides;
@@ -43,7 +44,7 @@ std::vector<NodeSet> sidesOf(const std::set<std::pair<NodeId, NodeId>>& cuts, co
 /// group.
 std::vector<NodeSet> sidesOf(const ClusterState& state, const Membership& membership) {
     const std::vector<NodeId> all = membership.allMembers().nodes();
-    std::vector<NodeSet> sides = sidesOf(state.cuts(), all);
+    std::vector<NodeSet> sides = sidesOf(state.cutLinks(), all);
     if (!sides.empty()) return sides;
     std::vector<NodeId> running;
     NodeSet others;
@@ -54,7 +55,7 @@ std::vector<NodeSet> sidesOf(const ClusterState& state, const Membership& member
             others.insert(node);
         }
     }
-    sides = sidesOf(state.cuts(), running);
+    sides = sidesOf(state.cutLinks(), running);
     if (sides.size() < 2) return {};
     sides.push_back(others);
     return sides;
@@ -66,7 +67,7 @@ bool canWrite(const PartitionSide& side, const ClusterState& state, const Member
     if (state.isLeaderless()) return side.runningVoters.size() >= state.storeRules().writeQuorum;
     for (const NodeId leader : side.runningVoters.nodes()) {
         const NodeState& view = state.node(leader);
-        if (view.zab.role != trace::Role::Leading || !view.serving) continue;
+        if (view.zab.role != trace::Role::Leading || !view.isServing) continue;
         NodeSet followers;
         for (const NodeId node : side.runningVoters.nodes())
             if (state.node(node).zab.leader == leader) followers.insert(node);
@@ -81,7 +82,7 @@ SideStatus stateOf(const PartitionSide& side, const ClusterState& state, const M
         return side.runningVoters.empty()                                   ? SideStatus::NoQuorum
                : side.runningVoters.size() >= state.storeRules().readQuorum ? SideStatus::ReadOnly
                                                                             : SideStatus::CannotAcknowledge;
-    const auto isServing = [&](NodeId node) { return isRunning(state.node(node)) && state.node(node).serving; };
+    const auto isServing = [&](NodeId node) { return isRunning(state.node(node)) && state.node(node).isServing; };
     if (membership.isQuorum(side.runningVoters)) {
         const bool noticed = !std::ranges::all_of(side.runningVoters.nodes(), isServing);
         return noticed ? SideStatus::Electing : SideStatus::LostLeader;
@@ -89,7 +90,7 @@ SideStatus stateOf(const PartitionSide& side, const ClusterState& state, const M
     const std::vector<NodeId> nodes = side.nodes.nodes();
     if (std::ranges::any_of(nodes, isServing)) return SideStatus::CannotCommit;
     const bool reads = std::ranges::any_of(
-        nodes, [&](NodeId node) { return isRunning(state.node(node)) && state.node(node).zab.readOnly; });
+        nodes, [&](NodeId node) { return isRunning(state.node(node)) && state.node(node).zab.isReadOnly; });
     return reads ? SideStatus::ReadOnly : SideStatus::NoQuorum;
 }
 
@@ -108,7 +109,7 @@ std::ptrdiff_t groupsOf(NodeSet voters, const Membership& membership) {
 }
 
 QString connectivityTitle(const ClusterState& state, const Membership& membership) {
-    const std::set<Link>& cuts = state.cuts();
+    const std::set<Link>& cuts = state.cutLinks();
     const auto [from, to] = *cuts.begin();
     if (cuts.size() == 1) return PartitionText::tr("Node %1 cannot receive from node %2").arg(to.value).arg(from.value);
     if (cuts.size() == 2 && cuts.contains({to, from}))
@@ -126,14 +127,14 @@ QString connectivityTitle(const ClusterState& state, const Membership& membershi
         .arg(nodeListPhrase(fullyConnected));
 }
 
-/// In an AP store, a server needs to reach only as many peers as a request requires.
+/// Describes which AP store nodes can reach enough peers to serve a request.
 QString storeAvailability(const ClusterState& state) {
     const StoreRules& rules = state.storeRules();
     if (rules.isAlwaysAvailable()) return PartitionText::tr("Each node serves requests on its own.");
     const NodeSet running = state.runningVoters();
     NodeSet able;
     for (const NodeId node : running.nodes())
-        if (reachableVoters(node, state, state.cuts()).size() >= std::max(rules.readQuorum, rules.writeQuorum))
+        if (reachableVoters(node, state, state.cutLinks()).size() >= std::max(rules.readQuorum, rules.writeQuorum))
             able.insert(node);
     if (able.empty()) return PartitionText::tr("No node can reach enough peers to respond.");
     if (able == running) return PartitionText::tr("Every node can still reach enough peers to respond.");
@@ -142,15 +143,16 @@ QString storeAvailability(const ClusterState& state) {
 
 }  // namespace
 
-std::optional<Connectivity> connectivityOf(const ClusterState& state, const Membership& membership) {
-    const std::set<Link>& cuts = state.cuts();
+std::optional<ConnectivitySummary> connectivitySummaryOf(const ClusterState& state, const Membership& membership) {
+    const std::set<Link>& cuts = state.cutLinks();
     if (cuts.empty() || !sidesOf(state, membership).empty()) return std::nullopt;
-    if (state.isLeaderless()) return Connectivity{connectivityTitle(state, membership), storeAvailability(state)};
+    if (state.isLeaderless())
+        return ConnectivitySummary{connectivityTitle(state, membership), storeAvailability(state)};
     const NodeSet running = state.runningVoters();
     NodeSet able;
     for (const NodeId voter : running.nodes())
         if (membership.isQuorum(reachableVoters(voter, state, cuts))) able.insert(voter);
-    Connectivity out{connectivityTitle(state, membership), {}};
+    ConnectivitySummary out{connectivityTitle(state, membership), {}};
     if (able.empty()) {
         out.quorumSummary = PartitionText::tr("No node can reach a quorum, so none can lead.");
     } else if (able == running) {
@@ -167,7 +169,8 @@ std::optional<Connectivity> connectivityOf(const ClusterState& state, const Memb
 
 std::vector<PartitionSide> partitionSides(const ClusterState& state, const Membership& membership) {
     std::vector<PartitionSide> sides;
-    if (!state.paxos().rules().allNodes().empty()) return sides;  // Paxos nodes are laid out by role
+    // Paxos nodes are arranged by role, so they are not grouped into sides.
+    if (!state.paxos().rules().allNodes().empty()) return sides;
     for (const NodeSet& sideNodes : sidesOf(state, membership)) {
         PartitionSide side{sideNodes, sideNodes.intersect(state.runningVoters()), {}};
         side.status = stateOf(side, state, membership);
@@ -214,7 +217,7 @@ QString sideStatusText(const PartitionSide& side) {
     return {};
 }
 
-QString sideTitle(const PartitionSide& side, const Membership& membership) {
+QString partitionSideTitle(const PartitionSide& side, const Membership& membership) {
     return PartitionText::tr("%1: %2").arg(voteShareText(side, membership), sideStatusText(side));
 }
 

@@ -3,7 +3,7 @@
 #include <QCoreApplication>
 
 #include "app/model/store/text.h"
-#include "app/model/text/status_sentence.h"
+#include "app/model/text/write_availability_text.h"
 
 namespace qs::app {
 
@@ -31,7 +31,8 @@ public:
 private:
     QString text(trace::TextRef ref) const { return toQString(m_tables.text(ref)); }
 
-    /// Returns a pattern in which %1 is the chosen value.
+    /// Returns a format string that says which nodes have learned the chosen value. Its %1 placeholder stands for the
+    /// value.
     QString learnersPattern(trace::TextRef value) const {
         constexpr int MaxNames = 3;
         const NodeSet knowing = m_paxos.nodesThatLearned(value);
@@ -64,7 +65,7 @@ private:
     const ChoosableValues m_outlook;
 };
 
-/// `lastTwo` is the pattern that joins the last name to the others.
+/// Joins the node names into a list. `lastTwo` is the format string that attaches the last name, such as "%1 and %2".
 QString joinNames(NodeSet nodes, const trace::Tables& tables, const QString& lastTwo) {
     QStringList names;
     for (const NodeId node : nodes.nodes())
@@ -86,12 +87,12 @@ QString nodeDisplayName(NodeId node, const trace::Tables& tables) {
     return toQString(tables.nameOf(node));
 }
 
-QString nodeNames(NodeSet nodes, const trace::Tables& tables) {
+QString nodeNameListText(NodeSet nodes, const trace::Tables& tables) {
     return joinNames(nodes, tables, QCoreApplication::translate("Text", "%1 and %2", "the last two numbers of nodes"));
 }
 
 QString nodesPhrase(NodeSet nodes, const trace::Tables& tables) {
-    return withNodePrefix(nodes, nodeNames(nodes, tables));
+    return withNodePrefix(nodes, nodeNameListText(nodes, tables));
 }
 
 QString nodePhrase(NodeId node, const trace::Tables& tables) {
@@ -111,7 +112,7 @@ PaxosStatus paxosStatus(const ClusterState& state, const trace::Tables& tables) 
 QString ensembleStatusText(const TraceIndex& index) {
     if (index.settings().protocol == Protocol::Paxos)
         return asSentence(paxosStatus(index.shownState(), index.tables()).text);
-    return statusSentence(index.shownState(), index.membership());
+    return writeAvailabilityText(index.shownState(), index.membership());
 }
 
 }  // namespace qs::app

@@ -11,7 +11,7 @@ namespace qs::app {
 /// Returns the node's display name, such as "A2", or its ID.
 QString nodeDisplayName(NodeId node, const trace::Tables& tables);
 /// Returns a list of node names, such as "A1, A2 and A3" or "1 and 3".
-QString nodeNames(NodeSet nodes, const trace::Tables& tables);
+QString nodeNameListText(NodeSet nodes, const trace::Tables& tables);
 /// Returns node names for use in a sentence, such as "A1, A2 and A3", "node 2" or "nodes 1 and 3".
 QString nodesPhrase(NodeSet nodes, const trace::Tables& tables);
 QString nodePhrase(NodeId node, const trace::Tables& tables);
@@ -19,14 +19,14 @@ QString nodePhrase(NodeId node, const trace::Tables& tables);
 QString nodeAlternativesPhrase(NodeSet nodes, const trace::Tables& tables);
 
 struct PaxosStatus {
-    QString text;               ///< Has no final period.
+    QString text;               ///< The status sentence, without a final period.
     trace::TextRef value = {};  ///< The single value that the text refers to, or 0.
     bool isUnsafe = false;      ///< Whether a second value has been or can still be chosen.
 };
 PaxosStatus paxosStatus(const ClusterState& state, const trace::Tables& tables);
 
-/// Returns a one-sentence status of the ensemble at the cursor: the leader and the nodes that accept writes or, for
-/// Paxos, the chosen value.
+/// Returns a one-sentence status of the ensemble at the displayed time. For ZAB, it names the leader and the nodes that
+/// accept writes. For Paxos, it names the chosen value.
 QString ensembleStatusText(const TraceIndex& index);
 
 }  // namespace qs::app

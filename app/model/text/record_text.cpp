@@ -9,7 +9,7 @@ namespace qs::app {
 
 namespace {
 
-/// Refers to clients by name and shortens long commands.
+/// Customizes record descriptions for the GUI by using client names and shortening long commands.
 class GuiPresentation : public trace::DescriptionContext {
 public:
     GuiPresentation(const ClientInfo* clients, std::uint64_t seq) : m_clients(clients), m_seq(seq) {}
@@ -38,7 +38,7 @@ public:
 
 private:
     const ClientInfo* m_clients;  ///< Null if the clients are unknown.
-    std::uint64_t m_seq;          ///< The record being described.
+    std::uint64_t m_seq;          ///< Sequence number of the record being described.
 };
 
 }  // namespace

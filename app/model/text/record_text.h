@@ -13,11 +13,11 @@ class ClientInfo;
 class RecordText {
     Q_DECLARE_TR_FUNCTIONS(RecordText)
 public:
-    /// Translates trace::describe(): "leads epoch 2". Without `clients`, connections and sessions appear as numbers
-    /// instead of client names.
+    /// Returns the translated description of a record, such as "leads epoch 2". If `clients` is null, connections and
+    /// sessions appear as numbers instead of client names.
     static QString describe(const trace::Record& record, const trace::Tables& tables,
                             const ClientInfo* clients = nullptr);
-    /// Translates trace::describeLine(): "12.345 s  node 3  leads epoch 2".
+    /// Returns the translated description of a record with its time and node, such as "12.345 s node 3 leads epoch 2".
     static QString describeLine(const trace::Record& record, const trace::Tables& tables,
                                 const ClientInfo* clients = nullptr);
 };

@@ -10,8 +10,8 @@ class RoleText {
     Q_DECLARE_TR_FUNCTIONS(Role)
 public:
     static QString text(const NodeState& node, const StoreRules& store) {
-        if (!node.alive) return node.hasStarted ? tr("Crashed") : tr("Not started");
-        if (node.frozen) return tr("Frozen");
+        if (!node.isAlive) return node.hasStarted ? tr("Crashed") : tr("Not started");
+        if (node.isFrozen) return tr("Frozen");
         switch (node.zab.role) {
             case trace::Role::Looking:
                 return node.isVoter ? tr("LOOKING") : tr("No leader");
@@ -19,7 +19,7 @@ public:
                 if (node.zab.leader) return tr("FOLLOWING");
                 return store.isAlwaysAvailable() ? tr("Serves locally") : tr("Serves with peers");
             case trace::Role::Leading:
-                return node.serving ? tr("LEADING") : tr("Prospective leader");
+                return node.isServing ? tr("LEADING") : tr("Prospective leader");
             case trace::Role::Observing:
                 return tr("OBSERVING");
             case trace::Role::Down:
@@ -41,15 +41,15 @@ QStringList allRoleLabels() {
     QStringList out{roleText(node)};
     node.hasStarted = true;
     out << roleText(node);
-    node.alive = true;
+    node.isAlive = true;
     for (const trace::Role role : {Down, Looking, Following, Leading, Observing}) {
         node.zab.role = role;
         out << roleText(node);
     }
     node.zab.role = Leading;
-    node.serving = true;
+    node.isServing = true;
     out << roleText(node);
-    node.frozen = true;
+    node.isFrozen = true;
     return out << roleText(node);
 }
 

@@ -20,7 +20,7 @@ public:
 
     explicit ButtonRow(QWidget* parent = nullptr);
 
-    /// Appends a button with the object name `name`.
+    /// Appends a large button and returns it. `name` becomes the button's object name.
     LargeButton* addLargeButton(Icon icon, const QString& name, const QString& text);
     void setStatusText(const QString& text);
 

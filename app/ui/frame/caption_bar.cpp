@@ -108,7 +108,7 @@ QAbstractButton* CaptionBar::makeButton(QAction* action, const QString& name) {
     return button;
 }
 
-/// The button retains its space while hidden, so the layout does not shift.
+/// Creates the "Go to live" button. The button keeps its space while hidden, so the layout does not shift.
 QAbstractButton* CaptionBar::makeGoLiveButton(QAction* action) {
     QAbstractButton* button = makeButton(action, u"sentencePresent"_s);
     QSizePolicy policy = button->sizePolicy();
@@ -163,7 +163,8 @@ void CaptionBar::paintEvent(QPaintEvent*) {
     const QString what = firstLineOf(m_caption.description, box.width() - indent, QFontMetrics(plain));
     const QString rest =
         m_caption.description.startsWith(what) ? m_caption.description.mid(what.size()).trimmed() : QString();
-    const bool isLong = !rest.isEmpty();  // The overflow replaces the explanation on the second line.
+    // Text that overflows the first line replaces the explanation on the second line.
+    const bool isLong = !rest.isEmpty();
     const QString& why = isLong ? rest : m_caption.explanation;
 
     const int gap = scaled(m_topic.isEmpty() ? 4 : 1);

@@ -21,8 +21,8 @@ struct CaptionContent {
 /// returns the elided text.
 QString fitSentences(const QString& text, int width, const QFontMetrics& metrics);
 
-/// Like fitSentences(), but for text that continues on the next line. If the first sentence does not fit, breaks it
-/// after a clause or a word.
+/// Returns the part of `text` to show on the first line when the rest wraps to a second line. Keeps as many complete
+/// sentences as fit in `width`. If the first sentence is too wide, breaks it after a clause or a word.
 QString firstLineOf(const QString& text, int width, const QFontMetrics& metrics);
 
 class CaptionBar : public QWidget {
@@ -37,12 +37,14 @@ public:
         QAction* forward = nullptr;
         QAction* explain = nullptr;
         QAction* goLive = nullptr;
-        QAction* pauseAtCaptions = nullptr;  ///< A toggle next to the step buttons.
+        /// Toggles pausing the run at each new caption. Its button is next to the step buttons.
+        QAction* pauseAtCaptions = nullptr;
     };
     CaptionBar(const Actions& actions, QWidget* parent = nullptr);
 
     void setCaption(const CaptionContent& caption);
-    /// Sets the question that the run answers, which is shown above every caption. An empty string hides it.
+    /// Sets the question that the current run illustrates. The question is shown above every caption. An empty string
+    /// hides it.
     void setRunQuestion(const QString& question);
     /// Returns the area in which the text is drawn.
     QRect textRect() const;

@@ -9,15 +9,19 @@ namespace qs::app {
 
 namespace {
 
-constexpr int MinWidthForLabels = 1280;      ///< In a narrower window, the rail shows only icons.
+/// In a window narrower than this, the sidebar buttons show icons without labels.
+constexpr int MinWidthForLabels = 1280;
 constexpr int MinWidthForSideBySide = 1100;  ///< In a narrower window, the panels overlay the main view.
 
 }  // namespace
 
 FrameBody::FrameBody(QWidget* parent)
-    : QWidget(parent), m_rail(new Rail(this)), m_column(new PanelColumn(this)), m_grip(new Grip(Qt::Vertical, this)) {
+    : QWidget(parent),
+      m_rail(new NavigationRail(this)),
+      m_column(new PanelColumn(this)),
+      m_grip(new ResizeGrip(Qt::Vertical, this)) {
     m_grip->hide();
-    connect(m_rail, &Rail::panelClicked, m_column, &PanelColumn::toggle);
+    connect(m_rail, &NavigationRail::panelClicked, m_column, &PanelColumn::toggle);
     connect(m_column, &PanelColumn::openPanelsChanged, this, [this] {
         m_rail->highlightOpenPanels(m_column->openPanels());
         updateLayout();
@@ -25,9 +29,9 @@ FrameBody::FrameBody(QWidget* parent)
     connect(m_column, &PanelColumn::focusReleased, this, [this] {
         if (m_view) m_view->setFocus(Qt::OtherFocusReason);
     });
-    connect(m_grip, &Grip::dragged, this,
+    connect(m_grip, &ResizeGrip::dragged, this,
             [this](int pixels) { setPanelWidth(m_panelWidth - static_cast<int>(pixels / fontScale())); });
-    connect(m_grip, &Grip::resetRequested, this, [this] { setPanelWidth(DefaultPanelWidth); });
+    connect(m_grip, &ResizeGrip::resetRequested, this, [this] { setPanelWidth(DefaultPanelWidth); });
 }
 
 void FrameBody::setPanels(const QList<Panel>& panels) {
@@ -62,10 +66,10 @@ void FrameBody::setPanelWidth(int width) {
 }
 
 QSize FrameBody::minimumSizeHint() const {
-    return {scaled(MinPanelWidth) + scaled(Rail::Width), MinHeight};
+    return {scaled(MinPanelWidth) + scaled(NavigationRail::Width), MinHeight};
 }
 
-/// Gives the main view all the space that the rail and the panels do not use. The widths depend only on the window
+/// Gives the main view all the space that the sidebar and the panels do not use. The widths depend only on the window
 /// size, never on a panel's content.
 void FrameBody::updateLayout() {
     m_rail->setShowLabels(width() >= scaled(MinWidthForLabels));
@@ -76,7 +80,7 @@ void FrameBody::updateLayout() {
     const int panels = open ? std::min(scaled(m_panelWidth), available) : 0;
     m_column->setGeometry(available - panels, 0, panels, height());
     m_grip->setVisible(open);
-    m_grip->setGeometry(available - panels, 0, Grip::Thickness, height());
+    m_grip->setGeometry(available - panels, 0, ResizeGrip::Thickness, height());
     m_grip->raise();
     const bool beside = width() >= scaled(MinWidthForSideBySide);
     if (m_view) m_view->setGeometry(0, 0, beside ? available - panels : available, height());

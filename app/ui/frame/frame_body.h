@@ -4,30 +4,32 @@
 
 #include <QWidget>
 
-#include "app/ui/frame/grip.h"
+#include "app/ui/frame/navigation_rail.h"
 #include "app/ui/frame/panel_column.h"
-#include "app/ui/frame/rail.h"
+#include "app/ui/frame/resize_grip.h"
 
 namespace qs::app {
 
 class FrameBody : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int DefaultPanelWidth = 360;  ///< Unscaled pixels, as are the limits below.
-    static constexpr int MinPanelWidth = 296;
+    /// The panel column's default width in pixels, before font scaling. The size limits use the same unit.
+    static constexpr int DefaultPanelWidth = 360;
+    static constexpr int MinPanelWidth = 280;
     static constexpr int MaxPanelWidth = 640;
     static constexpr int MinHeight = 200;
 
     explicit FrameBody(QWidget* parent);
 
     PanelColumn& panelColumn() { return *m_column; }
-    Rail& rail() { return *m_rail; }
+    NavigationRail& rail() { return *m_rail; }
     void setPanels(const QList<Panel>& panels);
     /// Shows `view` as the main view and hides the previous one.
     void setMainView(QWidget* view);
-    /// Saves the list of open panels if the rail is visible. Returns the saved list.
+    /// Remembers which panels are open, so that they can be reopened later, and returns their names. While the sidebar
+    /// is hidden, returns the names saved earlier.
     QStringList saveOpenPanels();
-    /// Hiding the rail closes all panels. Showing it again reopens the saved ones.
+    /// Shows or hides the sidebar of panel buttons. Hiding the sidebar closes all panels, and showing it reopens them.
     void setRailVisible(bool shown);
     /// Sets the unscaled width of the panel column, clamped to its limits.
     void setPanelWidth(int width);
@@ -43,10 +45,10 @@ private:
     void updateLayout();
 
     QWidget* m_view = nullptr;
-    Rail* m_rail;
+    NavigationRail* m_rail;
     PanelColumn* m_column;
-    Grip* m_grip;
-    QStringList m_savedPanels;  ///< See saveOpenPanels().
+    ResizeGrip* m_grip;
+    QStringList m_savedPanels;  ///< The names of the panels to reopen when the sidebar is shown again.
     int m_panelWidth = DefaultPanelWidth;
 };
 

@@ -36,7 +36,8 @@ QString elideToTwoLines(const QString& text, int width) {
     const auto heightOf = [&](const QString& candidate, int available) {
         return metrics.boundingRect(QRect(0, 0, available, 10'000), Qt::TextWordWrap, candidate).height();
     };
-    const int line = heightOf(text, 100'000);  // Chinese text is taller than the font metrics report.
+    // Measure the height of one line, because Chinese text is taller than the font metrics report.
+    const int line = heightOf(text, 100'000);
     const auto fits = [&](const QString& candidate) { return heightOf(candidate, width) <= 2 * line; };
     QString out = text;
     for (int available = 2 * width; !fits(out) && available > 0; available -= width / 16 + 1)

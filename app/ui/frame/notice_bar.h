@@ -13,7 +13,7 @@ class NoticeBar : public QWidget {
 public:
     explicit NoticeBar(QWidget* parent);
 
-    /// An empty string clears the notice.
+    /// Shows `message` in the bar. An empty string clears the notice.
     void setNotice(const QString& message);
     const QString& notice() const { return m_message; }
     /// Returns the width needed to show the whole notice in at most two lines, or 0 if there is no notice.

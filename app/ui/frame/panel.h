@@ -1,4 +1,4 @@
-// Describes a side panel that can be opened from the rail.
+// Describes a side panel that can be opened from the sidebar.
 #pragma once
 
 #include <QString>
@@ -14,7 +14,8 @@ struct Panel {
     QString name;  ///< Identifier used in settings and in code, such as "faults".
     QString title;
     Icon icon;
-    QString toolTip;                         ///< Tooltip: the question that the panel answers.
+    /// The tooltip of the panel's sidebar button, phrased as the question that the panel answers.
+    QString toolTip;
     std::function<QWidget*()> createWidget;  ///< Creates the panel when it is first opened.
     std::function<int()> badgeCount = {};    ///< Returns the number shown on the icon, or 0 for none. Optional.
     QString disabledReason = {};             ///< Why the panel is unavailable in this window. Empty if it is available.

@@ -54,7 +54,7 @@ PanelFrame::PanelFrame(const QString& name, const QString& title, QWidget* conte
     row->addWidget(m_title, 1);
     row->addWidget(m_floatButton);
     row->addWidget(m_closeButton);
-    // In a small column, scroll the panel instead of squeezing it.
+    // If the column is too small for the panel, scroll the panel instead of squeezing it.
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setFocusPolicy(Qt::NoFocus);
     m_scroll->setWidgetResizable(true);
@@ -94,7 +94,7 @@ void PanelFrame::updateAppearance() {
 void PanelFrame::setFloating(bool on, QWidget* owner) {
     if (isWindow() == on) return;
     for (QWidget* button : {m_floatButton, m_closeButton})
-        button->setVisible(!on);  // A floating panel uses the title bar's buttons.
+        button->setVisible(!on);  // A floating panel uses the buttons in its window's title bar instead.
     const QRect beside = owner->window()->frameGeometry();
     setParent(owner, on ? Qt::Window : Qt::Widget);
     if (!on) return;
@@ -113,7 +113,7 @@ void PanelFrame::keyPressEvent(QKeyEvent* event) {
     emit focusReleased();
 }
 
-/// Closing a floating panel does not delete it, so it can be reopened from the rail.
+/// Closing a floating panel does not delete the panel, so it can be reopened from the sidebar.
 void PanelFrame::closeEvent(QCloseEvent* event) {
     event->accept();
     emit closeRequested();

@@ -13,10 +13,11 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-void PauseAction::showPaused(bool paused, const QString& toolTip) {
+void PauseAction::setPaused(bool paused, const QString& toolTip) {
     const QString defaultTip = paused ? tr("Resume virtual time (Space)") : tr("Pause virtual time (Space)");
     setToolTip(toolTip.isEmpty() ? defaultTip : toolTip);
-    if (std::exchange(m_paused, paused) == paused) return;  // Setting an icon always repaints the button.
+    // Skip redundant updates, because setting an icon always repaints the button.
+    if (std::exchange(m_paused, paused) == paused) return;
     setText(paused ? tr("Resu&me") : tr("&Pause"));
     setIconText(paused ? tr("Resume") : tr("Pause"));
     setIcon(lineIcon(paused ? Icon::Resume : Icon::Pause));

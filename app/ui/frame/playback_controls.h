@@ -18,7 +18,7 @@ public:
     explicit PauseAction(QObject* parent) : QAction(parent) { setShortcut(Qt::Key_Space); }
 
     /// Updates the text, the icon and the tooltip. An empty `toolTip` selects the default for the state.
-    void showPaused(bool paused, const QString& toolTip = {});
+    void setPaused(bool paused, const QString& toolTip = {});
 
 private:
     std::optional<bool> m_paused;

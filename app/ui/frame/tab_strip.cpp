@@ -77,7 +77,8 @@ TabStrip::TabStrip(QWidget* parent)
 }
 
 void TabStrip::addWorkspaceTab(const QString& title, const QString& tip) {
-    const QSignalBlocker quiet(m_tabs);  // Qt selects the first tab automatically.
+    // Block signals, because Qt automatically selects the first tab that is added.
+    const QSignalBlocker quiet(m_tabs);
     m_tabs->setTabToolTip(m_tabs->addTab(title), tip);
     m_tabs->updateGeometry();
 }

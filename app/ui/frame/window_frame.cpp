@@ -36,7 +36,7 @@ WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* diagram, QWidget* time
       m_body(new FrameBody(this)),
       m_captionBar(captionBar),
       m_buttonArea(new QWidget(this)),
-      m_diagramGrip(new Grip(Qt::Horizontal, this)),
+      m_diagramGrip(new ResizeGrip(Qt::Horizontal, this)),
       m_diagram(diagram),
       m_timeBar(timeBar) {
     auto* rows = new QVBoxLayout(m_buttonArea);
@@ -56,12 +56,12 @@ WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* diagram, QWidget* time
     m_diagramGrip->setBackgroundRole(QPalette::Base);  // Match the time bar below.
     m_diagramGrip->setAutoFillBackground(true);
     m_diagramGrip->setToolTip(tr("Drag or double-click to open the sequence diagram"));
-    connect(m_diagramGrip, &Grip::dragged, this, [this](int pixels) {
+    connect(m_diagramGrip, &ResizeGrip::dragged, this, [this](int pixels) {
         const int wanted = m_dragHeight - pixels;
         setDiagramHeight(wanted);
         m_dragHeight = wanted;
     });
-    connect(m_diagramGrip, &Grip::resetRequested, this, &WindowFrame::toggleDiagram);
+    connect(m_diagramGrip, &ResizeGrip::resetRequested, this, &WindowFrame::toggleDiagram);
     setBarHeights();
 }
 
@@ -78,7 +78,7 @@ void WindowFrame::setCornerWidget(QWidget* corner) {
 
 void WindowFrame::open(int workspace) {
     if (std::exchange(m_current, workspace) == workspace) return;
-    m_body->saveOpenPanels();  // Do this before the new view embeds one of the panels.
+    m_body->saveOpenPanels();  // Save the list of open panels first, because the new view may embed one of them.
     ensureView(workspace);
     const bool fromTabs = m_tabs->isAncestorOf(QApplication::focusWidget());
     m_body->setMainView(m_views.at(workspace));
@@ -172,16 +172,18 @@ void WindowFrame::setDiagramHeight(int pixels) {
     if (open != wasOpen) emit diagramToggled(open);
 }
 
-/// Bar heights depend only on the window height, never on their content.
+/// Sets the heights of the bars below the main view. The heights depend only on the window height, never on the bars'
+/// content.
 void WindowFrame::setBarHeights() {
     const bool compact = window()->height() < scaled(CompactHeightThreshold);
     m_captionBar->setFixedHeight(scaled(compact ? CaptionBar::CompactHeight : CaptionBar::Height));
     m_buttonArea->setFixedHeight(scaled(compact ? ButtonRow::CompactHeight : ButtonRow::Height));
     m_diagram->setFixedHeight(m_diagramHeight);
-    m_timeBar->setFixedHeight(scaled(compact ? CompactTimeBarHeight : TimeBarHeight) - Grip::Thickness);
+    m_timeBar->setFixedHeight(scaled(compact ? CompactTimeBarHeight : TimeBarHeight) - ResizeGrip::Thickness);
 }
 
-/// The widgets in a bar react to a font change one at a time, so the heights are reapplied on each layout request.
+/// Reapplies the bar heights on every layout request, because the widgets in a bar react to a font change one at a
+/// time.
 bool WindowFrame::event(QEvent* event) {
     if (event->type() == QEvent::LayoutRequest) setBarHeights();
     return QWidget::event(event);

@@ -1,5 +1,6 @@
-// Lays out the main window: tabs, main view, rail and panels, with the caption, the large buttons and the time bar in
-// fixed positions below. The frame is independent of the ensemble and the trace. The shell provides its content.
+// Lays out the main window. The tabs, the main view, the sidebar and the panels are at the top. The caption, the large
+// buttons and the time bar have fixed positions below them. The frame only arranges widgets and does not depend on the
+// ensemble or the trace.
 #pragma once
 
 #include <QList>
@@ -43,7 +44,7 @@ public:
     QWidget* view(const QString& name);
     PanelColumn& panelColumn() { return m_body->panelColumn(); }
     FrameBody& body() { return *m_body; }
-    Rail& rail() { return m_body->rail(); }
+    NavigationRail& rail() { return m_body->rail(); }
 
     /// Returns the height of the sequence diagram in pixels, or 0 if it is closed. The user resizes it by dragging its
     /// top edge.
@@ -52,7 +53,8 @@ public:
     /// MinDiagramHeight closes the diagram.
     void setDiagramHeight(int pixels);
     void toggleDiagram() { setDiagramHeight(m_diagramHeight > 0 ? 0 : defaultDiagramHeight()); }
-    /// Presenter mode hides the tabs, the rail and the panels. Notices and an exit button replace the tabs.
+    /// Turns presenter mode on or off. Presenter mode hides the sidebar and the panels, and replaces the tabs with an
+    /// exit button. Notices remain visible.
     void setPresenterMode(bool on);
     /// Shows a notice that is unrelated to the events of the run. An empty string clears it.
     void setNotice(const QString& message);
@@ -71,7 +73,7 @@ protected:
 private:
     int indexOf(const QString& name) const;
     void ensureView(int workspace);
-    /// Sets the tab order: main view, large buttons, caption, time bar, rail, open panels.
+    /// Sets the tab order: main view, large buttons, caption, time bar, sidebar, open panels.
     void updateTabOrder();
     void setBarHeights();
     void updateBarVisibility();
@@ -82,12 +84,14 @@ private:
     FrameBody* m_body;
     CaptionBar* m_captionBar;
     QWidget* m_buttonArea;  ///< Holds the button rows. Only one row is visible at a time.
-    Grip* m_diagramGrip;
+    ResizeGrip* m_diagramGrip;
     QWidget* m_diagram;
     QWidget* m_timeBar;
     QList<Workspace> m_workspaces;
     QList<QWidget*> m_views;
-    QList<QWidget*> m_rows;  ///< The button row of each workspace. Null if it has none or has not been created yet.
+    /// The button row of each workspace. An entry is null if the workspace has no row or its row has not been created
+    /// yet.
+    QList<QWidget*> m_rows;
     int m_current = -1;
     int m_diagramHeight = 0;
     int m_dragHeight = 0;  ///< Unclamped diagram height during a drag.

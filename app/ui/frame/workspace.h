@@ -14,7 +14,7 @@ struct Workspace {
     int shortcutDigit = 0;                      ///< Ctrl plus this digit opens the workspace.
     std::function<QWidget*()> createView;       ///< Creates the main view on first use.
     std::function<QWidget*()> createButtonRow;  ///< Creates the row of large buttons on first use. Optional.
-    bool hasRail = true;                        ///< Whether the rail and the panels are shown next to the view.
+    bool hasRail = true;                        ///< Whether the sidebar and the panels are shown next to the view.
     bool hasTimeBar = true;                     ///< Whether the caption and the time bar are shown below the view.
     /// Whether the view shows the ensemble. If so, the corner of the tab strip shows the ensemble's name, and menu
     /// commands apply to the ensemble.

@@ -31,12 +31,12 @@ constexpr int MaxComboBoxWidth = 440;
 constexpr qreal Radius = 6;
 constexpr int ControlHeight = 32;
 constexpr int MenuHeight = 28;
-constexpr int MenuInset = 4;       ///< Between a menu's frame and its items.
-constexpr int MenuGap = 20;        ///< Between menu bar items.
-constexpr int MenuMargin = 16;     ///< Before the first menu bar item.
-constexpr int FieldInset = 8;      ///< Between an input field's frame and its text.
+constexpr int MenuInset = 4;       ///< Padding between a menu's frame and its items, in pixels.
+constexpr int MenuGap = 20;        ///< Spacing between menu bar items, in pixels.
+constexpr int MenuMargin = 16;     ///< Margin before the first menu bar item, in pixels.
+constexpr int FieldInset = 8;      ///< Padding between an input field's frame and its text, in pixels.
 constexpr int BuiltInInset = 2;    ///< The part of FieldInset that Qt already adds.
-constexpr int CellInset = 6;       ///< Between the edge of a list or table cell and its text.
+constexpr int CellInset = 6;       ///< Padding between the edge of a list or table cell and its text, in pixels.
 constexpr int ItemRowPadding = 4;  ///< Total vertical padding of a row.
 constexpr int MinSliderLength = 24;
 constexpr int ArrowSize = 12;  ///< Size of the drop-down arrow.
@@ -296,7 +296,7 @@ void FlatStyle::drawPrimitive(PrimitiveElement element, const QStyleOption* opti
         case PE_PanelButtonTool:
             return paintToolButton(*painter, *option);
         case PE_FrameFocusRect:
-            return;  // Focus is shown by an accent-colored border instead.
+            return;  // Skip the focus rectangle, because an accent-colored border indicates focus.
         case PE_FrameLineEdit:
             return paintRoundedBox(*painter, option->rect, Qt::transparent, borderColor(*option));
         case PE_PanelMenu:
@@ -335,7 +335,7 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption* option, 
         case CE_TabBarTabShape:
             return paintTab(*painter, *option);
         case CE_MenuEmptyArea:
-            return;  // Already painted by PE_PanelMenu.
+            return;  // PE_PanelMenu has already painted the empty area of the menu.
         case CE_MenuBarEmptyArea:
             return painter->fillRect(option->rect, option->palette.color(QPalette::Window));
         case CE_MenuBarItem:
@@ -417,7 +417,7 @@ QRect FlatStyle::subControlRect(ComplexControl control, const QStyleOptionComple
     if (const auto* bar = qstyleoption_cast<const QStyleOptionSlider*>(option); bar && control == CC_ScrollBar)
         return scrollBarPart(*bar, part);
     const QRect out = QProxyStyle::subControlRect(control, option, part, widget);
-    // Subcontrol values are unique only within one control type.
+    // Check the control type too, because different control types reuse the same SubControl values.
     const bool isText = (control == CC_ComboBox && part == SC_ComboBoxEditField) ||
                         (control == CC_SpinBox && part == SC_SpinBoxEditField);
     if (isText) return out.adjusted(option->rect.left() + FieldInset - BuiltInInset + 1 - out.left(), 0, 0, 0);
@@ -453,8 +453,8 @@ QSize FlatStyle::sizeFromContents(ContentsType type, const QStyleOption* option,
     if (type == CT_MenuItem) {
         const auto* item = qstyleoption_cast<const QStyleOptionMenuItem*>(option);
         if (!item || item->menuItemType != QStyleOptionMenuItem::Separator) out.rheight() += scaled(6);
-        // For a parenthesized mnemonic, as used in Chinese, Qt counts the ampersand when eliding the text but not in
-        // the size hint.
+        // Add the width of an ampersand. For a Chinese-style mnemonic such as "(&S)", Qt counts the ampersand when
+        // eliding the text but omits it from the size hint.
         if (item) out.rwidth() += item->fontMetrics.horizontalAdvance(u'&');
         out.setWidth(std::min(out.width(), scaled(MaxMenuItemWidth)));
     }

@@ -19,8 +19,8 @@ void setApplicationFontSize(qreal pixels) {
     QApplication::setFont(font);
 }
 
-/// Falls back to a Simplified Chinese font for characters that the default fonts lack. Otherwise, Qt picks the Japanese
-/// font of a collection, which centers colons and question marks in the em box.
+/// Uses a Simplified Chinese font for characters that the default fonts lack. By default, Qt picks the Japanese variant
+/// of a CJK font collection, which positions colons and question marks incorrectly for Chinese.
 void preferSimplifiedChineseFonts() {
     const QStringList simplified{QStringLiteral("Noto Sans CJK SC"), QStringLiteral("Noto Sans SC"),
                                  QStringLiteral("Source Han Sans SC"), QStringLiteral("WenQuanYi Micro Hei")};

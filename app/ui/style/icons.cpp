@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qreal ViewBoxSize = 24;
-constexpr qreal StrokeWidth = 1.7;       ///< As written in the SVG files, in units of the view box.
+constexpr qreal StrokeWidth = 1.7;       ///< The stroke width used in the SVG files, in viewBox units.
 constexpr qreal MinStrokePixels = 1.35;  ///< Keeps a small icon from looking fainter than the text beside it.
 constexpr int MaxCachedRenderers = 512;
 

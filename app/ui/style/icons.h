@@ -41,10 +41,10 @@ enum class Icon {
     Clock,
     Search,
     Watch,
-    Question,    ///< A lesson that has not been started.
-    InProgress,  ///< A lesson that has been started but not finished.
+    Question,    ///< Marks a lesson that has not been started.
+    InProgress,  ///< Marks a lesson that has been started but not finished.
     Compare,
-    Caption,  ///< Pause at each caption.
+    Caption,  ///< The icon for the option that pauses the run at each caption.
     Simulator,
     Servers,
     Folder,

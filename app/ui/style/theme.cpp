@@ -20,9 +20,9 @@ void installStyle() {
     installFonts();
 }
 
-Scheme schemeOf(const QPalette& palette) {
+ColorScheme schemeOf(const QPalette& palette) {
     const bool dark = palette.color(QPalette::Window).lightness() < palette.color(QPalette::WindowText).lightness();
-    return dark ? Scheme::Dark : Scheme::Light;
+    return dark ? ColorScheme::Dark : ColorScheme::Light;
 }
 
 }  // namespace
@@ -31,7 +31,7 @@ Theme themeOf(const QPalette& palette) {
     return themeFor(schemeOf(palette));
 }
 
-Scheme systemScheme() {
+ColorScheme systemScheme() {
     return schemeOf(QApplication::palette());
 }
 
@@ -54,7 +54,7 @@ void applyTheme(const Theme& theme) {
     p.setColor(QPalette::Mid, theme.border);
     p.setColor(QPalette::Dark, theme.controlBorder);
     p.setColor(QPalette::Midlight, theme.selectionBackground);
-    // Disabled text has less contrast than any text that must be readable.
+    // Disabled text deliberately has lower contrast than all other text.
     const QColor disabled = theme.isDark() ? QColor(0x8a, 0x97, 0xa6) : QColor(0x75, 0x81, 0x8f);
     for (const auto role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText})
         p.setColor(QPalette::Disabled, role, disabled);

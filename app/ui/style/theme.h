@@ -13,7 +13,7 @@ namespace qs::app {
 Theme themeOf(const QPalette& palette);
 /// Returns the platform's color scheme, based on the lightness of the application palette. Must be called before
 /// applyTheme().
-Scheme systemScheme();
+ColorScheme systemScheme();
 /// Applies the flat style, the fonts and the theme's palette to the application.
 void applyTheme(const Theme& theme);
 /// Returns a monospace variant of `base`.

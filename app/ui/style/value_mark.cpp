@@ -8,13 +8,14 @@ namespace qs::app {
 
 namespace {
 
-constexpr qreal SegmentGap = 6;  ///< Between segments, and between a marker and its name.
+/// Spacing between text segments, and between a value's marker and its name, in pixels.
+constexpr qreal SegmentGap = 6;
 
 }  // namespace
 
 QColor valueColor(int number, const Theme& theme) {
-    if (number == 0) return theme.observing;
-    return number == 1 ? theme.leading : theme.request;
+    if (number == 0) return theme.observerNode;
+    return number == 1 ? theme.leaderNode : theme.request;
 }
 
 QColor valueFill(int number, const Theme& theme) {
@@ -26,7 +27,7 @@ QColor valueFill(int number, const Theme& theme) {
             mixed(ink.blue(), background.blue())};
 }
 
-void paintValueMark(QPainter& p, int number, QPointF c, qreal half, const QColor& color) {
+void paintValueMarker(QPainter& p, int number, QPointF c, qreal half, const QColor& color) {
     p.setPen(Qt::NoPen);
     p.setBrush(color);
     if (number == 0) return p.drawEllipse(c, half, half);
@@ -41,16 +42,16 @@ void paintValueMark(QPainter& p, int number, QPointF c, qreal half, const QColor
     p.drawPolygon(shape);
 }
 
-qreal ValueLine::markerRadius(const QFont& font) {
+qreal PaxosValueLabel::markerRadius(const QFont& font) {
     return QFontMetricsF(font).height() * 0.3;
 }
 
-ValueLine& ValueLine::add(const QString& text, const QFont& font, const QColor& color) {
+PaxosValueLabel& PaxosValueLabel::add(const QString& text, const QFont& font, const QColor& color) {
     m_segments.push_back({text, font, color, QFontMetricsF(font).horizontalAdvance(text), -1});
     return *this;
 }
 
-ValueLine& ValueLine::add(const IndexedPaxosValue& value, const QFont& font, const QColor& overrideColor) {
+PaxosValueLabel& PaxosValueLabel::add(const IndexedPaxosValue& value, const QFont& font, const QColor& overrideColor) {
     const QFontMetricsF metrics(font);
     const QString name = metrics.elidedText(value.name, Qt::ElideMiddle, metrics.averageCharWidth() * 14);
     const qreal width = metrics.horizontalAdvance(name) + 2 * markerRadius(font) + SegmentGap;
@@ -59,19 +60,19 @@ ValueLine& ValueLine::add(const IndexedPaxosValue& value, const QFont& font, con
     return *this;
 }
 
-qreal ValueLine::width() const {
+qreal PaxosValueLabel::width() const {
     qreal out = -SegmentGap;
     for (const Segment& segment : m_segments)
         out += segment.width + SegmentGap;
     return std::max(0.0, out);
 }
 
-void ValueLine::paint(QPainter& p, QPointF left) const {
+void PaxosValueLabel::paint(QPainter& p, QPointF left) const {
     for (const Segment& segment : m_segments) {
         qreal x = left.x();
         if (segment.mark >= 0) {
             const qreal half = markerRadius(segment.font);
-            paintValueMark(p, segment.mark, {x + half, left.y()}, half, valueColor(segment.mark, m_theme));
+            paintValueMarker(p, segment.mark, {x + half, left.y()}, half, valueColor(segment.mark, m_theme));
             x += 2 * half + SegmentGap;
         }
         const qreal height = QFontMetricsF(segment.font).height();

@@ -21,20 +21,20 @@ struct IndexedPaxosValue {
 
 /// Returns the color of the value whose IndexedPaxosValue::index is `number`.
 QColor valueColor(int number, const Theme& theme);
-/// Returns the background for text and outlines in the value's color.
+/// Returns the background color to use behind text and outlines drawn in valueColor().
 QColor valueFill(int number, const Theme& theme);
-void paintValueMark(QPainter& p, int number, QPointF center, qreal half, const QColor& color);
+void paintValueMarker(QPainter& p, int number, QPointF center, qreal half, const QColor& color);
 
-/// A line of text mixed with values. Each value's name is preceded by its marker.
-class ValueLine {
+/// Paints a line of text that contains Paxos values. Each value's name is preceded by its colored marker.
+class PaxosValueLabel {
 public:
-    explicit ValueLine(const Theme& theme) : m_theme(theme) {}
+    explicit PaxosValueLabel(const Theme& theme) : m_theme(theme) {}
 
-    ValueLine& add(const QString& text, const QFont& font, const QColor& color);
+    PaxosValueLabel& add(const QString& text, const QFont& font, const QColor& color);
     /// Appends the value in its own color, or in `overrideColor` if that color is valid. Long names are elided.
-    ValueLine& add(const IndexedPaxosValue& value, const QFont& font, const QColor& overrideColor = {});
+    PaxosValueLabel& add(const IndexedPaxosValue& value, const QFont& font, const QColor& overrideColor = {});
     qreal width() const;
-    /// `left` is the midpoint of the line's left edge.
+    /// Paints the text. `left` is the midpoint of the text's left edge.
     void paint(QPainter& p, QPointF left) const;
     void paintCentered(QPainter& p, QPointF middle) const { paint(p, middle - QPointF(width() / 2, 0)); }
 

@@ -17,7 +17,7 @@ constexpr qsizetype MaxLineLength = 400;
 constexpr qsizetype MaxWrappedLength = 480;
 constexpr qsizetype MaxScrolledLength = 8'000;
 
-// Widths in average characters.
+// Limits on the label's width, in average character widths.
 constexpr int MaxMinimumColumns = 32;
 constexpr int MaxPreferredColumns = 90;
 constexpr int RewrittenColumns = 56;
@@ -93,7 +93,7 @@ bool Label::event(QEvent* event) {
 }
 
 void Label::paintEvent(QPaintEvent* event) {
-    // Only QLabel can draw a selection.
+    // Let QLabel paint the text if it is unmodified or has a selection, which only QLabel can draw.
     if (hasSelectedText() || !(isRewritten() || isElided())) return QLabel::paintEvent(event);
     QPainter painter(this);
     drawFrame(&painter);

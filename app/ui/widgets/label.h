@@ -1,4 +1,4 @@
-// A QLabel that is safe for external text. Use it instead of QLabel.
+// A QLabel that is safe for untrusted text. Use it instead of QLabel.
 //
 // The text is plain unless the caller sets another format. Long text cannot enlarge the window, because the label
 // breaks long words and elides what does not fit. The tooltip and text() provide the full text.
@@ -34,7 +34,7 @@ private:
     int columns(int count) const;
 
     mutable QString m_source;             ///< The text from which m_shown was computed.
-    mutable qsizetype m_sourceLimit = 0;  ///< The limit with which m_shown was computed.
+    mutable qsizetype m_sourceLimit = 0;  ///< The length limit with which m_shown was computed.
     mutable QString m_shown;
 };
 

@@ -24,7 +24,7 @@ bool continuesInNextBlock(const QTextBlock& block) {
 }
 
 QString splitIntoChunks(const QString& text) {
-    const bool sharesBlocks = text.size() > LongLineEdit::LargeTextThreshold;
+    const bool sharesBlocks = text.size() > LongLineEdit::LargeTextMinLength;
     QString out;
     out.reserve(text.size() + 2 * (text.size() / LongLineEdit::ChunkLength) + 1);
     qsizetype block = 0;  // Start of the last block in `out`.
@@ -52,7 +52,8 @@ QString splitIntoChunks(const QString& text) {
     return out;
 }
 
-/// Converts raw document text to logical text. A marker may appear by itself if the line break after it was deleted.
+/// Rejoins the chunks of long lines and removes their continuation markers. A marker has no line break after it if the
+/// user deleted that break.
 QString joinChunks(QString raw) {
     QChar* out = raw.data();
     QChar last;
@@ -117,8 +118,8 @@ void LongLineEdit::appendText(const QString& text) {
 }
 
 void LongLineEdit::replaceText(const QString& text, int tag) {
-    // Store the tag in every block, so that it survives the removal of any block. New blocks inherit it from the
-    // previous one.
+    // Store the caller's tag in every block, so that the tag survives the removal of any block. A new block inherits
+    // the tag from the previous block.
     QTextBlockFormat format;
     format.setProperty(TagProperty, tag);
     QTextCursor all(document());
@@ -155,7 +156,8 @@ void LongLineEdit::moveCursorTo(int line, int column) {
     setTextCursor(cursor);
 }
 
-/// Typing after a chunk's marker would turn the following line break into part of the text.
+/// Moves the cursor in front of a continuation marker. Typing after the marker would turn the artificial line break
+/// that follows it into a real one.
 void LongLineEdit::stepBeforeMark() {
     QTextCursor cursor = textCursor();
     const auto beforeMark = [this](int position) {
@@ -171,7 +173,8 @@ void LongLineEdit::stepBeforeMark() {
     setTextCursor(cursor);
 }
 
-/// Skips chunk boundaries first, so that Backspace and Delete always remove a real character.
+/// Moves the cursor past the artificial breaks in long lines, so that Backspace and Delete always remove a real
+/// character.
 void LongLineEdit::keyPressEvent(QKeyEvent* event) {
     if (!event->text().isEmpty() || event->key() == Qt::Key_Delete) stepBeforeMark();
     QTextCursor cursor = textCursor();

@@ -19,13 +19,13 @@ class LongLineEdit : public QPlainTextEdit {
 public:
     static constexpr QChar ContinuationMark = LineSegmentMarker;
     static constexpr qsizetype ChunkLength = 1'000;  ///< Initial length of a chunk. Typing can make it longer.
-    static constexpr qsizetype LargeTextThreshold =
-        20'000;  ///< Number of characters above which short lines share blocks.
+    static constexpr qsizetype LargeTextMinLength =
+        20'000;  ///< In a text with more characters than this, several short lines share one QTextBlock.
 
     explicit LongLineEdit(QWidget* parent = nullptr);
 
-    /// Use these instead of toPlainText() and setPlainText(), which operate on the raw chunks. `text` must not contain
-    /// ContinuationMark.
+    /// Use text(), setText() and appendText() instead of the QPlainTextEdit equivalents, which expose the chunks into
+    /// which long lines are split. `text` must not contain ContinuationMark.
     QString text() const;
     void setText(const QString& text);
     void appendText(const QString& text);

@@ -19,7 +19,7 @@ constexpr int ButtonHeight = 44;
 constexpr int CompactButtonHeight = 32;
 constexpr int ButtonPadding = 16;
 constexpr int MinPadding = 6;  ///< Padding for a centered label that would not fit otherwise.
-constexpr int ButtonGap = 8;   ///< Between the icon, the label and the note.
+constexpr int ButtonGap = 8;   ///< Spacing between the icon, the label and the note, in pixels.
 constexpr int ButtonIconSize = 18;
 
 int widthOf(const QFont& font, const QString& text) {
@@ -89,7 +89,8 @@ bool PageButton::isElided() const {
     return widthOf(font(), plainText()) > availableTextWidth();
 }
 
-/// A button with a note shows a file name, which can be arbitrarily long, so its size hint ignores the label.
+/// Ignores the label's width if the button has a note. In that case, the label is a file name, which can be arbitrarily
+/// long.
 QSize PageButton::sizeHint() const {
     if (!m_note.isEmpty()) return minimumSizeHint();
     return {nonTextWidth() + widthOf(font(), plainText()), baseHeight()};

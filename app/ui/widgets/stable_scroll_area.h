@@ -1,5 +1,6 @@
-// A scroll area for a full-width widget with word-wrapped text. QScrollArea reacts to size changes immediately. Because
-// narrower text is taller, that can cause infinite recursion, so this class ignores nested size changes.
+// A scroll area for a full-width widget with word-wrapped text. QScrollArea updates its layout as soon as a size
+// changes, which rewraps the text and can recurse infinitely. This class prevents the recursion by ignoring nested size
+// changes.
 #pragma once
 
 #include <QScrollArea>

@@ -28,8 +28,8 @@ inline QPoint positionBeside(const QSize& size, const QRect& other, const QRect&
     return {std::max(screen.left(), x), std::clamp(other.top(), screen.top(), std::max(screen.top(), last.y()))};
 }
 
-/// Shrinks and moves the window to fit its screen if more than its border is off screen. Positions the client area,
-/// because the window manager reports the frame size only later.
+/// Shrinks and moves the window to fit its screen if more than its border is off screen. Uses the geometry of the
+/// client area, because the window manager may not have reported the frame size yet.
 inline void ensureOnScreen(QWidget& window) {
     if (window.isMaximized() || window.isFullScreen()) return;
     const QRect screen = window.screen()->availableGeometry();

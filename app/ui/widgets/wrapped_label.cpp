@@ -21,7 +21,7 @@ void WrappedLabel::resizeEvent(QResizeEvent* event) {
 }
 
 void WrappedLabel::updateMinimumHeight() {
-    setMinimumHeight(0);  // heightForWidth() never returns less than the minimum height.
+    setMinimumHeight(0);  // Reset the minimum height first, because heightForWidth() never returns less than it.
     setMinimumHeight(std::max(0, heightForWidth(width())));  // heightForWidth() returns -1 until text is set.
 }
 

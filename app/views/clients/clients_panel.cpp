@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "app/ui/widgets/stable_scroll_area.h"
-#include "app/views/clients/connection_panel.h"
+#include "app/views/clients/external_client_panel.h"
 #include "app/views/clients/session_view.h"
 
 namespace qs::app {
@@ -24,7 +24,7 @@ ClientsPanel::ClientsPanel(const ViewContext& context, const QString& host, QWid
       m_context(context),
       m_client(context.sink, context.run.clients.requests),
       m_sessions(new SessionView(context.run.index, context.run.clients, context.run.viewState, m_client)),
-      m_connectionPanel(new ConnectionPanel(host)),
+      m_connectionPanel(new ExternalClientPanel(host)),
       m_replica(context.run.index.nodes().begin()->first) {
     setObjectName(u"clientTabs"_s);
     setDocumentMode(true);
@@ -61,9 +61,10 @@ void ClientsPanel::refreshNow() {
     std::map<ConnectionId, SessionId> sessions;
     std::map<ConnectionId, QString> names;
     for (const auto& [connection, client] : index.liveState().clients()) {
-        // Server processes own their connections, so those connections are known only from the trace.
+        // In a local cluster, the server processes accept client connections themselves, so the GUI learns of those
+        // connections only from the trace.
         const bool isListed = std::ranges::find(clients, connection, &ExternalClient::connection) != clients.end();
-        if (client.external && !isListed) clients.append(ExternalClient{connection, client.node, {}});
+        if (client.isExternal && !isListed) clients.append(ExternalClient{connection, client.node, {}});
         sessions.emplace(connection, client.session);
         const std::string& name = m_context.run.clients.requests.externalName(client.session);
         if (!name.empty()) names.emplace(connection, QString::fromStdString(name));

@@ -10,7 +10,7 @@
 
 namespace qs::app {
 
-class ConnectionPanel;
+class ExternalClientPanel;
 class SessionView;
 
 class ClientsPanel : public QTabWidget {
@@ -35,7 +35,7 @@ private:
     const ViewContext m_context;
     GuiClient m_client;
     SessionView* m_sessions;
-    ConnectionPanel* m_connectionPanel;
+    ExternalClientPanel* m_connectionPanel;
     NodeId m_replica;  ///< The replica whose sessions are shown: the current or most recent leader.
     QTimer m_timer;
 };

@@ -33,14 +33,14 @@ SessionModel::Session SessionModel::makeSession(SessionId id, std::int32_t timeo
     out.timeoutMs = timeoutMs;
     out.lifetime = sessionLifetime(id, timeoutMs, m_index, m_clientState);
     const std::string client =
-        m_clientState.requests.nameAt(m_clientState.requests.nameOf(id), m_index.shownState().seq());
+        m_clientState.requests.nameAt(m_clientState.requests.clientNameOf(id), m_index.shownState().seq());
     const VirtualTime now = m_index.now();
     for (auto [each, end] = connections.equal_range(id); each != end; ++each) {
         out.details.push_back(each->second);
         out.linkState = linkStateOf(m_index.shownState(), client, each->second.node);
     }
     for (const std::string& path : tree.ephemeralsOf(id)) {
-        out.details.push_back({SessionDetail::Kind::Ephemeral, {}, {}, path, {}});
+        out.details.push_back({SessionDetailRow::Kind::Ephemeral, {}, {}, path, {}});
     }
     const ConnectionSpan* span = m_clientState.sessions.connectionOf(id, now);
     if (!span || !span->isOpenAt(now)) return out;
@@ -48,7 +48,7 @@ SessionModel::Session SessionModel::makeSession(SessionId id, std::int32_t timeo
         const auto tables = watch.watchTablesAt(now);
         if (!tables) continue;
         const std::string& path = m_index.tables().text(watch.path);
-        out.details.push_back({SessionDetail::Kind::Watch, {}, {}, path, watch.kind, *tables});
+        out.details.push_back({SessionDetailRow::Kind::Watch, {}, {}, path, watch.kind, *tables});
     }
     return out;
 }
@@ -58,7 +58,7 @@ void SessionModel::addIsolatedClients(std::vector<Session>& sessions) const {
     const RequestTracker& requests = m_clientState.requests;
     for (const auto& [then, fault] : m_index.shownState().clientFaults()) {
         const std::string client = requests.currentName(then, m_index.shownState().seq());
-        const auto belongsToClient = [&](SessionId session) { return requests.nameOf(session) == client; };
+        const auto belongsToClient = [&](SessionId session) { return requests.clientNameOf(session) == client; };
         if (fault.cutFrom == 0 || std::ranges::any_of(sessions, belongsToClient, &Session::id)) continue;
         std::pair<VirtualTime, SessionId> last;
         for (const auto& [session, at] : m_clientState.sessions.expiredSessions())
@@ -76,7 +76,7 @@ void SessionModel::sortSessions(std::vector<Session>& sessions) const {
     const RequestTracker& requests = m_clientState.requests;
     std::map<std::string, Age> firsts;
     const auto consider = [&](SessionId session, VirtualTime expired) {
-        const std::string& name = requests.nameOf(session);
+        const std::string& name = requests.clientNameOf(session);
         const Age age{expired, programNameOf(name) == name, session};
         Age& first = firsts.try_emplace(programNameOf(name), age).first->second;
         first = std::min(first, age);
@@ -86,7 +86,7 @@ void SessionModel::sortSessions(std::vector<Session>& sessions) const {
     for (const Session& each : sessions)
         consider(each.id, VirtualTime::never());
     for (Session& each : sessions) {
-        const std::string program = programNameOf(requests.nameOf(each.id));
+        const std::string program = programNameOf(requests.clientNameOf(each.id));
         each.firstSessionId = program.empty() ? each.id : std::get<SessionId>(firsts.at(program));
     }
     std::ranges::sort(sessions, {}, &Session::sortKey);
@@ -100,7 +100,7 @@ void SessionModel::refresh(NodeId replica) {
         Connections connections;
         for (const auto& [connection, view] : m_index.clients())
             connections.emplace(view.session,
-                                SessionDetail{SessionDetail::Kind::Connection, view.node, connection, {}, {}});
+                                SessionDetailRow{SessionDetailRow::Kind::Connection, view.node, connection, {}, {}});
         tree.sessions().forEach([&](SessionId id, const tree::SessionInfo& info) {
             fresh.push_back(makeSession(id, info.timeoutMs, tree, connections));
         });
@@ -137,8 +137,8 @@ void SessionModel::refresh(NodeId replica) {
     }
 }
 
-void SessionModel::setDetails(std::size_t row, std::vector<SessionDetail> details) {
-    std::vector<SessionDetail>& old = m_sessions[row].details;
+void SessionModel::setDetails(std::size_t row, std::vector<SessionDetailRow> details) {
+    std::vector<SessionDetailRow>& old = m_sessions[row].details;
     if (old == details) return;
     const QModelIndex parent = index(static_cast<int>(row), 0);
     if (!old.empty()) {
@@ -165,14 +165,14 @@ bool SessionModel::hasExpired(const QModelIndex& index) const {
 ConnectionId SessionModel::externalConnectionOf(SessionId session) const {
     const std::size_t row = rowOf(session);
     if (row == m_sessions.size()) return {};
-    for (const SessionDetail& detail : m_sessions[row].details) {
+    for (const SessionDetailRow& detail : m_sessions[row].details) {
         const ConnectionSpan* span = m_clientState.sessions.connection(detail.connection);
-        if (detail.kind == SessionDetail::Kind::Connection && span && span->external) return detail.connection;
+        if (detail.kind == SessionDetailRow::Kind::Connection && span && span->isExternal) return detail.connection;
     }
     return {};
 }
 
-const SessionDetail* SessionModel::detailAt(const QModelIndex& index) const {
+const SessionDetailRow* SessionModel::detailAt(const QModelIndex& index) const {
     if (!index.isValid() || index.internalId() == SessionRow) return nullptr;
     return &m_sessions.at(rowOf(sessionOf(index))).details.at(static_cast<std::size_t>(index.row()));
 }
@@ -190,7 +190,8 @@ QModelIndex SessionModel::indexOf(SessionId session) const {
 
 QModelIndex SessionModel::indexOf(const std::string& client) const {
     for (int row = rowCount(); row-- > 0 && !client.empty();)
-        if (m_clientState.requests.nameOf(m_sessions[static_cast<std::size_t>(row)].id) == client) return index(row, 0);
+        if (m_clientState.requests.clientNameOf(m_sessions[static_cast<std::size_t>(row)].id) == client)
+            return index(row, 0);
     return {};
 }
 
@@ -211,15 +212,15 @@ int SessionModel::rowCount(const QModelIndex& parent) const {
     return static_cast<int>(m_sessions.at(static_cast<std::size_t>(parent.row())).details.size());
 }
 
-QString SessionModel::detailText(const SessionDetail& detail, int column) const {
+QString SessionModel::detailText(const SessionDetailRow& detail, int column) const {
     const QString path = QString::fromStdString(detail.path);
     switch (detail.kind) {
-        case SessionDetail::Kind::Connection:
+        case SessionDetailRow::Kind::Connection:
             return column == NameColumn ? tr("connection %1").arg(detail.connection.value)
                                         : tr("on node %1").arg(detail.node.value);
-        case SessionDetail::Kind::Ephemeral:
+        case SessionDetailRow::Kind::Ephemeral:
             return column == NameColumn ? path : tr("ephemeral");
-        case SessionDetail::Kind::Watch:
+        case SessionDetailRow::Kind::Watch:
             return column == NameColumn ? path
                                         : tr("watch: %1").arg(watchTypeText(detail.watchKind, detail.watchTables));
     }
@@ -229,10 +230,10 @@ QString SessionModel::detailText(const SessionDetail& detail, int column) const 
 /// Returns the distinct paths that the session owns or watches, shortest first. A short path often identifies the
 /// client, whereas a lock's path ends in a long sequence number.
 QStringList SessionModel::pathsOf(const Session& session, int column) {
-    const auto wanted = column == EphemeralsColumn ? SessionDetail::Kind::Ephemeral : SessionDetail::Kind::Watch;
+    const auto wanted = column == EphemeralsColumn ? SessionDetailRow::Kind::Ephemeral : SessionDetailRow::Kind::Watch;
     QStringList out;
     if (column != EphemeralsColumn && column != WatchesColumn) return out;
-    for (const SessionDetail& detail : session.details)
+    for (const SessionDetailRow& detail : session.details)
         if (detail.kind == wanted) out << QString::fromStdString(detail.path);
     out.removeDuplicates();
     std::ranges::stable_sort(out, {}, &QString::size);
@@ -242,8 +243,8 @@ QStringList SessionModel::pathsOf(const Session& session, int column) {
 /// Returns the name of the node that has the session's newest connection.
 QString SessionModel::serverText(const Session& session) {
     NodeId node;
-    for (const SessionDetail& detail : session.details)
-        if (detail.kind == SessionDetail::Kind::Connection) node = detail.node;
+    for (const SessionDetailRow& detail : session.details)
+        if (detail.kind == SessionDetailRow::Kind::Connection) node = detail.node;
     return node ? tr("node %1").arg(node.value) : tr("none", "a session without a connection");
 }
 
@@ -276,7 +277,7 @@ QVariant SessionModel::sessionData(const Session& session, int column, int role)
 
 QVariant SessionModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) return {};
-    const SessionDetail* detail = detailAt(index);
+    const SessionDetailRow* detail = detailAt(index);
     if (!detail) return sessionData(m_sessions.at(static_cast<std::size_t>(index.row())), index.column(), role);
     const bool hasText = index.column() <= StateColumn && (role == Qt::DisplayRole || role == Qt::ToolTipRole);
     return hasText ? detailText(*detail, index.column()) : QVariant();
@@ -284,7 +285,7 @@ QVariant SessionModel::data(const QModelIndex& index, int role) const {
 
 ConnectionId SessionModel::activeExternalConnection(SessionId session) const {
     for (const auto& [connection, client] : m_index.clients())
-        if (client.session == session && client.external) return connection;
+        if (client.session == session && client.isExternal) return connection;
     return {};
 }
 

@@ -14,15 +14,16 @@
 namespace qs::app {
 
 /// A child row of a session.
-struct SessionDetail {
+struct SessionDetailRow {
     enum class Kind { Connection, Ephemeral, Watch };
     Kind kind = Kind::Connection;
-    NodeId node;              ///< Connection only: the replica that the client is connected to.
-    ConnectionId connection;  ///< Connection only: the connection ID.
-    std::string path;         ///< Ephemeral and Watch only: the znode path.
+    NodeId node;              ///< The replica that the client is connected to. Set only for Kind::Connection.
+    ConnectionId connection;  ///< Set only for Kind::Connection.
+    std::string path;         ///< The znode path. Set only for Kind::Ephemeral and Kind::Watch.
     tree::WatchKind watchKind{};
-    tree::WatcherType watchTables{};  ///< Watch only: the server's watch tables that contain the watch.
-    bool operator==(const SessionDetail&) const = default;
+    /// The server's watch tables that contain the watch. Set only for Kind::Watch.
+    tree::WatcherType watchTables{};
+    bool operator==(const SessionDetailRow&) const = default;
 };
 
 class SessionModel : public QAbstractItemModel {
@@ -32,7 +33,7 @@ public:
     /// TimeoutFractionRole is the remaining fraction of the session timeout, a double from 0 to 1. The value is invalid
     /// unless the session is counting down to expiry. PathsRole is a QStringList of the znode paths in an Ephemerals or
     /// Watches cell.
-    enum ExtraRole { TimeoutFractionRole = Qt::UserRole, PathsRole };
+    enum SessionRole { TimeoutFractionRole = Qt::UserRole, PathsRole };
 
     SessionModel(const TraceIndex& index, const ClientInfo& clientState, QObject* parent = nullptr);
 
@@ -47,7 +48,7 @@ public:
     /// Returns the session's connection if it belongs to an external client, or a null ID otherwise.
     ConnectionId externalConnectionOf(SessionId session) const;
     /// Returns the connection, ephemeral or watch in the row, or null for a session's row.
-    const SessionDetail* detailAt(const QModelIndex& index) const;
+    const SessionDetailRow* detailAt(const QModelIndex& index) const;
     /// Returns the session's row, or an invalid index if the session is not listed.
     QModelIndex indexOf(SessionId session) const;
     /// Returns the row of the client's newest session, or an invalid index if the client has no session.
@@ -59,7 +60,7 @@ public:
     int columnCount(const QModelIndex& = {}) const override { return ColumnCount; }
     QVariant data(const QModelIndex& index, int role) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
-    /// Connected external clients can be renamed.
+    /// Marks the name of a connected external client as editable, so that the user can rename the client.
     Qt::ItemFlags flags(const QModelIndex& index) const override;
     bool setData(const QModelIndex& index, const QVariant& value, int role) override;
 
@@ -74,12 +75,14 @@ private:
         std::int32_t timeoutMs = 0;  ///< 0 if the replica no longer has the session.
         SessionLifetime lifetime;
         ClientLinkState linkState = ClientLinkState::Good;  ///< State of the link between the client and its node.
-        std::vector<SessionDetail> details;
-        SessionId firstSessionId = {};  ///< The client's first session, which determines the row's position.
+        std::vector<SessionDetailRow> details;
+        /// The ID of the client's first session. Rows are sorted by this ID so that a reconnecting client keeps its
+        /// position.
+        SessionId firstSessionId = {};
 
         std::pair<SessionId, SessionId> sortKey() const { return {firstSessionId, id}; }
     };
-    using Connections = std::multimap<SessionId, SessionDetail>;
+    using Connections = std::multimap<SessionId, SessionDetailRow>;
 
     Session makeSession(SessionId id, std::int32_t timeoutMs, const tree::Tree& tree,
                         const Connections& connections) const;
@@ -89,10 +92,10 @@ private:
     std::size_t rowOf(SessionId session) const;
     /// Returns the session's connection, or a null ID unless it belongs to a connected external client.
     ConnectionId activeExternalConnection(SessionId session) const;
-    void setDetails(std::size_t row, std::vector<SessionDetail> details);
+    void setDetails(std::size_t row, std::vector<SessionDetailRow> details);
     static QStringList pathsOf(const Session& session, int column);
     static QString serverText(const Session& session);
-    QString detailText(const SessionDetail& detail, int column) const;
+    QString detailText(const SessionDetailRow& detail, int column) const;
     QVariant sessionData(const Session& session, int column, int role) const;
 
     const TraceIndex& m_index;

@@ -57,8 +57,8 @@ public:
     }
 };
 
-/// Preserves the name while the user edits it. The model changes several times per second, and Qt would otherwise reset
-/// the editor each time.
+/// Keeps model updates from overwriting a client name that the user is editing. The model changes several times per
+/// second, and Qt would otherwise reset the editor each time.
 class NameDelegate : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
@@ -145,7 +145,7 @@ void SessionView::changeEvent(QEvent* event) {
     if (event->type() == QEvent::FontChange) fitColumns();
 }
 
-/// Intercepts F2 before the main menu, which uses it to rename a znode.
+/// Handles F2 to rename a client. Otherwise the main menu's F2 shortcut would rename a znode.
 bool SessionView::event(QEvent* event) {
     const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
     if (!isKey || static_cast<QKeyEvent*>(event)->keyCombination() != m_rename->shortcut()[0])
@@ -188,7 +188,8 @@ void SessionView::setWideMode(const QString& placeholder) {
     for (const int column : {SessionModel::EphemeralsColumn, SessionModel::WatchesColumn})
         header.setSectionResizeMode(column, QHeaderView::Stretch);
     connect(&header, &QHeaderView::geometriesChanged, this, [this] {
-        // Below this width, columns are hidden to make space for the ephemerals.
+        // If the view is narrower than this many characters, it hides some columns to make space for the Ephemerals
+        // column.
         constexpr int MinCharsForAllColumns = 72;
         for (const int column : {SessionModel::ServerColumn, SessionModel::WatchesColumn})
             m_view->setColumnHidden(column, width() < MinCharsForAllColumns * fontMetrics().averageCharWidth());
@@ -208,7 +209,8 @@ void SessionView::refresh(NodeId replica) {
     if (!m_placeholder.isEmpty()) {
         m_count->setText(m_placeholder);
         m_count->setVisible(sessions == 0);
-        if (sessions == 0 && m_view->hasFocus()) m_view->clearFocus();  // otherwise focus jumps to a text field
+        // Without this, Qt would move the focus to a text field when the list becomes empty.
+        if (sessions == 0 && m_view->hasFocus()) m_view->clearFocus();
         m_view->setVisible(sessions > 0);
         return refreshActions();
     }
@@ -241,13 +243,13 @@ void SessionView::setReadOnly(const QString& reason) {
     refreshActions();
 }
 
-/// The menu shows tooltips because they explain why an item is disabled.
+/// Opens the context menu. Tooltips are enabled in the menu so that disabled items can explain why they are disabled.
 void SessionView::openMenu(QPoint pos) {
     QMenu menu(this);
     menu.setToolTipsVisible(true);
     menu.addActions(m_view->actions());
     const auto clientItems =
-        clientActions(currentClientName(), m_model->externalConnectionOf(currentSession()), m_index.liveState());
+        clientMenuItems(currentClientName(), m_model->externalConnectionOf(currentSession()), m_index.liveState());
     menu.addSeparator();
     for (const ClientMenuItem& item : clientItems) {
         // Skip Break connection and Expire session, which the menu always contains.
@@ -285,12 +287,12 @@ SessionId SessionView::currentSession() const {
 }
 
 std::string SessionView::currentClient() const {
-    return m_clientState.requests.builtInClientOf(currentSession());
+    return m_clientState.requests.builtInClientNameOf(currentSession());
 }
 
 /// Returns the name of the selected session's client, whether built-in or external.
 std::string SessionView::currentClientName() const {
-    return m_clientState.requests.nameOf(currentSession());
+    return m_clientState.requests.clientNameOf(currentSession());
 }
 
 void SessionView::refreshActions() {
@@ -315,14 +317,14 @@ void SessionView::refreshActions() {
 }
 
 void SessionView::activate(const QModelIndex& index) {
-    const SessionDetail* detail = m_model->detailAt(index);
+    const SessionDetailRow* detail = m_model->detailAt(index);
     if (!detail && !m_placeholder.isEmpty()) {
         const QStringList owned =
             index.siblingAtColumn(SessionModel::EphemeralsColumn).data(SessionModel::PathsRole).toStringList();
         if (!owned.isEmpty()) emit znodeSelected(owned.first().toStdString());
     } else if (!detail) {
         m_view->setExpanded(index.siblingAtColumn(0), !m_view->isExpanded(index.siblingAtColumn(0)));
-    } else if (detail->kind == SessionDetail::Kind::Connection) {
+    } else if (detail->kind == SessionDetailRow::Kind::Connection) {
         m_state.selectNode(detail->node);
     } else {
         emit znodeSelected(detail->path);

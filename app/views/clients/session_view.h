@@ -22,7 +22,8 @@ public:
     SessionView(const TraceIndex& index, const ClientInfo& clientState, ViewState& state, GuiClient& client,
                 QWidget* parent = nullptr);
 
-    /// Switches to wide mode, with one row per session. `placeholder` is shown while there are no sessions.
+    /// Switches to wide mode, which shows session details in columns instead of child rows. `placeholder` is shown
+    /// while there are no sessions.
     void setWideMode(const QString& placeholder);
     void refresh(NodeId replica);
     void select(SessionId session);
@@ -46,7 +47,8 @@ private:
     SessionId currentSession() const;
     std::string currentClient() const;
     std::string currentClientName() const;
-    /// Returns the command that expires the selected session. Its session ID is null if nothing is selected.
+    /// Returns the command that expires the selected session. If no session is selected, the command has a null session
+    /// ID.
     command::ExpireSession expireCommand() const { return {{}, currentSession()}; }
     void openMenu(QPoint pos);
     std::optional<command::Command> disconnectCommand() const;
@@ -63,7 +65,7 @@ private:
     QAction* m_close;
     QAction* m_expire;
     QString m_readOnlyReason;
-    QString m_placeholder;      ///< Non-empty only in wide mode.
+    QString m_placeholder;      ///< The text shown while there are no sessions. Empty unless setWideMode() was called.
     bool m_refreshing = false;  ///< True while the current row changes programmatically.
 };
 

@@ -29,13 +29,14 @@ ClientMenuItem reconnectAction(const std::string& client, NodeSet cutFrom) {
 
 }  // namespace
 
-std::vector<ClientMenuItem> clientActions(const std::string& client, ConnectionId external, const ClusterState& state) {
+std::vector<ClientMenuItem> clientMenuItems(const std::string& client, ConnectionId external,
+                                            const ClusterState& state) {
     std::vector<ClientMenuItem> out{{Icon::Partition, ClientActions::tr("Break connection"),
                                      resetConnectionCommand(client, external), ClientActions::tr("will reconnect")}};
     if (!command::isValidClientName(client)) return out;
     const trace::ClientLinkChanged fault = faultOf(client, state);
     out.push_back(fault.cutFrom != 0 ? reconnectAction(client, NodeSet{fault.cutFrom})
-                                     : isolateClientAction(client, state));
+                                     : isolateClientMenuItem(client, state));
     const bool isDelayed = fault.delay.us != 0;
     const VirtualTime delay = isDelayed ? fault.delay : DefaultDelay;
     out.push_back({Icon::Slow, isDelayed ? ClientActions::tr("Remove delay") : ClientActions::tr("Delay messages"),
@@ -51,13 +52,13 @@ bool isClientIsolated(const std::string& client, const ClusterState& state) {
     return std::ranges::all_of(state.nodes(), [cutFrom](const auto& node) { return cutFrom.contains(node.first); });
 }
 
-ClientMenuItem isolateClientAction(const std::string& client, const ClusterState& state) {
+ClientMenuItem isolateClientMenuItem(const std::string& client, const ClusterState& state) {
     if (isClientIsolated(client, state)) return reconnectAction(client, NodeSet{faultOf(client, state).cutFrom});
     return {Icon::Partition, ClientActions::tr("Isolate from all servers"), command::CutClient{client, {}},
             ClientActions::tr("will expire", "the session of a client")};
 }
 
-ClientMenuItem cutFromNodeAction(const std::string& client, NodeId node, const ClusterState& state) {
+ClientMenuItem cutClientMenuItem(const std::string& client, NodeId node, const ClusterState& state) {
     const NodeSet cutFrom{faultOf(client, state).cutFrom};
     if (!cutFrom.empty() && !isClientIsolated(client, state)) return reconnectAction(client, cutFrom);
     return {Icon::Partition, ClientActions::tr("Cut off from node %1").arg(node.value),

@@ -21,13 +21,14 @@ struct ClientMenuItem {
 
 /// Returns the client's actions in menu order, including actions that clear its active faults. For an external client,
 /// `external` identifies the connection, because the client's name might not be valid in commands.
-std::vector<ClientMenuItem> clientActions(const std::string& client, ConnectionId external, const ClusterState& state);
+std::vector<ClientMenuItem> clientMenuItems(const std::string& client, ConnectionId external,
+                                            const ClusterState& state);
 /// Returns true if the client is cut off from every node.
 bool isClientIsolated(const std::string& client, const ClusterState& state);
 /// Returns the action that isolates the client from all nodes, or reconnects it if it is already isolated.
-ClientMenuItem isolateClientAction(const std::string& client, const ClusterState& state);
+ClientMenuItem isolateClientMenuItem(const std::string& client, const ClusterState& state);
 /// Returns the action that cuts the client off from `node` only, forcing a failover. If the client is already cut off
 /// from some but not all nodes, the action reconnects the client instead.
-ClientMenuItem cutFromNodeAction(const std::string& client, NodeId node, const ClusterState& state);
+ClientMenuItem cutClientMenuItem(const std::string& client, NodeId node, const ClusterState& state);
 
 }  // namespace qs::app

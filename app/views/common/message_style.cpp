@@ -2,13 +2,13 @@
 
 namespace qs::app {
 
-MessageShape messageShapeOf(MessageKind kind) {
+MessageCategory messageCategoryOf(MessageKind kind) {
     switch (kind) {
         case MessageKind::Notification:
         case MessageKind::Prepare:
         case MessageKind::Promise:
         case MessageKind::Reject:
-            return MessageShape::Vote;
+            return MessageCategory::Vote;
         case MessageKind::FollowerInfo:
         case MessageKind::ObserverInfo:
         case MessageKind::LeaderInfo:
@@ -19,19 +19,19 @@ MessageShape messageShapeOf(MessageKind kind) {
         case MessageKind::SnapData:
         case MessageKind::NewLeader:
         case MessageKind::UpToDate:
-            return MessageShape::Sync;
+            return MessageCategory::Sync;
         case MessageKind::Proposal:
         case MessageKind::Inform:
         case MessageKind::Accept:
         case MessageKind::Write:
-            return MessageShape::Proposal;
+            return MessageCategory::Proposal;
         case MessageKind::Ack:
         case MessageKind::Accepted:
         case MessageKind::Kept:
-            return MessageShape::Ack;
+            return MessageCategory::Ack;
         case MessageKind::Commit:
         case MessageKind::Chosen:
-            return MessageShape::Commit;
+            return MessageCategory::Commit;
         case MessageKind::Request:
         case MessageKind::Ask:
         case MessageKind::Revalidate:
@@ -39,29 +39,29 @@ MessageShape messageShapeOf(MessageKind kind) {
         case MessageKind::Sync:
         case MessageKind::Read:
         case MessageKind::List:
-            return MessageShape::Request;
+            return MessageCategory::Request;
         case MessageKind::Digest:
         case MessageKind::Ping:
-            return MessageShape::Heartbeat;
+            return MessageCategory::Heartbeat;
     }
-    return MessageShape::Request;
+    return MessageCategory::Request;
 }
 
-QColor colorOf(MessageShape shape, const Theme& t) {
+QColor colorOf(MessageCategory shape, const Theme& t) {
     switch (shape) {
-        case MessageShape::Vote:
+        case MessageCategory::Vote:
             return t.vote;
-        case MessageShape::Sync:
+        case MessageCategory::Sync:
             return t.sync;
-        case MessageShape::Proposal:
+        case MessageCategory::Proposal:
             return t.proposal;
-        case MessageShape::Ack:
+        case MessageCategory::Ack:
             return t.ack;
-        case MessageShape::Commit:
+        case MessageCategory::Commit:
             return t.commit;
-        case MessageShape::Request:
+        case MessageCategory::Request:
             return t.request;
-        case MessageShape::Heartbeat:
+        case MessageCategory::Heartbeat:
             return t.heartbeat;
     }
     return t.mutedText;
@@ -70,15 +70,15 @@ QColor colorOf(MessageShape shape, const Theme& t) {
 QColor colorOf(trace::Role role, const Theme& t) {
     switch (role) {
         case trace::Role::Down:
-            return t.down;
+            return t.downNode;
         case trace::Role::Looking:
-            return t.looking;
+            return t.lookingNode;
         case trace::Role::Following:
-            return t.following;
+            return t.followerNode;
         case trace::Role::Leading:
-            return t.leading;
+            return t.leaderNode;
         case trace::Role::Observing:
-            return t.observing;
+            return t.observerNode;
     }
     return t.mutedText;
 }

@@ -8,10 +8,10 @@
 namespace qs::app {
 
 /// Message categories. All messages in a category are drawn the same way.
-enum class MessageShape { Vote, Sync, Proposal, Ack, Commit, Request, Heartbeat };
-inline constexpr std::size_t MessageShapeCount = 7;
-MessageShape messageShapeOf(MessageKind kind);
-QColor colorOf(MessageShape shape, const Theme& theme);
+enum class MessageCategory { Vote, Sync, Proposal, Ack, Commit, Request, Heartbeat };
+inline constexpr std::size_t MessageCategoryCount = 7;
+MessageCategory messageCategoryOf(MessageKind kind);
+QColor colorOf(MessageCategory shape, const Theme& theme);
 QColor colorOf(trace::Role role, const Theme& theme);
 
 }  // namespace qs::app

@@ -16,7 +16,7 @@ namespace {
 /// first fault appears.
 constexpr int LinesPerFault = 3;
 
-/// Returns true if the fault's recovery command has one of these types.
+/// Returns true if the type of the fault's recovery command is one of `Commands`.
 template <class... Commands>
 bool isClearedBy(const ActiveFault& fault) {
     return (std::holds_alternative<Commands>(fault.recoveryCommand) || ...);
@@ -44,7 +44,7 @@ std::vector<command::Command> recoveryCommandsFor(const QList<ActiveFault>& faul
 }
 
 void clearAllFaults(const ViewContext& context) {
-    if (!context.live.armedTrigger().isEmpty()) emit context.live.disarmRequested();
+    if (!context.live.armedTriggerText().isEmpty()) emit context.live.disarmTriggerRequested();
     const auto recovery = recoveryCommandsFor(activeFaults(context.run.index));
     if (!recovery.empty()) context.sink.submitAll(recovery);
 }
@@ -82,7 +82,7 @@ ActiveFaultList::ActiveFaultList(CommandSink& sink, QWidget* parent)
     }
 }
 
-void ActiveFaultList::setArmedTrigger(const QString& text) {
+void ActiveFaultList::setArmedTriggerText(const QString& text) {
     m_triggerLabel->setText(text);
     m_triggerRow->setVisible(!text.isEmpty());
     updatePlaceholder();
@@ -128,7 +128,8 @@ void ActiveFaultList::setFaults(const QList<ActiveFault>& faults) {
         m_rows->addWidget(makeRow(fault));
     }
     updatePlaceholder();
-    // Hide the bulk buttons for a single fault, whose row already has a button.
+    // Show the Heal all and Restart buttons only if there are several faults. A single fault can be cleared from its
+    // own row.
     const bool several = faults.size() > 1;
     m_healAll->setVisible(several && std::ranges::any_of(faults, isClearedByHealAll));
     m_restartAll->setVisible(several && std::ranges::any_of(faults, isClearedBy<command::Restart>));

@@ -1,5 +1,5 @@
-// Lists the active faults, each with a button that clears it. Two more buttons submit `heal all` and `restart all`. An
-// armed fault trigger is listed first.
+// Lists the active faults, each with a button that clears the fault. Two more buttons heal all faults and restart all
+// crashed nodes. If a fault trigger is waiting to fire, it is listed first.
 #pragma once
 
 #include <QWidget>
@@ -19,8 +19,8 @@ struct ActiveFault {
     QString shortLabel = {};  ///< A short form, such as "Partition 2 | 2 | 1". Empty if `label` is short enough.
     bool operator==(const ActiveFault&) const = default;
 };
-/// Returns the active faults, node faults first and link faults last. Cuts that form a partition, ring or chain count
-/// as one fault, as do the cuts between two groups of nodes.
+/// Returns the active faults, with node faults first and link faults last. Cut links that together form a partition,
+/// ring or chain are reported as one fault. All cut links between two groups of nodes are also reported as one fault.
 QList<ActiveFault> activeFaults(const TraceIndex& index);
 /// Returns a minimal list of commands that clears all of `faults`.
 std::vector<command::Command> recoveryCommandsFor(const QList<ActiveFault>& faults);
@@ -34,7 +34,7 @@ public:
 
     void setFaults(const QList<ActiveFault>& faults);
     /// Shows `text` as the description of the armed fault trigger. An empty string hides the row.
-    void setArmedTrigger(const QString& text);
+    void setArmedTriggerText(const QString& text);
 
 signals:
     void disarmRequested();

@@ -2,7 +2,7 @@
 #include "app/model/text/partition_sides.h"
 #include "app/model/text/paxos_text.h"
 #include "app/views/faults/active_fault_list.h"
-#include "app/views/faults/fault_state.h"
+#include "app/views/faults/fault_state_tracker.h"
 #include "app/views/faults/network_shapes.h"
 #include "app/views/messages/inbox.h"
 
@@ -10,7 +10,8 @@ namespace qs::app {
 
 namespace {
 
-/// Maximum number of additional cut links that a network may have and still be reported as a ring or chain.
+/// A network is still reported as a ring or chain if at most this many links are cut beyond those that the shape
+/// requires.
 constexpr int MaxExtraCuts = 2;
 
 /// Two sets of nodes such that every node in `from` is cut off from every node in `to`.
@@ -46,9 +47,9 @@ ActiveFault cutFault(const CutSets& sets, bool bothWays, const TraceIndex& index
                          : isPair  ? ActiveFaultList::tr("Link between %1 and %2 is cut: messages are queued")
                          : sets.from.size() == 1 ? ActiveFaultList::tr("Node %1 is isolated from %2")
                                                  : ActiveFaultList::tr("Nodes %1 are partitioned from %2");
-    return {text.arg(nodeNames(sets.from, index.tables()), nodeNames(sets.to, index.tables())),
+    return {text.arg(nodeNameListText(sets.from, index.tables()), nodeNameListText(sets.to, index.tables())),
             ActiveFaultList::tr("Heal"),
-            command::Heal{selectionOf(sets.from.nodes()), selectionOf(sets.to.nodes()), bothWays}};
+            command::Heal{toNodeSelection(sets.from.nodes()), toNodeSelection(sets.to.nodes()), bothWays}};
 }
 
 ActiveFault shapeFault(const DetectedNetworkShape& found) {
@@ -56,7 +57,7 @@ ActiveFault shapeFault(const DetectedNetworkShape& found) {
     ActiveFault out{found.shape == NetworkShape::Ring
                         ? ActiveFaultList::tr("Ring: each node can reach only its two neighbors")
                         : ActiveFaultList::tr("Chain: each node can reach only adjacent nodes"),
-                    ActiveFaultList::tr("Heal"), command::Heal{all, all, true}, shapeName(found.shape)};
+                    ActiveFaultList::tr("Heal"), command::Heal{all, all, true}, networkShapeName(found.shape)};
     if (found.extraCutCount == 0) return out;
     out.label = ActiveFaultList::tr("%1 (%n more link(s) cut)", nullptr, found.extraCutCount).arg(out.label);
     return out;
@@ -137,7 +138,7 @@ void addCuts(const TraceIndex& index, QList<ActiveFault>& faults) {
     }
     std::set<std::pair<NodeId, NodeId>> links;
     std::set<std::pair<NodeId, NodeId>> oneWayLinks;  // links that are cut in one direction only
-    for (const auto& [from, to] : index.cuts())
+    for (const auto& [from, to] : index.cutLinks())
         (index.isLinkCut(to, from) ? links : oneWayLinks).insert({from, to});
     const std::vector<CutSets> both = groupCuts(links, true);
     const auto shape = both.size() > 1 ? detectRingOrChain(index) : std::nullopt;
@@ -150,12 +151,12 @@ void addCuts(const TraceIndex& index, QList<ActiveFault>& faults) {
 
 void addLinkFaults(const TraceIndex& index, bool manual, QList<ActiveFault>& faults) {
     addCuts(index, faults);
-    for (const ActiveHold& h : index.holds()) {
+    for (const ActiveHold& h : index.messageHolds()) {
         if (h.isForPresentation || (manual && holdsAllMessages(h))) continue;
         faults.append(
             {holdText(h, index), ActiveFaultList::tr("Release"), command::Release{selectorOf(h, index.tables())}});
     }
-    for (const auto& [link, d] : index.delays()) {
+    for (const auto& [link, d] : index.linkDelays()) {
         faults.append({delayText(d).arg(nodeDisplayName(d.from, index.tables()), nodeDisplayName(d.to, index.tables()),
                                         durationText(d.by)),
                        ActiveFaultList::tr("Clear"),
@@ -165,7 +166,7 @@ void addLinkFaults(const TraceIndex& index, bool manual, QList<ActiveFault>& fau
                                       {},
                                       command::LatencyDistribution::None}});
     }
-    for (const auto& [link, until] : index.clogs()) {
+    for (const auto& [link, until] : index.linkStalls()) {
         if (until <= index.now()) continue;
         faults.append({ActiveFaultList::tr("Link from %1 to %2 is stalled: %3 left")
                            .arg(nodeDisplayName(link.first, index.tables()),
@@ -176,7 +177,7 @@ void addLinkFaults(const TraceIndex& index, bool manual, QList<ActiveFault>& fau
 }
 
 void addClockFaults(const NodeState& node, const TraceIndex& index, bool manual, QList<ActiveFault>& faults) {
-    if (node.timersHeld && !manual) {
+    if (node.hasManualTimers && !manual) {
         faults.append({ActiveFaultList::tr("Timers on node %1 are held").arg(nodeDisplayName(node.id, index.tables())),
                        ActiveFaultList::tr("Release"), command::ReleaseTimers{command::selectNode(node.id)}});
     }
@@ -218,16 +219,16 @@ void addClientFaults(const TraceIndex& index, QList<ActiveFault>& faults) {
 QList<ActiveFault> activeFaults(const TraceIndex& index) {
     QList<ActiveFault> faults;
     const bool manual = isManualDelivery(index);
-    // Do not report a replica that has not started yet as crashed. That state occurs at the very start of a run, and in
-    // history before the replica's first record.
+    // Do not report a replica that has not started yet as crashed. A replica may not have started at the very beginning
+    // of a run, or when the user views history before the replica's first record.
     const bool mayNotHaveStarted = !index.isLive() || index.shownState().seq() == 0;
     for (const auto& [id, node] : index.nodes()) {
-        if (node.alive || (mayNotHaveStarted && !node.hasStarted)) continue;
+        if (node.isAlive || (mayNotHaveStarted && !node.hasStarted)) continue;
         faults.append({ActiveFaultList::tr("Node %1 crashed").arg(nodeDisplayName(id, index.tables())),
                        ActiveFaultList::tr("Restart"), command::Restart{command::selectNode(id)}});
     }
     for (const auto& [id, node] : index.nodes()) {
-        if (!node.alive || !node.frozen) continue;
+        if (!node.isAlive || !node.isFrozen) continue;
         faults.append({ActiveFaultList::tr("Node %1 is frozen").arg(nodeDisplayName(id, index.tables())),
                        ActiveFaultList::tr("Thaw"), command::Thaw{command::selectNode(id)}});
     }
@@ -239,7 +240,7 @@ QList<ActiveFault> activeFaults(const TraceIndex& index) {
     addClientFaults(index, faults);
     for (const auto& [id, node] : index.nodes()) {
         QStringList disk;
-        for (const trace::DiskChanged& fault : node.disk.toEvents())
+        for (const trace::DiskChanged& fault : node.diskFaults.toEvents())
             disk << diskFaultText(fault).arg(nodeDisplayName(id, index.tables()));
         if (disk.isEmpty()) continue;
         faults.append({disk.join(u'\n'), ActiveFaultList::tr("Repair"),

@@ -73,26 +73,28 @@ void FaultHistory::redo() {
     revertLast(m_redoStack, Kind::Redo);
 }
 
-/// Reverts the newest entry that still has an effect. For example, a link stall that has already ended is skipped.
+/// Reverts the newest history entry whose faults are still in effect. Entries with nothing left to revert, such as a
+/// link stall that has ended, are skipped.
 void FaultHistory::revertLast(std::deque<Entry>& entries, Kind kind) {
     while (!entries.empty()) {
         const Entry entry = std::move(entries.back());
         entries.pop_back();
-        const auto commands = m_state.planRestore(entry.previousStates);
+        const auto commands = m_state.planRestoreCommands(entry.previousStates);
         submitEntry(commands, kind, entry.text);
         emit changed();
         if (!commands.empty()) return;
     }
 }
 
-/// Performs a dry run of revertLast() on a copy of the fault state.
+/// Returns true if reverting the newest of `entries` would kill a node. Simulates revertLast() on a copy of the fault
+/// state.
 bool FaultHistory::wouldKillNode(const std::deque<Entry>& entries) const {
     const auto killsNode = [](const command::Command& each) {
         return std::holds_alternative<command::Kill>(each) || std::holds_alternative<command::PowerOff>(each);
     };
-    FaultState state = m_state;
+    FaultStateTracker state = m_state;
     for (auto entry = entries.rbegin(); entry != entries.rend(); ++entry)
-        if (const auto commands = state.planRestore(entry->previousStates); !commands.empty())
+        if (const auto commands = state.planRestoreCommands(entry->previousStates); !commands.empty())
             return std::ranges::any_of(commands, killsNode);
     return false;
 }
@@ -152,7 +154,8 @@ void FaultHistory::recordChanges(const trace::Record& record) {
         return recordDiskCrash(record.node);
     auto running = m_running.find(record.cause);
     if (isArmed) {
-        // Attribute the crash to the command that armed it, even if it happens much later.
+        // A crash on disk access can happen long after it was scheduled. Attribute the crash to the command that
+        // scheduled it.
         if (running == m_running.end()) running = m_running.find(m_diskCrashCommands[record.node]);
         m_diskCrashCommands[record.node] = record.cause;
     }
@@ -165,8 +168,8 @@ void FaultHistory::recordChanges(const trace::Record& record) {
         push(running->second, change);
 }
 
-/// Adds the crash to the entry that injected the disk fault, so that one undo repairs the disk and restarts the
-/// process. With a separate entry, the process would restart on the faulty disk and crash again.
+/// Adds a crash caused by a disk fault to the undo entry that injected the fault, so that one undo repairs the disk and
+/// restarts the process. With a separate entry, the process would restart on the faulty disk and crash again.
 void FaultHistory::recordDiskCrash(NodeId node) {
     const auto faulty = m_faultyDisks.find(node);
     if (faulty == m_faultyDisks.end()) return;

@@ -11,7 +11,7 @@
 #include "app/model/clients/request_tracker.h"
 #include "app/model/store/command_sink.h"
 #include "app/model/store/record_store.h"
-#include "app/views/faults/fault_state.h"
+#include "app/views/faults/fault_state_tracker.h"
 
 namespace qs::app {
 
@@ -50,7 +50,7 @@ signals:
 
 private:
     enum class Kind { Do, Undo, Redo };
-    /// The changes caused by one click.
+    /// One undo step: all fault changes that a single user action caused.
     struct Entry {
         quint64 clickId = 0;
         QString text;
@@ -62,9 +62,10 @@ private:
         std::string text;
         quint64 clickId = 0;
         Kind kind = Kind::Do;
-        QString entryName;  ///< Undo and Redo only: the name of the entry being reverted.
+        /// For an undo or redo command, the name of the history entry that the command reverts. Otherwise empty.
+        QString entryName;
     };
-    /// A command that is in the trace and may still have effects.
+    /// A command that has appeared in the trace. Later fault changes may still be attributed to it.
     struct RunningCommand {
         quint64 clickId = 0;
         Kind kind = Kind::Do;
@@ -78,7 +79,7 @@ private:
     };
 
     void apply(const trace::Record& record) override;
-    /// Stops attributing changes to the commands before `seq`.
+    /// Forgets the commands whose trace records precede `seq`, so that no further fault changes are attributed to them.
     void dropBefore(std::uint64_t seq) override;
     void submitEntry(const std::vector<command::Command>& commands, Kind kind, const QString& name);
     void beginCommand(const trace::Record& record, const std::string& text);
@@ -99,13 +100,15 @@ private:
     /// The user's most recent commands in the trace (at most MaxRunningCommands), keyed by the seq of their
     /// CommandIssued records.
     std::map<std::uint64_t, RunningCommand> m_running;
-    FaultState m_state;
-    /// A client's new name while a `name` command is moving its faults, which takes two records. Otherwise empty.
+    FaultStateTracker m_state;
+    /// The new name of a client that is being renamed, or empty if no rename is in progress. A rename spans two trace
+    /// records.
     std::string m_newName;
-    /// For each node, the seq of the last command that armed a crash on disk access.
+    /// For each node, the sequence number of the last command that made the node crash on a future disk access.
     std::map<NodeId, std::uint64_t> m_diskCrashCommands;
     std::map<NodeId, FaultyDisk> m_faultyDisks;
-    std::uint64_t m_lastDiskFailure = 0;  ///< The seq of the last DiskFailed record, or 0 if there is none.
+    /// The sequence number of the last DiskFailed record, or 0 if there is none.
+    std::uint64_t m_lastDiskFailure = 0;
     std::deque<Entry> m_undoStack;
     std::deque<Entry> m_redoStack;
 };

@@ -294,10 +294,11 @@ QGridLayout* FaultPalette::makeShapeButtons() {
     auto* grid = new QGridLayout;
     grid->setSpacing(8);
     for (const NetworkShape shape : NetworkShapes) {
-        auto* button = makeToolButton(u"networkShape"_s, shapeName(shape), {}, this);
+        auto* button = makeToolButton(u"networkShape"_s, networkShapeName(shape), {}, this);
         button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-        button->setAccessibleDescription(shapeDescription(shape));
-        // The first two shapes have long names and share a row. The other three share the next row.
+        button->setAccessibleDescription(networkShapeDescription(shape));
+        // The first two partition shapes have long names, so their buttons fill one row. The remaining three buttons
+        // share the next row.
         const int position = static_cast<int>(m_shapes.size());
         if (position < 2) {
             grid->addWidget(button, 0, 3 * position, 1, 3);
@@ -321,7 +322,7 @@ void FaultPalette::refreshNow() {
 void FaultPalette::refreshShapes() {
     for (std::size_t i = 0; i < NetworkShapes.size(); ++i) {
         const NetworkShapePlan plan = planNetworkShape(NetworkShapes[i], m_index, m_sink);
-        QStringList lines{shapeDescription(NetworkShapes[i])};
+        QStringList lines{networkShapeDescription(NetworkShapes[i])};
         for (const command::Command& each : plan.commands)
             lines.append(commandText(each));
         QToolButton* button = m_shapes[static_cast<qsizetype>(i)];

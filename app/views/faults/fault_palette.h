@@ -58,14 +58,14 @@ private:
     QComboBox* m_from;
     QComboBox* m_to;
     QCheckBox* m_bothWays;
-    QComboBox* m_crashKind;     ///< Crash tool: process crash or power loss.
-    QComboBox* m_slowKind;      ///< Slow tool: whether to delay a link, stall a link or slow down a replica.
-    QLineEdit* m_time;          ///< Slow tool: the added delay, or the duration of a stall.
-    QComboBox* m_distribution;  ///< Slow tool: the distribution of the delay.
+    QComboBox* m_crashKind;     ///< Selects between a process crash and a power loss in the Crash tool.
+    QComboBox* m_slowKind;      ///< Selects whether the Slow tool delays a link, stalls a link or slows down a replica.
+    QLineEdit* m_time;          ///< The added delay or the stall duration for the Slow tool.
+    QComboBox* m_distribution;  ///< The delay distribution for the Slow tool.
     QComboBox* m_disk;
-    QSpinBox* m_factor;  ///< Disk tool: the slowdown factor for syncs.
+    QSpinBox* m_factor;  ///< The factor by which the Disk tool slows down disk syncs.
     QComboBox* m_clock;
-    QLineEdit* m_skew;  ///< Clock tool: how far the wall clock is ahead.
+    QLineEdit* m_skew;  ///< The offset that the Clock tool adds to a node's wall clock.
     QSpinBox* m_perMille;
     QLabel* m_preview;
     QPushButton* m_apply;

@@ -19,9 +19,11 @@ FaultsPanel::FaultsPanel(const ViewContext& context, QWidget* parent)
     };
     connect(&m_index, &TraceIndex::updated, this, refresh);
     connect(&m_index, &TraceIndex::cursorChanged, this, refresh);
-    const auto refreshTrigger = [this, &live = context.live] { m_active->setArmedTrigger(live.armedTrigger()); };
+    const auto refreshTrigger = [this, &live = context.live] {
+        m_active->setArmedTriggerText(live.armedTriggerText());
+    };
     connect(&context.live, &LiveStatus::armedTriggerChanged, m_active, refreshTrigger);
-    connect(m_active, &ActiveFaultList::disarmRequested, &context.live, &LiveStatus::disarmRequested);
+    connect(m_active, &ActiveFaultList::disarmRequested, &context.live, &LiveStatus::disarmTriggerRequested);
     refreshTrigger();
     refreshNow();
 }

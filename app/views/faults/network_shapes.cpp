@@ -35,27 +35,27 @@ std::vector<command::Command> ringOrChain(NetworkShape shape, const std::vector<
         std::vector<NodeId> far;
         for (std::size_t j = i + 1; j < nodes.size(); ++j)
             if (!areNeighbors(shape, i, j, nodes.size())) far.push_back(nodes[j]);
-        if (!far.empty()) out.emplace_back(cutBetween(selectionOf({nodes[i]}), selectionOf(far)));
+        if (!far.empty()) out.emplace_back(cutBetween(toNodeSelection({nodes[i]}), toNodeSelection(far)));
     }
     return out;
 }
 
 std::vector<command::Command> bridge(const std::vector<NodeId>& nodes) {
     const auto middle = nodes.begin() + static_cast<std::ptrdiff_t>(nodes.size() / 2);
-    return {cutBetween(selectionOf(std::vector<NodeId>(nodes.begin(), middle)),
-                       selectionOf(std::vector<NodeId>(middle + 1, nodes.end())))};
+    return {cutBetween(toNodeSelection(std::vector<NodeId>(nodes.begin(), middle)),
+                       toNodeSelection(std::vector<NodeId>(middle + 1, nodes.end())))};
 }
 
 }  // namespace
 
-command::NodeSelection selectionOf(const std::vector<NodeId>& nodes) {
+command::NodeSelection toNodeSelection(const std::vector<NodeId>& nodes) {
     command::NodeSelection out;
     for (const NodeId node : nodes)
         out.set.push_back(NodeSelector::of(node));
     return out;
 }
 
-QString shapeName(NetworkShape shape) {
+QString networkShapeName(NetworkShape shape) {
     switch (shape) {
         case NetworkShape::IsolatedLeader:
             return Shapes::tr("Isolate leader");
@@ -71,7 +71,7 @@ QString shapeName(NetworkShape shape) {
     return {};
 }
 
-QString shapeDescription(NetworkShape shape) {
+QString networkShapeDescription(NetworkShape shape) {
     switch (shape) {
         case NetworkShape::IsolatedLeader:
             return Shapes::tr("The leader is isolated from all other nodes.");
@@ -98,7 +98,7 @@ NetworkShapePlan planNetworkShape(NetworkShape shape, const TraceIndex& index, c
     if (shape == NetworkShape::IsolatedLeader && !index.leader()) return {{}, Shapes::tr("There is no leader.")};
     NetworkShapePlan out;
     const command::NodeSelection all{NodeSelector::all()};
-    if (!index.cuts().empty()) out.commands.emplace_back(command::Heal{all, all, true});
+    if (!index.cutLinks().empty()) out.commands.emplace_back(command::Heal{all, all, true});
     const auto add = [&](std::vector<command::Command> cuts) {
         out.commands.insert(out.commands.end(), cuts.begin(), cuts.end());
     };

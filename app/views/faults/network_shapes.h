@@ -16,10 +16,10 @@ enum class NetworkShape { IsolatedLeader, Partition, Bridge, Ring, Chain };
 inline constexpr std::array NetworkShapes{NetworkShape::IsolatedLeader, NetworkShape::Partition, NetworkShape::Bridge,
                                           NetworkShape::Ring, NetworkShape::Chain};
 
-command::NodeSelection selectionOf(const std::vector<NodeId>& nodes);
+command::NodeSelection toNodeSelection(const std::vector<NodeId>& nodes);
 
-QString shapeName(NetworkShape shape);
-QString shapeDescription(NetworkShape shape);  ///< Returns a one-sentence description.
+QString networkShapeName(NetworkShape shape);
+QString networkShapeDescription(NetworkShape shape);  ///< Returns a one-sentence description.
 
 struct NetworkShapePlan {
     /// The commands that create the shape. Empty if the shape is unavailable.

@@ -18,11 +18,11 @@ namespace {
 QColor stateColor(InvariantState state, const Theme& theme) {
     switch (state) {
         case InvariantState::NotExercised:
-            return theme.idle;
+            return theme.statusIdle;
         case InvariantState::Holds:
-            return theme.good;
+            return theme.statusOk;
         case InvariantState::Violated:
-            return theme.bad;
+            return theme.statusError;
     }
     return {};
 }
@@ -108,7 +108,7 @@ InvariantRow::InvariantRow(QWidget* parent)
     textColumn->setSpacing(2);
     hbox(this, NoMargins, {{m_icon, 0, Qt::AlignTop}, {textColumn, 1}})->setSpacing(8);
     connect(m_jump, &QPushButton::clicked, this, [this] {
-        if (m_violation) emit jumpRequested(m_violation->recordSeq);
+        if (m_violation) emit jumpToRecordRequested(m_violation->recordSeq);
     });
     refresh();
 }

@@ -25,13 +25,14 @@ public:
     explicit InvariantRow(QWidget* parent = nullptr);
 
     void setStatus(const trace::CheckerStatus& status);
-    /// Marks the invariant as violated. Only the first violation is kept, because later ones may just be side effects.
+    /// Marks the invariant as violated. Only the first violation is kept, because later violations may be consequences
+    /// of the first.
     void setViolation(const trace::Violation& violation);
     void setTheme(const Theme& theme);
     InvariantState state() const { return m_violation ? InvariantState::Violated : invariantState(m_status); }
 
 signals:
-    void jumpRequested(std::uint64_t record);
+    void jumpToRecordRequested(std::uint64_t record);
 
 private:
     void refresh();

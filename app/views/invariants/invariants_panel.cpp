@@ -63,7 +63,8 @@ void InvariantsPanel::positionRow(InvariantRow& row) {
     const bool untested = row.state() == InvariantState::NotExercised;
     const int fold = m_column->indexOf(m_untested);
     const int at = m_column->indexOf(&row);
-    // Removing the row shifts the toggle up by one, so the row lands just below the toggle.
+    // Move an untested row below the button that expands the untested section. insertWidget() first removes the row,
+    // which shifts the button up, so index `fold` is then just below the button.
     if (untested && at < fold) m_column->insertWidget(fold, &row);
     if (!untested && at > fold) m_column->insertWidget(fold, &row);
     row.setVisible(!untested || m_untested->isChecked());
@@ -76,7 +77,7 @@ InvariantRow* InvariantsPanel::rowOf(const std::string& id) {
         row->setTheme(m_theme);
         m_column->insertWidget(m_column->count() - 1, row);
         row->setVisible(m_untested->isChecked());
-        connect(row, &InvariantRow::jumpRequested, this, &InvariantsPanel::jumpRequested);
+        connect(row, &InvariantRow::jumpToRecordRequested, this, &InvariantsPanel::jumpToRecordRequested);
         m_empty->hide();
     }
     return row;
@@ -126,7 +127,8 @@ void InvariantsPanel::updateSummary() {
     }
     QStringList parts;
     if (violated > 0)
-        parts << u"<span style=\"color: %1\">%2</span>"_s.arg(m_theme.bad.name(), tr("%1 violated").arg(violated));
+        parts << u"<span style=\"color: %1\">%2</span>"_s.arg(m_theme.statusError.name(),
+                                                              tr("%1 violated").arg(violated));
     parts << tr("%1 satisfied").arg(holds);
     if (waiting > 0) parts << tr("%1 not tested yet").arg(waiting);
     const QString counts = parts.join(u" · "_s);

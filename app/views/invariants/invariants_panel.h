@@ -35,7 +35,7 @@ public:
     void setViewingHistory(bool viewingHistory);
 
 signals:
-    void jumpRequested(std::uint64_t record);
+    void jumpToRecordRequested(std::uint64_t record);
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -53,7 +53,8 @@ private:
     QLabel* m_empty;
     QToolButton* m_untested;  ///< Expands and collapses the untested rows.
     QVBoxLayout* m_column;
-    const TraceIndex* m_index = nullptr;  ///< Set by setTraceIndex().
+    /// The source of the invariants and violations. Null until setTraceIndex() is called.
+    const TraceIndex* m_index = nullptr;
     std::map<std::string, InvariantRow*> m_rows;
     Theme m_theme = lightTheme();
     bool m_viewingHistory = false;

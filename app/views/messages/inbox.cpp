@@ -32,7 +32,7 @@ bool holdMatches(const trace::HoldChanged& hold, const InboxItem& item, const Tr
 }
 
 const trace::HoldChanged* holdOf(const InboxItem& item, const TraceIndex& index) {
-    const auto& holds = index.holds();
+    const auto& holds = index.messageHolds();
     const auto it = std::find_if(holds.begin(), holds.end(),
                                  [&](const trace::HoldChanged& h) { return holdMatches(h, item, index); });
     return it == holds.end() ? nullptr : &*it;
@@ -68,8 +68,8 @@ command::MessageSelector uniqueSelector(const InboxItem& item, const TraceIndex&
         return f.first != item.sentSeq && flight.from == item.sender && flight.message.to == item.node &&
                flight.message.kind == item.message.kind && flight.message.zxid() == item.message.zxid();
     };
-    // Messages without a zxid, such as forwarded requests, also repeat. Another copy of a repeated message may be in
-    // flight by the time the command runs.
+    // The content identifies a message only if the message has a zxid and is never resent. Otherwise an identical
+    // message, such as another forwarded request, may be in flight by the time the command runs.
     const bool unique = out.zxid && !isRepeated(item.message.kind) &&
                         std::none_of(index.inFlightMessages().begin(), index.inFlightMessages().end(), isIdentical);
     if (!unique) out.sentSeq = item.sentSeq;
@@ -83,7 +83,7 @@ command::MessageSelector queueHeadSelector(const InboxItem& item, const TraceInd
     const bool isAmbiguous =
         std::any_of(index.inFlightMessages().begin(), index.inFlightMessages().end(), [&item](const auto& f) {
             const InFlightMessage& flight = f.second;
-            return flight.held && flight.from == item.sender && flight.message.to == item.node &&
+            return flight.isBlocked && flight.from == item.sender && flight.message.to == item.node &&
                    flight.message.kind == item.message.kind && flight.message.connection != item.message.connection;
         });
     if (isAmbiguous) out.sentSeq = item.sentSeq;
@@ -100,15 +100,15 @@ QString messagesOnlyReason() {
     return Inbox::tr("Only messages can be dropped or duplicated.");
 }
 
-/// Identifies a FIFO queue by sender, channel and connection. Datagrams can be reordered, so each one gets its own
-/// lane, identified by its seq.
+/// Identifies a FIFO message queue by sender, channel and connection. Datagrams can be reordered, so each datagram
+/// forms its own queue, identified by its sequence number.
 using Lane = std::tuple<NodeId, trace::Channel, std::uint64_t>;
 
 /// Returns true if a Paxos timer appears to be canceled. The trace does not record cancellations, so a timer counts as
 /// canceled if it is overdue or if a quorum has already accepted the ballot that it would resend.
 bool wasCancelled(TimerKind kind, const TimerState& timer, NodeId node, const TraceIndex& index) {
     if (kind != TimerKind::Retransmit && kind != TimerKind::Backoff && kind != TimerKind::Ask) return false;
-    if (timer.due < index.now()) return true;
+    if (timer.dueAt < index.now()) return true;
     const PaxosState& paxos = index.shownState().paxos();
     const PaxosNodeState& view = paxos.node(node);
     const auto ballot = paxos.ballots().find(view.ballot);
@@ -118,12 +118,12 @@ bool wasCancelled(TimerKind kind, const TimerState& timer, NodeId node, const Tr
 
 InboxItem::State stateOf(const InFlightMessage& flight, const InboxItem& item, bool first, const TraceIndex& index) {
     using enum InboxItem::State;
-    if (!flight.held) {
-        if (index.node(item.node).frozen && flight.endAt <= index.now()) return ArrivedAtFrozenNode;
-        return first ? InFlight : InFlightQueued;
+    if (!flight.isBlocked) {
+        if (index.node(item.node).isFrozen && flight.endAt <= index.now()) return ArrivedAtFrozenNode;
+        return first ? InFlight : QueuedInFlight;
     }
     if (index.isLinkCut(item.sender, item.node)) return OnCutLink;
-    return first ? Held : BehindHeld;
+    return first ? Held : QueuedBehindHeld;
 }
 
 }  // namespace
@@ -143,7 +143,7 @@ std::vector<InboxItem> inboxOf(const TraceIndex& index, NodeId node, const ViewS
         const std::uint64_t lane = channel == trace::Channel::Datagram ? sent : flight.message.connection;
         const bool first = begun.insert({flight.from, channel, lane}).second;
         item.state = stateOf(flight, item, first, index);
-        if (view.isShown(item.message.kind) || flight.held) out.push_back(item);
+        if (view.isMessageKindShown(item.message.kind) || flight.isBlocked) out.push_back(item);
     }
     const NodeState& self = index.node(node);
     for (const auto& [kind, timer] : self.timers) {
@@ -151,8 +151,8 @@ std::vector<InboxItem> inboxOf(const TraceIndex& index, NodeId node, const ViewS
         InboxItem item;
         item.node = node;
         item.timerKind = kind;
-        item.state = self.timersHeld ? InboxItem::State::TimerHeld : InboxItem::State::TimerRunning;
-        item.dueTime = timer.due;
+        item.state = self.hasManualTimers ? InboxItem::State::TimerHeld : InboxItem::State::TimerRunning;
+        item.dueTime = timer.dueAt;
         out.push_back(item);
     }
     return out;
@@ -169,14 +169,14 @@ InboxAction deliverAction(const InboxItem& item, const TraceIndex& index) {
             return {deliverCommand(item.sender, item.message, item.sentSeq)};
         case ArrivedAtFrozenNode:
             return {{}, Inbox::tr("The message has arrived, but the frozen process cannot read it.")};
-        case InFlightQueued:
-        case BehindHeld:
+        case QueuedInFlight:
+        case QueuedBehindHeld:
             return {{}, Inbox::tr("Connections are FIFO. Deliver the earlier messages on this connection first.")};
         case OnCutLink:
             return {{}, Inbox::tr("The link is cut. Heal it first.")};
         case TimerRunning:
         case TimerHeld:
-            if (index.node(item.node).frozen) return {{}, Inbox::tr("The process is frozen.")};
+            if (index.node(item.node).isFrozen) return {{}, Inbox::tr("The process is frozen.")};
             return {command::FireTimer{item.timerKind, command::selectNode(item.node)}};
     }
     return {};
@@ -188,7 +188,7 @@ InboxAction holdAction(const InboxItem& item) {
     if (item.state == TimerHeld) return {{}, Inbox::tr("The timers on this node are already held.")};
     if (item.state == ArrivedAtFrozenNode)
         return {{}, Inbox::tr("The message has already arrived and cannot be held.")};
-    if (item.state != InFlight && item.state != InFlightQueued)
+    if (item.state != InFlight && item.state != QueuedInFlight)
         return {{}, Inbox::tr("The message is already blocked.")};
     return {command::Hold{selectorByContent(item)}};
 }
@@ -199,7 +199,7 @@ InboxAction releaseAction(const InboxItem& item, const TraceIndex& index) {
     if (item.state == OnCutLink)
         return {command::Heal{command::selectNode(item.sender), command::selectNode(item.node), false}};
     const trace::HoldChanged* hold = item.isTimer() ? nullptr : holdOf(item, index);
-    if (!hold && item.state == BehindHeld)
+    if (!hold && item.state == QueuedBehindHeld)
         return {{}, Inbox::tr("This message is not held. It is queued behind another message.")};
     if (!hold) return {{}, Inbox::tr("This item is not held.")};
     return {command::Release{selectorOf(*hold, index.tables())}};
@@ -224,7 +224,7 @@ InboxAction duplicateAction(const InboxItem& item, const TraceIndex& index, bool
     return {command::Duplicate{uniqueSelector(item, index)}};
 }
 
-InboxAction restrictToPermitted(const InboxAction& action, const TraceIndex& index, const CommandSink& sink) {
+InboxAction disableIfNotPermitted(const InboxAction& action, const TraceIndex& index, const CommandSink& sink) {
     if (!index.isLive()) return {{}, Inbox::tr("You are viewing history. Return to the live view to make changes.")};
     const QString reason = action.command ? sink.disabledReason(*action.command) : QString();
     return reason.isEmpty() ? action : InboxAction{{}, reason};
@@ -278,13 +278,13 @@ QString inboxStateText(const InboxItem& item, VirtualTime now) {
     const VirtualTime left{std::max<std::int64_t>(item.dueTime.us - now.us, 0)};
     switch (item.state) {
         case InFlight:
-        case InFlightQueued:
+        case QueuedInFlight:
             return Inbox::tr("%1 left").arg(toQString(left));
         case ArrivedAtFrozenNode:
             return Inbox::tr("unread: frozen");
         case Held:
             return Inbox::tr("held, next");
-        case BehindHeld:
+        case QueuedBehindHeld:
             return Inbox::tr("queued");
         case OnCutLink:
             return Inbox::tr("link is cut");
@@ -314,12 +314,12 @@ bool holdsAllMessages(const trace::HoldChanged& hold) {
 
 bool isManualDelivery(const TraceIndex& index) {
     std::set<std::pair<NodeId, NodeId>> held;
-    for (const trace::HoldChanged& h : index.holds()) {
+    for (const trace::HoldChanged& h : index.messageHolds()) {
         if (holdsAllMessages(h)) held.insert({h.from, h.to});
     }
     const std::size_t nodes = index.nodes().size();
-    return held.size() == nodes * (nodes - 1) &&
-           std::all_of(index.nodes().begin(), index.nodes().end(), [](const auto& n) { return n.second.timersHeld; });
+    return held.size() == nodes * (nodes - 1) && std::all_of(index.nodes().begin(), index.nodes().end(),
+                                                             [](const auto& n) { return n.second.hasManualTimers; });
 }
 
 }  // namespace qs::app

@@ -17,16 +17,17 @@ namespace qs::app {
 struct InboxItem {
     enum class State {
         InFlight,             ///< The next message to arrive on its connection.
-        InFlightQueued,       ///< A message in flight behind another on the same connection.
+        QueuedInFlight,       ///< A message in flight behind another on the same connection.
         ArrivedAtFrozenNode,  ///< A message that has arrived at a frozen process.
         Held,                 ///< A held message that is first on its connection.
-        BehindHeld,           ///< A message queued behind a held message.
+        QueuedBehindHeld,     ///< A message queued behind a held message.
         OnCutLink,            ///< A message queued on a cut link.
         TimerRunning,         ///< A running timer.
         TimerHeld,            ///< A held timer, which may be overdue.
     };
-    NodeId node;                ///< The replica that owns the inbox.
-    std::uint64_t sentSeq = 0;  ///< The seq of the MessageSent record, or 0 for a timer.
+    NodeId node;  ///< The replica that owns the inbox.
+    /// The sequence number of the message's MessageSent record, or 0 if the item is a timer.
+    std::uint64_t sentSeq = 0;
     trace::MessageSent message{};
     NodeId sender;
     trace::TimerKind timerKind{};
@@ -36,8 +37,8 @@ struct InboxItem {
     bool isTimer() const { return sentSeq == 0; }
 };
 
-/// Returns the messages to `node` in the order they were sent, followed by its timers. Message kinds that the view
-/// hides are omitted unless they are blocked by a hold or a cut.
+/// Returns the messages to `node` in the order they were sent, followed by the node's timers. Messages of a kind that
+/// the view filters out are included only if they are held or queued on a cut link.
 std::vector<InboxItem> inboxOf(const TraceIndex& index, NodeId node, const ViewState& view);
 
 /// An action on an inbox item: either a command or the reason why the action is unavailable.
@@ -48,12 +49,12 @@ struct InboxAction {
 InboxAction deliverAction(const InboxItem& item, const TraceIndex& index);
 InboxAction holdAction(const InboxItem& item);
 InboxAction releaseAction(const InboxItem& item, const TraceIndex& index);
-/// `allowOutOfModel` permits faults outside the fault model.
+/// Returns the action that drops the message. `allowOutOfModel` permits the drop even if it is outside the fault model.
 InboxAction dropAction(const InboxItem& item, const TraceIndex& index, bool allowOutOfModel);
 InboxAction duplicateAction(const InboxItem& item, const TraceIndex& index, bool allowOutOfModel);
 bool isLossOutsideFaultModel(const InboxItem& item);
 /// Returns `action`, or a disabled action if the user is viewing history or `sink` rejects the command.
-InboxAction restrictToPermitted(const InboxAction& action, const TraceIndex& index, const CommandSink& sink);
+InboxAction disableIfNotPermitted(const InboxAction& action, const TraceIndex& index, const CommandSink& sink);
 
 /// Describes the item, such as "PROPOSAL 1:5 create /a", "vote for 3, round 2" or "timer syncLimit".
 QString inboxItemText(const InboxItem& item, const TraceIndex& index);
@@ -62,9 +63,10 @@ QString inboxRouteText(const InboxItem& item, const TraceIndex& index);
 /// Describes the item's state, such as "0.006 s left".
 QString inboxStateText(const InboxItem& item, VirtualTime now);
 
-/// Returns the selector of the messages that a hold applies to.
+/// Returns the selector that matches the messages intercepted by a `hold` command.
 command::MessageSelector selectorOf(const trace::HoldChanged& hold, const trace::Tables& tables);
-/// Returns true if the hold applies to all messages on its link, rather than to one kind, zxid or path.
+/// Returns true if a `hold` command intercepts all messages on its link, rather than only one message kind, zxid or
+/// path.
 bool holdsAllMessages(const trace::HoldChanged& hold);
 /// Returns true if all messages and timers are held.
 bool isManualDelivery(const TraceIndex& index);

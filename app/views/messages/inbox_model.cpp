@@ -115,11 +115,11 @@ int InboxModel::rowCount(const QModelIndex& parent) const {
 
 QString InboxModel::nodeSummary(const QModelIndex& index) const {
     const QString node = nodeDisplayName(nodeAt(index), m_index.tables());
-    if (!m_index.node(nodeAt(index)).alive) return tr("Node %1: crashed").arg(node);
+    if (!m_index.node(nodeAt(index)).isAlive) return tr("Node %1: crashed").arg(node);
     const int messages = messageCount(index);
     const auto timers =
         static_cast<int>(std::ranges::count_if(rowAt(index).children, [](auto& row) { return row->item.isTimer(); }));
-    //: %1: "3 messages", %2: "2 timers", %3: a number
+    //: %1 is a count such as "3 messages", %2 is a count such as "2 timers", and %3 is the node ID
     return tr("Node %3: %1, %2").arg(tr("%n message(s)", nullptr, messages), tr("%n timer(s)", nullptr, timers), node);
 }
 

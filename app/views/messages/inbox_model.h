@@ -16,7 +16,7 @@ public:
     enum class Grouping {
         /// A tree with one branch per receiver. Heartbeats from the same sender are grouped under the oldest one.
         ByNode,
-        None,  ///< A list with one column: all messages in the order they were sent, then all timers.
+        None,  ///< A flat list with one column: all messages in the order they were sent, then all timers.
     };
 
     InboxModel(const TraceIndex& index, const ViewState& view, Grouping grouping = Grouping::ByNode);
@@ -26,8 +26,8 @@ public:
     /// Returns the message or timer in a row, or null for a node's row and for an invalid index.
     const InboxItem* itemAt(const QModelIndex& index) const;
     NodeId nodeAt(const QModelIndex& index) const { return rowAt(index).item.node; }
-    /// Searches below `parent` for the message whose MessageSent record has the seq `sent`. Returns an invalid index if
-    /// there is no such message.
+    /// Searches the descendants of `parent` for the message whose MessageSent record has the sequence number `sent`.
+    /// Returns an invalid index if there is no such message.
     QModelIndex indexOf(std::uint64_t sent, const QModelIndex& parent = {}) const;
     /// Returns the number of messages below `parent`, at any depth.
     int messageCount(const QModelIndex& parent = {}) const;
@@ -41,13 +41,15 @@ public:
 
 private:
     enum class Kind { Node, Message, Heartbeats, Timer };
-    /// The sort key of sibling rows. The number is a message's seq, or the sender's ID for a group of heartbeats.
+    /// The sort key of sibling rows. The integer is the sequence number of a message, or the sender's ID for a group of
+    /// heartbeats.
     using Key = std::tuple<Kind, std::uint64_t, NodeId, TimerKind>;
     struct Row;
     using Rows = std::vector<std::unique_ptr<Row>>;
     struct Row {
         Key key = {};
-        InboxItem item = {};  ///< A node's row sets only `node`.
+        /// The message or timer in this row. If the row represents a node, only `item.node` is set.
+        InboxItem item = {};
         Row* parent = nullptr;
         Rows children = {};  ///< Sorted by key.
     };

@@ -20,7 +20,7 @@ InboxPanel::InboxPanel(const TraceIndex& index, const ViewState& view, LiveStatu
         if (isVisible() && !m_refreshTimer.isActive()) m_refreshTimer.start(RefreshIntervalMs);
     });
     connect(&index, &TraceIndex::cursorChanged, this, &InboxPanel::refreshNow);
-    connect(&view, &ViewState::filterChanged, this, &InboxPanel::refreshNow);
+    connect(&view, &ViewState::messageFilterChanged, this, &InboxPanel::refreshNow);
     connect(&live, &LiveStatus::refreshRequested, this, &InboxPanel::refreshNow);
     connect(&live, &LiveStatus::playbackChanged, this, &InboxPanel::refreshControls);
     connect(m_manualDelivery, &QCheckBox::clicked, &live, &LiveStatus::manualDeliveryRequested);

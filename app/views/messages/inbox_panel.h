@@ -1,5 +1,6 @@
 // The Messages panel lists pending messages and timers, and lets the user schedule them manually. This class keeps the
-// model up to date and owns the manual delivery switch. NodeInbox and PaxosInbox add the protocol-specific view.
+// model up to date and owns the manual delivery switch. NodeInboxPanel and PaxosInboxPanel add the protocol-specific
+// view.
 #pragma once
 
 #include <QTimer>

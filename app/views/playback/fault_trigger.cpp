@@ -12,21 +12,21 @@ using command::NodeSelector;
 FaultTrigger::FaultTrigger(PlaybackController& playback, CommandSink& sink, const TraceIndex& index, LiveStatus& live,
                            QObject* parent)
     : QObject(parent), m_playback(playback), m_sink(sink), m_index(index), m_live(live) {
-    connect(&live, &LiveStatus::disarmRequested, this, &FaultTrigger::disarm);
+    connect(&live, &LiveStatus::disarmTriggerRequested, this, &FaultTrigger::disarm);
     connect(&index, &TraceIndex::updated, this, &FaultTrigger::checkGoal);
-    connect(&playback, &PlaybackController::goalRequested, this,
-            [this](const RunGoal& goal) { m_isRunningToGoal = goal == m_goal; });
+    connect(&playback, &PlaybackController::runUntilRequested, this,
+            [this](const StopCondition& goal) { m_isRunningToGoal = goal == m_goal; });
     connect(&playback, &PlaybackController::goalReached, this, [this] {
         if (!std::exchange(m_resumeAfterGoal, false)) return;
-        Speed on = m_playback.speedSetting();
+        SpeedSettings on = m_playback.speedSetting();
         on.paused = false;
         m_playback.requestSpeed(on);
     });
-    // A speed change cancels the goal, so set the goal again. The connection is queued because the new speed must take
-    // effect first.
+    // Changing the playback speed cancels the run-until goal, so the trigger must request its goal again. The
+    // connection is queued because the new speed must take effect first.
     connect(
         &playback, &PlaybackController::speedRequested, this,
-        [this](const Speed& pace) {
+        [this](const SpeedSettings& pace) {
             if (isArmed() && !pace.paused) m_playback.runUntil(m_goal);
         },
         Qt::QueuedConnection);
@@ -45,7 +45,7 @@ void FaultTrigger::killLeaderAtNextAck() {
     if (!leader) return emit m_live.noticePosted(tr("There is no leader to crash."));
     const QString message = tr("Node %1, the leader, will crash when it receives the next ACK.").arg(toQString(leader));
     emit m_live.noticePosted(message);
-    arm(nextEventGoal<trace::ProposalAcked>(leader), {command::Kill{{NodeSelector::of(leader)}}}, message, false);
+    arm(stopAtNextEvent<trace::ProposalAcked>(leader), {command::Kill{{NodeSelector::of(leader)}}}, message, false);
 }
 
 void FaultTrigger::holdBestCandidateVotes() {
@@ -65,26 +65,26 @@ void FaultTrigger::holdBestCandidateVotes() {
             ? tr("Leader %1 is disconnected. Votes from the best candidate, node %2, are held until another node wins.")
                   .arg(toQString(leader), toQString(best))
             : tr("Votes from the best candidate, node %1, are held until another node wins.").arg(toQString(best)));
-    arm(nextEventGoal<trace::EpochProposed>(), {command::Release{votes}},
+    arm(stopAtNextEvent<trace::EpochProposed>(), {command::Release{votes}},
         tr("Votes from node %1 are held until another node wins.").arg(toQString(best)), true);
 }
 
-void FaultTrigger::arm(const RunGoal& goal, std::vector<command::Command> commands, const QString& description,
+void FaultTrigger::arm(const StopCondition& goal, std::vector<command::Command> commands, const QString& description,
                        bool runOnDisarm) {
     m_goal = goal;
-    m_goal.fullSpeed = false;
+    m_goal.runAtFullSpeed = false;
     m_commands = std::move(commands);
     m_runOnDisarm = runOnDisarm;
     m_lastCheckedSeq = m_index.records().size();
     m_resumeAfterGoal = false;
-    m_live.setArmedTrigger(description);
+    m_live.setArmedTriggerText(description);
     if (!m_playback.speedSetting().paused) m_playback.runUntil(m_goal);
 }
 
 void FaultTrigger::disarm() {
     if (!isArmed()) return;
     const auto pendingCommands = std::exchange(m_commands, {});
-    m_live.setArmedTrigger({});
+    m_live.setArmedTriggerText({});
     m_isRunningToGoal = false;
     m_playback.cancelGoal();
     if (m_runOnDisarm) m_sink.submitAll(pendingCommands);
@@ -96,7 +96,7 @@ void FaultTrigger::checkGoal() {
     while (m_lastCheckedSeq < records.size()) {
         if (!m_goal.isMetBy(records.at(++m_lastCheckedSeq))) continue;
         m_resumeAfterGoal = std::exchange(m_isRunningToGoal, false);
-        m_live.setArmedTrigger({});
+        m_live.setArmedTriggerText({});
         return m_sink.submitAll(std::exchange(m_commands, {}));
     }
 }
@@ -108,7 +108,7 @@ NodeId FaultTrigger::bestCandidate() const {
     const NodeState* best = nullptr;
     int candidates = 0;
     for (const auto& [id, node] : m_index.liveState().nodes()) {
-        if (!node.isVoter || !node.alive || m_index.membership().weightOf(id) == 0) continue;
+        if (!node.isVoter || !node.isAlive || m_index.membership().weightOf(id) == 0) continue;
         ++candidates;
         if (!best || rank(*best) < rank(node)) best = &node;
     }

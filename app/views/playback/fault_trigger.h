@@ -1,6 +1,6 @@
-// Triggers precisely timed faults for demonstrations, such as crashing the leader at its next ACK. A trigger pauses the
-// run briefly at a goal and then submits ordinary commands, which appear in the trace, the console and recordings.
-// Until it fires, the trigger is listed with the active faults (see LiveStatus).
+// Triggers precisely timed faults for demonstrations, such as crashing the leader at its next ACK. When the awaited
+// event occurs, the trigger briefly pauses the run and submits ordinary commands, which appear in the trace, the
+// console and recordings. Until it fires, the trigger is listed with the active faults (see LiveStatus).
 #pragma once
 
 #include <QObject>
@@ -21,20 +21,21 @@ public:
     /// Kills the leader as soon as it receives the next ACK. The proposal's outcome is undecided unless a quorum has
     /// acknowledged it by then.
     void killLeaderAtNextAck();
-    /// Holds the votes of the best candidate until another server wins an election. If there is a leader, its
-    /// connections are reset to start the election.
+    /// Holds the votes of the server that would normally win an election, until another server wins. If there is a
+    /// leader, its connections are reset to start the election.
     void holdBestCandidateVotes();
-    /// Returns true if a trigger is waiting for its goal. A trigger stays armed during a pause. Arming another trigger
-    /// replaces it.
+    /// Returns true if a trigger is waiting to fire. A trigger stays armed while the run is paused. Arming another
+    /// trigger replaces the current one.
     bool isArmed() const { return !m_commands.empty(); }
 
     /// Cancels the trigger and releases any votes that it holds.
     void disarm();
 
 private:
-    /// `description` is shown to the user. If `runOnDisarm` is true, disarm() also submits `commands`, to clear a fault
-    /// that is already active.
-    void arm(const RunGoal& goal, std::vector<command::Command> commands, const QString& description, bool runOnDisarm);
+    /// Schedules `commands` to be submitted when the run reaches `goal`. `description` is shown to the user. Set
+    /// `runOnDisarm` if the commands clear an active fault, so that disarm() also submits them.
+    void arm(const StopCondition& goal, std::vector<command::Command> commands, const QString& description,
+             bool runOnDisarm);
     bool rejectIfRealTime();
     void checkGoal();
     NodeId bestCandidate() const;
@@ -43,11 +44,12 @@ private:
     CommandSink& m_sink;
     const TraceIndex& m_index;
     LiveStatus& m_live;
-    RunGoal m_goal;
-    std::vector<command::Command> m_commands;  ///< Submitted when the goal is reached.
+    StopCondition m_goal;
+    std::vector<command::Command> m_commands;  ///< The commands to submit when the trigger fires.
     bool m_runOnDisarm = false;                ///< Whether disarm() submits m_commands.
-    std::uint64_t m_lastCheckedSeq = 0;        ///< The last record that was checked against the goal.
-    bool m_isRunningToGoal = false;            ///< Playback is running to m_goal and will pause there.
+    /// The sequence number of the last trace record that was tested against m_goal.
+    std::uint64_t m_lastCheckedSeq = 0;
+    bool m_isRunningToGoal = false;  ///< Playback is running to m_goal and will pause there.
     bool m_resumeAfterGoal = false;
 };
 

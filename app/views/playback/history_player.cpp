@@ -10,8 +10,9 @@ namespace qs::app {
 namespace {
 
 constexpr int FrameMs = 20;
-constexpr double MaxIdleUs = 1'000'000;   ///< Maximum wall-clock duration of a period with no messages in flight.
-constexpr double MaxBacklogUs = 100'000;  ///< Any larger backlog is discarded, so that the replay never jumps.
+constexpr double MaxIdleUs = 1'000'000;  ///< Maximum wall-clock duration of a period with no messages in flight.
+/// If the replay falls further behind the wall clock than this, the excess is discarded so that the replay never jumps.
+constexpr double MaxBacklogUs = 100'000;
 
 }  // namespace
 
@@ -45,13 +46,13 @@ quint64 HistoryPlayer::nextNotableRecord(quint64 seq) const {
 }
 
 double HistoryPlayer::speed(quint64 eventSeq, VirtualTime next) {
-    const Speed& pace = m_live.speedSetting();
-    if (!pace.automatic) return pace.factor;
+    const SpeedSettings& pace = m_live.speedSetting();
+    if (!pace.autoSlowMotion) return pace.factor;
     const double wanted =
         m_index.leader() ? slow_motion::WriteMessageDurationUs : slow_motion::ElectionMessageDurationUs;
     double shortest = 0;
     for (const auto& [sent, flight] : m_index.inFlightMessages()) {
-        if (flight.held || flight.message.opensSession || trace::isHeartbeat(flight.message.kind)) continue;
+        if (flight.isBlocked || flight.message.opensSession || trace::isHeartbeat(flight.message.kind)) continue;
         const auto span = static_cast<double>(std::max<std::int64_t>((flight.endAt - flight.startAt).us, 1));
         if (shortest == 0 || span < shortest) shortest = span;
     }
@@ -87,7 +88,7 @@ void HistoryPlayer::advance(qint64 wallUs) {
     }
     m_state.setCursor(Cursor{until, 0});
     const bool isZab = m_index.settings().protocol == Protocol::Zab;
-    for (quint64 i = seq + 1; m_live.speedSetting().automatic && i <= m_index.shownState().seq(); ++i) {
+    for (quint64 i = seq + 1; m_live.speedSetting().autoSlowMotion && i <= m_index.shownState().seq(); ++i) {
         const trace::Record& r = m_index.records().at(i);
         if (slow_motion::isValueAdopted(r)) m_holdUs = slow_motion::ValueAdoptedPauseUs;
         const auto* committed = trace::as<trace::Committed>(r);

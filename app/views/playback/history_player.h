@@ -40,10 +40,11 @@ private:
     const LiveStatus& m_live;
     QTimer m_frameTimer;
     QElapsedTimer m_wallClock;
-    double m_backlogUs = 0;            ///< Elapsed wall-clock time that has not been played yet.
-    qint64 m_holdUs = 0;               ///< Remaining wall-clock time for which the replay lingers on an event.
-    std::optional<quint64> m_awaited;  ///< The event for which m_waitSpeed was computed, if any.
-    double m_waitSpeed = 1;            ///< Playback speed for the idle period before that event.
+    double m_backlogUs = 0;  ///< Wall-clock time that has elapsed but by which the replay has not advanced yet.
+    qint64 m_holdUs = 0;     ///< Remaining wall-clock time for which the replay lingers on an event.
+    /// The sequence number of the upcoming event for which m_waitSpeed was computed, if any.
+    std::optional<quint64> m_awaited;
+    double m_waitSpeed = 1;  ///< Playback speed for the idle period before the event m_awaited.
 };
 
 }  // namespace qs::app

@@ -41,9 +41,9 @@ QString speedText(double speed) {
     return u"%1x"_s.arg(speed, 0, 'g', 2);
 }
 
-QString speedLabel(const Speed& setting) {
+QString speedLabel(const SpeedSettings& setting) {
     if (setting.manualDelivery) return PlaybackController::tr("manual");
-    if (setting.automatic) return PlaybackController::tr("slow motion");
+    if (setting.autoSlowMotion) return PlaybackController::tr("slow motion");
     return setting.factor == 1 ? PlaybackController::tr("real time") : speedText(setting.factor);
 }
 
@@ -89,7 +89,7 @@ PlaybackController::PlaybackController(const TraceIndex& index, ViewState& state
         emit recordingRequested(on);
     });
     connect(&m_live, &LiveStatus::playbackChanged, this, &PlaybackController::refresh);
-    connect(&m_live, &LiveStatus::failed, this, &PlaybackController::refresh);
+    connect(&m_live, &LiveStatus::ensembleFailed, this, &PlaybackController::refresh);
     connect(&m_live, &LiveStatus::manualDeliveryRequested, this, &PlaybackController::setManualDelivery);
     connect(&m_live, &LiveStatus::nextCaptionRequested, this, &PlaybackController::runToNextCaption);
     connect(&m_index, &TraceIndex::updated, this, &PlaybackController::pauseIfNewCaption);
@@ -104,19 +104,19 @@ QList<QAction*> PlaybackController::actions() const {
 
 void PlaybackController::makeUntilMenu() {
     m_untilMenu->setObjectName(u"transportUntilMenu"_s);
-    const auto add = [this](const QString& label, const RunGoal& goal) {
+    const auto add = [this](const QString& label, const StopCondition& goal) {
         m_untilMenu->addAction(label, this, [this, goal] { runUntil(goal); });
     };
-    add(tr("A &leader establishes its epoch"), nextEventGoal<trace::EpochEstablished>());
-    add(tr("The next &proposal"), nextEventGoal<trace::Proposed>());
-    add(tr("The next &commit"), nextEventGoal<trace::Committed>());
-    add(tr("A &role changes"), RunGoal{RunGoal::Kind::RoleChange});
-    add(tr("A client gets &a response"), nextEventGoal<trace::ClientReturn>());
-    add(tr("An invariant is &violated"), RunGoal{RunGoal::Kind::Violation});
+    add(tr("A &leader establishes its epoch"), stopAtNextEvent<trace::EpochEstablished>());
+    add(tr("The next &proposal"), stopAtNextEvent<trace::Proposed>());
+    add(tr("The next &commit"), stopAtNextEvent<trace::Committed>());
+    add(tr("A &role changes"), StopCondition{StopCondition::Kind::RoleChange});
+    add(tr("A client gets &a response"), stopAtNextEvent<trace::ClientReturn>());
+    add(tr("An invariant is &violated"), StopCondition{StopCondition::Kind::Violation});
     m_untilMenu->addSeparator();
     for (const int seconds : {1, 10, 60}) {
         m_untilMenu->addAction(tr("&%n virtual second(s) from now", nullptr, seconds), this, [this, seconds] {
-            RunGoal goal;
+            StopCondition goal;
             goal.time = m_index.liveState().now() + VirtualTime::ofMs(std::int64_t{1000} * seconds);
             runUntil(goal);
         });
@@ -125,19 +125,20 @@ void PlaybackController::makeUntilMenu() {
     m_untilMenu->addAction(tr("Cu&stom condition..."), Qt::Key_F7, this, &PlaybackController::showRunUntilDialog);
 }
 
-QAction* PlaybackController::addSpeedAction(QMenu& menu, const QString& title, const Speed& setting) {
+QAction* PlaybackController::addSpeedAction(QMenu& menu, const QString& title, const SpeedSettings& setting) {
     QAction* action = menu.addAction(title, this, [this, setting] {
-        Speed wanted = m_live.speedSetting();
+        SpeedSettings wanted = m_live.speedSetting();
         wanted.paused = wanted.paused && !wanted.manualDelivery;
         wanted.manualDelivery = false;
-        wanted.automatic = setting.automatic;
+        wanted.autoSlowMotion = setting.autoSlowMotion;
         wanted.factor = setting.factor;
         requestSpeed(wanted);
     });
     action->setCheckable(true);
     const auto show = [this, action, setting] {
-        const Speed& now = m_live.speedSetting();
-        const bool same = now.automatic == setting.automatic && (setting.automatic || now.factor == setting.factor);
+        const SpeedSettings& now = m_live.speedSetting();
+        const bool same =
+            now.autoSlowMotion == setting.autoSlowMotion && (setting.autoSlowMotion || now.factor == setting.factor);
         action->setChecked(same && !now.manualDelivery);
     };
     connect(&m_live, &LiveStatus::playbackChanged, action, show);
@@ -146,7 +147,7 @@ QAction* PlaybackController::addSpeedAction(QMenu& menu, const QString& title, c
     return action;
 }
 
-QAction* PlaybackController::addToggleAction(const QString& title, bool Speed::*field,
+QAction* PlaybackController::addToggleAction(const QString& title, bool SpeedSettings::*field,
                                              void (PlaybackController::*set)(bool)) {
     QAction* action = m_speedMenu->addAction(title);
     action->setCheckable(true);
@@ -162,11 +163,11 @@ void PlaybackController::makeSpeedMenu() {
     addSpeedAction(*m_speedMenu, tr("Slow &motion while messages are in flight"), {false, true, 1});
     m_realTime = addSpeedAction(*m_speedMenu, tr("&Real time"), {false, false, 1});
     addSpeedAction(*m_speedMenu, tr("&Fast (10x)"), {false, false, Fast});
-    addToggleAction(tr("Manual delivery: &hold every message"), &Speed::manualDelivery,
+    addToggleAction(tr("Manual delivery: &hold every message"), &SpeedSettings::manualDelivery,
                     &PlaybackController::setManualDelivery);
     makeExclusive(*m_speedMenu);
     m_speedMenu->addSeparator();
-    m_pauseAtCaptions = addToggleAction(tr("Pau&se at each caption"), &Speed::pausesAtCaptions,
+    m_pauseAtCaptions = addToggleAction(tr("Pau&se at each caption"), &SpeedSettings::pausesAtCaptions,
                                         &PlaybackController::setPauseAtCaptions);
     m_pauseAtCaptions->setIcon(lineIcon(Icon::Caption));
     m_pauseAtCaptions->setIconVisibleInMenu(false);
@@ -175,11 +176,11 @@ void PlaybackController::makeSpeedMenu() {
     for (const double speed : Speeds)
         addSpeedAction(*others, u'&' + speedText(speed), {false, false, speed});
     makeExclusive(*others);
-    m_speedMenu->addAction(tr("S&lower"), QKeySequence(u"Ctrl+Down"_s), this, [this] { changeSpeed(-1); });
-    m_speedMenu->addAction(tr("F&aster"), QKeySequence(u"Ctrl+Up"_s), this, [this] { changeSpeed(1); });
+    m_speedMenu->addAction(tr("S&lower"), QKeySequence(u"Ctrl+Down"_s), this, [this] { stepSpeed(-1); });
+    m_speedMenu->addAction(tr("F&aster"), QKeySequence(u"Ctrl+Up"_s), this, [this] { stepSpeed(1); });
 }
 
-void PlaybackController::requestSpeed(const Speed& setting) {
+void PlaybackController::requestSpeed(const SpeedSettings& setting) {
     m_speedAfterGoal.reset();
     if (setting == m_live.speedSetting() || !canControlTime()) return;
     m_isRunningToGoal = false;
@@ -189,7 +190,7 @@ void PlaybackController::requestSpeed(const Speed& setting) {
 
 void PlaybackController::setPaused(bool paused) {
     if (!paused) leaveHistory();
-    Speed wanted = speedSetting();
+    SpeedSettings wanted = speedSetting();
     wanted.paused = paused;
     wanted.manualDelivery = wanted.manualDelivery && paused;
     if (paused && std::exchange(m_pauseOnce, false)) wanted.pausesAtCaptions = false;
@@ -208,13 +209,13 @@ void PlaybackController::togglePause() {
     }
 }
 
-/// Pauses the run while the user views history. The run is not paused if it is running to a goal, or if an external
-/// client is connected, because that client would be left waiting for responses.
+/// Pauses the run while the user views history. There are two exceptions: a run-until condition is pending, or an
+/// external client is connected and would be left waiting for responses.
 void PlaybackController::onCursorChanged() {
     if (m_index.isLive()) {
         if (std::exchange(m_isPausedForHistory, false)) setPaused(false);
     } else if (!speedSetting().paused && !m_isRunningToGoal && canControlTime() && m_live.externalClients().isEmpty()) {
-        Speed wanted = speedSetting();
+        SpeedSettings wanted = speedSetting();
         wanted.paused = true;
         requestSpeed(wanted);
         m_isPausedForHistory = true;
@@ -232,14 +233,14 @@ bool PlaybackController::leaveHistory() {
 
 void PlaybackController::setManualDelivery(bool on) {
     leaveHistory();
-    Speed wanted = speedSetting();
+    SpeedSettings wanted = speedSetting();
     wanted.paused = wanted.manualDelivery = on;
     requestSpeed(wanted);
 }
 
 void PlaybackController::setPauseAtCaptions(bool on) {
     m_pauseOnce = false;
-    Speed wanted = speedSetting();
+    SpeedSettings wanted = speedSetting();
     wanted.pausesAtCaptions = on;
     requestSpeed(wanted);
 }
@@ -247,14 +248,15 @@ void PlaybackController::setPauseAtCaptions(bool on) {
 void PlaybackController::runToNextCaption() {
     if (!canControlTime()) return;
     leaveHistory();
-    Speed wanted = speedSetting();
+    SpeedSettings wanted = speedSetting();
     m_pauseOnce = m_pauseOnce || !wanted.pausesAtCaptions;
     wanted.paused = wanted.manualDelivery = false;
     wanted.pausesAtCaptions = true;
     requestSpeed(wanted);
 }
 
-/// A caption that is merely extended, for example by another follower joining, does not count as new.
+/// Returns the caption's first record, so that extending a caption (for example, when another follower joins) does not
+/// count as a new caption.
 quint64 PlaybackController::latestCaptionSeq() const {
     const CaptionLog& log = m_index.captions();
     const quint64 caption = log.captions().empty() ? 0 : log.captions().back().firstSeq;
@@ -285,7 +287,7 @@ void PlaybackController::stepManually() {
 }
 
 void PlaybackController::handleGoalReached() {
-    Speed now = speedSetting();
+    SpeedSettings now = speedSetting();
     now.paused = true;
     if (std::exchange(m_pauseOnce, false)) now.pausesAtCaptions = false;
     m_isRunningToGoal = m_isPausedForHistory = false;
@@ -294,25 +296,25 @@ void PlaybackController::handleGoalReached() {
     if (const auto after = std::exchange(m_speedAfterGoal, {})) requestSpeed(*after);
 }
 
-void PlaybackController::runUntil(const RunGoal& goal) {
+void PlaybackController::runUntil(const StopCondition& goal) {
     m_speedAfterGoal.reset();
     if (!canControlTime()) return;
     leaveHistory();
-    Speed now = speedSetting();
+    SpeedSettings now = speedSetting();
     now.paused = now.manualDelivery = false;
     m_isRunningToGoal = true;
     m_live.setSpeedSetting(now);
-    emit goalRequested(goal);
+    emit runUntilRequested(goal);
 }
 
-void PlaybackController::fastForwardTo(const RunGoal& goal) {
+void PlaybackController::fastForwardTo(const StopCondition& goal) {
     if (!canControlTime()) return;
-    const Speed before = speedSetting();
+    const SpeedSettings before = speedSetting();
     runUntil(goal);
     m_speedAfterGoal = before;
 }
 
-/// Requests the current speed again, which cancels the goal.
+/// Requests the current speed again, because any speed request cancels the run-until condition.
 void PlaybackController::cancelGoal() {
     if (!speedSetting().paused && canControlTime()) emit speedRequested(speedSetting());
 }
@@ -322,8 +324,8 @@ void PlaybackController::showRunUntilDialog() {
     if (dialog.exec() == QDialog::Accepted && dialog.goal()) runUntil(*dialog.goal());
 }
 
-void PlaybackController::changeSpeed(int direction) {
-    const double from = speedSetting().automatic ? 1 : speedSetting().factor;
+void PlaybackController::stepSpeed(int direction) {
+    const double from = speedSetting().autoSlowMotion ? 1 : speedSetting().factor;
     double wanted = from;
     if (direction > 0) {
         const auto faster = std::find_if(Speeds.begin(), Speeds.end(), [&](double each) { return each > from; });
@@ -332,9 +334,9 @@ void PlaybackController::changeSpeed(int direction) {
         const auto slower = std::find_if(Speeds.rbegin(), Speeds.rend(), [&](double each) { return each < from; });
         wanted = slower == Speeds.rend() ? Speeds.front() : *slower;
     }
-    Speed chosen = speedSetting();
+    SpeedSettings chosen = speedSetting();
     chosen.paused = chosen.paused && !chosen.manualDelivery;
-    chosen.manualDelivery = chosen.automatic = false;
+    chosen.manualDelivery = chosen.autoSlowMotion = false;
     chosen.factor = wanted;
     requestSpeed(chosen);
 }
@@ -344,7 +346,7 @@ void PlaybackController::refreshPause() {
     QString tip;
     if (paused && !m_index.isLive()) tip = tr("Replay from here to the live state (Space)");
     if (!canControlTime()) tip = tr("A local cluster runs in real time and cannot be paused");
-    m_pause->showPaused(paused, tip);
+    m_pause->setPaused(paused, tip);
 }
 
 void PlaybackController::refresh() {

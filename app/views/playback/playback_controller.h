@@ -6,7 +6,7 @@
 #include <QObject>
 #include <optional>
 
-#include "app/common/run_goal.h"
+#include "app/common/stop_condition.h"
 #include "app/model/history/trace_index.h"
 #include "app/model/run/live_status.h"
 #include "app/ui/frame/playback_controls.h"
@@ -24,60 +24,63 @@ public:
     /// `window` becomes the parent of this object, its menus and its dialogs.
     PlaybackController(const TraceIndex& index, ViewState& state, LiveStatus& live, QWidget& window);
 
-    const Speed& speedSetting() const { return m_live.speedSetting(); }
+    const SpeedSettings& speedSetting() const { return m_live.speedSetting(); }
     bool canControlTime() const { return m_live.capabilities().hasTimeControl; }
     QAction* pauseAction() const { return m_pause; }
-    /// Pauses, or advances to the next message if already paused.
+    /// Returns the action that pauses the run, or advances to the next message if the run is already paused.
     QAction* stepAction() const { return m_stepMessage; }
     QAction* recordAction() const { return m_record; }
     /// Returns the actions for the Ensemble menu: pause or resume, both step actions, run until and speed.
     QList<QAction*> actions() const;
     QMenu* speedMenu() const { return m_speedMenu; }
-    /// Switches to real time.
+    /// Returns the action that sets the playback speed to real time.
     QAction* realTimeAction() const { return m_realTime; }
-    /// Toggles pausing at each caption.
+    /// Returns the checkable action that makes the run pause at each new caption.
     QAction* pauseAtCaptionsAction() const { return m_pauseAtCaptions; }
 
 public slots:
-    /// Pauses or resumes the run. Resuming also turns off manual delivery and leaves history for the live state.
+    /// Pauses or resumes the run. Resuming also turns off manual delivery and returns from history to the live state.
     void setPaused(bool paused);
     /// Turns manual delivery on or off. Turning it on pauses the run and holds every message. Turning it off resumes
     /// the run at the previous speed.
     void setManualDelivery(bool on);
-    /// Pauses the run, or advances to the next message if already paused. With manual delivery, no time passes, and a
-    /// Paxos run performs the step returned by nextStep(). When viewing history, goes to the live state instead.
+    /// Pauses the run, or advances to the next message if the run is already paused. During manual delivery, virtual
+    /// time does not advance, and a Paxos run performs the step returned by nextStep(). If the user is viewing history,
+    /// returns to the live state instead.
     void step();
     /// Runs until the next caption, then pauses.
     void runToNextCaption();
-    void requestSpeed(const qs::app::Speed& setting);
+    void requestSpeed(const qs::app::SpeedSettings& setting);
     /// Marks the run as paused at its goal, and emits goalReached().
     void handleGoalReached();
-    /// Emits goalRequested() so that the run continues until it reaches `goal`. Does nothing on a real-time backend.
-    void runUntil(const qs::app::RunGoal& goal);
+    /// Emits runUntilRequested() so that the run continues until it reaches `goal`. Does nothing on a real-time
+    /// backend.
+    void runUntil(const qs::app::StopCondition& goal);
     /// Runs to `goal` at full speed, then continues at the current speed. Does nothing on a real-time backend.
-    void fastForwardTo(const qs::app::RunGoal& goal);
-    /// Cancels the goal. The run continues at its current speed.
+    void fastForwardTo(const qs::app::StopCondition& goal);
+    /// Cancels the pending run-until condition. The run continues at its current speed.
     void cancelGoal();
     /// Selects the next speed in the 1-2-5 series: slower if `direction` is negative, faster if it is positive.
-    void changeSpeed(int direction);
+    void stepSpeed(int direction);
 
 signals:
-    void speedRequested(const qs::app::Speed& setting);
+    void speedRequested(const qs::app::SpeedSettings& setting);
     void stepEventRequested();
     void stepMessageRequested();
     /// Emitted when the user takes a single manual step, such as delivering one message.
     void manualStepRequested(const qs::command::Command& step);
-    void goalRequested(const qs::app::RunGoal& goal);
+    void runUntilRequested(const qs::app::StopCondition& goal);
     /// Emitted by handleGoalReached() when the run has paused at its goal.
     void goalReached();
-    /// If `on` is true, starts recording the user's commands. Otherwise stops and saves the recording.
+    /// Emitted to start recording the user's commands (`on` is true), or to stop and save the recording (`on` is
+    /// false).
     void recordingRequested(bool on);
 
 private:
     void makeUntilMenu();
     void makeSpeedMenu();
-    QAction* addSpeedAction(QMenu& menu, const QString& title, const Speed& setting);
-    QAction* addToggleAction(const QString& title, bool Speed::*field, void (PlaybackController::*set)(bool));
+    QAction* addSpeedAction(QMenu& menu, const QString& title, const SpeedSettings& setting);
+    QAction* addToggleAction(const QString& title, bool SpeedSettings::*field, void (PlaybackController::*set)(bool));
     void setPauseAtCaptions(bool on);
     /// Returns the first record of the latest caption, or 0 if there is no caption yet.
     quint64 latestCaptionSeq() const;
@@ -104,16 +107,18 @@ private:
     QMenu* m_speedMenu;
     QAction* m_realTime = nullptr;
     QAction* m_pauseAtCaptions = nullptr;
-    quint64 m_latestCaptionSeq = 0;         ///< The last result of latestCaptionSeq().
-    std::optional<Speed> m_speedAfterGoal;  ///< The speed to resume at after the goal, or nullopt to stay paused.
-    bool m_isRunningToGoal = false;         ///< While set, captions do not pause the run.
-    bool m_pauseOnce = false;               ///< Pause only at the next caption, not at every caption.
-    bool m_isPausedForHistory = false;      ///< The run is paused only because the user is viewing history.
+    quint64 m_latestCaptionSeq = 0;  ///< The last result of latestCaptionSeq().
+    /// The speed to restore when the run-until condition is met, or nullopt to stay paused.
+    std::optional<SpeedSettings> m_speedAfterGoal;
+    /// True while running until a condition is met. New captions do not pause the run during this time.
+    bool m_isRunningToGoal = false;
+    bool m_pauseOnce = false;           ///< Pause only at the next caption, not at every caption.
+    bool m_isPausedForHistory = false;  ///< The run is paused only because the user is viewing history.
 };
 
 /// Formats a speed factor, such as "1x", "1/20x" or "2x". A paused run is "0x".
 QString speedText(double speed);
 /// Returns a short label for the speed setting, such as "slow motion" or "10x".
-QString speedLabel(const Speed& setting);
+QString speedLabel(const SpeedSettings& setting);
 
 }  // namespace qs::app

@@ -18,13 +18,13 @@ using namespace Qt::StringLiterals;
 namespace {
 
 template <class E>
-GoalEventType goalEvent(const QString& label) {
+RunUntilEventType goalEvent(const QString& label) {
     return {label, trace::Event(E{}).index()};
 }
 
 }  // namespace
 
-QList<GoalEventType> goalEventTypes() {
+QList<RunUntilEventType> runUntilEventTypes() {
     return {
         goalEvent<trace::EpochEstablished>(RunUntilDialog::tr("a leader establishes its epoch")),
         goalEvent<trace::Proposed>(RunUntilDialog::tr("a proposal is made")),
@@ -60,7 +60,7 @@ RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent)
     setWindowTitle(tr("Run until"));
     m_goalKind->setObjectName(u"untilWhat"_s);
     m_goalKind->setAccessibleName(tr("Run until"));
-    for (const GoalEventType& each : goalEventTypes())
+    for (const RunUntilEventType& each : runUntilEventTypes())
         m_event->addItem(each.label, QVariant::fromValue<qulonglong>(each.eventIndex));
     m_event->setObjectName(u"untilEvent"_s);
     m_timeEdit->setObjectName(u"untilMoment"_s);
@@ -93,7 +93,7 @@ RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent)
     column->addWidget(m_fullSpeed);
     column->addWidget(m_errorLabel);
     column->addWidget(buttons);
-    int widest = 0;  // aligns the fields of all forms
+    int widest = 0;  // width of the widest label, used to align the fields of all forms
     const auto labels = findChildren<QLabel*>();
     for (const QLabel* label : labels)
         if (label->buddy()) widest = std::max(widest, label->sizeHint().width());
@@ -127,24 +127,24 @@ QWidget* RunUntilDialog::makePage(std::initializer_list<std::pair<QString, QWidg
     return page;
 }
 
-std::optional<RunGoal> RunUntilDialog::parseGoal() const {
-    RunGoal out;
-    out.fullSpeed = m_fullSpeed->isChecked();
+std::optional<StopCondition> RunUntilDialog::parseGoal() const {
+    StopCondition out;
+    out.runAtFullSpeed = m_fullSpeed->isChecked();
     const auto nodeOf = [](const QComboBox* box) {
         return NodeId::fromByte(static_cast<std::uint8_t>(box->currentData().toUInt()));
     };
     switch (m_goalKind->currentIndex()) {
         case 0:
-            out.kind = RunGoal::Kind::Event;
+            out.kind = StopCondition::Kind::Event;
             out.eventTypeIndex = static_cast<std::size_t>(m_event->currentData().toULongLong());
             out.node = nodeOf(m_eventNode);
             return out;
         case 1:
-            out.kind = RunGoal::Kind::RoleChange;
+            out.kind = StopCondition::Kind::RoleChange;
             out.node = nodeOf(m_roleNode);
             return out;
         case 2: {
-            out.kind = RunGoal::Kind::Committed;
+            out.kind = StopCondition::Kind::Committed;
             const auto zxid = parseZxid(m_zxid->text().trimmed().toStdString());
             out.zxid = zxid.value_or(Zxid{});
             return zxid ? std::optional(out) : std::nullopt;
@@ -155,12 +155,12 @@ std::optional<RunGoal> RunUntilDialog::parseGoal() const {
             return goalTime && *goalTime > m_now ? std::optional(out) : std::nullopt;
         }
         default:
-            out.kind = RunGoal::Kind::Violation;
+            out.kind = StopCondition::Kind::Violation;
             return out;
     }
 }
 
-std::optional<RunGoal> RunUntilDialog::goal() const {
+std::optional<StopCondition> RunUntilDialog::goal() const {
     return parseGoal();
 }
 

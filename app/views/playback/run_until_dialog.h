@@ -4,7 +4,7 @@
 #include <QDialog>
 #include <optional>
 
-#include "app/common/run_goal.h"
+#include "app/common/stop_condition.h"
 #include "engine/base/ids.h"
 
 class QCheckBox;
@@ -17,11 +17,11 @@ class QStackedWidget;
 namespace qs::app {
 
 /// A kind of event that a run can wait for.
-struct GoalEventType {
+struct RunUntilEventType {
     QString label;
     std::size_t eventIndex;  ///< Index of the event type in the trace::Event variant.
 };
-QList<GoalEventType> goalEventTypes();
+QList<RunUntilEventType> runUntilEventTypes();
 
 class RunUntilDialog : public QDialog {
     Q_OBJECT
@@ -29,13 +29,13 @@ public:
     RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent = nullptr);
 
     /// Returns the goal, or nullopt if the input is missing or invalid. In that case the dialog shows an error.
-    std::optional<RunGoal> goal() const;
+    std::optional<StopCondition> goal() const;
 
 private:
     QComboBox* makeNodeComboBox(NodeSet nodes);
     QWidget* makePage(std::initializer_list<std::pair<QString, QWidget*>> rows);
     void refresh();
-    std::optional<RunGoal> parseGoal() const;
+    std::optional<StopCondition> parseGoal() const;
 
     QComboBox* m_goalKind;
     QStackedWidget* m_pages;

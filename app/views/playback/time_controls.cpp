@@ -76,7 +76,8 @@ void TimeControls::refreshSpeed() {
     refreshTime();
 }
 
-/// While the button offers a switch to real time, the speed menu is available only from the Ensemble menu.
+/// If `offered` is true, clicking the speed button switches to real time instead of opening the speed menu. The speeds
+/// remain available in the Ensemble menu.
 void TimeControls::offerRealTime(bool offered) {
     if (offered == (m_speedButton->menu() == nullptr)) return;
     m_speedButton->setMenu(offered ? nullptr : m_speedMenu);

@@ -1,5 +1,5 @@
 // The Pause, Step and speed buttons, and the virtual clock. All widths are fixed. While the run is playing, the clock
-// updates once per second. If a slow speed keeps an external client waiting for a response, clicking the speed button
+// updates once per second. If an external client is kept waiting because playback is slow, clicking the speed button
 // switches to real time.
 #pragma once
 

@@ -13,18 +13,19 @@ namespace qs::app {
 
 namespace {
 
-// Lengths at scale 1.
+// The following lengths are in pixels at a font scale of 1.
 constexpr qreal CardHeight = 78;
-constexpr qreal MaxCardWidth = 290;  ///< Used for long requests.
+constexpr qreal MaxCardWidth = 290;  ///< Width limit for a card that is widened to fit a long request.
 /// Candidate card widths, in order of preference.
 constexpr std::array<qreal, 4> CardWidths{230, 200, 170, 150};
 /// A narrower card is preferred if its distance to the node is less than this fraction of the wider card's distance.
 constexpr qreal NarrowerCardDistanceRatio = 0.6;
-/// Minimum distance to nodes, labels, other cards and the frame of the partition side.
+/// Minimum distance from a card to nodes, labels, other cards and the frame of its partition side.
 constexpr qreal CardGap = 10;
-constexpr qreal CardStep = 12;          ///< Distance between candidate positions.
-constexpr qreal LinkCost = 2000;        ///< Penalty for covering a link, as an equivalent distance.
-constexpr qreal LabelCost = 120;        ///< Penalty for a connector that crosses a label.
+constexpr qreal CardStep = 12;  ///< Distance between candidate positions.
+/// Penalty for a card position that covers a link, in pixels of extra distance from the node.
+constexpr qreal LinkCost = 2000;
+constexpr qreal LabelCost = 120;        ///< Penalty for a card position whose line to the node crosses a label.
 constexpr qreal MessageHalfWidth = 18;  ///< Half the width of a message, including its arrow.
 constexpr qreal CardPadding = 10;
 constexpr qreal PlugSize = 20;
@@ -43,16 +44,16 @@ qreal minWidthOf(const ClientCard& card, qreal scale) {
 }
 
 /// Returns the part of the scene in which the node's card may be placed.
-QRectF boundsFor(NodeId node, const Layout& layout, const QRectF& area) {
+QRectF boundsFor(NodeId node, const TopologyLayout& layout, const QRectF& area) {
     const QRectF& box = layout.sideOf(node).box;
     return box.isNull() ? area.adjusted(CardGap, CardGap, -CardGap, -CardGap)
-                        : box.adjusted(CardGap, SideTitleHeight * layout.scale, -CardGap, -CardGap);
+                        : box.adjusted(CardGap, PartitionTitleHeight * layout.scale, -CardGap, -CardGap);
 }
 
 /// Searches for the best free position for one node's card.
 class PositionSearch {
 public:
-    PositionSearch(NodeId node, const Layout& layout, const std::vector<QRectF>& occupied)
+    PositionSearch(NodeId node, const TopologyLayout& layout, const std::vector<QRectF>& occupied)
         : m_center(layout.nodeCenters.at(node)), m_layout(layout), m_occupied(occupied) {
         const std::vector<NodeId> members = layout.sideOf(node).nodes.nodes();
         for (const NodeId a : members)
@@ -62,7 +63,7 @@ public:
 
     struct Candidate {
         QRectF rect;
-        bool isOnLink = false;  ///< The card would hide messages.
+        bool isOnLink = false;  ///< True if the card would cover a link and hide the messages on it.
     };
     /// Returns the best position within `bounds`, or nullopt if the card does not fit.
     std::optional<Candidate> search(const QRectF& bounds, QSizeF size) {
@@ -82,11 +83,13 @@ private:
         if (m_best && cost >= m_cost) return;
         const auto hits = [&wide](const QRectF& box) { return box.intersects(wide); };
         if (std::any_of(m_occupied.begin(), m_occupied.end(), hits)) return;
-        // A connector that passes through another node would appear to belong to that node.
+        // Reject the position if the line from the card to its node crosses another node. The card would appear to
+        // belong to the wrong node.
         const QLineF connector(m_center, rect.center());
         for (const auto& [id, center] : m_layout.nodeCenters)
             if (center != m_center && distanceToSegment(center, connector) < m_layout.nodeRadius + gap / 2) return;
-        // Avoid links, because messages travel along them. The connector should not cross labels either.
+        // Penalize positions that cover a link, because the card would hide messages. Also penalize positions whose
+        // line to the node crosses a label.
         const qreal half = MessageHalfWidth * m_layout.scale;
         const QRectF near = rect.adjusted(-half, -half, half, half);
         const bool isOnLink =
@@ -100,31 +103,31 @@ private:
     }
 
     QPointF m_center;
-    const Layout& m_layout;
+    const TopologyLayout& m_layout;
     const std::vector<QRectF>& m_occupied;
     std::vector<QLineF> m_links;
     std::optional<Candidate> m_best;
     qreal m_cost = 0;
 };
 
-QColor statusColor(ResponseStatus sign, const Theme& theme) {
+QColor statusColor(CardResponseStatus sign, const Theme& theme) {
     switch (sign) {
-        case ResponseStatus::Success:
-            return theme.good;
-        case ResponseStatus::Failure:
-            return theme.bad;
-        case ResponseStatus::Unknown:
-            return theme.looking;
-        case ResponseStatus::Pending:
-        case ResponseStatus::Outdated:
+        case CardResponseStatus::Success:
+            return theme.statusOk;
+        case CardResponseStatus::Failure:
+            return theme.statusError;
+        case CardResponseStatus::Unknown:
+            return theme.lookingNode;
+        case CardResponseStatus::Pending:
+        case CardResponseStatus::Outdated:
             break;
     }
     return theme.mutedText;
 }
 
-Icon iconOf(ResponseStatus sign) {
-    if (sign == ResponseStatus::Success) return Icon::Checkmark;
-    return sign == ResponseStatus::Failure || sign == ResponseStatus::Outdated ? Icon::Close : Icon::Clock;
+Icon iconOf(CardResponseStatus sign) {
+    if (sign == CardResponseStatus::Success) return Icon::Checkmark;
+    return sign == CardResponseStatus::Failure || sign == CardResponseStatus::Outdated ? Icon::Close : Icon::Clock;
 }
 
 /// Draws one line of a card, eliding long text in the middle.
@@ -148,7 +151,7 @@ void paintCard(QPainter& p, const ClientCard& card, const QRectF& rect, qreal sc
     const qreal plug = PlugSize * scale;
     const QRectF box(inside.left(), line(0, 0).center().y() - plug / 2, plug, plug);
     p.setPen(QPen(theme.request, 1.2));
-    p.setBrush(theme.clientSoft);
+    p.setBrush(theme.clientTint);
     p.drawRoundedRect(box, 4, 4);
     paintIcon(p, Icon::Client, box.adjusted(3, 3, -3, -3), theme.request);
     const QString more = card.otherClientCount == 0 ? QString() : QStringLiteral("+%1").arg(card.otherClientCount);
@@ -166,7 +169,7 @@ void paintCard(QPainter& p, const ClientCard& card, const QRectF& rect, qreal sc
 
 /// Returns the widest card rectangle that covers no link, unless a narrower one is much closer to the node. The card is
 /// wide enough for its response if the partition side allows. Returns nullopt if the card does not fit.
-std::optional<QRectF> findPosition(const ClientCard& card, const Layout& layout, const QRectF& bounds,
+std::optional<QRectF> findPosition(const ClientCard& card, const TopologyLayout& layout, const QRectF& bounds,
                                    const std::vector<QRectF>& occupied) {
     const QPointF node = layout.nodeCenters.at(card.node);
     const auto distance = [&node](const QRectF& rect) { return QLineF(node, rect.center()).length(); };
@@ -188,7 +191,7 @@ std::optional<QRectF> findPosition(const ClientCard& card, const Layout& layout,
 
 }  // namespace
 
-void placeCards(CardPositions& positions, const std::vector<ClientCard>& cards, const Layout& layout,
+void placeCards(ClientCardPositions& positions, const std::vector<ClientCard>& cards, const TopologyLayout& layout,
                 const QRectF& area, const std::vector<QRectF>& occupied) {
     std::erase_if(positions, [&](const auto& rect) {
         return std::none_of(cards.begin(), cards.end(), [&](const auto& card) { return card.node == rect.first; });
@@ -209,8 +212,8 @@ QRectF cardBoundingBox(const QRectF& rect, QPointF node) {
     return (rect | QRectF(node, QSizeF(1, 1))).adjusted(-2, -2, 2, 2);
 }
 
-void paintConnectors(QPainter& p, const std::vector<ClientCard>& cards, const CardPositions& positions,
-                     const Layout& layout, const Theme& theme) {
+void paintCardConnectors(QPainter& p, const std::vector<ClientCard>& cards, const ClientCardPositions& positions,
+                         const TopologyLayout& layout, const Theme& theme) {
     p.setRenderHint(QPainter::Antialiasing);
     for (const ClientCard& card : cards) {
         const auto rect = positions.find(card.node);
@@ -220,8 +223,8 @@ void paintConnectors(QPainter& p, const std::vector<ClientCard>& cards, const Ca
     }
 }
 
-void paintCards(QPainter& p, const std::vector<ClientCard>& cards, const CardPositions& positions, const Layout& layout,
-                const Theme& theme) {
+void paintClientCards(QPainter& p, const std::vector<ClientCard>& cards, const ClientCardPositions& positions,
+                      const TopologyLayout& layout, const Theme& theme) {
     p.setRenderHint(QPainter::Antialiasing);
     for (const ClientCard& card : cards) {
         const auto rect = positions.find(card.node);

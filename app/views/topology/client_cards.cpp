@@ -27,13 +27,14 @@ VirtualTime lastActivityAt(const PlacedClient& client) {
 
 /// Returns the request's command without the client name, such as `set /hello "c"`.
 QString requestText(const RequestOutcome& response, bool external) {
-    QString text = GuiClient::requestText(response.request).section(QStringLiteral(": "), 1);
+    QString text = GuiClient::requestPreviewText(response.request).section(QStringLiteral(": "), 1);
     // The data written by an external client is not known.
     if (external && text.endsWith(QStringLiteral(" \"\""))) text.chop(3);
     return text;
 }
 
-/// `hasRecovered` is true if the client is being served again.
+/// Returns the text for a refused request. The text uses the past tense if `hasRecovered` is true, which means that the
+/// client is being served again.
 QString refusalText(trace::AbandonReason reason, bool hasRecovered) {
     switch (reason) {
         case trace::AbandonReason::ServerUnresponsive:
@@ -49,7 +50,7 @@ QString refusalText(trace::AbandonReason reason, bool hasRecovered) {
     return CardText::tr("outcome unknown");
 }
 
-/// The response must fit on one line, so multi-line data such as siblings is joined.
+/// Returns the result of a read as one line. Multi-line data, such as concurrent versions of a value, is joined.
 QString readResultText(const ReadResult& read) {
     const QString text = QString::fromStdString(read.data.value_or("")).replace(u'\n', QStringLiteral(" | ")).left(40);
     const QString data = read.data ? QStringLiteral("\"%1\"").arg(text) : CardText::tr("a value");
@@ -68,25 +69,26 @@ bool hasRecovered(const PlacedClient& client) {
            client.connectedSince > client.lastRequest->respondedAt;
 }
 
-ResponseStatus statusOf(const RequestOutcome& last) {
-    if (last.respondedAt.isNever()) return ResponseStatus::Pending;
-    if (!last.isOutcomeKnown) return ResponseStatus::Unknown;
-    return last.cancelReason || last.error != tree::ErrorCode::Ok ? ResponseStatus::Failure : ResponseStatus::Success;
+CardResponseStatus statusOf(const RequestOutcome& last) {
+    if (last.respondedAt.isNever()) return CardResponseStatus::Pending;
+    if (!last.isOutcomeKnown) return CardResponseStatus::Unknown;
+    return last.cancelReason || last.error != tree::ErrorCode::Ok ? CardResponseStatus::Failure
+                                                                  : CardResponseStatus::Success;
 }
 
 QString responseText(const PlacedClient& client, bool isPaused) {
     const RequestOutcome& last = *client.lastRequest;
     constexpr tree::ErrorCode NotReadOnly{-119};
     switch (statusOf(last)) {
-        case ResponseStatus::Pending:
+        case CardResponseStatus::Pending:
             return isPaused ? CardText::tr("pending (paused)") : CardText::tr("pending");
-        case ResponseStatus::Unknown:
+        case CardResponseStatus::Unknown:
             return CardText::tr("outcome unknown");
-        case ResponseStatus::Outdated:
-        case ResponseStatus::Failure:
+        case CardResponseStatus::Outdated:
+        case CardResponseStatus::Failure:
             if (last.cancelReason) return refusalText(*last.cancelReason, hasRecovered(client));
             return last.error == NotReadOnly ? CardText::tr("refused: node is read-only") : errorReasonText(last.error);
-        case ResponseStatus::Success:
+        case CardResponseStatus::Success:
             break;
     }
     if (last.getResult) return readResultText(*last.getResult);
@@ -98,31 +100,31 @@ QString cardTitle(const PlacedClient& client) {
                          : client.name == GuiClient::ClientName ? CardText::tr("you")
                                                                 : CardText::tr("client %1").arg(toQString(client.name));
     if (!client.connection && !client.isPinned) return CardText::tr("%1, not connected").arg(name);
-    if (client.link == ClientLinkState::Cut)
+    if (client.linkState == ClientLinkState::Cut)
         return CardText::tr("%1, cut off from node %2").arg(name, QString::number(client.node.value));
-    if (client.link == ClientLinkState::Delayed)
+    if (client.linkState == ClientLinkState::Delayed)
         return CardText::tr("%1, on node %2, delayed").arg(name, QString::number(client.node.value));
     return CardText::tr("%1, on node %2").arg(name, QString::number(client.node.value));
 }
 
-ClientCard cardOf(const PlacedClient& client, const CardContext& context) {
+ClientCard cardOf(const PlacedClient& client, const ClientCardContext& context) {
     ClientCard out;
     out.node = client.node;
     out.clientName = client.name;
     out.symbol = clientSymbolOf(client);
     out.title = cardTitle(client);
     if (client.lastRequest) out.requestText = requestText(*client.lastRequest, client.isExternal);
-    const bool isWritten = client.lastRequest && statusOf(*client.lastRequest) == ResponseStatus::Success &&
+    const bool isWritten = client.lastRequest && statusOf(*client.lastRequest) == CardResponseStatus::Success &&
                            isWrite(client.lastRequest->request.verb);
     if (isWritten && context.isTransactionLost && context.isTransactionLost(client.lastRequest->zxid)) {
         out.responseText = CardText::tr("acknowledged, then lost");
-        out.status = ResponseStatus::Failure;
+        out.status = CardResponseStatus::Failure;
         return out;
     }
     if (client.sessionLostAt) {
         out.responseText = isWritten && !client.lastRequest->request.ephemeral ? CardText::tr("committed; session lost")
                                                                                : CardText::tr("session lost");
-        out.status = ResponseStatus::Failure;
+        out.status = CardResponseStatus::Failure;
         return out;
     }
     if (client.isFrozen) {
@@ -130,28 +132,31 @@ ClientCard cardOf(const PlacedClient& client, const CardContext& context) {
         return out;
     }
     if (!client.lastRequest) return out;
-    // Mark a write from before the cut, so that it is not mistaken for a response from this partition side.
+    // Label a write that completed before the last link cut. Otherwise the user might think that the write succeeded
+    // during the partition.
     if (isWritten && client.lastRequest->respondedAt < context.lastLinkCutTime) {
         out.responseText = CardText::tr("committed before cut");
-        out.status = ResponseStatus::Outdated;
+        out.status = CardResponseStatus::Outdated;
         return out;
     }
     out.responseText = responseText(client, context.isPaused);
-    out.status = hasRecovered(client) ? ResponseStatus::Outdated : statusOf(*client.lastRequest);
+    out.status = hasRecovered(client) ? CardResponseStatus::Outdated : statusOf(*client.lastRequest);
     return out;
 }
 
-/// Errors of external clients do not stay on screen, because those clients handle errors themselves.
+/// Returns true if the client was active recently enough to get a card. An error does not keep an external client's
+/// card open, because external clients handle errors themselves.
 bool hasRecentActivity(const PlacedClient& client, VirtualTime now) {
     if (client.sessionLostAt)
         return client.connectedSince <= *client.sessionLostAt || now - client.connectedSince < RecentDuration;
-    if (client.isFrozen || client.link != ClientLinkState::Good) return true;
+    if (client.isFrozen || client.linkState != ClientLinkState::Good) return true;
     if (!client.lastRequest) return false;
     const VirtualTime answered = client.lastRequest->respondedAt;
-    const ResponseStatus status = statusOf(*client.lastRequest);
-    if (status == ResponseStatus::Pending || status == ResponseStatus::Unknown || now - answered < RecentDuration)
+    const CardResponseStatus status = statusOf(*client.lastRequest);
+    if (status == CardResponseStatus::Pending || status == CardResponseStatus::Unknown ||
+        now - answered < RecentDuration)
         return true;
-    if (status == ResponseStatus::Success || client.isExternal) return false;
+    if (status == CardResponseStatus::Success || client.isExternal) return false;
     return client.connectedSince <= answered || now - client.connectedSince < RecentDuration;
 }
 
@@ -161,7 +166,7 @@ ClientSymbol clientSymbolOf(const PlacedClient& client) {
     return {client.connection, client.isExternal, isGuiClient(client.name)};
 }
 
-std::vector<ClientCard> extractClientCards(std::vector<PlacedClient>& clients, const CardContext& context,
+std::vector<ClientCard> extractClientCards(std::vector<PlacedClient>& clients, const ClientCardContext& context,
                                            NodeId selected) {
     std::map<NodeId, std::size_t> chosen;  // index of the most recently active client on each node
     std::map<NodeId, int> count;

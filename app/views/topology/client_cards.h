@@ -10,19 +10,19 @@
 
 #include "app/model/clients/placed_clients.h"
 #include "app/ui/style/theme.h"
-#include "app/views/topology/layout.h"
+#include "app/views/topology/topology_layout.h"
 
 namespace qs::app {
 
-/// The status of a card's response. Outdated means that the cause of a refusal has cleared, or that a write completed
-/// before a link was cut.
-enum class ResponseStatus { Pending, Success, Failure, Unknown, Outdated };
+/// The status of the response shown on a client card. A response is Outdated if the request was refused but the client
+/// has since recovered, or if the write completed before a link was cut.
+enum class CardResponseStatus { Pending, Success, Failure, Unknown, Outdated };
 
 /// The symbol that represents a client next to its node.
 struct ClientSymbol {
     ConnectionId connection;  ///< Null if the client is not connected.
     bool isExternal = false;
-    bool isGuiClient = false;  ///< Whether this is the client `you`.
+    bool isGuiClient = false;  ///< True for the GUI's own client, which is named `you`.
     bool operator==(const ClientSymbol&) const = default;
 };
 ClientSymbol clientSymbolOf(const PlacedClient& client);
@@ -34,16 +34,16 @@ struct ClientCard {
     QString title;           ///< For example, "client ada, on node 4".
     QString requestText;     ///< For example, `set /hello "c"`. Empty if the client has sent no request.
     QString responseText;    ///< For example, "refused: no quorum".
-    ResponseStatus status = ResponseStatus::Pending;
+    CardResponseStatus status = CardResponseStatus::Pending;
     int otherClientCount = 0;  ///< Number of other recently active clients on the node. These clients have no card.
     bool operator==(const ClientCard&) const = default;
 };
 
-/// The point in the run that the cards describe.
-struct CardContext {
+/// The state of the run at the time for which client cards are built.
+struct ClientCardContext {
     VirtualTime now;
     bool isPaused = false;  ///< Whether virtual time is paused.
-    /// Returns true if the ensemble has lost the transaction. Empty if no transaction was lost.
+    /// A predicate that returns true if the ensemble has lost the transaction. Unset if no transaction was lost.
     std::function<bool(Zxid)> isTransactionLost = {};
     VirtualTime lastLinkCutTime = {};  ///< Time of the most recent cut.
 };
@@ -53,22 +53,22 @@ struct CardContext {
 ///
 /// A card normally disappears a few seconds after the response. A refusal stays visible until shortly after the client
 /// is served again. A write with an unknown outcome stays visible until the client's next request.
-std::vector<ClientCard> extractClientCards(std::vector<PlacedClient>& clients, const CardContext& context,
+std::vector<ClientCard> extractClientCards(std::vector<PlacedClient>& clients, const ClientCardContext& context,
                                            NodeId selected);
 
 /// The rectangle of each node's card, in scene coordinates.
-using CardPositions = std::map<NodeId, QRectF>;
+using ClientCardPositions = std::map<NodeId, QRectF>;
 /// Positions each card that is not in `positions` yet, and removes the positions of cards that no longer exist. A card
 /// that does not fit on its partition side gets no position. `area` bounds the cards when there is no partition.
 /// `occupied` holds the boxes of nodes, labels and proposals.
-void placeCards(CardPositions& positions, const std::vector<ClientCard>& cards, const Layout& layout,
+void placeCards(ClientCardPositions& positions, const std::vector<ClientCard>& cards, const TopologyLayout& layout,
                 const QRectF& area, const std::vector<QRectF>& occupied);
 
-void paintCards(QPainter& p, const std::vector<ClientCard>& cards, const CardPositions& positions, const Layout& layout,
-                const Theme& theme);
+void paintClientCards(QPainter& p, const std::vector<ClientCard>& cards, const ClientCardPositions& positions,
+                      const TopologyLayout& layout, const Theme& theme);
 /// Paints the lines that connect cards to their nodes. The line of a disconnected client is dotted.
-void paintConnectors(QPainter& p, const std::vector<ClientCard>& cards, const CardPositions& positions,
-                     const Layout& layout, const Theme& theme);
+void paintCardConnectors(QPainter& p, const std::vector<ClientCard>& cards, const ClientCardPositions& positions,
+                         const TopologyLayout& layout, const Theme& theme);
 /// Returns the bounding box of the card at `rect` and its connector.
 QRectF cardBoundingBox(const QRectF& rect, QPointF node);
 

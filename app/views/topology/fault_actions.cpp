@@ -18,7 +18,7 @@ class FaultActions {
 
 /// Returns true if the node is cut off from all other nodes in both directions.
 bool isIsolated(NodeId node, const ClusterState& state) {
-    const auto& cuts = state.cuts();
+    const auto& cuts = state.cutLinks();
     return state.nodes().size() > 1 && std::ranges::all_of(state.nodes(), [&](const auto& other) {
                return other.first == node || (cuts.contains({node, other.first}) && cuts.contains({other.first, node}));
            });
@@ -26,24 +26,24 @@ bool isIsolated(NodeId node, const ClusterState& state) {
 
 }  // namespace
 
-std::vector<FaultAction> faultActionsFor(const NodeState& node, const ClusterState& state) {
+std::vector<FaultMenuItem> faultMenuItems(const NodeState& node, const ClusterState& state) {
     const command::NodeSelection it = command::selectNode(node.id);
     const command::NodeSelection all{command::NodeSelector::all()};
-    std::vector<FaultAction> out;
+    std::vector<FaultMenuItem> out;
     if (isIsolated(node.id, state)) {
         out.push_back({Icon::Heal, FaultActions::tr("Reconnect"), command::Heal{it, all, true}});
     } else {
         out.push_back({Icon::Partition, FaultActions::tr("Isolate"), command::Cut{it, all, true}});
     }
-    if (node.alive) {
+    if (node.isAlive) {
         out.push_back({Icon::Fault, FaultActions::tr("Crash"), command::Kill{it}});
     } else {
         out.push_back({Icon::Resume, FaultActions::tr("Restart"), command::Restart{it}});
     }
-    if (node.frozen) {
+    if (node.isFrozen) {
         out.push_back({Icon::Freeze, FaultActions::tr("Thaw"), command::Thaw{it}});
     } else {
-        out.push_back({Icon::Freeze, FaultActions::tr("Freeze"), command::Freeze{it}, node.alive});
+        out.push_back({Icon::Freeze, FaultActions::tr("Freeze"), command::Freeze{it}, node.isAlive});
     }
     const bool slow = node.processingDelay.us != 0;
     out.push_back({Icon::Slow, slow ? FaultActions::tr("Restore speed") : FaultActions::tr("Slow down"),

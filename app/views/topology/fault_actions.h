@@ -13,7 +13,7 @@ class QMenu;
 namespace qs::app {
 
 /// A menu item that injects a fault or clears an active one.
-struct FaultAction {
+struct FaultMenuItem {
     Icon icon;
     QString text;
     command::Command command;
@@ -21,7 +21,7 @@ struct FaultAction {
 };
 
 /// Returns the actions for the four most common faults. The action for an active fault clears that fault.
-std::vector<FaultAction> faultActionsFor(const NodeState& node, const ClusterState& state);
+std::vector<FaultMenuItem> faultMenuItems(const NodeState& node, const ClusterState& state);
 
 /// Adds a title row that names the menu's target.
 void addMenuTitle(QMenu& menu, const QString& title);

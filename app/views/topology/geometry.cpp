@@ -7,15 +7,16 @@ namespace qs::app {
 
 namespace {
 
-constexpr qreal LaneOffset = 6;  ///< Offset of each direction from the line between the node centers.
-constexpr qreal RimGap = 5;      ///< Gap between the edge of a node and the ends of its links.
+/// Sideways offset of each direction's messages from the line between the two node centers.
+constexpr qreal LaneOffset = 6;
+constexpr qreal RimGap = 5;  ///< Gap between the edge of a node and the ends of its links.
 
 qreal length(QPointF v) {
     return std::hypot(v.x(), v.y());
 }
 
 /// Returns the node's box, or nullopt if the node is drawn as a disc.
-std::optional<QRectF> boxOf(const Layout& layout, NodeId node) {
+std::optional<QRectF> boxOf(const TopologyLayout& layout, NodeId node) {
     const auto size = layout.nodeBoxSizes.find(node);
     if (size == layout.nodeBoxSizes.end()) return {};
     return QRectF(layout.nodeCenters.at(node) - QPointF(size->second.width(), size->second.height()) / 2, size->second);
@@ -23,7 +24,7 @@ std::optional<QRectF> boxOf(const Layout& layout, NodeId node) {
 
 /// Returns the endpoint at `node` of its link to `other`: the center of a disc, or the midpoint of the box edge that
 /// faces the other node.
-QPointF endOf(const Layout& layout, NodeId node, NodeId other) {
+QPointF endOf(const TopologyLayout& layout, NodeId node, NodeId other) {
     const QPointF c = layout.nodeCenters.at(node);
     const std::optional<QRectF> box = boxOf(layout, node);
     if (!box) return c;
@@ -34,7 +35,7 @@ QPointF endOf(const Layout& layout, NodeId node, NodeId other) {
 
 }  // namespace
 
-Camera Camera::zoomed(qreal factor, QPointF view) const {
+Camera Camera::zoomedBy(qreal factor, QPointF view) const {
     const qreal to = std::clamp(scale * factor, MinScale, MaxScale);
     return {to, view - toScene(view) * to};
 }
@@ -47,14 +48,14 @@ qreal distanceToSegment(QPointF p, const QLineF& line) {
     return length(p - (line.p1() + t * d));
 }
 
-QLineF lineBetweenNodes(const Layout& layout, NodeId a, NodeId b) {
+QLineF lineBetweenNodes(const TopologyLayout& layout, NodeId a, NodeId b) {
     const QLineF whole(endOf(layout, a, b), endOf(layout, b, a));
     const qreal rim = std::min(layout.nodeRadius / std::max(1.0, whole.length()), 0.5);
     return {whole.pointAt(layout.nodeBoxSizes.contains(a) ? 0 : rim),
             whole.pointAt(layout.nodeBoxSizes.contains(b) ? 1 : 1 - rim)};
 }
 
-QLineF linkLine(const Layout& layout, DirectedLink link) {
+QLineF linkLine(const TopologyLayout& layout, DirectedLink link) {
     if (!layout.nodeBoxSizes.empty()) return lineBetweenNodes(layout, link.first, link.second);
     const QPointF a = layout.nodeCenters.at(link.first);
     const QPointF b = layout.nodeCenters.at(link.second);
@@ -77,7 +78,7 @@ bool lineIntersectsBox(const QLineF& line, const QRectF& box) {
     });
 }
 
-bool coversNode(const Layout& layout, const QRectF& box) {
+bool overlapsAnyNode(const TopologyLayout& layout, const QRectF& box) {
     const qreal r = layout.nodeRadius;
     return std::any_of(layout.nodeCenters.begin(), layout.nodeCenters.end(), [&](const auto& node) {
         const QPointF c = node.second;
@@ -87,7 +88,7 @@ bool coversNode(const Layout& layout, const QRectF& box) {
     });
 }
 
-std::optional<NodeId> nodeAt(const Layout& layout, QPointF point) {
+std::optional<NodeId> nodeAt(const TopologyLayout& layout, QPointF point) {
     for (const auto& [id, center] : layout.nodeCenters) {
         if (const auto box = boxOf(layout, id)) {
             if (box->contains(point)) return id;
@@ -98,10 +99,10 @@ std::optional<NodeId> nodeAt(const Layout& layout, QPointF point) {
     return std::nullopt;
 }
 
-std::optional<DirectedLink> linkAt(const Layout& layout, QPointF point, qreal tolerance) {
+std::optional<DirectedLink> linkAt(const TopologyLayout& layout, QPointF point, qreal tolerance) {
     std::optional<DirectedLink> best;
     qreal nearest = tolerance;
-    for (const SideRegion& group : layout.sides) {
+    for (const PartitionSideRegion& group : layout.sides) {
         const std::vector<NodeId> nodes = group.nodes.nodes();
         for (const NodeId a : nodes) {
             for (const NodeId b : nodes) {

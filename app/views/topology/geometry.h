@@ -7,7 +7,7 @@
 #include <optional>
 #include <utility>
 
-#include "app/views/topology/layout.h"
+#include "app/views/topology/topology_layout.h"
 
 namespace qs::app {
 
@@ -27,7 +27,7 @@ struct Camera {
     QRectF toScene(const QRectF& view) const { return {toScene(view.topLeft()), toScene(view.bottomRight())}; }
     QTransform transform() const { return {scale, 0, 0, scale, offset.x(), offset.y()}; }
     /// Returns a camera zoomed by `factor`, clamped to the scale limits. The scene point under `view` stays fixed.
-    Camera zoomed(qreal factor, QPointF view) const;
+    Camera zoomedBy(qreal factor, QPointF view) const;
     bool operator==(const Camera&) const = default;
 };
 
@@ -35,21 +35,21 @@ struct Camera {
 qreal distanceToSegment(QPointF p, const QLineF& line);
 
 /// Returns the line between two nodes, from edge to edge.
-QLineF lineBetweenNodes(const Layout& layout, NodeId a, NodeId b);
+QLineF lineBetweenNodes(const TopologyLayout& layout, NodeId a, NodeId b);
 
 /// Returns the line along which messages travel from link.first to link.second. The line ends near the edges of the
 /// nodes and is offset sideways, so that messages in opposite directions do not overlap. Nodes drawn as boxes get no
-/// offset, because their message cards avoid each other (message_cards.h).
-QLineF linkLine(const Layout& layout, DirectedLink link);
+/// offset, because their message cards avoid each other (message_card_layer.h).
+QLineF linkLine(const TopologyLayout& layout, DirectedLink link);
 
 /// Returns true if the segment crosses the box or ends inside it.
 bool lineIntersectsBox(const QLineF& line, const QRectF& box);
 /// Returns true if the box overlaps the disc of any node.
-bool coversNode(const Layout& layout, const QRectF& box);
+bool overlapsAnyNode(const TopologyLayout& layout, const QRectF& box);
 /// Returns the node whose disc or border contains the point, if any.
-std::optional<NodeId> nodeAt(const Layout& layout, QPointF point);
+std::optional<NodeId> nodeAt(const TopologyLayout& layout, QPointF point);
 /// Returns the directed link nearest to the point, if it is within `tolerance`. Links between partition sides are not
 /// drawn and never match.
-std::optional<DirectedLink> linkAt(const Layout& layout, QPointF point, qreal tolerance = 7);
+std::optional<DirectedLink> linkAt(const TopologyLayout& layout, QPointF point, qreal tolerance = 7);
 
 }  // namespace qs::app

@@ -7,8 +7,9 @@ namespace qs::app {
 
 namespace {
 
-constexpr qreal LaneDistance = 10;  ///< Distance from a label to the message lane, so that messages pass beside it.
-constexpr qreal Clearance = 3;      ///< Minimum distance between a label and anything else.
+/// Distance from a label to the path of the messages, so that messages do not cover the label.
+constexpr qreal LaneDistance = 10;
+constexpr qreal Clearance = 3;  ///< Minimum distance between a label and anything else.
 
 /// Returns true if the boxes overlap. This runs thousands of times per frame, so it skips the empty-box checks of
 /// QRectF::intersects().
@@ -28,8 +29,9 @@ QRectF boxBeside(QPointF at, QPointF side, QSizeF size) {
 
 }  // namespace
 
-void LabelPlacer::beginFrame(const Scene& scene, const Layout& layout, const std::vector<QRectF>& occupied,
-                             const QRectF& overlay, const std::vector<QLineF>& connectors) {
+void LabelPlacer::beginFrame(const TopologyScene& scene, const TopologyLayout& layout,
+                             const std::vector<QRectF>& occupied, const QRectF& overlay,
+                             const std::vector<QLineF>& connectors) {
     m_scene = &scene;
     m_layout = &layout;
     m_occupied = &occupied;
@@ -45,8 +47,8 @@ void LabelPlacer::beginFrame(const Scene& scene, const Layout& layout, const std
 bool LabelPlacer::isFree(const QRectF& box) const {
     const QRectF wide = box.adjusted(-Clearance, -Clearance, Clearance, Clearance);
     const auto hits = [&wide](const QRectF& other) { return overlap(wide, other); };
-    return !overlap(wide, m_overlay) && !coversNode(*m_layout, wide) && std::ranges::none_of(*m_occupied, hits) &&
-           std::ranges::none_of(m_labels, hits, &Label::box);
+    return !overlap(wide, m_overlay) && !overlapsAnyNode(*m_layout, wide) && std::ranges::none_of(*m_occupied, hits) &&
+           std::ranges::none_of(m_labels, hits, &PlacedLabel::box);
 }
 
 bool LabelPlacer::isOnOtherLine(const QRectF& box, DirectedLink link) const {
@@ -59,8 +61,8 @@ bool LabelPlacer::isOnOtherLine(const QRectF& box, DirectedLink link) const {
     return false;
 }
 
-std::optional<QRectF> LabelPlacer::add(DirectedLink link, QSizeF size, bool isRepeated) {
-    if (++m_attempts > 2 * MaxLabels || m_labels.size() == MaxLabels) return {};
+std::optional<QRectF> LabelPlacer::placeLabel(DirectedLink link, QSizeF size, bool isRepeated) {
+    if (++m_attempts > 2 * MaxLabelsPerFrame || m_labels.size() == MaxLabelsPerFrame) return {};
     const QLineF lane = linkLine(*m_layout, link);
     const QPointF side = QPointF(-lane.dy(), lane.dx()) / std::max(1.0, lane.length());
     std::optional<QRectF> best;

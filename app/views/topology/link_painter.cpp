@@ -24,7 +24,7 @@ void paintArrow(QPainter& p, const QLineF& line, const QColor& color) {
 
 /// Returns the areas that link markers must avoid: the space for proposals, and the node boxes, because a Paxos link
 /// may pass behind an acceptor.
-std::vector<QRectF> reservedAreas(const Scene& scene, const Layout& layout) {
+std::vector<QRectF> reservedAreas(const TopologyScene& scene, const TopologyLayout& layout) {
     std::vector<QRectF> out = proposalAreas(scene, layout);
     for (const auto& [node, size] : layout.nodeBoxSizes)
         out.emplace_back(layout.nodeCenters.at(node) - QPointF(size.width(), size.height()) / 2, size);
@@ -44,25 +44,25 @@ QPointF scissorsPosition(const QLineF& line, const std::vector<QRectF>& occupied
 
 /// Paints a cut link with a scissors icon at `c`. A one-way cut also gets an arrow in the cut direction.
 void paintCut(QPainter& p, const LinkItem& link, const QLineF& line, QPointF c, const Theme& theme) {
-    QPen pen(theme.bad, 2);
+    QPen pen(theme.statusError, 2);
     pen.setDashPattern({4, 3});
     p.setPen(pen);
     p.drawLine(line);
-    if (!link.isCutBackward) paintArrow(p, line, theme.bad);
-    if (!link.isCutForward) paintArrow(p, {line.p2(), line.p1()}, theme.bad);
+    if (!link.isCutBackward) paintArrow(p, line, theme.statusError);
+    if (!link.isCutForward) paintArrow(p, {line.p2(), line.p1()}, theme.statusError);
     p.setPen(Qt::NoPen);
     p.setBrush(theme.surface);
     p.drawEllipse(c, ScissorsRadius, ScissorsRadius);
     const qreal half = ScissorsRadius * 0.8;
-    paintIcon(p, Icon::Partition, QRectF(c.x() - half, c.y() - half, 2 * half, 2 * half), theme.bad);
+    paintIcon(p, Icon::Partition, QRectF(c.x() - half, c.y() - half, 2 * half, 2 * half), theme.statusError);
 }
 
 void paintLine(QPainter& p, const LinkItem& link, const QLineF& line, const Theme& theme) {
-    p.setPen(QPen(link.hasNonCutFault() ? theme.bad : theme.link, link.isActive ? 2 : 1));
+    p.setPen(QPen(link.hasNonCutFault() ? theme.statusError : theme.linkStroke, link.isActive ? 2 : 1));
     p.drawLine(line);
 }
 
-/// Paints the icon of a link fault: two bars for a hold, a clock for a delay, and a blocked pipe for a stall.
+/// Paints the icon of a link fault: two bars for held messages, a clock for a delay, and a blocked pipe for a stall.
 void paintFaultIcon(QPainter& p, LinkFaultKind kind, QPointF c, const QColor& color) {
     p.setPen(QPen(color, 1.8, Qt::SolidLine, Qt::RoundCap));
     p.setBrush(Qt::NoBrush);
@@ -87,7 +87,7 @@ void paintFaultIcon(QPainter& p, LinkFaultKind kind, QPointF c, const QColor& co
 /// Returns the unit vector that points the link's labels away from the proposals. `labels` is the bounding box of the
 /// unshifted labels. Returns a null vector if the labels cover no proposal, or if the link itself crosses the proposal
 /// area.
-QPointF labelShiftDirection(const LinkItem& link, const Layout& layout, const QRectF& labels,
+QPointF labelShiftDirection(const LinkItem& link, const TopologyLayout& layout, const QRectF& labels,
                             const std::vector<QRectF>& occupied) {
     if (std::ranges::none_of(occupied, [&labels](const QRectF& each) { return each.intersects(labels); })) return {};
     const QPointF away = labels.center() - layout.sideOf(link.from).proposalAnchor;
@@ -97,7 +97,8 @@ QPointF labelShiftDirection(const LinkItem& link, const Layout& layout, const QR
 
 /// Returns the boxes of the link's fault labels, stacked at the midpoint of the line or below its scissors icon. Labels
 /// that would cover `occupied` are shifted away, but the first icon stays on the line.
-std::vector<QRectF> faultBoxes(const LinkItem& link, const Layout& layout, const std::vector<QRectF>& occupied) {
+std::vector<QRectF> faultBoxes(const LinkItem& link, const TopologyLayout& layout,
+                               const std::vector<QRectF>& occupied) {
     if (link.faults.empty()) return {};
     constexpr qreal Gap = 2;
     constexpr qreal IconWidth = 24;
@@ -126,7 +127,7 @@ std::vector<QRectF> faultBoxes(const LinkItem& link, const Layout& layout, const
 }
 
 void paintFault(QPainter& p, const LinkFault& fault, const QRectF& chip, const Theme& theme) {
-    const QColor color = fault.isStaged ? theme.mutedText : theme.bad;
+    const QColor color = fault.isScenarioHold ? theme.mutedText : theme.statusError;
     p.setPen(QPen(color, 1.2));
     p.setBrush(theme.surface);
     p.drawRoundedRect(chip, 4, 4);
@@ -137,7 +138,7 @@ void paintFault(QPainter& p, const LinkFault& fault, const QRectF& chip, const T
 
 }  // namespace
 
-void paintLinks(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme) {
+void paintLinks(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, const Theme& theme) {
     p.setRenderHint(QPainter::Antialiasing);
     const std::vector<QRectF> occupied = reservedAreas(scene, layout);
     // Draw cut and faulty links last, so that they appear on top.
@@ -159,7 +160,7 @@ void paintLinks(QPainter& p, const Scene& scene, const Layout& layout, const The
     paintArrow(p, line, theme.accent);
 }
 
-void paintLinkFaults(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme) {
+void paintLinkFaults(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, const Theme& theme) {
     p.setRenderHint(QPainter::Antialiasing);
     p.setFont(uiFont(FontSize::Small));
     const std::vector<QRectF> occupied = reservedAreas(scene, layout);
@@ -170,7 +171,7 @@ void paintLinkFaults(QPainter& p, const Scene& scene, const Layout& layout, cons
     }
 }
 
-std::vector<QRectF> linkFaultBoxes(const Scene& scene, const Layout& layout) {
+std::vector<QRectF> linkFaultBoxes(const TopologyScene& scene, const TopologyLayout& layout) {
     std::vector<QRectF> out;
     const std::vector<QRectF> occupied = reservedAreas(scene, layout);
     for (const LinkItem& link : scene.links) {

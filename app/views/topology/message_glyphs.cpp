@@ -12,29 +12,28 @@ namespace qs::app {
 
 namespace {
 
-/// Maximum number of cached labels. The cache is only used for new messages, because a message in flight keeps its own
-/// copy of its label.
+/// Maximum number of cached label pixmaps. Evicting a label is safe because each message in flight keeps its own copy.
 constexpr int MaxCached = 500;
 constexpr qreal ShapeScale = 1.25;
 
-QPainterPath shapePath(MessageShape shape, QPointF c) {
+QPainterPath shapePath(MessageCategory shape, QPointF c) {
     QPainterPath p;
     switch (shape) {
-        case MessageShape::Proposal:
+        case MessageCategory::Proposal:
             p.addRoundedRect(QRectF(c.x() - 7, c.y() - 5, 14, 10), 2, 2);
             break;
-        case MessageShape::Ack:
+        case MessageCategory::Ack:
             p.addEllipse(c, 5, 5);
             break;
-        case MessageShape::Commit:
+        case MessageCategory::Commit:
             p.addPolygon(QPolygonF{c + QPointF(0, -7), c + QPointF(7, 0), c + QPointF(0, 7), c + QPointF(-7, 0)});
             p.closeSubpath();
             break;
-        case MessageShape::Vote:
+        case MessageCategory::Vote:
             p.addPolygon(QPolygonF{c + QPointF(0, -7), c + QPointF(7, 6), c + QPointF(-7, 6)});
             p.closeSubpath();
             break;
-        case MessageShape::Sync: {
+        case MessageCategory::Sync: {
             QPolygonF hexagon;
             for (int i = 0; i < 6; ++i) {
                 const qreal a = M_PI / 3 * i;
@@ -44,10 +43,10 @@ QPainterPath shapePath(MessageShape shape, QPointF c) {
             p.closeSubpath();
             break;
         }
-        case MessageShape::Request:
+        case MessageCategory::Request:
             p.addRect(QRectF(c.x() - 4.5, c.y() - 4.5, 9, 9));
             break;
-        case MessageShape::Heartbeat:
+        case MessageCategory::Heartbeat:
             p.addEllipse(c, 2.5, 2.5);
             break;
     }
@@ -62,17 +61,17 @@ QString messageLabel(const InFlightMessage& flight) {
     if (const trace::SentBallot* ballot = m.ballot())
         return ballot->ballot ? kind + QLatin1Char(' ') + toQString(ballot->ballot) : kind;
     const QString zxid = QString::fromStdString(toString(m.zxid()));
-    switch (messageShapeOf(m.kind)) {
-        case MessageShape::Heartbeat:
+    switch (messageCategoryOf(m.kind)) {
+        case MessageCategory::Heartbeat:
             return {};
-        case MessageShape::Vote:
+        case MessageCategory::Vote:
             return m.vote()->voteFor ? QStringLiteral("%1 @ %2").arg(m.vote()->voteFor.value).arg(zxid)
                                      : QStringLiteral("?");
-        case MessageShape::Sync:
-        case MessageShape::Proposal:
-        case MessageShape::Ack:
-        case MessageShape::Commit:
-        case MessageShape::Request:
+        case MessageCategory::Sync:
+        case MessageCategory::Proposal:
+        case MessageCategory::Ack:
+        case MessageCategory::Commit:
+        case MessageCategory::Request:
             break;
     }
     return m.zxid() == Zxid{} ? kind : kind + QLatin1Char(' ') + zxid;
@@ -93,8 +92,8 @@ void MessageGlyphs::reset(const Theme& theme, const QFont& font, qreal devicePix
     m_scale = scale;
     m_labels.clear();
     m_overflowLabels.clear();
-    for (std::size_t shape = 0; shape < MessageShapeCount; ++shape)
-        m_shapes[shape] = draw(static_cast<MessageShape>(shape));
+    for (std::size_t shape = 0; shape < MessageCategoryCount; ++shape)
+        m_shapes[shape] = draw(static_cast<MessageCategory>(shape));
 }
 
 QPixmap MessageGlyphs::blankPixmap(QSizeF size) const {
@@ -121,20 +120,20 @@ QPixmap MessageGlyphs::labelPixmap(const QString& text) {
     return pixmap;
 }
 
-QPixmap MessageGlyphs::overflowPixmap(int count) {
+QPixmap MessageGlyphs::overflowCountPixmap(int count) {
     QPixmap& known = m_overflowLabels[count];
     if (known.isNull()) known = labelPixmap(QStringLiteral("+%1").arg(count));
     return known;
 }
 
-QPixmap MessageGlyphs::draw(MessageShape shape) const {
-    QPixmap pixmap = blankPixmap({2 * HalfSize, 2 * HalfSize});
+QPixmap MessageGlyphs::draw(MessageCategory shape) const {
+    QPixmap pixmap = blankPixmap({2 * SymbolHalfSize, 2 * SymbolHalfSize});
     QPainter p(&pixmap);
     p.setRenderHint(QPainter::Antialiasing);
     p.scale(m_scale * ShapeScale, m_scale * ShapeScale);
     p.setPen(QPen(m_theme.surface, 1.2));
     p.setBrush(colorOf(shape, m_theme));
-    p.drawPath(shapePath(shape, QPointF(HalfSize, HalfSize) / ShapeScale));
+    p.drawPath(shapePath(shape, QPointF(SymbolHalfSize, SymbolHalfSize) / ShapeScale));
     return pixmap;
 }
 

@@ -23,20 +23,21 @@ void paintArrowhead(QPainter& p, QPointF middle, qreal angle, qreal length, cons
 
 class MessageGlyphs {
 public:
-    static constexpr qreal HalfSize = 10;  ///< Half the size of a symbol including its outline, in pixels at scale 1.
+    static constexpr qreal SymbolHalfSize =
+        10;  ///< Half the size of a symbol including its outline, in pixels at scale 1.
 
     /// Discards the cache and redraws the shapes for a new theme, font, resolution or scale.
     void reset(const Theme& theme, const QFont& font, qreal devicePixelRatio, qreal scale);
-    const QPixmap& shapePixmap(MessageShape shapePixmap) const {
+    const QPixmap& shapePixmap(MessageCategory shapePixmap) const {
         return m_shapes[static_cast<std::size_t>(shapePixmap)];
     }
     /// Returns the text as a pixmap, or a null pixmap if the text is empty.
     QPixmap labelPixmap(const QString& text);
     /// Returns an overflow count such as "+2" as a pixmap.
-    QPixmap overflowPixmap(int count);
+    QPixmap overflowCountPixmap(int count);
 
 private:
-    QPixmap draw(MessageShape shape) const;
+    QPixmap draw(MessageCategory shape) const;
     QPixmap blankPixmap(QSizeF size) const;
 
     Theme m_theme = lightTheme();
@@ -45,7 +46,7 @@ private:
     qreal m_scale = 1;
     QHash<QString, QPixmap> m_labels;
     QHash<int, QPixmap> m_overflowLabels;
-    std::array<QPixmap, MessageShapeCount> m_shapes;
+    std::array<QPixmap, MessageCategoryCount> m_shapes;
 };
 
 }  // namespace qs::app

@@ -31,7 +31,7 @@ void MessageLayer::reset(const Theme& theme, const QFont& font, qreal devicePixe
 }
 
 MessageLayer::Sprite MessageLayer::makeSprite(const InFlightMessage& flight) {
-    const MessageShape shape = messageShapeOf(flight.message.kind);
+    const MessageCategory shape = messageCategoryOf(flight.message.kind);
     const QPixmap label = m_glyphs.labelPixmap(messageLabel(flight));
     return {flight.sentSeq, shape, label, label.deviceIndependentSize()};
 }
@@ -69,7 +69,7 @@ void MessageLayer::assignLaneLabels(const PaintContext& context) {
     auto sprite = m_sprites.cbegin();
     for (const auto& [sent, flight] : m_index.inFlightMessages()) {
         const Sprite& current = *sprite++;
-        if (current.label.isNull() || (current.shape == MessageShape::Vote && !context.isPaused)) continue;
+        if (current.label.isNull() || (current.shape == MessageCategory::Vote && !context.isPaused)) continue;
         if (!context.scene.visibleLinks.isMessageVisible(flight, m_state)) continue;
         const DirectedLink link{flight.from, flight.message.to};
         Lane& lane = laneOf(link, context);
@@ -94,11 +94,11 @@ void MessageLayer::paintLabels(QPainter& p, const PaintContext& context) {
 /// Paints a link's label and the number of additional messages. Identical votes from one node are labeled only once.
 void MessageLayer::paintLabel(QPainter& p, DirectedLink link, const Lane& lane, const PaintContext& context) {
     const PaintedLabel painted{link.first, lane.firstLabeled->label.cacheKey()};
-    if (lane.firstLabeled->shape == MessageShape::Vote && std::ranges::count(m_paintedLabels, painted) > 0) return;
+    if (lane.firstLabeled->shape == MessageCategory::Vote && std::ranges::count(m_paintedLabels, painted) > 0) return;
     const bool isRepeated = std::ranges::count(m_paintedLabels, painted.label, &PaintedLabel::label) > 0;
-    const QPixmap more = lane.otherMessageCount == 0 ? QPixmap() : m_glyphs.overflowPixmap(lane.otherMessageCount);
+    const QPixmap more = lane.otherMessageCount == 0 ? QPixmap() : m_glyphs.overflowCountPixmap(lane.otherMessageCount);
     const QSizeF size = lane.firstLabeled->size + QSizeF(more.deviceIndependentSize().width(), 0);
-    const std::optional<QRectF> rect = m_labelPlacer.add(link, size / context.camera.scale, isRepeated);
+    const std::optional<QRectF> rect = m_labelPlacer.placeLabel(link, size / context.camera.scale, isRepeated);
     if (!rect) return;
     m_paintedLabels.push_back(painted);
     const QPoint corner = context.camera.toView(rect->topLeft()).toPoint();
@@ -107,11 +107,11 @@ void MessageLayer::paintLabel(QPainter& p, DirectedLink link, const Lane& lane, 
     if (!more.isNull()) p.drawPixmap(corner + QPointF(lane.firstLabeled->size.width(), 0), more);
 }
 
-void MessageLayer::paintSymbol(QPainter& p, const InFlightMessage& flight, MessageShape shape,
+void MessageLayer::paintSymbol(QPainter& p, const InFlightMessage& flight, MessageCategory shape,
                                const PaintContext& context) {
     const QLineF& line = laneOf({flight.from, flight.message.to}, context).line;
     const QPointF at = line.pointAt(flight.progressAt(context.time));
-    const qreal half = MessageGlyphs::HalfSize * context.camera.scale;
+    const qreal half = MessageGlyphs::SymbolHalfSize * context.camera.scale;
     const bool isHighlighted = flight.sentSeq == context.highlightedSeq;
     if (isHighlighted) {
         p.setPen(QPen(m_theme.accent, 2));
@@ -119,7 +119,7 @@ void MessageLayer::paintSymbol(QPainter& p, const InFlightMessage& flight, Messa
         p.drawEllipse(at, half + 3, half + 3);
     }
     if (context.isPaused || isHighlighted) {
-        constexpr qreal Ahead = 15;  // clear of the symbol
+        constexpr qreal Ahead = 15;  // distance of the direction arrow ahead of the message symbol
         const QPointF direction = QPointF(line.dx(), line.dy()) / std::max(1.0, line.length());
         paintArrowhead(p, at + direction * Ahead * context.camera.scale, std::atan2(direction.y(), direction.x()),
                        8 * context.camera.scale, colorOf(shape, m_theme));
@@ -140,13 +140,13 @@ void MessageLayer::paintCount(QPainter& p, QPointF at, int count) {
     p.drawText(chip, Qt::AlignCenter, text);
 }
 
-MessageLayer::TrafficSummary MessageLayer::trafficSummary(const VisibleLinks& visibleLinks) const {
+MessageLayer::TrafficSummary MessageLayer::trafficSummary(const MessageVisibilityFilter& visibleLinks) const {
     TrafficSummary out;
     for (const auto& [sent, flight] : m_index.inFlightMessages()) {
         if (!visibleLinks.isMessageVisible(flight, m_state)) continue;
         // FNV-1a-style hash that mixes in one record number at a time.
-        out.messageHash = (out.messageHash ^ (2 * sent + flight.held)) * 0x100000001b3U;
-        if (!flight.held) out.lastArrivalTime = std::max(out.lastArrivalTime, flight.endAt);
+        out.messageHash = (out.messageHash ^ (2 * sent + flight.isBlocked)) * 0x100000001b3U;
+        if (!flight.isBlocked) out.lastArrivalTime = std::max(out.lastArrivalTime, flight.endAt);
     }
     return out;
 }
@@ -158,17 +158,19 @@ void MessageLayer::paintBadges(QPainter& p, const PaintContext& context) {
     for (const auto& [sent, flight] : m_index.inFlightMessages()) {
         if (!context.scene.visibleLinks.isMessageVisible(flight, m_state)) continue;
         Badge& badge = badges[{flight.from, flight.message.to}];
-        ++(flight.held ? badge.held : badge.moving)[static_cast<std::size_t>(messageShapeOf(flight.message.kind))];
+        ++(flight.isBlocked ? badge.held
+                            : badge.moving)[static_cast<std::size_t>(messageCategoryOf(flight.message.kind))];
     }
     for (const auto& [link, badge] : badges) {
         const QLineF line = laneOf(link, context).line;
         const qreal step = 30 * context.camera.scale / std::max(1.0, line.length());
         const auto put = [&](const auto& numbers, qreal from, qreal by) {
-            for (std::size_t shape = 0; shape < MessageShapeCount; ++shape) {
+            for (std::size_t shape = 0; shape < MessageCategoryCount; ++shape) {
                 if (numbers[shape] == 0) continue;
                 const QPointF at = line.pointAt(from);
-                const QPointF half = QPointF(MessageGlyphs::HalfSize, MessageGlyphs::HalfSize) * context.camera.scale;
-                p.drawPixmap(at - half, m_glyphs.shapePixmap(static_cast<MessageShape>(shape)));
+                const QPointF half =
+                    QPointF(MessageGlyphs::SymbolHalfSize, MessageGlyphs::SymbolHalfSize) * context.camera.scale;
+                p.drawPixmap(at - half, m_glyphs.shapePixmap(static_cast<MessageCategory>(shape)));
                 if (numbers[shape] > 1) paintCount(p, at + QPointF(11, -8) * context.camera.scale, numbers[shape]);
                 from += by;
             }
@@ -179,11 +181,11 @@ void MessageLayer::paintBadges(QPainter& p, const PaintContext& context) {
 }
 
 void MessageLayer::paintCards(QPainter& p, const PaintContext& context) {
-    const auto motion = context.reducedMotion ? MessageCards::Motion::Static
-                        : context.isPaused    ? MessageCards::Motion::Paused
-                                              : MessageCards::Motion::Moving;
-    m_cards.placeAll(context.scene, context.layout, context.time, motion, context.highlightedSeq,
-                     context.occupiedBoxes);
+    const auto motion = context.reducedMotion ? MessageCardLayer::MotionMode::Static
+                        : context.isPaused    ? MessageCardLayer::MotionMode::Paused
+                                              : MessageCardLayer::MotionMode::Moving;
+    m_cards.placeMessageCards(context.scene, context.layout, context.time, motion, context.highlightedSeq,
+                              context.occupiedBoxes);
     p.save();
     p.translate(context.camera.offset);
     p.scale(context.camera.scale, context.camera.scale);
@@ -206,7 +208,7 @@ void MessageLayer::paint(QPainter& p, const PaintContext& context) {
     paintLabels(p, context);
     auto sprite = m_sprites.cbegin();
     for (const auto& [sent, flight] : m_index.inFlightMessages()) {
-        const MessageShape shape = (sprite++)->shape;
+        const MessageCategory shape = (sprite++)->shape;
         if (context.scene.visibleLinks.isMessageVisible(flight, m_state)) paintSymbol(p, flight, shape, context);
     }
 }
@@ -215,7 +217,7 @@ std::optional<QPointF> MessageLayer::messagePosition(quint64 sent, const PaintCo
     const auto it = m_index.inFlightMessages().find(sent);
     if (it == m_index.inFlightMessages().end() || !context.scene.visibleLinks.isMessageVisible(it->second, m_state))
         return std::nullopt;
-    const auto card = std::ranges::find(m_cards.cards(), sent, &MessageCards::Card::sentSeq);
+    const auto card = std::ranges::find(m_cards.cards(), sent, &MessageCardLayer::PlacedCard::sentSeq);
     if (card != m_cards.cards().end()) return context.camera.toView(card->box.center());
     const InFlightMessage& flight = it->second;
     const QLineF line = linkLine(context.layout, {flight.from, flight.message.to});

@@ -1,6 +1,6 @@
-// Paints the in-flight messages that pass the VisibleLinks filter. Each message is a symbol that moves along its link,
-// with a stationary label beside the link (label_placer.h). With reduced motion, badges with counts are drawn at the
-// ends of the links instead. Paxos messages are drawn as cards (message_cards.h).
+// Paints the in-flight messages that pass the MessageVisibilityFilter filter. Each message is a symbol that moves along
+// its link, with a stationary label beside the link (label_placer.h). With reduced motion, badges with counts are drawn
+// at the ends of the links instead. Paxos messages are drawn as cards (message_card_layer.h).
 #pragma once
 
 #include <array>
@@ -12,9 +12,9 @@
 #include "app/model/store/view_state.h"
 #include "app/views/topology/geometry.h"
 #include "app/views/topology/label_placer.h"
-#include "app/views/topology/message_cards.h"
+#include "app/views/topology/message_card_layer.h"
 #include "app/views/topology/message_glyphs.h"
-#include "app/views/topology/scene.h"
+#include "app/views/topology/topology_scene.h"
 
 namespace qs::app {
 
@@ -24,8 +24,8 @@ public:
         : m_index(index), m_state(state), m_cards(index, state) {}
 
     struct PaintContext {
-        const Scene& scene;
-        const Layout& layout;
+        const TopologyScene& scene;
+        const TopologyLayout& layout;
         Camera camera;
         VirtualTime time;
         const std::vector<QRectF>& occupiedBoxes;  ///< Boxes that labels must not cover, in scene coordinates.
@@ -33,26 +33,28 @@ public:
         const std::vector<QLineF>& connectors;  ///< Lines to client cards, in scene coordinates.
         quint64 highlightedSeq = 0;             ///< The seq of the highlighted message's MessageSent record, or 0.
         bool isPaused = false;                  ///< While paused, messages show direction arrows and votes show labels.
-        bool reducedMotion = false;             ///< Draw messages as stationary badges with counts.
+        bool reducedMotion = false;             ///< If true, messages are drawn as stationary badges with counts.
     };
     /// Paints all messages in flight, in view coordinates.
     void paint(QPainter& p, const PaintContext& context);
-    /// Returns the message nearest to `scene`, a point in scene coordinates. Returns null if no message is close, or
-    /// with reduced motion.
+    /// Returns the message nearest to `scene`, a point in scene coordinates. Returns null if no message is close or if
+    /// reduced motion is enabled.
     const InFlightMessage* messageAt(QPointF scene, const PaintContext& context) const;
-    /// Returns the view position of the message with the MessageSent record `sent`, or nullopt if it is not in flight.
+    /// Returns the view position of a message, or nullopt if the message is not in flight. `sent` is the sequence
+    /// number of its MessageSent record.
     std::optional<QPointF> messagePosition(quint64 sent, const PaintContext& context) const;
 
     /// A summary of the visible messages.
     struct TrafficSummary {
-        std::uint64_t messageHash = 0;  ///< Hash of the messages and their held state.
-        VirtualTime lastArrivalTime;    ///< Arrival time of the last message. Nothing moves after that.
+        std::uint64_t messageHash = 0;  ///< Hash of the visible messages and whether each one is held.
+        /// Arrival time of the last visible message, after which no animation is needed.
+        VirtualTime lastArrivalTime;
         bool operator==(const TrafficSummary&) const = default;
     };
-    TrafficSummary trafficSummary(const VisibleLinks& visibleLinks) const;
+    TrafficSummary trafficSummary(const MessageVisibilityFilter& visibleLinks) const;
 
     /// Returns the labels from the last paint.
-    const std::vector<LabelPlacer::Label>& labels() const { return m_labelPlacer.labels(); }
+    const std::vector<LabelPlacer::PlacedLabel>& labels() const { return m_labelPlacer.labels(); }
 
     /// Discards the cached symbols and prepares for another theme, font, resolution or scale.
     void reset(const Theme& theme, const QFont& font, qreal devicePixelRatio, qreal scale);
@@ -62,7 +64,7 @@ private:
     /// their size on every frame would cost more than painting them.
     struct Sprite {
         quint64 sent;  ///< The seq of the message's MessageSent record.
-        MessageShape shape;
+        MessageCategory shape;
         QPixmap label;  ///< Null if the message has no label.
         QSizeF size;    ///< Size of `label`, in device-independent pixels.
     };
@@ -71,12 +73,13 @@ private:
         bool used = false;                     ///< Whether the lane has been initialized for this frame.
         QLineF line;                           ///< In view coordinates.
         const Sprite* firstLabeled = nullptr;  ///< The first message that has a label, or null.
-        int otherMessageCount = 0;             ///< Number of messages with a different label.
+        /// Number of messages on the link whose label differs from that of `firstLabeled`.
+        int otherMessageCount = 0;
     };
     /// Message counts on one link, by shape.
     struct Badge {
-        std::array<int, MessageShapeCount> moving{};
-        std::array<int, MessageShapeCount> held{};
+        std::array<int, MessageCategoryCount> moving{};
+        std::array<int, MessageCategoryCount> held{};
     };
     /// Updates m_sprites to match the messages in flight, reusing existing sprites.
     void updateSprites();
@@ -85,7 +88,7 @@ private:
     void assignLaneLabels(const PaintContext& context);
     void paintLabels(QPainter& p, const PaintContext& context);
     void paintLabel(QPainter& p, DirectedLink link, const Lane& lane, const PaintContext& context);
-    void paintSymbol(QPainter& p, const InFlightMessage& flight, MessageShape shape, const PaintContext& context);
+    void paintSymbol(QPainter& p, const InFlightMessage& flight, MessageCategory shape, const PaintContext& context);
     void paintBadges(QPainter& p, const PaintContext& context);
     void paintCards(QPainter& p, const PaintContext& context);
     void paintCount(QPainter& p, QPointF at, int count);
@@ -93,7 +96,7 @@ private:
     const TraceIndex& m_index;
     const ViewState& m_state;
     MessageGlyphs m_glyphs;
-    MessageCards m_cards;  ///< The Paxos messages from the last paint.
+    MessageCardLayer m_cards;  ///< The Paxos messages from the last paint.
     Theme m_theme = lightTheme();
     QFont m_font;
     /// One sprite per message in flight, in the order of TraceIndex::inFlightMessages(). A linear scan is fast enough

@@ -49,8 +49,8 @@ void paintCrown(QPainter& p, const QRectF& box, const QColor& color) {
 
 QColor fillOf(const NodeItem& node, const Theme& theme) {
     if (!node.alive) return theme.raisedSurface;
-    if (node.role == trace::Role::Leading) return theme.leadingSoft;
-    return node.role == trace::Role::Looking ? theme.lookingSoft : theme.followingSoft;
+    if (node.role == trace::Role::Leading) return theme.leaderTint;
+    return node.role == trace::Role::Looking ? theme.lookingTint : theme.followerTint;
 }
 
 void paintShape(QPainter& p, const NodeItem& node, QPointF c, qreal r) {
@@ -64,10 +64,10 @@ void paintShape(QPainter& p, const NodeItem& node, QPointF c, qreal r) {
 /// The label beside a node. It shows the role, the epoch and each fault on separate lines.
 class NodeLabel {
 public:
-    NodeLabel(const NodeItem& node, const Layout& layout) {
+    NodeLabel(const NodeItem& node, const TopologyLayout& layout) {
         add(node.roleText, uiFont(FontSize::Button, true), false);
         m_details = m_lines.size();
-        add(node.details, uiFont(FontSize::Body), false);
+        add(node.detailText, uiFont(FontSize::Body), false);
         for (const QString& fault : node.faultDescriptions)
             add(fault, uiFont(FontSize::Small), true);
         place(node, layout);
@@ -82,7 +82,7 @@ public:
             p.fillRect(line.box.adjusted(-2, 0, 2, 0), background);
             if (line.fault) paintWarningIcon(p, line.box, theme);
             p.setFont(line.font);
-            p.setPen(line.fault ? theme.bad : i < m_details ? roleColor(node, theme) : theme.mutedText);
+            p.setPen(line.fault ? theme.statusError : i < m_details ? roleColor(node, theme) : theme.mutedText);
             p.drawText(line.box.adjusted(line.fault ? WarningIconWidth : 0, 0, 1, 0), Qt::AlignLeft | Qt::AlignVCenter,
                        line.text);
         }
@@ -103,7 +103,7 @@ private:
         m_lines.push_back({text, font, fault, QRectF(0, 0, width, std::ceil(metrics.height()) + 1)});
     }
 
-    void place(const NodeItem& node, const Layout& layout) {
+    void place(const NodeItem& node, const TopologyLayout& layout) {
         qreal width = 0;
         qreal height = 0;
         for (const Line& line : m_lines) {
@@ -132,20 +132,20 @@ private:
     /// Paints the warning triangle before the text of a fault.
     static void paintWarningIcon(QPainter& p, const QRectF& line, const Theme& theme) {
         const QPointF c(line.left() + 6, line.center().y());
-        p.setPen(QPen(theme.bad, 1.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+        p.setPen(QPen(theme.statusError, 1.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
         p.setBrush(Qt::NoBrush);
         p.drawPolygon(QPolygonF{c + QPointF(0, -5), c + QPointF(5.5, 4.5), c + QPointF(-5.5, 4.5)});
         p.drawLine(c + QPointF(0, -1.5), c + QPointF(0, 2));
     }
 
     std::vector<Line> m_lines;
-    std::size_t m_details = 0;  ///< Index of the first line after the role.
+    std::size_t m_details = 0;  ///< Index of the label's first detail line, which follows the role name.
     QRectF m_box;
 };
 
 /// Paints a node's clients, each connected to the node by a line. External clients are filled squares and built-in
 /// clients are hollow. The client `you` has a pencil icon.
-void paintClients(QPainter& p, const NodeItem& node, const Layout& layout, const Theme& theme) {
+void paintClients(QPainter& p, const NodeItem& node, const TopologyLayout& layout, const Theme& theme) {
     const QPointF c = layout.nodeCenters.at(node.id);
     const std::size_t shown = std::min(node.clients.size(), MaxClientSymbols);
     for (std::size_t i = 0; i < shown; ++i) {
@@ -170,8 +170,8 @@ void paintClients(QPainter& p, const NodeItem& node, const Layout& layout, const
 }  // namespace
 
 QColor roleColor(const NodeItem& node, const Theme& theme) {
-    if (!node.alive) return theme.down;
-    return node.frozen ? theme.frozen : colorOf(node.role, theme);
+    if (!node.alive) return theme.downNode;
+    return node.frozen ? theme.frozenNode : colorOf(node.role, theme);
 }
 
 void paintStatusBadge(QPainter& p, const NodeItem& node, QPointF c, qreal r, const QColor& background,
@@ -183,7 +183,7 @@ void paintStatusBadge(QPainter& p, const NodeItem& node, QPointF c, qreal r, con
     p.setBrush(background);
     p.drawEllipse(at, half * 1.2, half * 1.2);
     const QRectF box(at.x() - half, at.y() - half, 2 * half, 2 * half);
-    paintIcon(p, node.alive ? Icon::Freeze : Icon::Close, box, node.alive ? theme.frozen : theme.bad);
+    paintIcon(p, node.alive ? Icon::Freeze : Icon::Close, box, node.alive ? theme.frozenNode : theme.statusError);
 }
 
 QPen nodeOutlinePen(const NodeItem& node, qreal radius, const Theme& theme) {
@@ -199,7 +199,7 @@ QPen nodeOutlinePen(const NodeItem& node, qreal radius, const Theme& theme) {
     return ring;
 }
 
-void paintNodeCircle(QPainter& p, const NodeItem& node, const Layout& layout, const Theme& theme,
+void paintNodeCircle(QPainter& p, const NodeItem& node, const TopologyLayout& layout, const Theme& theme,
                      const QColor& background) {
     const QPointF c = layout.nodeCenters.at(node.id);
     const qreal r = layout.nodeRadius;
@@ -216,13 +216,14 @@ void paintNodeCircle(QPainter& p, const NodeItem& node, const Layout& layout, co
     QFont number = uiFont(FontSize::Body, true);
     number.setPixelSize(std::max(static_cast<int>(FontSize::Small), static_cast<int>(std::lround(r * part))));
     p.setFont(number);
-    p.setPen(node.alive ? theme.text : theme.down);
+    p.setPen(node.alive ? theme.text : theme.downNode);
     p.drawText(QRectF(c.x() - r, c.y() - r, 2 * r, 2 * r), Qt::AlignCenter, node.name);
     if (isCrowned(node)) paintCrown(p, crownBox(c, r), roleColor(node, theme));
 }
 
-/// Clients are drawn below a node, or on its outer side if the label is below.
-QPointF clientSymbolCenter(const Layout& layout, const NodeItem& node, std::size_t i) {
+/// Client symbols are drawn below their node. If the node's label is there, they are drawn on the node's outer side
+/// instead.
+QPointF clientSymbolCenter(const TopologyLayout& layout, const NodeItem& node, std::size_t i) {
     const QPointF c = layout.nodeCenters.at(node.id);
     const qreal r = layout.nodeRadius + ClientSymbolGap;
     const bool aside = layout.labelSides.at(node.id) == LabelSide::Below;
@@ -233,7 +234,7 @@ QPointF clientSymbolCenter(const Layout& layout, const NodeItem& node, std::size
     return c + QPointF(std::cos(angle), std::sin(angle)) * r;
 }
 
-QRectF nodeBox(const NodeItem& node, const Layout& layout) {
+QRectF nodeBox(const NodeItem& node, const TopologyLayout& layout) {
     // The client symbols extend farther from the node than the selection ring and the crown.
     const qreal reach = layout.nodeRadius + ClientSymbolGap + ClientSymbolStep;
     const QPointF c = layout.nodeCenters.at(node.id);
@@ -246,17 +247,17 @@ QRectF nodeBox(const NodeItem& node, const Layout& layout) {
     return box;
 }
 
-std::vector<QRectF> labelBoxes(const Scene& scene, const Layout& layout) {
+std::vector<QRectF> labelBoxes(const TopologyScene& scene, const TopologyLayout& layout) {
     std::vector<QRectF> out = proposalPieBoxes(layout, scene.proposals);
     for (const NodeItem& node : scene.nodes) {
         out.push_back(NodeLabel(node, layout).box());
         if (isCrowned(node)) out.push_back(crownBox(layout.nodeCenters.at(node.id), layout.nodeRadius));
     }
-    if (scene.connectivity) out.push_back(connectivityBox(scene, layout));
+    if (scene.connectivity) out.push_back(connectivityNoteBox(scene, layout));
     return out;
 }
 
-std::vector<QRectF> occupiedBoxes(const Scene& scene, const Layout& layout) {
+std::vector<QRectF> occupiedBoxes(const TopologyScene& scene, const TopologyLayout& layout) {
     std::vector<QRectF> out = labelBoxes(scene, layout);
     const auto add = [&out](const std::vector<QRectF>& boxes) { out.insert(out.end(), boxes.begin(), boxes.end()); };
     add(linkFaultBoxes(scene, layout));
@@ -270,7 +271,8 @@ std::vector<QRectF> occupiedBoxes(const Scene& scene, const Layout& layout) {
     return out;
 }
 
-void paintNodes(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme, const QRegion& within) {
+void paintNodes(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, const Theme& theme,
+                const QRegion& within) {
     p.setRenderHint(QPainter::Antialiasing);
     for (const NodeItem& node : scene.nodes) {
         if (!within.intersects(nodeBox(node, layout).toAlignedRect())) continue;

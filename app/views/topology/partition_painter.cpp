@@ -19,23 +19,23 @@ struct SideStyle {
     Icon icon;
 };
 
-/// A side that can commit writes has a solid frame and a check mark. Other sides have a dashed frame and an icon for
-/// their state.
+/// Returns the style of a partition side. A side that can commit writes has a solid frame and a check mark. Other sides
+/// have a dashed frame and an icon for their state.
 SideStyle styleOf(SideStatus state, const Theme& theme) {
     switch (state) {
         case SideStatus::HasQuorum:
-            return {theme.good, theme.quorumSideBackground, Icon::Checkmark};
+            return {theme.statusOk, theme.quorumSideBackground, Icon::Checkmark};
         case SideStatus::Electing:
         case SideStatus::LostLeader:
-            return {theme.looking, theme.electingSideBackground, Icon::Clock};
+            return {theme.lookingNode, theme.electingSideBackground, Icon::Clock};
         case SideStatus::ReadOnly:
-            return {theme.looking, theme.electingSideBackground, Icon::Watch};
+            return {theme.lookingNode, theme.electingSideBackground, Icon::Watch};
         case SideStatus::CannotCommit:
         case SideStatus::CannotAcknowledge:
         case SideStatus::NoQuorum:
             break;
     }
-    return {theme.bad, theme.noQuorumSideBackground, Icon::Close};
+    return {theme.statusError, theme.noQuorumSideBackground, Icon::Close};
 }
 
 void paintStatusIcon(QPainter& p, Icon icon, QPointF at, qreal scale, const SideStyle& style) {
@@ -47,7 +47,8 @@ void paintStatusIcon(QPainter& p, Icon icon, QPointF at, qreal scale, const Side
     paintIcon(p, icon, QRectF(at.x() - half, at.y() - half, 2 * half, 2 * half), style.background);
 }
 
-/// Layout of the text at the top left that describes cuts that do not form a partition.
+/// Layout of the note at the top left of the canvas, which is shown when links are cut but the network is not
+/// partitioned.
 struct ConnectivityTextLayout {
     explicit ConnectivityTextLayout(qreal scale)
         : title(uiFont(FontSize::Body, true)), details(uiFont(FontSize::Body)) {
@@ -65,12 +66,14 @@ struct ConnectivityTextLayout {
     qreal indent;  ///< Space for the scissors icon before the text.
 };
 
-void paintConnectivity(QPainter& p, const Connectivity& reach, const QRectF& box, qreal scale, const Theme& theme) {
+void paintConnectivity(QPainter& p, const ConnectivitySummary& reach, const QRectF& box, qreal scale,
+                       const Theme& theme) {
     const ConnectivityTextLayout lines(scale);
     const qreal size = lines.indent * 0.75;
-    paintIcon(p, Icon::Partition, {box.left(), box.top() + (lines.titleHeight - size) / 2, size, size}, theme.bad);
+    paintIcon(p, Icon::Partition, {box.left(), box.top() + (lines.titleHeight - size) / 2, size, size},
+              theme.statusError);
     p.setFont(lines.title);
-    p.setPen(theme.bad);
+    p.setPen(theme.statusError);
     p.drawText(QPointF(box.left() + lines.indent, box.top() + QFontMetricsF(lines.title).ascent()), reach.title);
     p.setFont(lines.details);
     p.setPen(theme.mutedText);
@@ -86,7 +89,7 @@ void paintTitle(QPainter& p, const PartitionSideItem& side, const QRectF& box, c
     const auto fits = [&] { return QFontMetricsF(font).horizontalAdvance(side.title) <= box.width(); };
     while (font.pixelSize() > minSize && !fits())
         font.setPixelSize(font.pixelSize() - 1);
-    const QString& title = fits() ? side.title : side.narrowTitle;
+    const QString& title = fits() ? side.title : side.twoLineTitle;
     const int minNarrowSize = uiFont(FontSize::Small).pixelSize();
     while (font.pixelSize() > minNarrowSize && QFontMetricsF(font).size(0, title).width() > box.width())
         font.setPixelSize(font.pixelSize() - 1);
@@ -95,7 +98,8 @@ void paintTitle(QPainter& p, const PartitionSideItem& side, const QRectF& box, c
     p.drawText(box, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextWordWrap, title);
 }
 
-/// Returns the box of the scissors icon in the middle of a gap. The age of the partition appears below it.
+/// Returns the box of the scissors icon in the middle of the gap between two partition sides. The partition's duration
+/// appears below the icon.
 QRectF scissorsBox(const QRectF& gap, qreal scale) {
     const qreal size = 24 * scale;
     return {gap.center().x() - size / 2, gap.center().y() - size - 2 * scale, size, size};
@@ -115,7 +119,7 @@ void paintGap(QPainter& p, const QRectF& gap, qreal scale, const Theme& theme) {
 
 }  // namespace
 
-void paintPartitionSides(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme) {
+void paintPartitionSides(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, const Theme& theme) {
     p.setRenderHint(QPainter::Antialiasing);
     const qreal scale = layout.scale;
     for (std::size_t i = 0; i < scene.sides.size(); ++i) {
@@ -134,10 +138,10 @@ void paintPartitionSides(QPainter& p, const Scene& scene, const Layout& layout, 
     }
     for (const QRectF& gap : partitionGaps(layout))
         paintGap(p, gap, scale, theme);
-    if (scene.connectivity) paintConnectivity(p, *scene.connectivity, connectivityBox(scene, layout), scale, theme);
+    if (scene.connectivity) paintConnectivity(p, *scene.connectivity, connectivityNoteBox(scene, layout), scale, theme);
 }
 
-QRectF connectivityBox(const Scene& scene, const Layout& layout) {
+QRectF connectivityNoteBox(const TopologyScene& scene, const TopologyLayout& layout) {
     if (!scene.connectivity) return {};
     const ConnectivityTextLayout lines(layout.scale);
     const qreal width = std::max(lines.indent + QFontMetricsF(lines.title).horizontalAdvance(scene.connectivity->title),
@@ -150,14 +154,14 @@ QRectF partitionAgeBox(const QRectF& gap, qreal scale) {
     return {gap.left(), scissors.bottom() + 4 * scale, gap.width(), 24 * scale};
 }
 
-void paintPartitionAge(QPainter& p, const QString& age, const Layout& layout, const Theme& theme) {
+void paintPartitionAge(QPainter& p, const QString& age, const TopologyLayout& layout, const Theme& theme) {
     p.setFont(uiFont(FontSize::Table));
     p.setPen(theme.mutedText);
     for (const QRectF& gap : partitionGaps(layout))
         p.drawText(partitionAgeBox(gap, layout.scale), Qt::AlignCenter, age);
 }
 
-QColor nodeBackgroundColor(const Scene& scene, NodeId node, const Theme& theme) {
+QColor nodeBackgroundColor(const TopologyScene& scene, NodeId node, const Theme& theme) {
     for (const PartitionSideItem& side : scene.sides)
         if (side.nodes.contains(node)) return styleOf(side.status, theme).background;
     return theme.surface;

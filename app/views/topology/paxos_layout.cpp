@@ -8,11 +8,12 @@ namespace qs::app {
 
 namespace {
 
-// Lengths at scale 1.
+// The following lengths are in pixels at a font scale of 1.
 constexpr qreal CompactHeight = 520;  ///< Below this height, the layout uses tighter spacing.
 constexpr qreal TitlesHeight = 30;
 constexpr qreal BoxWidth = 240;
-constexpr qreal NarrowBoxWidth = 190;  ///< Width of a two-line box, which leaves space for message cards.
+/// Width of an acceptor's box with two lines of text. The box is narrow to leave space for message cards.
+constexpr qreal NarrowBoxWidth = 190;
 constexpr qreal BoxHeight = 100;
 constexpr qreal MinBoxHeight = 26;
 constexpr qreal BoxGap = 16;
@@ -24,7 +25,7 @@ class PaxosPlacer {
 public:
     PaxosPlacer(const PaxosRules& rules, QSizeF size, qreal scale) : m_rules(rules), m_size(size), m_scale(scale) {}
 
-    Layout place() {
+    TopologyLayout place() {
         const bool isCompact = m_size.height() < CompactHeight * m_scale;
         const qreal margin = (isCompact ? 8 : 14) * m_scale;
         const qreal headline = (isCompact ? 36 : 44) * m_scale;
@@ -116,12 +117,12 @@ private:
     const QSizeF m_size;
     const qreal m_scale;
     QRectF m_area;
-    Layout m_out;
+    TopologyLayout m_out;
 };
 
 }  // namespace
 
-Layout computePaxosLayout(const PaxosRules& rules, QSizeF size, qreal scale) {
+TopologyLayout computePaxosLayout(const PaxosRules& rules, QSizeF size, qreal scale) {
     return PaxosPlacer(rules, size, scale).place();
 }
 

@@ -17,7 +17,7 @@ namespace {
 class PaxosPainter {
     Q_DECLARE_TR_FUNCTIONS(PaxosScene)
 public:
-    PaxosPainter(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme)
+    PaxosPainter(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, const Theme& theme)
         : m_p(p), m_scene(scene), m_paxos(*scene.paxos), m_layout(layout), m_theme(theme), m_scale(layout.scale) {}
 
     void paint() {
@@ -35,7 +35,7 @@ public:
             out.push_back(shapeOf(m_scene.nodes[i]));
             QPointF at = textAnchor(m_scene.nodes[i]);
             const qreal height = PaxosLineHeight * m_scale;
-            for (const ValueLine& line : textLinesOf(m_scene.nodes[i], m_paxos.nodes[i])) {
+            for (const PaxosValueLabel& line : textLinesOf(m_scene.nodes[i], m_paxos.nodes[i])) {
                 out.emplace_back(at.x() - line.width() / 2, at.y() - height / 2, line.width(), height);
                 at.ry() += height;
             }
@@ -60,16 +60,18 @@ private:
             metrics.elidedText(m_paxos.headline, Qt::ElideRight, area.width() - 2 * (edge + half) - gap);
         const qreal width = metrics.horizontalAdvance(text) + 2 * (edge + half) + gap + 2;
         const QRectF box(area.center().x() - width / 2, area.top(), width, area.height());
-        const bool isPlain = !m_paxos.headlineValue && !m_paxos.isViolation;
+        const bool isPlain = !m_paxos.headlineValue && !m_paxos.headlineReportsViolation;
         const int number = m_paxos.headlineValue.index;
-        m_p.setPen(QPen(m_paxos.isViolation ? m_theme.bad
-                        : isPlain           ? m_theme.border
-                                            : valueColor(number, m_theme),
+        m_p.setPen(QPen(m_paxos.headlineReportsViolation ? m_theme.statusError
+                        : isPlain                        ? m_theme.border
+                                                         : valueColor(number, m_theme),
                         1.5));
-        m_p.setBrush(m_paxos.isViolation ? m_theme.badSoft : isPlain ? m_theme.surface : valueFill(number, m_theme));
+        m_p.setBrush(m_paxos.headlineReportsViolation ? m_theme.errorTint
+                     : isPlain                        ? m_theme.surface
+                                                      : valueFill(number, m_theme));
         m_p.drawRoundedRect(box, 6, 6);
         const QPointF mark(box.left() + edge + half, box.center().y());
-        if (half > 0) paintValueMark(m_p, number, mark, half, valueColor(number, m_theme));
+        if (half > 0) paintValueMarker(m_p, number, mark, half, valueColor(number, m_theme));
         m_p.setFont(font);
         m_p.setPen(m_theme.text);
         m_p.drawText(box.adjusted(edge + 2 * half + gap, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, text);
@@ -80,7 +82,9 @@ private:
         const auto write = [&](const NodeSet& nodes, const QString& text) {
             if (nodes.empty()) return;
             const qreal x = m_layout.nodeCenters.at(nodes.nodes().front()).x();
-            ValueLine(m_theme).add(text, uiFont(FontSize::Button, true), m_theme.mutedText).paintCentered(m_p, {x, y});
+            PaxosValueLabel(m_theme)
+                .add(text, uiFont(FontSize::Button, true), m_theme.mutedText)
+                .paintCentered(m_p, {x, y});
         };
         write(m_paxos.rules.proposers, tr("Proposers"));
         write(m_paxos.rules.acceptors, tr("Acceptors"));
@@ -112,10 +116,10 @@ private:
             paintNodeCircle(m_p, node, m_layout, m_theme, m_theme.surface);
         }
         if (!node.faultDescriptions.isEmpty())
-            paintIcon(m_p, Icon::Warning, QRectF(shape.topLeft() - QPointF(8, 8), QSizeF(18, 18)), m_theme.bad);
+            paintIcon(m_p, Icon::Warning, QRectF(shape.topLeft() - QPointF(8, 8), QSizeF(18, 18)), m_theme.statusError);
         if (node.id == m_scene.focusedNode) paintFrame(shape.adjusted(-6, -6, 6, 6), isBox(node));
         QPointF at = textAnchor(node);
-        for (const ValueLine& line : textLinesOf(node, info)) {
+        for (const PaxosValueLabel& line : textLinesOf(node, info)) {
             line.paintCentered(m_p, at);
             at.ry() += PaxosLineHeight * m_scale;
         }
@@ -134,9 +138,9 @@ private:
             m_p.setBrush(m_theme.selectionBackground);
             m_p.drawRoundedRect(box.adjusted(-6, -6, 6, 6), 9, 9);
         }
-        constexpr qreal Rim = 30;  // use the same pen as a disc of this radius
+        constexpr qreal Rim = 30;  // a node's box gets the same outline width as a round node of this radius
         m_p.setPen(nodeOutlinePen(node, Rim, m_theme));
-        m_p.setBrush(node.alive ? m_theme.followingSoft : m_theme.raisedSurface);
+        m_p.setBrush(node.alive ? m_theme.followerTint : m_theme.raisedSurface);
         m_p.drawRoundedRect(box, 6, 6);
         const qreal r = std::min(box.height() / 2, 34 * m_scale);
         paintStatusBadge(m_p, node, box.topRight() - QPointF(r, -r) * 0.74, r, m_theme.surface, m_theme);
@@ -144,8 +148,8 @@ private:
 
     /// Paints an acceptor's name, its promise and its accepted value.
     void paintVotes(const NodeItem& node, const PaxosNodeItem& info, const QRectF& box) {
-        const QColor ink = node.alive ? m_theme.text : m_theme.down;
-        const QColor pale = node.alive ? m_theme.mutedText : m_theme.down;
+        const QColor ink = node.alive ? m_theme.text : m_theme.downNode;
+        const QColor pale = node.alive ? m_theme.mutedText : m_theme.downNode;
         const QString promised = info.promisedBallot.isEmpty()
                                      ? node.alive ? tr("no promise yet") : tr("no promise on disk")
                                  : !node.alive              ? tr("promise on disk")
@@ -153,7 +157,7 @@ private:
                                                             : tr("promised");
         const qreal left = box.left() + 16 * m_scale;
         if (box.height() < FullPaxosBoxHeight * m_scale) {
-            ValueLine line(m_theme);
+            PaxosValueLabel line(m_theme);
             line.add(info.name, uiFont(FontSize::Button, true), ink).add(promised, smallFont(), pale);
             line.add(info.promisedBallot, smallFont(true), ink);
             const qreal half = PaxosLineHeight * m_scale / 2;
@@ -161,21 +165,24 @@ private:
             if (info.acceptedValue && !hasTwoLines) line.add(info.acceptedValue, smallFont(true));
             line.paint(m_p, {left, box.center().y() - (hasTwoLines ? half : 0)});
             if (!hasTwoLines) return;
-            return ValueLine(m_theme)
+            return PaxosValueLabel(m_theme)
                 .add(info.acceptedValue, smallFont(true))
                 .add(tr("in %1", "a ballot").arg(info.acceptedBallot), smallFont(), pale)
                 .paint(m_p, {left, box.center().y() + half});
         }
-        ValueLine(m_theme)
+        PaxosValueLabel(m_theme)
             .add(info.name, scaledFont(uiFont(FontSize::Heading, true), 1.2), ink)
             .paint(m_p, {left, box.center().y()});
         QRectF vote = box.adjusted(76 * m_scale, box.height() * 0.53, -14 * m_scale, -box.height() * 0.13);
-        ValueLine(m_theme)
+        PaxosValueLabel(m_theme)
             .add(promised, smallFont(), pale)
             .add(info.promisedBallot, normalFont(true), ink)
             .paint(m_p, {vote.left() + 6, box.top() + box.height() * 0.31});
         const QColor color = valueColor(info.acceptedValue.index, m_theme);
-        QPen frame(info.isValueUnreadable ? m_theme.bad : info.acceptedValue ? color : m_theme.controlBorder, 1.5);
+        QPen frame(info.isValueUnreadable ? m_theme.statusError
+                   : info.acceptedValue   ? color
+                                          : m_theme.controlBorder,
+                   1.5);
         if (!info.acceptedValue || info.isValueUnreadable) frame.setDashPattern({3, 2.5});
         m_p.setPen(frame);
         m_p.setBrush(info.acceptedValue && !info.isValueUnreadable ? valueFill(info.acceptedValue.index, m_theme)
@@ -183,60 +190,60 @@ private:
         m_p.drawRoundedRect(vote, 5, 5);
         if (info.isValueUnreadable || !info.acceptedValue) {
             const QString none = info.isValueUnreadable ? tr("unreadable") : tr("nothing accepted");
-            return ValueLine(m_theme)
-                .add(none, smallFont(), info.isValueUnreadable ? m_theme.bad : pale)
+            return PaxosValueLabel(m_theme)
+                .add(none, smallFont(), info.isValueUnreadable ? m_theme.statusError : pale)
                 .paintCentered(m_p, vote.center());
         }
         const qreal y = vote.center().y();
-        ValueLine(m_theme).add(info.acceptedValue, normalFont(true)).paint(m_p, {vote.left() + 10 * m_scale, y});
-        ValueLine in(m_theme);
+        PaxosValueLabel(m_theme).add(info.acceptedValue, normalFont(true)).paint(m_p, {vote.left() + 10 * m_scale, y});
+        PaxosValueLabel in(m_theme);
         in.add(tr("in %1", "a ballot").arg(info.acceptedBallot), smallFont(), pale);
         in.paint(m_p, {vote.right() - 10 * m_scale - in.width(), y});
     }
 
     /// Returns up to two lines of text to show below the node: its requested and proposed values, or its learned value.
-    std::vector<ValueLine> textLinesOf(const NodeItem& node, const PaxosNodeItem& info) const {
-        std::vector<ValueLine> out;
-        const auto next = [&out](const ValueLine& line) { out.push_back(line); };
+    std::vector<PaxosValueLabel> textLinesOf(const NodeItem& node, const PaxosNodeItem& info) const {
+        std::vector<PaxosValueLabel> out;
+        const auto next = [&out](const PaxosValueLabel& line) { out.push_back(line); };
         const auto state = [&](const QString& text) {
-            next(ValueLine(m_theme).add(text, normalFont(true), m_theme.mutedText));
+            next(PaxosValueLabel(m_theme).add(text, normalFont(true), m_theme.mutedText));
         };
         if (!node.alive && !m_paxos.hasCombinedRoles() && !m_paxos.rules.acceptors.contains(node.id))
             state(node.hasStarted ? tr("crashed") : tr("not started"));
         if (m_paxos.rules.proposers.contains(node.id)) {
             const IndexedPaxosValue& outgoing = info.proposedValue ? info.proposedValue : info.requestedValue;
             if (!node.alive && outgoing)
-                next(ValueLine(m_theme)
+                next(PaxosValueLabel(m_theme)
                          .add(outgoing, smallFont(), m_theme.mutedText)
                          .add(info.ballot, smallFont(), m_theme.mutedText));
             if (!node.alive) return out;
             if (info.requestedValue && !(m_paxos.hasCombinedRoles() && info.proposedValue))
-                next(ValueLine(m_theme)
+                next(PaxosValueLabel(m_theme)
                          .add(tr("wants"), normalFont(), m_theme.mutedText)
                          .add(info.requestedValue, normalFont(true)));
             if (info.proposedValue) {
-                next(ValueLine(m_theme)
+                next(PaxosValueLabel(m_theme)
                          .add(tr("proposes"), smallFont(), m_theme.mutedText)
                          .add(info.proposedValue, smallFont(true))
                          .add(info.ballot, smallFont(), m_theme.mutedText));
             } else if (!info.ballot.isEmpty()) {
-                next(ValueLine(m_theme).add(tr("ballot %1").arg(info.ballot), smallFont(), m_theme.mutedText));
+                next(PaxosValueLabel(m_theme).add(tr("ballot %1").arg(info.ballot), smallFont(), m_theme.mutedText));
             } else if (!m_paxos.hasCombinedRoles()) {
-                next(ValueLine(m_theme).add(tr("no value yet"), smallFont(), m_theme.mutedText));
+                next(PaxosValueLabel(m_theme).add(tr("no value yet"), smallFont(), m_theme.mutedText));
             }
         }
         if (!node.alive || !m_paxos.rules.learners.contains(node.id)) return out;
         if (m_paxos.hasCombinedRoles()) {
             if (info.learnedValue)
-                next(ValueLine(m_theme)
+                next(PaxosValueLabel(m_theme)
                          .add(tr("learned"), smallFont(), m_theme.mutedText)
                          .add(info.learnedValue, smallFont(true)));
             return out;
         }
-        next(ValueLine(m_theme).add(tr("learned"), normalFont(), m_theme.mutedText));
-        next(info.learnedValue ? ValueLine(m_theme).add(info.learnedValue, normalFont(true))
-                               : ValueLine(m_theme).add(tr("nothing", "a learner has not learned a value"),
-                                                        normalFont(true), m_theme.text));
+        next(PaxosValueLabel(m_theme).add(tr("learned"), normalFont(), m_theme.mutedText));
+        next(info.learnedValue ? PaxosValueLabel(m_theme).add(info.learnedValue, normalFont(true))
+                               : PaxosValueLabel(m_theme).add(tr("nothing", "a learner has not learned a value"),
+                                                              normalFont(true), m_theme.text));
         return out;
     }
 
@@ -248,22 +255,24 @@ private:
         m_p.drawLine(area.topLeft(), area.topRight());
         if (m_paxos.tallies.empty()) {
             const QString text = tr("No ballots yet. Vote tallies will appear here.");
-            return ValueLine(m_theme).add(text, normalFont(), m_theme.mutedText).paintCentered(m_p, area.center());
+            return PaxosValueLabel(m_theme)
+                .add(text, normalFont(), m_theme.mutedText)
+                .paintCentered(m_p, area.center());
         }
         constexpr qreal MinTallyWidth = 300;
         const auto fit = std::max<std::size_t>(1, static_cast<std::size_t>(area.width() / (MinTallyWidth * m_scale)));
-        const std::vector<TallyItem> shown = selectTallies(fit, m_paxos.tallies);
+        const std::vector<BallotTallyItem> shown = selectTallies(fit, m_paxos.tallies);
         const qreal width = area.width() / static_cast<qreal>(std::max<std::size_t>(2, shown.size()));
         for (std::size_t i = 0; i < shown.size(); ++i)
             paintTally(shown[i], {static_cast<qreal>(i) * width, area.top(), width, area.height()});
     }
 
-    void paintTally(const TallyItem& tally, const QRectF& area) {
+    void paintTally(const BallotTallyItem& tally, const QRectF& area) {
         const qreal radius = std::min(28 * m_scale, area.height() * 0.28);
         const qreal edge = std::min(26 * m_scale, area.width() * 0.05);
         const QPointF c(area.left() + edge + radius, area.center().y());
-        const QColor color = tally.value ? valueColor(tally.value.index, m_theme) : m_theme.following;
-        const QColor pale = tally.value ? valueFill(tally.value.index, m_theme) : m_theme.followingSoft;
+        const QColor color = tally.value ? valueColor(tally.value.index, m_theme) : m_theme.followerNode;
+        const QColor pale = tally.value ? valueFill(tally.value.index, m_theme) : m_theme.followerTint;
         std::vector<VoterPieSlice> slices;
         for (const int part : tally.acceptorStates)
             slices.push_back({1, part >= 1, part >= (tally.value ? 2 : 1)});
@@ -275,7 +284,7 @@ private:
         m_p.setBrush(Qt::NoBrush);
         m_p.drawEllipse(c, radius + 2, radius + 2);
         const qreal left = c.x() + radius + 16 * m_scale;
-        ValueLine title(m_theme);
+        PaxosValueLabel title(m_theme);
         title.add(tally.title, uiFont(FontSize::Button, true), m_theme.text);
         if (tally.value) {
             title.add(tally.value, uiFont(FontSize::Button, true));
@@ -285,29 +294,31 @@ private:
         title.paint(m_p, {left, c.y() - 11 * m_scale});
         const QFont font = smallFont();
         const QString text = QFontMetricsF(font).elidedText(tally.summary, Qt::ElideRight, area.right() - left - 8);
-        ValueLine(m_theme).add(text, font, m_theme.mutedText).paint(m_p, {left, c.y() + 12 * m_scale});
+        PaxosValueLabel(m_theme).add(text, font, m_theme.mutedText).paint(m_p, {left, c.y() + 12 * m_scale});
     }
 
     QPainter& m_p;
-    const Scene& m_scene;
+    const TopologyScene& m_scene;
     const PaxosScene& m_paxos;
-    const Layout& m_layout;
+    const TopologyLayout& m_layout;
     const Theme& m_theme;
     const qreal m_scale;
 };
 
 }  // namespace
 
-std::vector<TallyItem> selectTallies(std::size_t maxCount, std::vector<TallyItem> tallies) {
+std::vector<BallotTallyItem> selectTallies(std::size_t maxCount, std::vector<BallotTallyItem> tallies) {
     while (tallies.size() > maxCount) {
         const auto newest = tallies.end() - 1;
-        const auto old = std::find_if(tallies.begin(), newest, [](const TallyItem& each) { return !each.isChosen; });
+        const auto old =
+            std::find_if(tallies.begin(), newest, [](const BallotTallyItem& each) { return !each.isChosen; });
         tallies.erase(old == newest ? tallies.begin() : old);
     }
     return tallies;
 }
 
-std::vector<QRectF> paintPaxos(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme) {
+std::vector<QRectF> paintPaxosScene(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout,
+                                    const Theme& theme) {
     PaxosPainter painter(p, scene, layout, theme);
     painter.paint();
     return painter.occupiedBoxes();

@@ -4,16 +4,17 @@
 #include <QPainter>
 
 #include "app/ui/style/theme.h"
-#include "app/views/topology/scene.h"
+#include "app/views/topology/topology_scene.h"
 
 namespace qs::app {
 
-/// Selects at most `maxCount` tallies to show. The newest ballot comes first in priority, then ballots that chose a
-/// value, then the remaining ballots from newest to oldest. `maxCount` must not be 0.
-std::vector<TallyItem> selectTallies(std::size_t maxCount, std::vector<TallyItem> tallies);
+/// Selects at most `maxCount` ballot tallies to show. The newest ballot has the highest priority, followed by ballots
+/// that chose a value, then the remaining ballots from newest to oldest. `maxCount` must not be 0.
+std::vector<BallotTallyItem> selectTallies(std::size_t maxCount, std::vector<BallotTallyItem> tallies);
 
 /// Paints the scene and returns the boxes of the nodes and their text, which messages should not cover. scene.paxos
 /// must be set.
-std::vector<QRectF> paintPaxos(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme);
+std::vector<QRectF> paintPaxosScene(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout,
+                                    const Theme& theme);
 
 }  // namespace qs::app

@@ -25,7 +25,7 @@ public:
         const PaxosStatus status = paxosStatus(index.shownState(), m_tables);
         out.headline = status.text;
         out.headlineValue = value(status.value);
-        out.isViolation = status.isUnsafe;
+        out.headlineReportsViolation = status.isUnsafe;
         for (const auto& [id, node] : index.nodes())
             out.nodes.push_back(nodeItem(id));
         for (const Ballot ballot : shownBallots())
@@ -37,7 +37,7 @@ public:
     QStringList describe(NodeId id) const {
         const PaxosNodeItem node = nodeItem(id);
         QStringList out;
-        const bool isAlive = m_state.node(id).alive;
+        const bool isAlive = m_state.node(id).isAlive;
         if (m_rules.proposers.contains(id) && isAlive) {
             out << (node.requestedValue ? tr("A client requested the value %1.").arg(node.requestedValue.name)
                                         : tr("No client has requested a value."));
@@ -79,7 +79,7 @@ private:
 
     /// Returns the promise that a crashed acceptor will recover from disk when it restarts.
     Ballot onDisk(const PaxosNodeState& node) const {
-        return m_rules.variant == ProtocolVariant::VolatilePromises ? node.acceptedBallot : node.promised;
+        return m_rules.variant == ProtocolVariant::VolatilePromises ? node.acceptedBallot : node.promisedBallot;
     }
 
     PaxosNodeItem nodeItem(NodeId id) const {
@@ -90,7 +90,7 @@ private:
         out.requestedValue = value(node.requestedValue);
         out.proposedValue = value(node.proposedValue);
         out.ballot = ballotText(node.ballot);
-        out.promisedBallot = ballotText(m_state.node(id).alive ? node.minBallot() : onDisk(node));
+        out.promisedBallot = ballotText(m_state.node(id).isAlive ? node.minAcceptableBallot() : onDisk(node));
         out.isPersistingPromise = bool(node.pendingPromise);
         out.acceptedValue = value(node.acceptedValue);
         out.acceptedBallot = ballotText(node.acceptedBallot);
@@ -111,8 +111,8 @@ private:
         return out;
     }
 
-    TallyItem tally(Ballot ballot, const BallotState& view) const {
-        TallyItem out;
+    BallotTallyItem tally(Ballot ballot, const BallotState& view) const {
+        BallotTallyItem out;
         out.title = tr("Ballot %1").arg(toQString(ballot));
         out.value = value(view.value);
         // A ballot also counts as chosen if a quorum accepts a value that an earlier ballot already chose.
@@ -130,10 +130,10 @@ private:
 
     QString promiseSummary(Ballot ballot, const BallotState& view) const {
         if (view.promisedBy.empty()) {
-            return m_paxos.canChoose(ballot) ? tr("no promises yet") : tr("preempted by a higher ballot");
+            return m_paxos.canBallotSucceed(ballot) ? tr("no promises yet") : tr("preempted by a higher ballot");
         }
         const QString who = nodesPhrase(view.promisedBy, m_tables);
-        if (!m_paxos.canChoose(ballot)) return tr("promised by %1; preempted").arg(who);
+        if (!m_paxos.canBallotSucceed(ballot)) return tr("promised by %1; preempted").arg(who);
         const int missing = m_paxos.acceptorsNeededForQuorum(view.promisedBy);
         return missing == 0 ? tr("promised by %1 (quorum)").arg(who)
                             : tr("promised by %1; %n more needed", nullptr, missing).arg(who);
@@ -150,7 +150,7 @@ private:
                 .arg(who)
                 .arg(view.acceptedBy.size())
                 .arg(m_rules.acceptors.size());
-        const bool isPreempted = !m_paxos.canChoose(ballot);
+        const bool isPreempted = !m_paxos.canBallotSucceed(ballot);
         if (view.acceptedBy.empty()) return isPreempted ? tr("preempted by a higher ballot") : tr("not accepted yet");
         return isPreempted ? tr("accepted by %1; preempted").arg(who)
                            : tr("accepted by %1; %n more needed", nullptr, missing).arg(who);

@@ -15,24 +15,24 @@ namespace qs::app {
 struct PaxosNodeItem {
     NodeId id;
     QString name;  ///< A name such as "A2", or the node's number.
-    // Proposer.
+    // Proposer state.
     IndexedPaxosValue requestedValue;
     IndexedPaxosValue proposedValue;
     QString ballot;  ///< Empty if the proposer has not started a ballot.
-    // Acceptor.
+    // Acceptor state.
     /// The promised ballot, or empty if there is none. For a crashed acceptor, the ballot on its disk.
     QString promisedBallot;
     bool isPersistingPromise = false;  ///< The promise has not reached the disk yet.
     IndexedPaxosValue acceptedValue;
     QString acceptedBallot;
     bool isValueUnreadable = false;  ///< The acceptor cannot read its accepted value.
-    // Any node.
+    // State that applies to every role.
     IndexedPaxosValue learnedValue;
     bool operator==(const PaxosNodeItem&) const = default;
 };
 
 /// The state of one ballot.
-struct TallyItem {
+struct BallotTallyItem {
     QString title;  ///< For example, "Ballot 1.2".
     IndexedPaxosValue value;
     QString summary;                  ///< Which acceptors have promised or accepted, and how many more are needed.
@@ -40,16 +40,16 @@ struct TallyItem {
     /// True if a quorum has accepted the ballot's value. Before the ballot has a value, true if a quorum has promised.
     bool hasQuorum = false;
     bool isChosen = false;
-    bool operator==(const TallyItem&) const = default;
+    bool operator==(const BallotTallyItem&) const = default;
 };
 
 struct PaxosScene {
     PaxosRules rules;
     QString headline;
     IndexedPaxosValue headlineValue;
-    bool isViolation = false;          ///< The headline reports an invariant violation.
-    std::vector<PaxosNodeItem> nodes;  ///< In the order of Scene::nodes.
-    std::vector<TallyItem> tallies;    ///< Oldest ballot first.
+    bool headlineReportsViolation = false;  ///< The headline reports an invariant violation.
+    std::vector<PaxosNodeItem> nodes;       ///< In the order of TopologyScene::nodes.
+    std::vector<BallotTallyItem> tallies;   ///< Oldest ballot first.
     bool hasCombinedRoles() const { return rules.proposers == rules.acceptors; }
     bool operator==(const PaxosScene&) const = default;
 };

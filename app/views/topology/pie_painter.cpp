@@ -12,12 +12,13 @@ namespace qs::app {
 namespace {
 
 constexpr qreal SinglePieWidth = 136;  ///< Width of a single pie chart with its label.
-constexpr qreal PieStep = 68;          ///< Width of each pie chart in a row of several, which show only their zxids.
+/// Width of each pie chart when several are shown in a row. These charts are labeled only with their zxids.
+constexpr qreal PieStep = 68;
 constexpr qreal PieTextWidth = 92;
 constexpr qreal PieLabelHeight = 42;
 constexpr qreal PieRim = 4;
 
-std::size_t piesOnSameSide(const Layout& layout, const std::vector<ProposalItem>& pies, std::size_t i) {
+std::size_t piesOnSameSide(const TopologyLayout& layout, const std::vector<ProposalItem>& pies, std::size_t i) {
     const NodeSet& side = layout.sideOf(pies[i].leader).nodes;
     return static_cast<std::size_t>(
         std::count_if(pies.begin(), pies.end(), [&](const ProposalItem& pie) { return side.contains(pie.leader); }));
@@ -25,8 +26,8 @@ std::size_t piesOnSameSide(const Layout& layout, const std::vector<ProposalItem>
 
 /// Returns the position for the leader's proposals: the center of the largest triangle that the leader forms with two
 /// adjacent nodes. Prefers a position that covers none of the leader's links, and otherwise one that covers no node.
-QPointF proposalCenter(const Layout& layout, NodeId leader) {
-    const SideRegion& side = layout.sideOf(leader);
+QPointF proposalCenter(const TopologyLayout& layout, NodeId leader) {
+    const PartitionSideRegion& side = layout.sideOf(leader);
     const QPointF from = layout.nodeCenters.at(leader);
     std::vector<QPointF> others;
     for (const NodeId node : side.nodes.nodes())
@@ -39,7 +40,7 @@ QPointF proposalCenter(const Layout& layout, NodeId leader) {
     std::pair<int, qreal> bestRank{0, 0};
     const auto clearanceAt = [&](QPointF middle) {
         const QRectF box(middle - corner, size);
-        if (coversNode(layout, box)) return 0;
+        if (overlapsAnyNode(layout, box)) return 0;
         const auto isCrossed = [&](QPointF other) { return lineIntersectsBox({from, from + other}, box); };
         return std::ranges::any_of(others, isCrossed) ? 1 : 2;
     };
@@ -47,7 +48,8 @@ QPointF proposalCenter(const Layout& layout, NodeId leader) {
         const QPointF a = others[i];
         const QPointF b = others[(i + 1) % others.size()];
         const QPointF middle = from + (a + b) * 0.36;
-        const qreal area = a.x() * b.y() - a.y() * b.x();  // negative if the angle between them is above 180 degrees
+        // Negative if the angle from `a` to `b` exceeds 180 degrees.
+        const qreal area = a.x() * b.y() - a.y() * b.x();
         if (area <= 0) continue;
         const std::pair rank{clearanceAt(middle), area * 0.99};
         if (rank <= bestRank) continue;
@@ -59,7 +61,7 @@ QPointF proposalCenter(const Layout& layout, NodeId leader) {
 
 }  // namespace
 
-qreal alignSlicesToVoters(std::vector<VoterPieSlice>& slices, QPointF center, const Layout& layout) {
+qreal alignSlicesToVoters(std::vector<VoterPieSlice>& slices, QPointF center, const TopologyLayout& layout) {
     const auto bearing = [&](const VoterPieSlice& slice) {
         const QPointF offset = layout.nodeCenters.at(slice.voter) - center;
         return std::atan2(offset.x(), -offset.y());
@@ -68,7 +70,8 @@ qreal alignSlicesToVoters(std::vector<VoterPieSlice>& slices, QPointF center, co
     qreal totalWeight = 0;
     for (const VoterPieSlice& slice : slices)
         totalWeight += static_cast<qreal>(slice.weight);
-    // Average the angular offsets between the slices' midpoints and their voters.
+    // Compute the rotation that best aligns the slices with their voters: the circular mean of the angles between each
+    // slice's midpoint and its voter.
     QPointF sum;
     qreal before = 0;
     for (const VoterPieSlice& slice : slices) {
@@ -135,16 +138,17 @@ QString elideTitle(const QString& text, const QString& zxid, const QFont& font, 
     return out;
 }
 
-/// The outline is dashed until the leader has a quorum of ACKs, then solid, and thick once the proposal is committed.
-void paintPie(QPainter& p, const ProposalItem& pie, const QRectF& box, bool alone, const Layout& layout,
+/// Paints a proposal's pie chart. The outline is dashed until the leader has a quorum of ACKs, then solid. The outline
+/// becomes thick once the proposal is committed.
+void paintPie(QPainter& p, const ProposalItem& pie, const QRectF& box, bool alone, const TopologyLayout& layout,
               const Theme& theme, const QColor& background) {
-    const QColor color = pie.isCommitted ? theme.good : theme.proposal;
+    const QColor color = pie.isCommitted ? theme.statusOk : theme.proposal;
     const qreal r = proposalPieRadius(layout);
     const QPointF c(box.center().x(), box.top() + r + PieRim);
     std::vector<VoterPieSlice> slices = pie.slices;
     const qreal begin = alignSlicesToVoters(slices, c, layout);
     paintVoterSlices(p, slices, QRectF(c.x() - r, c.y() - r, 2 * r, 2 * r), color,
-                     pie.isCommitted ? theme.goodSoft : theme.leadingSoft, background, begin);
+                     pie.isCommitted ? theme.okTint : theme.leaderTint, background, begin);
     QPen rim(color, pie.isCommitted ? 2.4 : 1.8);
     if (!pie.hasQuorum && !pie.isCommitted) rim.setDashPattern({3, 2});
     p.setPen(rim);
@@ -160,7 +164,7 @@ void paintPie(QPainter& p, const ProposalItem& pie, const QRectF& box, bool alon
 
 }  // namespace
 
-qreal proposalPieRadius(const Layout& layout) {
+qreal proposalPieRadius(const TopologyLayout& layout) {
     return layout.nodeRadius * 0.64;
 }
 
@@ -169,8 +173,8 @@ QString proposalPieTitle(const ProposalItem& pie, bool alone, qreal width) {
     return elideTitle(alone ? pie.title : pie.zxid, pie.zxid, uiFont(FontSize::Table, true), width - Between);
 }
 
-QPointF proposalPieCenter(const Layout& layout, const std::vector<ProposalItem>& pies, std::size_t i) {
-    const SideRegion& side = layout.sideOf(pies[i].leader);
+QPointF proposalPieCenter(const TopologyLayout& layout, const std::vector<ProposalItem>& pies, std::size_t i) {
+    const PartitionSideRegion& side = layout.sideOf(pies[i].leader);
     const auto before =
         static_cast<qreal>(std::count_if(pies.begin(), pies.begin() + static_cast<std::ptrdiff_t>(i),
                                          [&](const ProposalItem& pie) { return side.nodes.contains(pie.leader); }));
@@ -179,7 +183,7 @@ QPointF proposalPieCenter(const Layout& layout, const std::vector<ProposalItem>&
            QPointF(PieStep * (before - (count - 1) / 2), -PieLabelHeight / 2) * layout.scale;
 }
 
-std::vector<QRectF> proposalPieBoxes(const Layout& layout, const std::vector<ProposalItem>& pies) {
+std::vector<QRectF> proposalPieBoxes(const TopologyLayout& layout, const std::vector<ProposalItem>& pies) {
     std::vector<QRectF> out;
     for (std::size_t i = 0; i < pies.size(); ++i) {
         const QPointF c = proposalPieCenter(layout, pies, i);
@@ -190,7 +194,7 @@ std::vector<QRectF> proposalPieBoxes(const Layout& layout, const std::vector<Pro
     return out;
 }
 
-std::vector<QRectF> proposalAreas(const Scene& scene, const Layout& layout) {
+std::vector<QRectF> proposalAreas(const TopologyScene& scene, const TopologyLayout& layout) {
     if (scene.paxos) return {};
     std::vector<ProposalItem> pies;
     for (const NodeItem& node : scene.nodes) {
@@ -201,7 +205,7 @@ std::vector<QRectF> proposalAreas(const Scene& scene, const Layout& layout) {
     return proposalPieBoxes(layout, pies);
 }
 
-void paintProposalPieCharts(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme) {
+void paintProposalPieCharts(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, const Theme& theme) {
     p.setRenderHint(QPainter::Antialiasing);
     const std::vector<QRectF> boxes = proposalPieBoxes(layout, scene.proposals);
     for (std::size_t i = 0; i < boxes.size(); ++i) {

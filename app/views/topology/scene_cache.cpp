@@ -5,8 +5,9 @@
 
 namespace qs::app {
 
-const QPixmap& SceneCache::render(const Scene& scene, const CardLayer& cards, const Layout& layout,
-                                  const Camera& camera, const Theme& theme, const QPaintDevice& device) {
+const QPixmap& SceneCache::render(const TopologyScene& scene, const ClientCardLayer& cards,
+                                  const TopologyLayout& layout, const Camera& camera, const Theme& theme,
+                                  const QPaintDevice& device) {
     const bool isInvalid = m_links.isNull();
     const QSizeF size(device.width(), device.height());
     if (isInvalid) {
@@ -35,14 +36,14 @@ const QPixmap& SceneCache::render(const Scene& scene, const CardLayer& cards, co
         p.drawPixmap(0, 0, m_links);
         p.setTransform(camera.transform());
         if (scene.paxos) {
-            m_occupied = paintPaxos(p, scene, layout, theme);
+            m_occupied = paintPaxosScene(p, scene, layout, theme);
             paintLinkFaults(p, scene, layout, theme);
         } else {
-            paintConnectors(p, scene.cards, cards.positions(), layout, theme);
+            paintCardConnectors(p, scene.cards, cards.positions(), layout, theme);
             paintNodes(p, scene, layout, theme, changed);
             paintProposalPieCharts(p, scene, layout, theme);
             paintLinkFaults(p, scene, layout, theme);
-            paintCards(p, scene.cards, cards.positions(), layout, theme);
+            paintClientCards(p, scene.cards, cards.positions(), layout, theme);
             m_occupied = occupiedBoxes(scene, layout);
             m_connectors.clear();
             for (const auto& [node, place] : cards.positions()) {
@@ -56,7 +57,8 @@ const QPixmap& SceneCache::render(const Scene& scene, const CardLayer& cards, co
 }
 
 /// Returns the region in which nodes, cards or proposals differ from the cached scene. The links must be unchanged.
-QRegion SceneCache::dirtyRegion(const Scene& scene, const CardLayer& cards, const Layout& layout) const {
+QRegion SceneCache::dirtyRegion(const TopologyScene& scene, const ClientCardLayer& cards,
+                                const TopologyLayout& layout) const {
     QRegion out;
     const auto add = [&out](const QRectF& box) {
         if (!box.isEmpty()) out += box.toAlignedRect();
@@ -70,7 +72,7 @@ QRegion SceneCache::dirtyRegion(const Scene& scene, const CardLayer& cards, cons
         add(nodeBox(previous, layout));
         add(nodeBox(current, layout));
     }
-    for (const QRectF& box : cards.dirtyBoxes(scene.cards, layout))
+    for (const QRectF& box : cards.dirtyRects(scene.cards, layout))
         add(box);
     if (scene.proposals != m_scene.proposals) {
         for (const std::vector<ProposalItem>* pies : {&m_scene.proposals, &scene.proposals})

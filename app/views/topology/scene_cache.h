@@ -5,29 +5,29 @@
 #include <QPixmap>
 
 #include "app/ui/style/theme.h"
-#include "app/views/topology/card_layer.h"
+#include "app/views/topology/client_card_layer.h"
 
 namespace qs::app {
 
 class SceneCache {
 public:
-    /// Call this when the layout, the camera, the theme or the size changes.
+    /// Discards the cached pixmaps. Call this when the layout, the camera, the theme or the size changes.
     void invalidate() { m_links = {}; }
     /// Returns a pixmap of the scene in the size and resolution of `device`.
-    const QPixmap& render(const Scene& scene, const CardLayer& cards, const Layout& layout, const Camera& camera,
-                          const Theme& theme, const QPaintDevice& device);
+    const QPixmap& render(const TopologyScene& scene, const ClientCardLayer& cards, const TopologyLayout& layout,
+                          const Camera& camera, const Theme& theme, const QPaintDevice& device);
 
     /// Returns the scene that was rendered last.
-    const Scene& scene() const { return m_scene; }
+    const TopologyScene& scene() const { return m_scene; }
     /// Returns the boxes that message labels must not cover, in scene coordinates.
     const std::vector<QRectF>& occupiedAreas() const { return m_occupied; }
     /// Returns the lines between nodes and client cards, in scene coordinates.
     const std::vector<QLineF>& connectors() const { return m_connectors; }
 
 private:
-    QRegion dirtyRegion(const Scene& scene, const CardLayer& cards, const Layout& layout) const;
+    QRegion dirtyRegion(const TopologyScene& scene, const ClientCardLayer& cards, const TopologyLayout& layout) const;
 
-    Scene m_scene;
+    TopologyScene m_scene;
     QPixmap m_links;   ///< The background, the partition areas and the links. Null if the cache is invalid.
     QPixmap m_pixmap;  ///< m_links, overlaid with nodes, proposals, link faults and cards.
     std::vector<QRectF> m_occupied;

@@ -10,7 +10,7 @@ void paintSpotlight(QPainter& p, const QRectF& area, const SpotlightCircle& spot
     dark.setAlphaF(theme.isDark() ? 0.72F : 0.6F);
     clear.setAlphaF(0);
     QRadialGradient light(spot.center, spot.radius * 1.15);
-    light.setColorAt(0.87, clear);  // the circle itself is clear; its edge is soft
+    light.setColorAt(0.87, clear);  // keep the inside of the spotlight transparent, and fade only its edge
     light.setColorAt(1, dark);
     p.save();
     p.setRenderHint(QPainter::Antialiasing);

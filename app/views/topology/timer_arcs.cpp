@@ -29,11 +29,11 @@ QColor colorOf(TimerKind kind, const Theme& theme) {
             return theme.sync;
         case TimerKind::LeaderTick:
         case TimerKind::ContainerTick:
-            return theme.leading;
+            return theme.leaderNode;
         case TimerKind::SessionTick:
             return theme.request;
         case TimerKind::LeaderTimeout:
-            return theme.following;
+            return theme.followerNode;
     }
     return theme.mutedText;
 }
@@ -42,12 +42,12 @@ QColor colorOf(TimerKind kind, const Theme& theme) {
 
 std::vector<TimerArc> timerArcs(const NodeState& node, VirtualTime now) {
     std::vector<TimerArc> arcs;
-    if (!node.alive) return arcs;
+    if (!node.isAlive) return arcs;
     for (const auto& [kind, timer] : node.timers) {
-        const auto whole = (timer.due - timer.setAt).us;
-        if (timer.due <= now || whole <= 0 || !isRelevant(kind, node)) continue;
-        const double remaining = static_cast<double>((timer.due - now).us) / static_cast<double>(whole);
-        arcs.push_back({kind, std::clamp(remaining, 0.0, 1.0), timer.due});
+        const auto whole = (timer.dueAt - timer.setAt).us;
+        if (timer.dueAt <= now || whole <= 0 || !isRelevant(kind, node)) continue;
+        const double remaining = static_cast<double>((timer.dueAt - now).us) / static_cast<double>(whole);
+        arcs.push_back({kind, std::clamp(remaining, 0.0, 1.0), timer.dueAt});
     }
     std::sort(arcs.begin(), arcs.end(), [](const TimerArc& a, const TimerArc& b) { return a.deadline < b.deadline; });
     if (arcs.size() > MaxTimerArcs) arcs.resize(MaxTimerArcs);
@@ -61,7 +61,7 @@ void paintTimerArcs(QPainter& p, const std::vector<TimerArc>& arcs, QPointF cent
     p.setBrush(Qt::NoBrush);
     for (const TimerArc& arc : arcs) {
         p.setPen(QPen(colorOf(arc.kind, theme), 2.2, Qt::SolidLine, Qt::FlatCap));
-        // The remaining part of the circle, clockwise from the top.
+        // Draw the timer's remaining fraction as an arc, clockwise from the top.
         p.drawArc(QRectF(center.x() - r, center.y() - r, 2 * r, 2 * r), FullCircle / 4,
                   -static_cast<int>(arc.remainingFraction * FullCircle));
         r -= 3.6;

@@ -15,7 +15,7 @@
 #include "app/ui/widgets/file_dialog.h"
 #include "app/views/topology/paxos_layout.h"
 #include "app/views/topology/scene_painter.h"
-#include "app/views/topology/scene_text.h"
+#include "app/views/topology/topology_text.h"
 
 namespace qs::app {
 
@@ -24,7 +24,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qreal ZoomStep = 1.2;
-// On a canvas larger than this in both dimensions, the whole scene is scaled up by at most MaxFitScale.
+// If the canvas exceeds the base width and height, the whole scene is scaled up, by a factor of at most MaxFitScale.
 constexpr qreal BaseWidth = 1004;
 constexpr qreal BaseHeight = 600;
 constexpr qreal MaxFitScale = 1.5;
@@ -41,7 +41,7 @@ QImage imageOf(QWidget& widget) {
 }
 
 /// Returns the client whose symbol is at a point of the scene, or null.
-const ClientConnectionState* clientAt(const Scene& scene, const Layout& layout, const TraceIndex& index,
+const ClientConnectionState* clientAt(const TopologyScene& scene, const TopologyLayout& layout, const TraceIndex& index,
                                       QPointF point) {
     for (const NodeItem& node : scene.nodes) {
         for (std::size_t i = 0; i < std::min(node.clients.size(), MaxClientSymbols); ++i) {
@@ -55,7 +55,8 @@ const ClientConnectionState* clientAt(const Scene& scene, const Layout& layout, 
 }
 
 /// Returns the proposal whose pie chart is at a point of the scene, or null.
-const ProposalState* proposalAt(const Scene& scene, const Layout& layout, const TraceIndex& index, QPointF point) {
+const ProposalState* proposalAt(const TopologyScene& scene, const TopologyLayout& layout, const TraceIndex& index,
+                                QPointF point) {
     for (std::size_t i = 0; i < scene.proposals.size(); ++i) {
         const QPointF d = proposalPieCenter(layout, scene.proposals, i) - point;
         if (std::hypot(d.x(), d.y()) > proposalPieRadius(layout) + 2) continue;
@@ -86,7 +87,7 @@ TopologyCanvas::TopologyCanvas(const TraceIndex& index, ViewState& state, Comman
     m_animation.setDuration(AnimationMs);
     m_animation.setEasingCurve(QEasingCurve::InOutCubic);
     connect(&m_animation, &QVariantAnimation::valueChanged, this, [this](const QVariant& done) {
-        m_layout = interpolate(m_from, m_to, done.toReal());
+        m_layout = interpolateLayouts(m_from, m_to, done.toReal());
         m_cache.invalidate();
         update();
     });
@@ -100,8 +101,8 @@ TopologyCanvas::TopologyCanvas(const TraceIndex& index, ViewState& state, Comman
         m_time = m_index.now();
         invalidateScene();
     });
-    connect(&m_input, &TopologyInput::changed, this, &TopologyCanvas::invalidateScene);
-    connect(&state, &ViewState::filterChanged, this, qOverload<>(&QWidget::update));
+    connect(&m_input, &TopologyInputHandler::changed, this, &TopologyCanvas::invalidateScene);
+    connect(&state, &ViewState::messageFilterChanged, this, qOverload<>(&QWidget::update));
     relayout();
 }
 
@@ -125,7 +126,7 @@ void TopologyCanvas::addViewActions() {
     };
     addExport(tr("Copy as &text"), u"copyAsText"_s, u"Ctrl+Shift+C"_s, [this] {
         QApplication::clipboard()->setText(
-            SceneText::describeTopology(m_index, m_requests ? *m_requests : RequestTracker()));
+            TopologyText::describeTopology(m_index, m_requests ? *m_requests : RequestTracker()));
     });
     addExport(tr("Co&py image"), u"copyPicture"_s, u"Ctrl+Alt+C"_s,
               [this] { QApplication::clipboard()->setImage(imageOf(*this)); });
@@ -149,7 +150,8 @@ void TopologyCanvas::setTheme(const Theme& theme) {
 void TopologyCanvas::setTime(VirtualTime time) {
     if (time == m_time) return;
     m_time = time;
-    if (!m_index.clogs().empty()) m_isSceneStale = true;  // The label of a clogged link shows the remaining time.
+    // The label of a stalled link shows a countdown, so the scene changes with time.
+    if (!m_index.linkStalls().empty()) m_isSceneStale = true;
     repaintChanges(false);
 }
 
@@ -188,7 +190,7 @@ void TopologyCanvas::relayout() {
     const qreal fit = std::clamp(std::floor(ratio * Steps) / Steps, 1.0, MaxFitScale);
     m_camera = {m_camera.scale * fit / m_fitScale, m_camera.offset};
     m_fitScale = fit;
-    m_isSceneStale = true;  // the cards need new positions
+    m_isSceneStale = true;  // client cards must be repositioned for the new layout
     placeNodes(false);
 }
 
@@ -201,7 +203,7 @@ void TopologyCanvas::placeNodes(bool animate) {
     m_to = setting.protocol == Protocol::Paxos ? computePaxosLayout(setting.paxosRules, area, fontScale())
                                                : computeLayout(setting.membership, m_sides, area, fontScale());
     m_from = animate ? m_layout : m_to;
-    m_layout = animate ? interpolate(m_from, m_to, 0) : m_to;
+    m_layout = animate ? interpolateLayouts(m_from, m_to, 0) : m_to;
     m_cards.reset();
     resetCaches();
     if (animate) m_animation.start();
@@ -214,7 +216,7 @@ void TopologyCanvas::setCamera(const Camera& camera) {
 }
 
 void TopologyCanvas::zoomBy(qreal steps, QPointF around) {
-    setCamera(m_camera.zoomed(std::pow(ZoomStep, steps), around));
+    setCamera(m_camera.zoomedBy(std::pow(ZoomStep, steps), around));
 }
 
 void TopologyCanvas::resizeEvent(QResizeEvent*) {
@@ -242,8 +244,8 @@ void TopologyCanvas::invalidateScene() {
 /// Recomputes the scene if it is stale. If `animate` is true, the nodes move smoothly when a partition forms or heals.
 void TopologyCanvas::refreshScene(bool animate) {
     if (!std::exchange(m_isSceneStale, false)) return;
-    const SceneFocus focus{m_input.focusedItem(), m_input.isFocusVisible() && hasFocus(), m_input.hoveredItem(),
-                           m_pausedByUser && m_index.isLive()};
+    const SceneInteractionState focus{m_input.focusedItem(), m_input.isFocusVisible() && hasFocus(),
+                                      m_input.hoveredItem(), m_pausedByUser && m_index.isLive()};
     m_scene = m_requests ? buildScene(m_index, m_state, focus, *m_requests) : buildScene(m_index, m_state, focus);
     m_traffic = m_flights.trafficSummary(m_scene.visibleLinks);
     std::vector<NodeSet> sides;
@@ -264,7 +266,7 @@ void TopologyCanvas::repaintChanges(bool animate) {
     const bool messagesMoved = !m_reducedMotion && std::min(m_paintedTime, m_time) < m_traffic.lastArrivalTime;
     if (messagesMoved || m_traffic != m_paintedTraffic || m_scene != m_cache.scene()) return update();
     const bool skipsTimers = m_reducedMotion && m_time >= m_paintedTime && m_time - m_paintedTime < ReducedMotionStep;
-    for (const QRectF& box : m_clocks.dirtyBoxes(m_scene, m_layout, m_time, !skipsTimers))
+    for (const QRectF& box : m_clocks.dirtyRects(m_scene, m_layout, m_time, !skipsTimers))
         update(m_camera.transform().mapRect(box).toAlignedRect());
 }
 
@@ -290,7 +292,7 @@ void TopologyCanvas::paintEvent(QPaintEvent*) {
     refreshScene();
     QPainter p(this);
     p.drawPixmap(0, 0, m_cache.render(m_scene, m_cards, m_layout, m_camera, m_theme, *this));
-    m_cards.markPainted(m_scene.cards);
+    m_cards.setPaintedCards(m_scene.cards);
     p.save();
     p.setTransform(m_camera.transform(), true);
     m_clocks.paint(p, m_scene, m_layout, m_time, m_theme);
@@ -333,28 +335,28 @@ std::optional<SelectedClient> TopologyCanvas::clientOf(const HitTestResult& hit)
         return SelectedClient{card->clientName, card->symbol.isExternal ? card->symbol.connection : ConnectionId()};
     const ClientConnectionState* client = hit.client;
     if (!client || !m_requests) return {};
-    if (client->external) return SelectedClient{m_requests->externalName(client->session), client->connection};
-    const std::string& name = m_requests->builtInClientOf(client->session);
+    if (client->isExternal) return SelectedClient{m_requests->externalName(client->session), client->connection};
+    const std::string& name = m_requests->builtInClientNameOf(client->session);
     return name.empty() ? std::nullopt : std::optional(SelectedClient{name, {}});
 }
 
 QString TopologyCanvas::toolTipFor(DirectedLink item) const {
-    return item.second ? SceneText::toolTip(item, m_index)
-                       : SceneText::toolTip(m_index.node(item.first), m_index, m_time);
+    return item.second ? TopologyText::toolTip(item, m_index)
+                       : TopologyText::toolTip(m_index.node(item.first), m_index, m_time);
 }
 
 QString TopologyCanvas::toolTipFor(QPointF point) const {
     const HitTestResult hit = hitTest(point);
     if (hit.card)
         return QStringList{hit.card->title, hit.card->requestText, hit.card->responseText}.join(u'\n').trimmed();
-    if (hit.message) return SceneText::toolTip(*hit.message, m_index, m_time, m_manualDelivery);
+    if (hit.message) return TopologyText::toolTip(*hit.message, m_index, m_time, m_manualDelivery);
     static const RequestTracker noRequests;
-    if (hit.client) return SceneText::toolTip(*hit.client, m_requests ? *m_requests : noRequests);
-    if (hit.proposal) return SceneText::toolTip(*hit.proposal, m_index);
+    if (hit.client) return TopologyText::toolTip(*hit.client, m_requests ? *m_requests : noRequests);
+    if (hit.proposal) return TopologyText::toolTip(*hit.proposal, m_index);
     if (!hit.nodeOrLink()) return backgroundToolTip(m_camera.toScene(point));
     const auto note = hit.node ? m_notes.find(*hit.node) : m_notes.end();
     const bool hasNote =
-        note != m_notes.end() && !note->second.isEmpty() && m_index.isLive() && m_index.node(*hit.node).alive;
+        note != m_notes.end() && !note->second.isEmpty() && m_index.isLive() && m_index.node(*hit.node).isAlive;
     return toolTipFor(*hit.nodeOrLink()) + (hasNote ? u'\n' + note->second : QString());
 }
 
@@ -362,11 +364,11 @@ QString TopologyCanvas::toolTipFor(QPointF point) const {
 QString TopologyCanvas::backgroundToolTip(QPointF scene) const {
     for (std::size_t i = 0; i < m_cache.scene().sides.size(); ++i) {
         QRectF title = m_layout.sides[i].box;
-        title.setHeight(SideTitleHeight * m_layout.scale);
-        if (title.contains(scene)) return SceneText::toolTip(m_cache.scene().sides[i].status);
+        title.setHeight(PartitionTitleHeight * m_layout.scale);
+        if (title.contains(scene)) return TopologyText::toolTip(m_cache.scene().sides[i].status);
     }
     for (const QRectF& gap : partitionGaps(m_layout))
-        if (gap.contains(scene)) return SceneText::partitionToolTip(m_clocks.partitionAgeText(m_scene, m_time));
+        if (gap.contains(scene)) return TopologyText::partitionToolTip(m_clocks.partitionAgeText(m_scene, m_time));
     return {};
 }
 

@@ -1,6 +1,6 @@
 // The topology canvas shows nodes, links and every message in flight, as the trace records them. It owns the layout and
-// the camera, and composes each frame from SceneCache, CardLayer, ClockLayer and MessageLayer. TopologyInput handles
-// the mouse and the keyboard.
+// the camera, and composes each frame from SceneCache, ClientCardLayer, TimerLayer and MessageLayer.
+// TopologyInputHandler handles the mouse and the keyboard.
 #pragma once
 
 #include <QVariantAnimation>
@@ -11,11 +11,11 @@
 #include "app/model/store/command_sink.h"
 #include "app/model/store/view_state.h"
 #include "app/ui/style/theme.h"
-#include "app/views/topology/clock_layer.h"
 #include "app/views/topology/message_layer.h"
 #include "app/views/topology/scene_cache.h"
 #include "app/views/topology/spotlight.h"
-#include "app/views/topology/topology_input.h"
+#include "app/views/topology/timer_layer.h"
+#include "app/views/topology/topology_input_handler.h"
 
 namespace qs::app {
 
@@ -27,8 +27,8 @@ public:
     void setTheme(const Theme& theme);
     /// Sets the virtual time to show, which determines the positions of the messages.
     void setTime(VirtualTime time);
-    /// Sets the paused state, in which every message shows its direction. If `byUser` is true, the cards of waiting
-    /// clients also show that the run is paused. Pass false for an automatic pause at a caption.
+    /// Sets whether the run is paused. While paused, every message shows a direction arrow. If `byUser` is true, the
+    /// cards of waiting clients also indicate the pause. Pass false for an automatic pause at a caption.
     void setPaused(bool paused, bool byUser = true);
     /// Sets whether manual delivery is on, which changes the message tooltips. If `highlightNext` is true, the next
     /// Paxos message is highlighted instead of the selected message.
@@ -62,7 +62,7 @@ public:
 
     /// Returns the focused node, or the source node of the focused link.
     NodeId focusedNode() const { return m_input.focusedItem().first; }
-    /// Returns the target of keyboard commands: a link, or a node if the second end is null.
+    /// Returns the target of keyboard commands. The result is a link, or a single node if the second node ID is null.
     DirectedLink focusedItem() const { return m_input.focusedItem(); }
     /// Returns the center of the node in widget coordinates.
     QPointF nodePosition(NodeId node) const { return m_camera.toView(m_layout.nodeCenters.at(node)); }
@@ -77,7 +77,7 @@ public:
     void setOverlayRect(const QRectF& box);
     /// Returns the tooltip for a point in widget coordinates, or an empty string if there is none.
     QString toolTipFor(QPointF point) const;
-    /// Describes a link, or a node if the second end is null.
+    /// Returns the tooltip for a link. If the second node ID is null, returns the tooltip for the first node.
     QString toolTipFor(DirectedLink item) const;
 
     /// The topmost item at a point. At most one member is set, except that hitting a card also sets `node`.
@@ -117,10 +117,12 @@ private:
 
     const TraceIndex& m_index;
     const ViewState& m_state;
-    const RequestTracker* m_requests = nullptr;  ///< If null, clients have no cards.
+    /// The source of the requests shown on client cards. If null, no cards are shown.
+    const RequestTracker* m_requests = nullptr;
     Theme m_theme = lightTheme();
     std::map<NodeId, QString> m_notes;
-    QRectF m_overlayRect;  ///< See setOverlayRect().
+    /// The area that another widget covers and that message labels avoid, in widget coordinates.
+    QRectF m_overlayRect;
     bool m_paused = false;
     bool m_pausedByUser = false;
     bool m_manualDelivery = false;
@@ -128,27 +130,27 @@ private:
     bool m_reducedMotion = false;
     bool m_spotlight = false;
 
-    std::vector<NodeSet> m_sides;  ///< The partition sides for which m_to was computed.
-    Layout m_from;
-    Layout m_to;
-    Layout m_layout;  ///< Interpolated between m_from and m_to while m_animation runs, otherwise equal to m_to.
+    std::vector<NodeSet> m_sides;  ///< The partition sides for which the target layout, m_to, was computed.
+    TopologyLayout m_from;
+    TopologyLayout m_to;
+    TopologyLayout m_layout;  ///< Interpolated between m_from and m_to while m_animation runs, otherwise equal to m_to.
     QVariantAnimation m_animation;
     qreal m_fitScale = 1;  ///< The magnification of the whole scene on a large canvas.
     Camera m_camera;
 
     VirtualTime m_time;
     VirtualTime m_paintedTime;
-    Scene m_scene;  ///< The scene at m_time, unless m_isSceneStale is set.
+    TopologyScene m_scene;  ///< The scene at m_time, unless m_isSceneStale is set.
     bool m_isSceneStale = true;
     MessageLayer::TrafficSummary m_traffic;
     MessageLayer::TrafficSummary m_paintedTraffic;
 
     SceneCache m_cache;
-    CardLayer m_cards;
-    ClockLayer m_clocks;
+    ClientCardLayer m_cards;
+    TimerLayer m_clocks;
     MessageLayer m_flights;
     TopologyCommands m_commands;
-    TopologyInput m_input;
+    TopologyInputHandler m_input;
     QList<QAction*> m_viewActions;
 };
 

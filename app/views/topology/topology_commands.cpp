@@ -44,7 +44,7 @@ void TopologyCommands::addShortcuts(QWidget& widget, const std::function<Directe
     });
 }
 
-void TopologyCommands::deliver(const InFlightMessage& message) const {
+void TopologyCommands::deliverMessage(const InFlightMessage& message) const {
     const command::Command arrival = deliverCommand(message.from, message.message, message.sentSeq);
     if (m_sink.disabledReason(arrival).isEmpty()) m_sink.submit(arrival);
 }
@@ -60,7 +60,8 @@ QAction* TopologyCommands::addCommand(QMenu& menu, const QString& text, const co
                                       bool enabled) const {
     QAction* action = menu.addAction(text);
     const QString reason = m_sink.disabledReason(command);
-    // Commands identify nodes by number, but the Paxos view shows only their names.
+    // The tooltip shows the command, which identifies nodes by number. Omit the command for Paxos, where the view shows
+    // node names instead.
     const bool hasNumbers = m_index.settings().protocol != Protocol::Paxos;
     action->setToolTip(!reason.isEmpty() ? reason : hasNumbers ? commandText(command) : QString());
     action->setEnabled(enabled && reason.isEmpty());
@@ -68,7 +69,7 @@ QAction* TopologyCommands::addCommand(QMenu& menu, const QString& text, const co
     return action;
 }
 
-void TopologyCommands::fillMenu(QMenu& menu, DirectedLink item) const {
+void TopologyCommands::fillItemMenu(QMenu& menu, DirectedLink item) const {
     menu.setToolTipsVisible(true);
     if (item.second) {
         addMenuTitle(menu, tr("Link %1 → %2")
@@ -84,7 +85,7 @@ void TopologyCommands::fillMenu(QMenu& menu, DirectedLink item) const {
         nodeMenuCallback(menu, node.id);
         if (menu.actions().size() > before) menu.addSeparator();
     }
-    for (const FaultAction& fault : faultActionsFor(node, m_index.shownState()))
+    for (const FaultMenuItem& fault : faultMenuItems(node, m_index.shownState()))
         addCommand(menu, fault.text, fault.command, fault.isEnabled)->setIcon(lineIcon(fault.icon));
     menu.addSeparator();
     if (m_index.settings().protocol != Protocol::Paxos) {
@@ -110,10 +111,10 @@ void TopologyCommands::fillMessageMenu(QMenu& menu, const InFlightMessage& messa
 void TopologyCommands::fillMoreFaults(QMenu& menu, const NodeState& node) const {
     menu.setToolTipsVisible(true);
     const command::NodeSelection it = command::selectNode(node.id);
-    addCommand(menu, tr("Power off"), command::PowerOff{it}, node.alive);
+    addCommand(menu, tr("Power off"), command::PowerOff{it}, node.isAlive);
     fillDiskMenu(*menu.addMenu(tr("Disk")), node);
     menu.addSeparator();
-    const auto& cuts = m_index.cuts();
+    const auto& cuts = m_index.cutLinks();
     const bool cut = std::any_of(cuts.begin(), cuts.end(),
                                  [&](const auto& link) { return link.first == node.id || link.second == node.id; });
     addCommand(menu, tr("Heal this node's links"), command::Heal{it, {NodeSelector::all()}, true}, cut);
@@ -138,15 +139,15 @@ void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
     messages.from = command::selectNode(a);
     messages.to = command::selectNode(b);
     const auto ofLink = [&](const trace::HoldChanged& h) { return h.from == a && h.to == b && h.anyKind; };
-    const bool held = std::any_of(m_index.holds().begin(), m_index.holds().end(), ofLink);
-    const bool waits =
-        std::any_of(m_index.inFlightMessages().begin(), m_index.inFlightMessages().end(),
-                    [&](const auto& f) { return f.second.held && f.second.from == a && f.second.message.to == b; });
+    const bool held = std::any_of(m_index.messageHolds().begin(), m_index.messageHolds().end(), ofLink);
+    const bool waits = std::any_of(
+        m_index.inFlightMessages().begin(), m_index.inFlightMessages().end(),
+        [&](const auto& f) { return f.second.isBlocked && f.second.from == a && f.second.message.to == b; });
     addCommand(menu, tr("Hold messages from %1 to %2").arg(from, to), command::Hold{messages}, !held);
     addCommand(menu, tr("Release messages"), command::Release{messages}, held);
     addCommand(menu, tr("Deliver next held message"), command::Deliver{messages}, waits && !m_index.isLinkCut(a, b));
     menu.addSeparator();
-    const bool delayed = m_index.delays().contains(link);
+    const bool delayed = m_index.linkDelays().contains(link);
     addCommand(menu, delayed ? tr("Remove delay") : tr("Delay by 200 ms"),
                command::Delay{command::selectNode(a), command::selectNode(b), false,
                               VirtualTime::ofMs(delayed ? 0 : 200), command::LatencyDistribution::None},
@@ -163,15 +164,15 @@ void TopologyCommands::fillDiskMenu(QMenu& menu, const NodeState& node) const {
     const auto fault = [&](const QString& text, What what, bool enabled, std::uint32_t number = 0) {
         addCommand(menu, text, command::DiskFault{command::selectNode(node.id), what, number, {}}, enabled);
     };
-    fault(tr("Power loss on next write"), What::PowerOff, node.alive);
-    fault(tr("Full"), What::Full, !node.disk.has(trace::DiskState::Full));
-    fault(tr("Next sync fails"), What::Failing, !node.disk.has(trace::DiskState::Failing));
-    fault(tr("Slow syncs (20× slower)"), What::Slow, !node.disk.has(trace::DiskState::Slow), 20);
-    fault(tr("Repair"), What::Ok, node.disk.hasAnyFault());
+    fault(tr("Power loss on next write"), What::PowerOff, node.isAlive);
+    fault(tr("Full"), What::Full, !node.diskFaults.has(trace::DiskState::Full));
+    fault(tr("Next sync fails"), What::Failing, !node.diskFaults.has(trace::DiskState::Failing));
+    fault(tr("Slow syncs (20× slower)"), What::Slow, !node.diskFaults.has(trace::DiskState::Slow), 20);
+    fault(tr("Repair"), What::Ok, node.diskFaults.hasAnyFault());
     menu.addSection(tr("Outside the fault model"));
-    fault(tr("Silently skip syncs"), What::IgnoresFsync, !node.disk.has(trace::DiskState::Lying));
-    fault(tr("Wipe disk"), What::Wipe, !node.alive);
-    fault(tr("Flip a bit in the log"), What::BitRot, !node.alive);
+    fault(tr("Silently skip syncs"), What::IgnoresFsync, !node.diskFaults.has(trace::DiskState::Lying));
+    fault(tr("Wipe disk"), What::Wipe, !node.isAlive);
+    fault(tr("Flip a bit in the log"), What::BitRot, !node.isAlive);
 }
 
 }  // namespace qs::app

@@ -16,7 +16,8 @@ class QWidget;
 
 namespace qs::app {
 
-/// Builds the menus and shortcuts for canvas items. An item is a link, or a node if the link's second end is null.
+/// Builds the context menus and shortcuts for canvas items. An item is passed as a DirectedLink. If the second node ID
+/// is null, the item is the first node.
 class TopologyCommands {
     Q_DECLARE_TR_FUNCTIONS(TopologyCommands)
 public:
@@ -25,13 +26,13 @@ public:
 
     /// Adds keyboard shortcuts to `widget` for crashing, restarting, cutting or healing the item returned by `focused`.
     void addShortcuts(QWidget& widget, const std::function<DirectedLink()>& focused) const;
-    void fillMenu(QMenu& menu, DirectedLink item) const;
+    void fillItemMenu(QMenu& menu, DirectedLink item) const;
     /// Fills a message's context menu. Used only for Paxos, which tolerates the loss or duplication of any message.
     void fillMessageMenu(QMenu& menu, const InFlightMessage& message) const;
     /// Fills a client's context menu. `clientMenuCallback` must be set.
     void fillClientMenu(QMenu& menu, const SelectedClient& client) const;
     /// Delivers the message now, if the backend allows that.
-    void deliver(const InFlightMessage& message) const;
+    void deliverMessage(const InFlightMessage& message) const;
 
     std::function<void(QMenu&, NodeId)> nodeMenuCallback;  ///< Adds client requests to a node's menu. Optional.
     std::function<void(QMenu&, const SelectedClient&)> clientMenuCallback;  ///< Fills a client's menu. Optional.

@@ -12,15 +12,17 @@ class CapText {
     Q_DECLARE_TR_FUNCTIONS(CompareText)
 };
 
-/// Returns an empty string if every request succeeded.
+/// Describes the availability that a system gave up during a partition. Returns an empty string if every request
+/// succeeded.
 QString availabilityGivenUp(const PartitionImpact& cost, int servers) {
-    if (cost.successRate.succeeded == cost.successRate.eligibleRequestCount) return {};
+    if (cost.successRate.successCount == cost.successRate.eligibleRequestCount) return {};
     if (cost.unwritableServers.empty()) return CapText::tr("some availability");
     if (cost.unwritableServers.size() == servers) return CapText::tr("availability on all nodes");
     return CapText::tr("availability on %1").arg(nodesText(cost.unwritableServers));
 }
 
-/// Returns an empty string if no client could observe a loss of consistency.
+/// Describes the consistency that a system gave up during a partition. Returns an empty string if no client could
+/// observe an inconsistency.
 QString consistencyGivenUp(const PartitionImpact& cost) {
     const bool losesWrites = cost.lostWriteCount + cost.atRiskWriteCount > 0;
     if (cost.staleReadCount == 0) return losesWrites ? CapText::tr("acknowledged writes") : QString();
@@ -65,7 +67,7 @@ QString capConclusion(const ComparisonState& state, std::size_t partition) {
 }
 
 QString latestCapConclusion(const ComparisonState& state) {
-    const compare::Partition* partition = state.lastPartition();
+    const compare::PartitionPeriod* partition = state.lastPartition();
     return partition
                ? capConclusion(state, static_cast<std::size_t>(partition - state.partitions.data()))
                : CapText::tr(

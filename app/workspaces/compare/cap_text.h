@@ -1,5 +1,6 @@
-// The CAP conclusion of a run: what each system gave up during a partition. Source: Gilbert and Lynch, "Brewer's
-// conjecture" (2002). The text does not pick a winner, and reports a property as given up only if the metrics show it.
+// Describes the CAP trade-off of a run: what each system gave up during a partition. The text does not pick a winner.
+// It reports a property as given up only if the metrics show the loss. Source: Gilbert and Lynch, "Brewer's conjecture"
+// (2002).
 #pragma once
 
 #include "app/workspaces/compare/comparison_state.h"
@@ -8,7 +9,7 @@ namespace qs::app {
 
 /// Returns a short explanation of the CAP theorem that defines the terms used in the conclusions.
 QString capTheoremExplanation();
-/// Returns one sentence that covers all systems during the partition with the given index.
+/// Returns one sentence that states what each system gave up during the partition with the given index.
 QString capConclusion(const ComparisonState& state, std::size_t partition);
 /// Returns the conclusion for the most recent partition at the displayed time, or a note that there has been none.
 QString latestCapConclusion(const ComparisonState& state);

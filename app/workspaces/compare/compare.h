@@ -8,8 +8,8 @@
 
 namespace qs::app {
 
-/// `live` provides the appearance settings and receives notifications, and must outlive the workspace. `explore` is
-/// called to continue one system's run in the Explore tab.
+/// Creates the Compare tab's workspace. `live` provides the appearance settings, receives notifications, and must
+/// outlive the workspace. `explore` is called to continue one system's run in the Explore tab.
 Workspace compareWorkspace(LiveStatus& live, std::shared_ptr<SharedComparison> comparison,
                            std::function<void(const scenario::Scenario&)> explore);
 

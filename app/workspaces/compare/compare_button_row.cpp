@@ -22,8 +22,8 @@ CompareButtonRow::CompareButtonRow(const compare::Workload& load, QWidget* paren
       m_heal(addLargeButton(Icon::Heal, u"compareHeal"_s, tr("Heal"))),
       m_report(addLargeButton(Icon::File, u"compareReport"_s, tr("Save report..."))),
       m_open(named(new QPushButton(tr("Open report"), this), u"compareOpenReport"_s)) {
-    m_heal->setShortcut(QKeySequence(u"Ctrl+Shift+H"_s));  // same shortcut as for the main ensemble
-    layout()->addWidget(m_report);                         // at the right edge, after the text
+    m_heal->setShortcut(QKeySequence(u"Ctrl+Shift+H"_s));  // same shortcut as the Heal action of the main ensemble
+    layout()->addWidget(m_report);                         // right-aligned, after the status text
     layout()->addWidget(m_open);
     m_open->setFocusPolicy(Qt::TabFocus);
     m_open->hide();

@@ -13,11 +13,12 @@ class CompareButtonRow : public ButtonRow {
 public:
     explicit CompareButtonRow(const compare::Workload& load, QWidget* parent = nullptr);
 
-    /// `state` is null while the systems are starting. `hasStarted` is true once the user has clicked Start.
+    /// Updates the buttons and the status text. `state` is null while the systems are starting. `hasStarted` is true
+    /// once the user has clicked Start.
     void refresh(const ComparisonState* state, bool hasStarted);
     /// Returns true if the state that was last passed to refresh() allows fault injection.
     bool canInjectFaults() const;
-    /// Presenter mode hides the report buttons to leave more space for the text.
+    /// Turns presenter mode on or off. Presenter mode hides the report buttons to leave more space for the status text.
     void setPresenterMode(bool on);
     /// Shows a button that opens the saved report.
     void setSavedReportPath(const QString& file);

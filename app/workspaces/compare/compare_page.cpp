@@ -36,17 +36,18 @@ constexpr int MinHeightForTimeBar = 640;  ///< Minimum window height at which pr
 constexpr int TimeMargin = 16;
 constexpr int TimelineGap = 24;  ///< Space between the playback controls and the timeline.
 
-/// Returns the systems that a pane can show. All of them use the voters, seed, link delay and fsync time of `base`.
+/// Returns the systems that a pane can show. Each system inherits the voters, seed, link delay and fsync time of
+/// `base`.
 std::vector<compare::SystemPlan> availableSystems(const compare::SystemPlan& base) {
     compare::SystemPlan zab;
-    zab.config.voters = base.config.voters;
+    zab.config.voterCount = base.config.voterCount;
     zab.config.seed = base.config.seed;
     zab.config.latency = base.config.latency;
     zab.config.fsyncTime = base.config.fsyncTime;
     compare::SystemPlan synced = zab;
     synced.syncsBeforeReads = true;
     compare::SystemPlan readOnly = zab;
-    readOnly.config.readOnly = true;
+    readOnly.config.isReadOnlyModeEnabled = true;
     compare::SystemPlan store = zab;
     store.config.protocol = Protocol::Eventual;
     compare::SystemPlan leaderless = store;
@@ -56,7 +57,7 @@ std::vector<compare::SystemPlan> availableSystems(const compare::SystemPlan& bas
     return {zab, synced, readOnly, store, siblings, leaderless};
 }
 
-std::vector<ComparePane*> createPanes(const compare::Plan& plan, QWidget* page) {
+std::vector<ComparePane*> createPanes(const compare::ComparisonPlan& plan, QWidget* page) {
     std::vector<ComparePane*> out;
     for (const compare::SystemPlan& system : plan.systems)
         out.push_back(new ComparePane(system, page));
@@ -140,7 +141,7 @@ void ComparePage::populateSystemMenu(std::size_t pane) {
 }
 
 void ComparePage::selectSystem(std::size_t pane, const compare::SystemPlan& system) {
-    compare::Plan plan = m_run.thread.plan();
+    compare::ComparisonPlan plan = m_run.thread.plan();
     if (compare::format(plan.systems[pane]) == compare::format(system)) return;
     plan.systems[pane] = system;
     goLive();
@@ -213,7 +214,8 @@ std::vector<ComparePage::PresenterShortcut> ComparePage::presenterShortcuts() {
 void ComparePage::heal() {
     if (!m_row->canInjectFaults()) return;
     QStringList recoveryCommands;
-    if (m_displayedState->faults.isEmpty()) recoveryCommands << u"heal all"_s;  // cancels scheduled faults
+    // Cancels faults that are scheduled but not yet active.
+    if (m_displayedState->faults.isEmpty()) recoveryCommands << u"heal all"_s;
     for (const command::Command& each : recoveryCommandsFor(m_displayedState->faults))
         recoveryCommands << commandText(each);
     execute(recoveryCommands);
@@ -225,7 +227,7 @@ void ComparePage::injectFault(FaultPreset preset) {
 
 void ComparePage::injectFault(const QString& verb, bool leaderOnly) {
     if (m_row->canInjectFaults())
-        execute({verb + u' ' + (leaderOnly ? QString::number(targetLeaderOf(*m_displayedState).value) : u"all"_s)});
+        execute({verb + u' ' + (leaderOnly ? QString::number(leaderFaultTarget(*m_displayedState).value) : u"all"_s)});
 }
 
 void ComparePage::start() {
@@ -236,7 +238,7 @@ void ComparePage::start() {
 
 void ComparePage::setPaused(bool paused) {
     m_run.isPaused = paused;
-    m_run.resumeOnGoLive = false;
+    m_run.isPausedForHistory = false;
     updateRunning();
 }
 
@@ -244,15 +246,15 @@ void ComparePage::showHistory(const HistoryCursor& moment, const QString& event)
     if (!m_run.hasStarted || !m_displayedState || moment.time >= m_displayedState->liveTime) return;
     m_eventAt = moment.time;
     m_event = event;
-    const bool wasRunning = !m_run.isPaused || m_run.resumeOnGoLive;
+    const bool wasRunning = !m_run.isPaused || m_run.isPausedForHistory;
     setPaused(true);
-    m_run.resumeOnGoLive = wasRunning;
+    m_run.isPausedForHistory = wasRunning;
     m_run.thread.requestState(moment);
 }
 
 void ComparePage::goLive() {
     m_run.thread.requestState({});
-    if (m_run.resumeOnGoLive) setPaused(false);
+    if (m_run.isPausedForHistory) setPaused(false);
 }
 
 void ComparePage::showWhyMenu() {
@@ -275,7 +277,8 @@ void ComparePage::showWhyMenu() {
         const auto addLost = [&add](const compare::LostWrite& lost) {
             add(lostWriteText(lost), {std::max(lost.lostAt, lost.write.completedAt), lost.write.key});
         };
-        if (example && example < last.data()) addLost(*example);  // the caption refers to this write
+        // Always list the lost write that the caption cites.
+        if (example && example < last.data()) addLost(*example);
         for (const compare::LostWrite& lost : last)
             addLost(lost);
     }
@@ -283,7 +286,8 @@ void ComparePage::showWhyMenu() {
     menu->popup(m_caption->mapToGlobal(m_caption->rect().topRight()) - QPoint(size.width(), size.height()));
 }
 
-/// After a system is replaced, the thread replays the whole run. Reading the run during the replay would block the UI.
+/// Shows a notice and returns true while the worker thread is replaying the run on a newly selected system. Reading the
+/// run during the replay would block the UI.
 bool ComparePage::warnIfBusy() {
     if (m_run.thread.latestState()) return false;
     emit m_live.noticePosted(tr("The comparison is still being computed. Try again in a moment."));
@@ -334,7 +338,7 @@ void ComparePage::refresh() {
     m_row->refresh(m_displayedState.get(), m_run.hasStarted);
     if (m_timeBar->isHidden() && isPaused && m_run.hasStarted)
         m_row->setStatusText(tr("Paused. Press Space to resume."));
-    m_pause->showPaused(isPaused);
+    m_pause->setPaused(isPaused);
     m_pause->setEnabled(isVisible() && m_run.hasStarted && m_displayedState && !m_displayedState->isFinished);
     m_why->setEnabled(m_latest && std::ranges::any_of(m_latest->systems, [](const SystemState& system) {
                           return !system.counterexample.empty() || !system.lostWrites.empty();

@@ -63,19 +63,21 @@ private:
     void updateHeights();
     void start();
     void heal();
-    /// Injects the fault, if faults can be injected at the displayed time.
+    /// Injects the preset fault into all systems. Does nothing while fault injection is disabled, for example when
+    /// viewing history.
     void injectFault(FaultPreset preset);
-    /// Overload that applies a command to the leader, or to all nodes if `leaderOnly` is false.
+    /// Applies the fault command `verb` to the leader, or to all nodes if `leaderOnly` is false.
     void injectFault(const QString& verb, bool leaderOnly);
     void setPaused(bool paused);
-    /// Runs the simulation if the page is visible and the user has started and not paused it. Otherwise, pauses the
-    /// simulation.
+    /// Starts or pauses the simulation. The simulation runs only if the page is visible and the user has clicked Start
+    /// and has not paused.
     void updateRunning();
     /// Pauses and shows an earlier point in the run. `event` optionally describes what happened at that point.
     void showHistory(const HistoryCursor& moment, const QString& event = {});
-    /// Returns to the live state, and resumes if the simulation was running before.
+    /// Leaves the history view and shows the live state. Resumes the simulation if it was paused only to view history.
     void goLive();
-    /// Lists the operations that demonstrate each system's consistency anomalies and lost writes.
+    /// Shows the "Why?" menu, which lists the operations that demonstrate each system's consistency anomalies and lost
+    /// writes.
     void showWhyMenu();
     /// Executes the commands on all systems immediately.
     void execute(const QStringList& commands);
@@ -90,7 +92,7 @@ private:
     ComparisonStatePtr m_displayedState;
     ComparisonStatePtr m_latest;  ///< The most recently displayed live state.
     VirtualTime m_eventAt = VirtualTime::never();
-    QString m_event;  ///< Description of the event at m_eventAt.
+    QString m_event;  ///< Description of the event that the user jumped to, which occurred at m_eventAt.
     bool m_isPresenting = false;
     PauseAction* m_pause;
     QAction* m_why;

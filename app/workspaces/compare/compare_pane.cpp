@@ -92,7 +92,8 @@ void ComparePane::setPlotsVisible(bool on) {
     QWidget* shown = on ? static_cast<QWidget*>(m_plots) : m_topologyView;
     QWidget* hidden = on ? static_cast<QWidget*>(m_topologyView) : m_plots;
     shown->show();
-    if (hidden->hasFocus()) shown->setFocus(Qt::OtherFocusReason);  // otherwise focus moves to the next button
+    // prevents Qt from moving focus to the next button.
+    if (hidden->hasFocus()) shown->setFocus(Qt::OtherFocusReason);
     hidden->hide();
 }
 

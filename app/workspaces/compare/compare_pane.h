@@ -25,12 +25,12 @@ public:
     /// Returns the drop-down menu for selecting a different system.
     QMenu& systemMenu() const;
     void setSystem(const compare::SystemPlan& system);
-    /// Shows the system with the given index.
+    /// Shows the system at index `system` in `state`.
     void showComparison(const ComparisonState& state, std::size_t system, bool animate);
     /// Switches between the plots and the topology view.
     void setPlotsVisible(bool on);
-    /// `isCompact` reduces the height of the metric rows for small windows. `isBrief` hides details and secondary
-    /// controls to enlarge the topology view.
+    /// Sets the pane's density. `isCompact` reduces the height of the metric rows for small windows. `isBrief` hides
+    /// details and secondary controls to enlarge the topology view.
     void setLayoutMode(bool isCompact, bool isBrief);
 
 signals:

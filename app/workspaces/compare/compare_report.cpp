@@ -35,7 +35,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int PageWidth = 900;   ///< Width at which images are rendered, in pixels.
-constexpr int PaperWidth = 600;  ///< Width of images in print. Browsers show them at full size.
+constexpr int PaperWidth = 600;  ///< Width of images in the PDF report. The HTML report shows images at full size.
 constexpr qreal TextPoints = 10;
 constexpr int TimelineRowHeight = 30;
 constexpr int PlotHeight = 230;
@@ -43,7 +43,7 @@ constexpr int PlotHeight = 230;
 class Report {
     Q_DECLARE_TR_FUNCTIONS(CompareReport)
 public:
-    /// The metrics in the report cover the whole run.
+    /// Creates a report whose metrics cover the whole run.
     explicit Report(const ComparisonState& state) : m_state(std::make_shared<ComparisonState>(state)) {
         for (SystemState& system : m_state->systems) {
             system.metrics.recentAvailability = system.metrics.overallAvailability;
@@ -108,7 +108,7 @@ private:
     std::vector<std::size_t> nonEmptyPartitions() const {
         std::vector<std::size_t> out;
         for (std::size_t i = 0; i < m_state->partitions.size(); ++i)
-            if (m_state->partitions[i].since < m_state->partitions[i].until) out.push_back(i);
+            if (m_state->partitions[i].startTime < m_state->partitions[i].endTime) out.push_back(i);
         return out;
     }
 
@@ -154,19 +154,19 @@ private:
                                               : tr("lost writes: %1").arg(cost.lostWriteCount));
         return cell(cost.successRate.eligibleRequestCount == 0 ? tr("no requests to measure")
                                                                : tr("%1% available").arg(cost.successRate.percent()),
-                    details, cost.successRate.succeeded < cost.successRate.eligibleRequestCount);
+                    details, cost.successRate.successCount < cost.successRate.eligibleRequestCount);
     }
 
     QString partitionTable() const {
         QString rows;
         for (const std::size_t i : nonEmptyPartitions()) {
-            const compare::Partition& cut = m_state->partitions[i];
+            const compare::PartitionPeriod& cut = m_state->partitions[i];
             QStringList sides;
             for (const NodeSet& side : cut.sides)
                 sides << nodeListText(side);
             const QString time = tr("%1 to %2 s")
-                                     .arg(inSeconds(cut.since), 0, 'f', 1)
-                                     .arg(inSeconds(std::min(cut.until, m_state->now)), 0, 'f', 1);
+                                     .arg(inSeconds(cut.startTime), 0, 'f', 1)
+                                     .arg(inSeconds(std::min(cut.endTime, m_state->now)), 0, 'f', 1);
             rows += u"<tr>"_s + cell(tr("Partition %1").arg(partitionSizesText(cut)),
                                      {tr("nodes %1").arg(sides.join(u" | "_s)), time});
             for (const SystemState& system : m_state->systems)
@@ -190,9 +190,9 @@ private:
                 foreground.name(), background.name(), text.toHtmlEscaped());
         };
         return u"<p>%1</p>\n"_s.arg(
-            entry(light.good, light.goodSoft, tr("Green: all running nodes respond.")) +
-            entry(light.looking, light.lookingSoft, tr("Yellow: some nodes serve only reads.")) +
-            entry(light.bad, light.badSoft,
+            entry(light.statusOk, light.okTint, tr("Green: all running nodes respond.")) +
+            entry(light.lookingNode, light.lookingTint, tr("Yellow: some nodes serve only reads.")) +
+            entry(light.statusError, light.errorTint,
                   tr("Red: at least one running node does not respond, or all nodes are down.")) +
             tr("Time runs from left to right and ends at the blue line.").toHtmlEscaped());
     }
@@ -239,7 +239,7 @@ private:
         return out;
     }
 
-    /// Returns an empty string if the distances never changed.
+    /// Returns the HTML for the latency and staleness plots, or an empty string if the link delays never changed.
     QString plots() const {
         QString out;
         for (std::size_t i = 0; i < m_state->systems.size() && m_state->distances.size() > 1; ++i) {
@@ -253,12 +253,13 @@ private:
     }
 
     QString reproductionSteps() const {
-        compare::Plan plan = m_state->plan;
+        compare::ComparisonPlan plan = m_state->plan;
         plan.endTime = m_state->now;
-        // Keep only one language so that the lines fit on a printed page.
+        // Drop all translations except the UI language's, so that the plan's text fits the width of a printed page.
         plan.name = {translated(plan.name).toStdString()};
         plan.question = {translated(plan.question).toStdString()};
-        std::erase_if(plan.script, [&plan](const compare::TimedCommand& order) { return order.at > plan.endTime; });
+        std::erase_if(plan.script,
+                      [&plan](const compare::TimedCommand& order) { return order.scheduledTime > plan.endTime; });
         const QString command = u"quorumscope-sim compare FILE"_s;
         return paragraph(tr("To get exactly the same results, save these lines to a file and run %1.").arg(command)) +
                u"<pre class=\"recipe\">%1</pre>\n"_s.arg(QString::fromStdString(compare::format(plan)).toHtmlEscaped());
@@ -300,8 +301,7 @@ private:
     const std::shared_ptr<ComparisonState> m_state;
 };
 
-/// Inserts page breaks so that no image paragraph or table is split across pages, and no heading is separated from its
-/// content.
+/// Inserts page breaks so that images and tables are not split across pages and each heading stays with its content.
 void insertPageBreaks(QTextDocument& document, QPdfWriter& pdf) {
     constexpr double MarginInches = 2 / 2.54;  // matches QTextDocument::print()
     const QTextFrameFormat before = document.rootFrame()->frameFormat();
@@ -341,7 +341,8 @@ QString reportHtml(const ComparisonState& state) {
     QFile file(u":/comparisons/report.html"_s);
     QS_CHECK(file.open(QIODevice::ReadOnly));
     const Report report(state);
-    // All placeholders are replaced in one pass, because the title and the body contain text from the comparison file.
+    // Replace all placeholders in one pass, because the title and body contain user-supplied text that may itself look
+    // like a placeholder.
     const QString html =
         QString::fromUtf8(file.readAll()).arg(QLocale().bcp47Name(), report.title().toHtmlEscaped(), report.body());
     return QString::fromStdString(toPrintableLines(html.toStdString()));
@@ -368,7 +369,8 @@ QString runAndWriteReport(const QString& comparison, const QString& report) {
     const auto text = io::readFile(comparison.toStdString(), scenario::MaxScenarioBytes, io::PipePolicy::Allow);
     const auto plan = text ? compare::parsePlan(*text, comparison.toStdString()) : text.error();
     if (!plan) return QString::fromStdString(plan.error().message());
-    constexpr std::uint64_t MaxRecords = 10'000'000;  // The report keeps the traces of all systems in memory.
+    // Limits memory use, because the traces of all systems are kept in RAM.
+    constexpr std::uint64_t MaxRecords = 10'000'000;
     IndexedRun run(*plan, [](std::uint64_t records) { return records > MaxRecords; });
     run.runFor(plan->endTime);
     if (const auto exceeded = run.exceededLimit()) return comparison + u": "_s + QString::fromStdString(*exceeded);

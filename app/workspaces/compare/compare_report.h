@@ -1,5 +1,5 @@
-// Generates the report for a comparison: the question, the results for each system, and how to reproduce them. The
-// report is a single document in the UI language, saved as HTML or PDF.
+// Generates the report for a comparison. The report contains the question under study, each system's results, and the
+// steps to reproduce them. It is a single HTML or PDF document in the UI language.
 #pragma once
 
 #include "app/workspaces/compare/comparison_state.h"

@@ -24,7 +24,7 @@ QString secondsText(VirtualTime span) {
     return CompareText::tr("%1 s").arg(static_cast<double>(span.us) / 1e6, 0, 'f', 1);
 }
 
-/// Formats a positive duration in a unit that does not round it to zero.
+/// Formats a positive duration, choosing a unit small enough that the value does not round to zero.
 QString ageText(VirtualTime span) {
     if (span < VirtualTime::ofMs(1)) return CompareText::tr("less than 1 ms");
     return span < VirtualTime::ofMs(1000) ? millisecondsText(span) : secondsText(span);
@@ -32,10 +32,10 @@ QString ageText(VirtualTime span) {
 
 /// Servers that failed to respond to requests.
 struct FailingServers {
-    NodeSet unavailable;  ///< Served neither reads nor writes.
-    NodeSet noWrite;      ///< Served no writes. Includes `unavailable`.
-    NodeSet noRead;       ///< Served writes but no reads.
-    NodeSet anyFailed;    ///< Failed at least one request. Includes all of the above.
+    NodeSet unavailable;  ///< Servers that served neither reads nor writes.
+    NodeSet noWrite;      ///< Servers that served no writes, including those in `unavailable`.
+    NodeSet noRead;       ///< Servers that served writes but no reads.
+    NodeSet anyFailed;    ///< Servers that failed at least one request. A superset of the other sets.
 };
 
 FailingServers findFailingServers(const compare::Availability& availability) {
@@ -45,20 +45,20 @@ FailingServers findFailingServers(const compare::Availability& availability) {
         const compare::SuccessRate writes =
             found == availability.writesByServer.end() ? compare::SuccessRate() : found->second;
         const compare::SuccessRate reads{all.eligibleRequestCount - writes.eligibleRequestCount,
-                                         all.succeeded - writes.succeeded};
-        const bool noWrite = writes.eligibleRequestCount > 0 && writes.succeeded == 0;
-        const bool noRead = reads.eligibleRequestCount > 0 && reads.succeeded == 0;
+                                         all.successCount - writes.successCount};
+        const bool noWrite = writes.eligibleRequestCount > 0 && writes.successCount == 0;
+        const bool noRead = reads.eligibleRequestCount > 0 && reads.successCount == 0;
         if (noWrite && noRead) out.unavailable.insert(node);
         if (noWrite) out.noWrite.insert(node);
         if (noRead && !noWrite) out.noRead.insert(node);
-        if (all.succeeded < all.eligibleRequestCount) out.anyFailed.insert(node);
+        if (all.successCount < all.eligibleRequestCount) out.anyFailed.insert(node);
     }
     return out;
 }
 
 /// Returns the servers whose availability is far below that of the best server.
 NodeSet lowAvailabilityServers(const compare::Availability& availability) {
-    constexpr int MinGapPercent = 15;  // more than the availability lost to an election
+    constexpr int MinGapPercent = 15;  // exceeds the dip in availability that a leader election causes
     int best = 0;
     for (const auto& [node, all] : availability.byServer)
         best = std::max(best, all.percent());
@@ -73,7 +73,7 @@ compare::SuccessRate shareOf(const compare::Availability& availability, const No
     for (const auto& [node, all] : availability.byServer) {
         if (!nodes.contains(node)) continue;
         out.eligibleRequestCount += all.eligibleRequestCount;
-        out.succeeded += all.succeeded;
+        out.successCount += all.successCount;
     }
     return out;
 }
@@ -86,7 +86,7 @@ MetricRow availabilityRow(const SystemMetrics& metrics) {
         CompareText::tr(
             "The percentage of requests in the last two seconds that succeeded before their deadline. Since the "
             "start, %1 of %2 have succeeded.")
-            .arg(overall.succeeded)
+            .arg(overall.successCount)
             .arg(overall.eligibleRequestCount) +
         u' ' + CompareText::tr("Requests to crashed or frozen nodes are not counted.");
     const NodeSet& stopped = metrics.recentAvailability.stoppedServers;
@@ -104,7 +104,7 @@ MetricRow availabilityRow(const SystemMetrics& metrics) {
     }
     out.gauge = MetricRow::Gauge{recent.percent(), 100};
     out.value = CompareText::tr("%1%").arg(recent.percent());
-    out.isError = recent.succeeded < recent.eligibleRequestCount;
+    out.isError = recent.successCount < recent.eligibleRequestCount;
     const FailingServers failing = findFailingServers(metrics.recentAvailability);
     const auto at = [&metrics](const NodeSet& nodes, const QString& all, const QString& some) {
         return nodes.size() == std::ssize(metrics.recentAvailability.byServer) ? all : some.arg(nodesText(nodes));
@@ -162,7 +162,7 @@ MetricRow staleReadsRow(const SystemMetrics& metrics) {
 bool isReconciling(const ComparisonState& state) {
     constexpr VirtualTime ReconcileTime = VirtualTime::ofMs(500);
     return state.lastPartition() && !state.activePartition() &&
-           state.now - state.lastPartition()->until < ReconcileTime;
+           state.now - state.lastPartition()->endTime < ReconcileTime;
 }
 
 MetricRow lostWritesRow(const SystemState& system, const ComparisonState& state) {
@@ -266,7 +266,7 @@ QString writeLatencyClause(const SystemState& system) {
                          .arg(systemNameInSentence(system.plan), millisecondsText(metrics.writeLatency.median));
     if (metrics.slowServers.empty()) return clause;
     return CompareText::tr("%1 (%2 on %3)", "median write latency, latency on the slow nodes, those nodes")
-        .arg(clause, millisecondsText(metrics.maxMedianLatency), nodesText(metrics.slowServers));
+        .arg(clause, millisecondsText(metrics.maxMedianWriteLatency), nodesText(metrics.slowServers));
 }
 
 QString atRiskClause(const SystemState& system) {
@@ -294,7 +294,8 @@ QString lossClause(const SystemState& system) {
     return CompareText::tr("%1, %2 of them due to a partition").arg(all).arg(lost.lostAcrossPartition);
 }
 
-/// Like lossClause(), but reports the losses of the last partition separately so that they match the CAP conclusion.
+/// Describes the system's lost writes after a partition has healed. Writes lost to the last partition are reported
+/// separately so that the count matches the CAP conclusion.
 QString lossAfterHealing(const SystemState& system) {
     const std::size_t last = system.metrics.partitionImpacts.back().lostWriteCount;
     if (last == system.metrics.lostWriteCounts.countExcludingConcurrent()) return lossClause(system);
@@ -310,7 +311,7 @@ bool hasOnlyDelayFaults(const ComparisonState& state) {
     });
 }
 
-/// Joins the clauses that `part` returns for each system. Returns an empty string if any clause is empty.
+/// Calls `part` for each system and joins the resulting clauses. Returns an empty string if any clause is empty.
 QString joinClauses(const ComparisonState& state, QString (*part)(const SystemState&)) {
     QStringList out;
     for (const SystemState& system : state.systems) {
@@ -336,7 +337,7 @@ QString costSentence(const ComparisonState& state) {
 QString recentAvailabilitySentence(const ComparisonState& state) {
     const bool isFullyAvailable = std::ranges::all_of(state.systems, [](const SystemState& system) {
         const compare::SuccessRate& recent = system.metrics.recentAvailability.overall;
-        return recent.eligibleRequestCount > 0 && recent.succeeded == recent.eligibleRequestCount &&
+        return recent.eligibleRequestCount > 0 && recent.successCount == recent.eligibleRequestCount &&
                recent.excludedCount == 0;
     });
     const auto recentClause = [](const SystemState& system) {
@@ -346,7 +347,7 @@ QString recentAvailabilitySentence(const ComparisonState& state) {
         isFullyAvailable ? CompareText::tr("both systems were fully available") : joinClauses(state, recentClause);
     if (clauses.isEmpty()) return CompareText::tr("Waiting for responses.");
     const bool isOld = state.isViewingHistory() || state.isFinished;
-    const bool isSinceChange = state.systems.front().metrics.isWindowSinceFaultChange;
+    const bool isSinceChange = state.systems.front().metrics.isRecentWindowTruncated;
     const QString when = isOld                    ? CompareText::tr("just before that, %1")
                          : !isSinceChange         ? CompareText::tr("in the last two seconds, %1")
                          : state.faults.isEmpty() ? CompareText::tr("since recovery, %1")
@@ -398,7 +399,7 @@ QString lostWriteText(const compare::LostWrite& lost) {
     return lost.replacedBy.empty() ? text : text.arg(toQString(lost.replacedBy));
 }
 
-QString partitionSizesText(const compare::Partition& cut) {
+QString partitionSizesText(const compare::PartitionPeriod& cut) {
     std::vector<int> sizes;
     for (const NodeSet& side : cut.sides)
         sizes.push_back(side.size());
@@ -461,7 +462,7 @@ QString runSummary(const SystemState& system) {
 
 QString activeFaultText(const ComparisonState& state) {
     if (state.faults.isEmpty()) return {};
-    if (const compare::Partition* cut = state.activePartition())
+    if (const compare::PartitionPeriod* cut = state.activePartition())
         return CompareText::tr("Partition %1", "sizes of the sides").arg(partitionSizesText(*cut));
     if (hasOnlyDelayFaults(state)) {
         const std::map<NodeId, VirtualTime>& all = state.currentDistances().roundTripByServer;

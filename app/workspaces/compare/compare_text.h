@@ -11,20 +11,21 @@ namespace qs::app {
 /// Returns text such as "node 1" or "nodes 1 and 2".
 QString nodesText(const NodeSet& nodes);
 QString lostWriteText(const compare::LostWrite& lost);
-/// Picks the lost write to cite as an example, or returns null if none was lost. Writes lost since the latest fault
-/// began have the highest priority, followed by writes lost to the other side of a partition, and then writes to the
-/// displayed register.
+/// Returns the lost write to cite as an example, or null if no write was lost. The order of preference is:
+/// 1. Writes lost since the latest fault began.
+/// 2. Writes overwritten by the other side of a partition.
+/// 3. Writes to the displayed register.
 const compare::LostWrite* exampleLostWrite(const SystemState& system, const ComparisonState& state);
 /// Returns the sizes of the sides of a partition, largest first: "3 | 2".
-QString partitionSizesText(const compare::Partition& cut);
+QString partitionSizesText(const compare::PartitionPeriod& cut);
 /// Returns the rows of the metrics table for one system.
 std::vector<MetricRow> metricRowsOf(const SystemState& system, const ComparisonState& state);
 /// Describes the availability during a span. `servers` is the total number of servers.
 QString availabilityText(const AvailabilitySpan& span, int servers);
-/// Returns a shorter description for narrow bars, which may be empty.
+/// Returns a short form of availabilityText() for narrow timeline bars. The result may be empty.
 QString shortAvailabilityText(const AvailabilitySpan& span, int servers);
-/// Returns the caption. `hasStarted` is true once the workload has started. `event` optionally describes what happened
-/// at the displayed point in history.
+/// Returns the caption that summarizes the comparison. `hasStarted` is true once the workload has started. `event`
+/// optionally describes what happened at the displayed point in history.
 CaptionContent comparisonCaption(const ComparisonState& state, bool hasStarted, const QString& event = {});
 /// Summarizes the system's behavior over the whole run in a few sentences.
 QString runSummary(const SystemState& system);

@@ -7,7 +7,7 @@
 #include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/tooltip_refresh.h"
-#include "app/views/topology/scene_text.h"
+#include "app/views/topology/topology_text.h"
 #include "app/workspaces/compare/compare_text.h"
 
 namespace qs::app {
@@ -57,18 +57,18 @@ std::vector<CompareTimeline::Bar> CompareTimeline::barsForRow(int row, const The
         for (const FaultPeriod& fault : m_state->faultHistory) {
             const VirtualTime until = std::min(fault.endTime, m_state->liveTime);
             const QString text =
-                tr("%1, %2", "fault, duration").arg(fault.text, SceneText::formatAge(until - fault.startTime));
-            out.push_back({fault.startTime, until, text, fault.text, {theme.bad, theme.badSoft, true}});
+                tr("%1, %2", "fault, duration").arg(fault.text, TopologyText::formatAge(until - fault.startTime));
+            out.push_back({fault.startTime, until, text, fault.text, {theme.statusError, theme.errorTint, true}});
         }
         return out;
     }
     const SystemState& system = m_state->systems[static_cast<std::size_t>(row) - 1];
     const auto servers = static_cast<int>(system.scene.nodes.size());
-    for (const AvailabilitySpan& span : system.availability) {
+    for (const AvailabilitySpan& span : system.availabilityHistory) {
         const bool isBad = !span.unavailableServers.empty() || span.stoppedServers.size() == servers;
         const bool isGood = !isBad && span.readOnlyServers.empty();
-        const QColor color = isGood ? theme.good : isBad ? theme.bad : theme.looking;
-        const QColor fill = isGood ? theme.goodSoft : isBad ? theme.badSoft : theme.lookingSoft;
+        const QColor color = isGood ? theme.statusOk : isBad ? theme.statusError : theme.lookingNode;
+        const QColor fill = isGood ? theme.okTint : isBad ? theme.errorTint : theme.lookingTint;
         out.push_back({span.startTime,
                        span.endTime,
                        availabilityText(span, servers),

@@ -29,7 +29,7 @@ private:
         VirtualTime startTime;
         VirtualTime endTime;
         QString text;
-        QString shortText;  ///< Used when space is limited.
+        QString shortText;  ///< Replaces the full label when the bar is too narrow.
         BarStyle style;
     };
     int rowHeight() const;

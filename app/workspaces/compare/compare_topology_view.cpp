@@ -25,8 +25,8 @@ namespace {
 
 constexpr int AnimationMs = 300;
 constexpr int ValueHeight = 30;
-constexpr int MinValueWidth = 132;  ///< Keeps the width stable as the value changes.
-constexpr int ValueMargin = 12;     ///< Space between a value and the bottom edge of its side.
+constexpr int MinValueWidth = 132;  ///< Keeps the label's width stable as the register value changes.
+constexpr int ValueMargin = 12;     ///< Space between a value label and the bottom edge of its partition side.
 constexpr int StatusHeight = 28;
 constexpr VirtualTime AddedLinkDelay = VirtualTime::ofMs(100);  ///< The delay offered in a link's context menu.
 
@@ -70,16 +70,17 @@ QString CompareTopologyView::accessibleText() const {
     return out.isEmpty() ? m_status : out.join(u'\n');
 }
 
-/// Without a partition, the status line is above the nodes and the value is below them.
+/// Recomputes the node positions. If there is no partition, reserves space for the status line above the nodes and the
+/// register value below them.
 void CompareTopologyView::relayout(bool animate) {
     m_animation.stop();
     m_startLayout = m_layout;
     std::vector<NodeSet> sides;
     for (const PartitionSideItem& side : m_scene.sides)
         sides.push_back(side.nodes);
-    Layout corner;  // used only to measure the note shown when links are cut but there is no partition
+    TopologyLayout corner;  // temporary layout for measuring the note about partial connectivity
     corner.scale = fontScale();
-    const int above = m_scene.connectivity ? static_cast<int>(connectivityBox(m_scene, corner).bottom())
+    const int above = m_scene.connectivity ? static_cast<int>(connectivityNoteBox(m_scene, corner).bottom())
                       : sides.empty()      ? scaled(StatusHeight)
                                            : 0;
     const QRectF area = QRectF(rect()).adjusted(0, above, 0, 0);
@@ -87,9 +88,9 @@ void CompareTopologyView::relayout(bool animate) {
     if (animate) m_animation.start();
 }
 
-Layout CompareTopologyView::currentLayout() const {
+TopologyLayout CompareTopologyView::currentLayout() const {
     if (m_animation.state() != QAbstractAnimation::Running) return m_layout;
-    return interpolate(m_startLayout, m_layout, m_animation.currentValue().toReal());
+    return interpolateLayouts(m_startLayout, m_layout, m_animation.currentValue().toReal());
 }
 
 QPointF CompareTopologyView::valuePosition(std::size_t side) const {
@@ -120,15 +121,16 @@ QString CompareTopologyView::valueText(std::size_t side) const {
     return isRefused ? tr("refused") : tr("no response");
 }
 
-/// Equal values get the same marker, so that it is obvious whether the sides agree.
+/// Paints the register value read on one partition side. Equal values get the same marker, which shows at a glance
+/// whether the sides agree.
 void CompareTopologyView::paintValue(QPainter& p, std::size_t side, const Theme& theme) const {
     if (!m_values[side]) return;
     const qreal high = scaled(ValueHeight);
     const QPointF middle = valuePosition(side);
     const QFont font = uiFont(FontSize::Body, true);
-    ValueLine line(theme);
+    PaxosValueLabel line(theme);
     if (m_values[side]->isEmpty()) {
-        line.add(valueText(side), font, theme.bad).paintCentered(p, middle);
+        line.add(valueText(side), font, theme.statusError).paintCentered(p, middle);
         return;
     }
     const auto same = std::ranges::find(m_values, m_values[side]);
@@ -149,7 +151,7 @@ void CompareTopologyView::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
     const Theme theme = themeOf(palette());
-    const Layout layout = currentLayout();
+    const TopologyLayout layout = currentLayout();
     paintPartitionSides(p, m_scene, layout, theme);
     paintLinks(p, m_scene, layout, theme);
     for (const NodeItem& node : m_scene.nodes)
@@ -167,7 +169,7 @@ void CompareTopologyView::paintEvent(QPaintEvent*) {
     p.drawText(QRect(0, 0, width(), scaled(StatusHeight)), Qt::AlignCenter, m_status);
 }
 
-void CompareTopologyView::addFaultAction(QMenu& menu, const FaultAction& act) {
+void CompareTopologyView::addFaultAction(QMenu& menu, const FaultMenuItem& act) {
     const QString command = commandText(act.command);
     QAction* action =
         menu.addAction(lineIcon(act.icon), act.text, this, [this, command] { emit faultRequested(command); });
@@ -176,7 +178,7 @@ void CompareTopologyView::addFaultAction(QMenu& menu, const FaultAction& act) {
 }
 
 void CompareTopologyView::fillMenu(QMenu& menu, NodeId node) {
-    for (const FaultAction& act : m_faultActions.at(node))
+    for (const FaultMenuItem& act : m_faultActions.at(node))
         addFaultAction(menu, act);
 }
 
@@ -188,14 +190,15 @@ void CompareTopologyView::fillMenu(QMenu& menu, DirectedLink link) {
         m_scene.links, [&ends](const LinkItem& each) { return DirectedLink(each.from, each.to) == ends; });
     const bool isCut = item != m_scene.links.end() && item->isCut();
     const bool isDelayed = item != m_scene.links.end() && item->hasNonCutFault();
-    addFaultAction(menu, isCut ? FaultAction{Icon::Heal, tr("Heal"), command::Heal{one, other, true}}
-                               : FaultAction{Icon::Partition, tr("Cut"), command::Cut{one, other, true}});
+    addFaultAction(menu, isCut ? FaultMenuItem{Icon::Heal, tr("Heal"), command::Heal{one, other, true}}
+                               : FaultMenuItem{Icon::Partition, tr("Cut"), command::Cut{one, other, true}});
     addFaultAction(menu, {Icon::Slow, isDelayed ? tr("Remove delay") : tr("Delay by 100 ms each way"),
                           command::Delay{one, other, true, isDelayed ? VirtualTime() : AddedLinkDelay,
                                          command::LatencyDistribution::None}});
 }
 
-/// Opens the menu for the node or link under the mouse. When opened from the keyboard, it has one submenu per node.
+/// Opens the context menu for the node or link under the mouse pointer. A menu opened from the keyboard has one submenu
+/// per node instead.
 void CompareTopologyView::contextMenuEvent(QContextMenuEvent* event) {
     const bool byKey = event->reason() == QContextMenuEvent::Keyboard;
     const auto node = nodeAt(m_layout, event->pos());

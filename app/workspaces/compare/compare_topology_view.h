@@ -18,7 +18,7 @@ public:
 
     /// If `animate` is true, nodes move smoothly to their new positions.
     void showSystem(const SystemState& system, bool animate);
-    const Layout& nodeLayout() const { return m_layout; }
+    const TopologyLayout& nodeLayout() const { return m_layout; }
 
 signals:
     /// Emitted when the user injects or clears a fault from the context menu of a node or link.
@@ -34,13 +34,14 @@ protected:
 
 private:
     void relayout(bool animate);
-    Layout currentLayout() const;
-    void addFaultAction(QMenu& menu, const FaultAction& act);
+    TopologyLayout currentLayout() const;
+    void addFaultAction(QMenu& menu, const FaultMenuItem& act);
     void fillMenu(QMenu& menu, NodeId node);
     void fillMenu(QMenu& menu, DirectedLink link);
-    /// Returns the center of a side's value label.
+    /// Returns the center of the label that shows the register value on the given partition side.
     QPointF valuePosition(std::size_t side) const;
-    /// Returns the register and the value that clients read on a side: "key 0 = 153 | 162".
+    /// Returns the label text with the register value that clients read on a partition side, such as "key 0 = 153 |
+    /// 162".
     QString valueText(std::size_t side) const;
     void paintValue(QPainter& p, std::size_t side, const Theme& theme) const;
     /// Describes the view for screen readers.
@@ -48,14 +49,14 @@ private:
 
     const Membership m_membership;
     bool m_showsFocusRing = false;  ///< True if the view received focus from the Tab key.
-    Scene m_scene;
+    TopologyScene m_scene;
     QString m_status;
     std::uint32_t m_key = DefaultRegister;
     std::vector<std::optional<QStringList>> m_values;
-    std::map<NodeId, std::vector<FaultAction>> m_faultActions;
-    Layout m_startLayout;
-    Layout m_layout;                ///< Target positions of the nodes.
-    QVariantAnimation m_animation;  ///< Runs from 0 to 1.
+    std::map<NodeId, std::vector<FaultMenuItem>> m_faultActions;
+    TopologyLayout m_startLayout;
+    TopologyLayout m_layout;        ///< Target positions of the nodes.
+    QVariantAnimation m_animation;  ///< Animates node movement. Its value is the progress, from 0 to 1.
 };
 
 }  // namespace qs::app

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "app/model/store/text.h"
-#include "app/model/text/status_sentence.h"
+#include "app/model/text/write_availability_text.h"
 
 namespace qs::app {
 
@@ -15,7 +15,8 @@ class ComparisonStateText {
 };
 
 constexpr VirtualTime RecentWindow = VirtualTime::ofMs(2000);
-constexpr std::size_t MinRequestsPerServer = 2;  ///< One read and one write are needed to classify a server.
+/// A server's availability is known only after one read and one write.
+constexpr std::size_t MinRequestsPerServer = 2;
 constexpr VirtualTime MinSpanLength = VirtualTime::ofMs(500);
 
 bool succeededInTime(const compare::Operation& op, VirtualTime deadline) {
@@ -28,7 +29,7 @@ bool isExcluded(const compare::Operation& op, VirtualTime deadline) {
     return !succeededInTime(op, deadline) && op.serverStoppedAt - op.invokedAt < deadline;
 }
 
-bool hasRunningNode(const Scene& scene, const NodeSet& side) {
+bool hasRunningNode(const TopologyScene& scene, const NodeSet& side) {
     return std::ranges::any_of(
         scene.nodes, [&side](const NodeItem& node) { return side.contains(node.id) && node.alive && !node.frozen; });
 }
@@ -39,18 +40,19 @@ bool isPending(const compare::Operation& op, VirtualTime deadline, VirtualTime n
 }
 
 /// Returns the time at which a partition last began or healed.
-VirtualTime lastPartitionChange(const std::vector<compare::Partition>& cuts, VirtualTime now) {
+VirtualTime lastPartitionChange(const std::vector<compare::PartitionPeriod>& cuts, VirtualTime now) {
     VirtualTime out;
-    for (const compare::Partition& cut : cuts) {
-        if (cut.since <= now) out = cut.since;
-        if (cut.until <= now) out = cut.until;
+    for (const compare::PartitionPeriod& cut : cuts) {
+        if (cut.startTime <= now) out = cut.startTime;
+        if (cut.endTime <= now) out = cut.endTime;
     }
     return out;
 }
 
-/// Returns the result of the last read of `key` on these servers, ignoring reads sent before `since`.
-std::optional<QStringList> lastReadResult(const NodeSet& servers, std::uint32_t key, const compare::History& history,
-                                          VirtualTime deadline, VirtualTime since, VirtualTime now) {
+/// Returns the result of the last read of `key` on any of `servers`, ignoring reads sent before `since`.
+std::optional<QStringList> lastReadResult(const NodeSet& servers, std::uint32_t key,
+                                          const compare::OperationHistory& history, VirtualTime deadline,
+                                          VirtualTime since, VirtualTime now) {
     for (auto op = history.rbegin(); op != history.rend() && op->invokedAt >= since; ++op) {
         if (op->isWrite || op->key != key || !servers.contains(op->node) || op->invokedAt > now) continue;
         if (op->outcome == compare::OperationOutcome::Ok && op->completedAt <= now) {
@@ -64,56 +66,57 @@ std::optional<QStringList> lastReadResult(const NodeSet& servers, std::uint32_t 
     return std::nullopt;
 }
 
-/// Returns the scene without messages, proposals and clients, which change too quickly to follow.
-Scene staticSceneOf(const TraceIndex& index) {
+/// Returns the topology scene without messages, proposals and clients, which change too quickly for the user to follow.
+TopologyScene staticSceneOf(const TraceIndex& index) {
     const ViewState noSelection;
-    Scene out = buildScene(index, noSelection, {});
+    TopologyScene out = buildScene(index, noSelection, {});
     out.visibleLinks = {};
     out.proposals.clear();
     out.cards.clear();
     for (NodeItem& node : out.nodes) {
         node.clients.clear();
-        node.details.clear();
+        node.detailText.clear();
     }
     for (PartitionSideItem& side : out.sides) {
         if (hasRunningNode(out, side.nodes)) continue;
         side.title = ComparisonStateText::tr("No node is running");
-        side.narrowTitle = ComparisonStateText::tr("No node\nis running");
+        side.twoLineTitle = ComparisonStateText::tr("No node\nis running");
     }
     return out;
 }
 
 /// Finds the servers whose write latency is far above the overall median, as it is for distant servers.
-void findSlowServers(SystemMetrics& out, const compare::History& history, VirtualTime since) {
-    std::map<NodeId, compare::History> writes;
+void findSlowServers(SystemMetrics& out, const compare::OperationHistory& history, VirtualTime since) {
+    std::map<NodeId, compare::OperationHistory> writes;
     for (const compare::Operation& op : history)
         if (op.isWrite && op.invokedAt >= since) writes[op.node].push_back(op);
     for (const auto& [node, own] : writes) {
         const VirtualTime median = compare::latencyOf(own, true).median;
         if (median <= out.writeLatency.median + out.writeLatency.median) continue;
         out.slowServers.insert(node);
-        out.maxMedianLatency = std::max(out.maxMedianLatency, median);
+        out.maxMedianWriteLatency = std::max(out.maxMedianWriteLatency, median);
     }
 }
 
 /// Returns the siblings replaced by the most recent write that merged several values, or an empty list if there was
 /// none.
-std::vector<std::string> lastSiblings(const compare::History& history, const compare::Lineage& lineage) {
+std::vector<std::string> lastSiblings(const compare::OperationHistory& history, const compare::WriteLineage& lineage) {
     std::vector<std::string> out;
     for (auto op = history.rbegin(); op != history.rend() && out.empty(); ++op) {
         const auto* write = op->isWrite ? lineage.find(compare::registerPath(op->key), op->value) : nullptr;
         if (!write || write->parents.size() < 2) continue;
-        for (const compare::Lineage::Id below : write->parents)
+        for (const compare::WriteLineage::WriteId below : write->parents)
             out.push_back(lineage.writes()[below].value);
     }
     return out;
 }
 
-/// `ages` is the result of readStaleness() for `history`. The counts of lost and at-risk writes are left at 0.
-PartitionImpact costOf(const compare::Partition& cut, const compare::History& history,
+/// Computes the impact of one partition, leaving the counts of lost and at-risk writes at 0. `ages` must be the result
+/// of readStaleness() for `history`.
+PartitionImpact costOf(const compare::PartitionPeriod& cut, const compare::OperationHistory& history,
                        const std::vector<VirtualTime>& ages, VirtualTime deadline, VirtualTime now) {
-    const VirtualTime end = std::min(cut.until, now);
-    const compare::Availability requested = compare::availabilityOf(history, deadline, cut.since, end);
+    const VirtualTime end = std::min(cut.endTime, now);
+    const compare::Availability requested = compare::availabilityOf(history, deadline, cut.startTime, end);
     PartitionImpact out;
     out.successRate = requested.overall;
     out.stoppedServers = requested.stoppedServers;
@@ -122,11 +125,12 @@ PartitionImpact costOf(const compare::Partition& cut, const compare::History& hi
             return server.second.eligibleRequestCount >= MinRequestsPerServer;
         });
     for (const auto& [node, writes] : requested.writesByServer)
-        if (writes.succeeded == 0) out.unwritableServers.insert(node);
-    std::map<std::uint32_t, NodeSet> writers;  // by register
+        if (writes.successCount == 0) out.unwritableServers.insert(node);
+    std::map<std::uint32_t, NodeSet> writers;  // for each register, the servers that acknowledged a write
     for (std::size_t i = 0; i < history.size() && history[i].invokedAt < end; ++i) {
         const compare::Operation& op = history[i];
-        if (op.invokedAt < cut.since || op.completedAt > end || op.outcome != compare::OperationOutcome::Ok) continue;
+        if (op.invokedAt < cut.startTime || op.completedAt > end || op.outcome != compare::OperationOutcome::Ok)
+            continue;
         if (ages[i] > VirtualTime{}) ++out.staleReadCount;
         if (op.isWrite) writers[op.key].insert(op.node);
     }
@@ -136,17 +140,18 @@ PartitionImpact costOf(const compare::Partition& cut, const compare::History& hi
     return out;
 }
 
-/// A lost write is attributed to the first partition that ended at or after the write's response.
-std::vector<PartitionImpact> costsOf(const compare::System& system, VirtualTime deadline) {
-    const std::vector<compare::Partition>& cuts = system.partitions();
+/// Returns the impact of each partition on the system. A lost write is attributed to the first partition that ended at
+/// or after the time the write was acknowledged.
+std::vector<PartitionImpact> costsOf(const compare::ComparedSystem& system, VirtualTime deadline) {
+    const std::vector<compare::PartitionPeriod>& cuts = system.partitions();
     if (cuts.empty()) return {};
     const std::vector<VirtualTime> ages = compare::readStaleness(system.history());
     std::vector<PartitionImpact> out;
-    for (const compare::Partition& cut : cuts)
+    for (const compare::PartitionPeriod& cut : cuts)
         out.push_back(costOf(cut, system.history(), ages, deadline, system.simulator().now()));
     for (const compare::LostWrite& lost : compare::lostWrites(system.history(), system.lineage(), cuts)) {
-        const auto cut = std::ranges::find_if(cuts, [&lost](const compare::Partition& each) {
-            return each.since < each.until && each.until >= lost.write.completedAt;
+        const auto cut = std::ranges::find_if(cuts, [&lost](const compare::PartitionPeriod& each) {
+            return each.startTime < each.endTime && each.endTime >= lost.write.completedAt;
         });
         if (lost.lostAcrossPartition && cut != cuts.end())
             ++out[static_cast<std::size_t>(cut - cuts.begin())].lostWriteCount;
@@ -156,19 +161,19 @@ std::vector<PartitionImpact> costsOf(const compare::System& system, VirtualTime 
 
 }  // namespace
 
-SystemMetrics metricsOf(const compare::System& system, VirtualTime deadline) {
-    const compare::History& history = system.history();
-    const compare::Lineage& lineage = system.lineage();
-    const std::vector<compare::Partition>& cuts = system.partitions();
+SystemMetrics metricsOf(const compare::ComparedSystem& system, VirtualTime deadline) {
+    const compare::OperationHistory& history = system.history();
+    const compare::WriteLineage& lineage = system.lineage();
+    const std::vector<compare::PartitionPeriod>& cuts = system.partitions();
     const VirtualTime now = system.simulator().now();
     SystemMetrics out;
-    // The window excludes its start so that it always contains the same number of requests.
+    // Exclude the window's start time so that the window always contains the same number of periodic requests.
     const VirtualTime from = now - deadline - RecentWindow + VirtualTime{1};
-    const VirtualTime changed = system.lastChangeTime();
-    out.isWindowSinceFaultChange = changed > from;
+    const VirtualTime changed = system.lastFaultChangeTime();
+    out.isRecentWindowTruncated = changed > from;
     out.recentAvailability = compare::availabilityOf(history, deadline, std::max(from, changed), now);
     for (const NodeId node : system.simulator().membership().allMembers().nodes())
-        if (system.simulator().alive(node) && !system.simulator().frozen(node) &&
+        if (system.simulator().isAlive(node) && !system.simulator().isFrozen(node) &&
             out.recentAvailability.byServer[node].eligibleRequestCount < MinRequestsPerServer) {
             out.recentAvailability = {};
             break;
@@ -177,7 +182,7 @@ SystemMetrics metricsOf(const compare::System& system, VirtualTime deadline) {
     out.consistency = compare::classifyConsistency(history, lineage);
     out.staleReads = compare::countStaleReads(history);
     out.partitionImpacts = costsOf(system, deadline);
-    if (!cuts.empty() && cuts.back().until.isNever())
+    if (!cuts.empty() && cuts.back().endTime.isNever())
         out.atRiskWriteCount = out.partitionImpacts.back().atRiskWriteCount =
             compare::writesAtRisk(history, lineage, cuts.back().sides).size();
     out.lostWriteCounts = compare::countLostWrites(history, lineage, cuts);
@@ -191,12 +196,12 @@ SystemMetrics metricsOf(const compare::System& system, VirtualTime deadline) {
     return out;
 }
 
-std::vector<AvailabilitySpan> availabilitySpans(const compare::History& history,
-                                                const std::vector<compare::Partition>& cuts, VirtualTime deadline,
+std::vector<AvailabilitySpan> availabilitySpans(const compare::OperationHistory& history,
+                                                const std::vector<compare::PartitionPeriod>& cuts, VirtualTime deadline,
                                                 VirtualTime now) {
     const auto waitedForHealing = [&cuts](const compare::Operation& op) {
-        return std::ranges::any_of(cuts, [&op](const compare::Partition& cut) {
-            return op.invokedAt < cut.until && cut.until <= op.completedAt;
+        return std::ranges::any_of(cuts, [&op](const compare::PartitionPeriod& cut) {
+            return op.invokedAt < cut.endTime && cut.endTime <= op.completedAt;
         });
     };
     std::vector<AvailabilitySpan> out;
@@ -225,10 +230,12 @@ std::vector<AvailabilitySpan> availabilitySpans(const compare::History& history,
             responded.insert(op->node);
             if (op->isWrite) wrote.insert(op->node);
         }
-        // A slice in which a partition begins or ends mixes two states, so it only extends the previous span.
+        // If a partition begins or ends during a time slice, the slice mixes results from before and after the change.
+        // Such a slice extends the previous span instead of starting a new one.
         const auto isInside = [&span](VirtualTime at) { return span.startTime <= at && at < span.endTime; };
-        const bool isMixed = std::ranges::any_of(
-            cuts, [&](const compare::Partition& cut) { return isInside(cut.since) || isInside(cut.until); });
+        const bool isMixed = std::ranges::any_of(cuts, [&](const compare::PartitionPeriod& cut) {
+            return isInside(cut.startTime) || isInside(cut.endTime);
+        });
         if (isMixed && !out.empty() && out.back().endTime == span.startTime) {
             out.back().endTime = span.endTime;
             continue;
@@ -250,33 +257,33 @@ std::vector<AvailabilitySpan> availabilitySpans(const compare::History& history,
     return out;
 }
 
-const compare::Partition* ComparisonState::lastPartition() const {
-    const auto next = std::ranges::upper_bound(partitions, now, {}, &compare::Partition::since);
+const compare::PartitionPeriod* ComparisonState::lastPartition() const {
+    const auto next = std::ranges::upper_bound(partitions, now, {}, &compare::PartitionPeriod::startTime);
     return next == partitions.begin() ? nullptr : &*(next - 1);
 }
 
-const compare::Partition* ComparisonState::activePartition() const {
-    const compare::Partition* last = lastPartition();
-    return last && now < last->until ? last : nullptr;
+const compare::PartitionPeriod* ComparisonState::activePartition() const {
+    const compare::PartitionPeriod* last = lastPartition();
+    return last && now < last->endTime ? last : nullptr;
 }
 
 VirtualTime ComparisonState::nextCommandTime() const {
-    const auto next = std::ranges::upper_bound(plan.script, now, {}, &compare::TimedCommand::at);
-    return next == plan.script.end() ? VirtualTime::never() : next->at;
+    const auto next = std::ranges::upper_bound(plan.script, now, {}, &compare::TimedCommand::scheduledTime);
+    return next == plan.script.end() ? VirtualTime::never() : next->scheduledTime;
 }
 
 const compare::QuorumDistances& ComparisonState::currentDistances() const {
-    return *(std::ranges::upper_bound(distances, now, {}, &compare::QuorumDistances::since) - 1);
+    return *(std::ranges::upper_bound(distances, now, {}, &compare::QuorumDistances::startTime) - 1);
 }
 
-SystemState systemStateOf(const compare::System& system, const TraceIndex& index, VirtualTime deadline,
+SystemState systemStateOf(const compare::ComparedSystem& system, const TraceIndex& index, VirtualTime deadline,
                           std::uint32_t key) {
     const VirtualTime now = index.now();
     SystemState out;
     out.plan = system.plan();
     out.registerKey = key;
     out.scene = staticSceneOf(index);
-    out.statusText = statusSentence(index.shownState(), index.membership());
+    out.statusText = writeAvailabilityText(index.shownState(), index.membership());
     std::vector<NodeSet> sides;
     for (const PartitionSideItem& side : out.scene.sides)
         sides.push_back(side.nodes);
@@ -284,14 +291,16 @@ SystemState systemStateOf(const compare::System& system, const TraceIndex& index
     for (const NodeSet& side : sides)
         out.lastReadValues.push_back(
             lastReadResult(side, key, system.history(), deadline, lastPartitionChange(system.partitions(), now), now));
-    // One register is read too rarely to show promptly that a side has stopped responding, so use the side's status.
+    // Show "no response" as soon as a partition side loses its quorum. The displayed register is read too rarely for a
+    // failed read to reveal this promptly.
     for (std::size_t i = 0; i < out.scene.sides.size(); ++i)
         if (out.scene.sides[i].status == SideStatus::NoQuorum) out.lastReadValues[i] = QStringList();
     for (std::size_t i = 0; i < sides.size(); ++i)
         if (!hasRunningNode(out.scene, sides[i])) out.lastReadValues[i].reset();
     for (const auto& [id, node] : index.nodes())
-        out.faultActions[id] = faultActionsFor(node, index.shownState());
-    out.availability = availabilitySpans(system.history(), system.partitions(), deadline, system.simulator().now());
+        out.faultActions[id] = faultMenuItems(node, index.shownState());
+    out.availabilityHistory =
+        availabilitySpans(system.history(), system.partitions(), deadline, system.simulator().now());
     out.distanceMetrics = compare::metricsByDistance(system);
     out.lostWrites = compare::lostWrites(system.history(), system.lineage(), system.partitions());
     std::erase_if(out.lostWrites,

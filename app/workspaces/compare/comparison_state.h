@@ -11,7 +11,7 @@
 #include "app/model/history/trace_index.h"
 #include "app/views/faults/active_fault_list.h"
 #include "app/views/topology/fault_actions.h"
-#include "app/views/topology/scene.h"
+#include "app/views/topology/topology_scene.h"
 #include "engine/simulation/compare/anomaly.h"
 #include "engine/simulation/compare/comparison.h"
 
@@ -35,14 +35,17 @@ struct FaultPeriod {
 
 /// The impact of one partition on one system.
 struct PartitionImpact {
-    compare::SuccessRate successRate;  ///< Requests that were sent and reached their deadline during the partition.
-    NodeSet stoppedServers;            ///< Crashed or frozen servers. Their requests are excluded from `successRate`.
-    /// True if every server included in the count received at least one read and one write.
+    /// Success rate of the requests whose send time and deadline both fall within the partition.
+    compare::SuccessRate successRate;
+    NodeSet stoppedServers;  ///< Crashed or frozen servers. Their requests are excluded from `successRate`.
+    /// True if there is enough data to measure the impact: every running server received at least one read and one
+    /// write.
     bool isConclusive = false;
-    NodeSet unwritableServers;       ///< Servers that acknowledged none of the writes counted for this partition.
-    bool hasDiverged = false;        ///< Servers on two sides acknowledged writes to the same register.
+    NodeSet unwritableServers;       ///< Servers that acknowledged no writes during the partition.
+    bool hasDiverged = false;        ///< True if servers on different sides acknowledged writes to the same register.
     std::size_t staleReadCount = 0;  ///< Stale reads that started and completed during the partition.
-    std::size_t lostWriteCount = 0;  ///< Acknowledged writes that were overwritten by another side.
+    /// Acknowledged writes that were overwritten by a write from another side of the partition.
+    std::size_t lostWriteCount = 0;
     /// Acknowledged writes that would be lost if the partition healed now. Zero after healing.
     std::size_t atRiskWriteCount = 0;
 };
@@ -53,11 +56,12 @@ struct SystemMetrics {
     /// cleared. Empty until every running server has received a few requests.
     compare::Availability recentAvailability;
     /// True if `recentAvailability` covers only the time since a fault was injected or cleared.
-    bool isWindowSinceFaultChange = false;
+    bool isRecentWindowTruncated = false;
     compare::Availability overallAvailability;
     compare::ConsistencyLevel consistency = compare::ConsistencyLevel::Linearizable;
     compare::StaleReadStats staleReads;
-    std::size_t atRiskWriteCount = 0;  ///< Zero if there is no partition.
+    /// Acknowledged writes that healing would discard. Zero if there is no partition.
+    std::size_t atRiskWriteCount = 0;
     compare::LostWriteCounts lostWriteCounts;
     std::vector<PartitionImpact>
         partitionImpacts;  ///< One entry per partition so far, in the order of ComparisonState::partitions.
@@ -66,13 +70,13 @@ struct SystemMetrics {
     /// Latencies since a fault was last injected or cleared.
     compare::LatencySummary writeLatency;
     compare::LatencySummary readLatency;
-    NodeSet slowServers;           ///< Servers whose write latency is more than twice the overall write latency.
-    VirtualTime maxMedianLatency;  ///< The highest median write latency among `slowServers`.
+    NodeSet slowServers;                ///< Servers whose write latency is more than twice the overall write latency.
+    VirtualTime maxMedianWriteLatency;  ///< The highest median write latency among `slowServers`.
     compare::LatencySummary overallWriteLatency;
     compare::LatencySummary overallReadLatency;
 };
-/// `deadline` is the workload's request deadline.
-SystemMetrics metricsOf(const compare::System& system, VirtualTime deadline);
+/// Computes the current metrics of a system. A request counts as failed if it takes longer than `deadline`.
+SystemMetrics metricsOf(const compare::ComparedSystem& system, VirtualTime deadline);
 
 /// An interval during which the set of available servers did not change.
 struct AvailabilitySpan {
@@ -83,58 +87,60 @@ struct AvailabilitySpan {
     NodeSet stoppedServers;      ///< Crashed or frozen servers.
     bool operator==(const AvailabilitySpan&) const = default;
 };
-/// Returns the spans up to `now` in chronological order. The last span ends before the first request whose outcome is
-/// still pending. A response that was delayed until a partition healed counts as a failure.
-std::vector<AvailabilitySpan> availabilitySpans(const compare::History& history,
-                                                const std::vector<compare::Partition>& cuts, VirtualTime deadline,
+/// Returns the availability spans up to `now` in chronological order. The last span ends before the first request whose
+/// outcome is still unknown. A request whose response was delayed until a partition healed counts as failed.
+std::vector<AvailabilitySpan> availabilitySpans(const compare::OperationHistory& history,
+                                                const std::vector<compare::PartitionPeriod>& cuts, VirtualTime deadline,
                                                 VirtualTime now);
 
 struct SystemState {
     compare::SystemPlan plan;
-    Scene scene;                                  ///< Nodes, links and partition sides, without messages or clients.
+    TopologyScene scene;                          ///< Nodes, links and partition sides, without messages or clients.
     QString statusText;                           ///< A sentence that describes which nodes accept writes.
     std::uint32_t registerKey = DefaultRegister;  ///< The register shown in the topology view.
-    /// The result of the last read of the displayed register, with one entry per partition side (or a single entry if
-    /// there is no partition). An entry holds the value or its siblings, and is empty if there was no response. An
-    /// entry is nullopt if there has been no read yet or no node is running.
+    /// The result of the last read of the displayed register on each partition side. There is a single entry if there
+    /// is no partition. Each entry is one of:
+    /// - The value that was read, or its siblings.
+    /// - An empty list if the read received no response.
+    /// - nullopt if there has been no read yet or no node is running.
     std::vector<std::optional<QStringList>> lastReadValues;
-    std::map<NodeId, std::vector<FaultAction>> faultActions;  ///< The fault actions available for each node.
+    std::map<NodeId, std::vector<FaultMenuItem>> faultActions;  ///< The fault actions available for each node.
     SystemMetrics metrics;
-    std::vector<AvailabilitySpan> availability;  ///< Covers the whole run, even when viewing history.
+    /// Availability over the whole run, even when an earlier time is displayed.
+    std::vector<AvailabilitySpan> availabilityHistory;
     /// The operations that rule out a stronger consistency model than the reported one. May be empty.
-    compare::History counterexample;
+    compare::OperationHistory counterexample;
     std::vector<compare::DistanceMetrics> distanceMetrics;  ///< Metrics for each node and link delay.
     /// Writes lost up to the displayed time. The size equals LostWriteCounts::countExcludingConcurrent().
     std::vector<compare::LostWrite> lostWrites;
 };
 
 struct ComparisonState {
-    VirtualTime now;                             ///< The displayed time.
-    VirtualTime liveTime;                        ///< The time up to which the systems have run.
-    bool isFinished = false;                     ///< The plan has reached its end.
-    compare::Plan plan;                          ///< Includes all commands executed so far.
-    std::vector<compare::Partition> partitions;  ///< All partitions so far, in chronological order.
+    VirtualTime now;                                   ///< The displayed time.
+    VirtualTime liveTime;                              ///< The time up to which the systems have run.
+    bool isFinished = false;                           ///< True if the run has reached the plan's end time.
+    compare::ComparisonPlan plan;                      ///< The comparison plan, including all commands executed so far.
+    std::vector<compare::PartitionPeriod> partitions;  ///< All partitions so far, in chronological order.
     std::vector<compare::QuorumDistances> distances;
-    QList<ActiveFault> faults;              ///< Identical in all systems.
+    QList<ActiveFault> faults;              ///< The active faults, which are the same in all systems.
     std::vector<FaultPeriod> faultHistory;  ///< The faults of the whole run, in chronological order.
     std::vector<SystemState> systems;
 
     bool isViewingHistory() const { return now < liveTime; }
     /// Returns the most recent partition, which may have healed, or null if there has been none.
-    const compare::Partition* lastPartition() const;
+    const compare::PartitionPeriod* lastPartition() const;
     /// Returns the active partition, or null if there is none.
-    const compare::Partition* activePartition() const;
+    const compare::PartitionPeriod* activePartition() const;
     /// Returns the time of the next scheduled command, such as the next failure of a flapping link, or never() if there
     /// is none.
     VirtualTime nextCommandTime() const;
-    /// Returns the distances in effect at the displayed time.
+    /// Returns the quorum round-trip times in effect at the displayed time.
     const compare::QuorumDistances& currentDistances() const;
 };
 using ComparisonStatePtr = std::shared_ptr<const ComparisonState>;
 
-/// Returns the state of the system at the cursor of `index`, with its current metrics. `key` is the register to
-/// display.
-SystemState systemStateOf(const compare::System& system, const TraceIndex& index, VirtualTime deadline,
+/// Combines the system's state at the cursor of `index` with its current metrics. `key` is the register to display.
+SystemState systemStateOf(const compare::ComparedSystem& system, const TraceIndex& index, VirtualTime deadline,
                           std::uint32_t key);
 
 }  // namespace qs::app

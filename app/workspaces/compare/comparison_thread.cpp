@@ -14,13 +14,14 @@ using Clock = std::chrono::steady_clock;
 using std::chrono::milliseconds;
 
 constexpr milliseconds Tick{20};
-constexpr milliseconds MaxTick{100};  ///< On a slow machine, virtual time slows down instead of jumping.
+/// Caps the wall-clock time simulated per tick, so that virtual time slows down on a slow machine instead of jumping.
+constexpr milliseconds MaxTick{100};
 constexpr milliseconds StateInterval{250};
-/// After building a state, the thread simulates for this many times the build duration. This limits the overhead as the
-/// history grows and builds get slower.
+/// The ratio of time spent simulating to time spent building ComparisonState snapshots. It bounds the snapshot
+/// overhead, which grows with the history.
 constexpr int RunToBuildRatio = 4;
 
-std::unique_ptr<IndexedRun> startRun(compare::Plan plan, const ComparisonState* previous,
+std::unique_ptr<IndexedRun> startRun(compare::ComparisonPlan plan, const ComparisonState* previous,
                                      IndexedRun::StopPredicate stopCondition) {
     if (previous) plan.script = previous->plan.script;
     auto out = std::make_unique<IndexedRun>(plan, std::move(stopCondition));
@@ -30,8 +31,8 @@ std::unique_ptr<IndexedRun> startRun(compare::Plan plan, const ComparisonState* 
 
 }  // namespace
 
-ComparisonThread::ComparisonThread(compare::Plan plan)
-    : m_plan(std::make_shared<const compare::Plan>(std::move(plan))) {
+ComparisonThread::ComparisonThread(compare::ComparisonPlan plan)
+    : m_plan(std::make_shared<const compare::ComparisonPlan>(std::move(plan))) {
     m_requests.plan = m_plan;
     m_thread = std::thread(&ComparisonThread::runLoop, this);
 }
@@ -54,8 +55,8 @@ void ComparisonThread::restart() {
     startPlan(*m_plan, nullptr);
 }
 
-void ComparisonThread::startPlan(compare::Plan plan, const ComparisonStatePtr& previous) {
-    m_plan = std::make_shared<const compare::Plan>(std::move(plan));
+void ComparisonThread::startPlan(compare::ComparisonPlan plan, const ComparisonStatePtr& previous) {
+    m_plan = std::make_shared<const compare::ComparisonPlan>(std::move(plan));
     post([this, &previous](Requests& requests) {
         requests.shouldRestart = true;
         requests.plan = m_plan;

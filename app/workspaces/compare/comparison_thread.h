@@ -18,47 +18,49 @@ class IndexedRun;
 class ComparisonThread {
 public:
     /// Starts the plan and pauses at the point where the workload begins.
-    explicit ComparisonThread(compare::Plan plan);
-    /// Stops the thread. Blocks for at most the time needed to build one state.
+    explicit ComparisonThread(compare::ComparisonPlan plan);
+    /// Stops the worker thread. May block until the worker finishes building the current ComparisonState.
     ~ComparisonThread();
     Q_DISABLE_COPY_MOVE(ComparisonThread)
 
     /// Discards the run and starts the plan again.
     void restart();
-    /// Discards the run and starts a different plan. If `previous` is a state of the old run, the new run fast-forwards
-    /// to the same time with the same commands. If it is null, the new run pauses where the workload begins.
-    void startPlan(compare::Plan plan, const ComparisonStatePtr& previous);
-    /// Runs or pauses the simulation. Running always shows the live state.
+    /// Discards the run and starts a different plan. If `previous` is not null, the new run replays the commands of
+    /// `previous` and fast-forwards to its time. Otherwise, the new run pauses where the workload begins.
+    void startPlan(compare::ComparisonPlan plan, const ComparisonStatePtr& previous);
+    /// Resumes or pauses the simulation. Resuming also leaves the history view.
     void setRunning(bool on);
     /// `speed` is in virtual seconds per wall-clock second. The default is 1.
     void setSpeed(double speed);
-    /// Sends the commands to all systems, even while paused. Their times are relative to the live time. Previously
-    /// scheduled commands that have not run yet are canceled.
+    /// Sends the commands to all systems, even while paused. Command times are relative to the current simulation time.
+    /// Previously scheduled commands that have not run yet are canceled.
     void execute(const std::vector<compare::TimedCommand>& commands);
     /// Requests the state at a point in history, or the live state if `cursor` is nullopt. The state's text uses the
     /// current UI language.
     void requestState(std::optional<HistoryCursor> cursor);
     /// Returns the most recently built state, or null if the systems have not started yet.
     ComparisonStatePtr latestState() const;
-    /// Returns one system's run as a scenario, up to `until` or the live time. Blocks for at most the time needed to
-    /// build one state.
+    /// Returns one system's run as a scenario that ends at `until` or at the current simulation time, whichever is
+    /// earlier. May block until the worker finishes building the current ComparisonState.
     scenario::Scenario exportScenario(std::size_t system, VirtualTime until = VirtualTime::never()) const;
-    /// Returns the live state, even when viewing history. Blocks for up to the time needed to build two states.
+    /// Returns the state at the current simulation time, even when viewing history. May block until the worker finishes
+    /// its current ComparisonState and this one has been built.
     ComparisonStatePtr liveState() const;
     /// Returns the initial plan. Call this only from the thread that calls startPlan().
-    const compare::Plan& plan() const { return *m_plan; }
+    const compare::ComparisonPlan& plan() const { return *m_plan; }
 
 private:
     /// Pending requests from the GUI thread. The worker takes all of them at once.
     struct Requests {
         bool shouldStop = false;
         bool shouldRestart = true;
-        std::shared_ptr<const compare::Plan> plan;
-        ComparisonStatePtr previousState;  ///< Used with `shouldRestart`. See startPlan().
+        std::shared_ptr<const compare::ComparisonPlan> plan;
+        /// If `shouldRestart` is set, the state that the new run fast-forwards to. May be null.
+        ComparisonStatePtr previousState;
         std::vector<compare::TimedCommand> commands;
         bool isRunning = false;
         double speed = 1;
-        bool needsState = false;  ///< Build a new state immediately.
+        bool needsState = false;  ///< If true, the worker builds a new ComparisonState immediately.
         std::optional<HistoryCursor> cursor;
     };
     void runLoop();
@@ -68,10 +70,10 @@ private:
     template <class F>
     void post(F&& change);
 
-    std::shared_ptr<const compare::Plan> m_plan;  ///< The same plan as in m_requests.
+    std::shared_ptr<const compare::ComparisonPlan> m_plan;  ///< The GUI thread's reference to the plan in m_requests.
     mutable std::mutex m_mutex;  ///< Guards the next three members. Held only long enough to copy them.
     Requests m_requests;
-    bool m_isFinished = false;  ///< The plan has reached its end.
+    bool m_isFinished = false;  ///< True if the run has reached the plan's end time.
     ComparisonStatePtr m_latestState;
     std::condition_variable m_wakeUp;
     mutable std::mutex m_runMutex;  ///< Guards m_run.

@@ -58,7 +58,7 @@ void DistancePlots::showComparison(const ComparisonState& state, std::size_t sys
             for (const DataPoint& point : plots[i].points)
                 m_plots[i].range = m_plots[i].range.expandedTo({point.position.x(), point.position.y()});
     }
-    const auto rounded = [](qreal max) { return GridDivisions * niceCeiling(max / GridDivisions); };
+    const auto rounded = [](qreal max) { return GridDivisions * roundUpAxisValue(max / GridDivisions); };
     for (Plot& plot : m_plots)
         plot.range = {rounded(plot.range.width()), rounded(plot.range.height())};
     update();
@@ -89,7 +89,7 @@ void DistancePlots::paintAxes(QPainter& p, const Plot& plot, const QRectF& plotA
     for (int i = 0; i <= GridDivisions; ++i) {
         const QPointF value(plot.range.width() * i / GridDivisions, plot.range.height() * i / GridDivisions);
         const QPointF at = toPixel(value, plot, plotArea);
-        p.setPen(i == 0 ? theme.border : theme.grid);
+        p.setPen(i == 0 ? theme.border : theme.gridLine);
         p.drawLine(QPointF(plotArea.left(), at.y()), QPointF(plotArea.right(), at.y()));
         p.drawLine(QPointF(at.x(), plotArea.top()), QPointF(at.x(), plotArea.bottom()));
         p.setPen(theme.mutedText);
@@ -106,25 +106,25 @@ void DistancePlots::paintAxes(QPainter& p, const Plot& plot, const QRectF& plotA
                Qt::AlignRight | Qt::AlignVCenter, plot.xTitle);
 }
 
-/// The points of each server are consecutive.
+/// Paints the points of a plot and connects those of the same server. The points must be grouped by server.
 void DistancePlots::paintPoints(QPainter& p, const Plot& plot, const QRectF& plotArea) const {
     const Theme theme = themeOf(palette());
     const DataPoint* before = nullptr;
     for (const DataPoint& point : plot.points) {
         const QPointF at = toPixel(point.position, plot, plotArea);
         if (before && before->node == point.node) {
-            p.setPen(QPen(theme.link, 1));
+            p.setPen(QPen(theme.linkStroke, 1));
             p.drawLine(toPixel(before->position, plot, plotArea), at);
         }
         before = &point;
     }
     p.setPen(QPen(theme.surface, 1));
-    p.setBrush(theme.following);
+    p.setBrush(theme.followerNode);
     for (const DataPoint& point : plot.points)
         p.drawEllipse(toPixel(point.position, plot, plotArea), PointRadius, PointRadius);
     p.setFont(uiFont(FontSize::Small));
     p.setPen(theme.text);
-    std::vector<QRectF> taken;  // overlapping points share one label
+    std::vector<QRectF> taken;  // label areas already in use; overlapping points share one label
     for (std::size_t i = 0; i < plot.points.size(); ++i) {
         const DataPoint& point = plot.points[i];
         if (i + 1 < plot.points.size() && plot.points[i + 1].node == point.node) continue;

@@ -1,5 +1,6 @@
-// Two plots of how distance affects one system: write latency against quorum round-trip time, and read staleness
-// against write latency. Each point is one server at one distance, and the points of a server are connected.
+// Two plots that show how network distance affects one system: write latency against quorum round-trip time, and read
+// staleness against write latency. Each point represents one server at one link delay. Lines connect the points of each
+// server.
 #pragma once
 
 #include <QWidget>
@@ -25,7 +26,7 @@ protected:
 private:
     struct DataPoint {
         NodeId node;
-        QPointF position;  ///< In milliseconds.
+        QPointF position;  ///< The point's x and y values, in milliseconds.
         QString text;
     };
     struct Plot {
@@ -41,7 +42,7 @@ private:
     void paintPoints(QPainter& p, const Plot& plot, const QRectF& plotArea) const;
 
     std::array<Plot, 2> m_plots;
-    bool m_hasDistanceChanged = false;  ///< The run includes more than one set of distances.
+    bool m_hasDistanceChanged = false;  ///< True if the link delays changed during the run.
 };
 
 }  // namespace qs::app

@@ -27,7 +27,7 @@ struct NodeGroups {
 
 NodeGroups nodeGroupsOf(const ComparisonState& state) {
     NodeGroups out;
-    out.leader.insert(targetLeaderOf(state));
+    out.leader.insert(leaderFaultTarget(state));
     for (const NodeItem& node : state.systems.front().scene.nodes)
         if (!out.leader.contains(node.id)) out.others.insert(node.id);
     for (const NodeId node : out.others.nodes())
@@ -68,7 +68,8 @@ std::vector<compare::TimedCommand> partitionCommands(const std::vector<NodeSet>&
     return out;
 }
 
-/// The link stays down long enough for the leader to time out the follower.
+/// Returns the commands that repeatedly cut and restore a link to the leader. Each outage lasts long enough for the
+/// leader to time out the follower.
 std::vector<compare::TimedCommand> flappingCommands(const NodeGroups& groups) {
     constexpr VirtualTime Downtime = VirtualTime::ofMs(3000);
     const std::string link = selectionOf(groups.leader) + "<->" + toString(groups.others.nodes().front());
@@ -86,7 +87,8 @@ std::string delay(const std::string& link, int oneWayMs) {
     return "delay " + link + " " + std::to_string(oneWayMs) + "ms";
 }
 
-/// Each step is long enough for several requests on every node.
+/// Returns the commands that increase the link delay in steps. Each step lasts long enough for every node to serve
+/// several requests.
 std::vector<compare::TimedCommand> increasingDelayCommands() {
     constexpr VirtualTime Step = VirtualTime::ofMs(5000);
     std::vector<compare::TimedCommand> out;
@@ -97,7 +99,7 @@ std::vector<compare::TimedCommand> increasingDelayCommands() {
 
 }  // namespace
 
-NodeId targetLeaderOf(const ComparisonState& state) {
+NodeId leaderFaultTarget(const ComparisonState& state) {
     for (const SystemState& system : state.systems)
         for (const NodeItem& node : system.scene.nodes)
             if (node.alive && node.role == trace::Role::Leading) return node.id;
@@ -117,7 +119,7 @@ std::vector<std::pair<FaultPreset, QString>> presetMenuItems() {
 std::vector<compare::TimedCommand> faultPresetCommands(FaultPreset preset, const ComparisonState& state) {
     const NodeGroups groups = nodeGroupsOf(state);
     const std::vector<NodeSet> sides = sidesOf(preset, groups);
-    const compare::Partition* cut = state.activePartition();
+    const compare::PartitionPeriod* cut = state.activePartition();
     if (cut && std::ranges::is_permutation(sides, cut->sides)) return {};
     std::vector<compare::TimedCommand> out = partitionCommands(sides);
     if (preset == FaultPreset::FlappingLink) out = flappingCommands(groups);

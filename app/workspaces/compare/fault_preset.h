@@ -9,7 +9,7 @@
 namespace qs::app {
 
 enum class FaultPreset {
-    // Partitions of the default five servers.
+    // The first four presets partition the default five-server cluster.
     LeaderInMajority,
     LeaderInMinority,
     LeaderIsolated,
@@ -19,12 +19,13 @@ enum class FaultPreset {
     IncreasingDistance,  ///< The delay between all nodes increases in steps.
 };
 
-/// Returns the leader of the first system that has one, or the highest-numbered server if no system has a leader.
-NodeId targetLeaderOf(const ComparisonState& state);
+/// Returns the node that leader faults target: the leader of the first system that has one, or the highest-numbered
+/// server if no system has a leader.
+NodeId leaderFaultTarget(const ComparisonState& state);
 /// Returns each preset with the text of its menu item, in menu order.
 std::vector<std::pair<FaultPreset, QString>> presetMenuItems();
-/// Returns the commands that clear the current faults and inject the preset, with times relative to now. Returns no
-/// commands if that partition is already active.
+/// Returns the commands that clear the current faults and inject the preset, with times relative to now. Returns an
+/// empty list if the preset is a partition that is already active.
 std::vector<compare::TimedCommand> faultPresetCommands(FaultPreset preset, const ComparisonState& state);
 
 }  // namespace qs::app

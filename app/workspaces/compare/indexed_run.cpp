@@ -8,18 +8,18 @@ namespace qs::app {
 
 namespace {
 
-/// Returns true if a later counterexample would not be more informative. A counterexample with a stale read is
-/// preferred because it identifies the incorrect response.
-bool isFinal(const compare::History& counterexample, const SystemMetrics& metrics) {
+/// Returns true if there is no need to search for a better counterexample. A counterexample that contains a stale read
+/// is preferred because it identifies the incorrect response.
+bool isFinal(const compare::OperationHistory& counterexample, const SystemMetrics& metrics) {
     if (counterexample.empty()) return false;
     return metrics.consistency == compare::ConsistencyLevel::None || metrics.staleReads.count == 0 ||
            compare::countStaleReads(counterexample).count > 0;
 }
 
-/// `before` is the previous counterexample. If `isSame` is true, it is reused without a search, because a violation is
-/// permanent.
-compare::History findCounterexample(const compare::System& system, compare::ConsistencyLevel now,
-                                    const compare::History& before, bool isSame) {
+/// Returns operations that demonstrate the system's consistency violation. If `isSame` is true, returns the previous
+/// counterexample `before` without searching, because a counterexample remains valid as the history grows.
+compare::OperationHistory findCounterexample(const compare::ComparedSystem& system, compare::ConsistencyLevel now,
+                                             const compare::OperationHistory& before, bool isSame) {
     if (now == compare::ConsistencyLevel::Linearizable) return {};
     if (isSame) return before;
     return now == compare::ConsistencyLevel::None ? compare::findMonotonicityAnomaly(system.history(), system.lineage())
@@ -28,9 +28,9 @@ compare::History findCounterexample(const compare::System& system, compare::Cons
 
 }  // namespace
 
-IndexedRun::IndexedRun(const compare::Plan& plan, StopPredicate shouldStop)
+IndexedRun::IndexedRun(const compare::ComparisonPlan& plan, StopPredicate shouldStop)
     : m_comparison(plan), m_shouldStop(std::move(shouldStop)) {
-    for (const compare::System& system : m_comparison.systems())
+    for (const compare::ComparedSystem& system : m_comparison.systems())
         m_indices.emplace_back(system.simulator().ensembleSettings());
     runUntil(plan.workload.startTime);
 }
@@ -56,12 +56,13 @@ void IndexedRun::collectTraces() {
 void IndexedRun::execute(const std::vector<compare::TimedCommand>& timedCommands) {
     m_comparison.dropFutureCommands();
     for (const compare::TimedCommand& timed : timedCommands)
-        m_comparison.add({m_comparison.now() + timed.at, timed.command});
+        m_comparison.addCommand({m_comparison.now() + timed.scheduledTime, timed.command});
 }
 
 void IndexedRun::fastForward(VirtualTime until) {
     constexpr VirtualTime MinStep = VirtualTime::ofMs(500);
-    constexpr std::int64_t MaxSteps = 60;  // each step gets more expensive as the run grows
+    // Limits the number of metric samples, which get more expensive as the run grows.
+    constexpr std::int64_t MaxSteps = 60;
     const VirtualTime end = std::min(until, m_comparison.plan().endTime);
     const VirtualTime step = std::max(MinStep, VirtualTime{(end - m_comparison.now()).us / MaxSteps});
     while (m_comparison.now() < end) {
@@ -75,7 +76,7 @@ void IndexedRun::recordMetrics() {
     collectTraces();
     MetricsSample out{m_comparison.now(), {}, {}};
     for (std::size_t i = 0; i < m_indices.size(); ++i) {
-        const compare::System& system = m_comparison.systems()[i];
+        const compare::ComparedSystem& system = m_comparison.systems()[i];
         out.metrics.push_back(metricsOf(system, m_comparison.plan().workload.deadline));
         const compare::ConsistencyLevel now = out.metrics.back().consistency;
         const MetricsSample* before = m_samples.empty() ? nullptr : &m_samples.back();
@@ -83,13 +84,14 @@ void IndexedRun::recordMetrics() {
         const bool isSame = before && isFinal(before->counterexamples[i], out.metrics.back()) &&
                             wasNone == (now == compare::ConsistencyLevel::None);
         out.counterexamples.push_back(
-            findCounterexample(system, now, before ? before->counterexamples[i] : compare::History(), isSame));
+            findCounterexample(system, now, before ? before->counterexamples[i] : compare::OperationHistory(), isSame));
     }
     if (!m_samples.empty() && m_samples.back().time == out.time) m_samples.pop_back();
     m_samples.push_back(std::move(out));
 }
 
-/// Only commands change the set of active faults, so each command is processed once.
+/// Returns the fault periods of the run. The list is updated incrementally from new commands, because only commands
+/// change the set of active faults.
 std::vector<FaultPeriod> IndexedRun::faultHistory() {
     if (m_language != QLocale()) {
         m_language = QLocale();
@@ -97,11 +99,11 @@ std::vector<FaultPeriod> IndexedRun::faultHistory() {
         m_processedCommands = 0;
     }
     const std::vector<compare::TimedCommand>& script = m_comparison.plan().script;
-    const compare::System& system = m_comparison.systems().front();
-    for (; m_processedCommands < script.size() && script[m_processedCommands].at <= m_comparison.now();
+    const compare::ComparedSystem& system = m_comparison.systems().front();
+    for (; m_processedCommands < script.size() && script[m_processedCommands].scheduledTime <= m_comparison.now();
          ++m_processedCommands) {
-        const VirtualTime at = script[m_processedCommands].at;
-        if (m_processedCommands + 1 < script.size() && script[m_processedCommands + 1].at == at) continue;
+        const VirtualTime at = script[m_processedCommands].scheduledTime;
+        if (m_processedCommands + 1 < script.size() && script[m_processedCommands + 1].scheduledTime == at) continue;
         ComparisonState partial;
         partial.now = at;
         partial.partitions = system.partitions();
@@ -125,8 +127,8 @@ scenario::Scenario IndexedRun::exportScenario(std::size_t system, VirtualTime un
     return out;
 }
 
-/// For a point in history, uses the first sample recorded at or after that point, so that the metrics include the
-/// effect of an event at that time.
+/// When building a past state, uses the first metrics sample recorded at or after the cursor, so that the metrics
+/// include the effect of an event at the cursor.
 ComparisonStatePtr IndexedRun::buildState(std::optional<HistoryCursor> cursor) {
     recordMetrics();
     auto out = std::make_shared<ComparisonState>();

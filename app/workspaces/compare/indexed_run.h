@@ -13,25 +13,27 @@ namespace qs::app {
 
 class IndexedRun {
 public:
-    /// Called with the total number of trace records after each slice of a long run. Returns true to stop the run.
+    /// Called periodically during a long run with the total number of trace records. Returns true to stop the run.
     using StopPredicate = std::function<bool(std::uint64_t records)>;
 
-    /// Runs up to the point where the workload begins.
-    explicit IndexedRun(const compare::Plan& plan, StopPredicate shouldStop = {});
+    /// Starts the systems and runs them until the workload begins.
+    explicit IndexedRun(const compare::ComparisonPlan& plan, StopPredicate shouldStop = {});
 
-    /// Returns true if the stop predicate or a limit has stopped the run. A stopped run no longer advances.
+    /// Returns true if the run was stopped by the stop predicate or by exceeding a resource limit. A stopped run no
+    /// longer advances.
     bool isStopped() const { return m_isStopped; }
     std::optional<std::string> exceededLimit() const { return m_comparison.exceededLimit(); }
     bool isFinished() const { return m_comparison.now() >= m_comparison.plan().endTime; }
     void runFor(VirtualTime span) { runUntil(m_comparison.now() + span); }
     /// Runs up to the given time, recording metrics along the way so that the history can be displayed.
     void fastForward(VirtualTime until);
-    /// Schedules the commands on all systems and cancels earlier commands that have not run yet. Their times are
-    /// relative to the live time.
+    /// Schedules the commands on all systems and cancels earlier commands that have not run yet. Command times are
+    /// relative to the current simulation time.
     void execute(const std::vector<compare::TimedCommand>& timedCommands);
     /// Returns the state at `cursor`, or the live state if `cursor` is nullopt.
     ComparisonStatePtr buildState(std::optional<HistoryCursor> cursor = {});
-    /// Returns one system's run as a scenario, up to `until` or the live time.
+    /// Returns one system's run as a scenario that ends at `until` or at the current simulation time, whichever is
+    /// earlier.
     scenario::Scenario exportScenario(std::size_t system, VirtualTime until = VirtualTime::never()) const;
 
 private:
@@ -40,12 +42,12 @@ private:
     void recordMetrics();
     std::vector<FaultPeriod> faultHistory();
 
-    /// The metrics of all systems at one time. They are cached because they depend on the entire history up to that
-    /// time.
+    /// The metrics of all systems at one point in time. Samples are cached because computing one requires the entire
+    /// history up to that point.
     struct MetricsSample {
         VirtualTime time;
         std::vector<SystemMetrics> metrics;
-        std::vector<compare::History> counterexamples;
+        std::vector<compare::OperationHistory> counterexamples;
     };
 
     compare::Comparison m_comparison;
@@ -56,7 +58,7 @@ private:
     std::vector<MetricsSample> m_samples;
     std::vector<FaultPeriod> m_faultHistory;
     std::size_t m_processedCommands = 0;  ///< The number of plan commands reflected in m_faultHistory.
-    QLocale m_language;                   ///< The language of m_faultHistory.
+    QLocale m_language;                   ///< The language in which the descriptions in m_faultHistory were generated.
 };
 
 }  // namespace qs::app

@@ -31,15 +31,15 @@ int widthOf(const MetricRow::Gauge& gauge) {
 void paintGauge(QPainter& p, const MetricRow::Gauge& gauge, QPoint left, const Theme& theme) {
     if (gauge.totalSegments > MaxBoxes) {
         const QRect bar(left.x(), left.y() - scaled(BarHeight) / 2, scaled(BarWidth), scaled(BarHeight));
-        p.fillRect(bar, theme.grid);
+        p.fillRect(bar, theme.gridLine);
         p.fillRect(QRect(bar.topLeft(), QSize(bar.width() * gauge.filledSegments / gauge.totalSegments, bar.height())),
-                   theme.good);
+                   theme.statusOk);
         return;
     }
     const int side = scaled(BoxSide);
     for (int i = 0; i < gauge.totalSegments; ++i) {
-        p.setPen(QPen(theme.following, 1.5));
-        p.setBrush(i < gauge.filledSegments ? QBrush(theme.following) : QBrush(Qt::NoBrush));
+        p.setPen(QPen(theme.followerNode, 1.5));
+        p.setBrush(i < gauge.filledSegments ? QBrush(theme.followerNode) : QBrush(Qt::NoBrush));
         p.drawRoundedRect(QRectF(left.x() + i * scaled(BoxSide + BoxGap), left.y() - side / 2.0, side, side), 2, 2);
     }
 }
@@ -121,7 +121,7 @@ void MetricTable::paintEvent(QPaintEvent*) {
             paintGauge(p, *line.gauge, {value.left(), row.center().y()}, theme);
             value.setLeft(value.left() + widthOf(*line.gauge) + scaled(GaugeGap));
         }
-        draw(value, uiFont(FontSize::Body, true), line.isError ? theme.bad : theme.text, line.value);
+        draw(value, uiFont(FontSize::Body, true), line.isError ? theme.statusError : theme.text, line.value);
         if (!m_isBrief)
             draw(row.adjusted(at.detailsOffset, 0, 0, 0), uiFont(FontSize::Table), theme.mutedText, line.details);
     }

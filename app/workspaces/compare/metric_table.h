@@ -12,7 +12,8 @@ struct MetricRow {
     /// A gauge that consists of equal segments, some of which are filled.
     struct Gauge {
         int filledSegments = 0;
-        int totalSegments = 0;  ///< Up to five segments are drawn as boxes, and more as a bar.
+        /// A gauge with up to five segments is drawn as boxes. A larger gauge is drawn as a bar.
+        int totalSegments = 0;
         bool operator==(const Gauge&) const = default;
     };
     QString name;
@@ -33,7 +34,7 @@ public:
     explicit MetricTable(QWidget* parent);
 
     void setMetrics(std::vector<MetricRow> lines);
-    /// Brief mode shows two metrics per row, without gauges or details.
+    /// Turns brief mode on or off. Brief mode shows two metrics per row, without gauges or details.
     void setBriefMode(bool on);
     const std::vector<MetricRow>& rows() const { return m_rows; }
     /// Returns the strings that do not fit and are elided.
@@ -44,7 +45,7 @@ protected:
     bool event(QEvent* event) override;
 
 private:
-    /// Column offsets from the left edge of a metric, in pixels.
+    /// The offset of each column from the left edge of a metric's row, in pixels.
     struct ColumnOffsets {
         int valueOffset = 0;
         int detailsOffset = 0;

@@ -9,25 +9,25 @@ namespace qs::app {
 
 namespace {
 
-// Lengths at scale 1.
+// The following lengths are in pixels at font scale 1.
 constexpr qreal MaxNodeRadius = 30;
 constexpr qreal MinNodeRadius = 10;
 constexpr qreal PartitionGap = 32;
-constexpr qreal TitledWidth = 172;  ///< Width that a side needs for its icon and title.
+constexpr qreal TitledWidth = 172;  ///< Width that a partition side needs for its icon and title.
 constexpr qreal EdgeGap = 8;
 constexpr std::size_t MaxSidesPerRow = 3;
 
 using NodeCenters = std::map<NodeId, QPointF>;
 
-/// Arranges the sides in a row. With two sides, the larger side is wider. Three sides share the width equally so that
-/// their titles fit.
-std::vector<SideRegion> rowOf(const std::vector<NodeSet>& sides, const QRectF& area, qreal gap) {
+/// Arranges the partition sides in a row. With two sides, the side with more nodes is wider. Three sides share the
+/// width equally so that their titles fit.
+std::vector<PartitionSideRegion> rowOf(const std::vector<NodeSet>& sides, const QRectF& area, qreal gap) {
     const auto weightOf = [&sides](const NodeSet& side) { return sides.size() == 2 ? side.size() + 5 : 1; };
     int all = 0;
     for (const NodeSet& side : sides)
         all += weightOf(side);
     const qreal unit = (area.width() - gap * static_cast<qreal>(sides.size() - 1)) / all;
-    std::vector<SideRegion> out;
+    std::vector<PartitionSideRegion> out;
     for (const NodeSet& side : sides) {
         const qreal left = out.empty() ? area.left() : out.back().box.right() + gap;
         out.push_back({side, QRectF(left, area.top(), unit * weightOf(side), area.height()), {}});
@@ -35,8 +35,8 @@ std::vector<SideRegion> rowOf(const std::vector<NodeSet>& sides, const QRectF& a
     return out;
 }
 
-/// Returns the nodes' arrangement in the main topology view, stretched to fill `bounds`, with space for the leader's
-/// crown.
+/// Returns the node positions of the main topology view, stretched to fill `bounds`. Leaves space for the crown icon
+/// above the leader.
 NodeCenters stretchedCenters(const NodeSet& nodes, const QRectF& bounds, qreal radius) {
     Membership subset;
     subset.voters = nodes;
@@ -72,17 +72,17 @@ bool hasNoOverlaps(const NodeCenters& centres, qreal radius) {
 
 }  // namespace
 
-Layout paneLayoutOf(const Membership& membership, const std::vector<NodeSet>& sides, const QRectF& area, qreal below,
-                    qreal scale) {
-    Layout out = computeLayout(membership, sides, area.size(), scale);
+TopologyLayout paneLayoutOf(const Membership& membership, const std::vector<NodeSet>& sides, const QRectF& area,
+                            qreal below, qreal scale) {
+    TopologyLayout out = computeLayout(membership, sides, area.size(), scale);
     if (sides.size() > MaxSidesPerRow) return out;
     if (!sides.empty()) out.sides = rowOf(sides, area.adjusted(2, 2, -2, -EdgeGap), PartitionGap * scale);
-    for (const SideRegion& box : out.sides)
+    for (const PartitionSideRegion& box : out.sides)
         if (!box.box.isNull()) out.scale = std::clamp(box.box.width() / TitledWidth, 1.0, out.scale);
     for (out.nodeRadius = MaxNodeRadius * scale;; --out.nodeRadius) {
         bool fits = true;
-        for (const SideRegion& box : out.sides) {
-            const QRectF bounds = box.box.isNull() ? area : box.box.adjusted(0, SideTitleHeight * out.scale, 0, 0);
+        for (const PartitionSideRegion& box : out.sides) {
+            const QRectF bounds = box.box.isNull() ? area : box.box.adjusted(0, PartitionTitleHeight * out.scale, 0, 0);
             const NodeCenters centres = stretchedCenters(box.nodes, bounds.adjusted(0, 0, 0, -below), out.nodeRadius);
             fits = fits && hasNoOverlaps(centres, out.nodeRadius);
             for (const auto& [node, center] : centres)

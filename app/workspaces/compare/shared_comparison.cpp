@@ -9,7 +9,7 @@ namespace qs::app {
 namespace {
 
 /// Returns the built-in comparison that the tab opens with.
-compare::Plan builtInPlan() {
+compare::ComparisonPlan builtInPlan() {
     const QString name = QStringLiteral(":/comparisons/interactive.comparison");
     QFile file(name);
     QS_CHECK(file.open(QIODevice::ReadOnly));

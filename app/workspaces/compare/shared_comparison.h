@@ -1,4 +1,5 @@
-// The application's comparison. It outlives the main window, which is recreated when the language or ensemble changes.
+// Holds the running comparison for the whole application. It outlives the main window, which is recreated when the
+// language or ensemble changes.
 #pragma once
 
 #include <memory>
@@ -8,17 +9,18 @@
 namespace qs::app {
 
 struct ComparisonSession {
-    explicit ComparisonSession(const compare::Plan& plan) : thread(plan) {}
+    explicit ComparisonSession(const compare::ComparisonPlan& plan) : thread(plan) {}
 
     ComparisonThread thread;
     bool hasStarted = false;  ///< The user has clicked Start.
     bool isPaused = false;
-    bool resumeOnGoLive = false;  ///< True if the run was paused only to view history, so Go to live resumes it.
+    /// True if the run was paused only to view history. Clicking "Go to live" then resumes the run.
+    bool isPausedForHistory = false;
 };
 
 class SharedComparison {
 public:
-    /// Starts the systems on the first call.
+    /// Returns the comparison session. The first call creates the session and starts the systems.
     ComparisonSession& session();
 
 private:

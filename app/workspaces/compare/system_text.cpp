@@ -31,7 +31,7 @@ SystemTexts SystemTexts::forZab(const compare::SystemPlan& system) {
                 zab + tr("In this variant, each client calls sync before it reads. The client's node first catches up "
                          "with the leader, so reads are slower and a side without a leader cannot serve them. A stale "
                          "read is possible only if an isolated leader has not yet detected the partition.")};
-    if (system.config.readOnly)
+    if (system.config.isReadOnlyModeEnabled)
         return {
             tr("ZAB, read-only"), tr("ZAB in read-only mode", "within a sentence"), tr("reads on any node"),
             zab + tr("In this variant, a node starts serving reads to read-only sessions two seconds after it loses "

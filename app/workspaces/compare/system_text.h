@@ -3,7 +3,7 @@
 
 #include <QString>
 
-#include "engine/simulation/compare/plan.h"
+#include "engine/simulation/compare/comparison_plan.h"
 
 namespace qs::app {
 

@@ -17,8 +17,8 @@ struct CallStrings {
 };
 
 QString verbOfCall(std::int32_t opcode) {
-    const auto verb = verbOf(opcode);
-    for (const auto& [word, known] : command::ClientVerbs)
+    const auto verb = verbForOpcode(opcode);
+    for (const auto& [word, known] : command::ClientVerbKeywords)
         if (verb == known) return fromLatin1(word);
     return fromLatin1(trace::opcodeName(opcode));
 }
@@ -62,7 +62,8 @@ tree::ErrorCode errorOf(const tree::MultiTxn& multi) {
     return tree::ErrorCode::RuntimeInconsistency;
 }
 
-/// Returns the transaction with the given zxid, or null if it is not among the most recent ones up to `last`.
+/// Returns the transaction with the given zxid, or null if it is not found. Searches only a limited number of
+/// transactions, backward from `last`.
 const tree::Txn* txnOf(Zxid zxid, trace::TxnRef last, const trace::Tables& tables) {
     constexpr int MaxSteps = 64;
     int steps = 0;
@@ -86,15 +87,15 @@ const tree::Tree& CallFormatter::treeAfter(trace::TxnRef txn) {
     return *m_tree;
 }
 
-std::string CallFormatter::clientNameOf(const Call& call) const {
+std::string CallFormatter::clientNameOf(const ClientCallEntry& call) const {
     const auto* fault = trace::as<trace::ClientLinkChanged>(m_run.index.records().at(call.beginSeq));
     const RequestTracker& requests = m_run.clients.requests;
     return fault ? requests.currentName(m_run.index.tables().text(fault->client), call.beginSeq)
-                 : requests.nameOf(sessionOf(call));
+                 : requests.clientNameOf(sessionOf(call));
 }
 
-SessionId CallFormatter::sessionOf(const Call& call) const {
-    if (const SessionId refused = m_run.clients.expiries.rejectedSession(call.beginSeq)) return refused;
+SessionId CallFormatter::sessionOf(const ClientCallEntry& call) const {
+    if (const SessionId refused = m_run.clients.expiryTracker.rejectedSession(call.beginSeq)) return refused;
     return std::visit(
         [](const auto& event) {
             if constexpr (requires { event.session; }) return SessionId{event.session};
@@ -119,11 +120,11 @@ QString CallFormatter::writeResultText(const tree::Txn& txn, const std::string& 
                       txn.body);
 }
 
-QString CallFormatter::successText(const Call& call, const trace::ClientCall& clientCall,
+QString CallFormatter::successText(const ClientCallEntry& call, const trace::ClientCall& clientCall,
                                    const trace::ClientReturn& response) {
     using enum command::ClientVerb;
     const std::string& path = m_run.index.tables().text(clientCall.path);
-    const auto verb = verbOf(clientCall.opcode);
+    const auto verb = verbForOpcode(clientCall.opcode);
     if (verb == Create || verb == Set || verb == Delete || verb == Multi) {
         const tree::Txn* txn = txnOf(response.zxid, call.lastApplied, m_run.index.tables());
         return txn ? writeResultText(*txn, path) : CallStrings::tr("done");
@@ -135,7 +136,7 @@ QString CallFormatter::successText(const Call& call, const trace::ClientCall& cl
                         : CallStrings::tr("version %1").arg(znode->version);
 }
 
-void CallFormatter::formatRequest(const Call& call, const trace::ClientCall& clientCall, CallText& out) {
+void CallFormatter::formatRequest(const ClientCallEntry& call, const trace::ClientCall& clientCall, CallText& out) {
     const RecordStore& records = m_run.index.records();
     const VirtualTime now = m_run.index.now();
     const VirtualTime sent = out.time - VirtualTime::ofMs(call.requestDelayMs);
@@ -146,49 +147,50 @@ void CallFormatter::formatRequest(const Call& call, const trace::ClientCall& cli
         isFinished ? records.at(call.endSeq).at + VirtualTime::ofMs(call.responseDelayMs) : VirtualTime::never();
     if (receivedAt > now) {
         out.result = isFinished ? CallStrings::tr("in flight, delayed") : CallStrings::tr("pending");
-        out.latency = elapsedText(now - sent);
+        out.latencyText = elapsedText(now - sent);
         return;
     }
-    out.latency = elapsedText(receivedAt - sent);
+    out.latencyText = elapsedText(receivedAt - sent);
     const auto* response = trace::as<trace::ClientReturn>(records.at(call.endSeq));
     if (!response) {
-        out.status = ResponseStatus::Unknown;
+        out.status = CardResponseStatus::Unknown;
         out.result = CallStrings::tr("connection lost; outcome unknown");
         return;
     }
     tree::ErrorCode error = response->error;
-    if (error == tree::ErrorCode::Ok && verbOf(clientCall.opcode) == command::ClientVerb::Multi) {
+    if (error == tree::ErrorCode::Ok && verbForOpcode(clientCall.opcode) == command::ClientVerb::Multi) {
         const tree::Txn* txn = txnOf(response->zxid, call.lastApplied, m_run.index.tables());
         const auto* multi = txn ? std::get_if<tree::MultiTxn>(&txn->body) : nullptr;
-        if (multi && multi->failed()) error = errorOf(*multi);
+        if (multi && multi->hasFailed()) error = errorOf(*multi);
     }
     const bool succeeded = error == tree::ErrorCode::Ok;
-    out.status = succeeded ? ResponseStatus::Success : ResponseStatus::Failure;
+    out.status = succeeded ? CardResponseStatus::Success : CardResponseStatus::Failure;
     out.result = succeeded ? successText(call, clientCall, *response) : callErrorText(error);
 }
 
-/// The trace does not record pings, so the time of the session's last heartbeat is unknown.
-void CallFormatter::formatExpiry(const Call& call, const trace::SessionExpired& expired, CallText& out) {
+/// Formats a session expiry. The trace does not record pings, so the text gives only a lower bound on the time since
+/// the last heartbeat.
+void CallFormatter::formatExpiry(const ClientCallEntry& call, const trace::SessionExpired& expired, CallText& out) {
     const RecordStore& records = m_run.index.records();
     const std::uint64_t cause = records.at(call.beginSeq).cause;
     const bool isByCommand = records.contains(cause) && trace::as<trace::CommandIssued>(records.at(cause));
     const tree::SessionInfo* session = treeAfter(call.lastApplied).sessions().find(expired.session);
     out.target = CallStrings::tr("leader expires the session");
-    out.status = ResponseStatus::Failure;
+    out.status = CardResponseStatus::Failure;
     out.result = isByCommand ? CallStrings::tr("forced by a command")
                  : session
                      ? CallStrings::tr("last ping over %1 ago").arg(elapsedText(VirtualTime::ofMs(session->timeoutMs)))
                      : CallStrings::tr("heartbeat timeout");
 }
 
-/// A connection that never established a session is shown as a connection attempt.
-void CallFormatter::formatDisconnect(const Call& call, const trace::ClientDisconnected& disconnected,
+/// Formats a disconnect. A connection that never established a session is shown as a connection attempt.
+void CallFormatter::formatDisconnect(const ClientCallEntry& call, const trace::ClientDisconnected& disconnected,
                                      CallText& out) const {
     const Text& why = m_run.index.tables().translatableText(disconnected.reason);
     const ConnectionSpan* span = m_run.clients.sessions.connection(disconnected.connection);
     const bool isAttempt = !disconnected.session || (span && !span->session);
     out.verb = isAttempt ? QStringLiteral("connect") : QStringLiteral("disconnect");
-    out.status = disconnected.session ? ResponseStatus::Outdated : ResponseStatus::Failure;
+    out.status = disconnected.session ? CardResponseStatus::Outdated : CardResponseStatus::Failure;
     if (!sessionOf(call)) out.clientName = CallStrings::tr("a program");
     if (const auto* broken =
             call.endSeq != 0 ? trace::as<trace::CommandIssued>(m_run.index.records().at(call.endSeq)) : nullptr) {
@@ -211,7 +213,7 @@ void CallFormatter::formatFault(const trace::ClientLinkChanged& fault, CallText&
     const NodeSet cut{fault.cutFrom};
     const bool isFinished = cut.empty() && fault.delay.us == 0;
     out.target = isFinished ? CallStrings::tr("network restored") : CallStrings::tr("network fault");
-    out.status = isFinished ? ResponseStatus::Success : ResponseStatus::Failure;
+    out.status = isFinished ? CardResponseStatus::Success : CardResponseStatus::Failure;
     const bool isIsolated = m_run.index.membership().allMembers().without(cut).empty();
     out.result = isFinished    ? CallStrings::tr("can reach all servers")
                  : isIsolated  ? CallStrings::tr("isolated from all servers")
@@ -219,16 +221,16 @@ void CallFormatter::formatFault(const trace::ClientLinkChanged& fault, CallText&
                                : CallStrings::tr("cannot reach %1").arg(nodeListText(cut));
 }
 
-CallText CallFormatter::format(const Call& call) {
+CallText CallFormatter::format(const ClientCallEntry& call) {
     const trace::Record& record = m_run.index.records().at(call.beginSeq);
     const trace::Tables& tables = m_run.index.tables();
     CallText out;
     out.time = record.at;
     out.clientName = clientListName(sessionOf(call), m_run.clients.requests);
-    out.status = ResponseStatus::Success;
+    out.status = CardResponseStatus::Success;
     const QString node = record.node ? CallStrings::tr("node %1").arg(record.node.value) : QString();
     if (const auto* clientCall = trace::as<trace::ClientCall>(record)) {
-        out.status = ResponseStatus::Pending;
+        out.status = CardResponseStatus::Pending;
         formatRequest(call, *clientCall, out);
     } else if (const auto* fired = trace::as<trace::WatchFired>(record)) {
         out.verb = QStringLiteral("event");

@@ -11,33 +11,37 @@ namespace qs::app {
 struct CallText {
     VirtualTime time;
     QString clientName;  ///< As formatted by clientListName().
-    QString verb;        ///< For example "set", "event" or "connect". Empty if the client was not involved.
-    QString target;      ///< A path or a node. If there is no verb, describes what happened.
+    /// For example "set", "event" or "connect". Empty if the client did not initiate or receive the call.
+    QString verb;
+    /// The znode path or server that the call refers to. If `verb` is empty, a description of what happened.
+    QString target;
     QString result;
-    ResponseStatus status = ResponseStatus::Pending;
+    CardResponseStatus status = CardResponseStatus::Pending;
     /// Time from request to response, or until now if still pending. Empty if the entry is not a request.
-    QString latency;
+    QString latencyText;
 
-    QString request() const { return verb.isEmpty() || target.isEmpty() ? verb + target : verb + u' ' + target; }
+    QString requestText() const { return verb.isEmpty() || target.isEmpty() ? verb + target : verb + u' ' + target; }
 };
 
-/// Formats calls as they appeared at the run's cursor. Caches the last znode tree, because adjacent entries often share
-/// it.
+/// Formats client calls as they appeared at the displayed point in the run. Caches the most recently used znode tree,
+/// because adjacent calls often refer to the same tree.
 class CallFormatter {
 public:
     explicit CallFormatter(const Run& run) : m_run(run) {}
-    CallText format(const Call& call);
-    /// Returns the name that commands use for the entry's client, or an empty string if it has none.
-    std::string clientNameOf(const Call& call) const;
+    CallText format(const ClientCallEntry& call);
+    /// Returns the name that identifies the call's client in commands, or an empty string if the client is unnamed.
+    std::string clientNameOf(const ClientCallEntry& call) const;
 
 private:
-    /// Returns the entry's session, or a null ID if it is unknown.
-    SessionId sessionOf(const Call& call) const;
-    void formatRequest(const Call& call, const trace::ClientCall& clientCall, CallText& out);
-    void formatExpiry(const Call& call, const trace::SessionExpired& expired, CallText& out);
-    void formatDisconnect(const Call& call, const trace::ClientDisconnected& disconnected, CallText& out) const;
+    /// Returns the call's session, or a null ID if the session is unknown.
+    SessionId sessionOf(const ClientCallEntry& call) const;
+    void formatRequest(const ClientCallEntry& call, const trace::ClientCall& clientCall, CallText& out);
+    void formatExpiry(const ClientCallEntry& call, const trace::SessionExpired& expired, CallText& out);
+    void formatDisconnect(const ClientCallEntry& call, const trace::ClientDisconnected& disconnected,
+                          CallText& out) const;
     void formatFault(const trace::ClientLinkChanged& fault, CallText& out) const;
-    QString successText(const Call& call, const trace::ClientCall& clientCall, const trace::ClientReturn& response);
+    QString successText(const ClientCallEntry& call, const trace::ClientCall& clientCall,
+                        const trace::ClientReturn& response);
     QString writeResultText(const tree::Txn& txn, const std::string& path) const;
     const tree::Tree& treeAfter(trace::TxnRef txn);
 

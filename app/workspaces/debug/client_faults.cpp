@@ -70,7 +70,8 @@ void ClientFaultPanel::configureButton(ButtonId id, const ClientMenuItem& action
     PageButton& button = *m_buttons.at(id);
     button.setPlainText(action.text);
     button.setLineIcon(action.icon);
-    // The note is dropped if it does not fit. A blank note keeps the label left-aligned with the other buttons.
+    // If the button's note does not fit, replace it with a space. A non-empty note keeps the label left-aligned like
+    // those of the other buttons.
     constexpr int NonTextWidth = 66;  // padding, icon and gaps of a button
     const int needed = scaled(NonTextWidth) + QFontMetrics(uiFont(FontSize::Body)).horizontalAdvance(action.text) +
                        QFontMetrics(uiFont(FontSize::Small)).horizontalAdvance(action.hint);
@@ -83,7 +84,8 @@ void ClientFaultPanel::configureButton(ButtonId id, const ClientMenuItem& action
 void ClientFaultPanel::updateClientButtons(const PlacedClient* client) {
     const ClusterState& now = m_context.run.index.shownState();
     const bool isUnnamed = client && !command::isValidClientName(client->name);
-    // An isolated client loses its session, but its network can still be restored.
+    // Use the selected name even if the client has no session. An isolated client loses its session, but the user must
+    // still be able to restore its network.
     const std::string& selected = m_context.run.viewState.selectedClient();
     const std::string name = command::isValidClientName(selected) ? selected : std::string("client");
     const ConnectionId externalConnection = client && client->isExternal ? client->connection : ConnectionId();
@@ -101,7 +103,7 @@ void ClientFaultPanel::updateClientButtons(const PlacedClient* client) {
         const QString sinkReason = m_context.sink.disabledReason(command);
         return sinkReason.isEmpty() ? other : sinkReason;
     };
-    for (ClientMenuItem action : clientActions(name, externalConnection, now)) {
+    for (ClientMenuItem action : clientMenuItems(name, externalConnection, now)) {
         if (std::holds_alternative<command::ExpireSession>(action.command)) {
             const auto entry = now.clients().find(client ? client->connection : ConnectionId());
             if (isUnnamed && entry != now.clients().end())
@@ -116,7 +118,7 @@ void ClientFaultPanel::updateClientButtons(const PlacedClient* client) {
         }
     }
     const NodeId node = client ? client->node : now.nodes().begin()->first;
-    const ClientMenuItem cut = cutFromNodeAction(name, node, now);
+    const ClientMenuItem cut = cutClientMenuItem(name, node, now);
     const bool isCut = std::holds_alternative<command::HealClient>(cut.command);
     const QString isolatedReason =
         isClientIsolated(name, now) ? tr("This client is isolated from all servers.") : disconnectedReason;
@@ -124,7 +126,7 @@ void ClientFaultPanel::updateClientButtons(const PlacedClient* client) {
                     disabledReason(cut.command, isUnnamed ? unnamedReason
                                                 : isCut   ? noClientReason
                                                           : isolatedReason));
-    const ClientMenuItem all = isolateClientAction(name, now);
+    const ClientMenuItem all = isolateClientMenuItem(name, now);
     const bool heals = std::holds_alternative<command::HealClient>(all.command);
     configureButton(Isolate, all,
                     disabledReason(all.command, isUnnamed ? unnamedReason
@@ -143,7 +145,7 @@ void ClientFaultPanel::updateEnsembleButtons() {
         {Icon::Fault, tr("Crash leader"), crash, leader ? tr("node %1").arg(leader.value) : tr("none", "a leader")},
         why);
     const auto faults =
-        static_cast<int>(activeFaults(index).size()) + (m_context.live.armedTrigger().isEmpty() ? 0 : 1);
+        static_cast<int>(activeFaults(index).size()) + (m_context.live.armedTriggerText().isEmpty() ? 0 : 1);
     why = m_context.sink.disabledReason(command::HealAll{});
     if (why.isEmpty() && faults == 0) why = tr("There are no active faults.");
     configureButton(Heal, {Icon::Heal, tr("Heal all"), command::HealAll{}, tr("%n fault(s)", nullptr, faults)}, why);

@@ -1,5 +1,5 @@
-// Fault buttons for the selected client. Each button describes the effect of a fault. While that fault is active, the
-// button clears it instead. Two buttons for ensemble-wide faults appear below.
+// Buttons that inject faults into the selected client. Each button is labeled with the effect of its fault. While a
+// fault is active, its button clears the fault instead. Two more buttons inject ensemble-wide faults.
 #pragma once
 
 #include <QWidget>
@@ -40,7 +40,7 @@ private:
     QLabel* m_location;
     QVBoxLayout* m_column;
     QList<PageButton*> m_buttons;  ///< Indexed by ButtonId.
-    /// Indexed by ButtonId. nullopt for Heal and for disabled buttons.
+    /// The command that each button sends, indexed by ButtonId. nullopt for Heal and for disabled buttons.
     std::vector<std::optional<command::Command>> m_commands;
 };
 

@@ -7,8 +7,8 @@
 namespace qs::app {
 
 Workspace debugWorkspace(const ViewContext& context, const DebugHooks& hooks);
-/// A placeholder for ensembles that use another protocol. It explains why the tab is unavailable and offers a button
-/// that calls `startZab` to start a ZAB ensemble.
+/// Creates a placeholder Debug tab for ensembles that do not use ZAB. It explains why the tab is unavailable and offers
+/// a button that calls `startZab` to start a ZAB ensemble.
 Workspace debugPlaceholderWorkspace(const std::function<void()>& startZab);
 
 }  // namespace qs::app

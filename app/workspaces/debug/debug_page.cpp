@@ -11,8 +11,8 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/views/clients/session_view.h"
-#include "app/workspaces/debug/address_bar.h"
 #include "app/workspaces/debug/client_faults.h"
+#include "app/workspaces/debug/connect_string_bar.h"
 #include "app/workspaces/debug/ensemble_overview.h"
 #include "app/workspaces/debug/lock_status_bar.h"
 #include "app/workspaces/debug/request_view.h"
@@ -24,7 +24,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int DebugRefreshMs = 100;
-/// After a refresh, the page waits this many times the refresh duration before refreshing again.
+/// The idle time between refreshes, as a multiple of the duration of the last refresh.
 constexpr int DebugIdleFactor = 8;
 constexpr int CompactDebugHeight = 620;  ///< Below this height, the buttons and the topology view shrink.
 constexpr int OverviewHeight = 250;
@@ -57,7 +57,7 @@ DebugPage::DebugPage(const ViewContext& context, DebugHooks hooks, QWidget* pare
       m_context(context),
       m_hooks(std::move(hooks)),
       m_client(context.sink, context.run.clients.requests),
-      m_address(new AddressBar(context, m_hooks.host)),
+      m_address(new ConnectStringBar(context, m_hooks.host)),
       m_title(new Label(tr("Sessions"))),
       m_sessions(new SessionView(context.run.index, context.run.clients, context.run.viewState, m_client)),
       m_lock(new LockStatusBar(context, m_hooks.showLock)),
@@ -134,7 +134,8 @@ void DebugPage::applyStyle() {
     m_title->setFixedHeight(scaled(36));
 }
 
-/// The overview gets the space left over by the buttons, and is hidden if that space is too small.
+/// Gives the ensemble overview the space left over by the fault buttons, and hides the overview if that space is too
+/// small.
 void DebugPage::layoutFaultColumn() {
     const bool isCompact = height() < scaled(CompactDebugHeight);
     m_faults->updateButtonStyle(isCompact);
@@ -176,7 +177,7 @@ void DebugPage::selectFirstClient() {
     if (!m_context.run.viewState.selectedClient().empty()) return;
     for (const auto& [connection, client] : m_context.run.index.liveState().clients()) {
         const std::string& name = m_context.run.clients.requests.externalName(client.session);
-        if (client.external && !name.empty()) return m_context.run.viewState.selectClient(name);
+        if (client.isExternal && !name.empty()) return m_context.run.viewState.selectClient(name);
     }
 }
 

@@ -14,7 +14,7 @@ class QSplitter;
 
 namespace qs::app {
 
-class AddressBar;
+class ConnectStringBar;
 class ClientFaultPanel;
 class EnsembleOverview;
 class LockStatusBar;
@@ -53,7 +53,7 @@ private:
     const ViewContext m_context;
     const DebugHooks m_hooks;
     GuiClient m_client;
-    AddressBar* m_address;
+    ConnectStringBar* m_address;
     QLabel* m_title;  ///< Title of the session list.
     SessionView* m_sessions;
     LockStatusBar* m_lock;

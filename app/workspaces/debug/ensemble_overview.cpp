@@ -12,7 +12,7 @@
 #include "app/ui/style/icons.h"
 #include "app/views/topology/fault_actions.h"
 #include "app/views/topology/scene_painter.h"
-#include "app/views/topology/scene_text.h"
+#include "app/views/topology/topology_text.h"
 
 namespace qs::app {
 
@@ -21,7 +21,8 @@ namespace {
 constexpr int NameGap = 8;   ///< Space between a node and its client labels.
 constexpr int MaxNames = 2;  ///< Maximum number of labels per node. Additional clients are shown as a count.
 constexpr int MaxNameWidth = 110;
-/// Label space as a fraction of the label space in the main topology view. The ring of nodes would not fit otherwise.
+/// The space reserved for labels, as a fraction of that in the main topology view. At full size, the ring of nodes
+/// would not fit.
 constexpr qreal LabelFraction = 0.55;
 
 }  // namespace
@@ -37,7 +38,7 @@ EnsembleOverview::EnsembleOverview(const ViewContext& context, QWidget* parent) 
 
 void EnsembleOverview::refresh() {
     const TraceIndex& index = m_context.run.index;
-    Scene scene = buildScene(index, m_context.run.viewState, {});
+    TopologyScene scene = buildScene(index, m_context.run.viewState, {});
     std::map<NodeId, std::vector<std::string>> clients;
     for (const PlacedClient& client : clientsAt(index.shownState(), m_context.run.clients.requests))
         if (!client.name.empty() && client.connection) clients[client.node].push_back(client.name);
@@ -62,7 +63,7 @@ void EnsembleOverview::relayout() {
         layoutClientLabels(node, clients);
 }
 
-/// Stacks the client labels where the main topology view shows the node's label.
+/// Stacks a node's client labels at the position where the main topology view shows the node's own label.
 void EnsembleOverview::layoutClientLabels(NodeId node, const std::vector<std::string>& clients) {
     const QFontMetricsF metrics(uiFont(FontSize::Small, true));
     const QPointF center = m_layout.nodeCenters.at(node);
@@ -110,7 +111,7 @@ void EnsembleOverview::paintEvent(QPaintEvent*) {
         const bool isSelected = !name.clientName.empty() && name.clientName == m_context.run.viewState.selectedClient();
         if (isSelected) {
             p.setPen(Qt::NoPen);
-            p.setBrush(theme.clientSoft);
+            p.setBrush(theme.clientTint);
             p.drawRoundedRect(name.box.adjusted(-4, 0, 4, 0), 4, 4);
         }
         p.setFont(uiFont(FontSize::Small, isSelected));
@@ -134,7 +135,7 @@ void EnsembleOverview::contextMenuEvent(QContextMenuEvent* event) {
     menu->setToolTipsVisible(true);
     addMenuTitle(*menu, tr("Node %1").arg(node->value));
     const TraceIndex& index = m_context.run.index;
-    for (const FaultAction& act : faultActionsFor(index.node(*node), index.shownState())) {
+    for (const FaultMenuItem& act : faultMenuItems(index.node(*node), index.shownState())) {
         const QString why = m_context.sink.disabledReason(act.command);
         QAction* action =
             menu->addAction(lineIcon(act.icon), act.text, this, [this, act] { m_context.sink.submit(act.command); });
@@ -149,8 +150,8 @@ bool EnsembleOverview::event(QEvent* event) {
     const auto* help = static_cast<QHelpEvent*>(event);
     const auto node = nodeAt(m_layout, help->pos());
     const TraceIndex& index = m_context.run.index;
-    QToolTip::showText(help->globalPos(), node ? SceneText::toolTip(index.node(*node), index, index.now()) : QString(),
-                       this);
+    QToolTip::showText(help->globalPos(),
+                       node ? TopologyText::toolTip(index.node(*node), index, index.now()) : QString(), this);
     return true;
 }
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "app/model/run/view_context.h"
-#include "app/views/topology/scene.h"
+#include "app/views/topology/topology_scene.h"
 
 namespace qs::app {
 
@@ -41,8 +41,8 @@ private:
     const ClientLabel* clientLabelAt(QPointF point) const;
 
     const ViewContext m_context;
-    Scene m_scene;
-    Layout m_layout;
+    TopologyScene m_scene;
+    TopologyLayout m_layout;
     std::map<NodeId, std::vector<std::string>> m_clients;
     std::vector<ClientLabel> m_names;
 };

@@ -27,16 +27,16 @@ LockStatusBar::LockStatusBar(const ViewContext& context, const std::function<voi
     hide();
 }
 
-/// The line stays visible after a lock is released so that the list above does not jump.
+/// The status bar stays visible after a lock is released so that the session list above it does not jump.
 void LockStatusBar::refresh() {
     Run& run = m_context.run;
     const VirtualTime now = run.index.now();
     const std::vector<LockHold>& holds = run.clients.locks.lockHolds();
     const std::vector<LostLock> losses = lostLocks({}, run.index, run.clients);
-    const auto lost = std::ranges::find_if(losses, &LostLock::matchesLockNodePattern);
+    const auto lost = std::ranges::find_if(losses, &LostLock::hasLockRecipeName);
     const bool isLost = lost != losses.end();
     const auto newest = std::find_if(holds.rbegin(), holds.rend(), [&](const LockHold& each) {
-        return each.matchesLockNodePattern && each.acquiredAt <= now && (!isLost || each.path == lost->path);
+        return each.hasLockRecipeName && each.acquiredAt <= now && (!isLost || each.path == lost->path);
     });
     if (newest != holds.rend()) {
         m_path = newest->path;
@@ -49,7 +49,7 @@ void LockStatusBar::refresh() {
                                                      .arg(who, abbreviated(toQString(m_path)), dataText);
         if (isLost)
             message += u'\n' + tr("%1 lost the lock earlier. %2", "client name, explanation")
-                                   .arg(lost->clientLabel, describeLoss(*lost));
+                                   .arg(lost->clientLabel, describeLostLock(*lost));
         m_label->setWrappedText(message);
     }
     setVisible(newest != holds.rend());
@@ -62,7 +62,7 @@ void LockStatusBar::paintEvent(QPaintEvent*) {
     const Theme theme = themeOf(palette());
     QPainter p(this);
     p.fillRect(rect(), theme.background);
-    if (m_showsWarning) p.fillRect(0, 0, 4, height(), theme.looking);
+    if (m_showsWarning) p.fillRect(0, 0, 4, height(), theme.lookingNode);
 }
 
 }  // namespace qs::app

@@ -18,7 +18,8 @@ public:
     LockStatusBar(const ViewContext& context, const std::function<void(const std::string&)>& show,
                   QWidget* parent = nullptr);
 
-    /// Updates the text. If a client has lost a lock, also selects that lock so that the timeline shows its holders.
+    /// Updates the status text. If a client has lost a lock, also selects that lock so that the timeline shows the
+    /// lock's holders.
     void refresh();
 
 protected:
@@ -27,8 +28,9 @@ protected:
 private:
     const ViewContext m_context;
     WrappedLabel* m_label;
-    std::string m_path;           ///< The parent of the lock's znodes.
-    bool m_showsWarning = false;  ///< A client has lost the lock and may not know yet.
+    std::string m_path;  ///< The parent of the lock's znodes.
+    /// True if a client has lost the lock and may still believe that it is the holder.
+    bool m_showsWarning = false;
 };
 
 }  // namespace qs::app

@@ -14,14 +14,14 @@ RequestModel::RequestModel(const Run& run, QObject* parent)
     refresh();
 }
 
-const Call& RequestModel::callAt(int row) const {
+const ClientCallEntry& RequestModel::callAt(int row) const {
     const auto at = static_cast<std::size_t>(row);
     return calls().at(m_filter.isEmpty() ? at : m_matches.at(at));
 }
 
 int RequestModel::startedCount() const {
     const std::uint64_t shown = m_run.index.shownState().seq();
-    const auto hadStarted = [&](const Call& call) { return call.beginSeq <= shown; };
+    const auto hadStarted = [&](const ClientCallEntry& call) { return call.beginSeq <= shown; };
     if (m_filter.isEmpty()) {
         if (m_run.index.isLive()) return static_cast<int>(calls().size());
         return static_cast<int>(std::ranges::partition_point(calls(), hadStarted) - calls().begin());
@@ -66,13 +66,13 @@ void RequestModel::setFilter(const QString& text) {
     refresh();
 }
 
-bool RequestModel::matchesFilter(const Call& call) {
+bool RequestModel::matchesFilter(const ClientCallEntry& call) {
     const CallText cells = m_formatter.format(call);
-    return std::ranges::any_of(std::initializer_list<QString>{cells.clientName, cells.request(), cells.result},
+    return std::ranges::any_of(std::initializer_list<QString>{cells.clientName, cells.requestText(), cells.result},
                                [this](const QString& text) { return text.contains(m_filter, Qt::CaseInsensitive); });
 }
 
-/// Filters for one time slice, and schedules another if calls remain.
+/// Applies the filter for one time slice, and schedules another slice if unfiltered calls remain.
 void RequestModel::continueFiltering() {
     const TimeSlice slice;
     while (m_scannedCount < calls().size() && !slice.hasExpired()) {
@@ -120,9 +120,10 @@ int RequestModel::rowForSeq(quint64 seq) const {
     return first;
 }
 
-/// Caches the row, because views request its cells consecutively.
+/// Returns the text of a row. The most recently requested row is cached because views request the cells of a row
+/// consecutively.
 const CallText& RequestModel::textAt(int row) const {
-    const Call& call = callAt(row);
+    const ClientCallEntry& call = callAt(row);
     const std::int64_t at = &call - calls().data();
     if (m_cachedCall != at) m_cachedText = m_formatter.format(call);
     m_cachedCall = at;
@@ -146,11 +147,11 @@ QVariant RequestModel::data(const QModelIndex& index, int role) const {
         case Client:
             return cells.clientName;
         case Request:
-            return cells.request();
+            return cells.requestText();
         case Result:
             return cells.result;
         case Latency:
-            return cells.latency;
+            return cells.latencyText;
         default:
             return {};
     }

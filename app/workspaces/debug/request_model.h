@@ -1,5 +1,6 @@
-// Table model of a run's requests and other calls up to the cursor, oldest first. Text is formatted on demand, so
-// unfiltered rows use no memory. Filtering is time-sliced so that a long run does not block the UI.
+// Table model of the client requests and events up to the displayed point in a run, oldest first. Text is formatted on
+// demand, so the model stores nothing per row unless a filter is set. Filtering is time-sliced so that a long run does
+// not block the UI.
 #pragma once
 
 #include <QAbstractTableModel>
@@ -14,17 +15,19 @@ class RequestModel : public QAbstractTableModel {
     Q_OBJECT
 public:
     enum Column { Time, Client, Request, Result, Latency, ColumnCount };
-    /// SeqRole is the sequence number of the record that started the call. ClientNameRole is the name that commands use
-    /// for the client, or empty if it has none. StatusRole is the result's ResponseStatus as an int. VerbRole is the
-    /// first word of the request.
+    /// Custom item data roles:
+    /// - SeqRole: the sequence number of the trace record that started the call.
+    /// - ClientNameRole: the client's name in commands, or empty if the client is unnamed.
+    /// - StatusRole: the CardResponseStatus of the result, as an int.
+    /// - VerbRole: the first word of the request.
     enum Role { SeqRole = Qt::UserRole, ClientNameRole, StatusRole, VerbRole };
 
     explicit RequestModel(const Run& run, QObject* parent = nullptr);
 
-    /// Updates the rows to match the run's cursor.
+    /// Updates the rows to match the displayed point in the run.
     void refresh();
-    /// Shows only calls whose client name, request or result contains `text`, ignoring case. A call is matched against
-    /// the result that it has when the filter examines it. An empty string clears the filter.
+    /// Shows only calls whose client name, request or result contains `text`, ignoring case. Each call is matched
+    /// against its result at the time of filtering. An empty string clears the filter.
     void setFilter(const QString& text);
     /// Returns the row of the first call that started at or after record `seq`, or rowCount() if there is none.
     int rowForSeq(quint64 seq) const;
@@ -35,10 +38,10 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
 
 private:
-    const std::vector<Call>& calls() const { return m_run.clients.calls.all(); }
-    const Call& callAt(int row) const;
+    const std::vector<ClientCallEntry>& calls() const { return m_run.clients.calls.entries(); }
+    const ClientCallEntry& callAt(int row) const;
     const CallText& textAt(int row) const;
-    bool matchesFilter(const Call& call);
+    bool matchesFilter(const ClientCallEntry& call);
     void setRows(int rows);
     void continueFiltering();
     void refilterCompleted();
@@ -49,10 +52,11 @@ private:
 
     const Run& m_run;
     QString m_filter;
-    std::vector<std::uint32_t> m_matches;       ///< Indexes of the calls that match the filter, in ascending order.
-    std::vector<std::uint32_t> m_pendingCalls;  ///< Calls that did not match the filter but were still pending.
-    std::size_t m_scannedCount = 0;             ///< The number of calls that the filter has examined.
-    int m_rows = 0;                             ///< The row count last reported to the views.
+    std::vector<std::uint32_t> m_matches;  ///< Indexes of the calls that match the filter, in ascending order.
+    /// Pending calls that did not match the filter. They are checked again when they complete.
+    std::vector<std::uint32_t> m_pendingCalls;
+    std::size_t m_scannedCount = 0;  ///< The number of calls that the filter has examined.
+    int m_rows = 0;                  ///< The row count last reported to the views.
     QTimer m_filterTimer;
     mutable CallFormatter m_formatter;
     mutable CallText m_cachedText;           ///< Text of the most recently requested row.

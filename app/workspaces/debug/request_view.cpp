@@ -32,17 +32,17 @@ constexpr int MinWidthForTime = 520;
 constexpr int MinWidthForLatency = 440;
 
 /// Returns the color and icon for a result.
-std::pair<QColor, std::optional<Icon>> styleOf(ResponseStatus sign, const Theme& theme) {
+std::pair<QColor, std::optional<Icon>> styleOf(CardResponseStatus sign, const Theme& theme) {
     switch (sign) {
-        case ResponseStatus::Success:
-            return {theme.good, Icon::Checkmark};
-        case ResponseStatus::Failure:
-            return {theme.bad, Icon::Close};
-        case ResponseStatus::Unknown:
-            return {theme.bad, Icon::Question};
-        case ResponseStatus::Pending:
-            return {theme.looking, Icon::Clock};
-        case ResponseStatus::Outdated:
+        case CardResponseStatus::Success:
+            return {theme.statusOk, Icon::Checkmark};
+        case CardResponseStatus::Failure:
+            return {theme.statusError, Icon::Close};
+        case CardResponseStatus::Unknown:
+            return {theme.statusError, Icon::Question};
+        case CardResponseStatus::Pending:
+            return {theme.lookingNode, Icon::Clock};
+        case CardResponseStatus::Outdated:
             break;
     }
     return {theme.mutedText, std::nullopt};
@@ -80,7 +80,7 @@ public:
             textRect.setLeft(textRect.left() + used);
             draw(text.mid(verb.size()), foreground);
         } else if (index.column() == RequestModel::Result) {
-            const auto sign = static_cast<ResponseStatus>(index.data(RequestModel::StatusRole).toInt());
+            const auto sign = static_cast<CardResponseStatus>(index.data(RequestModel::StatusRole).toInt());
             const auto [color, icon] = styleOf(sign, theme);
             const QColor shown = isSelected ? foreground : color;
             const int side = scaled(IconSize);
@@ -222,7 +222,8 @@ void RequestView::refresh() {
     const int rows = m_model->rowCount();
     m_refreshing = true;
     m_model->refresh();
-    if (m_model->rowCount() < rows) m_table->setCurrentIndex({});  // the selected row may now be after the cursor
+    // After seeking backward, the selected row may no longer exist.
+    if (m_model->rowCount() < rows) m_table->setCurrentIndex({});
     m_refreshing = false;
     m_omitted->setVisible(!m_context.live.capabilities().tracesAllReads);
     updatePlaceholder();
@@ -237,7 +238,7 @@ void RequestView::search() {
     m_model->setFilter(m_search->text().trimmed());
     updatePlaceholder();
     m_autoScroll = true;
-    m_table->scrollToBottom();  // the last row is the one at the cursor, even when viewing history
+    m_table->scrollToBottom();  // the last row is always the newest request at the displayed time
 }
 
 void RequestView::updatePlaceholder() {

@@ -1,6 +1,6 @@
-// A searchable list of all client requests and their results, oldest first. It scrolls automatically until the user
-// selects a request or scrolls up. Selecting a request selects its client in all views. Pressing Enter or
-// double-clicking moves the cursor to the request.
+// A searchable list of all client requests and their results, oldest first. The list scrolls automatically until the
+// user selects a request or scrolls up. Selecting a request selects its client in all views. Pressing Enter or
+// double-clicking moves the timeline cursor to the request.
 #pragma once
 
 #include <QWidget>

@@ -39,12 +39,12 @@ ChallengeEvaluator::Verdict ChallengeEvaluator::evaluate() {
     if (paxos.chosenValues().size() > 1) return Verdict::Won;
     m_failure = currentFailure();
     if (m_failure.value.empty()) return Verdict::InProgress;
-    // In a buggy variant, an acceptor can lose its state and make another value possible. choosableValues() ignores
-    // this case.
+    // choosableValues() assumes that acceptors keep their state. In a buggy variant, an acceptor can lose its state, so
+    // another value may still be chosen.
     return isCorrectPaxos ? Verdict::Lost : Verdict::Undetermined;
 }
 
-/// A second value cannot be chosen once only one value remains possible.
+/// Returns the reason for defeat if only one value can still be chosen, or an empty reason otherwise.
 Challenge::DefeatReason ChallengeEvaluator::currentFailure() const {
     const PaxosState& paxos = m_index.liveState().paxos();
     const ChoosableValues outlook = paxos.choosableValues(m_index.tables());

@@ -11,9 +11,12 @@ class ChallengeEvaluator final : private Projection {
 public:
     enum class Verdict : std::uint8_t {
         InProgress,
-        Won,   ///< BreakSafety: two values were chosen.
-        Lost,  ///< BreakSafety: a second value can no longer be chosen. PreventProgress: a value was chosen.
-        /// BreakSafety with a buggy variant: the attempt is lost unless the solver finds a solution.
+        Won,  ///< The player got two values chosen. Applies only to the BreakSafety challenge.
+        /// The goal is unreachable: a second value can no longer be chosen (BreakSafety), or a value was chosen
+        /// (PreventProgress).
+        Lost,
+        /// The attempt appears lost, but a protocol bug may still allow a win, so the solver must decide. Applies only
+        /// to BreakSafety with a buggy variant.
         Undetermined,
         Invalid,  ///< The user broke a rule of the challenge.
     };
@@ -25,7 +28,7 @@ public:
     bool update();
 
     Verdict verdict() const { return m_verdict; }
-    /// Returns why the attempt is lost, or appears to be.
+    /// Returns the reason why the attempt is lost or appears to be lost.
     const Challenge::DefeatReason& failureReason() const { return m_failure; }
     /// Returns the number of messages delivered before a value was first chosen.
     int deliveredMessageCount() const { return m_deliveredCount; }
@@ -33,7 +36,7 @@ public:
     bool hasDroppedMessage() const { return m_hasLostMessage; }
     /// Returns the number of commands that the user has issued.
     int moveCount() const { return m_moveCount; }
-    /// Returns the model of the run's current state that the solver searches from.
+    /// Returns a model of the run's current state, which is the starting point of the solver's search.
     const explorer::PaxosCoach& solverModel() const { return m_coach; }
 
 private:

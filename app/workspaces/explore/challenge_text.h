@@ -17,7 +17,7 @@ public:
     static QString goal(Challenge::Kind kind);
     /// Returns the name of the protocol variant: correct Paxos, or Paxos with one bug.
     static QString variantName(ProtocolVariant variant, const Challenge& challenge);
-    /// Explains why a second value cannot be chosen. The attempt must be lost.
+    /// Explains why a second value can no longer be chosen. Call this only for a failed attempt.
     static QString failureExplanation(const Challenge::DefeatReason& failureExplanation, const trace::Tables& tables);
     /// Explains why the previous attempt failed.
     static QString previousFailureExplanation(const Challenge::DefeatReason& failure, const trace::Tables& tables);

@@ -56,11 +56,11 @@ void EnsembleButtonRow::refresh() {
     const QString historyReason = index.isLive() ? QString() : m_context.sink.disabledReason(command::HealAll{});
     refreshButtons(historyReason);
     const QList<ActiveFault> faults = activeFaults(index);
-    const bool any = !faults.isEmpty() || !m_context.live.armedTrigger().isEmpty();
+    const bool any = !faults.isEmpty() || !m_context.live.armedTriggerText().isEmpty();
     const QString why = !historyReason.isEmpty() ? historyReason : any ? QString() : tr("There are no active faults.");
     setButtonState(*m_heal, why, formatCommands(recoveryCommandsFor(faults)));
 
-    const QString& trigger = m_context.live.armedTrigger();
+    const QString& trigger = m_context.live.armedTriggerText();
     if (!historyReason.isEmpty()) return setStatusText(historyStatusText());
     if (!trigger.isEmpty()) return setStatusText(tr("Armed: %1").arg(trigger));
     if (faults.isEmpty())

@@ -1,5 +1,5 @@
-// Base class for the main button row of every protocol. It adds the Heal button and a status text. The status text
-// describes the active or armed faults, or explains why the buttons are disabled while viewing history.
+// Base class for the main button row of each protocol. It adds the Heal button and a status text. The status text
+// describes the active or scheduled faults. While viewing history, it explains why the buttons are disabled.
 #pragma once
 
 #include <QTimer>
@@ -20,15 +20,15 @@ protected:
     /// Adds the Heal button and starts automatic updates. Call this at the end of the subclass constructor.
     void finishSetup();
     void refresh();
-    /// Updates the protocol-specific buttons. `historyReason` explains why they are disabled while viewing history, and
-    /// is empty in the live state.
+    /// Updates the protocol-specific buttons. While viewing history, `historyReason` explains why the buttons are
+    /// disabled. Otherwise, it is empty.
     virtual void refreshButtons(const QString& historyReason) = 0;
 
     const ViewContext m_context;
     QString m_manualDeliveryText;  ///< The status text in manual delivery mode.
 
 private:
-    /// Returns the status text for viewing history, which says whether the live run is paused.
+    /// Returns the status text shown while viewing history. The text states whether the live run is paused.
     QString historyStatusText() const;
 
     LargeButton* m_heal = nullptr;

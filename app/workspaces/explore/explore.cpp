@@ -51,7 +51,8 @@ TopologyCanvas* createTopologyView(const ViewContext& context, std::function<voi
     };
     connectTo(&LiveStatus::playbackChanged, updateManualDelivery);
     connectTo(&LiveStatus::hintChanged, updateManualDelivery);
-    connectTo(&LiveStatus::usageChanged, [canvas, &live] { canvas->setNodeToolTipNotes(usageLabels(live.usage())); });
+    connectTo(&LiveStatus::replicaUsageChanged,
+              [canvas, &live] { canvas->setNodeToolTipNotes(usageLabels(live.replicaUsage())); });
     connectTo(&LiveStatus::displayTimeChanged, [canvas, &live, &index] {
         if (index.isLive()) canvas->setTime(live.displayTime());
     });
@@ -65,7 +66,7 @@ TopologyCanvas* createTopologyView(const ViewContext& context, std::function<voi
 
 }  // namespace
 
-Workspace exploreWorkspace(const ViewContext& context, Writer& writer, ProposeController& proposing,
+Workspace exploreWorkspace(const ViewContext& context, QuickWriteController& writer, ProposalController& proposing,
                            const Challenge& challenge) {
     Workspace out{u"explore"_s, Explore::tr("Explore"), 3, {}, {}};
     if (context.run.index.settings().protocol == Protocol::Paxos) {

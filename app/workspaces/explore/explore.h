@@ -4,13 +4,13 @@
 
 #include "app/model/run/view_context.h"
 #include "app/ui/frame/workspace.h"
-#include "app/views/playback/propose_controller.h"
-#include "app/views/playback/writer.h"
+#include "app/views/playback/proposal_controller.h"
+#include "app/views/playback/quick_write_controller.h"
 
 namespace qs::app {
 
 /// `challenge` is the active challenge, if any. `writer` and `proposing` must outlive the workspace.
-Workspace exploreWorkspace(const ViewContext& context, Writer& writer, ProposeController& proposing,
+Workspace exploreWorkspace(const ViewContext& context, QuickWriteController& writer, ProposalController& proposing,
                            const Challenge& challenge = {});
 
 }  // namespace qs::app

@@ -13,7 +13,7 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-PaxosButtonRow::PaxosButtonRow(const ViewContext& context, ProposeController& proposing, const Challenge& challenge,
+PaxosButtonRow::PaxosButtonRow(const ViewContext& context, ProposalController& proposing, const Challenge& challenge,
                                QWidget* parent)
     : EnsembleButtonRow(context, parent),
       m_proposing(proposing),
@@ -23,7 +23,7 @@ PaxosButtonRow::PaxosButtonRow(const ViewContext& context, ProposeController& pr
       m_propose(addLargeButton(Icon::Write, u"largePropose"_s, tr("Propose"))),
       m_crash(addLargeButton(Icon::Fault, u"largeCrash"_s, tr("Crash"))) {
     (m_deliver ? m_deliver : m_propose)->setPrimary(!challenge.showsSolution);
-    if (challenge.showsSolution) m_manualDeliveryText.clear();  // the demo delivers the messages
+    if (challenge.showsSolution) m_manualDeliveryText.clear();  // in a demo, messages are delivered automatically
     if (m_deliver) m_deliver->reserveWidthFor(tr("Follow hint"));
     for (LargeButton* button : {m_propose, m_crash}) {
         button->setMenu(new QMenu(this));
@@ -33,7 +33,7 @@ PaxosButtonRow::PaxosButtonRow(const ViewContext& context, ProposeController& pr
     populateCrashMenu();
     connect(m_propose->menu(), &QMenu::aboutToShow, this, &PaxosButtonRow::populateProposeMenu);
     connect(m_crash->menu(), &QMenu::aboutToShow, this, &PaxosButtonRow::populateCrashMenu);
-    connect(m_propose, &LargeButton::clicked, &m_proposing, &ProposeController::proposeNext);
+    connect(m_propose, &LargeButton::clicked, &m_proposing, &ProposalController::proposeNextValue);
     connect(m_crash, &LargeButton::clicked, this, [this] {
         if (const NodeId node = crashTarget()) m_context.sink.submit(command::Kill{command::selectNode(node)});
     });
@@ -73,7 +73,8 @@ std::optional<command::Command> PaxosButtonRow::nextStep() const {
                                       m_context.live);
 }
 
-/// Describes the step that the first button performs. Hinted steps are described in the Messages panel instead.
+/// Describes the message that the Deliver button delivers next. While a hint is shown, returns text that refers to the
+/// Messages panel instead.
 QString PaxosButtonRow::nextStepText() const {
     if (!m_context.live.hintedCommand().isEmpty()) return tr("Perform the step suggested in the Messages panel");
     const ClusterState& cluster = m_context.run.index.liveState();
@@ -90,11 +91,11 @@ QString PaxosButtonRow::nextStepText() const {
 NodeId PaxosButtonRow::crashTarget() const {
     const ClusterState& cluster = m_context.run.index.liveState();
     const NodeId selected = m_context.run.viewState.selectedNode();
-    if (selected && cluster.node(selected).alive) return selected;
+    if (selected && cluster.node(selected).isAlive) return selected;
     const auto& ballots = cluster.paxos().ballots();
     for (auto it = ballots.rbegin(); it != ballots.rend(); ++it)
-        if (cluster.node(it->first.proposer()).alive) return it->first.proposer();
-    const auto running = std::ranges::find_if(cluster.nodes(), [](const auto& each) { return each.second.alive; });
+        if (cluster.node(it->first.proposer()).isAlive) return it->first.proposer();
+    const auto running = std::ranges::find_if(cluster.nodes(), [](const auto& each) { return each.second.isAlive; });
     return running == cluster.nodes().end() ? NodeId() : running->first;
 }
 
@@ -115,7 +116,7 @@ void PaxosButtonRow::populateCrashMenu() {
         const command::Kill command{command::selectNode(id)};
         QAction* action = menu.addAction(nodeDisplayName(id, index.tables()), this,
                                          [this, command] { m_context.sink.submit(command); });
-        action->setEnabled(node.alive && m_context.sink.disabledReason(command).isEmpty());
+        action->setEnabled(node.isAlive && m_context.sink.disabledReason(command).isEmpty());
     }
 }
 

@@ -1,8 +1,8 @@
-// The main buttons of the Explore tab for Paxos: Propose, Crash, Heal and the challenges. During a challenge, the first
-// button delivers the next message or performs the hinted step.
+// The main buttons of the Explore tab for Paxos: Propose, Crash, Heal and the challenge menu. During a challenge, the
+// first button delivers the next message or performs the move that the hint suggests.
 #pragma once
 
-#include "app/views/playback/propose_controller.h"
+#include "app/views/playback/proposal_controller.h"
 #include "app/workspaces/explore/ensemble_button_row.h"
 
 class QMenu;
@@ -12,7 +12,7 @@ namespace qs::app {
 class PaxosButtonRow : public EnsembleButtonRow {
     Q_OBJECT
 public:
-    PaxosButtonRow(const ViewContext& context, ProposeController& proposing, const Challenge& challenge = {},
+    PaxosButtonRow(const ViewContext& context, ProposalController& proposing, const Challenge& challenge = {},
                    QWidget* parent = nullptr);
 
 private:
@@ -26,7 +26,7 @@ private:
     /// otherwise the first node. Returns a null ID if no node is running.
     NodeId crashTarget() const;
 
-    ProposeController& m_proposing;
+    ProposalController& m_proposing;
     LargeButton* m_deliver;  ///< Null unless a challenge is active.
     LargeButton* m_propose;
     LargeButton* m_crash;

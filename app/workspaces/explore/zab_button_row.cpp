@@ -16,7 +16,7 @@ const command::Command CrashLeader = command::Kill{{command::NodeSelector::leade
 
 }  // namespace
 
-ZabButtonRow::ZabButtonRow(const ViewContext& context, Writer& writer, QWidget* parent)
+ZabButtonRow::ZabButtonRow(const ViewContext& context, QuickWriteController& writer, QWidget* parent)
     : EnsembleButtonRow(context, parent),
       m_writer(writer),
       m_write(addLargeButton(Icon::Write, u"largeWrite"_s, tr("Write"))),
@@ -26,7 +26,7 @@ ZabButtonRow::ZabButtonRow(const ViewContext& context, Writer& writer, QWidget* 
     m_write->setPrimary(true);
     m_write->setMenu(makeWriteMenu());
     m_partition->setMenu(makePartitionMenu());
-    connect(m_write, &LargeButton::clicked, &m_writer, &Writer::writeNextValue);
+    connect(m_write, &LargeButton::clicked, &m_writer, &QuickWriteController::writeNextValue);
     connect(m_crash, &LargeButton::clicked, this, [this] { m_context.sink.submit(CrashLeader); });
     connect(m_partition, &LargeButton::clicked, this, [this] { partition(NetworkShape::Partition); });
     finishSetup();
@@ -46,7 +46,7 @@ QMenu* ZabButtonRow::makePartitionMenu() {
     auto* menu = new QMenu(this);
     menu->setToolTipsVisible(true);
     for (const NetworkShape shape : NetworkShapes)
-        m_shapes.append(menu->addAction(shapeName(shape), this, [this, shape] { partition(shape); }));
+        m_shapes.append(menu->addAction(networkShapeName(shape), this, [this, shape] { partition(shape); }));
     return menu;
 }
 
@@ -57,7 +57,7 @@ void ZabButtonRow::partition(NetworkShape shape) {
 }
 
 QString ZabButtonRow::writeTip() const {
-    const QString path = QLatin1String(Writer::DefaultPath);
+    const QString path = QLatin1String(QuickWriteController::DefaultPath);
     const NodeId node = m_writer.defaultWriteNode();
     return (node
                 ? tr("Write the next value to %1 via node %2. Click the arrow to select a different node.")

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/views/faults/network_shapes.h"
-#include "app/views/playback/writer.h"
+#include "app/views/playback/quick_write_controller.h"
 #include "app/workspaces/explore/ensemble_button_row.h"
 
 class QMenu;
@@ -12,7 +12,7 @@ namespace qs::app {
 class ZabButtonRow : public EnsembleButtonRow {
     Q_OBJECT
 public:
-    ZabButtonRow(const ViewContext& context, Writer& writer, QWidget* parent = nullptr);
+    ZabButtonRow(const ViewContext& context, QuickWriteController& writer, QWidget* parent = nullptr);
 
 private:
     void refreshButtons(const QString& historyReason) override;
@@ -21,7 +21,7 @@ private:
     void partition(NetworkShape shape);
     QString writeTip() const;
 
-    Writer& m_writer;
+    QuickWriteController& m_writer;
     LargeButton* m_write;
     LargeButton* m_crash;
     LargeButton* m_partition;

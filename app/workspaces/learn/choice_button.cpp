@@ -39,7 +39,8 @@ void ChoiceButton::setVerdict(Verdict verdict) {
     update();
 }
 
-/// Always reserves space for the mark so that grading does not reflow the text.
+/// Returns the text rectangle. Space for the check mark or cross is always reserved, so that grading does not reflow
+/// the text.
 QRect ChoiceButton::textBox(const QRect& whole) const {
     const int left = scaled(IndicatorMargin + IndicatorSize + IndicatorSpacing);
     return whole.adjusted(left, 0, -scaled(IndicatorSpacing + MarkSize), 0);
@@ -51,7 +52,7 @@ QSize ChoiceButton::sizeHint() const {
     return {scaled(200), std::max(scaled(MinChoiceHeight), textHeight + 2 * scaled(ChoicePadding))};
 }
 
-/// The width determines how the text wraps, and therefore the height.
+/// Updates the button's height, because the text wraps differently at a new width.
 void ChoiceButton::resizeEvent(QResizeEvent* event) {
     QAbstractButton::resizeEvent(event);
     setFixedHeight(sizeHint().height());
@@ -63,10 +64,10 @@ void ChoiceButton::paintEvent(QPaintEvent*) {
     const Theme theme = themeOf(palette());
     const bool right = m_verdict == Verdict::Correct;
     const bool wrong = m_verdict == Verdict::Incorrect;
-    const QColor mark = right ? theme.good : wrong ? theme.bad : theme.accent;
+    const QColor mark = right ? theme.statusOk : wrong ? theme.statusError : theme.accent;
     const bool isHighlighted = right || wrong || isChecked();
-    QColor fill = right         ? theme.goodSoft
-                  : wrong       ? theme.badSoft
+    QColor fill = right         ? theme.okTint
+                  : wrong       ? theme.errorTint
                   : isChecked() ? theme.selectionBackground
                                 : theme.surface;
     if (!isHighlighted && underMouse() && isEnabled()) fill = theme.raisedSurface;

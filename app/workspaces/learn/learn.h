@@ -15,7 +15,8 @@ struct LearnHooks {
     std::function<QList<LessonList::Entry>()> listLessons;          ///< Returns the available lessons.
     std::function<void(const QString& file, int page)> openLesson;  ///< Plays a lesson from the start of a page.
     std::function<QWidget*()> createTopologyView;                   ///< Creates a topology view of the run.
-    Workspace lockWorkspace;  ///< The workspace that shows a lock shared by the run's clients.
+    /// The workspace that visualizes a distributed lock. Used by lessons in which clients compete for a lock.
+    Workspace lockWorkspace;
 };
 
 /// `lesson` is the lesson being played, or null if there is none. It must outlive the workspace.

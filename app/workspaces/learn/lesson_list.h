@@ -27,7 +27,7 @@ public:
     void openHighlightedLesson();
 
 signals:
-    /// `page` is the first unfinished page, or 1 if the lesson is complete.
+    /// Emitted when the user selects a lesson. `page` is the first unfinished page, or 1 if the lesson is complete.
     void lessonSelected(const QString& file, int page);
     void returnRequested();
 

@@ -31,7 +31,8 @@ namespace {
 constexpr int ColumnMargin = 24;
 constexpr qsizetype MaxHeadingLength = 64;  ///< Longer questions are split into an introduction and a heading.
 
-/// Returns the index of the last sentence, which is the actual question, or 0 if the text is short enough not to split.
+/// Returns the offset of the last sentence of `text`, which contains the actual question. Returns 0 if the text is too
+/// short to need splitting.
 qsizetype lastSentenceStart(const QString& text) {
     // A CJK character is about as wide as two Latin letters.
     const auto wide = std::ranges::count_if(text, [](QChar c) { return c.unicode() >= 0x2e80; });
@@ -81,7 +82,7 @@ private:
 
 LessonPanel::LessonPanel(LessonState& lesson, QWidget* parent) : QWidget(parent), m_lesson(lesson) {
     setObjectName(u"lessonColumn"_s);
-    setFixedWidth(scaled(Width));
+    setFixedWidth(scaled(PanelWidth));
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(ColumnMargin, 16, 0, 20);
     column->setSpacing(0);
@@ -113,7 +114,7 @@ void LessonPanel::createHeader(QVBoxLayout& column) {
     column.addSpacing(scaled(16));
 }
 
-/// Creates the part that scrolls in a small window. Its scroll bar occupies the panel's right margin.
+/// Creates the panel's body, which scrolls in a small window. The scroll bar occupies the panel's right margin.
 void LessonPanel::createBody(QVBoxLayout& column) {
     m_area = new StableScrollArea(this);
     auto* inside = new QWidget;
@@ -151,10 +152,10 @@ void LessonPanel::createFooter(QVBoxLayout& column) {
     m_doIt = named(new PageButton(tr("Do it for me"), this), u"lessonDoIt"_s);
     m_next = named(new PageButton(tr("Next"), this), u"lessonNext"_s);
     m_next->setPrimary(true);
-    // Clicking does not take focus, because the button may be hidden immediately.
+    // The navigation buttons do not take focus on click, because a clicked button may be hidden immediately.
     for (PageButton* each : {m_back, m_doIt, m_next})
         each->setFocusPolicy(Qt::TabFocus);
-    // Reserve the hidden button's space so that the others do not move.
+    // Reserve space for this button while it is hidden, so that the other buttons do not move.
     QSizePolicy policy = m_doIt->sizePolicy();
     policy.setRetainSizeWhenHidden(true);
     m_doIt->setSizePolicy(policy);
@@ -180,7 +181,7 @@ int LessonPanel::backPage() const {
 void LessonPanel::refresh() {
     const LessonPosition& position = m_lesson.position();
     const bool hadFocus = isAncestorOf(QApplication::focusWidget());
-    // Take focus now, or Qt would move it to the Back button when the choices are disabled.
+    // Move focus to the panel before disabling the choices. Otherwise, Qt would move focus to the Back button.
     if (hadFocus && position.stage == Stage::Playing) setFocus(Qt::OtherFocusReason);
     if (position.pageNumber != m_loadedPage) loadPage();
     if (position.stage == Stage::Explanation) saveProgress();
@@ -332,7 +333,8 @@ void LessonPanel::refreshButtons() {
     m_doIt->setToolTip(commands.join(u'\n'));
 }
 
-/// After grading, hides the other choices, the task and the introduction if the panel is too short for everything.
+/// Frees space if the panel is too short after an answer is graded. Hides the remaining answer choices, the task and
+/// the introduction.
 void LessonPanel::collapseToFit() {
     if (m_lesson.position().stage != Stage::Explanation) return;
     const auto alwaysVisible = [&](int i) {

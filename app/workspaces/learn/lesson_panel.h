@@ -21,7 +21,7 @@ class WrappedLabel;
 class LessonPanel : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int Width = 424;  ///< In unscaled pixels.
+    static constexpr int PanelWidth = 424;  ///< Width of the panel, in pixels at font scale 1.
 
     /// `lesson` must outlive the panel.
     explicit LessonPanel(LessonState& lesson, QWidget* parent = nullptr);

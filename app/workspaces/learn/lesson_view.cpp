@@ -8,7 +8,7 @@
 #include "app/ui/widgets/builders.h"
 #include "app/views/topology/topology_canvas.h"
 #include "app/workspaces/learn/lesson_panel.h"
-#include "app/workspaces/learn/task_hint.h"
+#include "app/workspaces/learn/task_hint_overlay.h"
 
 namespace qs::app {
 
@@ -21,7 +21,7 @@ LessonView::LessonView(const ViewContext& context, LessonState& lesson, const Le
       m_lesson(lesson),
       m_hooks(hooks),
       m_topologyView(static_cast<TopologyCanvas*>(hooks.createTopologyView())),
-      m_hint(new TaskHint(*m_topologyView)),
+      m_hint(new TaskHintOverlay(*m_topologyView)),
       m_player(new QWidget) {
     m_topologyView->setObjectName(QStringLiteral("lessonPicture"));
     hbox(m_player, NoMargins, {{m_topologyView, 1}})->setSpacing(0);
@@ -63,7 +63,8 @@ void LessonView::changeEvent(QEvent* event) {
     if (event->type() == QEvent::FontChange) updatePanel();
 }
 
-/// Replays the lesson up to the next step if the student injected a fault after the explanation.
+/// Updates the hint. If the lesson failed because the student injected a fault after an explanation, replays the lesson
+/// up to the next step instead.
 void LessonView::onLessonChanged() {
     const LessonPosition& position = m_lesson.position();
     const Stage before = std::exchange(m_stage, position.stage);
@@ -74,7 +75,7 @@ void LessonView::onLessonChanged() {
 
 void LessonView::showHint() {
     const TraceIndex& index = m_context.run.index;
-    m_hint->setHint(index.isLive() ? hintFor(m_lesson.position().taskCommands, index.tables()) : Hint{});
+    m_hint->setHint(index.isLive() ? hintForTask(m_lesson.position().taskCommands, index.tables()) : TaskHintContent{});
 }
 
 void LessonView::showLock() {
@@ -83,7 +84,8 @@ void LessonView::showLock() {
         return;
     m_lock = new QWidget;
     QWidget* clients = m_hooks.lockWorkspace.createView();
-    clients->findChild<QWidget*>(u"recipeHead"_s)->hide();  // the lesson determines the recipe
+    // Hide the recipe selector, because the lesson chooses the recipe.
+    clients->findChild<QWidget*>(u"recipeHead"_s)->hide();
     QWidget* buttons = m_hooks.lockWorkspace.createButtonRow();
     buttons->setFixedHeight(scaled(ButtonRow::Height));
     vbox(m_lock, NoMargins, {{clients, 1}, buttons})->setSpacing(0);

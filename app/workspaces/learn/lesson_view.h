@@ -9,7 +9,7 @@
 namespace qs::app {
 
 class LessonPanel;
-class TaskHint;
+class TaskHintOverlay;
 class TopologyCanvas;
 
 class LessonView : public QStackedWidget {
@@ -32,7 +32,7 @@ private:
     LessonState& m_lesson;
     const LearnHooks m_hooks;
     TopologyCanvas* m_topologyView;
-    TaskHint* m_hint;
+    TaskHintOverlay* m_hint;
     QWidget* m_player;
     LessonPanel* m_panel = nullptr;
     qreal m_fontScale = 0;  ///< The fontScale() for which the panel was created.

@@ -44,9 +44,9 @@ void TaskCard::setState(State state) {
 void TaskCard::paintEvent(QPaintEvent*) {
     QPainter p(this);
     const Theme theme = themeOf(palette());
-    paintRoundedBox(p, rect(), theme.surface, m_done ? theme.good : theme.border);
+    paintRoundedBox(p, rect(), theme.surface, m_done ? theme.statusOk : theme.border);
     const QRect box(scaled(BoxMargin), scaled(BoxMargin), scaled(CheckBoxSide), scaled(CheckBoxSide));
-    paintRoundedBox(p, box, m_done ? theme.good : theme.surface, m_done ? theme.good : theme.accent, 2);
+    paintRoundedBox(p, box, m_done ? theme.statusOk : theme.surface, m_done ? theme.statusOk : theme.accent, 2);
     if (m_done) paintIcon(p, Icon::Checkmark, box.adjusted(3, 3, -3, -3), theme.surface);
 }
 

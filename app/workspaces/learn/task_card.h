@@ -1,4 +1,5 @@
-// Shows a page's task: a check box that is checked automatically, the instructions, and a status line.
+// Shows the task of a lesson page: the instructions, a status line, and a check box that is checked automatically on
+// completion.
 #pragma once
 
 #include <QWidget>

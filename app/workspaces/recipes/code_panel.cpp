@@ -75,7 +75,7 @@ void CodePanel::loadCode() {
 
 void CodePanel::applyStyle() {
     m_code->setFont(monospaceFont(uiFont(FontSize::Small)));
-    setFixedWidth(scaled(Width));
+    setFixedWidth(scaled(PanelWidth));
 }
 
 void CodePanel::paintEvent(QPaintEvent*) {

@@ -1,10 +1,10 @@
-// The scene for configuration management. A frame shows the most recent values. The readers appear below it, each with
-// an arrow to the value that it has cached.
+// Builds the scene for the configuration management recipe. A frame shows the most recent values. Each reader appears
+// below the frame with an arrow to the value that it has cached.
 #include <QCoreApplication>
 #include <algorithm>
 
 #include "app/model/store/znode_text.h"
-#include "app/workspaces/recipes/framed_scene.h"
+#include "app/workspaces/recipes/framed_scene_builder.h"
 
 namespace qs::app {
 
@@ -25,7 +25,7 @@ RecipeCard cardOf(const ConfigState& config, std::size_t i, const QRectF& box) {
     RecipeCard out;
     out.box = box;
     out.title = configValueText(value);
-    out.znodeName = value.writer.isEmpty() ? QString() : ConfigScene::tr("set by %1").arg(value.writer);
+    out.znodeName = value.writerName.isEmpty() ? QString() : ConfigScene::tr("set by %1").arg(value.writerName);
     out.stateText = readers > 0     ? ConfigScene::tr("cached by %n client(s)", nullptr, static_cast<int>(readers))
                     : value.wasRead ? ConfigScene::tr("no longer in use")
                     : isCurrent     ? ConfigScene::tr("not read yet")
@@ -57,14 +57,14 @@ RecipeCard cardOf(const ConfigState& config, const ConfigReader& reader, const Q
 RecipeScene configSceneOf(const ConfigState& config, QSizeF size, qreal scale) {
     const std::vector<ConfigValue>& values = config.values;
     if (values.empty())
-        return FramedScene::placeholderScene(
+        return FramedSceneBuilder::placeholderScene(
             config.path,
             ConfigScene::tr(
                 "No client has read a configuration value yet. Values read by any program appear here automatically."));
-    FramedScene out(config.path, ConfigScene::tr("a watch event signals a change but does not carry the new value"),
-                    size, scale);
+    FramedSceneBuilder out(
+        config.path, ConfigScene::tr("a watch event signals a change but does not carry the new value"), size, scale);
     const auto boxes = out.addFrame(ConfigScene::tr("Values, newest on the right"), {{184, 116}, {184, 96}},
-                                    values.size(), FramedScene::FillMode::NewestInRow);
+                                    values.size(), FramedSceneBuilder::CardFillMode::NewestInRow);
     const std::size_t first = values.size() - boxes.size();
     for (std::size_t i = 0; i < boxes.size(); ++i)
         out.addCard(cardOf(config, first + i, boxes[i]));

@@ -28,7 +28,7 @@ public:
         setFocusPolicy(Qt::TabFocus);
         setAttribute(Qt::WA_Hover);
     }
-    /// `note` briefly describes what the clients do.
+    /// Sets the secondary text, which briefly describes what the clients do in this watch mode.
     void setNote(const QString& note) {
         m_note = note;
         setAccessibleDescription(note);
@@ -84,7 +84,7 @@ public:
         setMinimumHeight(2 * scaled(RowHeight));
     }
 
-    /// Sets the count for row 0 or 1.
+    /// Sets the notification count of a bar. Row 0 is for waking the next waiter, and row 1 is for waking all waiters.
     void setCount(std::size_t row, int number) {
         if (std::exchange(m_numbers[row], number) != number) update();
     }
@@ -109,7 +109,7 @@ protected:
             const int barSpace = width() - label - scaled(34);
             const QRect bar(label, line.center().y() - scaled(6), std::max(4, barSpace * number / maxCount),
                             scaled(13));
-            p.fillRect(bar, row == 0 ? theme.good : theme.leading);
+            p.fillRect(bar, row == 0 ? theme.statusOk : theme.leaderNode);
         }
     }
 
@@ -117,7 +117,7 @@ private:
     static constexpr int RowHeight = 28;
     const QString m_labels[2];
     const QString m_untried;
-    int m_numbers[2] = {0, 0};  ///< 0 if not measured yet.
+    int m_numbers[2] = {0, 0};  ///< Notification count for each watch mode, or 0 if not measured yet.
 };
 
 HerdPanel::HerdPanel(const ViewContext& context, QWidget* parent)
@@ -162,7 +162,7 @@ void HerdPanel::updateTexts() {
             : tr("Release the lock in each mode and compare. Waking all waiters is called the \"herd effect\"."));
 }
 
-/// Returns a command for the running recipe that changes no settings. group() must not be null.
+/// Returns a RunRecipe command that keeps the running recipe's current settings. group() must not be null.
 command::RunRecipe HerdPanel::baseCommand() const {
     return {m_recipe, m_context.run.index.tables().text(group()->path)};
 }
@@ -211,7 +211,7 @@ void HerdPanel::showLock(const LockState& lock, command::Recipe recipe) {
     m_many->setText(text.arg(isMany ? SmallClientCount : LargeClientCount));
 }
 
-/// Records how many clients the last release woke, ignoring counts from before the mode changed.
+/// Records how many clients the last lock release woke. Ignores a count that was measured in the previous watch mode.
 void HerdPanel::recordNotifications(const LockState& lock, bool herd) {
     if (std::exchange(m_isHerd, herd) != herd) m_staleCount = lock.notifiedClientCount;
     if (lock.notifiedClientCount != m_staleCount) m_staleCount = 0;
@@ -221,7 +221,7 @@ void HerdPanel::recordNotifications(const LockState& lock, bool herd) {
 void HerdPanel::applyStyle() {
     m_question->setFont(uiFont(FontSize::Caption, true));
     m_chartTitle->setFont(uiFont(FontSize::Body, true));
-    setFixedWidth(scaled(Width));
+    setFixedWidth(scaled(PanelWidth));
 }
 
 void HerdPanel::paintEvent(QPaintEvent*) {

@@ -1,5 +1,5 @@
-// The panel that demonstrates the herd effect for a lock or election. The user selects which clients are notified of a
-// release, and the panel compares the number of notifications in both modes.
+// The panel that demonstrates the herd effect for a lock or election. The user selects whether a release notifies only
+// the next waiter or all waiters. The panel compares the number of notifications in the two modes.
 #pragma once
 
 #include <QWidget>
@@ -18,13 +18,13 @@ class WrappedLabel;
 class HerdPanel : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int Width = 340;  ///< In unscaled pixels.
+    static constexpr int PanelWidth = 340;  ///< Width of the panel, in pixels at font scale 1.
     static constexpr std::uint32_t LargeClientCount = 50;
     static constexpr std::uint32_t SmallClientCount = 4;
 
     explicit HerdPanel(const ViewContext& context, QWidget* parent = nullptr);
 
-    /// `recipe` must be Lock or Election.
+    /// Shows the notification counts for `lock`. `recipe` must be Lock or Election.
     void showLock(const LockState& lock, command::Recipe recipe);
 
 protected:
@@ -45,8 +45,9 @@ private:
 
     const ViewContext m_context;
     command::Recipe m_recipe = command::Recipe::Lock;
-    bool m_isHerd = false;  ///< The watch mode when the lock was last shown.
-    /// The notification count from before the mode changed, or 0 once a new count is available.
+    bool m_isHerd = false;  ///< True if all waiters watched the holder when the lock was last shown.
+    /// The notification count left over from the previous watch mode, which is ignored. Reset to 0 once a new count is
+    /// available.
     int m_staleCount = 0;
     WrappedLabel* m_question;
     WatchModeButton* m_next;

@@ -13,7 +13,8 @@ namespace qs::app {
 
 namespace {
 
-constexpr VirtualTime WriteActivityWindow = VirtualTime::ofMs(1500);  ///< A holder writes once per second.
+/// A client counts as writing for this long after a write. The lock holder writes once per second.
+constexpr VirtualTime WriteActivityWindow = VirtualTime::ofMs(1500);
 constexpr VirtualTime LateWriteDisplayTime = VirtualTime::ofMs(15'000);
 
 /// Layout dimensions in unscaled pixels.
@@ -38,7 +39,7 @@ struct Dimensions {
     }
 
     static constexpr qreal Gap = 64;            ///< Between two cards, wide enough for an arrow.
-    static constexpr qreal OverflowWidth = 52;  ///< Width of the overflow count.
+    static constexpr qreal OverflowWidth = 52;  ///< Width of the "+N" marker for cards that do not fit.
     qreal scale;
     QSizeF size;
     qreal holderTop = 0;  ///< Top of the holder's card.
@@ -68,7 +69,7 @@ public:
             return m_out;
         }
         if (m_lock.queue.empty()) {
-            m_out.placeholder =
+            m_out.placeholderText =
                 m_isBuiltIn ? (isElection() ? tr("The candidates are connecting.") : tr("The clients are connecting."))
                 : isElection()
                     ? tr("There are no candidates yet. Leader elections run by any program appear here automatically.")
@@ -87,9 +88,9 @@ public:
             lost != m_lock.recentLosses.end())
             m_out.subtitle = (isElection() ? tr("%1 became leader because %2's session expired")
                                            : tr("%1 acquired the lock because %2's session expired"))
-                                 .arg(lost->nextHolder, lost->clientLabel);
-        m_out.isWarning = m_lock.hasMixedLibraries;
-        if (m_out.isWarning)
+                                 .arg(lost->nextHolderName, lost->clientLabel);
+        m_out.isSubtitleWarning = m_lock.hasMixedLibraries;
+        if (m_out.isSubtitleWarning)
             m_out.subtitle = tr("kazoo and Curator locks are not mutually exclusive: each ignores the other's znodes");
         return m_out;
     }
@@ -99,7 +100,7 @@ private:
 
     // --- The queue -------------------------------------------------------------------------------------------------
 
-    /// Returns the number of cards that fit in the row, including the holder's.
+    /// Returns the number of cards that fit in the queue row, including the lock holder's card.
     std::size_t visibleCardCount() const {
         const qreal available = m_dimensions.right() - m_dimensions.margin - m_dimensions.holderCardSize.width();
         const qreal each = Dimensions::Gap + m_dimensions.waiterCardSize.width();
@@ -108,8 +109,9 @@ private:
         return static_cast<std::size_t>(std::max(0.0, (available - Dimensions::OverflowWidth - 16) / each)) + 1;
     }
 
-    /// Returns the queue positions that get a card, normally the first ones. If those are all built-in clients, the
-    /// last card shows the first external client instead, so that users can find their own program.
+    /// Returns the positions in the lock queue that are shown as cards, normally those at the front. If these are all
+    /// built-in clients, the last card shows the first external client instead, so that users can find their own
+    /// program.
     std::vector<std::size_t> visiblePositions() const {
         std::vector<std::size_t> out(std::min(visibleCardCount(), m_lock.queue.size()));
         std::iota(out.begin(), out.end(), 0);
@@ -142,7 +144,7 @@ private:
         const RecipeClient* builtIn = m_tracker.clientOf(entry.session);
         RecipeCard out;
         const bool knowsItHolds =
-            // An external client's state cannot be observed, so assume that it knows.
+            // The state of an external client is not observable, so assume that the client knows it holds the lock.
             !builtIn || builtIn->token == entry.token;
         const bool wasNotified = knowsItHolds || builtIn->lastToken == entry.token;
         out.style = entry.isHolder && wasNotified ? RecipeCard::Style::Holder : RecipeCard::Style::Waiting;
@@ -177,11 +179,12 @@ private:
 
     QString secondsSince(VirtualTime then) const { return tr("%1 s").arg((m_index.now() - then).ms() / 1000); }
 
-    /// Draws a short arrow to an adjacent card, and routes any other watch above the cards.
+    /// Adds an arrow for each watch. A watch on the adjacent card gets a short arrow. Any other watch is routed above
+    /// the cards.
     void addWatches() {
         std::set<std::size_t> far;
         for (std::size_t i = 1; i < m_out.cards.size(); ++i) {
-            const auto watched = m_lock.queue[m_positions[i]].watchedEntry;
+            const auto watched = m_lock.queue[m_positions[i]].watchedEntryIndex;
             const auto card = std::ranges::find(m_positions, watched.value_or(m_positions[i]));
             const auto at = static_cast<std::size_t>(card - m_positions.begin());
             if (at >= i) continue;  // no watch, or the watched client has no card
@@ -201,12 +204,13 @@ private:
         }
         if (m_lock.hasHerdEffect) m_out.subtitle = tr("%1, and several clients watch that znode").arg(m_out.subtitle);
     }
-    /// Returns the y coordinate of the line above the cards.
+    /// Returns the y coordinate of the horizontal line that carries watch arrows above the cards.
     qreal watchLineY() const { return m_out.cards.front().box.top() - 12 * m_dimensions.scale; }
 
     // --- The shared resource ---
 
-    /// Returns true if the client has written recently. A disconnected holder stops writing on its own.
+    /// Returns true if the client has recently written to the shared resource. A lock holder stops writing when it is
+    /// disconnected.
     bool isWriting(const RecipeClient& client) const {
         return client.state == trace::ClientProcessState::Running &&
                m_index.now() - client.lastWriteAt < WriteActivityWindow;
@@ -263,7 +267,8 @@ private:
         m_out.cards.push_back(card);
     }
 
-    /// Adds a row of the external clients that lost the lock, newest first, from `left` to the right edge.
+    /// Adds a row of cards for the external clients that lost the lock, newest first. The row extends from `left` to
+    /// the right edge of the scene.
     void addFormerHolders(qreal left, qreal top) {
         constexpr qreal Gap = 16;
         const std::size_t all = m_lock.recentLosses.size();
@@ -278,7 +283,7 @@ private:
                 std::min(FormerHolderCardWidth * 1.25, (available + Gap) / static_cast<qreal>(shown) - Gap);
             const LostLock& lost = m_lock.recentLosses[i];
             addFormerHolderCard(m_dimensions.scaledRect(left, top, {width, m_dimensions.resourceHeight}),
-                                lost.clientLabel, lost.token, describeLoss(lost));
+                                lost.clientLabel, lost.token, describeLostLock(lost));
             left += width + Gap;
         }
         if (shown < all)
@@ -296,8 +301,9 @@ private:
                                     {StaleHolderCardWidth, m_dimensions.resourceHeight});
         const Zxid first = m_lock.queue.front().token;
         const auto& late = m_tracker.lastStaleWrite();
-        const bool isNewest = late && (m_lock.recentLosses.empty() || late->at > m_lock.recentLosses.front().lostAt);
-        const bool isLate = isNewest && late->token < first && m_index.now() - late->at < LateWriteDisplayTime;
+        const bool isNewest =
+            late && (m_lock.recentLosses.empty() || late->writtenAt > m_lock.recentLosses.front().lostAt);
+        const bool isLate = isNewest && late->token < first && m_index.now() - late->writtenAt < LateWriteDisplayTime;
         if (hasResource() && isLate) {
             addFormerHolderCard(box, toQString(late->client), late->token, lateWriteText(*late));
             return addLateWrite(*late, box);
@@ -323,7 +329,7 @@ private:
                                  : tr("Frozen for %1. Still believes it holds the lock."))
                 .arg(secondsSince(client.stateSince));
         if (isElection()) return tr("Still believes it is the leader.");
-        // A client that was just thawed has not had time to write.
+        // A client that has just resumed from a freeze has not had time to write yet.
         const bool justResumed = m_index.now() - client.stateSince < WriteActivityWindow;
         return isWriting(client) || justResumed ? tr("Still believes it holds the lock.")
                                                 : tr("Stopped writing when the connection was lost.");
@@ -345,7 +351,8 @@ private:
     static constexpr qreal StaleHolderCardWidth = 272;
     static constexpr qreal TokenNoteWidth = 328;
     static constexpr qreal FormerHolderCardWidth = 380;  ///< Normal width of a former holder's card.
-    static constexpr qreal WriteArrowWidth = 204;  ///< Space between the resource and the client whose write is late.
+    /// Space for the arrow from a former lock holder to the shared resource.
+    static constexpr qreal WriteArrowWidth = 204;
 
     const LockState& m_lock;
     std::vector<std::size_t> m_positions;  ///< The index in m_lock.queue of each queue card.
@@ -353,7 +360,7 @@ private:
     const TraceIndex& m_index;
     const RecipeTracker& m_tracker;
     const trace::RecipeChanged* const m_group;  ///< Null if no built-in client runs the recipe.
-    const bool m_isBuiltIn;                     ///< The lock belongs to the built-in clients.
+    const bool m_isBuiltIn;                     ///< True if the lock is used by the built-in clients.
     const Dimensions m_dimensions;
     RecipeScene m_out;
 };

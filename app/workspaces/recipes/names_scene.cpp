@@ -1,8 +1,9 @@
-// The scene for the naming service: one card per name, newest first, and the limits of the uniqueness guarantee.
+// Builds the scene for the naming service recipe. It shows one card per name, newest first, and explains when names are
+// guaranteed to be unique.
 #include <QCoreApplication>
 
 #include "app/model/store/text.h"
-#include "app/workspaces/recipes/framed_scene.h"
+#include "app/workspaces/recipes/framed_scene_builder.h"
 
 namespace qs::app {
 
@@ -41,14 +42,14 @@ RecipeCard cardOf(const AssignedName& name, const QRectF& box) {
 
 RecipeScene namingSceneOf(const NamingState& names, QSizeF size, qreal scale) {
     if (names.names.empty())
-        return FramedScene::placeholderScene(names.path,
-                                             NamesScene::tr("No names have been assigned yet. Sequential znodes "
-                                                            "created by any program appear here automatically."));
+        return FramedSceneBuilder::placeholderScene(
+            names.path, NamesScene::tr("No names have been assigned yet. Sequential znodes "
+                                       "created by any program appear here automatically."));
     const QString subtitle =
         NamesScene::tr("the ensemble assigns sequence numbers, which are unique as long as %1 exists");
-    FramedScene out(names.path, subtitle.arg(toQString(names.path)), size, scale);
-    const auto boxes =
-        out.addFrame(titleText(names), {{200, 84}, {184, 72}}, names.names.size(), FramedScene::FillMode::NewestInGrid);
+    FramedSceneBuilder out(names.path, subtitle.arg(toQString(names.path)), size, scale);
+    const auto boxes = out.addFrame(titleText(names), {{200, 84}, {184, 72}}, names.names.size(),
+                                    FramedSceneBuilder::CardFillMode::NewestInGrid);
     for (std::size_t i = 0; i < boxes.size(); ++i)
         out.addCard(cardOf(names.names[i], boxes[i]));
     return out.scene();

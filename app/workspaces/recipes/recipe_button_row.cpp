@@ -17,7 +17,7 @@ using command::Recipe;
 
 namespace {
 
-constexpr int MaxPaddingReduction = 28;  ///< How far a button's padding can shrink.
+constexpr int MaxPaddingReduction = 28;  ///< The maximum amount by which a button's padding can shrink, in pixels.
 constexpr int RowRefreshMs = 100;
 /// The client that deletes the naming service's znodes.
 constexpr const char* CleanupClientName = "mop";
@@ -41,7 +41,7 @@ RecipeButtonRow::RecipeButtonRow(const ViewContext& context, std::shared_ptr<con
     refresh();
 }
 
-/// The first button of each recipe is the primary button.
+/// Adds a button for a recipe. The first button added for each recipe is styled as the primary button.
 void RecipeButtonRow::addButton(Recipe recipe, Icon icon, const QString& name, const QString& text,
                                 std::function<ButtonState()> getState) {
     LargeButton* button = addLargeButton(icon, name, text);
@@ -63,8 +63,8 @@ void RecipeButtonRow::refresh() {
         const bool isShown = action.recipe == m_shown->recipe;
         if (isShown)
             remainingWidth -= action.button->sizeHint().width() - scaled(MaxPaddingReduction) + layout()->spacing();
-        // If space is limited, as next to a lesson panel in presenter mode, hide the last buttons so that the first
-        // ones keep their labels.
+        // If the row is too narrow, hide the last buttons so that the first ones keep their labels. This happens next
+        // to the lesson panel in presenter mode.
         action.button->setVisible(isShown && (remainingWidth >= 0 || !isVisible()));
         if (!isShown) continue;
         const ButtonState buttonState = action.getButtonState();
@@ -89,8 +89,8 @@ RecipeButtonRow::ButtonState RecipeButtonRow::addClientState() const {
     command::RunRecipe request = defaultRecipeCommand(m_shown->recipe);
     const trace::RecipeChanged* group = tracker().recipeConfig(m_shown->recipe);
     if (!group) {
-        // If an external program already has a queue at this path, add a single client to it. Otherwise, start the
-        // default set of clients.
+        // If an external program already uses a lock or election at this path, add a single built-in client to its
+        // queue. Otherwise, start the default set of clients.
         const bool isQueue = request.recipe == Recipe::Lock || request.recipe == Recipe::Election;
         const NodeState* node = newestReplica(m_context.run.index);
         if (isQueue && node && !node->tree.children(m_shown->path).empty()) {
@@ -173,7 +173,7 @@ std::string RecipeButtonRow::lastWatcher(tree::WatchKind kind) const {
     for (const WatchedRead& each : watchedReads(m_shown->path, kind, m_context.run.index, m_context.run.clients)) {
         const RecipeClient* own = tracker().clientOf(each.session);
         if (own && own->state == trace::ClientProcessState::Running)
-            out = m_context.run.clients.requests.builtInClientOf(each.session);
+            out = m_context.run.clients.requests.builtInClientNameOf(each.session);
     }
     return out;
 }
@@ -193,7 +193,8 @@ void RecipeButtonRow::addRegistryButtons() {
 
 // --- Configuration -------------------------------------------------------------------------------------------------
 
-/// Each value is named after the version that it will have.
+/// Returns the state of a button that publishes `values` configuration values. Each value is named after the znode
+/// version that it will have, such as "v3".
 RecipeButtonRow::ButtonState RecipeButtonRow::publishButtonState(int values) const {
     const trace::RecipeChanged* group = tracker().recipeConfig(Recipe::Config);
     const NodeState* node = newestReplica(m_context.run.index);
@@ -222,7 +223,7 @@ void RecipeButtonRow::addConfigButtons() {
 
 // --- Names ---------------------------------------------------------------------------------------------------------
 
-/// The request deletes the sequential znodes and then their parent.
+/// Returns the state of the button that deletes the naming service's sequential znodes and then their parent.
 RecipeButtonRow::ButtonState RecipeButtonRow::deleteParentButtonState() const {
     const trace::RecipeChanged* group = tracker().recipeConfig(Recipe::Names);
     const NodeState* node = newestReplica(m_context.run.index);

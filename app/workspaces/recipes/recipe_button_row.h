@@ -47,16 +47,17 @@ private:
     /// Returns the button state for adding a client to the selected recipe, or for starting the recipe if it is not
     /// running.
     ButtonState addClientState() const;
-    /// Returns the button state for thawing this recipe's most recently frozen client, or for freezing `client` if none
-    /// is frozen. If `client` is empty, `disabledReason` explains why.
+    /// Returns the state of the Freeze button. If one of this recipe's clients is frozen, the button resumes the most
+    /// recently frozen one. Otherwise, it freezes `client`. If `client` is empty, the button is disabled with
+    /// `disabledReason`.
     ButtonState freezeButtonState(const std::string& client, const QString& disabledReason) const;
     /// Returns the last running built-in client that provides a service, or an empty string if there is none.
     std::string lastProvider() const;
     /// Returns the last running built-in client that has this kind of watch on the selected path, or an empty string if
     /// there is none.
     std::string lastWatcher(tree::WatchKind kind) const;
-    /// Returns the button state for applying `what` to the lock holder or the elected leader. Freeze thaws a frozen
-    /// client if there is one.
+    /// Returns the state of a button that applies the action `what` to the lock holder or elected leader. If a client
+    /// is already frozen, the Freeze action resumes that client instead.
     ButtonState holderActionState(command::Recipe recipe, command::ClientAction::Kind what) const;
     ButtonState publishButtonState(int values) const;
     ButtonState deleteParentButtonState() const;

@@ -39,8 +39,9 @@ void RecipeCanvas::showScene(SceneFactory factory, const QString& fencingDisable
 }
 
 qreal RecipeCanvas::zoom() const {
-    constexpr qreal MinWidth = 800;  // fits the resource, a write arrow and the stale holder
-    // Relative to the normal font size. A narrower view shows fewer clients instead of shrinking further.
+    constexpr qreal MinWidth = 800;  // fits the shared resource, a write arrow and the former lock holder's card
+    // The smallest font scale, relative to the normal font size. If the view is still too narrow, it shows fewer
+    // clients.
     constexpr qreal MinFontScale = 0.9;
     const qreal byWidth = std::max(width() / MinWidth, MinFontScale);
     return std::clamp(std::min<qreal>(height() / qreal(RecipeScene::MinHeight), byWidth) / fontScale(), 0.5, 1.0);
@@ -72,14 +73,14 @@ void RecipeCanvas::positionButton(QPushButton& button, bool isShown) {
     if (!isShown && button.hasFocus()) setFocus(Qt::OtherFocusReason);
     button.setVisible(isShown);
     const QSize size = button.sizeHint() + QSize(scaled(20), 0);
-    const bool isEmpty = !m_scene.placeholder.isEmpty();
+    const bool isEmpty = !m_scene.placeholderText.isEmpty();
     const QPoint at = isEmpty ? QPoint((width() - size.width()) / 2, height() / 2 + scaled(40))
                               : QPoint(width() - size.width() - scaled(16), scaled(32) - size.height() / 2);
     button.setGeometry(QRect(at, size));
 }
 
 QString RecipeCanvas::accessibleText() const {
-    if (!m_scene.placeholder.isEmpty()) return m_scene.placeholder;
+    if (!m_scene.placeholderText.isEmpty()) return m_scene.placeholderText;
     QStringList out;
     for (const RecipeCard& card : m_scene.cards)
         out << tr("%1: %2", "client name, state").arg(card.title, card.stateText);

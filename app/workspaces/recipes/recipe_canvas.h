@@ -1,6 +1,6 @@
-// The main view of a recipe. For a lock, it has a check box that enables fencing. It shows a button to resume while the
-// simulation is paused, and a button to start a recipe that does not start automatically. A card's tooltip shows the
-// full znode name and the session.
+// Displays the scene of a recipe. For a lock, it also has a check box that enables fencing. It shows a resume button
+// while the simulation is paused, and a start button for a recipe that does not start automatically. A card's tooltip
+// shows the full znode name and the session.
 #pragma once
 
 #include <QWidget>

@@ -27,8 +27,8 @@ using command::Recipe;
 namespace {
 
 constexpr int RecipeRefreshMs = 100;
-/// After a refresh, the page waits this many times the refresh duration. Refreshes can be slow because a lock can have
-/// any number of external clients.
+/// The idle time between refreshes, as a multiple of the duration of the last refresh. Refreshes can be slow because a
+/// lock can have any number of external clients.
 constexpr int RecipeIdleFactor = 8;
 constexpr int RecipeHeaderHeight = 48;
 constexpr int MinHeightForPanel = 420;
@@ -182,7 +182,7 @@ std::string RecipePage::builtInPath(Recipe recipe) const {
 }
 
 /// Returns true if clients run the selected recipe under `path`. Locks and elections have the same znode structure, so
-/// the built-in election is excluded from the locks, and vice versa.
+/// the built-in election's path never counts as a lock, and vice versa.
 bool RecipePage::isRecipeAt(const std::string& path) const {
     const TraceIndex& index = m_context.run.index;
     const ClientInfo& clients = m_context.run.clients;
@@ -211,7 +211,7 @@ std::string RecipePage::pickPath(const std::vector<std::string>& paths) const {
     return paths.front();
 }
 
-/// The path list is visible only if there is more than one path.
+/// Fills the list of znode paths, and hides the list unless there is more than one path.
 void RecipePage::updatePathList(const std::vector<std::string>& paths) {
     QStringList names;
     for (const std::string& path : paths)
@@ -256,12 +256,12 @@ void RecipePage::refresh() {
     const auto scene = [make = sceneFactoryFor(m_shown->path), pending = pendingClients(), prompt](QSizeF size,
                                                                                                    qreal scale) {
         RecipeScene out = make(size, scale);
-        out.showsStartButton = !prompt.isEmpty() && !out.placeholder.isEmpty();
-        if (out.showsStartButton) out.placeholder = prompt;
-        const int count = out.placeholder.isEmpty() ? pending.connectingCount : pending.totalCount;
-        out.showsResumeButton = count > 0 && !out.isWarning;
+        out.showsStartButton = !prompt.isEmpty() && !out.placeholderText.isEmpty();
+        if (out.showsStartButton) out.placeholderText = prompt;
+        const int count = out.placeholderText.isEmpty() ? pending.connectingCount : pending.totalCount;
+        out.showsResumeButton = count > 0 && !out.isSubtitleWarning;
         if (out.showsResumeButton)
-            (out.placeholder.isEmpty() ? out.subtitle : out.placeholder) =
+            (out.placeholderText.isEmpty() ? out.subtitle : out.placeholderText) =
                 tr("Paused. %n client(s) still connecting.", nullptr, count);
         return out;
     };
@@ -313,7 +313,7 @@ RecipeCanvas::SceneFactory RecipePage::sceneFactoryFor(const std::string& path) 
     return [lock, recipe, &index](QSizeF size, qreal scale) { return lockSceneOf(lock, recipe, index, size, scale); };
 }
 
-/// The first click on a tab arrives before the ensemble has started, so starting the recipe is deferred.
+/// Defers starting the recipe, because the page can be shown before the ensemble has started.
 void RecipePage::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     QTimer::singleShot(0, this, [this] {
@@ -324,14 +324,14 @@ void RecipePage::showEvent(QShowEvent* event) {
 
 void RecipePage::autoStart() {
     if (!isVisible() || !m_autoStarted.insert(m_shown->recipe).second) return;
-    if (canStart() && !isRunInUse() && !m_canvas->scene().placeholder.isEmpty())
+    if (canStart() && !isRunInUse() && !m_canvas->scene().placeholderText.isEmpty())
         m_hooks.startRecipe(defaultRecipeCommand(m_shown->recipe));
 }
 
 /// Recipes are never started automatically on servers with persistent data.
 bool RecipePage::canStart() const {
     const TraceIndex& index = m_context.run.index;
-    return m_context.live.capabilities().inMemory && index.isLive() &&
+    return m_context.live.capabilities().isInMemory && index.isLive() &&
            !index.shownState().recipes().recipeConfig(m_shown->recipe) &&
            m_context.sink.disabledReason(defaultRecipeCommand(m_shown->recipe)).isEmpty();
 }
@@ -354,7 +354,7 @@ void RecipePage::resizeEvent(QResizeEvent* event) {
 void RecipePage::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
     if (event->type() != QEvent::FontChange) return;
-    // The buttons get their new font after the page.
+    // Defer the layout, because the buttons receive the font change after the page does.
     QTimer::singleShot(0, this, &RecipePage::fitHeader);
     updateSidePanel();
 }

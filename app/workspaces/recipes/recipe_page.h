@@ -27,8 +27,8 @@ class HerdPanel;
 
 /// Services that the main window provides to the Recipes tab.
 struct RecipeHooks {
-    /// Starts a recipe. Called when a recipe is first shown, unless it is already running or the user has changed the
-    /// run.
+    /// Starts a recipe. Called when the recipe is first shown, unless the recipe is already running or the user has
+    /// already interacted with the simulation.
     std::function<void(const command::RunRecipe&)> startRecipe;
     std::function<void()> openExplore;  ///< Switches to the Explore tab.
     std::function<void()> resume;       ///< Resumes the simulation.
@@ -61,16 +61,17 @@ private:
     void autoStart();
     /// Returns true if the selected recipe is not running and the built-in clients can start it.
     bool canStart() const;
-    /// Returns true if the user has interacted with the run but has not started a recipe in it.
+    /// Returns true if the user has interacted with the current run but has not started a recipe.
     bool isRunInUse() const;
     /// Returns the path at which the built-in clients run the recipe, or an empty string if they do not.
     std::string builtInPath(command::Recipe recipe) const;
     bool isRecipeAt(const std::string& path) const;
-    /// Returns the first available of: the path that the user selected, the built-in clients' path, and the newest
-    /// path.
+    /// Returns the znode path to show. Prefers the path that the user selected, then the built-in clients' path, then
+    /// the newest of `paths`.
     std::string pickPath(const std::vector<std::string>& paths) const;
     RecipeCanvas::SceneFactory sceneFactoryFor(const std::string& path);
-    /// Counts of the recipe's built-in clients while the simulation is paused. Both are 0 while it is running.
+    /// Counts the built-in clients that cannot make progress because the simulation is paused. Both counts are 0 while
+    /// the simulation is running.
     struct PendingClients {
         int totalCount = 0;
         int connectingCount = 0;  ///< Clients that have not joined the recipe yet.

@@ -13,7 +13,8 @@ struct RecipeCardText {
 
 }  // namespace
 
-/// A connected external client gets no timeout bar, because the trace does not show whether the client is hung.
+/// The timeout bar is omitted for a connected external client, because the trace does not show whether that client is
+/// still sending heartbeats.
 void RecipeCard::setSessionState(const SessionLifetime& session, std::int32_t timeoutMs) {
     isExpiring = session.state != SessionLifetime::State::Renewed;
     const bool isKnown = isExpiring || !session.isExternal;
@@ -21,7 +22,8 @@ void RecipeCard::setSessionState(const SessionLifetime& session, std::int32_t ti
                   : isKnown  ? RecipeCardText::tr("session")
                              : RecipeCardText::tr("session timeout %1 s").arg(timeoutMs / 1000.0);
     if (isKnown)
-        timeoutFraction = std::clamp(static_cast<qreal>(session.remaining.ms()) / std::max(1, timeoutMs), 0.0, 1.0);
+        remainingTimeoutFraction =
+            std::clamp(static_cast<qreal>(session.remaining.ms()) / std::max(1, timeoutMs), 0.0, 1.0);
 }
 
 }  // namespace qs::app

@@ -18,9 +18,9 @@ namespace qs::app {
 struct RecipeCard {
     enum class Style {
         Waiting,
-        Holder,  ///< Drawn in a large font.
+        Holder,  ///< The lock holder or elected leader, drawn in a large font.
         Good,
-        Stale,  ///< Out of date or uncertain.
+        Stale,  ///< The card's information is out of date or uncertain.
         Error,
     };
     Style style = Style::Waiting;
@@ -31,14 +31,14 @@ struct RecipeCard {
     QString znodeName;  ///< The znode's name. May be empty.
     QString znodeData;  ///< The znode's data, shown below its name. May be empty.
     QString stateText;  ///< The client's or znode's state. If `isTextOnly` is set, this is a sentence that may wrap.
-    bool isTextOnly = false;   ///< The card shows no znode or session.
+    bool isTextOnly = false;   ///< True if the card shows only text, without a znode or session.
     QString holdDurationText;  ///< How long the client has held the lock. May be empty.
     std::optional<qreal>
-        timeoutFraction;      ///< Remaining fraction of the session timeout, from 0 to 1, or nullopt if unknown.
-    QString sessionText;      ///< Label for the timeout bar. Empty if the card shows no session.
-    bool isExpiring = false;  ///< The session is not being renewed.
+        remainingTimeoutFraction;  ///< Remaining fraction of the session timeout, from 0 to 1, or nullopt if unknown.
+    QString sessionText;           ///< Label for the timeout bar. Empty if the card shows no session.
+    bool isExpiring = false;       ///< True if the client has stopped renewing its session.
     QString toolTip;
-    /// Sets `timeoutFraction`, `sessionText` and `isExpiring`.
+    /// Sets `remainingTimeoutFraction`, `sessionText` and `isExpiring`.
     void setSessionState(const SessionLifetime& session, std::int32_t timeoutMs);
     bool operator==(const RecipeCard&) const = default;
 };
@@ -46,15 +46,16 @@ struct RecipeCard {
 struct RecipeArrow {
     enum class Style { Watch, Herd, AcceptedWrite, RejectedWrite, StaleWrite };
     Style style = Style::Watch;
-    /// The arrowhead is at the end point. A Herd segment has no arrowhead and joins the shared watch line above the
-    /// cards.
+    /// The arrow's geometry, with the arrowhead at the end point. A line with the Herd style has no arrowhead and joins
+    /// the horizontal watch line above the cards.
     QLineF line;
     QString boxedLabel;  ///< Text in a box next to the arrow. May be empty.
     QString label;       ///< Text below a horizontal arrow or beside a vertical one. May be empty.
     bool operator==(const RecipeArrow&) const = default;
 };
 
-/// The shared resource that the lock protects or, for an external lock, a note about the fencing token.
+/// The box that represents the resource protected by the lock. For an external program's lock, the box shows a note
+/// about the fencing token instead.
 struct SharedResource {
     QRectF box;
     QString title;
@@ -74,7 +75,7 @@ struct RecipeFrame {
     bool operator==(const RecipeFrame&) const = default;
 };
 
-/// The "+N" marker at the end of a row that does not fit.
+/// The "+N" marker at the end of a row whose cards do not all fit.
 struct RecipeOverflowMarker {
     QRectF box;
     std::size_t count = 0;  ///< Number of items without a card.
@@ -86,10 +87,10 @@ struct RecipeScene {
 
     QString path;
     QString subtitle;                ///< Briefly explains what the znodes mean, or what is wrong with them.
-    bool isWarning = false;          ///< `subtitle` describes a problem.
-    bool showsResumeButton = false;  ///< The scene cannot progress while the simulation is paused.
-    bool showsStartButton = false;   ///< No client is running the recipe.
-    QString placeholder;             ///< Shown instead of the scene if not empty.
+    bool isSubtitleWarning = false;  ///< True if `subtitle` describes a problem.
+    bool showsResumeButton = false;  ///< True if the scene cannot progress because the simulation is paused.
+    bool showsStartButton = false;   ///< True if no client is running the recipe.
+    QString placeholderText;         ///< Shown instead of the scene if not empty.
     std::vector<RecipeFrame> frames;
     std::vector<RecipeCard> cards;
     std::vector<RecipeOverflowMarker> overflowMarkers;
@@ -98,8 +99,8 @@ struct RecipeScene {
     bool operator==(const RecipeScene&) const = default;
 };
 
-// `size` is the available space, and `scale` is the font scale factor (fontScale()).
-/// `recipe` must be Lock or Election.
+// In the following functions, `size` is the available space and `scale` is the font scale factor (fontScale()).
+/// Builds the scene for a lock or leader election. `recipe` must be Lock or Election.
 RecipeScene lockSceneOf(const LockState& lock, command::Recipe recipe, const TraceIndex& index, QSizeF size,
                         qreal scale);
 RecipeScene registrySceneOf(const RegistryState& registry, QSizeF size, qreal scale);

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "app/model/store/znode_text.h"
-#include "app/workspaces/recipes/framed_scene.h"
+#include "app/workspaces/recipes/framed_scene_builder.h"
 
 namespace qs::app {
 
@@ -19,7 +19,8 @@ QString cachedViewText(const RegistryConsumer& consumer) {
         return RegistryScene::tr("Still sees %1 as up.").arg(consumer.staleInstances.join(u", "));
     if (!consumer.missingInstances.isEmpty())
         return RegistryScene::tr("Has not discovered %1 yet.").arg(consumer.missingInstances.join(u", "));
-    return RegistryScene::tr("Up to date with %n instance(s).", nullptr, static_cast<int>(consumer.cachedCount));
+    return RegistryScene::tr("Up to date with %n instance(s).", nullptr,
+                             static_cast<int>(consumer.cachedInstanceCount));
 }
 
 RecipeCard cardOf(const RegisteredService& service, const QRectF& box) {
@@ -29,8 +30,8 @@ RecipeCard cardOf(const RegisteredService& service, const QRectF& box) {
     out.title = service.name;
     out.setSessionState(service.lifetime, service.timeoutMs);
     out.style = out.isExpiring ? RecipeCard::Style::Stale : RecipeCard::Style::Good;
-    const QString silent =
-        RegistryScene::tr("%1 s", "time since the instance's last heartbeat").arg(service.unresponsiveFor.ms() / 1000);
+    const QString silent = RegistryScene::tr("%1 s", "time since the instance's last heartbeat")
+                               .arg(service.timeSinceHeartbeat.ms() / 1000);
     out.stateText = service.processState == Dead     ? RegistryScene::tr("crashed, registered")
                     : service.processState == Frozen ? RegistryScene::tr("frozen, registered")
                     : out.isExpiring                 ? RegistryScene::tr("no heartbeat, registered")
@@ -60,17 +61,17 @@ RecipeScene registrySceneOf(const RegistryState& registry, QSizeF size, qreal sc
     const std::vector<RegisteredService>& services = registry.services;
     const std::vector<RegistryConsumer>& consumers = registry.consumers;
     if (services.empty() && consumers.empty())
-        return FramedScene::placeholderScene(
+        return FramedSceneBuilder::placeholderScene(
             registry.path,
             RegistryScene::tr(
                 "No services are registered yet. Services registered by any program appear here automatically."));
-    FramedScene out(registry.path,
-                    RegistryScene::tr("each instance is an ephemeral znode, registered until its session ends"), size,
-                    scale);
+    FramedSceneBuilder out(registry.path,
+                           RegistryScene::tr("each instance is an ephemeral znode, registered until its session ends"),
+                           size, scale);
     const QString title = services.empty() ? RegistryScene::tr("No registered instances")
                                            : RegistryScene::tr("Registered instances: %1").arg(services.size());
     const auto boxes =
-        out.addFrame(title, {{200, 136}, {184, 104}}, services.size(), FramedScene::FillMode::FirstInRow);
+        out.addFrame(title, {{200, 136}, {184, 104}}, services.size(), FramedSceneBuilder::CardFillMode::FirstInRow);
     for (std::size_t i = 0; i < boxes.size(); ++i)
         out.addCard(cardOf(services[i], boxes[i]));
     const auto clients = out.layoutClients({{300, 104}, {284, 88}}, consumers.size());

@@ -23,8 +23,8 @@ public:
         line.setLeft(drawTextLine(line, scene.path, monospaceFont(uiFont(FontSize::Caption, true)), m_theme.text) +
                      scaled(16));
         line.setRight(bounds.right() - scaled(16));
-        drawTextLine(line, scene.subtitle, uiFont(FontSize::Body, scene.isWarning),
-                     scene.isWarning ? m_theme.bad : m_theme.mutedText);
+        drawTextLine(line, scene.subtitle, uiFont(FontSize::Body, scene.isSubtitleWarning),
+                     scene.isSubtitleWarning ? m_theme.statusError : m_theme.mutedText);
     }
 
     void drawFrame(const RecipeFrame& frame) {
@@ -42,7 +42,7 @@ public:
         const bool dashed = card.style == Stale || card.style == Error;
         const QColor line = colorOf(card.style);
         m_p.setPen(QPen(line, card.style == Holder ? 3 : 1.5, dashed ? Qt::DashLine : Qt::SolidLine));
-        m_p.setBrush(card.style == Holder ? m_theme.goodSoft : m_theme.surface);
+        m_p.setBrush(card.style == Holder ? m_theme.okTint : m_theme.surface);
         m_p.drawRoundedRect(card.box, Radius, Radius);
         card.isTextOnly ? drawTextCard(card) : drawCardLines(card, line);
     }
@@ -75,15 +75,15 @@ public:
     }
 
     void drawResource(const SharedResource& resource) {
-        m_p.setPen(QPen(m_theme.following, resource.representsResource ? 2 : 1));
-        m_p.setBrush(resource.representsResource ? m_theme.followingSoft : m_theme.surface);
+        m_p.setPen(QPen(m_theme.followerNode, resource.representsResource ? 2 : 1));
+        m_p.setBrush(resource.representsResource ? m_theme.followerTint : m_theme.surface);
         m_p.drawRoundedRect(resource.box, Radius, Radius);
         const int step = scaled(24);
         QRectF line = resource.box.adjusted(scaled(Inset), (resource.box.height() - 3 * step) / 2, -scaled(8), 0);
         line.setHeight(step);
         const int side = scaled(22);
         const Icon icon = resource.representsResource ? Icon::Disk : Icon::Key;
-        paintIcon(m_p, icon, QRectF(line.left(), line.top() + 1, side, side), m_theme.following);
+        paintIcon(m_p, icon, QRectF(line.left(), line.top() + 1, side, side), m_theme.followerNode);
         const QRectF besideIcon = line.adjusted(side + scaled(10), 0, 0, 0);
         const qreal end = drawTextLine(besideIcon, resource.title, uiFont(FontSize::Caption, true), m_theme.text);
         if (resource.representsResource) {
@@ -153,8 +153,8 @@ private:
     void drawSessionTimeout(const RecipeCard& card, const QRectF& line, const QColor& color) {
         const QFont small = uiFont(FontSize::Small);
         const qreal end =
-            drawTextLine(line, card.sessionText, small, card.isExpiring ? m_theme.looking : m_theme.mutedText);
-        if (!card.timeoutFraction) return;
+            drawTextLine(line, card.sessionText, small, card.isExpiring ? m_theme.lookingNode : m_theme.mutedText);
+        if (!card.remainingTimeoutFraction) return;
         const qreal height = scaled(6);
         QRectF bar(line.left(), line.bottom() - height / 2, line.width(), height);
         if (!card.isExpiring) {
@@ -164,8 +164,8 @@ private:
         m_p.setPen(Qt::NoPen);
         m_p.setBrush(m_theme.border);
         m_p.drawRoundedRect(bar, 2, 2);
-        bar.setWidth(bar.width() * *card.timeoutFraction);
-        m_p.setBrush(card.isExpiring ? m_theme.looking : color);
+        bar.setWidth(bar.width() * *card.remainingTimeoutFraction);
+        m_p.setBrush(card.isExpiring ? m_theme.lookingNode : color);
         m_p.drawRoundedRect(bar, 2, 2);
     }
 
@@ -186,21 +186,21 @@ private:
         switch (look) {
             case RecipeCard::Style::Holder:
             case RecipeCard::Style::Good:
-                return m_theme.good;
+                return m_theme.statusOk;
             case RecipeCard::Style::Stale:
-                return m_theme.looking;
+                return m_theme.lookingNode;
             case RecipeCard::Style::Error:
-                return m_theme.bad;
+                return m_theme.statusError;
             case RecipeCard::Style::Waiting:
                 break;
         }
-        return m_theme.following;
+        return m_theme.followerNode;
     }
 
     QColor colorOf(RecipeArrow::Style look) const {
         using enum RecipeArrow::Style;
-        if (look == AcceptedWrite) return m_theme.good;
-        return look == RejectedWrite || look == StaleWrite ? m_theme.bad : m_theme.following;
+        if (look == AcceptedWrite) return m_theme.statusOk;
+        return look == RejectedWrite || look == StaleWrite ? m_theme.statusError : m_theme.followerNode;
     }
 
     void drawArrowhead(const QLineF& shaft, const QColor& color) {
@@ -236,7 +236,7 @@ private:
 
 void paintScene(QPainter& painter, const RecipeScene& scene, const Theme& theme, QRectF bounds) {
     ScenePainter out(painter, theme);
-    if (!scene.placeholder.isEmpty()) return out.drawPlaceholder(scene.placeholder, bounds);
+    if (!scene.placeholderText.isEmpty()) return out.drawPlaceholder(scene.placeholderText, bounds);
     if (scene.cards.empty() && scene.frames.empty()) return;  // the page has not built its first scene yet
     out.drawTitle(scene, bounds);
     for (const RecipeFrame& each : scene.frames)

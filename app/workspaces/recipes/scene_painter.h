@@ -8,7 +8,7 @@
 
 namespace qs::app {
 
-/// The scene must have been built for the size of `bounds`.
+/// Paints `scene` into `bounds`. The scene must have been built for the size of `bounds`.
 void paintScene(QPainter& painter, const RecipeScene& scene, const Theme& theme, QRectF bounds);
 
 }  // namespace qs::app

@@ -100,7 +100,7 @@ std::optional<ZnodeSource::Page> ClientZnodeSource::children(const std::string& 
     }
     Page page;
     for (auto name = std::ranges::lower_bound(*folder.childNames, from); name != folder.childNames->end(); ++name) {
-        if (page.entries.size() == PageSize) return Page{std::move(page.entries), *name};
+        if (page.entries.size() == MaxEntriesPerPage) return Page{std::move(page.entries), *name};
         page.entries.push_back({*name});
     }
     folder.childCount = folder.childNames->size();

@@ -34,18 +34,20 @@ public:
 private:
     /// A znode whose children have been requested.
     struct ChildListing {
-        bool isBusy = false;      ///< True from a request until the end of the cooldown that follows it.
+        bool isBusy = false;      ///< True while a fetch is in flight and during the cooldown that follows it.
         bool isStale = false;     ///< The children must be fetched again after the cooldown.
         bool hasFetched = false;  ///< At least one fetch has finished.
         int cooldownMs = 0;
         std::size_t childCount = 0;
         QString error;
-        std::optional<std::vector<std::string>> childNames;  ///< Sorted. Released when the last page is read.
+        /// Sorted child names. Freed once the browser has read the last page.
+        std::optional<std::vector<std::string>> childNames;
     };
 
     const ChildListing& listingAt(const std::string& path) const;
     void fetch(const std::string& path);
-    /// Discards the listings of all children of `path` that are not in `names`, and of their descendants.
+    /// Discards the cached listings of the deleted children of `path` and of their descendants. `names` lists the
+    /// children that still exist.
     void dropDeleted(const std::string& path, const std::vector<std::string>& names);
     void finishFetch(const std::string& path, ChildListing& folder);
 

@@ -186,7 +186,7 @@ void ConnectDialog::accept() {
     const SavedConnection chosen = connection();
     m_tls.reset();
     if (chosen.tls.enabled) {
-        const LoadedTls loaded = loadTls(chosen.tls, m_passphrase->text());
+        const TlsLoadResult loaded = loadTls(chosen.tls, m_passphrase->text());
         m_errorLabel->setWrappedText(loaded.error);
         if (!loaded.error.isEmpty()) return;
         m_tls = loaded.tls;

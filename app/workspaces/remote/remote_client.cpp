@@ -81,7 +81,8 @@ void RemoteClient::signIn(const QString& user, const QString& password, QObject*
     request.data = (user + u':' + password).toStdString();
     sendRequest(request, context,
                 [this, credentials = request.data, done = std::move(done)](const client::Response& response) {
-                    // The client resends its credentials on every reconnect.
+                    // A connection loss is not an error here, because the client resends its credentials on every
+                    // reconnect.
                     const QString problem = response.connectionLoss ? QString() : failureReason(response);
                     if (problem.isEmpty()) addIdentity(m_identities, credentials);
                     emit stateChanged();
@@ -104,7 +105,8 @@ void RemoteClient::signOut() {
 
 void RemoteClient::handleEffect(client::Effect& effect) {
     std::visit(overload{
-                   // A Dial effect is the only indication that the client itself closed the connection.
+                   // When the client closes a connection itself, the only indication is the Dial effect that opens the
+                   // next connection.
                    [this](const client::Dial&) {
                        if (std::exchange(m_server, {})) emit stateChanged();
                    },
@@ -119,7 +121,7 @@ void RemoteClient::handleEffect(client::Effect& effect) {
                        m_isReadOnly = session.readOnly;
                        m_lastError.clear();
                        emit stateChanged();
-                       const bool isNew = std::exchange(m_hadSession, true) && !session.resumed;
+                       const bool isNew = std::exchange(m_hadSession, true) && !session.isResumed;
                        if (std::exchange(m_hasFailedRequest, false) || isNew) emit resyncNeeded();
                    },
                    // ClientSocket handles the other effects.

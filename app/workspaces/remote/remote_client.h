@@ -16,7 +16,7 @@ class RemoteSession;
 
 /// Returns a clause that explains why a request failed or why its outcome is unknown, or an empty string on success.
 QString failureReason(const client::Response& response, const command::ClientRequest& request);
-/// Overload for requests that do not create a znode.
+/// Returns a clause that explains why a request failed. Use this overload for requests that do not create a znode.
 QString failureReason(const client::Response& response);
 
 class RemoteClient : public QObject {
@@ -31,12 +31,12 @@ public:
     /// Closes the session asynchronously.
     ~RemoteClient() override;
 
-    /// Sends the request and calls `done` with the response, unless `context` is destroyed first. A request that cannot
-    /// be sent within ten seconds is withdrawn. Paths are relative to the chroot.
+    /// Sends the request and calls `done` with the response, unless `context` is destroyed first. The request is
+    /// canceled if it cannot be sent within ten seconds. Paths are relative to the chroot.
     void sendRequest(const client::Request& request, QObject* context, Callback done);
 
     /// Adds digest credentials to the session. `done` receives an error message, or an empty string on success. Servers
-    /// accept any password. An incorrect one simply matches no ACL.
+    /// do not verify the password, so an incorrect password succeeds but matches no ACL.
     void signIn(const QString& user, const QString& password, QObject* context,
                 std::function<void(const QString&)> done);
     /// Removes all credentials by starting a new session, because the protocol has no other way to do so. The old
@@ -47,7 +47,7 @@ public:
 
     SessionId sessionId() const { return m_session; }
     bool isConnected() const { return m_isConnected; }
-    /// Returns a sentence that names the connected server or explains why there is none.
+    /// Returns a sentence that names the connected server or explains why the client is not connected.
     QString statusText() const;
 
 signals:
@@ -73,7 +73,7 @@ private:
     const client::ConnectString m_ensemble;
     const std::optional<TlsOptions> m_tls;
     RemoteSession* const m_connection;
-    int m_generation = 0;  ///< Incremented by each call to open().
+    int m_generation = 0;  ///< Connection generation, incremented by each call to open().
     SessionId m_session;
     bool m_isConnected = false;
     QStringList m_identities;
@@ -83,7 +83,8 @@ private:
     bool m_isReadOnly = false;  ///< The connected server has no quorum and is in read-only mode.
     QString m_lastError;        ///< Why the last connection attempt failed, or empty if none has.
     bool m_hadSession = false;
-    bool m_hasFailedRequest = false;  ///< A request has received no response since the last resyncNeeded().
+    /// True if a request has failed without a response since resyncNeeded() was last emitted.
+    bool m_hasFailedRequest = false;
 };
 
 }  // namespace qs::app

@@ -79,8 +79,8 @@ RemoteZnodePanel::RemoteZnodePanel(RemoteClient& client, const std::string& chro
     connect(m_unsaved, &UnsavedPathsLabel::pathClicked, this, [this](const std::string& path) {
         if (!m_dialogs.reopen(path)) goTo(path);
     });
-    connect(&m_dialogs, &PendingDialogs::submitted, this, &RemoteZnodePanel::submitDialog);
-    connect(&m_dialogs, &PendingDialogs::pathsChanged, this, &RemoteZnodePanel::updateUnsavedList);
+    connect(&m_dialogs, &PendingDialogTracker::submitted, this, &RemoteZnodePanel::submitDialog);
+    connect(&m_dialogs, &PendingDialogTracker::pathsChanged, this, &RemoteZnodePanel::updateUnsavedList);
     connect(m_editor, &ZnodeEditor::stateChanged, this, &RemoteZnodePanel::updateUnsavedList);
     connect(&m_client, &RemoteClient::stateChanged, m_editor,
             [this] { m_editor->setSaveDelayReason(pendingReason()); });
@@ -90,7 +90,7 @@ RemoteZnodePanel::RemoteZnodePanel(RemoteClient& client, const std::string& chro
     });
     connect(&m_batch, &WriteBatch::changed, this, &RemoteZnodePanel::refresh);
     connect(&m_batch, &WriteBatch::finished, this,
-            [this](bool, const QString& message) { emit statusMessage(message); });
+            [this](bool, const QString& message) { emit statusMessageChanged(message); });
     m_view->expand(m_browser->model().index(0, 0));
     setSearchRoot("/");
     setFocusProxy(m_view);
@@ -104,7 +104,7 @@ void RemoteZnodePanel::setUpShortcuts() {
         m_pathEdit->setFocus(Qt::ShortcutFocusReason);
     };
     addAction(QString(), QKeySequence::Save, this, [this] {
-        if (!m_changesAllowed) return emit statusMessage(tr("To edit, click Allow changes."));
+        if (!m_changesAllowed) return emit statusMessageChanged(tr("To edit, click Allow changes."));
         if (m_editor->path() == m_path) m_editor->save();
     });
     addAction(QString(), QKeySequence(Qt::CTRL | Qt::Key_L), this, toPath);
@@ -151,7 +151,7 @@ QWidget* RemoteZnodePanel::createTree() {
     // Keep showing a deleted znode, so that the user's text remains visible.
     connect(m_browser, &ZnodeBrowser::currentAboutToBeRemoved, this, [this] {
         m_view->setCurrentIndex({});
-        emit statusMessage(tr("%1 was deleted.").arg(abbreviated(serverPath(m_path))));
+        emit statusMessageChanged(tr("%1 was deleted.").arg(abbreviated(serverPath(m_path))));
     });
     connect(m_browser, &ZnodeBrowser::findBarClosed, this, [this] {
         m_browser->showTree();
@@ -172,14 +172,14 @@ QTabWidget* RemoteZnodePanel::createDetails() {
     details->addTab(m_stat, tr("St&at"));
     details->addTab(createAclPage(), tr("A&CL"));
     connect(m_editor, &ZnodeEditor::saveRequested, this, &RemoteZnodePanel::save);
-    connect(m_editor, &ZnodeEditor::statusMessage, this, &RemoteZnodePanel::statusMessage);
+    connect(m_editor, &ZnodeEditor::statusMessage, this, &RemoteZnodePanel::statusMessageChanged);
     connect(m_editor, &ZnodeEditor::createRequested, this,
             [this](const std::string& path, const std::string& bytes, const std::string& acl) {
                 write(createRequest(path, bytes, CreateMode::Persistent, 0, acl));
             });
     connect(m_stat, &StatView::sessionClicked, this, &RemoteZnodePanel::showSessionRequested);
     connect(m_stat, &StatView::zxidClicked, this, [this] {
-        emit statusMessage(tr("Cannot jump to this zxid because the ensemble's history is not recorded."));
+        emit statusMessageChanged(tr("Cannot jump to this zxid because the ensemble's history is not recorded."));
     });
     return details;
 }
@@ -204,7 +204,7 @@ void RemoteZnodePanel::selectZnode(const std::string& path) {
     m_path = path;
     m_znode.reset();
     m_withAcl.reset();
-    emit statusMessage({});
+    emit statusMessageChanged({});
     if (hasUnsavedText(path)) {
         m_editor->showUnsavedText(path);
         m_data->setCurrentWidget(m_editor);
@@ -274,7 +274,7 @@ void RemoteZnodePanel::onAclLoaded(const client::Response& response) {
     const QString problem = failureReason(response);
     m_withAcl = znodeWithAcl(response);
     if (m_withAcl) m_editor->recordAcl(m_path, m_withAcl->acl);
-    // The response to getData came first, but it contains no ACL.
+    // Combine the earlier getData response, which contains no ACL, with the ACL from the getACL response.
     std::optional<tree::Znode> shown = m_znode;
     if (shown) shown->acl = m_withAcl ? m_withAcl->acl : tree::AclList();
     m_stat->setZnode(m_path, shown ? &*shown : nullptr);
@@ -289,12 +289,13 @@ void RemoteZnodePanel::goToServerPath(const QString& path) {
 /// Selects the znode after listing its ancestors one level at a time.
 void RemoteZnodePanel::goTo(const std::string& path) {
     if (const char* problem = tree::validatePathStructure(path))
-        return emit statusMessage(
+        return emit statusMessageChanged(
             tr("%1 is not a valid path: %2.").arg(QString::fromStdString(path), QString::fromUtf8(problem)));
-    // The path may come from a server, and each level requires a pass over the whole path.
+    // Limit the depth, because the path may come from an untrusted server and navigation takes time quadratic in the
+    // depth.
     constexpr int MaxDepth = 1000;
     if (std::ranges::count(path, '/') > MaxDepth)
-        return emit statusMessage(tr("The path exceeds the limit of %1 levels.").arg(MaxDepth));
+        return emit statusMessageChanged(tr("The path exceeds the limit of %1 levels.").arg(MaxDepth));
     m_targetPath = path;
     m_input.startMonitoring();
     continueNavigation();
@@ -308,10 +309,11 @@ void RemoteZnodePanel::goToCreatedZnode(const std::string& path) {
     m_source->refetch(above);
 }
 
-/// If the znode does not exist, the selection and the typed path are left unchanged.
+/// Continues navigating toward the target znode. If that znode does not exist, the selection and the typed path are
+/// left unchanged.
 void RemoteZnodePanel::continueNavigation() {
     if (m_targetPath.empty()) return;
-    if (!m_input.isIdle()) {
+    if (!m_input.isUserIdle()) {
         if (!m_pathEdit->hasFocus()) m_pathEdit->setText(QString::fromStdString(m_path));
         return m_targetPath.clear();
     }
@@ -326,12 +328,12 @@ void RemoteZnodePanel::continueNavigation() {
     if (nearest != wanted) {
         const QString problem = m_source->errorAt(nearest);
         if (problem.isEmpty() && hasUnsavedText(wanted)) return selectWithoutRow(wanted);
-        return emit statusMessage(problem.isEmpty()
-                                      ? tr("Znode %1 does not exist. Its nearest existing ancestor is %2.")
-                                            .arg(serverPath(wanted), serverPath(nearest))
-                                      : tr("Cannot list the children of %1: %2.").arg(serverPath(nearest), problem));
+        return emit statusMessageChanged(
+            problem.isEmpty() ? tr("Znode %1 does not exist. Its nearest existing ancestor is %2.")
+                                    .arg(serverPath(wanted), serverPath(nearest))
+                              : tr("Cannot list the children of %1: %2.").arg(serverPath(nearest), problem));
     }
-    m_browser->showTree();  // the row may already be current
+    m_browser->showTree();  // call this explicitly, because selecting a row that is already current emits no signal
     m_view->setCurrentIndex(at);
     m_view->scrollTo(at);
 }
@@ -361,7 +363,7 @@ bool RemoteZnodePanel::hasUnsavedText(const std::string& path) const {
     return std::ranges::find(unsaved, path) != unsaved.end();
 }
 
-/// Selects a search result, or a deleted znode that still has unsaved text.
+/// Selects a znode that has no row in the tree, such as a search result or a deleted znode with unsaved text.
 void RemoteZnodePanel::selectWithoutRow(const std::string& path) {
     m_view->setCurrentIndex({});
     selectZnode(path);
@@ -380,8 +382,8 @@ QString RemoteZnodePanel::pendingReason() const {
                : tr("Waiting for a server. If none responds within ten seconds, your changes will not be saved.");
 }
 
-/// First checks that the znode has not been deleted and recreated. The server checks only the version, and a recreated
-/// znode can have the same version.
+/// Saves the data after verifying that the znode has not been deleted and recreated. The server's version check cannot
+/// detect that case, because a recreated znode can have the same version.
 void RemoteZnodePanel::save(const std::string& path, const std::string& bytes, std::int32_t version, Zxid created) {
     client::Request check;
     check.verb = client::Verb::Exists;
@@ -409,7 +411,7 @@ void RemoteZnodePanel::finishSave(const std::string& path, const std::string& by
     updateUnsavedList();
     if (path == m_path) return loadSelected();
     if (problem.isEmpty()) return;
-    emit statusMessage(
+    emit statusMessageChanged(
         (isKnown ? tr("%1 was not saved: %2.") : tr("%1 may not have been saved: %2.")).arg(serverPath(path), problem));
 }
 
@@ -422,7 +424,7 @@ void RemoteZnodePanel::showCreateDialog() {
 /// Counts the znodes to delete before asking for confirmation.
 void RemoteZnodePanel::prepareDeletion() {
     struct Subtree {
-        tree::Tree::Builder znodes;  ///< Includes the ancestors. Contains no data or ACLs.
+        tree::Tree::Builder znodes;  ///< The znodes to delete and their ancestors, without data or ACLs.
         std::size_t count = 0;
     };
     const auto subtree = std::make_shared<Subtree>();
@@ -432,7 +434,8 @@ void RemoteZnodePanel::prepareDeletion() {
     }
     auto* walk = new SubtreeWalk(m_client, m_path, {}, this);
     auto* progress = new QProgressDialog(tr("Counting znodes..."), tr("Cancel"), 0, 0, this);
-    QTimer::singleShot(500, progress, &QWidget::show);  // a dialog without a maximum does not show itself
+    // An indeterminate QProgressDialog does not appear automatically.
+    QTimer::singleShot(500, progress, &QWidget::show);
     connect(walk, &QObject::destroyed, progress, &QObject::deleteLater);
     connect(progress, &QProgressDialog::canceled, walk, &QObject::deleteLater);
     connect(walk, &ZnodeWalk::znodeVisited, progress,
@@ -442,19 +445,19 @@ void RemoteZnodePanel::prepareDeletion() {
             });
     connect(walk, &ZnodeWalk::finished, this, [this, walk, subtree, path = m_path](const QString& problem) {
         walk->deleteLater();
-        if (!problem.isEmpty()) return emit statusMessage(problem);
-        m_deletion.submit(subtree->count > LargeSubtreeSize, [path, subtree] {
+        if (!problem.isEmpty()) return emit statusMessageChanged(problem);
+        m_deletion.submit(subtree->count > LargeSubtreeZnodeCount, [path, subtree] {
             return std::pair(path, planDeletion(std::move(subtree->znodes).build(Zxid{}).value(), {path}));
         });
     });
 }
 
 void RemoteZnodePanel::showDeleteDialog() {
-    std::pair<std::string, WritePlan> made = m_deletion.take();
+    std::pair<std::string, WritePlan> made = m_deletion.takeResult();
     const std::string& path = made.first;
     WritePlan& plan = made.second;
     if (!m_changesAllowed) return;
-    if (plan.deleteCount == 0) return emit statusMessage(tr("%1 cannot be deleted.").arg(serverPath(path)));
+    if (plan.deleteCount == 0) return emit statusMessageChanged(tr("%1 cannot be deleted.").arg(serverPath(path)));
     auto* dialog = new DeleteDialog({serverPath(path)}, plan, this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &QDialog::accepted, this, [this, path, requests = std::move(plan.requests)]() mutable {
@@ -480,7 +483,7 @@ void RemoteZnodePanel::showAclDialog() {
     connect(dialog, &AclDialog::signInRequested, this, [this](const std::string& credentials) {
         const QString both = QString::fromStdString(credentials);
         m_client.signIn(both.section(u':', 0, 0), both.section(u':', 1), this, [this](const QString& problem) {
-            if (!problem.isEmpty()) emit statusMessage(problem);
+            if (!problem.isEmpty()) emit statusMessageChanged(problem);
         });
     });
     connect(dialog, &AclDialog::signOutRequested, this, [this] { m_client.signOut(); });
@@ -490,7 +493,7 @@ void RemoteZnodePanel::showAclDialog() {
 
 void RemoteZnodePanel::submitDialog(const RequestDialog& dialog) {
     const command::ClientRequest request = dialog.request();
-    emit statusMessage({});
+    emit statusMessageChanged({});
     m_input.startMonitoring();
     const QPointer access = qobject_cast<const AclDialog*>(&dialog);
     if (!access) return send(request, std::nullopt);
@@ -513,8 +516,8 @@ void RemoteZnodePanel::send(const command::ClientRequest& request, const std::op
         if (!problem.isEmpty()) return reportFailure(request, problem, !response.connectionLoss, current);
         m_dialogs.handleResponse(request, {});
         if (request.verb != command::ClientVerb::Create)
-            return emit statusMessage(tr("Saved the ACL of %1.").arg(serverPath(request.path)));
-        emit statusMessage(tr("Created: %1").arg(serverPath(response.path)));
+            return emit statusMessageChanged(tr("Saved the ACL of %1.").arg(serverPath(request.path)));
+        emit statusMessageChanged(tr("Created: %1").arg(serverPath(response.path)));
         if (m_targetPath.empty()) goToCreatedZnode(response.path);
     });
 }
@@ -523,7 +526,7 @@ void RemoteZnodePanel::reportFailure(const command::ClientRequest& request, cons
                                      const std::optional<tree::Znode>& current) {
     m_dialogs.handleResponse(request, problem, isKnown, current ? &*current : nullptr);
     const QString text = isKnown ? tr("%1: %2.") : tr("%1: %2, so the outcome is unknown.");
-    emit statusMessage(text.arg(serverPath(request.path), problem));
+    emit statusMessageChanged(text.arg(serverPath(request.path), problem));
 }
 
 }  // namespace qs::app

@@ -5,7 +5,7 @@
 #include <QWidget>
 #include <optional>
 
-#include "app/views/znodes/actions/pending_dialogs.h"
+#include "app/views/znodes/actions/pending_dialog_tracker.h"
 #include "app/views/znodes/actions/subtree.h"
 #include "app/views/znodes/actions/write_batch.h"
 #include "app/views/znodes/editor/latest_async_result.h"
@@ -40,13 +40,13 @@ public:
     void goToServerPath(const QString& path);
     /// Reloads the selected znode and its children, for example after signing in has changed the permissions.
     void reload();
-    /// Lists the znodes with unsaved changes and any deletion in progress, such as "/a, /b". Returns an empty string if
-    /// there are none.
+    /// Returns a comma-separated list of the znodes that have unsaved changes or are being deleted, such as "/a, /b".
+    /// Returns an empty string if there are none.
     QString unsavedChangesSummary() const;
 
 signals:
     /// Reports the result of the last action. An empty message clears the status.
-    void statusMessage(const QString& message);
+    void statusMessageChanged(const QString& message);
     void showSessionRequested(qs::SessionId session);
 
 private:
@@ -79,7 +79,8 @@ private:
     void showAclDialog();
     /// Sends a dialog's request and reports the result. Before an ACL is changed, the current ACL is read.
     void submitDialog(const RequestDialog& dialog);
-    /// `current` is the znode with its current ACL, or nullopt if the request creates a znode.
+    /// Sends the request to the server. `current` is the target znode with its current ACL, or nullopt if the request
+    /// creates a znode.
     void send(const command::ClientRequest& request, const std::optional<tree::Znode>& current);
     void reportFailure(const command::ClientRequest& request, const QString& problem, bool isKnown,
                        const std::optional<tree::Znode>& current);
@@ -89,15 +90,15 @@ private:
     RemoteClient& m_client;
     const std::string m_chroot;
     ClientZnodeSource* m_source;
-    WriteBatch m_batch;  ///< Deletes a subtree.
+    WriteBatch m_batch;  ///< The batch of requests that deletes a subtree.
     QLineEdit* m_pathEdit;
     QTreeView* m_view;
     ZnodeBrowser* m_browser;
     UnsavedPathsLabel* m_unsaved;  ///< Lists unsaved znodes other than the visible one.
-    /// The path to delete and its plan.
+    /// The root of the subtree to delete and the planned delete requests, computed asynchronously.
     LatestAsyncResult<std::pair<std::string, WritePlan>> m_deletion{[this] { showDeleteDialog(); }};
-    PendingDialogs m_dialogs{*this};
-    InputMonitor m_input{*this};  ///< Detects user input since m_targetPath was set or a create request was sent.
+    PendingDialogTracker m_dialogs{*this};
+    InputMonitor m_input{*this};  ///< Detects user input while a navigation or create request is pending.
     QStackedWidget* m_data;       ///< Shows the editor, or a placeholder that explains why there is nothing to edit.
     QLabel* m_placeholder;
     ZnodeEditor* m_editor;

@@ -19,14 +19,14 @@ class TimeChart;
 class ServerCharts : public QWidget {
     Q_OBJECT
 public:
-    /// Older samples are discarded.
+    /// How long samples are kept before they are discarded.
     static constexpr double RetentionSeconds = 3600;
 
     /// `names` has one entry per server.
     explicit ServerCharts(const QStringList& names, QWidget* parent = nullptr);
 
-    /// Adds a sample at the current time. nullopt means that the server did not respond, and leaves a gap in its
-    /// curves.
+    /// Adds a sample at the current time. A `report` of nullopt means that the server did not respond, which leaves a
+    /// gap in that server's curves.
     void addSample(int server, const std::optional<ServerReport>& report);
     /// Adds a sample at the given number of seconds since the window was opened. Times must be ascending.
     void addSample(int server, const std::optional<ServerReport>& report, double second);

@@ -35,8 +35,8 @@ void ServerTableModel::pollAll() {
 void ServerTableModel::poll(std::size_t row) {
     Row& entry = m_rows[row];
     entry.isPolling = true;
-    sendFourLetterWord({QString::fromStdString(entry.address.host), entry.address.port}, m_tls, "srvr", MaxStatusBytes,
-                       this, [this, row](const QByteArray& response, const QString& problem) {
+    sendFourLetterWord({QString::fromStdString(entry.address.host), entry.address.port}, m_tls, "srvr",
+                       MaxSrvrResponseBytes, this, [this, row](const QByteArray& response, const QString& problem) {
                            m_rows[row].isPolling = false;
                            onResponse(row, response, problem);
                        });
@@ -51,7 +51,7 @@ void ServerTableModel::onResponse(std::size_t row, const QByteArray& response, c
         entry.errorDetails.clear();
     } else if (response.isEmpty()) {
         entry.errorSummary = tr("unreachable");
-    } else if (isNotWhitelisted(response)) {
+    } else if (isWhitelistRejection(response)) {
         entry.errorSummary = tr("srvr not allowed");
         entry.errorDetails = tr("Add this line to the server's zoo.cfg: 4lw.commands.whitelist=srvr");
     } else {

@@ -1,4 +1,5 @@
-// Table model of the servers of an external ensemble. It polls each server with srvr every five seconds.
+// Table model of the servers of an external ensemble. It polls each server with the four-letter command `srvr` every
+// five seconds.
 #pragma once
 
 #include <QTimer>

@@ -47,23 +47,23 @@ void SessionTableModel::poll() {
 
 /// Records only size limit errors, because the server table already shows all other errors.
 void SessionTableModel::recordError(std::size_t server, const QString& problem) {
-    if (problem != responseTooLargeMessage(MaxListingBytes)) return;
+    if (problem != responseTooLargeMessage(MaxListingResponseBytes)) return;
     m_limitError = tr("%1: %2. This list is incomplete.").arg(nameOf(m_servers[server].address), problem);
 }
 
 void SessionTableModel::queryFourLetterWords(std::size_t server) {
-    sendFourLetterWord(endpointOf(server), m_tls, "cons", MaxListingBytes, this,
+    sendFourLetterWord(endpointOf(server), m_tls, "cons", MaxListingResponseBytes, this,
                        [this, server](const QByteArray& response, const QString& problem) {
                            recordError(server, problem);
                            m_servers[server].clients = parseConnections(response);
-                           m_servers[server].isRestricted = isNotWhitelisted(response);
+                           m_servers[server].isRestricted = isWhitelistRejection(response);
                            if (m_servers[server].isRestricted) return queryAdminServer(server);
                            if (response.isEmpty() || m_hasOwners) return finishServer();
                            m_hasOwners = true;
-                           sendFourLetterWord(endpointOf(server), m_tls, "dump", MaxListingBytes, this,
+                           sendFourLetterWord(endpointOf(server), m_tls, "dump", MaxListingResponseBytes, this,
                                               [this, server](const QByteArray& dump, const QString& dumpProblem) {
                                                   recordError(server, dumpProblem);
-                                                  if (dump.isEmpty() || isNotWhitelisted(dump)) {
+                                                  if (dump.isEmpty() || isWhitelistRejection(dump)) {
                                                       m_hasOwners = false;
                                                   } else {
                                                       m_owners = parseEphemerals(dump);
@@ -73,7 +73,8 @@ void SessionTableModel::queryFourLetterWords(std::size_t server) {
                        });
 }
 
-/// Skips servers that share a host, because the default port could belong to any of them.
+/// Queries a server's AdminServer on the default port. Skips servers that share a host, because the port could belong
+/// to any of them.
 void SessionTableModel::queryAdminServer(std::size_t server) {
     const std::string& host = m_servers[server].address.host;
     const auto sharesHost = [&host](const ServerEntry& other) { return other.address.host == host; };
@@ -105,10 +106,10 @@ void SessionTableModel::queryAdminServer(std::size_t server, const QString& comm
     request.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
     request.setRawHeader("Accept-Encoding", "identity");  // Turns off automatic decompression.
     QNetworkReply* reply = m_network.get(request);
-    reply->setReadBufferSize(MaxListingBytes + 1);
+    reply->setReadBufferSize(MaxListingResponseBytes + 1);
     connect(reply, &QNetworkReply::readyRead, this, [this, server, reply] {
-        if (reply->bytesAvailable() <= MaxListingBytes) return;
-        recordError(server, responseTooLargeMessage(MaxListingBytes));
+        if (reply->bytesAvailable() <= MaxListingResponseBytes) return;
+        recordError(server, responseTooLargeMessage(MaxListingResponseBytes));
         reply->abort();
     });
     connect(reply, &QNetworkReply::finished, this, [reply, then] {
@@ -117,7 +118,7 @@ void SessionTableModel::queryAdminServer(std::size_t server, const QString& comm
     });
 }
 
-/// Marks one server's queries as finished. Rebuilds the rows after the last server.
+/// Marks one server's queries as finished. Rebuilds the rows once all servers have finished.
 void SessionTableModel::finishServer() {
     if (--m_pendingServers > 0) return;
     if (!m_hasOwners) m_owners.clear();
@@ -136,7 +137,7 @@ void SessionTableModel::finishServer() {
     }
     std::ranges::sort(m_rows, {}, [](const Row& row) { return row.client.session; });
     endResetModel();
-    emit updated();
+    emit pollFinished();
 }
 
 QStringList SessionTableModel::serversDenyingQueries() const {

@@ -26,7 +26,7 @@ public:
     void poll();
     /// Sets this window's own session, which is marked in the table.
     void setOwnSession(SessionId session) { m_ownSession = session; }
-    /// Returns the servers that do not allow the queries, as "host:port".
+    /// Returns the "host:port" addresses of the servers that do not allow session queries.
     QStringList serversDenyingQueries() const;
     /// Returns a message if a response was discarded because of its size, or an empty string otherwise.
     const QString& sizeLimitError() const { return m_limitError; }
@@ -42,17 +42,18 @@ public:
 
 signals:
     /// Emitted when every server has responded or timed out.
-    void updated();
+    void pollFinished();
 
 private:
     struct ServerEntry {
         client::ServerAddress address;
-        bool isRestricted = false;  ///< The server does not allow the queries.
+        bool isRestricted = false;  ///< True if the server does not allow session queries.
         QList<ConnectedClient> clients = {};
     };
     struct Row {
         ConnectedClient client;
-        QString serverName;  ///< Empty if no server reports a connection for the session.
+        /// The server that the session is connected to, or empty if no server reports a connection.
+        QString serverName;
     };
 
     ServerEndpoint endpointOf(std::size_t server) const;
@@ -68,7 +69,8 @@ private:
     const std::optional<TlsOptions> m_tls;
     QNetworkAccessManager m_network;
     int m_pendingServers = 0;  ///< Number of servers with queries in flight.
-    bool m_hasOwners = false;  ///< m_owners is from the current poll, or has been requested.
+    /// True once the owners of ephemeral znodes have been requested or received in the current poll.
+    bool m_hasOwners = false;
     EphemeralsBySession m_owners;
     QString m_limitError;
     SessionId m_ownSession;

@@ -25,11 +25,11 @@ tree::Znode znodeOf(const tree::Stat& stat) {
     return out;
 }
 
-SubtreeWalk::SubtreeWalk(RemoteClient& client, const std::string& path, Options options, QObject* parent)
+SubtreeWalk::SubtreeWalk(RemoteClient& client, const std::string& path, WalkOptions options, QObject* parent)
     : ZnodeWalk(parent), m_client(client), m_options(options) {
     constexpr int ProgressMs = 100;
     auto* timer = new QTimer(this);
-    connect(timer, &QTimer::timeout, this, &ZnodeWalk::progressed);
+    connect(timer, &QTimer::timeout, this, &ZnodeWalk::progressChanged);
     timer->start(ProgressMs);
     readZnode(path);
 }

@@ -23,14 +23,14 @@ public:
     /// tree.
     static constexpr std::size_t MaxPathBytes = std::size_t{256} << 20U;
 
-    struct Options {
+    struct WalkOptions {
         bool fetchesData = false;
         bool skipsProtectedZnodes = false;  ///< Skip znodes whose ACL denies access instead of failing.
     };
 
-    /// Walks the subtree at `path`. Znodes that are deleted during the walk are omitted. A skipped znode is visited
-    /// with an empty stat and no data.
-    SubtreeWalk(RemoteClient& client, const std::string& path, Options options, QObject* parent = nullptr);
+    /// Walks the subtree at `path`. Znodes that are deleted during the walk are omitted. A znode that is skipped
+    /// because of its ACL is reported with an empty stat and no data.
+    SubtreeWalk(RemoteClient& client, const std::string& path, WalkOptions options, QObject* parent = nullptr);
     ~SubtreeWalk() override;
 
 private:
@@ -46,7 +46,7 @@ private:
     void listChildren(const std::string& path);
 
     RemoteClient& m_client;
-    const Options m_options;
+    const WalkOptions m_options;
     std::deque<PendingChildren> m_todo;
     int m_inFlight = 0;
     std::size_t m_pathBytes = 0;  ///< The estimated memory for all paths found so far.

@@ -13,7 +13,7 @@ EnsembleButton::EnsembleButton(const QString& label, int voters, QWidget* parent
     : PageButton(label, parent), m_voters(voters) {}
 
 void EnsembleButton::paintIllustration(QPainter& painter, const QRectF& bounds) const {
-    constexpr qreal MinSide = 32;  // any smaller and the nodes overlap
+    constexpr qreal MinSide = 32;  // nodes overlap in a smaller diagram
     const qreal maxSide = scaled(132);
     const qreal iconSide = scaled(36);
     const qreal side = std::min({bounds.width() - 24, bounds.height() - 16, maxSide});

@@ -6,8 +6,8 @@
 
 #include "app/backend/net/port_block.h"
 #include "app/model/store/text.h"
+#include "app/workspaces/start/ap_store_form.h"
 #include "app/workspaces/start/paxos_form.h"
-#include "app/workspaces/start/store_form.h"
 #include "engine/simulation/scenario/ensemble_line.h"
 
 namespace qs::app {
@@ -19,7 +19,7 @@ namespace bounds = sim::bounds;
 namespace {
 
 template <class T>
-void readList(const QLineEdit& field, std::optional<T> (*parse)(std::string_view), T& to, FormResult& out) {
+void readList(const QLineEdit& field, std::optional<T> (*parse)(std::string_view), T& to, EnsembleFormResult& out) {
     const QString text = field.text().simplified().remove(u' ');
     if (text.isEmpty()) return;
     const auto value = parse(text.toStdString());
@@ -38,12 +38,12 @@ EnsembleForm::EnsembleForm(QWidget* parent)
           Left,
           {tr("&Voters"), u"newVoters"_s,
            tr("Nodes that vote in elections and acknowledge proposals. Scenario option: replicas=")},
-          bounds::Voters)),
+          bounds::VoterCountRange)),
       m_observers(m_basicPage->addNumberField(
           Left,
           {tr("&Observers"), u"newObservers"_s,
            tr("Nodes that replicate the data but do not vote. Scenario option: observers=")},
-          bounds::Observers)),
+          bounds::ObserverCountRange)),
       m_port(m_basicPage->addOptionalNumberField(
           Left,
           {tr("External &clients, first port"), u"newExternal"_s, tr("Each node listens on a separate loopback port")},
@@ -59,30 +59,30 @@ EnsembleForm::EnsembleForm(QWidget* parent)
           Right,
           {tr("&tickTime"), u"newTick"_s,
            tr("The time unit for initLimit and syncLimit. The leader pings twice per tick. Scenario option: tick=")},
-          bounds::Tick)),
+          bounds::TickTimeRange)),
       m_initLimit(
           m_basicPage->addNumberField(Right,
                                       {tr("&initLimit"), u"newInitLimit"_s,
                                        tr("Time allowed for a follower to connect and sync with the leader, and for "
                                           "the leader to establish a quorum. Scenario option: initLimit=")},
-                                      bounds::InitAndSyncLimitTicks, tr(" ticks"))),
+                                      bounds::LimitTicksRange, tr(" ticks"))),
       m_syncLimit(m_basicPage->addNumberField(
           Right,
           {tr("s&yncLimit"), u"newSyncLimit"_s,
            tr("Heartbeat timeout between the leader and a follower. Scenario option: syncLimit=")},
-          bounds::InitAndSyncLimitTicks, tr(" ticks"))),
+          bounds::LimitTicksRange, tr(" ticks"))),
       m_advancedPage(new FormPage(this)),
       m_snapCount(m_advancedPage->addNumberField(
           Left,
           {tr("Snapshot every &n transactions"), u"newSnapCount"_s,
            tr("Number of transactions between snapshots on each node. Scenario option: snapCount=")},
-          bounds::TxnCount)),
+          bounds::TxnCountRange)),
       m_commitLogCount(m_advancedPage->addNumberField(
           Left,
           {tr("Proposals &kept for DIFF"), u"newWindow"_s,
            tr("Number of committed proposals that the leader keeps in memory. A follower "
               "that is further behind receives a SNAP. Scenario option: commitLogCount=")},
-          bounds::TxnCount)),
+          bounds::TxnCountRange)),
       m_startCounter(m_advancedPage->addLineEdit(
           Left, {tr("Initi&al zxid counter"), u"newStartCounter"_s,
                  tr("Each epoch's counter starts after this value. Use a value near 4294967295 to test rollover, which "
@@ -97,7 +97,7 @@ EnsembleForm::EnsembleForm(QWidget* parent)
           Right,
           {tr("Finalize &wait"), u"newFinalizeWait"_s,
            tr("How long an election waits for a better vote after reaching a quorum. Scenario option: finalizeWait=")},
-          bounds::FinalizeWait)),
+          bounds::FinalizeWaitRange)),
       m_weights(m_advancedPage->addLineEdit(Right,
                                             {tr("Voter wei&ghts"), u"newWeights"_s,
                                              tr("For example, 1:2,3:0 gives node 1 two votes and node 3 none. Other "
@@ -109,7 +109,7 @@ EnsembleForm::EnsembleForm(QWidget* parent)
                                                "of the groups. Scenario option: groups=")},
                                            u"1,2|3,4,5"_s)),
       m_paxos(new PaxosForm(this)),
-      m_store(new StoreForm(this)) {
+      m_store(new ApStoreForm(this)) {
     setDocumentMode(false);
     addTab(m_basicPage, tr("ZAB"));
     addTab(m_advancedPage, tr("ZAB: advanced"));
@@ -121,28 +121,28 @@ EnsembleForm::EnsembleForm(QWidget* parent)
          {m_basicPage, m_advancedPage, static_cast<FormPage*>(m_paxos), static_cast<FormPage*>(m_store)})
         connect(page, &FormPage::changed, this, &EnsembleForm::changed);
     connect(this, &QTabWidget::currentChanged, this, &EnsembleForm::changed);
-    setValue({});
+    setOptions({});
     setFocusProxy(m_voters);  // the first field gets the initial focus; Shift+Tab reaches the tab bar
 }
 
-void EnsembleForm::setValue(const EnsembleOptions& value) {
+void EnsembleForm::setOptions(const EnsembleOptions& value) {
     if (value.simulatorConfig.protocol == Protocol::Paxos) {
-        m_paxos->setValue(value);
+        m_paxos->setOptions(value);
         return setCurrentWidget(m_paxos);
     }
     if (value.simulatorConfig.protocol == Protocol::Eventual) {
-        m_store->setValue(value);
+        m_store->setOptions(value);
         return setCurrentWidget(m_store);
     }
     if (currentWidget() == m_paxos || currentWidget() == m_store) setCurrentIndex(0);
     const sim::SimulatorConfig& simulator = value.simulatorConfig;
-    m_voters->setValue(simulator.voters);
-    m_observers->setValue(simulator.observers);
+    m_voters->setValue(simulator.voterCount);
+    m_observers->setValue(simulator.observerCount);
     m_port.checkBox->setChecked(value.clientPort != 0);
     if (value.clientPort != 0) m_port.spinBox->setValue(value.clientPort);
-    m_readOnly->setChecked(simulator.readOnly);
-    m_simulator.setValue(value);
-    m_tick->setValue(simulator.tick);
+    m_readOnly->setChecked(simulator.isReadOnlyModeEnabled);
+    m_simulator.setOptions(value);
+    m_tick->setValue(simulator.tickTime);
     m_initLimit->setValue(simulator.initLimit);
     m_syncLimit->setValue(simulator.syncLimit);
     m_finalizeWait->setValue(simulator.finalizeWait);
@@ -158,25 +158,25 @@ quint16 EnsembleForm::clientPort() const {
     return m_port.checkBox->isChecked() ? static_cast<quint16>(m_port.spinBox->value()) : 0;
 }
 
-FormResult EnsembleForm::read() const {
-    if (currentWidget() == m_paxos) return m_paxos->read();
+EnsembleFormResult EnsembleForm::readOptions() const {
+    if (currentWidget() == m_paxos) return m_paxos->readOptions();
     if (currentWidget() == m_store) {
-        FormResult out = m_store->read();
+        EnsembleFormResult out = m_store->readOptions();
         out.options.clientPort = clientPort();
         return out;
     }
-    FormResult out;
+    EnsembleFormResult out;
     sim::SimulatorConfig& simulator = out.options.simulatorConfig;
-    simulator.voters = m_voters->value();
-    simulator.observers = m_observers->value();
-    m_simulator.readInto(out);
-    simulator.readOnly = m_readOnly->isChecked();
-    const int replicas = simulator.voters + simulator.observers;
+    simulator.voterCount = m_voters->value();
+    simulator.observerCount = m_observers->value();
+    m_simulator.readOptionsInto(out);
+    simulator.isReadOnlyModeEnabled = m_readOnly->isChecked();
+    const int replicas = simulator.voterCount + simulator.observerCount;
     out.options.clientPort = clientPort();
     if (m_port.checkBox->isChecked() && m_port.spinBox->value() + replicas - 1 > MaxPort)
         out.setError(tr("%1: not enough ports below 65536 for %n node(s).", nullptr, replicas)
                          .arg(m_port.spinBox->accessibleName()));
-    out.readDuration(*m_tick, simulator.tick);
+    out.readDuration(*m_tick, simulator.tickTime);
     simulator.initLimit = m_initLimit->value();
     simulator.syncLimit = m_syncLimit->value();
     out.readDuration(*m_finalizeWait, simulator.finalizeWait);

@@ -10,15 +10,15 @@
 namespace qs::app {
 
 class PaxosForm;
-class StoreForm;
+class ApStoreForm;
 
 class EnsembleForm : public QTabWidget {
     Q_OBJECT
 public:
     explicit EnsembleForm(QWidget* parent = nullptr);
 
-    void setValue(const EnsembleOptions& value);
-    FormResult read() const;
+    void setOptions(const EnsembleOptions& value);
+    EnsembleFormResult readOptions() const;
 
 signals:
     void changed();
@@ -34,7 +34,7 @@ private:
     FormPage::OptionalNumberField m_port;
     QCheckBox* m_readOnly;
     SimulatorFields m_simulator;
-    DurationBox* m_tick;
+    DurationSpinBox* m_tick;
     QSpinBox* m_initLimit;
     QSpinBox* m_syncLimit;
     FormPage* m_advancedPage;
@@ -42,11 +42,11 @@ private:
     QSpinBox* m_commitLogCount;
     QLineEdit* m_startCounter;
     QSpinBox* m_firstSequence;
-    DurationBox* m_finalizeWait;
+    DurationSpinBox* m_finalizeWait;
     QLineEdit* m_weights;
     QLineEdit* m_groups;
     PaxosForm* m_paxos;
-    StoreForm* m_store;
+    ApStoreForm* m_store;
 };
 
 }  // namespace qs::app

@@ -14,15 +14,15 @@ QString scenarioEnsembleLine(const EnsembleOptions& options) {
 
 std::optional<QString> shellCommand(const EnsembleOptions& options) {
     sim::SimulatorConfig expressible;
-    expressible.voters = options.simulatorConfig.voters;
-    expressible.observers = options.simulatorConfig.observers;
+    expressible.voterCount = options.simulatorConfig.voterCount;
+    expressible.observerCount = options.simulatorConfig.observerCount;
     expressible.seed = options.simulatorConfig.seed;
     if (scenario::formatEnsembleLine(expressible) != scenario::formatEnsembleLine(options.simulatorConfig) ||
         options.clientPort == 0)
         return {};
     const QString line =
-        u"quorumscope --replicas %1 --observers %2 --seed %3 --client-port %4"_s.arg(expressible.voters)
-            .arg(expressible.observers)
+        u"quorumscope --replicas %1 --observers %2 --seed %3 --client-port %4"_s.arg(expressible.voterCount)
+            .arg(expressible.observerCount)
             .arg(expressible.seed)
             .arg(options.clientPort);
     return options.startsPaused ? line + u" --paused"_s : line;
@@ -39,7 +39,8 @@ EnsembleOptions loadEnsembleOptions(const QSettings& settings) {
 
 void saveEnsembleOptions(QSettings& settings, const EnsembleOptions& options) {
     settings.setValue(u"newEnsemble/line"_s, scenarioEnsembleLine(options));
-    // Paxos has no external clients, so keep the preference for the other protocols.
+    // Paxos does not support external clients, so saving Paxos options must not overwrite the stored preference for
+    // external clients.
     if (options.simulatorConfig.protocol != Protocol::Paxos)
         settings.setValue(u"newEnsemble/externalClients"_s, options.clientPort != 0);
     settings.setValue(u"newEnsemble/paused"_s, options.startsPaused);

@@ -1,5 +1,5 @@
-// The settings for starting a simulated ensemble: those on a scenario's `ensemble` line, plus a few that scenarios do
-// not store.
+// The settings for starting a simulated ensemble. They include the options of a scenario's `ensemble` line and a few
+// that scenario files do not store.
 #pragma once
 
 #include <QString>

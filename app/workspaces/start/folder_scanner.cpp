@@ -45,7 +45,8 @@ QThreadPool& pool() {
     static auto* const instance = [] {
         auto* made = new QThreadPool;
         made->setMaxThreadCount(Threads);
-        // A thread that outlives the application would use destroyed Qt objects.
+        // Wait for running scans at shutdown, because a thread that outlives the application would use destroyed Qt
+        // objects.
         qAddPostRoutine([] {
             constexpr int WaitMs = 500;
             pool().clear();

@@ -1,4 +1,5 @@
-// Inspects a folder on a worker thread, because the disk, or a daemon that uses the folder, may be slow to respond.
+// Inspects a local cluster's folder on a worker thread, because the disk or a daemon that uses the folder may be slow
+// to respond.
 #pragma once
 
 #include <QFuture>
@@ -12,13 +13,13 @@
 
 namespace qs::app {
 
-/// What a folder contains that is relevant to a local cluster.
+/// The result of scanning a folder for a local cluster.
 struct FolderInfo {
     QString error;  ///< Why a cluster cannot start in the folder, or empty if no problem was found.
-    std::optional<ServerFiles::ClusterInfo> managedCluster;  ///< A cluster that Quorumscope configured.
+    std::optional<ServerFiles::ExistingClusterInfo> managedCluster;  ///< A cluster that Quorumscope configured.
     std::optional<ServerSet> externalServers;  ///< Servers whose zoo.cfg files were not written by Quorumscope.
     bool hasDaemon = false;                    ///< A daemon is already running the servers.
-    bool isInUse = false;                      ///< This window or another one is running the servers.
+    bool isInUse = false;                      ///< True if a Quorumscope window is running the servers in this folder.
 };
 
 class FolderScanner : public QObject {
@@ -36,7 +37,8 @@ signals:
 
 private:
     QFutureWatcher<void> m_watcher;
-    std::shared_ptr<FolderInfo> m_info;  ///< The result, which the worker thread writes until m_watcher finishes.
+    /// The scan result. Only the worker thread may access it until m_watcher finishes.
+    std::shared_ptr<FolderInfo> m_info;
     bool m_isScanning = false;
 };
 

@@ -50,9 +50,10 @@ QSpinBox* FormPage::addNumberField(Column column, const FieldSpec& spec, const s
     return box;
 }
 
-DurationBox* FormPage::addDurationField(Column column, const FieldSpec& spec, const sim::Bounds<VirtualTime>& range) {
-    auto* box = new DurationBox(range, this);
-    connect(box, &DurationBox::changed, this, &FormPage::changed);
+DurationSpinBox* FormPage::addDurationField(Column column, const FieldSpec& spec,
+                                            const sim::Bounds<VirtualTime>& range) {
+    auto* box = new DurationSpinBox(range, this);
+    connect(box, &DurationSpinBox::valueChanged, this, &FormPage::changed);
     addRow(column, spec, box);
     return box;
 }

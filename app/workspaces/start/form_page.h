@@ -6,7 +6,7 @@
 #include <array>
 #include <initializer_list>
 
-#include "app/workspaces/start/duration_box.h"
+#include "app/workspaces/start/duration_spin_box.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
 
 class QCheckBox;
@@ -26,7 +26,7 @@ public:
         QString objectName;  ///< The widget's QObject::objectName().
         QString toolTip = {};
     };
-    /// An optional number, with a check box in place of its label.
+    /// A field for an optional number. A check box replaces the field's label and enables the number.
     struct OptionalNumberField {
         QCheckBox* checkBox;
         QSpinBox* spinBox;
@@ -37,14 +37,14 @@ public:
     // Each of these functions appends a row to the given column.
     QSpinBox* addNumberField(Column column, const FieldSpec& spec, const sim::Bounds<int>& range,
                              const QString& suffix = {});
-    DurationBox* addDurationField(Column column, const FieldSpec& spec, const sim::Bounds<VirtualTime>& range);
+    DurationSpinBox* addDurationField(Column column, const FieldSpec& spec, const sim::Bounds<VirtualTime>& range);
     /// `hint` is the placeholder text. `button`, if not null, is placed next to the field.
     QLineEdit* addLineEdit(Column column, const FieldSpec& spec, const QString& hint = {}, QWidget* button = nullptr);
     QCheckBox* addCheckBox(Column column, const FieldSpec& spec);
     /// `choices` holds the text and data of each item.
     QComboBox* addComboBox(Column column, const FieldSpec& spec,
                            std::initializer_list<std::pair<QString, int>> choices);
-    /// `isOn` describes the check box.
+    /// Adds a check box, described by `isPresenting`, that enables a number field, described by `number`.
     OptionalNumberField addOptionalNumberField(Column column, const FieldSpec& isOn, const FieldSpec& number,
                                                const sim::Bounds<int>& range);
 

@@ -44,16 +44,16 @@ QSpinBox* createSpinBox(QWidget& parent, const QString& name, const sim::Bounds<
 
 }  // namespace
 
-LocalClusterDialog::LocalClusterDialog(const ManagedServers& initial, bool keepRunning, CurrentRunResources closing,
-                                       QWidget* parent)
+LocalClusterDialog::LocalClusterDialog(const ManagedClusterOptions& initial, bool keepRunning,
+                                       CurrentRunResources closing, QWidget* parent)
     : QDialog(parent),
       m_closing(std::move(closing)),
       m_scanner(new FolderScanner(this)),
       m_userKeepRunning(keepRunning),
       m_userPort(initial.clientPort),
       m_folder(named(new QLineEdit(initial.directory, this), u"localFolder"_s)),
-      m_voters(createSpinBox(*this, u"localVoters"_s, sim::bounds::Voters, initial.voters)),
-      m_observers(createSpinBox(*this, u"localObservers"_s, sim::bounds::Observers, initial.observers)),
+      m_voters(createSpinBox(*this, u"localVoters"_s, sim::bounds::VoterCountRange, initial.voters)),
+      m_observers(createSpinBox(*this, u"localObservers"_s, sim::bounds::ObserverCountRange, initial.observers)),
       m_port(createSpinBox(*this, u"localPort"_s, {1, MaxPort}, initial.clientPort)),
       m_extraConfig(named(new QPlainTextEdit(initial.extraConfig, this), u"localLines"_s)),
       m_production(named(new QCheckBox(tr("Production t&imeouts"), this), u"localProduction"_s)),
@@ -119,8 +119,8 @@ LocalClusterDialog::LocalClusterDialog(const ManagedServers& initial, bool keepR
 }
 
 void LocalClusterDialog::browse() {
-    // getExistingDirectory() is unsafe here: its dialog is on the stack, and the parent may be deleted while it is
-    // open.
+    // QFileDialog::getExistingDirectory() is unsafe here. It creates its dialog on the stack, and the parent may be
+    // deleted while that dialog is open.
     auto* dialog = new QFileDialog(this, tr("Cluster folder"), m_folder->text());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::Directory);
@@ -179,7 +179,8 @@ void LocalClusterDialog::accept() {
     if (m_start->isEnabled()) finish();
 }
 
-/// Creates the folder before closing the dialog, because closing ends the current run.
+/// Creates the cluster folder and then closes the dialog. The folder is created first because accepting the dialog ends
+/// the current run, even if the cluster cannot start.
 void LocalClusterDialog::finish() {
     const auto error =
         m_info.externalServers || m_info.hasDaemon ? std::nullopt : ServerFiles::claimDirectory(typedPath(*m_folder));
@@ -198,12 +199,12 @@ QString LocalClusterDialog::checkPorts(const LocalBackendOptions& servers, const
                     return tr("Port %1 of server %2 is in use.").arg(port).arg(server.value);
         return {};
     }
-    const auto& own = std::get<ManagedServers>(servers.servers);
+    const auto& own = std::get<ManagedClusterOptions>(servers.servers);
     const int count = own.voters + own.observers;
     // In addition to its client port, each server needs a quorum port and an election port.
     if (findFreePortBlock(own.clientPort + count, 2 * count, closing) == 0)
         return tr("There are not enough free ports below %1 for all servers.").arg(MaxPort + 1);
-    const PortBlock clients = probePortBlock(own.clientPort, count, closing);
+    const PortBlockResult clients = probePortBlock(own.clientPort, count, closing);
     if (clients.busyPort == 0) return {};
     if (clients.nextFreePort == 0)
         return tr("Port %1 is in use, and there are not enough free ports above it.").arg(clients.busyPort);
@@ -252,7 +253,7 @@ void LocalClusterDialog::refresh() {
     m_start->setEnabled(message.isEmpty());
     m_status->setText(message.isEmpty() ? summaryText() : message);
     QPalette colors = palette();
-    if (!message.isEmpty()) colors.setColor(QPalette::PlaceholderText, themeOf(colors).bad);
+    if (!message.isEmpty()) colors.setColor(QPalette::PlaceholderText, themeOf(colors).statusError);
     m_status->setPalette(colors);
 }
 
@@ -263,8 +264,8 @@ LocalBackendOptions LocalClusterDialog::options() const {
         out.servers = *m_info.externalServers;
         return out;
     }
-    out.servers = ManagedServers{m_voters->value(), m_observers->value(), static_cast<quint16>(m_port->value()),
-                                 typedPath(*m_folder), m_extraConfig->toPlainText().trimmed()};
+    out.servers = ManagedClusterOptions{m_voters->value(), m_observers->value(), static_cast<quint16>(m_port->value()),
+                                        typedPath(*m_folder), m_extraConfig->toPlainText().trimmed()};
     return out;
 }
 

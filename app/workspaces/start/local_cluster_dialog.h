@@ -20,7 +20,7 @@ class QSpinBox;
 
 namespace qs::app {
 
-/// The ports and folder that the current run releases when it ends.
+/// The ports and folder that the current run uses. They become available when that run ends.
 struct CurrentRunResources {
     std::set<quint16> ports;
     /// The folder of the run's servers. Empty if the run has no servers or they keep running in the background.
@@ -31,7 +31,7 @@ class LocalClusterDialog : public QDialog {
     Q_OBJECT
 public:
     /// `closing` describes the current run, which ends before the servers start.
-    LocalClusterDialog(const ManagedServers& initial, bool keepRunning, CurrentRunResources closing = {},
+    LocalClusterDialog(const ManagedClusterOptions& initial, bool keepRunning, CurrentRunResources closing = {},
                        QWidget* parent = nullptr);
 
     /// Returns a translated error message if the servers' ports are unavailable, or an empty string.
@@ -42,8 +42,8 @@ public:
 
 public slots:
     /// Accepts the dialog once the folder has been scanned and, if necessary, created. The dialog stays open if the
-    /// settings are invalid or the user edits them in the meantime. If the dialog is hidden, it becomes visible in
-    /// those cases. It also becomes visible if the scan is slow or the folder contains a cluster of a different size.
+    /// settings are invalid or the user edits them during the scan. A hidden dialog is shown in those cases, and also
+    /// if the scan is slow or the folder contains a cluster of a different size.
     void accept() override;
     void done(int result) override;
 
@@ -62,8 +62,10 @@ private:
     FolderInfo m_info;
     QTimer m_slowTimer;            ///< Fires if the scan takes long enough to show a progress message.
     bool m_acceptPending = false;  ///< accept() was called and is waiting for the scan.
-    bool m_userKeepRunning;  ///< The user's choice for m_background, which a folder with running servers overrides.
-    int m_userPort;  ///< The user's choice for m_port, which running servers or external zoo.cfg files override.
+    /// The "Keep running" setting that the user chose. Overridden while the folder's servers are already running.
+    bool m_userKeepRunning;
+    /// The client port that the user chose. Overridden by running servers or external zoo.cfg files.
+    int m_userPort;
     QLineEdit* m_folder;
     QSpinBox* m_voters;
     QSpinBox* m_observers;

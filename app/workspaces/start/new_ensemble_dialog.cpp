@@ -7,7 +7,7 @@
 #include <QStackedWidget>
 
 #include "app/ui/widgets/builders.h"
-#include "app/ui/widgets/code_text.h"
+#include "app/ui/widgets/code_snippet_box.h"
 #include "app/ui/widgets/label.h"
 #include "app/workspaces/start/ensemble_form.h"
 
@@ -46,15 +46,15 @@ NewEnsembleDialog::NewEnsembleDialog(const EnsembleOptions& initial, QWidget* pa
     connect(restore, &QPushButton::clicked, this, [this] {
         EnsembleOptions defaults;
         defaults.simulatorConfig.protocol = options().simulatorConfig.protocol;
-        m_form->setValue(defaults);
+        m_form->setOptions(defaults);
     });
-    m_form->setValue(initial);
+    m_form->setOptions(initial);
     m_form->setFocus();
     refresh();
 }
 
 QPlainTextEdit* NewEnsembleDialog::addText(QFormLayout& form, const QString& label, const QString& name) {
-    auto* text = named(new CodeText(this), name);
+    auto* text = named(new CodeSnippetBox(this), name);
     text->setMinimumWidth(TextColumns * text->fontMetrics().horizontalAdvance(u'x'));
     text->setAccessibleName(label);
     auto* row = hbox({{text, 1}, {text->makeCopyButton(tr("Copy: %1").arg(label)), 0, Qt::AlignTop}});
@@ -78,11 +78,11 @@ void NewEnsembleDialog::setHasUnsavedChanges(bool unsaved) {
 }
 
 EnsembleOptions NewEnsembleDialog::options() const {
-    return m_form->read().options;
+    return m_form->readOptions().options;
 }
 
 void NewEnsembleDialog::refresh() {
-    const auto [value, problem] = m_form->read();
+    const auto [value, problem] = m_form->readOptions();
     const bool good = problem.isEmpty();
     m_start->setEnabled(good);
     m_problem->setText(problem);

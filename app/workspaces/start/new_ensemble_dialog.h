@@ -40,7 +40,8 @@ private:
     QPlainTextEdit* m_command;
     QLabel* m_problem;
     QWidget* m_warning;
-    /// Shows m_warning if the run is unsaved and the settings are valid, and m_problem otherwise.
+    /// Shows the validation error (m_problem) or, if the settings are valid and the run is unsaved, a warning
+    /// (m_warning).
     QStackedWidget* m_footer;
     bool m_unsaved = false;
     QPushButton* m_start;

@@ -10,8 +10,8 @@ class PaxosForm : public FormPage {
 public:
     explicit PaxosForm(QWidget* parent = nullptr);
 
-    void setValue(const EnsembleOptions& value);
-    FormResult read() const;
+    void setOptions(const EnsembleOptions& value);
+    EnsembleFormResult readOptions() const;
 
 private:
     QSpinBox* m_proposers;
@@ -20,7 +20,7 @@ private:
     QCheckBox* m_combinedRoles;
     QComboBox* m_rules;
     QComboBox* m_backoff;
-    DurationBox* m_retry;
+    DurationSpinBox* m_retry;
     SimulatorFields m_simulator;
 };
 

@@ -30,7 +30,7 @@ void write(QSettings& to, const EnsembleOptions& options) {
 void write(QSettings& to, const LocalBackendOptions& local) {
     to.setValue(u"keepRunning"_s, local.detach);
     to.setValue(u"folder"_s, QDir(directoryOf(local)).absolutePath());
-    const auto* own = std::get_if<ManagedServers>(&local.servers);
+    const auto* own = std::get_if<ManagedClusterOptions>(&local.servers);
     to.setValue(u"backend"_s, own ? u"local"_s : u"configured"_s);
     if (!own) return;
     to.setValue(u"voters"_s, own->voters);
@@ -46,10 +46,10 @@ Result<LaunchOptions> readExternalConfig(const QSettings& from) {
 }
 
 Result<LaunchOptions> readLocalCluster(const QSettings& from) {
-    const ManagedServers own{from.value(u"voters"_s).toInt(), from.value(u"observers"_s).toInt(),
-                             static_cast<quint16>(from.value(u"port"_s).toUInt()), from.value(u"folder"_s).toString(),
-                             from.value(u"ownLines"_s).toString()};
-    if (!sim::bounds::Voters.contains(own.voters) || !sim::bounds::Observers.contains(own.observers))
+    const ManagedClusterOptions own{from.value(u"voters"_s).toInt(), from.value(u"observers"_s).toInt(),
+                                    static_cast<quint16>(from.value(u"port"_s).toUInt()),
+                                    from.value(u"folder"_s).toString(), from.value(u"ownLines"_s).toString()};
+    if (!sim::bounds::VoterCountRange.contains(own.voters) || !sim::bounds::ObserverCountRange.contains(own.observers))
         return Error{from.group().toStdString(), "the number of voters or observers is out of range"};
     return LaunchOptions(LocalBackendOptions{own, replicaProgramPath(), from.value(u"keepRunning"_s).toBool()});
 }
@@ -60,26 +60,30 @@ Result<LaunchOptions> readSimulator(const QSettings& from) {
     return LaunchOptions(options);
 }
 
-ServerPlan planOf(const EnsembleOptions& options) {
-    ServerPlan out{options.simulatorConfig.membership(),
-                   {},
-                   {},
-                   options.simulatorConfig.snapCount,
-                   options.simulatorConfig.readOnly};
-    out.limits.tick = std::max(options.simulatorConfig.tick, VirtualTime::ofMs(1));
+ServerFilesConfig planOf(const EnsembleOptions& options) {
+    ServerFilesConfig out{options.simulatorConfig.membership(),
+                          {},
+                          {},
+                          options.simulatorConfig.snapCount,
+                          options.simulatorConfig.isReadOnlyModeEnabled};
+    out.limits.tick = std::max(options.simulatorConfig.tickTime, VirtualTime::ofMs(1));
     out.limits.initLimit = options.simulatorConfig.initLimit;
     out.limits.syncLimit = options.simulatorConfig.syncLimit;
     return out;
 }
 
-ServerPlan planOf(const LocalBackendOptions& local) {
-    return {
-        settingsOf(local).membership, TimeLimits{}, {}, {}, false, std::get<ManagedServers>(local.servers).extraConfig};
+ServerFilesConfig planOf(const LocalBackendOptions& local) {
+    return {settingsOf(local).membership,
+            TimeLimits{},
+            {},
+            {},
+            false,
+            std::get<ManagedClusterOptions>(local.servers).extraConfig};
 }
 
 int firstPort(const LaunchOptions& ensemble) {
     if (const auto* simulator = std::get_if<EnsembleOptions>(&ensemble)) return simulator->clientPort;
-    return std::get<ManagedServers>(std::get<LocalBackendOptions>(ensemble).servers).clientPort;
+    return std::get<ManagedClusterOptions>(std::get<LocalBackendOptions>(ensemble).servers).clientPort;
 }
 
 }  // namespace
@@ -120,7 +124,7 @@ Result<LaunchOptions> ProfileStore::load(const QString& name) const {
 Result<ServerEntries> exportServerConfigs(const QString& folder, const LaunchOptions& ensemble) {
     if (!QDir(folder).isEmpty() && QDir(folder).exists()) return Error{folder.toStdString(), "the folder is not empty"};
     if (const auto error = ServerFiles::checkDirectory(folder)) return *error;
-    ServerPlan plan = std::visit([](const auto& each) { return planOf(each); }, ensemble);
+    ServerFilesConfig plan = std::visit([](const auto& each) { return planOf(each); }, ensemble);
     const int count = plan.membership.allMembers().size();
     int first = firstPort(ensemble);
     if (first == 0) first = EnsembleOptions{}.clientPort;

@@ -29,8 +29,8 @@ public:
 
 /// Writes N/zoo.cfg and N/data/myid for each server N under `folder`, which is created if necessary. The files also
 /// work with Apache ZooKeeper. Simulator-only settings such as link delays are omitted. Fails if the folder is not
-/// empty or not writable, or if the ports do not fit below 65536. `ensemble` must not hold a ServerSet (external
-/// zoo.cfg files).
+/// empty, the folder is not writable, or a port would exceed 65535. `ensemble` must not refer to external zoo.cfg files
+/// (a ServerSet).
 Result<ServerEntries> exportServerConfigs(const QString& folder, const LaunchOptions& ensemble);
 
 }  // namespace qs::app

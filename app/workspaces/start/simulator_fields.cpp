@@ -37,22 +37,22 @@ SimulatorFields::SimulatorFields(FormPage& page, const QString& prefix) {
         Right,
         {tr("&Link delay"), prefix + u"Latency"_s,
          tr("One-way message delay. Each message takes 80% to 120% of this value. Scenario option: latency=")},
-        sim::bounds::Duration);
+        sim::bounds::DurationRange);
     m_fsync = page.addDurationField(
         Right,
         {tr("&fsync"), prefix + u"Fsync"_s,
          tr("Duration of a durable write. Each fsync takes 80% to 120% of this value. Scenario option: fsync=")},
-        sim::bounds::Duration);
+        sim::bounds::DurationRange);
 }
 
-void SimulatorFields::setValue(const EnsembleOptions& value) {
+void SimulatorFields::setOptions(const EnsembleOptions& value) {
     m_seed->setText(QString::number(value.simulatorConfig.seed));
     m_paused->setChecked(value.startsPaused);
     m_latency->setValue(value.simulatorConfig.latency);
     m_fsync->setValue(value.simulatorConfig.fsyncTime);
 }
 
-void SimulatorFields::readInto(FormResult& out) const {
+void SimulatorFields::readOptionsInto(EnsembleFormResult& out) const {
     out.readNumber(*m_seed, {0, std::numeric_limits<std::uint64_t>::max()}, out.options.simulatorConfig.seed);
     out.options.startsPaused = m_paused->isChecked();
     out.readDuration(*m_latency, out.options.simulatorConfig.latency);

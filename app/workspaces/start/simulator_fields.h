@@ -1,8 +1,8 @@
 // The form fields shared by all simulated protocols: seed, delays, and whether to start paused.
 #pragma once
 
+#include "app/workspaces/start/ensemble_form_result.h"
 #include "app/workspaces/start/form_page.h"
-#include "app/workspaces/start/form_result.h"
 
 namespace qs::app {
 
@@ -12,14 +12,14 @@ public:
     /// Appends the fields to the page. Their object names start with `prefix`.
     SimulatorFields(FormPage& page, const QString& prefix);
 
-    void setValue(const EnsembleOptions& value);
-    void readInto(FormResult& out) const;
+    void setOptions(const EnsembleOptions& value);
+    void readOptionsInto(EnsembleFormResult& out) const;
 
 private:
     QLineEdit* m_seed;
     QCheckBox* m_paused;
-    DurationBox* m_latency;
-    DurationBox* m_fsync;
+    DurationSpinBox* m_latency;
+    DurationSpinBox* m_fsync;
 };
 
 }  // namespace qs::app

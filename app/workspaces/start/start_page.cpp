@@ -10,10 +10,10 @@
 #include "app/ui/widgets/entry_list.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/page_button.h"
-#include "app/workspaces/start/card.h"
 #include "app/workspaces/start/ensemble_button.h"
-#include "app/workspaces/start/entry_model.h"
 #include "app/workspaces/start/search_field.h"
+#include "app/workspaces/start/start_entry_model.h"
+#include "app/workspaces/start/start_page_card.h"
 
 namespace qs::app {
 
@@ -23,9 +23,9 @@ namespace {
 
 constexpr int MaxWidth = 1176;
 constexpr int MaxCardsHeight = 720;
-// Chinese text needs more line height, which leaves less space for the ensemble diagrams.
-constexpr int CompactStartHeight = 784;  ///< Shorter pages use smaller gaps.
-constexpr int MinHeightForNote = 652;    ///< Shorter pages hide the fault tolerance note.
+// The following heights allow for Chinese text, whose taller lines leave less space for the ensemble diagrams.
+constexpr int CompactStartHeight = 784;  ///< Below this height, the page uses smaller gaps.
+constexpr int MinHeightForNote = 652;    ///< Below this height, the page hides the fault tolerance note.
 constexpr int MaxTileHeight = 240;       ///< Maximum height of an ensemble button.
 constexpr int ButtonSpacing = 12;
 constexpr int MaxRecentFilesShown = 3;
@@ -33,7 +33,7 @@ constexpr int MaxRecentFilesShown = 3;
 constexpr int LeftColumnStretch = 616;
 constexpr int RightColumnStretch = 536;
 
-QHBoxLayout* rowOf(const QList<PageButton*>& buttons, int margin = Card::BodyInset) {
+QHBoxLayout* rowOf(const QList<PageButton*>& buttons, int margin = StartPageCard::BodyInset) {
     auto* row = new QHBoxLayout;
     row->setSpacing(scaled(ButtonSpacing));
     row->setContentsMargins(margin, 0, margin, 0);
@@ -44,9 +44,9 @@ QHBoxLayout* rowOf(const QList<PageButton*>& buttons, int margin = Card::BodyIns
 
 }  // namespace
 
-StartPage::StartPage(const StartContent& content, QWidget* parent)
+StartPage::StartPage(const StartPageContent& content, QWidget* parent)
     : QScrollArea(parent),
-      m_entries(new EntryModel(this)),
+      m_entries(new StartEntryModel(this)),
       m_search(new SearchField(tr("Search questions, examples and files"))),
       m_list(named(new EntryList, u"startQuestions"_s)),
       m_emptyLabel(named(new Label, u"startNothing"_s)),
@@ -87,7 +87,7 @@ StartPage::StartPage(const StartContent& content, QWidget* parent)
     updateSpacing();
 }
 
-void StartPage::setContent(const StartContent& content) {
+void StartPage::setContent(const StartPageContent& content) {
     m_entries->setContent(content);
     m_search->lineEdit().clear();
     search({});
@@ -98,8 +98,8 @@ void StartPage::setContent(const StartContent& content) {
     m_files = files;
 }
 
-Card* StartPage::createLearnCard() {
-    auto* card = new Card(Icon::Watch, tr("Learn"), {});
+StartPageCard* StartPage::createLearnCard() {
+    auto* card = new StartPageCard(Icon::Watch, tr("Learn"), {});
     m_cards << card;
     for (const bool demos : {false, true}) {
         m_categoryButtons << createCategoryButton(demos);
@@ -113,8 +113,8 @@ Card* StartPage::createLearnCard() {
     card->bodyLayout().addWidget(m_list, 1);
     card->bodyLayout().addWidget(m_emptyLabel, 1);
     connect(m_list, &EntryList::entryOpened, this, [this](const QModelIndex& entry) {
-        const QString path = entry.data(EntryModel::PathRole).toString();
-        emit entry.data(EntryModel::IsFileRole).toBool() ? fileSelected(path) : scenarioSelected(path);
+        const QString path = entry.data(StartEntryModel::PathRole).toString();
+        emit entry.data(StartEntryModel::IsFileRole).toBool() ? fileSelected(path) : scenarioSelected(path);
     });
     return card;
 }
@@ -133,8 +133,9 @@ QPushButton* StartPage::createCategoryButton(bool demos) {
     return button;
 }
 
-Card* StartPage::createSimulateCard() {
-    auto* card = new Card(Icon::Simulator, tr("Simulate"), tr("Write to a simulated ensemble and inject faults."));
+StartPageCard* StartPage::createSimulateCard() {
+    auto* card =
+        new StartPageCard(Icon::Simulator, tr("Simulate"), tr("Write to a simulated ensemble and inject faults."));
     m_cards << card;
     QList<PageButton*> buttons;
     for (const int voters : {3, 5}) {
@@ -145,7 +146,7 @@ Card* StartPage::createSimulateCard() {
     buttons << new EnsembleButton(tr("Paxos"), EnsembleButton::PaxosDiagram);
     buttons.last()->setObjectName(u"startPaxos"_s);
     buttons.last()->setToolTip(tr("Proposers, acceptors and learners choose one value"));
-    connect(buttons.last(), &QPushButton::clicked, this, &StartPage::paxosRequested);
+    connect(buttons.last(), &QPushButton::clicked, this, &StartPage::paxosEnsembleRequested);
     buttons << new EnsembleButton(tr("More..."), 0);
     buttons.last()->setObjectName(u"startOtherEnsemble"_s);
     buttons.last()->setAccessibleName(tr("Custom ensemble..."));
@@ -158,14 +159,14 @@ Card* StartPage::createSimulateCard() {
     card->bodyLayout().addLayout(rowOf(buttons), 1000);
     m_faultToleranceLabel =
         mutedLabel(tr("3, 5 or 7 nodes tolerate 1, 2 or 3 crashes, respectively."), FontSize::Table, card);
-    m_faultToleranceLabel->setContentsMargins(Card::BodyInset, scaled(12), Card::BodyInset, 0);
+    m_faultToleranceLabel->setContentsMargins(StartPageCard::BodyInset, scaled(12), StartPageCard::BodyInset, 0);
     card->bodyLayout().addWidget(m_faultToleranceLabel);
     card->bodyLayout().addStretch(1);
     return card;
 }
 
-Card* StartPage::createCompareCard() {
-    auto* card = new Card(Icon::Compare, tr("Compare"), tr("CAP side by side."));
+StartPageCard* StartPage::createCompareCard() {
+    auto* card = new StartPageCard(Icon::Compare, tr("Compare"), tr("CAP side by side."));
     m_cards << card;
     auto* button = named(new PageButton(tr("ZAB vs. AP store")), u"startCompare"_s);
     connect(button, &QPushButton::clicked, this, &StartPage::comparisonRequested);
@@ -173,8 +174,9 @@ Card* StartPage::createCompareCard() {
     return card;
 }
 
-Card* StartPage::createServersCard() {
-    auto* card = new Card(Icon::Servers, tr("Run servers"), tr("Run a local cluster to test your own program."));
+StartPageCard* StartPage::createServersCard() {
+    auto* card =
+        new StartPageCard(Icon::Servers, tr("Run servers"), tr("Run a local cluster to test your own program."));
     m_cards << card;
     auto* three = named(new PageButton(tr("Start 3 servers")), u"startServers"_s);
     connect(three, &QPushButton::clicked, this, &StartPage::localClusterRequested);
@@ -195,7 +197,7 @@ Card* StartPage::createServersCard() {
 QWidget* StartPage::createRecentFilesRow(const QList<RecentFileEntry>& files) {
     auto* open = named(new PageButton(tr("Open...")), u"startOpen"_s);
     open->setLineIcon(Icon::Folder);
-    connect(open, &QPushButton::clicked, this, &StartPage::openRequested);
+    connect(open, &QPushButton::clicked, this, &StartPage::openFileRequested);
     auto* whole = new QWidget;
     QHBoxLayout* row = rowOf({open}, 0);
     whole->setLayout(row);
@@ -216,8 +218,8 @@ QWidget* StartPage::createRecentFilesRow(const QList<RecentFileEntry>& files) {
         const RecentFileEntry& file = files.at(i);
         auto* button = new PageButton(file.name);
         button->setObjectName(u"startFile%1"_s.arg(i + 1));
-        button->setNote(file.note);
-        button->setAccessibleDescription(file.note);
+        button->setNote(file.detailsText);
+        button->setAccessibleDescription(file.detailsText);
         button->setToolTip(QDir::toNativeSeparators(file.path));
         button->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
         connect(button, &QPushButton::clicked, this, [this, path = file.path] { emit fileSelected(path); });
@@ -245,7 +247,7 @@ void StartPage::search(const QString& text) {
 void StartPage::updateLearnCard() {
     const int count = m_entries->rowCount();
     const bool searching = !m_search->lineEdit().text().trimmed().isEmpty();
-    Card& card = *m_cards.first();
+    StartPageCard& card = *m_cards.first();
     card.trailingLabel().setText(searching ? tr("%1 found").arg(count) : QString());
     card.setDescription(searching                 ? tr("Question marks indicate lessons; triangles, demos.")
                         : m_entries->showsDemos() ? tr("Watch the answer play out.")
@@ -300,9 +302,9 @@ void StartPage::updateSpacing() {
     m_right->setSpacing(16);
     m_faultToleranceLabel->setVisible(height() >= scaled(MinHeightForNote));
     const int padding = low ? 16 : 24;
-    for (Card* card : m_cards)
-        // The first card contains the list.
-        card->setPadding(padding, card == m_cards.first() ? padding - Card::BodyInset : padding);
+    for (StartPageCard* card : m_cards)
+        // Reduce the bottom padding of the first card, because its list has its own margin.
+        card->setPadding(padding, card == m_cards.first() ? padding - StartPageCard::BodyInset : padding);
 }
 
 }  // namespace qs::app

@@ -5,7 +5,7 @@
 #include <QScrollArea>
 
 #include "app/ui/widgets/searchable.h"
-#include "app/workspaces/start/start_content.h"
+#include "app/workspaces/start/start_page_content.h"
 
 class QBoxLayout;
 class QLabel;
@@ -13,18 +13,18 @@ class QPushButton;
 
 namespace qs::app {
 
-class Card;
+class StartPageCard;
 class EntryList;
-class EntryModel;
+class StartEntryModel;
 class SearchField;
 
 class StartPage : public QScrollArea, public Searchable {
     Q_OBJECT
 public:
-    explicit StartPage(const StartContent& content, QWidget* parent = nullptr);
+    explicit StartPage(const StartPageContent& content, QWidget* parent = nullptr);
 
     /// Replaces the content and clears the search.
-    void setContent(const StartContent& content);
+    void setContent(const StartPageContent& content);
     /// Moves focus to the search field.
     void focusSearchField() override;
     /// Opens the selected search result. Does nothing if there is no search.
@@ -36,7 +36,7 @@ signals:
     /// Requests a simulated ensemble with this many voters and default settings.
     void ensembleRequested(int voters);
     /// Requests a Paxos ensemble with separate proposers, acceptors and learners.
-    void paxosRequested();
+    void paxosEnsembleRequested();
     void customEnsembleRequested();
     /// Requests a local cluster of three servers with default settings.
     void localClusterRequested();
@@ -45,30 +45,30 @@ signals:
     void comparisonRequested();
     /// Requests a connection to an external ensemble.
     void connectRequested();
-    void openRequested();
+    void openFileRequested();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    Card* createLearnCard();
+    StartPageCard* createLearnCard();
     /// Creates the button that switches the list to demos or to lessons.
     QPushButton* createCategoryButton(bool demos);
-    Card* createSimulateCard();
-    Card* createCompareCard();
-    Card* createServersCard();
+    StartPageCard* createSimulateCard();
+    StartPageCard* createCompareCard();
+    StartPageCard* createServersCard();
     QWidget* createRecentFilesRow(const QList<RecentFileEntry>& files);
     void search(const QString& text);
     void updateLearnCard();
     void updateSpacing();
 
-    EntryModel* m_entries;
+    StartEntryModel* m_entries;
     SearchField* m_search;
     EntryList* m_list;
     QLabel* m_emptyLabel;  ///< Replaces the list when it is empty.
     QWidget* m_files;      ///< The row of recent files.
-    QList<Card*> m_cards;
+    QList<StartPageCard*> m_cards;
     QLabel* m_faultToleranceLabel;          ///< Hidden if the page is very short.
     QList<QPushButton*> m_categoryButtons;  ///< Lessons, then demos.
     QBoxLayout* m_column;                   ///< The search field, cards and recent files.

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "engine/base/check.h"
-#include "engine/client/recipes/contender.h"
+#include "engine/client/recipes/lock_contender.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::recipe {

@@ -22,7 +22,7 @@ public:
     /// The holder's task: writing to the shared resource, or only acting as leader.
     enum class HolderTask : std::uint8_t { WriteToResource, ActAsLeader };
 
-    /// See setHerdEffect() for `herdEffect`.
+    /// `herdEffect` makes a waiting client watch the lock holder's znode instead of its predecessor's.
     Lock(std::string client, std::string path, HolderTask work, bool herdEffect);
 
     /// Makes the holder write to the shared resource again. Skips the write unless `connected`, because a disconnected
@@ -47,9 +47,10 @@ private:
         NoSession,
         Creating,    ///< creating its znode
         Listing,     ///< reading the queue
-        Confirming,  ///< first in the queue; reading its znode's czxid
+        Confirming,  ///< the client is first in the queue and is reading its znode's czxid
         Holding,
-        Rejected,    ///< a write was fenced off; waiting before leaving the queue
+        /// A write was rejected for a stale fencing token, and the client will leave the queue after a delay.
+        Rejected,
         Watching,    ///< setting the watch
         Waiting,     ///< the watch is set
         Unwatching,  ///< removing the watch in order to set a different one

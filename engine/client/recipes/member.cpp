@@ -23,7 +23,7 @@ bool isForbidden(const client::Response& response) {
 void Member::step(const client::Effect& effect, Actions& out) {
     if (const auto* session = std::get_if<client::SessionEstablished>(&effect)) {
         m_session = session->session;
-        if (!session->resumed) begin(out);
+        if (!session->isResumed) begin(out);
     } else if (std::holds_alternative<client::SessionExpired>(effect)) {
         m_session = {};
         m_pendingOp = PendingOp::None;

@@ -20,7 +20,7 @@ namespace qs::recipe {
 struct SendRequest {
     client::Request request;
 };
-/// Writes to the shared resource. The result is passed to Lock::onWritten().
+/// Writes to the shared resource. The result is passed to Lock::onWriteCompleted().
 struct WriteSharedResource {
     Zxid token;
 };
@@ -103,8 +103,8 @@ private:
     SessionId m_session;  ///< null if there is no session or the member has left
     PendingOp m_pendingOp = PendingOp::None;
     std::uint64_t m_submitted = 0;  ///< number of requests so far
-    std::uint64_t m_awaited = 0;    ///< number of the awaited request, or 0
-    std::string m_creatingPath;     ///< valid during CreatePath
+    std::uint64_t m_awaited = 0;    ///< request number of the request whose response is awaited, or 0
+    std::string m_creatingPath;     ///< path of the znode being created while the pending operation is CreatePath
 };
 
 }  // namespace qs::recipe

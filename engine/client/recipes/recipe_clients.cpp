@@ -78,7 +78,7 @@ Text RecipeClients::run(const command::RunRecipe& request, const std::function<b
     const auto isUsed = [&](const std::string& name) { return contains(name) || isTaken(name); };
     while (group.clients.size() < count) {
         std::string service;
-        if (request.recipe == Recipe::Registry) service = countOf<Reader>(group) < Consumers ? "web" : "orders";
+        if (request.recipe == Recipe::Registry) service = countOf<ZnodeWatcher>(group) < Consumers ? "web" : "orders";
         start(request.recipe, freeName(service, isUsed), out);
     }
     while (group.clients.size() > count)
@@ -104,15 +104,15 @@ RecipeClients::Role RecipeClients::nextRole(Recipe recipe, const std::string& cl
         case Recipe::Election:
             return Lock(unique, group.path, Lock::HolderTask::ActAsLeader, group.herdEffect);
         case Recipe::Registry:
-            if (countOf<Reader>(group) >= Consumers) return Provider(client, group.path);
-            return Reader(client, group.path, Reader::Target::Children);
+            if (countOf<ZnodeWatcher>(group) >= Consumers) return ServiceProvider(client, group.path);
+            return ZnodeWatcher(client, group.path, ZnodeWatcher::Target::Children);
         case Recipe::Config:
-            if (countOf<Publisher>(group) == 0) return Publisher(client, group.path);
-            return Reader(client, group.path, Reader::Target::Data);
+            if (countOf<ConfigPublisher>(group) == 0) return ConfigPublisher(client, group.path);
+            return ZnodeWatcher(client, group.path, ZnodeWatcher::Target::Data);
         case Recipe::Names:
             break;
     }
-    return Namer(unique, group.path);
+    return NameAllocator(unique, group.path);
 }
 
 void RecipeClients::start(Recipe recipe, const std::string& client, Effects& out) {
@@ -153,10 +153,10 @@ void RecipeClients::applySettings(const std::string& client, Effects& out) {
     Actions actions;
     std::visit(overload{
                    [&](Lock& lock) { lock.setHerdEffect(group.herdEffect, actions); },
-                   [&](Publisher& publisher) { publisher.publish(group.value, actions); },
-                   [&](Namer& namer) { namer.setTargetCount(group.namesPerClient, actions); },
-                   [](const Provider&) {},
-                   [](const Reader&) {},
+                   [&](ConfigPublisher& publisher) { publisher.publish(group.value, actions); },
+                   [&](NameAllocator& namer) { namer.setTargetCount(group.namesPerClient, actions); },
+                   [](const ServiceProvider&) {},
+                   [](const ZnodeWatcher&) {},
                },
                entry->second.role);
     applyActions(client, actions, out);
@@ -207,7 +207,7 @@ void RecipeClients::step(const std::string& client, const client::Effect& effect
     const auto entry = m_clients.find(client);
     if (entry == m_clients.end()) return;
     const auto* session = std::get_if<client::SessionEstablished>(&effect);
-    if (session && !session->resumed)
+    if (session && !session->isResumed)
         out.emplace_back(
             RecordEvent{trace::Event{trace::SessionNamed{{}, session->session, entry->second.recipe}}, client});
     Actions actions;

@@ -11,12 +11,12 @@
 #include <variant>
 #include <vector>
 
+#include "engine/client/recipes/config_publisher.h"
 #include "engine/client/recipes/fenced_file.h"
 #include "engine/client/recipes/lock.h"
-#include "engine/client/recipes/namer.h"
-#include "engine/client/recipes/provider.h"
-#include "engine/client/recipes/publisher.h"
-#include "engine/client/recipes/reader.h"
+#include "engine/client/recipes/name_allocator.h"
+#include "engine/client/recipes/service_provider.h"
+#include "engine/client/recipes/znode_watcher.h"
 #include "engine/trace/command/command.h"
 #include "engine/trace/record/record.h"
 
@@ -90,13 +90,14 @@ public:
 
     /// Handles an effect of the client's state machine.
     void step(const std::string& client, const client::Effect& effect, Effects& out);
-    /// Called when a ScheduleWork delay has elapsed. `isConnected` is the result of client::Client::established().
+    /// Called when a ScheduleWork delay has elapsed. `isConnected` is true if the client believes that its session is
+    /// established.
     void doWork(const std::string& client, Zxid token, bool isConnected, Effects& out);
-    /// The client must believe that it holds the lock or is the leader.
+    /// Releases the client's lock or leadership. The client must believe that it holds the lock or is the leader.
     void release(const std::string& client, Effects& out);
     void freeze(const std::string& client);
-    /// Resumes a frozen client. A pending write to the shared resource happens before the client sees any notification,
-    /// because the client had already checked the lock.
+    /// Resumes a frozen client. A write to the shared resource that became due during the freeze happens before the
+    /// client handles any notification. This models a client that was paused right after checking the lock.
     void thaw(const std::string& client, bool isConnected, Effects& out);
     /// Applies the recipe's current settings to the client. Call this once a thawed client has processed its backlog.
     void applySettings(const std::string& client, Effects& out);
@@ -110,7 +111,7 @@ public:
     std::string lockHolder() const;
 
 private:
-    using Role = std::variant<Lock, Provider, Reader, Publisher, Namer>;
+    using Role = std::variant<Lock, ServiceProvider, ZnodeWatcher, ConfigPublisher, NameAllocator>;
     struct Client {
         Role role;
         command::Recipe recipe{};
@@ -121,7 +122,7 @@ private:
             return std::visit([](auto& each) -> Member& { return each; }, role);
         }
     };
-    /// See command::RunRecipe for the settings.
+    /// The clients that run one recipe, and their settings (see command::RunRecipe).
     struct Group {
         std::string path;
         std::vector<std::string> clients = {};  ///< running and frozen clients, in start order

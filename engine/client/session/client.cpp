@@ -168,11 +168,11 @@ void Client::onConnected(Effects& out) {
     m_stage = Stage::Handshake;
     m_frames = codec::FrameReader(MaxReplyBytes);
     m_lastReceived = m_now;
-    if (m_config.misbehaving) m_xid = 0;
+    if (m_config.emulateBuggyClient) m_xid = 0;
     codec::ConnectRequest request;
     request.lastZxidSeen = m_lastZxid;
     request.timeoutMs = m_config.timeoutMs;
-    request.readOnly = m_config.readOnly;
+    request.readOnly = m_config.allowReadOnly;
     if (!m_local) {
         request.session = m_session;
         request.password = m_password;
@@ -187,7 +187,7 @@ void Client::onDisconnected(Effects& out) {
         out.push_back(withoutReply(p.number, ConnectionLoss, m_config.servers[m_server]));
     m_stage = closeWasSent ? Stage::Closed : Stage::Waiting;
     m_attempted = m_now;
-    m_retrySameServer = m_config.misbehaving && !m_retrySameServer;
+    m_retrySameServer = m_config.emulateBuggyClient && !m_retrySameServer;
     if (!m_retrySameServer) m_server = (m_server + 1) % m_config.servers.size();
 }
 

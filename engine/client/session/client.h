@@ -44,15 +44,15 @@ struct ClientConfig {
     std::int32_t timeoutMs = 6000;  ///< requested session timeout
     VirtualTime reconnectBackoff =
         VirtualTime::ofMs(100);  ///< delay between a lost or failed connection and the next attempt
-    bool readOnly = false;       ///< accepts a read-only server and stays connected to it until the connection closes
+    bool allowReadOnly = false;  ///< accepts a read-only server and stays connected to it until the connection closes
     bool renewExpiredSession = true;  ///< opens a new session after one has expired
-    /// Maximum time that a request may wait to be sent before it is withdrawn. A request that is queued when the
-    /// session expires is sent on the next session. With never(), requests are not withdrawn, and session expiry fails
-    /// the queued ones.
+    /// Maximum time that a request may stay queued before the client gives up on it. With a finite timeout, queued
+    /// requests survive session expiry and are sent on the next session. With never(), queued requests wait
+    /// indefinitely but fail if the session expires.
     VirtualTime sendTimeout = VirtualTime::never();
     /// Mimics a badly behaved third-party client. It restarts xids at 1 on every connection, and retries a disconnected
     /// server once before trying the next one.
-    bool misbehaving = false;
+    bool emulateBuggyClient = false;
 };
 
 // --- Inputs --------------------------------------------------------------------------------------------------------
@@ -108,7 +108,7 @@ struct WatchEvent {
 };
 struct SessionEstablished {
     SessionId session;
-    bool resumed = false;
+    bool isResumed = false;
     NodeId server;
     std::int32_t timeoutMs = 0;  ///< negotiated session timeout
     bool readOnly = false;       ///< the server is read-only, and the session is local to it
@@ -132,11 +132,11 @@ public:
     SessionId session() const { return m_session; }
     /// Returns true if the client believes that its session is established. It may not have noticed yet that the
     /// connection or session has ended.
-    bool established() const { return m_stage == Stage::Established; }
+    bool isEstablished() const { return m_stage == Stage::Established; }
     /// Returns the number of queued and outstanding requests.
     int pendingCount() const { return static_cast<int>(m_queued.size() + m_sent.size()); }
     /// Returns true after a Verb::Close request, or after the session expired and was not renewed.
-    bool closed() const { return m_stage == Stage::Closed; }
+    bool isClosed() const { return m_stage == Stage::Closed; }
 
 private:
     enum class Stage : std::uint8_t { Idle, Waiting, Dialing, Handshake, Established, Closed };
@@ -184,12 +184,13 @@ private:
     std::int32_t m_timeoutMs;
     Zxid m_lastZxid;  ///< highest zxid seen in this session
     std::int32_t m_xid = 0;
-    bool m_retrySameServer = false;  ///< used only by a misbehaving client
+    /// Try the same server once more before moving on; set only when emulating a buggy client.
+    bool m_retrySameServer = false;
     std::uint64_t m_number = 0;
     bool m_closing = false;  ///< a Verb::Close was submitted; no request may follow it
     codec::FrameReader m_frames;
     std::vector<codec::AuthRequest> m_identities;  ///< retained across connections and sessions
-    std::size_t m_pendingAuthResends = 0;          ///< outstanding requests from resendAuth()
+    std::size_t m_pendingAuthResends = 0;          ///< number of outstanding auth requests that resendAuth() sent
     std::deque<Pending> m_queued;                  ///< unsent requests, oldest first; always empty while Established
     std::deque<Pending> m_sent;
     WatchRegistry m_watches;

@@ -55,12 +55,12 @@ ClientConfig configOf(const command::StartClient& start, std::vector<NodeId> ser
     ClientConfig out;
     out.servers = std::move(servers);
     out.chroot = start.chroot;
-    out.readOnly = start.allowReadOnly;
-    out.misbehaving = start.misbehaving;
+    out.allowReadOnly = start.allowReadOnly;
+    out.emulateBuggyClient = start.misbehaving;
     out.timeoutMs = timeoutMs;
     if (start.sendTimeout.us == 0) return out;
     out.sendTimeout = start.sendTimeout;
-    // Makes at least two connection attempts while a request is queued.
+    // Limit the backoff so that a queued request gets at least two connection attempts before it times out.
     out.reconnectBackoff = std::min(VirtualTime{start.sendTimeout.us / 2}, VirtualTime::ofMs(500));
     return out;
 }

@@ -42,8 +42,8 @@ struct ResponseWithClientName {
 /// Returns the total size of the response's data and child names, in bytes.
 std::size_t payloadBytes(const ResponseWithClientName& response);
 ResponseWithClientName withClientName(const std::string& client, const Response& response);
-/// Classifies a request that was withdrawn or ended in a connection loss. `running` is the set of nodes that are alive
-/// and not frozen. `cuts` is the set of directed links that are cut.
+/// Returns why a request was abandoned, either unsent or because of a connection loss. `running` is the set of nodes
+/// that are alive and not frozen. `cuts` is the set of directed links that are cut.
 trace::AbandonReason abandonReasonOf(const ResponseWithClientName& response, const Membership& membership,
                                      NodeSet running, const std::set<std::pair<NodeId, NodeId>>& cuts);
 /// The maximum number of children that formatResponse() lists. The rest are only counted.

@@ -13,7 +13,7 @@ namespace qs::machine {
 template <class Message>
 class Outbox {
 public:
-    /// Returns the ID of the last durable persist, or 0 if there is none.
+    /// Returns the ID of the last durable disk write, or 0 if there is none.
     std::uint64_t lastDurableId() const { return m_persisted; }
 
     /// Passes `send` to `transmit` if it can be sent now, and queues it otherwise.
@@ -48,7 +48,8 @@ public:
     void onClosed(NodeId to, std::uint32_t connection) { m_waiting.erase({to, connection}); }
 
 private:
-    /// Invariant: no queue is empty, and the first message of each waits for a disk write.
+    /// Queued messages by peer and connection. Invariant: no queue is empty, and the first message in each queue is
+    /// waiting for a disk write.
     std::map<std::pair<NodeId, std::uint32_t>, std::deque<Send<Message>>> m_waiting;
     std::uint64_t m_persisted = 0;
 };

@@ -33,14 +33,14 @@ struct Received {
 struct TimerFired {
     TimerKind timer;
 };
-/// Every persist up to and including `id` is durable.
+/// Reports that all disk writes up to and including `id` are durable.
 struct Persisted {
     std::uint64_t id = 0;
 };
 
 struct ClientOpened {
     ConnectionId connection;
-    bool external = false;
+    bool isExternal = false;
     std::string address = "127.0.0.1";
     std::uint16_t port = 0;
 };

@@ -12,7 +12,7 @@ std::vector<tree::TxnPtr> apply(const DurableOp& op, Durable& state) {
         return {};
     }
     const auto& purge = std::get<PurgeTombstones>(op);
-    if (purge.fullyReplicated) state.stableUpTo = std::max(state.stableUpTo, purge.cutoff);
+    if (purge.isFullyReplicated) state.stableUpTo = std::max(state.stableUpTo, purge.cutoff);
     return state.versions.purgeTombstones(purge.cutoff);
 }
 

@@ -34,7 +34,7 @@ struct SaveVersions {
 };
 struct PurgeTombstones {
     Timestamp cutoff;
-    bool fullyReplicated = true;  ///< true if every server has these tombstones and all earlier versions
+    bool isFullyReplicated = true;  ///< true if every server has the purged tombstones and all earlier versions
 };
 using DurableOp = std::variant<SaveVersions, PurgeTombstones>;
 using Persist = machine::Persist<DurableOp>;
@@ -47,8 +47,8 @@ using Effects = std::vector<Effect>;
 /// The server state that survives a crash.
 struct Durable {
     Versions versions;
-    /// Every server has all versions up to this timestamp. An incoming version in that range is obsolete if the znode
-    /// has no local version, because the znode must have been deleted.
+    /// Every server has received all versions up to this timestamp. If such a version arrives for a znode that has no
+    /// local version, the znode must have been deleted, so the version is obsolete.
     Timestamp stableUpTo;
     Timestamp newestTimestamp;  ///< latest timestamp ever written to this disk
     std::uint32_t maxCounter =

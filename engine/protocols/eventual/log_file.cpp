@@ -50,7 +50,7 @@ std::string record(const std::string& content) {
     return out + content;
 }
 
-constexpr std::size_t WriteHeaderBytes = 8;  ///< length and checksum of a write
+constexpr std::size_t WriteHeaderBytes = 8;  ///< size of a write's header, which holds its length and checksum
 
 /// Returns the records of the write at offset `at`, or an empty view if the write is missing or corrupt.
 std::string_view writeAt(std::string_view bytes, std::size_t at) {
@@ -142,7 +142,7 @@ std::string encodeRecord(const DurableOp& op) {
     const auto& forget = std::get<PurgeTombstones>(op);
     std::string content = "F";
     appendStamp(content, forget.cutoff);
-    appendLittleEndian(content, static_cast<std::uint8_t>(forget.fullyReplicated ? 1 : 0));
+    appendLittleEndian(content, static_cast<std::uint8_t>(forget.isFullyReplicated ? 1 : 0));
     return record(content);
 }
 

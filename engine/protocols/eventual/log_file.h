@@ -6,8 +6,8 @@
 //   content = 'V' entry                                        a version, encoded as in codec/txn_record.h
 //           | 'B' u16 count, seen, (u32 length, entry)+        siblings; see version_set.h
 //             seen = (u16 node, u32 counter) for each count
-//           | 'F' stamp u8 fullyReplicated                     PurgeTombstones
-//           | 'S' stamp stamp u32                              Durable::stableUpTo, newest and counter
+//           | 'F' stamp u8 isFullyReplicated                     PurgeTombstones
+//           | 'S' stamp stamp u32                              Durable::stableUpTo, newestTimestamp and maxCounter
 //   stamp   = i64 ms, u32 counter, u16 node                    node 256 means none
 //
 // All numbers are little-endian. The first write holds the complete state and replaces the file atomically. A crash can
@@ -33,9 +33,9 @@ std::string encodeState(const Durable& state);
 
 struct DecodedLog {
     Durable state;
-    std::size_t validBytes = 0;  ///< length of the readable part in bytes
+    std::size_t validBytes = 0;  ///< length in bytes of the valid prefix of the log file
 };
-/// Returns an error if the file has the wrong magic number or is corrupt.
+/// Decodes a log file. Returns an error if the file has the wrong magic number or is corrupt.
 Result<DecodedLog> decodeLog(std::string_view bytes);
 
 }  // namespace qs::eventual

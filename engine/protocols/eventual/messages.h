@@ -38,8 +38,8 @@ struct Digest {
     std::uint64_t rootDigest = 0;
     Timestamp stableUpTo;  ///< the sender has purged its fully replicated tombstones up to this timestamp
 };
-/// The child digests of a path, sent to a server whose digest differs. The receiver handles the path itself like a
-/// Read, and replies with a List for each child that differs.
+/// Lists the digests of a znode's children for a server whose digest differs. The receiver reconciles the znode as it
+/// would for a Read, and replies with a List for each child whose digest differs.
 struct List {
     std::string path;
     Revision revision;

@@ -13,11 +13,12 @@ using tree::ErrorCode;
 
 namespace {
 
-/// Maximum number of messages sent in response to one digest, list or reconnection. The remaining messages are sent
-/// later.
+/// Maximum number of messages sent in response to one Digest or List message, or when a peer becomes reachable again.
+/// Any remaining messages are sent later.
 constexpr std::size_t MaxBatchSize = 64;
 
-/// Returns why the request is unsupported without a total order of writes, or Phrase::None if it is supported.
+/// Returns the reason why this store cannot serve a request that needs totally ordered writes, or Phrase::None if the
+/// request is supported.
 Phrase unsupportedReason(const codec::Request& request) {
     const auto watched = [](const auto& r) { return r.watch ? Phrase::StoreHasNoWatches : Phrase::None; };
     const auto versioned = [](const auto& r) { return r.version == -1 ? Phrase::None : Phrase::StoreHasNoVersions; };
@@ -63,7 +64,8 @@ Phrase unsupportedReason(const codec::Request& request) {
 /// Maximum number of siblings per znode. At this limit, a write is rejected unless the client has read at least one of
 /// the siblings.
 constexpr std::size_t MaxSiblings = 100;
-/// Maximum number of read contexts per connection. Evicting one can create extra siblings but never loses a write.
+/// Maximum number of read contexts (version vectors that the client has read) stored per connection. Evicting a context
+/// can create extra siblings but never loses a write.
 constexpr std::size_t MaxReadContexts = 1000;
 
 bool isPing(const codec::Request& request) {
@@ -87,7 +89,8 @@ Store::Store(const Config& config, const Durable& disk, VirtualTime now)
     m_clock.observe({0, disk.maxCounter, {}});
     for (const NodeId server : config.servers.nodes())
         if (server != config.self) m_peers[server];
-    // First session id (zookeeper-protocol.md 7.1): one byte of server id, 40 bits of start time, 16 bits of counter.
+    // The first session ID consists of 8 bits of server ID, 40 bits of start time and a 16-bit counter
+    // (zookeeper-protocol.md 7.1).
     const auto startMs = static_cast<std::uint64_t>(wallMs());
     m_nextSession =
         static_cast<std::int64_t>((static_cast<std::uint64_t>(config.self.value) << 56) | ((startMs << 24) >> 8));
@@ -107,7 +110,7 @@ void Store::step(const Input& input, VirtualTime now, Effects& out) {
             [&](const Persisted& i) { onPersisted(i.id, out); },
             [&](const ClientOpened& i) {
                 m_connections[i.connection] = {};
-                emitEvent(out, trace::ClientConnected{i.connection, i.external});
+                emitEvent(out, trace::ClientConnected{i.connection, i.isExternal});
             },
             [&](const ClientReceived& i) { onBytes(i.connection, i.bytes, out); },
             [&](const ClientClosed& i) { removeConnection(i.connection, makeText<Phrase::ClientClosed>(), out); },
@@ -224,8 +227,9 @@ void Store::onWrite(NodeId from, const Write& m, Effects& out) {
         send(from, Write{*m_accepted.find(path)}, out, m_lastPersist);
 }
 
-/// Reconciles the local revision of a znode with `theirs`. With siblings, each side may have versions that the other
-/// lacks, so this server always sends its own. A nonzero `queryId` identifies a quorum read, which always gets a reply.
+/// Reconciles the local revision of a znode with the peer's revision, `theirs`. If siblings are enabled, each server
+/// may have versions that the other lacks, so this server always sends its versions. A nonzero `queryId` identifies a
+/// quorum read, which always gets a reply.
 void Store::reconcile(NodeId with, const std::string& path, const Revision& theirs, std::uint64_t queryId,
                       Effects& out) {
     const Revision own = m_disk.versions.revisionAt(path);
@@ -263,9 +267,9 @@ void Store::sendList(NodeId to, const std::string& path, Effects& out) {
     send(to, List{path, m_disk.versions.revisionAt(path), m_disk.versions.childDigests(path)}, out);
 }
 
-/// Compares the child digests and descends into the children that differ. If they do not fit in one batch, the next
-/// round resumes after the last name, so that long-lived differences (such as tombstones purged on only one side)
-/// cannot starve the others.
+/// Compares the peer's child digests with the local ones and descends into the children that differ. If those children
+/// do not fit in one batch, the next comparison resumes after the last child handled. Long-lived differences, such as
+/// tombstones purged on only one server, therefore cannot starve the remaining children.
 void Store::onList(NodeId from, const List& m, Effects& out) {
     reconcile(from, m.path, m.revision, 0, out);
     std::map<std::string, std::uint64_t> theirs;
@@ -291,7 +295,7 @@ void Store::onList(NodeId from, const List& m, Effects& out) {
     }
 }
 
-/// Asks one peer, chosen round-robin, whether it has a newer version.
+/// Asks one peer, chosen round-robin, for a newer version of the znode at `path`.
 void Store::readRepair(const std::string& path, Effects& out) {
     if (m_peers.empty()) return;
     const auto peer = std::next(m_peers.begin(), static_cast<std::ptrdiff_t>(m_reads++ % m_peers.size()));
@@ -386,7 +390,7 @@ void Store::onBytes(ConnectionId id, const std::string& bytes, Effects& out) {
     }
 }
 
-/// Any server accepts any session, because a session owns nothing in this store.
+/// Opens or resumes a session. Any server accepts any session, because this store keeps no per-session state.
 void Store::openSession(ConnectionId id, const std::string& payload, Effects& out) {
     const auto request = codec::decodeConnectRequest(payload);
     if (!request) return close(id, request.error().message(), out);
@@ -404,7 +408,7 @@ void Store::openSession(ConnectionId id, const std::string& payload, Effects& ou
     Connection& c = m_connections.at(id);
     c.session = session;
     c.open = true;
-    const auto ticks = [this](std::int64_t n) { return static_cast<std::int32_t>(m_config.tick.ms() * n); };
+    const auto ticks = [this](std::int64_t n) { return static_cast<std::int32_t>(m_config.tickTime.ms() * n); };
     response.timeoutMs = std::clamp(request->timeoutMs, ticks(2), ticks(20));
     response.session = session;
     response.password = codec::sessionPassword(session);
@@ -429,7 +433,7 @@ void Store::removeConnection(ConnectionId id, Text reason, Effects& out) {
 
 // --- Requests ------------------------------------------------------------------------------------------------------
 
-void Store::enqueue(ConnectionId id, codec::ClientFrame frame, Effects& out) {
+void Store::enqueue(ConnectionId id, codec::DecodedRequest frame, Effects& out) {
     Connection& c = m_connections.at(id);
     if (!isPing(frame.request))
         emitEvent(out, trace::ClientCall{id, c.session, frame.xid, frame.opcode, {}},
@@ -470,7 +474,7 @@ void Store::write(PendingRequest& request, const Connection& from, Effects& out)
         const VersionVector read = readOf(path, std::holds_alternative<tree::SetDataTxn>(body));
         const VersionSet* known = m_accepted.find(path);
         if (error == ErrorCode::Ok && known && known->versions.size() >= MaxSiblings &&
-            std::ranges::none_of(known->versions, [&](const tree::TxnPtr& each) { return hasSeen(read, *each); }))
+            std::ranges::none_of(known->versions, [&](const tree::TxnPtr& each) { return coversVersion(read, *each); }))
             error = ErrorCode::BadVersion;
         request.error = error;
         request.persist = m_lastPersist;  // an error may depend on a write that is not yet durable
@@ -619,15 +623,15 @@ void Store::onWriteAck(NodeId from, const std::string& path, const Timestamp& ve
         processQueue(connection, out);
 }
 
-/// Resends the quorum reads and closes the connections of timed-out requests, whose outcome is then unknown. Returns
-/// true if any request is still waiting for a quorum.
+/// Resends the pending quorum reads. If a request has timed out, closes its connection, which leaves the client with an
+/// unknown outcome. Returns true if any request is still waiting for a quorum.
 bool Store::retryQuorumReads(Effects& out) {
     constexpr std::int64_t TimeoutTicks = 4;  // same as a ZooKeeper follower's timeout for its leader
     std::vector<ConnectionId> late;
     bool waits = false;
     for (const auto& [id, connection] : m_connections) {
         if (connection.waitingSince.isNever()) continue;
-        const bool isLate = m_now - connection.waitingSince >= VirtualTime{TimeoutTicks * m_config.tick.us};
+        const bool isLate = m_now - connection.waitingSince >= VirtualTime{TimeoutTicks * m_config.tickTime.us};
         if (isLate) late.push_back(id);
         waits = waits || !isLate;
     }
@@ -639,7 +643,7 @@ bool Store::retryQuorumReads(Effects& out) {
 }
 
 void Store::sendResponse(ConnectionId id, PendingRequest request, Effects& out) {
-    const codec::ClientFrame& frame = request.frame;
+    const codec::DecodedRequest& frame = request.frame;
     const ErrorCode error = *request.error;
     out.push_back(ClientSend{id, codec::encodeReply({frame.xid, {}, error}, frame.opcode, request.body)});
     if (!isPing(frame.request)) {

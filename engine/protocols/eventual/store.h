@@ -33,10 +33,10 @@ struct Config {
     /// Age, by the local clock, at which a tombstone is purged. If 0, each tombstone is purged once every server has
     /// received it.
     VirtualTime tombstoneGrace;
-    bool hintedHandoff = true;                  ///< keep writes for unreachable servers
-    VirtualTime tick = VirtualTime::ofMs(500);  ///< unit of session timeouts
-    /// The quorum sizes must not exceed the number of servers. Child lists and errors such as NodeExists always reflect
-    /// only the local server's state.
+    bool hintedHandoff = true;                      ///< keep writes for unreachable servers
+    VirtualTime tickTime = VirtualTime::ofMs(500);  ///< unit of session timeouts
+    /// Quorum sizes and conflict resolution. The quorum sizes must not exceed the number of servers. Even with quorums,
+    /// child lists and errors such as NodeExists reflect only the local server's state.
     StoreRules rules = {};
 };
 
@@ -67,8 +67,8 @@ private:
         std::map<std::string, std::string> comparedUpTo;  ///< the last child compared under each path
     };
     struct PendingRequest {
-        codec::ClientFrame frame;
-        std::uint64_t persist = 0;  ///< persist that must be durable before the response is sent, or 0
+        codec::DecodedRequest frame;
+        std::uint64_t persist = 0;  ///< ID of the disk write that must be durable before the response is sent, or 0
         /// The result code, or nullopt for a read that has not been executed yet.
         std::optional<tree::ErrorCode> error = {};
         codec::ReplyBody body = {};
@@ -85,7 +85,8 @@ private:
         SessionId session;
         bool open = false;  ///< the session is established
         std::deque<PendingRequest> queue;
-        /// When the first request started waiting for a quorum, or never() if it is not waiting.
+        /// Time at which the first queued request started waiting for a quorum, or never() if that request is not
+        /// waiting.
         VirtualTime waitingSince = VirtualTime::never();
         /// The version vectors that the client last read on this connection, by path. Used only with siblings.
         std::map<std::string, VersionVector> readContexts;
@@ -93,14 +94,14 @@ private:
     /// A local write that is waiting for its quorum.
     struct QuorumWrite {
         ConnectionId connection;
-        NodeSet holders;  ///< peers that have this version or a later one on disk
+        NodeSet holders;  ///< peers that have the written version or a later one on disk
     };
     /// A read that is waiting for its quorum.
     struct QuorumRead {
         ConnectionId connection;
         std::string path;
         NodeSet responded;
-        std::uint64_t persist = 0;  ///< persist that makes the received versions durable
+        std::uint64_t persist = 0;  ///< ID of the disk write that stores the versions received from peers
     };
 
     // Storage and replication
@@ -132,7 +133,7 @@ private:
     // Connections, sessions and requests
     void onBytes(ConnectionId id, const std::string& bytes, Effects& out);
     void openSession(ConnectionId id, const std::string& payload, Effects& out);
-    void enqueue(ConnectionId id, codec::ClientFrame frame, Effects& out);
+    void enqueue(ConnectionId id, codec::DecodedRequest frame, Effects& out);
     void write(PendingRequest& request, const Connection& from, Effects& out);
     void read(PendingRequest& request, Effects& out);
     void saveReadContext(Connection& by, const PendingRequest& request);
@@ -152,7 +153,7 @@ private:
     Versions m_accepted;  ///< the versions on disk plus those still being written
     HybridClock m_clock;
     std::uint64_t m_lastPersist = 0;
-    std::uint64_t m_durable = 0;  ///< ID of the last durable persist
+    std::uint64_t m_durable = 0;  ///< ID of the last durable disk write
     std::deque<Persist> m_saving;
     bool m_purging = false;         ///< a PurgeTombstones operation is being written
     bool m_retryScheduled = false;  ///< the retry timer is running
@@ -162,10 +163,11 @@ private:
     /// Connections whose next response waits for a disk write; may include closed ones.
     std::set<ConnectionId> m_waitForDisk;
     std::int64_t m_nextSession = 0;
-    /// Local writes waiting for a quorum, by path and timestamp. Empty unless StoreRules::writes is greater than 1.
+    /// Local writes waiting for a quorum, by path and timestamp. Empty unless StoreRules::writeQuorum is greater than
+    /// 1.
     std::map<std::pair<std::string, Timestamp>, QuorumWrite> m_quorumWrites;
     std::map<std::uint64_t, QuorumRead> m_quorumReads;
-    /// The last quorum read ID. Invariant: no previous run of this server used a higher ID.
+    /// The ID of the last quorum read. Invariant: this server never used a higher ID, even before a restart.
     std::uint64_t m_lastQueryId;
 };
 

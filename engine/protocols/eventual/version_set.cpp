@@ -5,7 +5,7 @@
 
 namespace qs::eventual {
 
-bool hasSeen(const VersionVector& seen, const tree::Txn& version) {
+bool coversVersion(const VersionVector& seen, const tree::Txn& version) {
     const Timestamp stamp = timestampOf(version);
     const auto last = seen.find(stamp.node);
     return last != seen.end() && last->second >= stamp.counter;
@@ -52,7 +52,8 @@ VersionSet mergeVersionSets(const VersionSet& one, const VersionSet& other) {
     VersionSet out;
     for (const auto& [own, theirs] : {std::pair(&one, &other), std::pair(&other, &one)}) {
         for (const tree::TxnPtr& version : own->versions) {
-            const bool survives = contains(theirs->versions, *version) || !hasSeen(theirs->versionVector, *version);
+            const bool survives =
+                contains(theirs->versions, *version) || !coversVersion(theirs->versionVector, *version);
             if (survives && !contains(out.versions, *version)) out.versions.push_back(version);
         }
     }
@@ -61,14 +62,14 @@ VersionSet mergeVersionSets(const VersionSet& one, const VersionSet& other) {
     return out;
 }
 
-/// The write is tracked separately from `read`, as in a dotted version vector. Otherwise the vector would also cover
-/// concurrent writes that this server accepted and the client has not read.
+/// As in a dotted version vector, the new write is tracked separately from the client's context `read`. Otherwise the
+/// vector would also cover concurrent writes that this server has accepted but the client has not read.
 VersionSet applyClientWrite(const VersionSet* before, const tree::TxnPtr& write, const VersionVector& read) {
     const Timestamp stamp = timestampOf(*write);
     VersionSet out;
     if (before && !QS_MUTANT(PlainVersionVector)) {
         std::ranges::copy_if(before->versions, std::back_inserter(out.versions),
-                             [&](const tree::TxnPtr& version) { return !hasSeen(read, *version); });
+                             [&](const tree::TxnPtr& version) { return !coversVersion(read, *version); });
         out.versionVector = before->versionVector;
     }
     out.versions.push_back(write);

@@ -24,10 +24,11 @@ using VersionVector = std::map<NodeId, std::uint32_t>;
 
 struct VersionSet {
     VersionSet() = default;
-    /// Implicit, because without siblings the set is just one version.
+    /// Creates a set with a single version. The conversion is implicit because a set holds only one version unless
+    /// siblings are enabled.
     VersionSet(tree::TxnPtr version) : versions{std::move(version)} {}
 
-    /// Sorted by timestamp, newest last. Never empty, and all versions belong to the same znode.
+    /// The versions of one znode, sorted by timestamp with the newest last. Never empty.
     std::vector<tree::TxnPtr> versions;
     VersionVector versionVector;  ///< empty if siblings are disabled (last-writer-wins)
 
@@ -37,8 +38,8 @@ struct VersionSet {
 };
 using VersionSetPtr = std::shared_ptr<const VersionSet>;
 
-/// Orders the version sets of a znode. Merging two sets yields either one of the inputs or a set with a higher revision
-/// than both.
+/// A sort key that orders the version sets of a znode. Merging two sets yields either one of the inputs or a set with a
+/// higher revision than both.
 struct Revision {
     Timestamp newestTimestamp;     ///< timestamp of the newest version, or Timestamp{} if there is none
     std::uint64_t vectorRank = 0;  ///< increases as the version vector covers more writes; 0 if siblings are disabled
@@ -47,7 +48,7 @@ struct Revision {
 Revision revisionOf(const VersionSet& versionSet);
 
 /// Returns true if the version vector covers `version`.
-bool hasSeen(const VersionVector& seen, const tree::Txn& version);
+bool coversVersion(const VersionVector& seen, const tree::Txn& version);
 bool contains(const std::vector<tree::TxnPtr>& versions, const tree::Txn& version);
 /// Returns the union of two version sets, without superseded versions.
 VersionSet mergeVersionSets(const VersionSet& one, const VersionSet& other);

@@ -64,7 +64,7 @@ std::vector<tree::TxnPtr> Versions::purgeTombstones(const Timestamp& upTo) {
 
 // --- Digests -------------------------------------------------------------------------------------------------------
 
-/// Updates the sums of `path` and all its ancestors.
+/// Updates the subtree digests and version counts of `path` and all its ancestors.
 void Versions::updateSums(std::string_view path, std::uint64_t digest, int countDelta) {
     for (;; path = tree::parentPath(path)) {
         const Sum* known = m_sums.find(path);

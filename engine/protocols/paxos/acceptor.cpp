@@ -7,7 +7,7 @@ namespace qs::paxos {
 Acceptor::Acceptor(const PaxosDurableState& disk)
     : m_promised(disk.promisedBallot),
       m_accepted(disk.acceptedProposal),
-      m_isFaulty(disk.isAcceptedCorrupt),
+      m_isFaulty(disk.isAcceptedProposalCorrupt),
       m_chosen(disk.chosenProposal) {
     if (QS_MUTANT(PromiseForgotten)) m_promised = m_accepted ? m_accepted->ballot : Ballot{};
     if (QS_MUTANT(AcceptorForgotten)) m_promised = {};
@@ -41,7 +41,7 @@ void Acceptor::onAccept(Core& core, NodeId proposer, const Accept& m, Effects& o
     if (!m_accepted || m_accepted->ballot != ballot) {
         if (!QS_MUTANT(AcceptanceIsNoPromise)) m_promised = ballot;
         m_accepted = m.proposal;
-        m_isFaulty = false;  // this ballot is at least as high as that of the lost proposal
+        m_isFaulty = false;  // the newly accepted proposal supersedes any proposal lost to disk corruption
         m_saved = core.save(SaveAccepted{m.proposal}, out);
     }
     sendAccepted(core, proposer, out);
@@ -66,7 +66,7 @@ void Acceptor::onChosen(Core& core, const Chosen& m, Effects& out) {
 }
 
 void Acceptor::start(Core& core, Effects& out) const {
-    // A local learner emits the event itself.
+    // If this node is also a learner, the learner emits the trace event for the chosen value.
     const bool learns = core.rules().learners.contains(core.config().self);
     if (m_chosen && !learns) core.emitEvent(trace::ValueLearned{m_chosen->ballot, {}}, out, m_chosen->value);
 }

@@ -29,9 +29,9 @@ public:
 private:
     void sendAccepted(Core& core, NodeId proposer, Effects& out);
 
-    Ballot m_promised;                   ///< lower ballots are rejected; never decreases
+    Ballot m_promised;                   ///< highest promised ballot; never decreases
     std::optional<Proposal> m_accepted;  ///< accepted proposal with the highest ballot
-    bool m_isFaulty;                     ///< the disk lost the accepted proposal; its ballot was at most m_promised
+    bool m_isFaulty;  ///< the accepted proposal was lost to disk corruption; its ballot was at most m_promised
     /// The chosen proposal, as announced by a learner; does not affect promises or votes.
     std::optional<Proposal> m_chosen;
     std::uint64_t m_saved = 0;  ///< ID of the disk write that responses must wait for

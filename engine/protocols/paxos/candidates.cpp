@@ -24,11 +24,12 @@ public:
         for (const auto& [ballot, value] : m_proposed)
             begun.insert(ballot);
         for (const auto& [node, history] : m_acceptors)
-            begun.insert(history.promises.begin(), history.promises.end());
+            begun.insert(history.promisedBallotHistory.begin(), history.promisedBallotHistory.end());
         for (const Ballot ballot : begun)
             m_values.emplace(ballot, valuesOf(ballot));
         CandidateValueSet out = valuesOf(std::nullopt);
-        // In a correct protocol, a future ballot can choose any value that an existing ballot can.
+        // Future ballots must be considered too. In a correct protocol, they can choose any value that an existing
+        // ballot can choose.
         for (const auto& [ballot, values] : m_values) {
             if (out.allowsAnyValue) break;
             if (!canBeChosen(ballot)) continue;
@@ -50,7 +51,7 @@ private:
     /// Returns the values that can be proposed in `ballot`. nullopt represents a ballot higher than all others.
     CandidateValueSet valuesOf(std::optional<Ballot> ballot) const {
         if (ballot && m_proposed.contains(*ballot)) return {false, {m_proposed.at(*ballot)}};
-        std::map<NodeId, std::vector<Report>> reports;  // each list starts with the lowest ballot
+        std::map<NodeId, std::vector<Report>> reports;  // possible reports of each acceptor, lowest ballot first
         for (const auto& [node, history] : m_acceptors) {
             auto all = reportsOf(history, ballot);
             if (!all.empty()) reports.emplace(node, std::move(all));
@@ -69,14 +70,14 @@ private:
     /// Returns what the acceptor could report in a promise for `ballot`, or an empty list if it has promised a higher
     /// ballot.
     std::vector<Report> reportsOf(const AcceptorHistory& history, std::optional<Ballot> ballot) const {
-        const bool hasPromised = ballot && history.promises.contains(*ballot);
+        const bool hasPromised = ballot && history.promisedBallotHistory.contains(*ballot);
         if (ballot && !hasPromised && *ballot <= history.promisedBallot) return {};
         if (m_rules.variant == ProtocolVariant::IgnoreAccepted) return {{}};
         const auto end = ballot ? history.acceptedValues.lower_bound(*ballot) : history.acceptedValues.end();
         std::vector<Report> out(1);
         if (end != history.acceptedValues.begin()) out[0] = {std::prev(end)->first, {false, {std::prev(end)->second}}};
         if (hasPromised) return out;
-        // Before promising, the acceptor can still accept any ballot that it has not ruled out.
+        // Before it promises, the acceptor can still accept any ballot at or above its currently promised ballot.
         for (auto it = m_values.lower_bound(history.promisedBallot); it != m_values.end(); ++it)
             if (it->first > out[0].ballot && (!ballot || it->first < *ballot)) out.push_back({it->first, it->second});
         return out;

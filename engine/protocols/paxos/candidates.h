@@ -12,8 +12,8 @@ namespace qs::paxos {
 
 /// The promises and votes of one acceptor.
 struct AcceptorHistory {
-    Ballot promisedBallot;                   ///< lower ballots are rejected
-    std::set<Ballot> promises;               ///< ballots for which the acceptor sent a PROMISE
+    Ballot promisedBallot;                   ///< highest promised ballot; the acceptor rejects lower ballots
+    std::set<Ballot> promisedBallotHistory;  ///< ballots for which the acceptor sent a PROMISE
     std::map<Ballot, Value> acceptedValues;  ///< accepted values, by ballot
 };
 

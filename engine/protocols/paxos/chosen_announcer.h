@@ -10,14 +10,14 @@ public:
     /// `timer` runs as long as any node has not acknowledged the chosen value.
     explicit ChosenAnnouncer(TimerKind timer) : m_timer(timer) {}
 
-    /// Starts announcing. Most nodes learn the value on their own, so the first CHOSEN is delayed by
-    /// Config::retryInterval.
+    /// Starts announcing `chosen` to the nodes in `lagging`. Most nodes learn the value on their own, so the first
+    /// CHOSEN message is delayed by Config::retryInterval.
     void startAnnouncing(const Core& core, Proposal chosen, const NodeSet& lagging, Effects& out);
     /// Records that `node` knows the chosen value.
     void onNodeInformed(NodeId node, Effects& out);
-    /// Call this when the timer fires.
+    /// Resends CHOSEN to the nodes that have not acknowledged it. Call this when the timer fires.
     void onTimer(Core& core, Effects& out);
-    /// Starts the timer, or cancels it if no node is lagging.
+    /// Starts the announcement timer, or cancels it if every node has acknowledged the chosen value.
     void updateTimer(const Core& core, Effects& out) const;
 
 private:

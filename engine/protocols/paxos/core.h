@@ -14,7 +14,7 @@ namespace qs::paxos {
 struct Config {
     NodeId self;
     PaxosRules rules;
-    Backoff backoff = Backoff::Random;
+    BackoffPolicy backoff = BackoffPolicy::Random;
     /// Time before unanswered messages are resent; also the mean backoff.
     VirtualTime retryInterval = VirtualTime::ofMs(200);
     std::uint64_t seed = 1;  ///< seeds the random backoff
@@ -27,12 +27,12 @@ public:
     const Config& config() const { return m_config; }
     const PaxosRules& rules() const { return m_config.rules; }
 
-    /// Persists `op` and returns the persist ID to pass to send().
+    /// Writes `op` to disk and returns the ID of the disk write, which can be passed to send().
     std::uint64_t save(DurableOp op, Effects& out) {
         out.push_back(Persist{++m_lastPersist, std::move(op)});
         return m_lastPersist;
     }
-    /// Sends `message` once the persist `after` is durable, or immediately if `after` is 0.
+    /// Sends `message` once the disk write with the ID `after` is durable, or immediately if `after` is 0.
     void send(NodeId to, std::uint64_t after, Message message, Effects& out);
     /// Sends `message` to every node in `to`.
     void send(const NodeSet& to, std::uint64_t after, const Message& message, Effects& out) {

@@ -13,7 +13,7 @@ void apply(const DurableOp& op, PaxosDurableState& state) {
                    [&](const SaveAccepted& o) {
                        state.promisedBallot = std::max(state.promisedBallot, o.proposal.ballot);
                        state.acceptedProposal = o.proposal;
-                       state.isAcceptedCorrupt = false;
+                       state.isAcceptedProposalCorrupt = false;
                    },
                    [&](const SaveChosen& o) { state.chosenProposal = o.proposal; },
                },

@@ -37,7 +37,8 @@ struct SaveRound {
 struct SavePromise {
     Ballot ballot;
 };
-/// Accepting also implies a promise, so SaveAccepted raises PaxosDurableState::promised to the proposal's ballot.
+/// Persists an accepted proposal. Accepting implies a promise, so this also raises PaxosDurableState::promisedBallot to
+/// the proposal's ballot.
 struct SaveAccepted {
     Proposal proposal;
 };
@@ -55,9 +56,9 @@ using Effects = std::vector<Effect>;
 /// The node state that survives a crash.
 struct PaxosDurableState {
     std::uint32_t round = 0;                   ///< last round that the proposer started
-    Ballot promisedBallot;                     ///< the acceptor rejects lower ballots
+    Ballot promisedBallot;                     ///< highest promised ballot; the acceptor rejects lower ballots
     std::optional<Proposal> acceptedProposal;  ///< accepted proposal with the highest ballot
-    bool isAcceptedCorrupt = false;            ///< the accepted proposal on disk is corrupt
+    bool isAcceptedProposalCorrupt = false;    ///< the accepted proposal on disk is corrupt
     std::optional<Proposal> chosenProposal;    ///< the chosen proposal, if the acceptor has been notified
 };
 /// Applies an operation to `state`.

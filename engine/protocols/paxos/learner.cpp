@@ -16,8 +16,8 @@ void Learner::onAccepted(Core& core, NodeId acceptor, const Accepted& m, Effects
     }
     if (!m.proposal) {
         m_withoutVote.insert(acceptor);
-        // No value had been chosen when the first of these acceptors replied. If one is chosen later, it will be
-        // announced.
+        // If a quorum of acceptors has accepted nothing, no value had been chosen when the first of them replied. Stop
+        // asking, because a value chosen later will be announced.
         if (m_tallies.empty() && core.rules().isQuorum(m_withoutVote)) out.push_back(CancelTimer{TimerKind::Ask});
         return;
     }
@@ -45,8 +45,8 @@ void Learner::learn(Core& core, const Proposal& proposal, const NodeSet& informe
 
 void Learner::onAskTimer(Core& core, Effects& out) {
     if (m_learned) return m_announcer.onTimer(core, out);
-    // The acceptors of a chosen proposal may be down or have moved on to later ballots, so ask a proposer for a new
-    // ballot, which reveals the chosen value.
+    // The acceptors of a chosen proposal may be down or may have moved on to later ballots. Ask a proposer to start a
+    // new ballot, which will reveal the chosen value.
     const std::vector<NodeId> proposers = core.rules().proposers.nodes();
     if (m_askCount > 0 && !proposers.empty()) core.send(proposers[m_askCount % proposers.size()], 0, Ask{true}, out);
     ++m_askCount;

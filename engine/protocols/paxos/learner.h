@@ -28,10 +28,10 @@ private:
         NodeSet acceptors;
     };
 
-    /// `informed` lists the nodes that need no announcement.
+    /// Records `proposal` as chosen. `informed` lists the nodes that already know the value and need no announcement.
     void learn(Core& core, const Proposal& proposal, const NodeSet& informed, Effects& out);
 
-    std::map<Ballot, Tally> m_tallies;  ///< empty once the value is known
+    std::map<Ballot, Tally> m_tallies;  ///< votes per ballot; empty once the chosen value is known
     NodeSet m_withoutVote;              ///< acceptors that replied to ASK with no accepted proposal
     std::uint32_t m_askCount = 0;       ///< number of times the acceptors were queried
     std::optional<Proposal> m_learned;

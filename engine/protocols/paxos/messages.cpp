@@ -29,7 +29,7 @@ trace::EmittedEvent describe(const Message& message) {
                     m.acceptedProposal
                         ? sent(MessageKind::Promise, m.ballot, m.acceptedProposal->value, m.acceptedProposal->ballot)
                         : sent(MessageKind::Promise, m.ballot);
-                return with(std::move(out), &trace::SentBallot::isFaulty, m.isAcceptedCorrupt);
+                return with(std::move(out), &trace::SentBallot::isFaulty, m.isAcceptedProposalCorrupt);
             },
             [](const Reject& m) { return sent(MessageKind::Reject, m.ballot, {}, m.promisedBallot); },
             [](const Accept& m) { return sent(MessageKind::Accept, m.proposal.ballot, m.proposal.value); },
@@ -39,7 +39,7 @@ trace::EmittedEvent describe(const Message& message) {
             },
             [](const Chosen& m) { return sent(MessageKind::Chosen, m.proposal.ballot, m.proposal.value); },
             [&](const Ask& m) {
-                return with(sent(MessageKind::Ask, {}), &trace::SentBallot::requestsBallot, m.requestsNewBallot);
+                return with(sent(MessageKind::Ask, {}), &trace::SentBallot::requestsBallot, m.isNewBallotRequested);
             },
         },
         message);
@@ -86,7 +86,7 @@ void appendState(const Message& message, StateEncoding& out) {
                    [&](const Promise& m) {
                        out.add(m.ballot);
                        appendState(m.acceptedProposal, out);
-                       out.add(m.isAcceptedCorrupt);
+                       out.add(m.isAcceptedProposalCorrupt);
                    },
                    [&](const Reject& m) { out.add(m.ballot, m.promisedBallot); },
                    [&](const Accept& m) { appendState(m.proposal, out); },
@@ -95,7 +95,7 @@ void appendState(const Message& message, StateEncoding& out) {
                        appendState(m.proposal, out);
                        out.add(m.isResponse);
                    },
-                   [&](const Ask& m) { out.add(m.requestsNewBallot); },
+                   [&](const Ask& m) { out.add(m.isNewBallotRequested); },
                },
                message);
 }

@@ -32,7 +32,7 @@ struct Promise {
     Ballot ballot;
     std::optional<Proposal> acceptedProposal;  ///< accepted proposal with the highest ballot, if any
     /// The acceptor's stored proposal is corrupt. Such a promise does not count toward a quorum.
-    bool isAcceptedCorrupt = false;
+    bool isAcceptedProposalCorrupt = false;
 };
 /// Acceptor to proposer: `ballot` is rejected because the acceptor has promised a higher one.
 struct Reject {
@@ -54,7 +54,7 @@ struct Chosen {
 };
 /// Learner to acceptors: asks what they have accepted.
 struct Ask {
-    bool requestsNewBallot = false;  ///< asks a proposer to start a new ballot, which reveals the chosen value
+    bool isNewBallotRequested = false;  ///< asks a proposer to start a new ballot, which reveals the chosen value
 };
 
 using Message = std::variant<Prepare, Promise, Reject, Accept, Accepted, Chosen, Ask>;

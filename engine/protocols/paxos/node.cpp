@@ -62,8 +62,8 @@ void Node::dispatch(NodeId from, const Message& message, Effects& out) {
                        if (!m.isResponse) m_core.send(from, m_core.lastPersistId(), Chosen{m.proposal, true}, out);
                    },
                    [&](const Ask& m) {
-                       if (m.requestsNewBallot && m_proposer) m_proposer->onAsk(m_core, out);
-                       if (!m.requestsNewBallot && m_acceptor) m_acceptor->onAsk(m_core, from, out);
+                       if (m.isNewBallotRequested && m_proposer) m_proposer->onAsk(m_core, out);
+                       if (!m.isNewBallotRequested && m_acceptor) m_acceptor->onAsk(m_core, from, out);
                    },
                },
                message);

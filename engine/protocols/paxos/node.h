@@ -14,7 +14,7 @@ public:
 
     /// `isRestart` is true if the node has run before.
     void start(bool isRestart, Effects& out);
-    /// Only a proposer may receive a Propose input.
+    /// Handles one input. A Propose input is allowed only if this node is a proposer.
     void step(const Input& input, Effects& out);
 
     const Config& config() const { return m_core.config(); }

@@ -15,8 +15,8 @@ void Proposer::propose(Core& core, Value value, Effects& out) {
 }
 
 void Proposer::onAsk(Core& core, Effects& out) {
-    // The ballot is stuck if neither the quorum's promises nor the proposer has a value. The promises for a new ballot
-    // may report one.
+    // The ballot cannot proceed if the proposer has no value and a quorum's promises reported none. The promises for a
+    // new ballot may report a value.
     const bool hasNoValue = m_phase == Phase::Prepare && core.rules().isQuorum(m_responders);
     if (m_phase == Phase::Idle || hasNoValue) startBallot(core, out);
 }
@@ -34,7 +34,7 @@ void Proposer::startBallot(Core& core, Effects& out) {
 }
 
 void Proposer::onPromise(Core& core, NodeId acceptor, const Promise& m, Effects& out) {
-    if (m_phase != Phase::Prepare || m.isAcceptedCorrupt) return;
+    if (m_phase != Phase::Prepare || m.isAcceptedProposalCorrupt) return;
     if (m.ballot != m_ballot && !QS_MUTANT(OldPromisesCount)) return;
     m_responders.insert(acceptor);
     if (m.acceptedProposal &&
@@ -63,21 +63,21 @@ void Proposer::sendAcceptIfReady(Core& core, Effects& out) {
     send(core, out);
 }
 
-/// Abandons the ballot, because the acceptor has promised a higher one, and retries with a ballot above both. There is
-/// no retry if the chosen value is known. A ballot started only for a learner is not retried either, because the
-/// competing ballot will reveal the value.
+/// Abandons the current ballot because the acceptor has promised a higher one, and retries with an even higher ballot.
+/// The proposer does not retry if the chosen value is known. Nor does it retry if it started the ballot only at a
+/// learner's request, because the competing ballot will reveal the value.
 void Proposer::onReject(Core& core, NodeId acceptor, const Reject& m, Effects& out) {
     if ((m_phase != Phase::Prepare && m_phase != Phase::Accept) || m.ballot != m_ballot) return;
     core.emitEvent(trace::BallotAbandoned{m_ballot, m.promisedBallot, acceptor}, out);
     m_round = std::max(m_round, m.promisedBallot.round());
     if (!m_ownValue || m_hasLearned) return becomeIdle(core, out);
     const Config& config = core.config();
-    if (config.backoff == Backoff::None && !QS_MUTANT(RejectEndsAll)) return startBallot(core, out);
+    if (config.backoff == BackoffPolicy::None && !QS_MUTANT(RejectEndsAll)) return startBallot(core, out);
     m_phase = Phase::Backoff;
     VirtualTime wait = config.retryInterval;
-    if (config.backoff == Backoff::Random) {
+    if (config.backoff == BackoffPolicy::Random) {
         Rng rng(mixHash(mixHash(config.seed, config.self.value), m_round));
-        wait.us = rng.between(0, 2 * config.retryInterval.us);
+        wait.us = rng.uniformBetween(0, 2 * config.retryInterval.us);
     }
     out.push_back(CancelTimer{TimerKind::Retransmit});
     if (!QS_MUTANT(RejectEndsAll)) out.push_back(SetTimer{TimerKind::Backoff, wait});
@@ -88,7 +88,7 @@ void Proposer::onAccepted(Core& core, NodeId acceptor, const Accepted& m, Effect
     m_responders.insert(acceptor);
     if (!core.rules().isQuorum(m_responders)) return;
     m_hasLearned = true;
-    // If this node has a learner, the learner emits the event and announces the value instead.
+    // If this node is also a learner, the learner traces and announces the chosen value.
     if (!core.rules().learners.contains(core.config().self)) {
         core.emitEvent(trace::ValueLearned{m_ballot, {}}, out, m_value);
         m_announcer.startAnnouncing(core, {m_ballot, m_value}, core.rules().learners, out);
@@ -96,8 +96,8 @@ void Proposer::onAccepted(Core& core, NodeId acceptor, const Accepted& m, Effect
     becomeIdle(core, out);
 }
 
-/// An active ballot uses the same timer as the announcer, so acknowledgments are ignored during a ballot. Those nodes
-/// are notified again afterward.
+/// Acknowledgments of CHOSEN are ignored while a ballot is active, because the ballot and the announcer share a timer.
+/// Their senders receive CHOSEN again after the ballot.
 void Proposer::onNodeLearnedValue(NodeId node, Effects& out) {
     if (m_phase == Phase::Idle) m_announcer.onNodeInformed(node, out);
 }
@@ -108,7 +108,7 @@ void Proposer::stop(Core& core, Effects& out) {
     if (m_phase != Phase::Idle) becomeIdle(core, out);
 }
 
-/// Ends the ballot and hands the retry timer back to the announcer.
+/// Ends the ballot. The retry timer is then used to announce the chosen value.
 void Proposer::becomeIdle(const Core& core, Effects& out) {
     m_phase = Phase::Idle;
     m_ownValue.reset();

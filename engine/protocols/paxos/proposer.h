@@ -51,9 +51,9 @@ private:
     Phase m_phase = Phase::Idle;
     std::uint32_t m_round;      ///< last round used; persisted before its PREPARE is sent
     std::uint64_t m_saved = 0;  ///< ID of the disk write that stores m_round
-    Ballot m_ballot;            ///< the last ballot
-    /// The value submitted by a client. It is discarded once the chosen value is known. A value submitted later is
-    /// tried in only one ballot.
+    Ballot m_ballot;            ///< the ballot that this proposer started most recently
+    /// The value submitted by a client. The value is discarded once the chosen value is known. If a client submits a
+    /// value after that, the proposer runs only one ballot for it.
     std::optional<Value> m_ownValue;
     bool m_hasLearned = false;  ///< the chosen value is known
     /// The highest-numbered proposal reported in this ballot's promises.

@@ -64,7 +64,7 @@ std::string encodeState(const PaxosDurableState& state) {
     appendLittleEndian(promise, state.promisedBallot.value);
     std::string out;
     putSector(out, promise);
-    putSector(out, encode('A', state.acceptedProposal, state.isAcceptedCorrupt));
+    putSector(out, encode('A', state.acceptedProposal, state.isAcceptedProposalCorrupt));
     putSector(out, encode('C', state.chosenProposal, false));
     return out;
 }
@@ -75,8 +75,9 @@ Result<PaxosDurableState> decodeState(std::string_view bytes) {
     PaxosDurableState out;
     out.round = get<std::uint32_t>(*promise);
     out.promisedBallot.value = get<std::uint64_t>(*promise);
-    out.isAcceptedCorrupt = !decode(sector(bytes, 1, 'A'), out.acceptedProposal);
-    decode(sector(bytes, 2, 'C'), out.chosenProposal);  // if this is lost, the node can learn the value again
+    out.isAcceptedProposalCorrupt = !decode(sector(bytes, 1, 'A'), out.acceptedProposal);
+    // If this sector is corrupt, the node can learn the chosen value again.
+    decode(sector(bytes, 2, 'C'), out.chosenProposal);
     return out;
 }
 

@@ -20,10 +20,10 @@ namespace qs::paxos {
 
 inline constexpr const char* StateFileName = "paxos.state";
 
-/// No value may be longer than MaxValueBytes.
+/// Encodes a complete state file. No value may be longer than MaxValueBytes.
 std::string encodeState(const PaxosDurableState& state);
-/// Decodes a state file. A corrupt accepted proposal is flagged in the result. A corrupt round or promise is an error,
-/// and the node must then not start, because it could violate its promise.
+/// Decodes a state file. A corrupt accepted proposal is flagged in the result. Returns an error if the round or the
+/// promised ballot is corrupt. The node must not start in that case, because it could violate its promise.
 Result<PaxosDurableState> decodeState(std::string_view bytes);
 
 }  // namespace qs::paxos

@@ -48,7 +48,7 @@ std::uint64_t Core::append(const tree::TxnPtr& txn, Effects& out) {
     if (QS_MUTANT(SyncNotLogged) && txn->zxid.epoch() < m_acceptedEpoch) return m_lastPersist;
     if (QS_MUTANT(HoleInLog) && isObserver() && txn->zxid.counter() % 16 == 7) return m_lastPersist;
     DurableOp op = AppendTxn{txn};
-    return mutantState.intercept(op) ? m_lastPersist : persist(std::move(op), out);
+    return mutantState.tryBufferWrite(op) ? m_lastPersist : persist(std::move(op), out);
 }
 
 std::uint64_t Core::truncate(Zxid zxid, Effects& out) {
@@ -63,9 +63,9 @@ std::uint64_t Core::installSnapshot(const SnapshotPtr& snapshot, Effects& out) {
     m_history.reset(snapshot);
     m_reloadableFrom = snapshot->zxid();
     proposeEnsemble(nullptr, out);
-    DurableOp op = SaveSnapshot{snapshot, historyMatch.hasDiverged()};
-    historyMatch.onSnapshotInstalled();
-    const auto id = mutantState.intercept(op) ? m_lastPersist : persist(std::move(op), out);
+    DurableOp op = SaveSnapshot{snapshot, historyMatchTracker.hasDiverged()};
+    historyMatchTracker.onSnapshotInstalled();
+    const auto id = mutantState.tryBufferWrite(op) ? m_lastPersist : persist(std::move(op), out);
     reloadTree(out);
     return id;
 }
@@ -113,7 +113,7 @@ tree::Tree Core::baseTree() const {
 /// at least as new is kept.
 void Core::writeConfigZnode(tree::Tree& tree) const {
     if (!m_active) return;
-    const tree::Znode* znode = tree.find(tree::ConfigPath);
+    const tree::Znode* znode = tree.find(tree::ConfigZnodePath);
     const EnsemblePtr stored = canReconfigure() && znode && znode->data ? parseEnsemble(*znode->data) : nullptr;
     if (!stored || stored->version() < m_active->version())
         tree.setConfigZnode(m_active->text, Zxid{m_active->version()}, config.configMtimeMs);
@@ -123,17 +123,17 @@ NodeSet Core::voters() const {
     return m_proposed ? membership().voters.unite(m_proposed->membership.voters) : membership().voters;
 }
 
-bool Core::isQuorumOfActiveConfig(const NodeSet& nodes) const {
+bool Core::isActiveConfigQuorum(const NodeSet& nodes) const {
     return isQuorumOf(membership(), nodes);
 }
 
 bool Core::isQuorum(const NodeSet& nodes) const {
-    return isQuorumOfActiveConfig(nodes) && (!m_proposed || isQuorumOf(m_proposed->membership, nodes));
+    return isActiveConfigQuorum(nodes) && (!m_proposed || isQuorumOf(m_proposed->membership, nodes));
 }
 
 bool Core::isQuorumFor(Zxid zxid, const NodeSet& nodes) const {
     const bool before = !m_proposed || zxid.value < m_proposed->version();
-    return before ? isQuorumOfActiveConfig(nodes) : isQuorum(nodes);
+    return before ? isActiveConfigQuorum(nodes) : isQuorum(nodes);
 }
 
 EnsemblePtr Core::latestEnsemble() const {
@@ -174,7 +174,7 @@ EnsemblePtr Core::loggedEnsemble(std::uint64_t below) const {
         EnsemblePtr logged = parseEnsemble(*m_history.log()[i - 1]);
         if (logged && logged->version() < below) return logged;
     }
-    const tree::Znode* znode = m_history.baseSnapshot().tree.find(tree::ConfigPath);
+    const tree::Znode* znode = m_history.baseSnapshot().tree.find(tree::ConfigZnodePath);
     const EnsemblePtr stored = znode && znode->data ? parseEnsemble(*znode->data) : nullptr;
     return stored && stored->version() < below ? stored : nullptr;
 }
@@ -234,10 +234,10 @@ void Core::fastForward(Zxid zxid, bool committed, Effects& out) {
         const tree::TxnPtr& txn = due[i];
         const bool closes = std::holds_alternative<tree::CloseSessionTxn>(txn->body);
         if (!QS_MUTANT(CloseSkippedInReplay) || !closes) m_tree.apply(*txn);
-        historyMatch.compareDigests(txn->treeDigest, m_tree.digest());
+        historyMatchTracker.compareDigests(txn->treeDigest, m_tree.digest());
         emitEvent(out, trace::Applied{{}, txn->zxid, m_tree.digest()}, txn);
         m_slotsSinceCheckpoint += slotCount(*txn);
-        // Only the last two checkpoints of this loop would be kept, so skip the earlier ones.
+        // Only the last two checkpoints are retained, so skip the checkpoints that this loop would discard again.
         if (committed && (i + 1 == recent || (i >= recent && m_slotsSinceCheckpoint >= window))) checkpoint(txn);
     }
 }
@@ -256,7 +256,7 @@ void Core::deliver(const tree::TxnPtr& txn, Effects& out) {
     m_applied = txn;
     m_slotsSinceCheckpoint += slotCount(*txn);
     if (m_slotsSinceCheckpoint >= config.commitLogCount) checkpoint(txn);
-    historyMatch.compareDigests(txn->treeDigest, m_tree.digest());
+    historyMatchTracker.compareDigests(txn->treeDigest, m_tree.digest());
     emitEvent(out, trace::Applied{{}, txn->zxid, m_tree.digest()}, txn);
     out.push_back(Delivered{txn, std::move(outcome), m_tree});
 }
@@ -288,8 +288,8 @@ void Core::appendState(StateEncoding& out) const {
         zab::appendState(m_history.log()[i], out);
     zab::appendState(m_tree, out);
     zab::appendState(m_applied, out);
-    out.add(persistsUntilDurable(m_lastPersist));
-    historyMatch.appendState(out);
+    out.add(writeCountUntilDurable(m_lastPersist));
+    historyMatchTracker.appendState(out);
     if (canReconfigure()) {
         out.add(m_active->version(), m_proposed ? m_proposed->version() : 0);
     }

@@ -9,7 +9,7 @@
 #include "engine/base/mutant.h"
 #include "engine/protocols/zab/effects.h"
 #include "engine/protocols/zab/history.h"
-#include "engine/protocols/zab/history_match.h"
+#include "engine/protocols/zab/history_match_tracker.h"
 #include "engine/protocols/zab/mutant_state.h"
 
 namespace qs::zab {
@@ -17,7 +17,7 @@ namespace qs::zab {
 struct Config {
     NodeId self;
     Membership membership;  ///< ensemble members; must match `ensemble` unless that is null
-    VirtualTime tick = VirtualTime::ofMs(500);
+    VirtualTime tickTime = VirtualTime::ofMs(500);
     int initLimit = 10;  ///< timeout for discovery and synchronization, in ticks
     int syncLimit = 4;   ///< heartbeat timeout between leader and learner, in ticks
     VirtualTime finalizeWait = VirtualTime::ofMs(200);
@@ -25,7 +25,7 @@ struct Config {
     VirtualTime maxNotificationInterval = VirtualTime::ofMs(60000);
     std::size_t commitLogCount = 500;  ///< number of committed proposals that a leader keeps in memory for a DIFF
     std::uint32_t zxidCounterAtEpochStart =
-        0;                           ///< the first transaction of each epoch has the counter startCounter + 1
+        0;                           ///< the zxid counter of each epoch's first transaction is this value plus 1
     EnsemblePtr ensemble;            ///< initial configuration; if null, /zookeeper/config is left unchanged
     std::int64_t configMtimeMs = 0;  ///< mtime of /zookeeper/config, in ms since 1970
     bool reconfigEnabled = false;    ///< allow dynamic reconfiguration; ignored if `ensemble` is null
@@ -33,18 +33,18 @@ struct Config {
 
     /// Back off before the next election after several consecutive failed rounds. Real servers enable this to avoid
     /// wasting CPU time. Simulated replicas do not.
-    bool electionBackoff = false;
+    bool electionBackoffEnabled = false;
 
-    /// The ensemble ID that this peer proposes when it leads an ensemble without one. Real servers in an ensemble pick
-    /// it at random. Simulated replicas and standalone servers use 0, which disables ID agreement and keeps the current
-    /// ID.
+    /// The ensemble ID that this peer proposes if it leads an ensemble that has no ID yet. Real ensemble members pick a
+    /// random value. Simulated replicas and standalone servers use 0, which disables ID agreement and leaves any
+    /// existing ID unchanged.
     std::uint64_t newEnsembleId = 0;
 
-    VirtualTime initTimeout() const { return VirtualTime{tick.us * initLimit}; }
-    VirtualTime syncTimeout() const { return VirtualTime{tick.us * syncLimit}; }
+    VirtualTime initTimeout() const { return VirtualTime{tickTime.us * initLimit}; }
+    VirtualTime syncTimeout() const { return VirtualTime{tickTime.us * syncLimit}; }
 };
 
-/// The last position of a history. In an election, the server with the highest position wins.
+/// The end of a server's transaction history. In an election, the server with the highest HistoryEnd wins.
 struct HistoryEnd {
     Epoch currentEpoch;
     Zxid lastZxid;
@@ -56,9 +56,9 @@ struct DurableState {
     Epoch acceptedEpoch;
     Epoch currentEpoch;
     History history;
-    /// Zxid of the snapshot loaded during recovery. All later transactions are on disk. If recovery kept only the
-    /// newest transactions in memory, this zxid is below the base of `history`. nullopt stands for the base of
-    /// `history`.
+    /// Zxid of the snapshot loaded during recovery, or nullopt if that snapshot is the base of `history`. All later
+    /// transactions are on disk. This zxid is below the base of `history` if recovery kept only the newest transactions
+    /// in memory.
     std::optional<Zxid> diskSnapshotZxid;
     /// The end of this server's history before it left the ensemble to run in standalone mode. Later transactions were
     /// acknowledged only by this server. nullopt if there are no such transactions.
@@ -72,7 +72,7 @@ public:
 
     const Config config;
     [[no_unique_address]] MutantState mutantState;
-    HistoryMatch historyMatch;
+    HistoryMatchTracker historyMatchTracker;
 
     Epoch acceptedEpoch() const { return m_acceptedEpoch; }
     Epoch currentEpoch() const { return m_currentEpoch; }
@@ -92,7 +92,7 @@ public:
     /// Returns the voters of both the active and the proposed configuration.
     NodeSet voters() const;
     bool isQuorum(const NodeSet& nodes) const;
-    bool isQuorumOfActiveConfig(const NodeSet& nodes) const;
+    bool isActiveConfigQuorum(const NodeSet& nodes) const;
     /// Returns true if `nodes` are enough to commit `zxid`. A transaction that precedes the proposed configuration
     /// needs a quorum only in the active configuration.
     bool isQuorumFor(Zxid zxid, const NodeSet& nodes) const;
@@ -102,9 +102,9 @@ public:
     /// Returns the proposed configuration if there is one, otherwise the active one. Returns null if reconfiguration is
     /// disabled.
     EnsemblePtr latestEnsemble() const;
-    /// Sets the proposed configuration to the newest one among `ensemble` (which may be null) and the logged
-    /// configurations. Clears it instead if the active configuration is at least as new. Emits EnsembleChanged on a
-    /// change.
+    /// Makes the newest of `ensemble` (which may be null) and the logged configurations the proposed configuration. If
+    /// the active configuration is at least as new, clears the proposed configuration instead. Emits EnsembleChanged if
+    /// anything changes.
     void proposeEnsemble(const EnsemblePtr& ensemble, Effects& out);
     /// Activates the committed configuration `ensemble`, updates /zookeeper/config and emits EnsembleChanged. Does
     /// nothing if `ensemble` is null or not newer than the active configuration, or if reconfiguration is disabled.
@@ -122,17 +122,18 @@ public:
     std::uint64_t installSnapshot(const SnapshotPtr& snapshot, Effects& out);
     std::uint64_t saveAcceptedEpoch(Epoch epoch, Effects& out);
     std::uint64_t saveCurrentEpoch(Epoch epoch, Effects& out);
-    /// Does nothing and returns 0 if the peer already has an agreed ID or does not take part in ID agreement.
+    /// Persists the ensemble ID. Does nothing and returns 0 if the peer already has an agreed ID or does not take part
+    /// in ID agreement.
     std::uint64_t saveEnsembleId(const EnsembleId& id, Effects& out);
 
     std::uint64_t lastPersistId() const { return m_lastPersist; }
     /// Whether every disk write emitted so far is durable.
-    bool allDurable() const { return m_durable == m_lastPersist; }
+    bool areAllWritesDurable() const { return m_durable == m_lastPersist; }
     bool isDurable(std::uint64_t persist) const { return persist <= m_durable; }
     void onPersisted(std::uint64_t id) { m_durable = id; }
 
-    /// Returns true if the log and the snapshot contain no transactions. Empty servers can form an ensemble before the
-    /// servers with data are up, so the ID on an empty disk does not bind it to any ensemble.
+    /// Returns true if the log and the snapshot contain no transactions. The ensemble ID on such a disk is not binding,
+    /// because empty servers can form an ensemble before the servers with data have started.
     bool hasNoData() const { return m_history.lastZxid() == Zxid{}; }
     const EnsembleId& ensembleId() const { return m_id; }
     /// Returns the ID to send in FOLLOWERINFO, or nullopt if this peer does not take part in ID agreement.
@@ -147,7 +148,8 @@ public:
     /// Adopts the ensemble ID `id` if the disk is empty. Call this before receiving any data from that ensemble.
     void joinEnsemble(const EnsembleId& id, Effects& out);
 
-    /// See DurableState::preStandaloneHistoryEnd.
+    /// Returns where the history ended before this server ran in standalone mode, or nullopt if it has no standalone
+    /// writes.
     const std::optional<HistoryEnd>& preStandaloneHistoryEnd() const { return m_preStandaloneEnd; }
     /// Returns the end of the history, excluding transactions written in standalone mode.
     HistoryEnd ensembleHistoryEnd() const {
@@ -159,13 +161,13 @@ public:
     void adoptStandaloneWrites(Zxid zxid, Effects& out);
 
     /// Applies the history up to and including `zxid` without emitting Delivered effects. A leader calls this before
-    /// synchronizing its learners, and a learner just before it starts serving. If `committed` is true, a quorum has
-    /// the transactions, so they need not be kept in memory for truncation.
+    /// synchronizing its learners. A learner calls it just before it starts serving. Pass true for `committed` if a
+    /// quorum has the transactions, so that they need not stay in memory for a possible truncation.
     void fastForward(Zxid zxid, bool committed, Effects& out);
     /// Applies `txn`, which must be nextToApply(), to the tree and emits Delivered.
     void deliver(const tree::TxnPtr& txn, Effects& out);
-    /// Precomputes part of the next deliver() on a copy of the tree, processing up to `changes` multi operations or
-    /// ephemerals. It has no other effect. nextToApply() must not be null.
+    /// Precomputes part of the next deliver() call on a copy of the tree, without any visible effect. Processes at most
+    /// `changes` multi operations or ephemeral znode deletions. nextToApply() must not be null.
     void applyAhead(std::size_t changes);
     /// Returns true if applyAhead() has finished all the work for `txn`.
     bool isAppliedAhead(const tree::TxnPtr& txn) const { return m_ahead && m_ahead->txn() == txn && m_ahead->isDone(); }
@@ -190,8 +192,9 @@ public:
     /// the last durable one, and trees are written as digests. Omits the constant configuration, the ensemble ID,
     /// checkpoint state, digest mismatches, m_reloadableFrom and m_preStandaloneEnd.
     void appendState(StateEncoding& out) const;
-    /// Returns how many persists must still complete before `persist` is durable, or 0 if it already is.
-    std::uint64_t persistsUntilDurable(std::uint64_t persist) const {
+    /// Returns how many disk writes must still complete before the write with the ID `persist` is durable, or 0 if it
+    /// already is.
+    std::uint64_t writeCountUntilDurable(std::uint64_t persist) const {
         return persist > m_durable ? persist - m_durable : 0;
     }
 
@@ -215,11 +218,13 @@ private:
     Epoch m_currentEpoch;
     History m_history;
     EnsemblePtr m_active;
-    EnsemblePtr m_proposed;  ///< null, or newer than m_active
+    EnsemblePtr m_proposed;  ///< the proposed configuration; either null or newer than m_active
     tree::Tree m_tree;
-    std::optional<tree::Tree::IncrementalApplier> m_ahead;  ///< see applyAhead(); always based on the current m_tree
+    /// Partial result of applyAhead(); always based on the current m_tree.
+    std::optional<tree::Tree::IncrementalApplier> m_ahead;
     tree::TxnPtr m_applied;
-    SnapshotPtr m_checkpoint;                ///< the next base of the history, or null if there is none yet
+    /// Snapshot that will become the next base of the history, or null if there is none yet.
+    SnapshotPtr m_checkpoint;
     std::size_t m_slotsSinceCheckpoint = 0;  ///< commit log slots used since the last checkpoint
     /// Lowest zxid to which a leader may truncate the history. It is below the base of m_history if recovery kept only
     /// part of the log in memory. Truncating below the base requires a restart; see canTruncateAfterReload().

@@ -20,8 +20,9 @@ using machine::Persisted;
 using machine::TimerFired;
 /// Election notifications are connectionless.
 using Received = machine::Received<PeerMessage>;
-/// The peer's election port refuses connections or does not respond, so an election need not wait for that peer's vote.
-/// Only real servers report this. In the simulator, an election waits for finalizeWait unless all voters agree.
+/// Reports that a peer's election port refuses connections or does not respond, so an election need not wait for that
+/// peer's vote. Only real servers generate this input. In the simulator, an election waits for finalizeWait unless all
+/// voters agree.
 struct PeerUnreachable {
     NodeId peer;
 };
@@ -56,7 +57,7 @@ struct TruncateLog {
 /// Replaces the snapshot and the log on disk.
 struct SaveSnapshot {
     SnapshotPtr snapshot;
-    /// The local data diverged from the leader's (history_match.h), so a real server backs up its files first.
+    /// The local data diverged from the leader's (history_match_tracker.h), so a real server backs up its files first.
     bool hasDiverged = false;
 };
 struct SaveAcceptedEpoch {
@@ -74,30 +75,31 @@ using Persist = machine::Persist<DurableOp>;
 
 // --- Upcalls to the replica ----------------------------------------------------------------------------------------
 
-/// `txn` was applied to the tree while serving. `state` is the tree immediately afterward. One step can deliver several
-/// transactions, so the replica must respond to clients from `state`, not from the peer's latest tree.
+/// Reports that `txn` was applied to the tree while the peer was serving. `state` is the tree immediately after `txn`.
+/// One step can deliver several transactions, so the replica must respond to clients from `state`, not from the peer's
+/// latest tree.
 struct Delivered {
     tree::TxnPtr txn;
     tree::ApplyOutcome outcome;
     tree::Tree state;
 };
-/// Clients may be served from now on.
+/// Reports that the peer has started serving, so the replica may accept clients.
 struct ServiceUp {
     bool isLeader = false;
 };
-/// Client connections must be closed.
+/// Reports that the peer has stopped serving, so the replica must close its client connections.
 struct ServiceDown {};
 /// The driver must restart the replica with a different history from disk.
 struct RestartReplica {
-    enum class Source : std::uint8_t {
-        /// The leader requested a truncation below the in-memory history, and the earlier part is on disk. Never
-        /// emitted if the driver always loads the whole history.
-        WholeHistory,
+    enum class HistorySource : std::uint8_t {
+        /// Reload the full log, because the leader requested truncation to a zxid that is on disk but no longer in
+        /// memory. Never emitted if the driver always loads the full log.
+        FullHistory,
         /// The ensemble has moved on without this server's standalone writes, so the server must restart with its
         /// earlier history. Emitted only if DurableState::preStandaloneHistoryEnd is set.
         PreStandaloneHistory,
     };
-    Source source{};
+    HistorySource source{};
 };
 /// The active or the proposed configuration has changed. The driver updates its connections and saves both
 /// configurations (engine/server/files/ensemble_files.h). Emitted only with Config::reconfigEnabled.
@@ -105,7 +107,8 @@ struct EnsembleChanged {
     EnsemblePtr activeEnsemble;
     EnsemblePtr proposedEnsemble;  ///< null if no configuration is proposed
 };
-/// A packet for the replica: REQUEST and REVALIDATE at the leader, PING everywhere, SYNC and REVALIDATE at a learner.
+/// A quorum packet that the peer passes up to the replica. A leader passes REQUEST, REVALIDATE and PING packets. A
+/// learner passes SYNC, REVALIDATE and PING packets.
 struct PacketForReplica {
     NodeId from;
     QuorumPacket packet;

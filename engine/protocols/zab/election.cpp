@@ -11,8 +11,8 @@ using trace::TimerKind;
 
 namespace {
 
-/// Maximum notification interval for a non-voter. Voters contact a non-voter only in reply, so ZooKeeper's limit of 60
-/// s could keep it out of the ensemble for a full minute.
+/// Maximum notification interval for a non-voter. Voters contact a non-voter only in reply to its notifications, so
+/// ZooKeeper's 60-second maximum could keep it out of the ensemble for a full minute.
 constexpr VirtualTime NonVoterPollInterval = VirtualTime::ofMs(2000);
 
 }  // namespace
@@ -71,8 +71,8 @@ Notification Election::notification(const Core& core) const {
 bool Election::countsAsVote(const Core& core, NodeId from, const Notification& n) {
     const NodeSet voters = core.voters();
     if (!voters.contains(from)) return false;
-    // A server that is a voter only in the proposed configuration may still be OBSERVING, or LOOKING without a
-    // candidate. Its notification still counts.
+    // A sender that is a voter only in the proposed configuration may still be OBSERVING, or may be LOOKING without a
+    // candidate. Its notification counts anyway.
     const bool joins = !core.membership().voters.contains(from);
     if (n.state == Role::Observing && !joins) return false;
     if (!n.vote.leader) return joins && n.state == Role::Looking;
@@ -90,7 +90,8 @@ void Election::onNotification(const Core& core, NodeId from, const Notification&
 }
 
 void Election::onLookingVote(const Core& core, NodeId from, const Notification& n, Effects& out) {
-    // While the peer had a leader, it replied to our notifications without recording our vote, so resend the vote.
+    // A peer that has a leader replies to notifications without recording their votes. If the sender had a leader until
+    // now, it has missed this server's vote, so the vote must be resent.
     const bool missedOurs = m_settled.erase(from) > 0;
     if (n.round < m_round) {
         out.push_back(Send{from, 0, 0, notification(core)});
@@ -117,13 +118,13 @@ void Election::onSettledVote(const Core& core, NodeId from, const Notification& 
     m_settled[from] = {n.vote, n.round, n.state};
     if (n.round == m_round) {
         m_received[from] = {n.vote, n.round, n.state};
-        if (core.isQuorumOfActiveConfig(agreeing(m_received, n.vote, n.round)) &&
+        if (core.isActiveConfigQuorum(agreeing(m_received, n.vote, n.round)) &&
             leaderConfirmed(core, n.vote.leader, n.round)) {
             finish(n.vote, out);
             return;
         }
     }
-    if (core.isQuorumOfActiveConfig(agreeing(m_settled, n.vote, n.round)) &&
+    if (core.isActiveConfigQuorum(agreeing(m_settled, n.vote, n.round)) &&
         leaderConfirmed(core, n.vote.leader, n.round)) {
         m_round = n.round;
         finish(n.vote, out);

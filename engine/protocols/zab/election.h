@@ -23,7 +23,8 @@ public:
     /// notification from a voter in the proposed configuration counts even if it names no candidate.
     static bool countsAsVote(const Core& core, NodeId from, const Notification& n);
 
-    /// If `successor` is set, this server votes for it instead of itself. See Leader::successor().
+    /// Starts an election. If `successor` is set, this server votes for that server instead of itself (see
+    /// Leader::successorVote()).
     void start(const Core& core, const std::optional<Vote>& successor, Effects& out);
     /// Returns a notification that carries the current vote.
     Notification notification(const Core& core) const;

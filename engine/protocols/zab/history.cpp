@@ -7,7 +7,8 @@ History::History() : m_base(std::make_shared<const Snapshot>()) {}
 std::size_t History::indexAfter(Zxid zxid) const {
     std::size_t low = 0;
     std::size_t high = m_log.size();
-    // Zxids are consecutive within an epoch, so the distance from the last one is a good first guess.
+    // Zxids are consecutive within an epoch, so the distance from the last zxid gives a good first guess for the log
+    // index.
     const std::uint64_t behind = lastZxid().value - zxid.value;
     if (behind < high && m_log[high - 1 - behind]->zxid == zxid) return high - behind;
     while (low < high) {
@@ -28,7 +29,8 @@ tree::TxnPtr History::find(Zxid zxid) const {
 }
 
 void History::rebase(SnapshotPtr snapshot) {
-    // dropFront() would keep up to a chunk of the dropped transactions alive, and each may take megabytes.
+    // Copy the remaining entries instead of calling dropFront(), which would keep up to a chunk of dropped transactions
+    // alive. Each transaction may occupy megabytes.
     PersistentVector<tree::TxnPtr> rest;
     for (std::size_t i = indexAfter(snapshot->zxid()); i < m_log.size(); ++i)
         rest.push_back(m_log[i]);

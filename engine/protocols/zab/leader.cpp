@@ -22,9 +22,8 @@ using SentByLeader =
 constexpr std::size_t ZnodesPerPiece = 100;
 constexpr std::size_t MinPieces = 2;
 constexpr std::size_t MaxPieces = 16;
-/// Number of half ticks before a leader removed by a reconfiguration steps down. The resulting delay is between half a
-/// tick and one tick. The other servers usually elect a leader sooner, and ZooKeeper's leader also steps down within a
-/// tick.
+/// Number of half ticks that a leader waits before stepping down after a reconfiguration removes it. The resulting
+/// delay is between half a tick and one tick, as in ZooKeeper. The other servers usually elect a new leader sooner.
 constexpr int StepDownHalfTicks = 2;
 
 /// Returns true if the learner belongs to the ensemble. With reconfiguration enabled, non-members may follow too, but
@@ -123,7 +122,7 @@ void Leader::onPacket(Core& core, NodeId from, std::uint32_t connection, const Q
                    [&](const Request& m) { passUp(m); },
                    [&](const Ping& m) { passUp(m); },
                    [&](const Revalidate& m) { passUp(m); },
-                   // Already rejected by isExpected().
+                   // isExpected() has already rejected the packets that only a leader may send.
                    [](const trace::InFamily<SentByLeader> auto&) {},
                },
                packet);
@@ -153,14 +152,14 @@ bool Leader::isExpected(const LearnerState& learner, const QuorumPacket& packet)
 
 void Leader::onLearnerInfo(Core& core, NodeId from, const LearnerInfo& m, Effects& out) {
     const bool isAhead = core.canReconfigure() && m.configVersion > core.ensemble()->version();
-    // No real ensemble holds this many elections while one server is down. The limit keeps a bogus learner from using
-    // up the epoch numbers.
+    // Maximum number of epochs by which a learner may be ahead. No real ensemble holds this many elections while one
+    // server is down. The limit keeps a faulty learner from exhausting the epoch numbers.
     constexpr std::uint64_t MaxMissedEpochs = 1'000'000;
     const bool isImplausible = m.acceptedEpoch.value > core.acceptedEpoch().value + MaxMissedEpochs;
     if (isAhead || isImplausible ||
         (m.ensembleId && areDifferentEnsembles(m_id.agreedValue(), m.ensembleId->agreedValue()))) {
         // Reject a learner that has a newer committed configuration, belongs to another ensemble, or reports an
-        // implausible epoch. This leader continues, because only a quorum decides whether it leads.
+        // implausible epoch. The leader does not step down, because a single learner must not be able to depose it.
         recordRejection(from, m, trace::RejectReason::Inconsistent, out);
         out.push_back(CloseConnection{from, m_learners[from].connection});
         m_learners.erase(from);
@@ -173,11 +172,12 @@ void Leader::onLearnerInfo(Core& core, NodeId from, const LearnerInfo& m, Effect
     if (m_stage < Stage::CollectNewLeaderAcks && m.ensembleId && countsTowardQuorum(core, from, m.isObserver))
         m_id = preferredId(m_id, *m.ensembleId);
     if (m_stage != Stage::CollectInfos) {
-        // A learner that promised a later, never established epoch cannot follow this leader. The leader therefore
-        // steps down to start an even later epoch, whereas ZooKeeper 3.8 excludes such a learner permanently. An
-        // observer's promise does not count, so an observer may follow.
-        // A learner with a later currentEpoch stays excluded. Its data must come from another ensemble, because a later
-        // leader would have needed this leader's quorum.
+        // A follower that has promised a later epoch cannot follow this leader, even if that epoch was never
+        // established. The leader therefore steps down so that an even later epoch can start. (ZooKeeper 3.8 excludes
+        // such a follower permanently.) Observers are exempt, because their promises do not count.
+        //
+        // A learner with a later currentEpoch is always rejected. Its data must come from another ensemble, because a
+        // later leader of this ensemble would have needed this leader's quorum.
         const bool isForeignPeer =
             serving() && (!m.currentEpoch || *m.currentEpoch > m_epoch) && !QS_MUTANT(LeaderYieldsToForeignPeer);
         if (isMember(core, from) && countsTowardQuorum(core, from, m.isObserver) && m.acceptedEpoch > m_epoch &&
@@ -224,8 +224,9 @@ void Leader::onAckEpoch(Core& core, NodeId from, const AckEpoch& m, Effects& out
     learner.stage = LearnerStage::EpochAcked;
     learner.lastZxid = m.lastZxid;
     if (m_stage != Stage::CollectAckEpochs) {
-        // If the leader has no transaction in this epoch, no other member can have one. The learner's data therefore
-        // predates the ensemble (see Peer::shouldYieldTo()), and a TRUNC would delete it.
+        // If the leader has no transaction in this epoch, no other member can have one. A learner that reports such a
+        // transaction has data that predates the ensemble (see Peer::shouldYieldTo()), and a TRUNC would delete that
+        // data.
         const bool hasData = m.lastZxid > Zxid::of(m_epoch, 0) && countsTowardQuorum(core, from, learner.observer);
         if (core.hasNoData() && hasData) {
             m_failure = makeText<Phrase::FollowerHasData>();
@@ -235,16 +236,18 @@ void Leader::onAckEpoch(Core& core, NodeId from, const AckEpoch& m, Effects& out
         return;
     }
     if (m.currentEpoch) {
-        // Regardless of its epoch, an empty disk has nothing newer than this server's pre-standalone history.
+        // A learner with an empty disk cannot be ahead of the history that this server had before it ran in standalone
+        // mode, regardless of the learner's epoch.
         const bool isBlank = core.preStandaloneHistoryEnd() && m.lastZxid == Zxid{};
         const HistoryEnd end = isBlank ? HistoryEnd{} : HistoryEnd{*m.currentEpoch, m.lastZxid};
-        // A learner that is not a voter in the active configuration may be ahead; see mustYieldToProposedVoter().
+        // A learner that is not a voter in the active configuration may have a longer history than the leader.
+        // mustYieldToProposedVoter() handles that case.
         const bool votes = (core.preStandaloneHistoryEnd() ? core.voters() : core.membership().voters).contains(from);
         const bool blind = QS_MUTANT(StaleCandidateWins) || QS_MUTANT(ZxidByCounter) || QS_MUTANT(VotesIgnoreEpoch);
         if (votes && end > m_electedEnd && !blind) {
             m_failure = makeText<Phrase::FollowerIsAhead>();
             if (core.preStandaloneHistoryEnd())
-                out.push_back(RestartReplica{RestartReplica::Source::PreStandaloneHistory});
+                out.push_back(RestartReplica{RestartReplica::HistorySource::PreStandaloneHistory});
             return;
         }
         if (countsTowardQuorum(core, from, learner.observer)) {
@@ -262,9 +265,10 @@ void Leader::onAckEpoch(Core& core, NodeId from, const AckEpoch& m, Effects& out
 bool Leader::mustYieldToProposedVoter(const Core& core) {
     const EnsemblePtr& next = core.proposedEnsemble();
     if (!next) return false;
-    NodeSet informed = core.voters().without(m_epochAcks);  // voters that may have logged `next`
-    NodeSet ahead = informed;                               // voters that may have logged more than this leader
-    NodeSet connected;                                      // the connected voters in `informed`
+    // Voters that may have logged the proposed configuration.
+    NodeSet informed = core.voters().without(m_epochAcks);
+    NodeSet ahead = informed;  // voters that may have logged more than this leader
+    NodeSet connected;         // connected voters that may have logged the proposed configuration
     const std::pair<const NodeId, HistoryEnd>* best = nullptr;
     for (const auto& each : m_historyEnds) {
         const auto& [node, end] = each;
@@ -275,7 +279,7 @@ bool Leader::mustYieldToProposedVoter(const Core& core) {
     }
     connected.insert(core.config.self);
     informed = informed.unite(connected);
-    if (!best || !core.isQuorumOfActiveConfig(informed) || !next->membership.isQuorum(ahead)) return false;
+    if (!best || !core.isActiveConfigQuorum(informed) || !next->membership.isQuorum(ahead)) return false;
     if (core.isQuorum(connected)) {
         m_failure = makeText<Phrase::NextVoterIsAhead>();
         m_successor = Vote{best->first, best->second.lastZxid, best->second.currentEpoch};
@@ -297,9 +301,9 @@ void Leader::proposeId(Core& core, Effects& out) {
     core.saveEnsembleId(m_id, out);
 }
 
-/// Marks the ID as agreed once a quorum has persisted it. Unless the ensemble includes Apache ZooKeeper servers, this
-/// happens when the epoch is established. The leader then saves the ID before its first transaction, and each follower
-/// before its first ACK, so a quorum knows the agreed ID before any write is acknowledged.
+/// Marks the ensemble ID as agreed once a quorum has persisted it. Unless the ensemble includes Apache ZooKeeper
+/// servers, this happens when the epoch is established. The leader saves the agreed ID before its first transaction,
+/// and each follower saves it before its first ACK. A quorum therefore knows the ID before any write is acknowledged.
 void Leader::checkIdAgreement(Core& core, Effects& out) {
     if (m_id.agreed || m_id.value == 0) return;
     if (core.isDurable(m_currentPersist)) m_idHolders.insert(core.config.self);
@@ -374,7 +378,7 @@ void Leader::replay(const Core& core, NodeId to, const LearnerState& learner, co
 
 void Leader::onNewLeaderAck(Core& core, NodeId from, VirtualTime now, Effects& out) {
     LearnerState& learner = m_learners[from];
-    if (learner.stage != LearnerStage::Syncing) return;  // the ACK for UPTODATE
+    if (learner.stage != LearnerStage::Syncing) return;  // an ACK for UPTODATE needs no action
     learner.stage = LearnerStage::Synced;
     const bool isVoter = countsTowardQuorum(core, from, learner.observer);
     if (isVoter && learner.id && (!learner.id->agreed || learner.id->value == m_id.value)) m_idHolders.insert(from);
@@ -396,7 +400,7 @@ void Leader::establish(Core& core, VirtualTime now, Effects& out) {
     m_counter = m_initialEnd.epoch() == m_epoch ? m_initialEnd.counter() : core.config.zxidCounterAtEpochStart;
     checkIdAgreement(core, out);
     out.push_back(CancelTimer{TimerKind::Init});
-    core.historyMatch.onServing();
+    core.historyMatchTracker.onServing();
     emitEvent(out, trace::EpochEstablished{m_epoch, {}, m_newLeaderAcks.bits()}, core.history().lastTxn());
     announce(core, Phase::Broadcast, m_epoch, out);
     emitEvent(out, trace::ServingStarted{m_epoch, {}, core.appliedZxid(), core.tree().digest()}, core.lastAppliedTxn());
@@ -405,7 +409,7 @@ void Leader::establish(Core& core, VirtualTime now, Effects& out) {
         if (learner.stage == LearnerStage::Synced) sendTo(node, learner, UpToDate{learner.id && m_id.agreed}, out);
     }
     out.push_back(ServiceUp{true});
-    out.push_back(SetTimer{TimerKind::LeaderTick, VirtualTime{core.config.tick.us / 2}});
+    out.push_back(SetTimer{TimerKind::LeaderTick, VirtualTime{core.config.tickTime.us / 2}});
     applyConfiguration(core, core.latestEnsemble(), {}, out);
 }
 
@@ -417,7 +421,7 @@ void Leader::applyConfiguration(Core& core, const EnsemblePtr& ensemble, NodeId 
     const bool stays = canRemainLeader(core, *ensemble);
     core.activateEnsemble(ensemble, out);
     if (stays) return;
-    // This node's vote is needed to elect the next leader.
+    // If this node is still a voter, the new configuration may need its vote to elect the next leader.
     const bool needed = ensemble->membership.voters.contains(core.config.self);
     if (next && next != core.config.self && !needed) {
         m_halfTicksLeft = StepDownHalfTicks;
@@ -525,7 +529,7 @@ void Leader::onTimer(Core& core, TimerKind timer, VirtualTime now, Effects& out)
 }
 
 void Leader::tick(Core& core, VirtualTime now, Effects& out) {
-    out.push_back(SetTimer{TimerKind::LeaderTick, VirtualTime{core.config.tick.us / 2}});
+    out.push_back(SetTimer{TimerKind::LeaderTick, VirtualTime{core.config.tickTime.us / 2}});
     dropUnresponsiveLearners(core, now, out);
     for (const auto& [node, learner] : m_learners) {
         if (learner.stage == LearnerStage::Synced) sendTo(node, learner, Ping{lastProposedZxid(), {}}, out);
@@ -577,11 +581,11 @@ void Leader::appendState(const Core& core, StateEncoding& out) const {
     out.add(m_infos.bits(), m_epochAcks.bits(), m_newLeaderAcks.bits());
     out.add(m_maxAcceptedEpoch, m_epoch, m_electedEnd.currentEpoch);
     out.add(m_electedEnd.lastZxid, m_initialEnd, m_committed);
-    out.add(core.persistsUntilDurable(m_acceptedPersist), core.persistsUntilDurable(m_currentPersist), m_counter,
+    out.add(core.writeCountUntilDurable(m_acceptedPersist), core.writeCountUntilDurable(m_currentPersist), m_counter,
             m_outstanding.size());
     for (const Outstanding& p : m_outstanding) {
         zab::appendState(p.txn, out);
-        out.add(p.acks.bits(), core.persistsUntilDurable(p.persist));
+        out.add(p.acks.bits(), core.writeCountUntilDurable(p.persist));
     }
     out.add(m_ticks % 2, m_halfTicksLeft.value_or(0), m_failure.has_value());
 }

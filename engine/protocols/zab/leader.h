@@ -32,9 +32,10 @@ public:
     std::uint32_t connectionOf(NodeId learner) const;
 
     const std::optional<Text>& failureReason() const { return m_failure; }
-    /// Returns the learner that must lead next because this leader's history is behind, or nullopt if any server may
-    /// lead. Such a learner is a voter only in the proposed configuration, so it would not vote for itself.
-    const std::optional<Vote>& successor() const { return m_successor; }
+    /// Returns a vote for the learner that must lead next because its history is ahead of this leader's, or nullopt if
+    /// any server may lead. That learner is a voter only in the proposed configuration, so it would not vote for
+    /// itself.
+    const std::optional<Vote>& successorVote() const { return m_successor; }
     bool serving() const { return m_stage == Stage::Broadcast; }
     /// Returns true if this leader is serving and may propose. A leader removed by a reconfiguration keeps serving
     /// reads for up to a tick while the others elect a new leader.
@@ -48,9 +49,9 @@ public:
     NodeSet syncedLearners() const;
     NodeSet syncedFollowers() const;
 
-    /// Appends the state to `out` for state comparison. Omits times, ensemble IDs, connection numbers (each learner has
-    /// one connection), and m_historyEnds and m_successor, which matter only for reconfiguration. Only the parity of
-    /// the tick count is included, because the quorum is checked every second tick.
+    /// Appends the state to `out` for state comparison. Omits times, ensemble IDs and connection numbers, as well as
+    /// m_historyEnds and m_successor, which matter only for reconfiguration. Only the parity of the tick count is
+    /// included, because the leader checks its quorum on every second tick.
     void appendState(const Core& core, StateEncoding& out) const;
 
 private:
@@ -60,7 +61,8 @@ private:
         std::uint32_t connection = 0;
         LearnerStage stage = LearnerStage::Connected;
         bool observer = false;
-        std::optional<EnsembleId> id;  ///< see LearnerInfo::id
+        /// ensemble ID reported by the learner, or nullopt if it does not take part in ID agreement.
+        std::optional<EnsembleId> id;
         Zxid lastZxid;
         VirtualTime lastContact;
     };
@@ -96,13 +98,14 @@ private:
     std::map<NodeId, LearnerState> m_learners;
     NodeSet m_infos;
     NodeSet m_epochAcks;
-    std::map<NodeId, HistoryEnd> m_historyEnds;  ///< history ends of the other servers in m_epochAcks
+    /// End of the history of each other server that has acknowledged the epoch.
+    std::map<NodeId, HistoryEnd> m_historyEnds;
     NodeSet m_newLeaderAcks;
     Epoch m_maxAcceptedEpoch;
     Epoch m_epoch;
     HistoryEnd m_electedEnd;  ///< end of the history that won the election
-    EnsembleId m_id;          ///< the ensemble ID, or the preferred ID received so far while the epoch has no quorum
-    NodeSet m_idReporters;    ///< voters in m_epochAcks that reported their ID
+    EnsembleId m_id;          ///< the ensemble ID; until a quorum acknowledges the epoch, the best candidate so far
+    NodeSet m_idReporters;    ///< voters that acknowledged the epoch and reported their ensemble ID
     NodeSet m_idHolders;      ///< voters that have m_id on disk
     std::uint64_t m_acceptedPersist = 0;
     std::uint64_t m_currentPersist = 0;
@@ -113,7 +116,7 @@ private:
     int m_ticks = 0;
     /// Half ticks until this leader must step down, or nullopt if it remains leader.
     std::optional<int> m_halfTicksLeft;
-    std::optional<Text> m_failure;  ///< see failureReason()
+    std::optional<Text> m_failure;  ///< why this server stopped leading, or nullopt while it leads
     std::optional<Vote> m_successor;
 };
 

@@ -42,8 +42,8 @@ void Learner::onConnection(Core& core, const ConnectionUp& up, Effects& out) {
     }
     m_connection = up.connection;
     m_stage = Stage::Discovery;
-    // A server whose ensemble was formed without data reports no configuration version, so that it can join an ensemble
-    // that has data.
+    // If this server's ensemble was formed by empty servers and still has no data, report no configuration version. The
+    // server can then join an ensemble that has data.
     const bool founded = core.hasNoData() && core.ensembleId().agreed;
     const std::uint64_t version = core.canReconfigure() && !founded ? core.ensemble()->version() : 0;
     send(
@@ -92,7 +92,7 @@ void Learner::restartLeaderTimeout(const Core& core, Effects& out) const {
 }
 
 void Learner::onPacket(Core& core, std::uint32_t connection, const QuorumPacket& packet, Effects& out) {
-    if (connection != m_connection || m_connection == 0) {  // left over from an earlier connection
+    if (connection != m_connection || m_connection == 0) {  // ignore a packet from an earlier connection
         recordRejection(m_leader, packet, trace::RejectReason::Stale, out);
         return;
     }
@@ -109,8 +109,9 @@ void Learner::onPacket(Core& core, std::uint32_t connection, const QuorumPacket&
                    [&](const Inform& m) { onInform(core, m, out); },
                    [&](const Commit& m) { onCommit(core, m, out); },
                    [&](const Ping& m) {
-                       // An Apache ZooKeeper leader sends PINGs from NEWLEADER onward. Before UPTODATE they are only
-                       // heartbeats, and replying before the ACK for NEWLEADER would make the leader drop this learner.
+                       // An Apache ZooKeeper leader starts sending PINGs after NEWLEADER. Until UPTODATE, treat them
+                       // only as heartbeats. If this learner replied before acknowledging NEWLEADER, the leader would
+                       // disconnect it.
                        const bool synchronizes = m_stage >= Stage::Synchronization && !serving();
                        if (!synchronizes) passToReplica(m, out);
                    },
@@ -149,12 +150,12 @@ void Learner::onLeaderInfo(Core& core, const LeaderInfo& m, Effects& out) {
         persist = core.saveAcceptedEpoch(m.newEpoch, out);
         if (QS_MUTANT(EpochBeforeHistory)) core.saveCurrentEpoch(m.newEpoch, out);
     }
-    if (core.historyMatch.isSnapshotRequested()) {
-        // Reporting an empty history makes the leader send a snapshot. This is safe only if the ACK does not count
-        // toward the epoch's quorum, because the leader learns of every acknowledged write from that quorum.
+    if (core.historyMatchTracker.isSnapshotRequested()) {
+        // Reporting an empty history makes the leader send a snapshot. This is safe only if this ACKEPOCH does not
+        // count toward the quorum, because the leader relies on that quorum to discover all acknowledged writes.
         m_hidesHistory = !ack.currentEpoch;
         if (m_hidesHistory) ack.lastZxid = {};
-        core.historyMatch.clearSnapshotRequest();
+        core.historyMatchTracker.clearSnapshotRequest();
     }
     sendAfter(persist, ack, out);
 }
@@ -172,8 +173,8 @@ bool Learner::checkEnsembleId(Core& core, const EnsembleId& id, Effects& out) {
 
 /// Stops following if the local data has diverged from the leader's, in order to reconnect and request a snapshot.
 void Learner::checkDivergence(Core& core) {
-    if (!core.historyMatch.shouldRequestSnapshot()) return;
-    core.historyMatch.requestSnapshot();
+    if (!core.historyMatchTracker.shouldRequestSnapshot()) return;
+    core.historyMatchTracker.requestSnapshot();
     m_failure = makeText<Phrase::DataDiffersFromLeader>();
 }
 
@@ -195,12 +196,13 @@ void Learner::onTrunc(Core& core, const Trunc& m, Effects& out) {
     if (m_stage != Stage::Promised) return rejectPacket(makeText<Phrase::PacketOutOfOrder>("TRUNC"));
     if (!checkEnsembleId(core, m.ensembleId, out)) return;
     if (!QS_MUTANT(SyncKeepsTail)) {
-        // Everything up to the base of the history is considered committed. A leader that truncates below the base has
-        // lost data and must not be followed. The base may be replaced only if it came from a leader that was not yet
-        // serving. If recovery loaded only part of the log, the replica first reloads the whole log.
-        if (core.canTruncateAfterReload(m.zxid)) out.push_back(RestartReplica{RestartReplica::Source::WholeHistory});
+        // The base snapshot of the history is normally committed, so a leader that truncates below it has lost data and
+        // must not be followed. The exception is a base snapshot received from a leader that was not yet serving. If
+        // recovery loaded only part of the log, the replica must first reload the whole log.
+        if (core.canTruncateAfterReload(m.zxid))
+            out.push_back(RestartReplica{RestartReplica::HistorySource::FullHistory});
         if (m.zxid < core.history().baseSnapshot().zxid()) {
-            if (!core.historyMatch.isBaseCommitted()) core.historyMatch.requestSnapshot();
+            if (!core.historyMatchTracker.isBaseCommitted()) core.historyMatchTracker.requestSnapshot();
             return rejectPacket(makeText<Phrase::TruncBelowSnapshot>(), trace::RejectReason::Inconsistent);
         }
         core.truncate(m.zxid, out);
@@ -234,7 +236,8 @@ void Learner::onNewLeader(Core& core, const NewLeader& m, Effects& out) {
     if (!QS_MUTANT(SyncLoggedAfterUpToDate)) core.mutantState.flushBufferedWrites(core, out);
     core.proposeEnsemble(m.ensemble, out);
     m_announced = m.ensemble;
-    // Persists complete in order, so the ID and all earlier appends and truncations are durable before currentEpoch.
+    // Disk writes complete in order, so the ensemble ID and all earlier appends and truncations become durable before
+    // currentEpoch does.
     core.saveEnsembleId(m_id, out);
     const auto persist = core.saveCurrentEpoch(m.epoch, out);
     m_stage = Stage::AwaitUpToDate;
@@ -251,7 +254,7 @@ void Learner::onUpToDate(Core& core, const UpToDate& m, Effects& out) {
     m_stage = Stage::Broadcast;
     core.mutantState.flushBufferedWrites(core, out);
     if (!QS_MUTANT(ServesStaleTree)) core.fastForward(m_committed, true, out);
-    core.historyMatch.onServing();
+    core.historyMatchTracker.onServing();
     checkDivergence(core);
     if (m_failure) return;
     send(Ack{Zxid::of(m_epoch, 0)}, out);
@@ -306,8 +309,8 @@ void Learner::onCommit(Core& core, const Commit& m, Effects& out) {
     if (m.designatedLeader) applyConfiguration(core, core.ensembleAt(zxid), m.designatedLeader, out);
 }
 
-/// Activates `ensemble` unless it is null. The learner stops following if it switches between follower and observer, or
-/// if the new configuration's `leader` is not its current leader.
+/// Activates `ensemble` unless it is null. The learner stops following if its role changes between follower and
+/// observer, or if the designated `leader` is not its current leader.
 void Learner::applyConfiguration(Core& core, const EnsemblePtr& ensemble, NodeId leader, Effects& out) {
     const bool observed = core.isObserver();
     core.activateEnsemble(ensemble, out);
@@ -325,7 +328,7 @@ void Learner::deliverCommitted(Core& core, Effects& out) {
 void Learner::appendState(const Core& core, StateEncoding& out) const {
     out.add(m_leader, m_dials, m_stage, m_epoch, m_committed, m_unacked.size());
     for (const auto& [zxid, persist] : m_unacked) {
-        out.add(zxid, core.persistsUntilDurable(persist));
+        out.add(zxid, core.writeCountUntilDurable(persist));
     }
     out.add(m_incoming != nullptr, m_piecesLeft, m_uncommitted.size());
     for (const Zxid zxid : m_uncommitted)

@@ -27,11 +27,11 @@ public:
 
     NodeId leader() const { return m_leader; }
     std::uint32_t connection() const { return m_connection; }
-    /// Returns the reason why this role ended, or nullopt if it is still active. Once it has ended, the peer must start
-    /// a new election.
+    /// Returns the reason why this server stopped following its leader, or nullopt if it is still following. Once a
+    /// reason is set, the peer must start a new election.
     const std::optional<Text>& failureReason() const { return m_failure; }
-    /// Returns true if the role ended because the leader's epoch is below currentEpoch, which suggests that the leader
-    /// belongs to another ensemble.
+    /// Returns true if this learner stopped following because the leader's epoch is below the local currentEpoch. That
+    /// suggests that the leader belongs to another ensemble.
     bool isLeaderForeign() const { return m_isForeign; }
     bool serving() const { return m_stage == Stage::Broadcast; }
     Epoch epoch() const { return m_epoch; }
@@ -79,12 +79,13 @@ private:
     EnsemblePtr m_announced;      ///< configuration announced by NEWLEADER
     SnapshotPtr m_incoming;       ///< snapshot being received, or null
     std::uint32_t m_piecesLeft = 0;
-    /// Highest zxid in a DIFF, TRUNC, SNAP, COMMIT or INFORM; applied once the learner is serving.
+    /// Highest zxid that the leader has reported as committed in a DIFF, TRUNC, SNAP, COMMIT or INFORM. Transactions up
+    /// to this zxid are applied once the learner is serving.
     Zxid m_committed;
     std::deque<Zxid> m_uncommitted;  ///< zxids proposed on this connection and not committed yet, in zxid order
-    std::vector<Unacked> m_unacked;  ///< proposals logged before UPTODATE, to be acknowledged after it
+    std::vector<Unacked> m_unacked;  ///< proposals logged before UPTODATE; acknowledged once UPTODATE arrives
     std::optional<trace::RejectReason> m_refusal;
-    std::optional<Text> m_failure;  ///< see failureReason()
+    std::optional<Text> m_failure;  ///< why this server stopped following, or nullopt while it follows
     bool m_isForeign = false;
 };
 

@@ -30,12 +30,12 @@ struct Vote {
 struct Notification {
     trace::Role state = trace::Role::Looking;
     Vote vote;
-    std::uint32_t round = 0;  ///< electionEpoch: counts elections, not ZAB epochs
+    std::uint32_t round = 0;  ///< election round (ZooKeeper's electionEpoch), which is unrelated to the ZAB epoch
     EnsemblePtr ensemble{};   ///< the sender's active configuration; may be null if reconfiguration is disabled
-    std::uint64_t agreedEnsembleId = 0;  ///< EnsembleId::agreedValue() of the sender
+    std::uint64_t agreedEnsembleId = 0;  ///< the sender's agreed ensemble ID, or 0 if it has none
 };
 
-/// A state machine image: everything up to and including `last`.
+/// A snapshot of the tree after all transactions up to and including `lastTxn`.
 struct Snapshot {
     tree::Tree tree;
     /// The last transaction applied to `tree`, a placeholder for it (see tree::placeholderTxn()), or null if there is
@@ -51,7 +51,8 @@ struct LearnerInfo {
     bool isObserver = false;
     std::uint64_t configVersion = 0;      ///< version of the learner's active configuration; 0 without reconfiguration
     std::optional<Epoch> currentEpoch{};  ///< nullopt for Apache ZooKeeper learners, which do not send it
-    /// A learner cannot change its ID before promising the leader's epoch, so this ID also applies to that promise.
+    /// The learner's ensemble ID. It cannot change before the learner promises the leader's epoch, so it is also the ID
+    /// reported with that promise.
     std::optional<EnsembleId> ensembleId{};  ///< nullopt if the learner does not take part in ID agreement
 };
 struct LeaderInfo {
@@ -59,12 +60,12 @@ struct LeaderInfo {
 };
 struct AckEpoch {
     Zxid lastZxid;
-    /// nullopt (-1 on the wire) if the learner had already accepted this epoch or a later one. The packet then does not
-    /// count toward the quorum.
+    /// The learner's currentEpoch, or nullopt (-1 on the wire) if the learner had already accepted the leader's epoch
+    /// or a later one. With nullopt, the packet does not count toward the quorum.
     std::optional<Epoch> currentEpoch;
 };
 struct Diff {
-    Zxid zxid;  ///< last committed zxid that the replay will reach
+    Zxid zxid;  ///< last committed zxid, which the learner reaches by applying the DIFF
     EnsembleId ensembleId{};
 };
 struct Trunc {
@@ -125,7 +126,7 @@ struct Ping {
 struct Revalidate {
     SessionId session;
     std::int32_t timeoutMs = 0;
-    std::optional<bool> valid;  ///< whether the session is alive; nullopt in the learner's request
+    std::optional<bool> isSessionValid;  ///< set in the leader's response; nullopt in the learner's request
 };
 /// The leader's response to a SyncRequest. It carries no ID, so the learner matches responses to requests in order.
 struct Sync {};

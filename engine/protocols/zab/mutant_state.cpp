@@ -9,7 +9,7 @@
 
 namespace qs::zab {
 
-bool MutantState::intercept(const DurableOp& op) {
+bool MutantState::tryBufferWrite(const DurableOp& op) {
     if (m_holdingBack) m_heldBack.push_back(op);
     return m_holdingBack;
 }
@@ -27,7 +27,7 @@ void MutantState::discardBufferedWrites() {
 
 void MutantState::dropLastTxnFromHistory(Core& core) {
     const Zxid last = core.m_history.lastZxid();
-    if (core.allDurable() || core.m_history.log().empty() || last <= core.appliedZxid()) return;
+    if (core.areAllWritesDurable() || core.m_history.log().empty() || last <= core.appliedZxid()) return;
     core.m_history.truncate(Zxid{last.value - 1});
 }
 

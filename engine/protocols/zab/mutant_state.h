@@ -19,8 +19,8 @@ public:
     /// Buffers subsequent transactions and snapshots in memory instead of writing them to disk. flushBufferedWrites()
     /// writes them, and discardBufferedWrites() drops them.
     void startBufferingWrites() { m_holdingBack = true; }
-    /// Buffers `op` and returns true if operations are being held back. The caller must then not persist `op`.
-    bool intercept(const DurableOp& op);
+    /// If write buffering is active, buffers `op` and returns true. The caller must then not persist `op`.
+    bool tryBufferWrite(const DurableOp& op);
     void flushBufferedWrites(Core& core, Effects& out);
     void discardBufferedWrites();
     /// Removes the last transaction from the in-memory history while it is still being written to disk.
@@ -46,7 +46,7 @@ private:
 class MutantState {
 public:
     void startBufferingWrites() {}
-    bool intercept(const DurableOp&) { return false; }
+    bool tryBufferWrite(const DurableOp&) { return false; }
     void flushBufferedWrites(Core&, Effects&) {}
     void discardBufferedWrites() {}
     static void dropLastTxnFromHistory(Core&) {}

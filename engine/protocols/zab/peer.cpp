@@ -115,15 +115,16 @@ void Peer::onNotification(NodeId from, const Notification& n, Effects& out) {
     if (m_core.mutantState.ignoresNotifications()) return;
     const bool fromOtherEnsemble = isOfAnotherEnsemble(from, n, out);
     if (shouldYieldTo(from, n)) restartElection(makeText<Phrase::ServerWithDataMustLead>(from), out);
-    // A server without data knows only the configuration from its files, even if it has formed an ensemble with that
-    // configuration.
+    // Do not adopt the configuration of a sender that has no data. Such a sender knows only the configuration in its
+    // own files, even if it has formed an ensemble with that configuration.
     const bool knowsLess = m_core.ensembleIdIfAgreed() != 0 && n.agreedEnsembleId == 0 && n.vote.zxid == Zxid{};
     if (role() == Role::Looking && !fromOtherEnsemble && !knowsLess) adoptNewerEnsemble(n.ensemble, out);
     if (role() != Role::Looking) {
         if (n.state != Role::Looking) {
             recordRejection(from, n, trace::RejectReason::NotLooking, out);
         } else if (!QS_MUTANT(LookerUnanswered)) {
-            out.push_back(Send{from, 0, 0, settledVote()});  // this also lets a foreign peer detect the ID mismatch
+            // The reply also lets a peer from another ensemble detect the ensemble ID mismatch.
+            out.push_back(Send{from, 0, 0, settledVote()});
         }
     } else if (fromOtherEnsemble) {
         recordRejection(from, n, trace::RejectReason::Inconsistent, out);
@@ -138,8 +139,9 @@ void Peer::onNotification(NodeId from, const Notification& n, Effects& out) {
 }
 
 /// Returns true if this peer is leading with no data and `from` is a LOOKING peer whose data would win an election.
-/// This happens when empty servers start before the server with the data. Yielding is safe, because any later leader of
-/// the same ensemble would need that data too. Simulated replicas keep their leader in this case, as ZooKeeper does.
+/// This happens when empty servers start before the server that has the data. Stepping down is safe, because any later
+/// leader of the same ensemble would need that data too. Simulated replicas never step down for this reason, which
+/// matches ZooKeeper.
 bool Peer::shouldYieldTo(NodeId from, const Notification& n) const {
     if (!leading() || !m_core.hasNoData() || !m_core.advertisedEnsembleId()) return false;
     const bool votesForItself =
@@ -148,8 +150,8 @@ bool Peer::shouldYieldTo(NodeId from, const Notification& n) const {
            isBetterVote(n.vote, {m_core.config.self, {}, m_core.currentEpoch()});
 }
 
-/// Returns true if the sender of `n` belongs to a different ensemble. If a quorum does, marks this peer's own data as
-/// foreign.
+/// Returns true if the sender of `n` belongs to a different ensemble. If a quorum of servers belongs to a different
+/// ensemble, marks this peer's own data as foreign.
 bool Peer::isOfAnotherEnsemble(NodeId from, const Notification& n, Effects& out) {
     if (!m_core.isForeignEnsembleId(n.agreedEnsembleId)) {
         m_foreignPeers.erase(from);
@@ -159,7 +161,7 @@ bool Peer::isOfAnotherEnsemble(NodeId from, const Notification& n, Effects& out)
         m_foreignPeers.insert(from);
         emitEvent(out, trace::Notice{}, nullptr, makeText<Phrase::ServerOfAnotherEnsemble>(from));
     }
-    m_isForeign = m_isForeign || m_core.isQuorumOfActiveConfig(m_foreignPeers);
+    m_isForeign = m_isForeign || m_core.isActiveConfigQuorum(m_foreignPeers);
     return true;
 }
 
@@ -186,7 +188,7 @@ void Peer::replyToOutdatedPeer(NodeId from, const Notification& n, Effects& out)
 }
 
 void Peer::startElectionWhenDurable(Effects& out) {
-    if (m_backingOff || (!m_core.allDurable() && !QS_MUTANT(LogFlushedAfterVote))) return;
+    if (m_backingOff || (!m_core.areAllWritesDurable() && !QS_MUTANT(LogFlushedAfterVote))) return;
     m_core.activateCommittedEnsemble(out);
     auto& election = m_role.emplace<Election>(m_round);
     election.start(m_core, std::exchange(m_successor, std::nullopt), out);
@@ -221,7 +223,7 @@ void Peer::takeRole(const Vote& winner, Effects& out) {
         auto& leader = m_role.emplace<Leader>();
         leader.start(m_core, out);
     } else if (m_core.preStandaloneHistoryEnd()) {
-        out.push_back(RestartReplica{RestartReplica::Source::PreStandaloneHistory});
+        out.push_back(RestartReplica{RestartReplica::HistorySource::PreStandaloneHistory});
         m_role.emplace<Draining>();
     } else {
         auto& learner = m_role.emplace<Learner>(winner.leader);
@@ -231,7 +233,7 @@ void Peer::takeRole(const Vote& winner, Effects& out) {
 
 void Peer::restartElection(Text reason, Effects& out) {
     if (auto* leader = std::get_if<Leader>(&m_role)) {
-        m_successor = leader->successor();
+        m_successor = leader->successorVote();
         leader->stop(out);
     }
     const auto* learner = std::get_if<Learner>(&m_role);
@@ -253,14 +255,14 @@ void Peer::restartElection(Text reason, Effects& out) {
     m_role.emplace<Draining>();
     emitEvent(out, trace::RoleChanged{
                        Role::Looking, Phase::Election, {}, m_core.currentEpoch(), m_core.history().lastZxid()});
-    m_backingOff = m_core.config.electionBackoff && m_failedRounds > RoundsBeforeBackoff;
+    m_backingOff = m_core.config.electionBackoffEnabled && m_failedRounds > RoundsBeforeBackoff;
     if (m_backingOff) startBackoff(out);
     startElectionWhenDurable(out);
     afterStep(out);
 }
 
-/// Starts a backoff. If leaders have appeared to belong to another ensemble for too long to be merely stale, the
-/// backoff never expires.
+/// Starts the election backoff. If leaders have appeared to belong to another ensemble for longer than a stale leader
+/// could survive, this peer marks its own data as foreign and stops taking part in elections.
 void Peer::startBackoff(Effects& out) {
     const VirtualTime length = backoffAfter(m_failedRounds);
     if (m_foreignBackoffTotal.us > 2 * m_core.config.syncTimeout().us) {

@@ -26,7 +26,7 @@ public:
     void start(Effects& out);
     void step(const Input& input, VirtualTime now, Effects& out);
 
-    /// See Core::applyAhead().
+    /// Precomputes part of the next commit on a copy of the tree. See Core::applyAhead().
     void applyAhead(std::size_t changes) { m_core.applyAhead(changes); }
 
     trace::Role role() const;
@@ -54,7 +54,8 @@ public:
     void appendState(StateEncoding& out) const;
 
 private:
-    /// The peer is waiting for its disk or for a backoff to expire before the next election.
+    /// The state in which the peer waits for pending disk writes or an election backoff before it starts the next
+    /// election.
     struct Draining {};
 
     void restartElection(Text reason, Effects& out);
@@ -77,7 +78,7 @@ private:
     Core m_core;
     std::variant<Draining, Election, Learner, Leader> m_role;
     std::uint32_t m_round = 0;
-    std::optional<Vote> m_successor;  ///< see Leader::successor(); for the next election
+    std::optional<Vote> m_successor;  ///< initial vote for the next election, if any; see Leader::successorVote()
     Vote m_finalVote;  ///< winner of the last completed election; once serving, peerEpoch is the established epoch
     bool m_wasServing = false;
     bool m_wasStable = false;  ///< this peer served for at least one ping interval
@@ -86,8 +87,9 @@ private:
     VirtualTime m_foreignBackoffTotal;
     NodeSet m_foreignPeers;     ///< servers whose last notification carried a different ensemble ID
     bool m_isForeign = false;   ///< this peer's data belongs to a different ensemble
-    bool m_backingOff = false;  ///< while Draining, the backoff has not expired yet
-    std::map<NodeId, Notification> m_bufferedVotes;  ///< newest notification from each peer while Draining
+    bool m_backingOff = false;  ///< the peer is waiting for the election backoff to expire
+    /// Newest notification from each peer, held until the next election starts.
+    std::map<NodeId, Notification> m_bufferedVotes;
 };
 
 }  // namespace qs::zab

@@ -15,8 +15,8 @@ SyncPlan planSync(const History& leader, Zxid committed, Zxid learnerLast, std::
 
     if (learnerLast == committed) return {SyncMode::Diff, committed, end, end};
     if (learnerLast > committed) {
-        // The zxid (e,0) of an empty epoch is not a transaction, so there is nothing to truncate and no known common
-        // prefix.
+        // A zxid with counter 0 marks the start of an epoch and is not a transaction. A learner at such a zxid has no
+        // known common prefix with the leader, so it gets a SNAP instead of a TRUNC.
         return learnerLast.counter() != 0 ? SyncPlan{SyncMode::Trunc, committed, end, end} : snap;
     }
     if (learnerLast < before) return snap;

@@ -18,8 +18,8 @@ struct SyncPlan {
 };
 
 /// Plans the synchronization of a learner whose last logged zxid is `learnerLast`. `window` is the number of committed
-/// proposals kept for a DIFF (ZooKeeper's commitLogCount). `committed` must be zero, or the zxid of an entry or the
-/// base of `leader`.
+/// proposals kept for a DIFF (ZooKeeper's commitLogCount). `committed` must be zero, or the zxid of a log entry or of
+/// the base snapshot in `leader`.
 SyncPlan planSync(const History& leader, Zxid committed, Zxid learnerLast, std::size_t window);
 
 }  // namespace qs::zab

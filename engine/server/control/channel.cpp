@@ -45,7 +45,7 @@ Result<std::optional<ChannelReader::Message>> ChannelReader::next() {
             parseNumber(line.substr(DonePrefix.size()), std::numeric_limits<std::uint64_t>::max(), "a command count");
         if (!commandCount) return commandCount.error();
         m_offset += end + 1;
-        return std::optional<Message>(CommandsDone{*commandCount});
+        return std::optional<Message>(CommandsCompleted{*commandCount});
     }
     if (!line.starts_with(TracePrefix)) {
         const auto status = parseStatus(line);

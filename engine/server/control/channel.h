@@ -37,10 +37,10 @@ public:
     struct TraceSections {
         std::string bytes;
     };
-    struct CommandsDone {
+    struct CommandsCompleted {
         std::uint64_t commandCount = 0;
     };
-    using Message = std::variant<Status, CommandsDone, TraceSections>;
+    using Message = std::variant<Status, CommandsCompleted, TraceSections>;
 
     void feed(std::string_view bytes) { m_in += bytes; }
     /// Reads the next status, DONE line or trace frame. Returns nullopt if more bytes are needed, or an error if the

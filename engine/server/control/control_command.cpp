@@ -36,7 +36,7 @@ struct CommandReader {
     NodeId peer() { return NodeId{static_cast<std::uint8_t>(number("a server ID", 1, NodeId::MaxTraceableId))}; }
     VirtualTime delay() { return VirtualTime{number("a delay in microseconds", 0, MaxDelayUs)}; }
 
-    /// Reads one of two words and returns it.
+    /// Reads the next word, which must be `first` or `second`, and returns it.
     std::string either(const char* first, const char* second) {
         std::string text = word();
         if (text != first && text != second) fail(fmt::format("{} or {}", first, second), text);
@@ -97,9 +97,9 @@ std::string toLine(const ControlCommand& command) {
                               return fmt::format("client {} {} {}", o.session, o.isCut ? "cut" : "open", o.delay.us);
                           },
                           [](const SetDiskFault& o) {
-                              if (o.change.state == DiskState::Slow)
-                                  return fmt::format("disk {} {}", o.change.state, o.change.factor);
-                              return fmt::format("disk {}", o.change.state);
+                              if (o.diskChange.state == DiskState::Slow)
+                                  return fmt::format("disk {} {}", o.diskChange.state, o.diskChange.factor);
+                              return fmt::format("disk {}", o.diskChange.state);
                           },
                       },
                       command);

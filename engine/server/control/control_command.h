@@ -52,9 +52,9 @@ struct SetClientFault {
 };
 /// Adds a disk fault, or clears all disk faults.
 struct SetDiskFault {
-    trace::DiskChanged change{};
+    trace::DiskChanged diskChange{};
     bool operator==(const SetDiskFault& other) const {
-        return change.state == other.change.state && change.factor == other.change.factor;
+        return diskChange.state == other.diskChange.state && diskChange.factor == other.diskChange.factor;
     }
 };
 using ControlCommand =

@@ -11,18 +11,18 @@ namespace qs::control {
 
 /// Name of a quorum or election connection between two servers.
 struct LinkName {
-    std::uint32_t packed = 0;
+    std::uint32_t packedValue = 0;
     auto operator<=>(const LinkName&) const = default;
     static LinkName of(NodeId dialer, std::uint16_t port) {
         return {std::uint32_t{dialer.value} << 16U | std::uint32_t{port}};
     }
 };
 
-/// Name of a message in one direction of a connection. `number` counts from 1.
+/// Identifies a message within one direction of a connection. `messageNumber` starts at 1.
 struct WireMessageId {
     LinkName link;
-    std::uint32_t number = 0;
-    std::uint64_t packed() const { return std::uint64_t{link.packed} << 32U | number; }
+    std::uint32_t messageNumber = 0;
+    std::uint64_t packedValue() const { return std::uint64_t{link.packedValue} << 32U | messageNumber; }
     static WireMessageId unpack(std::uint64_t value) {
         return {{static_cast<std::uint32_t>(value >> 32U)}, static_cast<std::uint32_t>(value)};
     }

@@ -35,7 +35,7 @@ bool writeAll(int fd, std::string_view bytes, std::uint64_t at) {
 }
 
 /// Returns the required alignment of offsets and lengths for direct I/O, in bytes. Returns 0 if the file system does
-/// not support direct I/O for this file or the alignment does not divide Page.
+/// not support direct I/O for this file or the alignment does not divide PageBytes.
 std::size_t sectorOf(const struct statx& info) {
     const auto divides = [](std::uint32_t align) { return align > 0 && PageBytes % align == 0; };
     const bool can = (info.stx_mask & STATX_DIOALIGN) != 0 && divides(info.stx_dio_offset_align);
@@ -44,14 +44,14 @@ std::size_t sectorOf(const struct statx& info) {
 
 }  // namespace
 
-Descriptor::~Descriptor() {
+FileDescriptor::~FileDescriptor() {
     if (m_fd >= 0) ::close(m_fd);
 }
 
 bool AppendFile::open(const std::string& name, const std::filesystem::path& path, int flags, IoMode mode) {
     close();
     if ((flags & O_TRUNC) != 0) flags |= O_NOFOLLOW;  // Never truncate the target of a symbolic link.
-    m_file = Descriptor(::open(path.c_str(), flags | O_RDWR | O_CLOEXEC, 0644));
+    m_file = FileDescriptor(::open(path.c_str(), flags | O_RDWR | O_CLOEXEC, 0644));
     struct statx info {};
     if (!m_file.isValid() || ::statx(m_file.get(), "", AT_EMPTY_PATH, STATX_SIZE | STATX_DIOALIGN, &info) != 0)
         return false;
@@ -107,7 +107,7 @@ bool AppendFile::sync() {
 
 void AppendFile::close() {
     if (m_allocatedEnd > m_size) releasePreallocation();
-    m_file = Descriptor();
+    m_file = FileDescriptor();
     m_buffer.reset();
     m_name.clear();
     m_size = m_allocatedEnd = m_sector = 0;
@@ -125,7 +125,7 @@ void AppendFile::preallocate(std::uint64_t bytes, std::uint64_t preallocBytes) {
     if (::fallocate(m_file.get(), FALLOC_FL_KEEP_SIZE, static_cast<off_t>(m_size), static_cast<off_t>(length)) == 0)
         return;
     releasePreallocation();
-    m_allocatedEnd = std::numeric_limits<std::uint64_t>::max();  // no second attempt for this file
+    m_allocatedEnd = std::numeric_limits<std::uint64_t>::max();  // do not try to preallocate this file again
 }
 
 /// Frees the preallocated disk space. If this fails, the space is freed at the next server start.

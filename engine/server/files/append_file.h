@@ -13,16 +13,16 @@
 namespace qs::host {
 
 /// Owns an open file descriptor and closes it.
-class Descriptor {
+class FileDescriptor {
 public:
-    Descriptor() = default;
-    explicit Descriptor(int fd) : m_fd(fd) {}
-    Descriptor(Descriptor&& other) noexcept : m_fd(std::exchange(other.m_fd, -1)) {}
-    Descriptor& operator=(Descriptor&& other) noexcept {
+    FileDescriptor() = default;
+    explicit FileDescriptor(int fd) : m_fd(fd) {}
+    FileDescriptor(FileDescriptor&& other) noexcept : m_fd(std::exchange(other.m_fd, -1)) {}
+    FileDescriptor& operator=(FileDescriptor&& other) noexcept {
         std::swap(m_fd, other.m_fd);
         return *this;
     }
-    ~Descriptor();
+    ~FileDescriptor();
     int get() const { return m_fd; }
     bool isValid() const { return m_fd >= 0; }
 
@@ -35,9 +35,9 @@ private:
 class AppendFile {
 public:
     /// Selects buffered or direct I/O (O_DIRECT). Direct I/O is cheaper if every write is synced. It writes whole
-    /// sectors, so the content may be followed by zeros until the file is closed. Sector writes are atomic, so the
-    /// padding is still zeros after a power failure. Direct falls back to PageCache if the file system does not report
-    /// support (statx, Linux 6.1).
+    /// sectors, so the file may end with zero padding until it is closed. Sector writes are atomic, so a power failure
+    /// cannot corrupt the padding. Direct falls back to PageCache unless statx() reports support for direct I/O (Linux
+    /// 6.1 or later).
     enum class IoMode { PageCache, Direct };
 
     AppendFile() = default;
@@ -67,9 +67,10 @@ private:
     void releasePreallocation();
 
     std::string m_name;
-    Descriptor m_file;
-    std::size_t m_sector = 0;              ///< sector size in bytes, or 0 for buffered I/O
-    std::unique_ptr<char, Free> m_buffer;  ///< for direct I/O; starts with the partial last sector
+    FileDescriptor m_file;
+    std::size_t m_sector = 0;  ///< sector size in bytes, or 0 for buffered I/O
+    /// Write buffer for direct I/O; starts with the file's partial last sector.
+    std::unique_ptr<char, Free> m_buffer;
     std::uint64_t m_size = 0;
     /// File offset of the end of the preallocated space. The maximum value means that preallocation failed and is not
     /// retried.

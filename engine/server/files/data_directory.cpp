@@ -31,11 +31,11 @@ namespace fs = std::filesystem;
 namespace {
 
 constexpr std::chrono::milliseconds LockRetryInterval{10};
-constexpr std::string_view InventoryName = "inventory";  ///< in the snapshot directory
-/// File in the snapshot directory, present if the logs are stored elsewhere. It holds the log directory's path and the
-/// start count.
+constexpr std::string_view InventoryName = "inventory";  ///< name of the inventory file in the snapshot directory
+/// Name of a file in the snapshot directory that exists if the logs are stored elsewhere. The file holds the log
+/// directory's path and the number of server starts.
 constexpr std::string_view LogsName = "logsAreIn";
-/// File in a separate log directory that holds the same start count.
+/// Name of the file in a separate log directory that holds the number of server starts.
 constexpr std::string_view StartsName = "starts";
 
 bool isLog(const std::string& name) {
@@ -89,7 +89,7 @@ bool hasDataButNoLogs(const fs::path& directory) {
     });
 }
 
-/// Returns the start count stored in a log directory, or 0 if it is unknown.
+/// Returns the number of server starts recorded in a log directory, or 0 if it is unknown.
 std::uint64_t lastStartOf(const fs::path& logs) {
     std::uint64_t out = 0;
     std::istringstream(readFileOrEmpty(logs / StartsName)) >> out;
@@ -97,8 +97,8 @@ std::uint64_t lastStartOf(const fs::path& logs) {
 }
 
 struct LogLocation {
-    std::string directory;     ///< empty if not recorded
-    std::uint64_t starts = 0;  ///< 0 if unknown
+    std::string directory;     ///< path of the log directory, or empty if none was recorded
+    std::uint64_t starts = 0;  ///< number of server starts, or 0 if unknown
 };
 
 LogLocation readLogLocation(const fs::path& data) {
@@ -109,8 +109,9 @@ LogLocation readLogLocation(const fs::path& data) {
     return out;
 }
 
-/// Increments the start count in both directories. The log directory is updated first, so that a power failure in
-/// between does not make the logs look stale. Returns an error message, or an empty string on success.
+/// Increments the number of server starts recorded in the data and log directories. The log directory is updated first,
+/// so that a power failure between the two writes does not make the logs look stale. Returns an error message, or an
+/// empty string on success.
 std::string recordStart(const fs::path& data, const fs::path& logs) {
     const std::string number = std::to_string(std::max(lastStartOf(logs), readLogLocation(data).starts) + 1);
     const std::string problem = replaceFile(logs / StartsName, number);
@@ -130,11 +131,13 @@ std::optional<Error> checkLogsPresent(const fs::path& data, const fs::path& logs
             fmt::format("the transaction logs are missing. They were last in {}. Set dataLogDir in zoo.cfg to the "
                         "parent of that directory, or move the logs here. To start without them, remove {}",
                         recorded.string(), (data / LogsName).string())};
-    // The two directories are created together. If only the log directory is missing, its disk may not be mounted.
+    // The data and log directories are created together. If only the log directory is missing, its disk may not be
+    // mounted.
     if (!fs::exists(logs, error) && hasDataButNoLogs(data))
         return Error{logs.string(), "directory not found, but " + data.string() +
                                         " contains data. Check that the log disk is mounted"};
-    // An unmounted mount point may contain old logs. Logs that were moved by hand may have no start count.
+    // Use the recorded number of starts to detect old logs left under an unmounted mount point. Logs that were moved by
+    // hand may have no such number.
     const std::uint64_t starts = lastStartOf(logs);
     const bool moved = recorded != fs::absolute(logs) && starts == 0;
     if (starts < location.starts && !moved)
@@ -148,7 +151,7 @@ std::optional<Error> checkLogsPresent(const fs::path& data, const fs::path& logs
 /// Evicts a log from the page cache. After a failed sync, the cache may hold data that is not on disk, and the next
 /// sync would succeed without writing it.
 void dropPageCache(const fs::path& path) {
-    const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+    const FileDescriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
     ::fdatasync(file.get());  // dirty pages cannot be evicted; a failure shows up when the log is read
     ::posix_fadvise(file.get(), 0, 0, POSIX_FADV_DONTNEED);
 }
@@ -161,7 +164,8 @@ void trimPreallocatedSpace(const fs::path& path) {
     const auto size = static_cast<std::uint64_t>(info.st_size);
     const auto taken = static_cast<std::uint64_t>(info.st_blocks) * BlockBytes;
     if (taken <= size + static_cast<std::uint64_t>(info.st_blksize)) return;
-    if (::truncate(path.c_str(), info.st_size) != 0) return;  // the space stays reserved, and no data is lost
+    // Harmless on failure, because the space merely stays reserved.
+    if (::truncate(path.c_str(), info.st_size) != 0) return;
 }
 
 Error systemError(const std::string& path, const char* what) {
@@ -179,10 +183,10 @@ struct DataDirectory::Impl {
     fs::path logs;
     bool forceSync = true;
     std::uint64_t preallocBytes = 0;
-    Descriptor dataFd;
-    Descriptor logsFd;  ///< unset if `logs` is the same directory as `data`
-    AppendFile log;     ///< the current transaction log
-    AppendFile other;   ///< the most recently written file other than a transaction log
+    FileDescriptor dataFd;
+    FileDescriptor logsFd;  ///< unset if `logs` is the same directory as `data`
+    AppendFile log;         ///< the current transaction log
+    AppendFile other;       ///< the most recently written file other than a transaction log
     std::vector<std::string> staleMarkers;
 
     fs::path pathOf(const std::string& name) const { return (isLog(name) ? logs : data) / name; }
@@ -244,8 +248,8 @@ Result<DataDirectory> DataDirectory::open(const std::string& dataDir, const std:
     }
     if (fs::equivalent(out->data, out->logs, error)) out->logs = out->data;  // two paths to the same directory
     const auto until = std::chrono::steady_clock::now() + timeout;
-    const auto take = [until](const fs::path& path, Descriptor& fd) -> std::optional<Error> {
-        fd = Descriptor(::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    const auto take = [until](const fs::path& path, FileDescriptor& fd) -> std::optional<Error> {
+        fd = FileDescriptor(::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
         if (!fd.isValid()) return systemError(path.string(), "cannot open directory");
         while (::flock(fd.get(), LOCK_EX | LOCK_NB) != 0) {
             if (errno != EWOULDBLOCK) return systemError(path.string(), "cannot lock directory");
@@ -260,7 +264,8 @@ Result<DataDirectory> DataDirectory::open(const std::string& dataDir, const std:
         if (auto problem = take(out->logs, out->logsFd)) return *problem;
     }
     DataDirectory opened(std::move(out));
-    const auto names = opened.fileNames();  // recover() calls names() again and reports its error
+    // Errors are ignored here, because recover() calls fileNames() again and reports them.
+    const auto names = opened.fileNames();
     for (const std::string& name : names ? *names : std::vector<std::string>()) {
         const fs::path path = opened.m_open->pathOf(name);
         while (hasOtherWriter(path)) {
@@ -279,7 +284,7 @@ std::string DataDirectory::prepare() {
     Impl& o = *m_open;
     for (const std::string& name : std::exchange(o.staleMarkers, {})) {
         logLine(
-            Level::Warn,
+            LogLevel::Warn,
             o.pathOf(name).string() +
                 " is stale and will be removed, because another server has used this directory since it was written");
         if (std::string problem = execute(storage::Remove{name}); !problem.empty()) return problem;
@@ -319,7 +324,7 @@ Result<std::vector<std::string>> DataDirectory::fileNames() const {
 
 Result<std::size_t> DataDirectory::read(const std::string& name, std::uint64_t offset, std::span<char> into) const {
     const std::string path = m_open->pathOf(name).string();
-    const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+    const FileDescriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
     if (!file.isValid()) return systemError(path, "cannot be read");
     std::size_t count = 0;
     while (count < into.size()) {

@@ -12,7 +12,7 @@ namespace qs::host {
 FileSystem& posixFileSystem() {
     static struct : FileSystem {
         std::error_code syncDirectory(const std::filesystem::path& directory) override {
-            const Descriptor file(::open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+            const FileDescriptor file(::open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
             if (file.isValid() && ::fsync(file.get()) == 0) return {};
             return {errno, std::generic_category()};
         }

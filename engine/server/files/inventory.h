@@ -1,6 +1,6 @@
-// An inventory of a server's files, recorded before an operation that a crash could interrupt. Apache ZooKeeper ignores
-// the markers of such an operation and continues with the old files. If the disk holds more than the inventory lists,
-// another server has used it since, and the marker is stale.
+// An inventory of a server's files, recorded before an operation that a crash could interrupt. Such an operation
+// creates a marker file so that recovery can finish it. Apache ZooKeeper ignores the marker and continues with the old
+// files. If the disk holds more than the inventory lists, another server has used it since, and the marker is stale.
 #pragma once
 
 #include <filesystem>

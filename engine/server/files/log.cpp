@@ -12,7 +12,7 @@
 
 namespace qs::host {
 
-void logLine(Level level, std::string_view text) {
+void logLine(LogLevel level, std::string_view text) {
     constexpr std::array<const char*, 3> Names{"INFO ", "WARN ", "ERROR"};
     const auto now = std::chrono::system_clock::now();
     const auto seconds = std::chrono::system_clock::to_time_t(now);

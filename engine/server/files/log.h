@@ -5,8 +5,8 @@
 
 namespace qs::host {
 
-enum class Level { Info, Warn, Error };
+enum class LogLevel { Info, Warn, Error };
 /// Writes one line. Thread-safe; lines are never interleaved.
-void logLine(Level level, std::string_view text);
+void logLine(LogLevel level, std::string_view text);
 
 }  // namespace qs::host

@@ -14,10 +14,10 @@ namespace qs::host {
 namespace fs = std::filesystem;
 
 bool hasOtherWriter(const fs::path& file) {
-    const Descriptor fd(::open(file.c_str(), O_RDONLY | O_CLOEXEC));
+    const FileDescriptor fd(::open(file.c_str(), O_RDONLY | O_CLOEXEC));
     if (!fd.isValid()) return false;
-    // If another process opens the file for writing during the lease, the kernel sends a signal. The default, SIGIO,
-    // would terminate this process, whereas SIGURG is ignored.
+    // If another process opens the file for writing during the lease, the kernel signals this process. Use SIGURG,
+    // which is ignored by default, because the default SIGIO would terminate the process.
     ::fcntl(fd.get(), F_SETSIG, SIGURG);
     if (::fcntl(fd.get(), F_SETLEASE, F_RDLCK) != 0) return errno == EAGAIN;
     ::fcntl(fd.get(), F_SETLEASE, F_UNLCK);

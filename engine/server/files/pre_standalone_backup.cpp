@@ -22,7 +22,8 @@ constexpr std::string_view BackupDirName = "ensemble";
 constexpr const char* MarkerName = "alone";
 constexpr const char* ReplacedSuffix = ".alone";  ///< appended to a version-2 directory that was replaced
 constexpr std::string_view RestoreMarkerName =
-    "leaving";  ///< marks a restore in progress and holds the prior inventory
+    /// Name of the file that marks a restore in progress and holds the file inventory from before the restore.
+    "leaving";
 
 }  // namespace
 
@@ -48,7 +49,8 @@ std::string PreStandaloneBackup::finishRestore() const {
     std::error_code error;
     const fs::path& data = m_directories.back();
     const bool isRestoring = fs::exists(data / RestoreMarkerName, error);
-    // The last directory to be swapped holds the marker and does not exist between the two renames.
+    // The data directory is swapped last and holds the restore marker. It is briefly absent between the two renames of
+    // the swap.
     const bool made = !isRestoring && fs::exists(data, error) && fs::exists(data.string() + ".next", error);
     if (made || (isRestoring &&
                  inventoryHasGrown(formatFileInventory(m_directories), readFileOrEmpty(data / RestoreMarkerName))))
@@ -88,8 +90,8 @@ bool PreStandaloneBackup::historyContinued(const Marker& marker) const {
     });
 }
 
-/// Returns the marker, unless this server or Apache ZooKeeper has since run as a member. A member writes currentEpoch
-/// or continues the history, whereas a standalone server does neither.
+/// Reads the marker file that records standalone mode. Returns nullopt if this server or Apache ZooKeeper has since run
+/// as an ensemble member. Only a member writes currentEpoch or continues the ensemble's history.
 Result<std::optional<PreStandaloneBackup::Marker>> PreStandaloneBackup::read() const {
     const fs::path file = m_directories.back() / MarkerName;
     std::error_code error;
@@ -123,7 +125,7 @@ std::string PreStandaloneBackup::create(const zab::DurableState& found) const {
     return write({{currentEpoch(), found.history.lastZxid()}, Epoch{found.acceptedEpoch.value + 1}});
 }
 
-Result<std::optional<zab::HistoryEnd>> PreStandaloneBackup::readHistoryEnd(const zab::DurableState& found) const {
+Result<std::optional<zab::HistoryEnd>> PreStandaloneBackup::loadHistoryEnd(const zab::DurableState& found) const {
     std::optional<zab::HistoryEnd> out;
     if (QS_MUTANT(AloneHistoryMixes)) return out;
     const auto known = read();

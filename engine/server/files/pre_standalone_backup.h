@@ -34,13 +34,13 @@ public:
     /// Backs up a member's files, unless an earlier start already did. A standalone server calls this before writing.
     /// `found` is the recovered state. Returns an error message, or an empty string on success.
     std::string create(const zab::DurableState& found) const;
-    /// Returns where the history ended before the server ran in standalone mode, which is zero if it has always been
-    /// standalone. Returns nullopt if there are no standalone writes, or if this server has since led the ensemble,
-    /// which adopted them. Errors include the file name.
-    Result<std::optional<zab::HistoryEnd>> readHistoryEnd(const zab::DurableState& found) const;
-    /// Records that the server is now a member, and removes the backup if it is no longer needed. Call this before
-    /// writing, with DurableState::preStandaloneHistoryEnd set from readHistoryEnd(). Returns an error message, or an
-    /// empty string on success.
+    /// Returns where the history ended before the server ran in standalone mode. The position is zero if the server has
+    /// always been standalone. Returns nullopt if there are no standalone writes, or if the ensemble has since adopted
+    /// them with this server as leader. Errors include the file name.
+    Result<std::optional<zab::HistoryEnd>> loadHistoryEnd(const zab::DurableState& found) const;
+    /// Records that the server is now an ensemble member, and removes the backup if it is no longer needed. Call this
+    /// before writing, with DurableState::preStandaloneHistoryEnd set from loadHistoryEnd(). Returns an error message,
+    /// or an empty string on success.
     std::string joinEnsemble(const zab::DurableState& found) const;
     /// Restores the backup to version-2 and moves the current files to version-2.alone. No server may be using the
     /// directories. Returns an error message, or an empty string on success.

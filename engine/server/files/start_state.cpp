@@ -13,19 +13,20 @@ namespace qs::host {
 node::ReplicaConfig makeReplicaConfig(const config::ZooConfig& config, NodeId self, std::int64_t nowMs) {
     node::ReplicaConfig out;
     out.zab.self = self;
-    out.zab.tick = config.tickTime;
+    out.zab.tickTime = config.tickTime;
     out.zab.initLimit = std::max(config.initLimit, 1);
     out.zab.syncLimit = std::max(config.syncLimit, 1);
-    out.zab.electionBackoff = true;
-    out.standalone = !config.isEnsemble();
+    out.zab.electionBackoffEnabled = true;
+    out.isStandalone = !config.isEnsemble();
     out.clockOriginMs = nowMs;
-    if (out.standalone) {
+    if (out.isStandalone) {
         out.zab.membership = Membership::ofSize(1, 0);
         out.zab.finalizeWait = VirtualTime{};
     } else {
         if (config.finalizeWait) {
             out.zab.finalizeWait = *config.finalizeWait;
-            // A vote resent during the wait would restart it.
+            // Keep the notification interval above finalizeWait, because a vote resent during that wait would restart
+            // the wait.
             const VirtualTime minInterval{2 * config.finalizeWait->us};
             out.zab.minNotificationInterval = std::max(out.zab.minNotificationInterval, minInterval);
         }
@@ -41,9 +42,9 @@ node::ReplicaConfig makeReplicaConfig(const config::ZooConfig& config, NodeId se
     out.validationOptions.skipAcl = config.skipAcl;
     out.superDigest = config.superDigest;
     out.sessionSecret = config.sessionSecret;
-    out.passwordHash = config.passwordHash;
-    out.leaderServes = config.leaderServes;
-    out.readOnlyMode = config.readOnlyMode;
+    out.passwordHashAlgorithm = config.passwordHashAlgorithm;
+    out.leaderServesClients = config.leaderServes;
+    out.readOnlyMode = config.readOnlyModeEnabled;
     out.containerCheckInterval = config.containerCheckInterval;
     out.minSessionTimeoutMs = config.minSessionTimeoutMs;
     out.maxSessionTimeoutMs = config.maxSessionTimeoutMs;
@@ -71,16 +72,16 @@ Result<storage::RecoveryResult> recoverStateFromDisk(const config::ZooConfig& co
                                                      storage::HistoryLimit keep) {
     auto recovered = storage::recover(
         files, keep, tree::Tree(),
-        config.trustEmptySnapshot ? storage::LogsWithoutSnapshot::Accept : storage::LogsWithoutSnapshot::Reject,
+        config.trustEmptySnapshot ? storage::MissingSnapshotPolicy::Accept : storage::MissingSnapshotPolicy::Reject,
         config.extendedTypesEnabled);
     if (!recovered) return Error{config.dataDir, recovered.error().message()};
     storage::RecoveryResult found = std::move(recovered).value();
     if (found.snapshotError)
-        logLine(Level::Warn,
+        logLine(LogLevel::Warn,
                 "recovered from an older snapshot and the transaction logs: " + found.snapshotError->message());
     found.store.setSnapshotRetainCount(config.snapshotsToKeep);
     const PreStandaloneBackup before(config.dataDir, config.dataLogDir);
-    const auto end = before.readHistoryEnd(found.state);
+    const auto end = before.loadHistoryEnd(found.state);
     if (!end) return end.error();
     if (config.isEnsemble()) {
         found.state.preStandaloneHistoryEnd = *end;
@@ -94,7 +95,7 @@ Result<storage::RecoveryResult> recoverStateFromDisk(const config::ZooConfig& co
 std::string prepareDiskForWriting(const config::ZooConfig& config, DataDirectory& files,
                                   storage::RecoveryResult& found) {
     if (std::string problem = files.prepare(); !problem.empty()) return problem;
-    for (const storage::Step& step : std::exchange(found.repairs, {}))
+    for (const storage::FileStep& step : std::exchange(found.repairSteps, {}))
         if (std::string problem = files.execute(step.op); !problem.empty()) return problem;
     const PreStandaloneBackup before(config.dataDir, config.dataLogDir);
     return config.isEnsemble() ? before.joinEnsemble(found.state) : before.create(found.state);

@@ -24,9 +24,9 @@ Result<DataDirectory> openDataDirectory(const config::ZooConfig& config, std::ch
 Result<storage::RecoveryResult> recoverStateFromDisk(const config::ZooConfig& config, DataDirectory& files,
                                                      storage::HistoryLimit keep);
 
-/// Applies and clears the repairs in `found`. In standalone mode, also backs up any files from the server's time as an
-/// ensemble member. Call this before the server writes, but after opening its ports, since a port conflict may reveal
-/// another server using the disk. Returns an error message, or an empty string on success.
+/// Executes the repair steps in `found` and clears them. In standalone mode, also backs up any files from the server's
+/// time as an ensemble member. Call this before the server writes, but after opening its ports, because a port conflict
+/// may reveal that another server is using the disk. Returns an error message, or an empty string on success.
 std::string prepareDiskForWriting(const config::ZooConfig& config, DataDirectory& files,
                                   storage::RecoveryResult& found);
 

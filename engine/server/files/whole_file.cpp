@@ -20,7 +20,7 @@ std::string replaceFile(const fs::path& path, const std::string& text, const fs:
     std::error_code error;
     if (fs::exists(path, error) && readFileOrEmpty(path) == text) return {};
     const fs::path temporary = path.string() + ".tmp";
-    ::unlink(temporary.c_str());  // A crash may have left it behind.
+    ::unlink(temporary.c_str());  // A crash may have left an old temporary file behind.
     const fs::file_status model = fs::status(like.empty() ? path : like, error);
     const auto mode = error ? std::nullopt : std::optional(static_cast<mode_t>(model.permissions()));
     auto created = io::OutputFile::replace(path, temporary, mode);

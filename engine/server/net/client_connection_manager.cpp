@@ -19,13 +19,14 @@ constexpr std::chrono::seconds IdleCheckInterval{1};
 constexpr rlim_t ReservedDescriptors = 64;  ///< file descriptors reserved for the server itself
 /// Maximum unsent response bytes per client. Above this, the client is throttled until it has read all its responses.
 constexpr std::size_t MaxUnsentBytes = std::size_t{4} << 20U;
-/// The per-client limit while the total backlog exceeds SoftBacklogLimit.
+/// Maximum unsent response bytes per client while the total for all clients exceeds SoftBacklogLimit.
 constexpr std::size_t MaxUnsentBytesUnderLoad = std::size_t{64} << 10U;
 constexpr std::size_t SoftBacklogLimit = std::size_t{32} << 20U;
 /// Maximum watch event bytes queued for a slow client. Above this, the connection is closed, but the session survives.
 constexpr std::size_t MaxEventBytes = std::size_t{8} << 20U;
-/// Maximum total backlog of all clients. Above this, connections with more than ToleratedBacklog are closed. The others
-/// stay open, so that any number of clients can read the largest znode at once.
+/// Maximum total unsent response bytes for all clients. Above this limit, connections with more than ToleratedBacklog
+/// unsent bytes are closed. Connections with less stay open, so that any number of clients can read the largest znode
+/// at once.
 constexpr std::size_t HardBacklogLimit = std::size_t{128} << 20U;
 constexpr std::size_t ToleratedBacklog = std::size_t{2} << 20U;
 /// Maximum number of connections kept open only to send their remaining data.
@@ -36,7 +37,8 @@ constexpr std::size_t MaxOutstandingBytes = std::size_t{16} << 20U;
 /// Maximum request bytes to buffer for one client or to receive before its session is established. Above this, the
 /// server stops reading from the client.
 constexpr std::size_t MaxBufferedInput = std::size_t{64} << 10U;
-/// Bounds on the cost charged for one time slice, since the process may be descheduled during it.
+/// The cost charged to a client for one time slice is clamped, because the measured time is unreliable if the process
+/// is descheduled.
 constexpr std::chrono::nanoseconds MinSliceCost = std::chrono::microseconds(8);
 constexpr std::chrono::nanoseconds MaxSliceCost = std::chrono::microseconds(512);
 
@@ -75,8 +77,8 @@ bool ClientConnectionManager::usesReservedDescriptor(Stream& client) {
 }
 
 void ClientConnectionManager::refuse(Stream& stream, const std::string& reason) {
-    ++m_counts.refused;
-    if (!std::exchange(m_loggedRefusal, true)) logLine(Level::Warn, reason);
+    ++m_counts.refusedConnections;
+    if (!std::exchange(m_loggedRefusal, true)) logLine(LogLevel::Warn, reason);
     stream.close();
 }
 
@@ -110,7 +112,7 @@ void ClientConnectionManager::onEnd(ConnectionId connection) {
 }
 
 void ClientConnectionManager::markEnded(Link& link) {
-    ++m_counts.dropped;
+    ++m_counts.droppedConnections;
     link.ended = true;
     link.slow = false;
     setBacklog(link, 0);
@@ -124,7 +126,7 @@ void ClientConnectionManager::setBacklog(Link& link, std::size_t bytes) {
 /// Returns true if the outstanding requests exceed globalOutstandingLimit (unless it is 0) or MaxOutstandingBytes.
 bool ClientConnectionManager::isOverloaded() const {
     if (m_replica.outstandingBytes() > MaxOutstandingBytes) return true;
-    return m_config.globalOutstandingLimit > 0 && m_replica.outstandingCount() > m_config.globalOutstandingLimit;
+    return m_config.globalOutstandingLimit > 0 && m_replica.outstandingRequestCount() > m_config.globalOutstandingLimit;
 }
 
 void ClientConnectionManager::dropConnection(SessionId session) {
@@ -156,7 +158,7 @@ void ClientConnectionManager::setFault(const control::SetClientFault& command) {
 void ClientConnectionManager::apply(const control::SetClientFault& command, Stream& stream) {
     stream.setReadDelay(std::chrono::microseconds(command.delay.us));
     stream.setWriteDelay(std::chrono::microseconds(command.delay.us));
-    stream.setCut(command.isCut);
+    stream.setLinkCut(command.isCut);
 }
 
 void ClientConnectionManager::attachFault(Link& link, Fault& fault) {
@@ -184,7 +186,8 @@ bool ClientConnectionManager::identifyFaultedSession(Link& link, std::string_vie
 
 void ClientConnectionManager::onClientData(ConnectionId connection, std::string_view bytes) {
     Link& link = m_links.at(connection);
-    // An undelayed connect request would keep a delayed client's session alive.
+    // Apply a simulated link delay to the connect request as well. Otherwise, reconnecting would keep the delayed
+    // client's session alive.
     if (!m_faults.empty() && !link.handshakeDone && identifyFaultedSession(link, bytes))
         return link.stream->redeliverAfterReadDelay(bytes);
     if (link.handshakeDone) {
@@ -220,7 +223,7 @@ void ClientConnectionManager::passToReplica(ConnectionId connection, const node:
 
 std::chrono::nanoseconds ClientConnectionManager::expectedCost(ConnectionId connection, const Link& link) const {
     const std::size_t bytes = m_replica.unreadBytes(connection) + link.waiting.size();
-    const std::chrono::nanoseconds decoding(bytes);  // a byte takes at least 1 ns
+    const std::chrono::nanoseconds decoding(bytes);  // assume that decoding takes at least 1 ns per byte
     return std::max(link.averageCost, decoding);
 }
 
@@ -311,15 +314,15 @@ void ClientConnectionManager::send(node::ClientSend&& what) {
 /// Drops the connection of a client that is not reading. The replica is notified later.
 void ClientConnectionManager::dropSlowClient(ConnectionId connection, const std::string& unread) {
     Link& link = m_links.at(connection);
-    logLine(Level::Warn, fmt::format("closing the connection to client {}: it is not reading its {}",
-                                     link.stream->peerAddress(), unread));
+    logLine(LogLevel::Warn, fmt::format("closing the connection to client {}: it is not reading its {}",
+                                        link.stream->peerAddress(), unread));
     link.stream->close();
     markEnded(link);
     resumeLater(connection);
 }
 
-/// Closes connections until the backlog is within HardBacklogLimit. The client that has been slow the longest goes
-/// first, because a client that is reading is never slow for long.
+/// Closes connections until the total unsent bytes are within HardBacklogLimit. The client that has been throttled the
+/// longest is closed first, because a client that reads its responses is never throttled for long.
 void ClientConnectionManager::enforceBacklogLimit() {
     std::vector<std::pair<Time, ConnectionId>> slowClients;
     for (auto& [id, link] : m_links) {
@@ -363,8 +366,8 @@ void ClientConnectionManager::enforceClosingBytesLimit() {
     m_closingBacklog = 0;
 }
 
-/// Force-closes the oldest lingering connections beyond MaxClosingConnections, since maxClientCnxns no longer counts
-/// them. Flush them first, so that the kernel still sends the data it has accepted.
+/// Force-closes the oldest lingering connections beyond MaxClosingConnections, because maxClientCnxns no longer limits
+/// them. Flush the connections before calling this, so that the kernel can still send the data that it has accepted.
 void ClientConnectionManager::enforceClosingCountLimit() {
     std::erase_if(m_closing, [](const auto& each) { return each.expired() || each.lock()->descriptor() < 0; });
     for (; m_closing.size() > MaxClosingConnections; m_closing.pop_front())
@@ -416,7 +419,8 @@ void ClientConnectionManager::closeIdleConnections() {
         if (it == m_links.end()) continue;
         if (!it->second.handshakeDone) ++m_counts.sessionlessTimeouts;
         if (it->second.isCut) {
-            it->second.stream->closeGracefully();  // an isolated client does not see the close until the link is healed
+            // A client whose link is cut does not see the close until the link is healed.
+            it->second.stream->closeGracefully();
         } else {
             it->second.stream->close();
         }

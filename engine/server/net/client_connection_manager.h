@@ -32,7 +32,8 @@ public:
     /// Closes the connection once the client has received all pending data, or after a timeout.
     void close(ConnectionId connection);
     void flush();
-    /// Schedules a ClientSlice for each client. A slice runs as soon as the client has read its pending responses.
+    /// Schedules a time slice (ClientSlice) for each client. The slice runs as soon as the client has read its pending
+    /// responses.
     void scheduleClientSlices(const std::vector<ConnectionId>& clients);
     /// Serves the connections that are ready. Those that do not fit in the time slice wait for the next event loop
     /// iteration.
@@ -43,9 +44,9 @@ public:
     void setFault(const control::SetClientFault& command);
     /// Connection counts since startup or the last resetCounts().
     struct ConnectionCounts {
-        std::uint64_t refused = 0;              ///< refused because of maxClientCnxns or the process's open file limit
-        std::uint64_t dropped = 0;              ///< closed by the client or broken
-        std::uint64_t sessionlessTimeouts = 0;  ///< timed out before requesting a session
+        std::uint64_t refusedConnections = 0;  ///< connections refused because of maxClientCnxns or the open file limit
+        std::uint64_t droppedConnections = 0;  ///< connections that failed or were closed by the client
+        std::uint64_t sessionlessTimeouts = 0;  ///< connections that timed out before requesting a session
     };
     const ConnectionCounts& counts() const { return m_counts; }
     void resetCounts() { m_counts = {}; }
@@ -59,25 +60,27 @@ private:
         StreamPtr stream;
         Time lastActivity;  ///< when the client last sent data, or when it connected if the handshake is incomplete
         bool handshakeDone = false;  ///< the server has sent its first response
-        bool slow = false;           ///< throttled until the client has read its responses
-        /// The server is overloaded and this client's earlier requests are waiting for the leader.
+        bool slow = false;           ///< the client is throttled until it has read its pending responses
+        /// True if the client is throttled because the server is overloaded and the client's earlier requests are
+        /// waiting for the leader.
         bool throttled = false;
         bool needsSlice = false;  ///< the replica has requests waiting for a ClientSlice
-        /// The requests must wait for deferred work first; see node::Replica::awaitsDeferredWork().
+        /// True if the client's requests are blocked until the replica finishes deferred work. See
+        /// node::Replica::awaitsDeferredWork().
         bool awaitsDeferredWork = false;
         /// The client has closed the connection, but its remaining requests are still processed.
         bool ended = false;
-        bool queued = false;                ///< the connection is in m_resumed
+        bool queued = false;                ///< the connection is in the ready queue, m_resumed
         std::string waiting = {};           ///< input not yet passed to the replica
         std::size_t preHandshakeBytes = 0;  ///< bytes received before the first response
         std::size_t unsent = 0;             ///< unsent response bytes at the last periodic check
         std::size_t backlog = 0;            ///< this connection's share of m_backlog
-        std::size_t events = 0;             ///< watch event bytes queued while `slow`
-        std::string handshake = {};         ///< first bytes of a connection whose session is not known yet
-        bool isCut = false;                 ///< the link to the client is cut, so its requests are held
-        Time slowSince = {};                ///< when `slow` last became true
-        /// Moving average of the replica's processing time per input. The initial value queues a new client behind
-        /// clients that are known to be cheap.
+        std::size_t events = 0;      ///< bytes of watch events queued while the client is not reading its responses
+        std::string handshake = {};  ///< first bytes of a connection whose session is not known yet
+        bool isCut = false;          ///< the link to the client is cut, so its requests are held
+        Time slowSince = {};         ///< when the client was last throttled for not reading its responses
+        /// Moving average of the replica's processing time per input from this client. The initial value is high enough
+        /// to queue a new client behind clients whose requests are known to be cheap.
         std::chrono::nanoseconds averageCost = std::chrono::microseconds(64);
         int sampleCount = 1;  ///< weight of `averageCost` relative to the next sample
         bool held() const { return slow || throttled || needsSlice || isCut; }
@@ -86,8 +89,8 @@ private:
             return !slow && !throttled && !isCut && !awaitsDeferredWork && (needsSlice || ended || !waiting.empty());
         }
     };
-    /// A client fault and the connections it affects. Abandoned connections stay listed, so that the client does not
-    /// see them close while the link is cut.
+    /// A simulated fault on a client's link, and the connections that it affects. Connections that the server has
+    /// abandoned stay listed, so that the client does not see them close while the link is cut.
     struct Fault {
         control::SetClientFault command;
         std::vector<std::weak_ptr<Stream>> streams;
@@ -126,12 +129,12 @@ private:
     asio::steady_timer m_idleTimer;
     Time m_lastIdleCheck;
     asio::steady_timer m_resuming;
-    bool m_resumesSoon = false;                      ///< m_resuming is running
-    FairQueue m_resumed;                             ///< connections that are ready; work is measured in nanoseconds
+    bool m_resumesSoon = false;  ///< the timer that serves the ready connections (m_resuming) is running
+    FairQueue m_resumed;         ///< connections that are ready; work is measured in nanoseconds
     std::chrono::steady_clock::duration m_worked{};  ///< replica time spent on clients since flush()
     std::size_t m_backlog = 0;                       ///< total unsent response bytes, as of each client's last response
     std::deque<std::weak_ptr<Stream>> m_closing;     ///< connections that close once their remaining data is sent
-    std::size_t m_closingBacklog = 0;                ///< upper bound on their unsent bytes
+    std::size_t m_closingBacklog = 0;  ///< upper bound on the unsent bytes of the connections in m_closing
     std::map<ConnectionId, Link> m_links;
     std::map<SessionId, Fault> m_faults;
     std::map<std::string, int> m_countByAddress;  ///< number of connections from each address

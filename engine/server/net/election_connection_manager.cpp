@@ -14,15 +14,15 @@ namespace {
 constexpr std::size_t MaxUnidentified = 64;
 constexpr int MaxProbes = 5;
 constexpr std::chrono::milliseconds ProbeInterval{10};
-/// A connection younger than this is kept when the peer requests a new one. If two servers dial each other
-/// simultaneously, the request from the lower sid arrives after the connection exists, and replacing it would trigger
-/// another request.
+/// Minimum age at which a connection is replaced at the peer's request. If two servers dial each other simultaneously,
+/// the request from the lower sid arrives after the connection is established. Replacing the new connection would
+/// trigger yet another request.
 constexpr std::chrono::milliseconds MinConnectionAge{100};
 
 }  // namespace
 
 ElectionConnectionManager::ElectionConnectionManager(Transport& transport, const config::ZooConfig& config,
-                                                     const wire::SenderInfo& sender, const Members& members,
+                                                     const wire::SenderInfo& sender, const PeerAddressBook& members,
                                                      const LinkFaults& faults, Callbacks callbacks)
     : m_transport(transport),
       m_config(config),
@@ -110,7 +110,8 @@ void ElectionConnectionManager::dial(NodeId to) {
     peer.dialer = m_transport.dial(peer.at, [this, to](const ConnectionPtr& stream) { onDialed(to, stream); });
 }
 
-/// Also dials the peer once the link is healed, so that a queued vote can be sent.
+/// Applies the simulated link faults. If the link has been healed, also dials the peer so that a queued vote can be
+/// sent.
 void ElectionConnectionManager::applyFaults(NodeId peer) {
     const auto it = m_peers.find(peer);
     if (it == m_peers.end()) return;
@@ -158,7 +159,7 @@ void ElectionConnectionManager::onAccepted(const ConnectionPtr& stream) {
             std::size_t used = 0;
             const auto handshake = codec::readElectionHandshake(*in, used);
             if (!handshake) {
-                logLine(Level::Warn,
+                logLine(LogLevel::Warn,
                         fmt::format("election port, {}: {}", stream->peerAddress(), handshake.error().message()));
                 m_unidentified.remove(stream);
                 stream->close();
@@ -188,7 +189,7 @@ void ElectionConnectionManager::onHandshake(const ConnectionPtr& stream, const c
     const bool inRange = handshake.sid >= 0 && handshake.sid <= NodeId::Max;
     const NodeId peer = inRange ? NodeId{static_cast<std::uint8_t>(handshake.sid)} : NodeId{};
     if (!acceptsPeer(peer, handshake)) {
-        logLine(Level::Warn,
+        logLine(LogLevel::Warn,
                 fmt::format("election port, {}: server {} {}", stream->peerAddress(), handshake.sid,
                             peer == m_self ? "has the same ID as this server" : "is not in the configuration"));
         return stream->close();
@@ -210,9 +211,9 @@ void ElectionConnectionManager::drop(NodeId peer) {
     p.in.clear();
 }
 
-/// Redials the peer after a connection closes. A running peer gets the last vote again in case it was lost. A dead peer
-/// refuses the connection and is reported as unreachable. If connections keep closing without a vote, the peer is
-/// redialed at most MaxProbes times in a row.
+/// Redials the peer after its connection closes. If the peer is running, it receives the last vote again in case that
+/// vote was lost. If the peer is down, the dial fails and the peer is reported as unreachable. If connections keep
+/// closing without delivering a vote, the peer is redialed at most MaxProbes times in a row.
 void ElectionConnectionManager::onEnd(NodeId peer, const ConnectionPtr& stream) {
     if (m_peers.at(peer).stream != stream) return;
     const bool hasReceived = m_peers.at(peer).hasReceived;
@@ -222,8 +223,8 @@ void ElectionConnectionManager::onEnd(NodeId peer, const ConnectionPtr& stream) 
     dial(peer);
 }
 
-/// Dials the peer after a delay, unless Peer::probes is 0. A dying process closes its connections before its listening
-/// port, so a dial can briefly still succeed.
+/// Redials the peer after a delay if any attempts remain. The delay is needed because a dying process closes its
+/// connections before its listening socket, so an immediate dial can still succeed.
 void ElectionConnectionManager::probeLater(NodeId peer) {
     Peer& p = m_peers.at(peer);
     if (p.probes == 0) return;
@@ -259,7 +260,7 @@ void ElectionConnectionManager::onBytes(NodeId from, const ConnectionPtr& stream
         const std::string_view left = std::string_view(p.in).substr(at);
         const std::int32_t length = codec::JuteReader(left).readInt32();
         if (length < 1 || static_cast<std::size_t>(length) > codec::MaxNotificationBytes) {
-            logLine(Level::Warn, fmt::format("election port, server {}: invalid frame length", from));
+            logLine(LogLevel::Warn, fmt::format("election port, server {}: invalid frame length", from));
             return drop(from);
         }
         if (left.size() < 4 + static_cast<std::size_t>(length)) break;
@@ -270,7 +271,7 @@ void ElectionConnectionManager::onBytes(NodeId from, const ConnectionPtr& stream
             m_callbacks.onVoteReceived(from, *n);
             if (p.stream != stream) return;
         } else {
-            logLine(Level::Warn, fmt::format("election port, server {}: {}", from, n.error().message()));
+            logLine(LogLevel::Warn, fmt::format("election port, server {}: {}", from, n.error().message()));
         }
     }
     p.in.erase(0, at);

@@ -10,7 +10,7 @@
 
 #include "engine/server/control/link_name.h"
 #include "engine/server/net/link_faults.h"
-#include "engine/server/net/members.h"
+#include "engine/server/net/peer_address_book.h"
 #include "engine/server/net/transport.h"
 #include "engine/server/wire/peer_packets.h"
 #include "engine/zookeeper/config/zoo_config.h"
@@ -34,11 +34,11 @@ public:
     };
 
     ElectionConnectionManager(Transport& transport, const config::ZooConfig& config, const wire::SenderInfo& sender,
-                              const Members& members, const LinkFaults& faults, Callbacks callbacks);
+                              const PeerAddressBook& members, const LinkFaults& faults, Callbacks callbacks);
     /// Listens on this server's election address. Returns an error message, or an empty string on success.
     std::string listen();
-    /// Reloads the peer addresses from Members and sets the configuration in resent votes to `active`. Call this after
-    /// a configuration change.
+    /// Reloads the peer addresses from PeerAddressBook, and makes resent votes carry the configuration `active`. Call
+    /// this after a configuration change.
     void updateEnsemble(const zab::EnsemblePtr& active);
     /// Sends a vote, and dials the peer first if there is no connection.
     void send(NodeId to, const zab::Notification& vote);
@@ -53,13 +53,14 @@ private:
     struct Peer {
         config::HostPort at;
         ConnectionPtr stream;
-        std::chrono::microseconds since{};  ///< when `stream` came into use, by Transport::now()
+        /// Transport::now() at the time when `stream` became the active connection.
+        std::chrono::microseconds since{};
         Transport::OperationHandle dialer;
         std::string in;
         std::optional<QueuedVote> waiting;      ///< the newest unsent vote
         std::optional<zab::Notification> last;  ///< the last vote sent; resent on a new connection
         bool hasReceived = false;               ///< a notification has arrived on `stream`
-        int probes = 0;                         ///< remaining attempts for probeLater()
+        int probes = 0;                         ///< number of redial attempts left; see probeLater()
         Transport::OperationHandle pause;
     };
 
@@ -83,7 +84,7 @@ private:
     Transport& m_transport;
     const config::ZooConfig& m_config;
     const wire::SenderInfo& m_sender;
-    const Members& m_members;
+    const PeerAddressBook& m_members;
     const LinkFaults& m_faults;
     NodeId m_self;
     Callbacks m_callbacks;

@@ -16,13 +16,13 @@ constexpr std::size_t MaxLinks = 256;
 constexpr std::size_t MaxLagBytes = std::size_t{256} << 20U;
 
 void warnAbout(const Stream& stream, std::string_view text) {
-    logLine(Level::Warn, fmt::format("quorum connection with {}: {}", stream.peerAddress(), text));
+    logLine(LogLevel::Warn, fmt::format("quorum connection with {}: {}", stream.peerAddress(), text));
 }
 
 }  // namespace
 
 QuorumConnectionManager::QuorumConnectionManager(asio::io_context& loop, const config::ZooConfig& config,
-                                                 const wire::SenderInfo& sender, const Members& members,
+                                                 const wire::SenderInfo& sender, const PeerAddressBook& members,
                                                  const LinkFaults& faults, TimeSlicer& timeSlicer, OnInput onInput)
     : m_loop(loop),
       m_config(config),
@@ -37,7 +37,7 @@ std::string QuorumConnectionManager::resolveOwnAddress() {
     const auto at = resolveListenAddress(m_loop, m_members.ownEntry().quorumAddress, m_config.listenOnAllAddresses);
     if (!at) return at.error().message();
     m_own = *at;
-    m_listener.reset();  // a leader reopens it at the new address
+    m_listener.reset();  // setListening() reopens the quorum port at the new address if this server leads
     return {};
 }
 
@@ -142,10 +142,11 @@ void QuorumConnectionManager::onBytes(std::uint32_t connection, std::string_view
 
 void QuorumConnectionManager::processPackets(std::uint32_t connection) {
     for (;;) {
-        const auto it = m_links.find(connection);  // the last input may have closed the connection
+        // Look the connection up again, because handling the last input may have closed it.
+        const auto it = m_links.find(connection);
         if (it == m_links.end() || it->second.firstPacket) return;
         Link& link = it->second;
-        if (link.peer && !m_timeSlicer.acceptsInput()) {
+        if (link.peer && !m_timeSlicer.canProcessInput()) {
             if (!std::exchange(link.isPaused, true)) m_paused.push_back(connection);
             return applyFaults(link);
         }
@@ -176,7 +177,7 @@ void QuorumConnectionManager::processPackets(std::uint32_t connection) {
 }
 
 bool QuorumConnectionManager::resumePausedConnections() {
-    for (std::size_t left = m_paused.size(); left > 0 && m_timeSlicer.acceptsInput(); --left) {
+    for (std::size_t left = m_paused.size(); left > 0 && m_timeSlicer.canProcessInput(); --left) {
         const std::uint32_t connection = m_paused.front();
         m_paused.pop_front();
         const auto it = m_links.find(connection);
@@ -190,11 +191,12 @@ bool QuorumConnectionManager::resumePausedConnections() {
         applyFaults(it->second);
         processPackets(connection);
     }
-    return !m_paused.empty() && !m_timeSlicer.acceptsInput();
+    return !m_paused.empty() && !m_timeSlicer.canProcessInput();
 }
 
-/// Returns true if the learner has a connection that received data within the last tick. A learner that reconnects has
-/// either closed its old connection or died. Without this check, anyone could disconnect a follower by claiming its ID.
+/// Returns true if the learner has a connection that received data within the last tick. A real learner reconnects only
+/// after its old connection has gone silent or closed. Without this check, anyone could disconnect a follower by
+/// claiming its ID.
 bool QuorumConnectionManager::hasLiveConnection(NodeId learner) const {
     const auto since = std::chrono::steady_clock::now() - std::chrono::microseconds(m_config.tickTime.us);
     return std::ranges::any_of(m_links, [&](const auto& each) {
@@ -279,8 +281,9 @@ void QuorumConnectionManager::send(std::uint32_t connection, const zab::QuorumPa
         [this, connection] { asio::post(m_loop, [this, connection] { sendNextSnapshotChunk(connection); }); });
 }
 
-/// Sends the next chunk of a snapshot, and after the last chunk, the packets queued behind it. Runs whenever the kernel
-/// has accepted the previous chunk, so a snapshot uses little memory and does not block the event loop.
+/// Sends the next chunk of a snapshot. After the last chunk, sends the packets queued behind the snapshot. This
+/// function runs whenever the kernel has accepted the previous chunk, so the transfer uses little memory and does not
+/// block the event loop.
 void QuorumConnectionManager::sendNextSnapshotChunk(std::uint32_t connection) {
     const auto it = m_links.find(connection);
     if (it == m_links.end() || !it->second.snapshot) return;
@@ -311,7 +314,7 @@ void QuorumConnectionManager::flush() {
     const auto lags = [](const auto& each) { return each.second.stream->unsentBytes() > each.second.maxUnsent; };
     const auto slow = std::ranges::find_if(m_links, lags);
     if (slow == m_links.end()) return;
-    logLine(Level::Warn,
+    logLine(LogLevel::Warn,
             fmt::format("closing the connection to server {}: it has fallen too far behind", slow->second.peer));
     slow->second.stream->close();
     onEnd(slow->first);

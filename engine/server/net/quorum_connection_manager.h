@@ -16,7 +16,7 @@
 #include "engine/protocols/zab/effects.h"
 #include "engine/server/control/link_name.h"
 #include "engine/server/net/link_faults.h"
-#include "engine/server/net/members.h"
+#include "engine/server/net/peer_address_book.h"
 #include "engine/server/net/stream.h"
 #include "engine/server/net/time_slicer.h"
 #include "engine/server/wire/peer_packets.h"
@@ -30,7 +30,8 @@ public:
     using OnInput = std::function<void(zab::Input)>;
 
     QuorumConnectionManager(asio::io_context& loop, const config::ZooConfig& config, const wire::SenderInfo& sender,
-                            const Members& members, const LinkFaults& faults, TimeSlicer& timeSlicer, OnInput onInput);
+                            const PeerAddressBook& members, const LinkFaults& faults, TimeSlicer& timeSlicer,
+                            OnInput onInput);
     /// Resolves this server's quorum address, which may block on DNS. Closes the quorum port so that setListening()
     /// reopens it at the new address. Returns an error message, or an empty string on success.
     std::string resolveOwnAddress();
@@ -66,7 +67,8 @@ private:
         std::optional<zab::QuorumPacket> firstPacket = {};
         std::unique_ptr<codec::SnapshotStream> snapshot = {};  ///< the rest of the snapshot being sent, or null
         std::vector<std::string> afterSnapshot = {};           ///< packets to send after the snapshot, in chunks
-        /// Maximum unsent bytes. A learner that is still synchronizing is bounded by initLimit instead.
+        /// Maximum number of unsent bytes before the learner is disconnected. While a learner is synchronizing, the
+        /// initLimit timeout applies instead.
         std::size_t maxUnsent = SIZE_MAX;
         bool isPaused = false;  ///< reading is paused, and `packets` may be waiting for a time slice
     };
@@ -93,7 +95,7 @@ private:
     asio::io_context& m_loop;
     const config::ZooConfig& m_config;
     const wire::SenderInfo& m_sender;
-    const Members& m_members;
+    const PeerAddressBook& m_members;
     const LinkFaults& m_faults;
     TimeSlicer& m_timeSlicer;
     OnInput m_onInput;

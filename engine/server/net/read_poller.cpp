@@ -36,7 +36,8 @@ void ReadPoller::shutdown() {
     asio::error_code ignored;
     m_set.close(ignored);
     m_after.clear();
-    const auto readers = std::exchange(m_readers, {});  // m_readers is empty when a destructor calls remove()
+    // Empty m_readers first, because a reader's destructor may call remove()
+    const auto readers = std::exchange(m_readers, {});
 }
 
 bool ReadPoller::add(int descriptor, std::shared_ptr<Reader> reader) {
@@ -75,8 +76,8 @@ void ReadPoller::serve() {
     const int count = ::epoll_wait(m_set.native_handle(), events.data(), static_cast<int>(events.size()), 0);
     m_serving = true;
     for (int i = 0; i < count; ++i) {
-        // An earlier reader in this round may have removed this one. If a new connection has reused the descriptor, its
-        // reader is called and may find nothing to read.
+        // An earlier callback in this poll round may have removed this descriptor's reader. If a new connection has
+        // reused the descriptor, the new reader is called and may find nothing to read.
         const auto at = static_cast<std::size_t>(events.at(static_cast<std::size_t>(i)).data.fd);
         if (const std::shared_ptr<Reader> reader = m_readers[at]) reader->onReadable();
     }

@@ -15,7 +15,7 @@ namespace qs::host {
 class ReplicaTimers {
 public:
     static constexpr std::size_t TimerCount = static_cast<std::size_t>(TimerKind::ReadOnlyWait) + 1;
-    /// Schedules a call to expire() at the given time. An earlier request for the same timer need not be canceled.
+    /// Schedules a call to onWakeUp() at the given time. An earlier request for the same timer need not be canceled.
     using WakeUpScheduler = std::function<void(TimerKind, VirtualTime)>;
 
     explicit ReplicaTimers(WakeUpScheduler wakeAt) : m_wakeAt(std::move(wakeAt)) {}
@@ -29,9 +29,10 @@ public:
     }
     void cancel(TimerKind kind) { at(kind).deadline.reset(); }
     /// Handles a wake-up. Returns true if the timer has expired.
-    bool expire(TimerKind kind, VirtualTime now) {
+    bool onWakeUp(TimerKind kind, VirtualTime now) {
         Timer& timer = at(kind);
-        if (!timer.wakeUp || now < *timer.wakeUp) return false;  // Another wake-up has replaced this one.
+        // This wake-up is stale, because the timer was rescheduled.
+        if (!timer.wakeUp || now < *timer.wakeUp) return false;
         const auto deadline = std::exchange(timer, {}).deadline;
         if (deadline && now < *deadline) set(kind, *deadline);
         return deadline && now >= *deadline;

@@ -23,7 +23,8 @@ Transport::OperationHandle SocketTransport::dial(const config::HostPort& to, OnC
 
 Transport::OperationHandle SocketTransport::startTimer(std::chrono::milliseconds pause, std::function<void()> then) {
     auto timer = std::make_shared<asio::steady_timer>(m_loop, pause);
-    // An expired timer may be destroyed before its handler runs, in which case the handler gets no error.
+    // A timer may be destroyed after it expires but before its handler runs. The handler then gets no error, so it uses
+    // a weak pointer to detect the cancellation.
     timer->async_wait([then = std::move(then), waits = std::weak_ptr(timer)](const asio::error_code& error) {
         if (!error && !waits.expired()) then();
     });

@@ -24,7 +24,8 @@ namespace {
 constexpr std::size_t MaxRetainedBytes = std::size_t{64} << 10U;
 constexpr std::chrono::seconds LingerTimeout{
     5};  ///< time allowed after closeGracefully() for the peer to accept more data
-constexpr std::chrono::milliseconds AcceptRetryDelay{50};  ///< for example after running out of file descriptors
+/// Delay after a failed accept, for example for lack of file descriptors.
+constexpr std::chrono::milliseconds AcceptRetryDelay{50};
 constexpr std::size_t ReadBytes = std::size_t{64} * 1024;
 
 /// Formats an address as ZooKeeper does, including in `ip` identities. IPv4-mapped addresses are written as IPv4, and
@@ -72,7 +73,7 @@ void Stream::startReading() {
     if (m_reading || m_held || m_cut || m_closed || (m_finishing && !m_shut)) return;
     m_reading = m_poller.add(m_socket.native_handle(), shared_from_this());
     if (m_reading) return;
-    asio::post(m_socket.get_executor(),  // the caller may not have stored this connection yet
+    asio::post(m_socket.get_executor(),  // deferred, because the caller may not have stored this connection yet
                [self = shared_from_this()] { self->end("cannot add the connection to the epoll set"); });
 }
 
@@ -108,7 +109,8 @@ bool Stream::setDelay(std::unique_ptr<Delay>& delay, std::chrono::microseconds b
 
 void Stream::setReadDelay(std::chrono::microseconds by) {
     if (!setDelay(m_delay, by)) return;
-    // Deferred, because the caller may be iterating over connections that this data could close.
+    // Post the delivery to the event loop, because the caller may be iterating over connections that the delivered data
+    // could close.
     asio::post(m_socket.get_executor(), [self = shared_from_this()] { self->deliverDelayed(); });
 }
 
@@ -158,10 +160,11 @@ void Stream::releaseDelayed() {
     send();
 }
 
-void Stream::setCut(bool on) {
+void Stream::setLinkCut(bool on) {
     if (m_closed || std::exchange(m_cut, on) == on) return;
     if (on) return stopReading();
-    // Deferred, because the caller may be iterating over connections that this data could close.
+    // Post the write to the event loop, because the caller may be iterating over connections that could be closed as a
+    // result.
     asio::post(m_socket.get_executor(), [self = shared_from_this()] {
         if (self->m_delay) self->deliverDelayed();
         self->send();
@@ -170,8 +173,9 @@ void Stream::setCut(bool on) {
 }
 
 void Stream::flush() {
-    // A large buffer is freed after each flush, and regrowing it would copy it repeatedly. The estimate is kept small,
-    // because one event may be written to thousands of connections at once.
+    // Estimate the size of the next flush, because a large buffer is freed after each flush and regrowing it would copy
+    // its contents repeatedly. The estimate is capped, because one watch event may be written to thousands of
+    // connections at once.
     m_expected =
         m_buffered.size() > MaxRetainedBytes / 2 ? std::min(m_buffered.size() * 5 / 4, 2 * MaxRetainedBytes) : 0;
     if (m_writeDelay && m_writeDelay->isActive()) {
@@ -204,7 +208,7 @@ void Stream::send() {
         return continueWriting();
     }
     if (!m_released.empty()) {
-        asio::error_code error;  // ignored: async_write() reports it again
+        asio::error_code error;  // ignored here, because async_write() reports the same error
         const std::size_t sent = m_socket.write_some(asio::buffer(m_released), error);
         if (sent < m_released.size()) {
             std::swap(m_inFlight, m_released);
@@ -238,7 +242,8 @@ void Stream::onWritten(const asio::error_code& error, std::size_t count) {
 void Stream::setReadPaused(bool on) {
     if (std::exchange(m_held, on) == on) return;
     if (on) return stopReading();
-    // Deferred, because the caller may be iterating over connections that buffered data could close.
+    // Post the delivery to the event loop, because the caller may be iterating over connections that the buffered data
+    // could close.
     if (m_delay) asio::post(m_socket.get_executor(), [self = shared_from_this()] { self->deliverDelayed(); });
     startReading();
 }
@@ -381,7 +386,7 @@ Result<std::unique_ptr<Listener>> Listener::at(asio::io_context& loop, const tcp
     if (any && (error == asio::error::address_family_not_supported || error == std::errc::address_not_available)) {
         asio::error_code ignored;
         state->acceptor.close(ignored);
-        error = listenAt(tcp::endpoint(tcp::v4(), where.port()));  // a system without IPv6
+        error = listenAt(tcp::endpoint(tcp::v4(), where.port()));  // fall back to IPv4 on a system without IPv6
     }
     if (error) return Error{{}, error.message()};
     state->accept();
@@ -393,7 +398,8 @@ std::string Listener::open(asio::io_context& loop, const tcp::endpoint& where, c
     auto made = at(loop, where, onAccept);
     asio::error_code ignored;
     const tcp::endpoint before = out ? out->m_state->acceptor.local_endpoint(ignored) : tcp::endpoint();
-    if (!made && out && before.port() == where.port()) {  // the two addresses may overlap
+    // The old listener may be blocking the new address, since both use the same port.
+    if (!made && out && before.port() == where.port()) {
         out.reset();
         made = at(loop, where, onAccept);
         if (!made) {

@@ -52,9 +52,9 @@ public:
     void redeliverAfterReadDelay(std::string_view bytes) { queueDelayed(std::string(bytes), {}); }
     /// Delays outgoing data. Flushed bytes are sent after `by`.
     void setWriteDelay(std::chrono::microseconds by);
-    /// While `on` is true, nothing is read or sent, and even a graceful close is held back. Does not invoke any
-    /// callback.
-    void setCut(bool on);
+    /// Simulates a cut link. While `on` is true, nothing is read or sent, and even a graceful close is held back. Does
+    /// not invoke any callback.
+    void setLinkCut(bool on);
     void close() override;
     void closeGracefully() override;
 
@@ -90,8 +90,8 @@ private:
     std::uint16_t m_localPort = 0;
     std::string m_buffered;
     std::size_t m_expected = 0;       ///< expected size of the next flush(), based on the last one
-    std::string m_released;           ///< the most recently flushed bytes, written after m_chunks
-    std::list<std::string> m_chunks;  ///< earlier flushed bytes, written after m_inFlight
+    std::string m_released;           ///< the most recently flushed bytes, which are sent after those in m_chunks
+    std::list<std::string> m_chunks;  ///< flushed chunks waiting to be sent after m_inFlight
     std::size_t m_chunkedBytes = 0;   ///< total size of m_chunks
     std::string m_inFlight;           ///< bytes currently being written
     std::size_t m_written = 0;        ///< bytes of m_inFlight accepted by the kernel
@@ -107,14 +107,15 @@ private:
         asio::steady_timer timer;
         std::chrono::microseconds by{};
         std::deque<DelayedData> late = {};
-        std::size_t size = 0;  ///< total bytes in `late`; tracked only for m_writeDelay
+        std::size_t size = 0;  ///< total bytes of delayed data; tracked only for m_writeDelay
         bool isActive() const { return by.count() > 0 || !late.empty(); }
     };
-    /// Sets a delay, creating it if necessary. Returns true if it became shorter, in which case data may be due.
+    /// Sets the duration of `delay`, creating the object if necessary. Returns true if the duration became shorter, in
+    /// which case delayed data may be due.
     bool setDelay(std::unique_ptr<Delay>& delay, std::chrono::microseconds by);
 
-    std::unique_ptr<Delay> m_delay;       ///< for received bytes; null if they were never delayed
-    std::unique_ptr<Delay> m_writeDelay;  ///< for flushed bytes; null if they were never delayed
+    std::unique_ptr<Delay> m_delay;       ///< simulated delay for received bytes; null if none was ever set
+    std::unique_ptr<Delay> m_writeDelay;  ///< simulated delay for outgoing bytes; null if none was ever set
     bool m_reading = false;
     bool m_held = false;
     bool m_cut = false;

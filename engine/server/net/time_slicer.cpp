@@ -17,7 +17,7 @@ void TimeSlicer::holdInput(bool on) {
     m_isHeld = on && m_callbacks.now() - *m_holdBegin < m_maxHold;
 }
 
-void TimeSlicer::setUrgent(bool on) {
+void TimeSlicer::setUrgentMode(bool on) {
     if (on != m_roundBegin.has_value()) m_roundBegin = on ? std::optional(m_callbacks.now()) : std::nullopt;
 }
 
@@ -30,7 +30,7 @@ void TimeSlicer::endIteration() {
     if (hasTimeLeft()) m_spent = {};
 }
 
-/// Uses a timer because, unlike a posted function, it fires only after the event loop has polled for input.
+/// Uses a timer instead of asio::post(), because a timer fires only after the event loop has polled for input.
 void TimeSlicer::schedule() {
     if (std::exchange(m_isScheduled, true)) return;
     m_timer.expires_after({});

@@ -27,18 +27,18 @@ public:
         std::function<Clock::time_point()> now = Clock::now;
     };
 
-    /// `maxHold` limits how long input can be held back for deferred work.
+    /// `maxHold` is the longest time for which holdInput() can delay peer packets and disk completions.
     TimeSlicer(asio::io_context& loop, Clock::duration maxHold, Callbacks callbacks);
 
     bool hasTimeLeft() const { return m_spent <= TimeBudget; }
     /// Returns true if peer packets and disk completions may be processed now.
-    bool acceptsInput() const { return hasTimeLeft() && !m_isHeld; }
+    bool canProcessInput() const { return hasTimeLeft() && !m_isHeld; }
     /// While `on` is true, peer packets and disk completions wait for deferred work
     /// (node::Replica::isPreparingCommit()), but for no longer than `maxHold`.
     void holdInput(bool on);
     /// While `on` is true, each time slice lasts as long as the preceding event loop iteration. Busy clients can then
     /// slow the background work by at most a factor of two.
-    void setUrgent(bool on);
+    void setUrgentMode(bool on);
     /// Charges `time` to the current time slice.
     void chargeTime(Clock::duration time);
     /// Call this at the end of an event loop iteration. Resets the time slice unless it is used up.
@@ -54,10 +54,11 @@ private:
     Clock::duration m_maxHold;
     Callbacks m_callbacks;
     Clock::duration m_spent{};
-    std::optional<Clock::time_point> m_holdBegin;  ///< nullopt if no hold is requested
+    /// When holdInput(true) took effect, or nullopt if input is not being delayed.
+    std::optional<Clock::time_point> m_holdBegin;
     /// The end of the last time slice or the start of urgent mode, whichever is later. nullopt if not urgent.
     std::optional<Clock::time_point> m_roundBegin;
-    bool m_isHeld = false;       ///< a hold is requested and has not exceeded m_maxHold
+    bool m_isHeld = false;       ///< holdInput(true) is in effect and has not lasted longer than m_maxHold
     bool m_isScheduled = false;  ///< m_timer is running; always true if !hasTimeLeft()
 };
 

@@ -8,7 +8,8 @@ void CommitBatcher::onSubmitted(const zab::Persist& persist, const node::Replica
     const tree::Txn& txn = *append->txn;
     const bool hasSeveralChanges = replica.tree().exceedsBudget(txn, 1);
     if (hasSeveralChanges && replica.isLongTxn(txn)) endBatchAfter(persist.id - 1);
-    m_batchCost += m_sliceBudget / 16 + tree::heapSize(txn.body);  // any transaction may fire many watches
+    // Add a fixed cost, because even a small transaction may fire many watches.
+    m_batchCost += m_sliceBudget / 16 + tree::heapSize(txn.body);
     if (hasSeveralChanges || m_batchCost >= m_sliceBudget) endBatchAfter(persist.id);
 }
 

@@ -1,6 +1,6 @@
 // Splits disk completions into batches, so that each replica step commits only a small amount of work. A long
-// transaction starts a new batch, because it is applied in advance. A transaction with several changes ends its batch,
-// because its watch events can be time-sliced only until the next commit.
+// transaction starts a new batch, because its changes are precomputed before the commit. A transaction with several
+// changes ends its batch, because the next commit would force all its pending watch events to be sent at once.
 #pragma once
 
 #include <deque>
@@ -23,9 +23,10 @@ private:
     void endBatchAfter(std::uint64_t persist);
 
     std::size_t m_sliceBudget;
-    std::uint64_t m_reported = 0;           ///< last result of nextBatchEnd()
-    std::deque<std::uint64_t> m_batchEnds;  ///< persist IDs that end a batch; ascending and greater than m_reported
-    std::size_t m_batchCost = 0;            ///< cost of the current batch, in the unit of m_sliceBudget
+    std::uint64_t m_reported = 0;  ///< last result of nextBatchEnd()
+    /// IDs of the disk writes that end a batch, in ascending order; all greater than m_reported.
+    std::deque<std::uint64_t> m_batchEnds;
+    std::size_t m_batchCost = 0;  ///< cost of the current batch, in the unit of m_sliceBudget
 };
 
 }  // namespace qs::host

@@ -53,7 +53,7 @@ void ControlLink::onBytes(std::string_view bytes) {
     for (std::size_t end = m_line.find('\n'); end != std::string::npos; end = m_line.find('\n')) {
         const auto command = control::parseControlCommand(std::string_view(m_line).substr(0, end));
         m_line.erase(0, end + 1);
-        if (!command) logLine(Level::Warn, "control channel: " + command.error().message());
+        if (!command) logLine(LogLevel::Warn, "control channel: " + command.error().message());
         if (command && m_onCommand) m_onCommand(*command);
         ++m_commandCount;
         m_donePending = true;

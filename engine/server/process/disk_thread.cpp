@@ -66,8 +66,8 @@ void DiskThread::submit(std::vector<zab::Persist>& persists) {
     m_wake.notify_one();
 }
 
-/// Returns true if submit() should write these operations inline. The disk thread must be idle, and m_mutex must be
-/// locked.
+/// Returns true if submit() should write these operations on the calling thread, which requires an idle disk thread.
+/// The caller must hold m_mutex.
 bool DiskThread::canWriteInline(const std::vector<zab::Persist>& persists) const {
     return !m_directory.syncsLogs() && !m_faults.load().hasAnyFault() && m_store.hasOpenLog() &&
            persists.size() <= MaxInlineTxns && std::ranges::all_of(persists, [](const zab::Persist& each) {
@@ -107,7 +107,7 @@ void DiskThread::writeSnapshot(const zab::SnapshotPtr& snapshot) {
 }
 
 bool DiskThread::finishSnapshot(const SnapshotWritten& written) {
-    storage::Steps steps;
+    storage::FileSteps steps;
     if (!written.problem.empty()) {
         m_callbacks.onFailed(written.problem);
         return false;
@@ -209,7 +209,7 @@ std::string DiskThread::execute(const storage::FileOp& op) {
     return problem;
 }
 
-DiskThread::Timings DiskThread::timings() const {
+DiskThread::DiskTimings DiskThread::timings() const {
     const std::lock_guard lock(m_timesMutex);
     return m_times;
 }
@@ -219,8 +219,8 @@ void DiskThread::resetTimings() {
     m_times = {};
 }
 
-bool DiskThread::execute(const storage::Steps& steps) {
-    for (const storage::Step& step : steps) {
+bool DiskThread::execute(const storage::FileSteps& steps) {
+    for (const storage::FileStep& step : steps) {
         const std::string problem = execute(step.op);
         if (!problem.empty()) {
             m_callbacks.onFailed(problem);

@@ -24,7 +24,8 @@ class DiskThread {
 public:
     /// Callbacks that run on the disk thread or inside submit(). They must not call submit().
     struct Callbacks {
-        std::function<void(std::uint64_t id)> onDurable;          ///< persists up to and including `id` are durable
+        /// Called when all writes up to and including `id` are durable.
+        std::function<void(std::uint64_t id)> onDurable;
         std::function<void(const std::string& reason)> onFailed;  ///< the disk has failed; nothing more is written
     };
     DiskThread(DataDirectory directory, storage::Store store, Callbacks callbacks);
@@ -40,12 +41,12 @@ public:
     /// Adds a simulated disk fault or clears all faults. With Full, operations that need space fail. With NoFiles, no
     /// file can be created. With Failing, syncs fail. With Slow, each sync takes `factor` times as long.
     void setFault(trace::DiskChanged what);
-    /// Durations in milliseconds since startup or the last resetTimings().
-    struct Timings {
+    /// Log sync and snapshot durations, in milliseconds, since startup or the last resetTimings().
+    struct DiskTimings {
         node::MetricSummary logSyncTimes;
         node::MetricSummary snapshotTimes;
     };
-    Timings timings() const;
+    DiskTimings timings() const;
     void resetTimings();
 
 private:
@@ -58,7 +59,7 @@ private:
     void run();
     bool waitForWork(std::vector<Work>& work);
     bool canWriteInline(const std::vector<zab::Persist>& persists) const;
-    bool execute(const storage::Steps& steps);
+    bool execute(const storage::FileSteps& steps);
     std::string execute(const storage::FileOp& op);
     std::string injectedError(const storage::FileOp& op) const;
     bool write(std::vector<Work>& work);
@@ -70,20 +71,20 @@ private:
     Callbacks m_callbacks;
     std::mutex m_mutex;
     std::condition_variable m_wake;
-    std::vector<Work> m_waiting;      ///< work queue; guarded by m_mutex, like the fields marked "guarded"
-    std::size_t m_wakeThreshold = 1;  ///< guarded; queue length that wakes the thread
-    bool m_urgent = false;            ///< guarded; an operation other than AppendTxn is queued
-    bool m_writing = false;           ///< guarded; the thread is writing or has stopped after an error
-    bool m_failed = false;            ///< guarded; an inline write has failed
-    bool m_stopping = false;          ///< guarded; the thread must exit once the queue is empty
-    bool m_snapshotting = false;      ///< guarded; a snapshot is being written, or still has its temporary name
+    std::vector<Work> m_waiting;      ///< work queue; guarded by m_mutex
+    std::size_t m_wakeThreshold = 1;  ///< queue length that wakes the disk thread; guarded by m_mutex
+    bool m_urgent = false;            ///< an operation other than AppendTxn is queued; guarded by m_mutex
+    bool m_writing = false;           ///< the disk thread is writing or has stopped after an error; guarded by m_mutex
+    bool m_failed = false;            ///< a write performed directly by submit() has failed; guarded by m_mutex
+    bool m_stopping = false;          ///< the disk thread must exit once the queue is empty; guarded by m_mutex
+    bool m_snapshotting = false;      ///< a snapshot is being written or has not been renamed yet; guarded by m_mutex
     /// The history was truncated or replaced while a snapshot of it was being written, so the snapshot must be dropped.
     bool m_snapshotIsStale = false;
-    GroupCommitPolicy m_groupCommit;                       ///< disk thread only
-    std::chrono::steady_clock::time_point m_lastWriteEnd;  ///< disk thread only
+    GroupCommitPolicy m_groupCommit;                       ///< accessed only by the disk thread
+    std::chrono::steady_clock::time_point m_lastWriteEnd;  ///< accessed only by the disk thread
     std::atomic<bool> m_abandonSnapshot = false;
     mutable std::mutex m_timesMutex;
-    Timings m_times;                            ///< guarded by m_timesMutex
+    DiskTimings m_times;                        ///< guarded by m_timesMutex
     std::atomic<trace::DiskFaults> m_faults{};  ///< written by only one thread
     std::thread m_snapshotThread;
     std::thread m_thread;

@@ -75,8 +75,8 @@ node::ProcessEnvironment collectEnvironment(const config::ZooConfig& config, con
     const fs::path logs = config.dataLogDir.empty() ? data : versionDirectory(config.dataLogDir);
     out.dataDir = absolute(data);
     out.dataLogDir = absolute(logs);
-    out.dataBytes = bytesIn(data);
-    out.logBytes = bytesIn(logs);
+    out.dataDirBytes = bytesIn(data);
+    out.logDirBytes = bytesIn(logs);
     out.maxClientConnections = config.maxClientConnections;
     if (config.clientAddress) out.clientPort = config.clientAddress->port;
     if (own) {
@@ -84,9 +84,9 @@ node::ProcessEnvironment collectEnvironment(const config::ZooConfig& config, con
         out.quorumPort = own->quorumAddress.port;
         out.electionPort = own->electionAddress.port;
     }
-    out.properties = enviEntries();
+    out.environmentProperties = enviEntries();
     out.openDescriptorCount = openDescriptors();
-    out.maxDescriptors = maxDescriptors();
+    out.maxDescriptorCount = maxDescriptors();
     return out;
 }
 

@@ -31,7 +31,8 @@ public:
     std::size_t targetBatchSize() const {
         return m_inFlight < MinWriters ? 1 : std::min(m_inFlight * 3 / 4, MaxBatchSize);
     }
-    /// Returns how long after the last sync the next one starts, even if the batch is incomplete.
+    /// Returns the maximum time between the end of one sync and the start of the next, which applies if the batch is
+    /// still incomplete.
     Duration maxWait() const { return std::min(8 * m_duration, MaxDelay); }
 
 private:

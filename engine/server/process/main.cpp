@@ -49,7 +49,7 @@ Result<NodeId> readMyId(const config::ZooConfig& config) {
     if (!text) return text.error();
     const auto read = config::parseMyId(*text, file);
     if (!read) return read.error();
-    if (read->warning) host::logLine(host::Level::Warn, read->warning->message());
+    if (read->warning) host::logLine(host::LogLevel::Warn, read->warning->message());
     if (!config.ensemble.servers.contains(read->id))
         return Error{file, "no entry for server." + toString(read->id) + " in zoo.cfg"};
     return read->id;
@@ -71,7 +71,7 @@ void raiseOpenFileLimit() {
     ::setrlimit(RLIMIT_NOFILE, &limit);  // on failure, the soft limit stays unchanged
 }
 
-using ServeResult = std::variant<int, zab::RestartReplica::Source>;
+using ServeResult = std::variant<int, zab::RestartReplica::HistorySource>;
 
 /// Runs the server. Returns its exit code, or the history to restart with.
 ServeResult serve(const config::ZooConfig& config, NodeId self, const std::string& inputs,
@@ -82,24 +82,25 @@ ServeResult serve(const config::ZooConfig& config, NodeId self, const std::strin
         if (!error) loop.stop();
     });
     const auto control = host::ControlLink::open(loop, [&loop] {
-        host::logLine(host::Level::Warn, "the parent process has exited; shutting down");
+        host::logLine(host::LogLevel::Warn, "the parent process has exited; shutting down");
         loop.stop();
     });
     if (!control) return failStartup(control.error());
-    host::Server::Supervisor supervisor;
+    host::Server::SupervisorHooks supervisor;
     std::optional<io::OutputFile> log;
     std::optional<Error> logError;
     if (!inputs.empty()) {
-        // The log contains the session secret and the clients' credentials.
+        // Only the owner may read the input log, because it contains the session secret and the clients' credentials.
         auto created = io::OutputFile::create(inputs, io::FileAccess::OwnerOnly);
         if (!created) return failStartup(created.error());
         log.emplace(std::move(created).value());
-        // The first frame replaces an existing log, so a server that fails to start leaves that log intact.
+        // An existing input log is replaced only when the first frame is written, so a server that fails to start
+        // leaves it intact.
         supervisor.onInputFrame = [&log, &logError](const std::string& frame) {
             if (logError) return;
             logError = log->write(frame);
             if (!logError) logError = log->commit();
-            if (logError) host::logLine(host::Level::Error, "input recording stopped: " + logError->message());
+            if (logError) host::logLine(host::LogLevel::Error, "input recording stopped: " + logError->message());
         };
     }
     if (host::ControlLink* link = control->get()) {
@@ -120,25 +121,25 @@ ServeResult serve(const config::ZooConfig& config, NodeId self, const std::strin
     try {
         loop.run();
     } catch (const CheckFailed& broken) {
-        host::logLine(host::Level::Error, broken.what());
+        host::logLine(host::LogLevel::Error, broken.what());
         return Failed;
     }
     if (const auto with = (*server)->restartRequest()) return *with;
     const std::string& failure = (*server)->failureReason();
     if (failure.empty()) return logError ? Failed : 0;
-    host::logLine(host::Level::Error, failure);
+    host::logLine(host::LogLevel::Error, failure);
     return Failed;
 }
 
 /// Restores the server's files from before standalone mode. Returns an exit code if that fails.
 std::optional<int> restorePreStandaloneHistory(const config::ZooConfig& config) {
-    host::logLine(host::Level::Warn,
+    host::logLine(host::LogLevel::Warn,
                   "the ensemble has moved on without the writes that this server accepted in standalone mode. "
                   "Restoring the earlier data and moving the standalone data to " +
                       host::versionDirectory(config.dataDir).string() + ".alone");
     const std::string problem = host::PreStandaloneBackup(config.dataDir, config.dataLogDir).restore();
     if (problem.empty()) return std::nullopt;
-    host::logLine(host::Level::Error, problem);
+    host::logLine(host::LogLevel::Error, problem);
     return Failed;
 }
 
@@ -172,15 +173,16 @@ int serve(const std::string& file, const std::string& inputs) {
             return failStartup(
                 {inputs, "the --record-inputs file must not be in the snapshot or transaction log directory"});
         for (const config::ConfigWarning& warning : config->warnings)
-            host::logLine(host::Level::Warn, warning.message());
+            host::logLine(host::LogLevel::Warn, warning.message());
         const auto self = readMyId(*config);
         if (!self) return failStartup(self.error());
         const ServeResult end = serve(*config, *self, inputs, history);
         if (const int* code = std::get_if<int>(&end)) return *code;
-        if (std::get<zab::RestartReplica::Source>(end) == zab::RestartReplica::Source::PreStandaloneHistory) {
+        if (std::get<zab::RestartReplica::HistorySource>(end) ==
+            zab::RestartReplica::HistorySource::PreStandaloneHistory) {
             if (const auto code = restorePreStandaloneHistory(*config)) return *code;
         } else {
-            host::logLine(host::Level::Warn,
+            host::logLine(host::LogLevel::Warn,
                           "the leader requested a truncation to a zxid older than the in-memory history; restarting "
                           "with the full transaction log");
             history = host::Server::HistoryScope::Whole;
@@ -202,7 +204,8 @@ int run(int argc, char** argv) {
     try {
         app.parse(argc, argv);
     } catch (const CLI::ParseError& error) {
-        const PrintableFilter errors(std::cerr);  // The message quotes the arguments.
+        // An error message may quote arguments that contain unprintable characters.
+        const PrintableStreamFilter errors(std::cerr);
         return io::finishStandardOutput(app.get_name(), app.exit(error) == 0 ? 0 : BadInput);
     }
     std::signal(SIGPIPE, SIG_IGN);
@@ -218,7 +221,7 @@ int main(int argc, char** argv) {
     try {
         return run(argc, argv);
     } catch (const std::exception& error) {
-        host::logLine(host::Level::Error, error.what());
+        host::logLine(host::LogLevel::Error, error.what());
         return Failed;
     }
 }

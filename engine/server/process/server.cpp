@@ -33,8 +33,8 @@ std::uint64_t randomId() {
     return std::uniform_int_distribution<std::uint64_t>{1}(noise);
 }
 
-/// Returns how long deferred work may hold back peer packets. The limit is short, because the PINGs that arrive every
-/// half tick keep the quorum and the peers' client sessions alive.
+/// Returns how long deferred work may delay peer packets. The limit is short, because delaying the PINGs that arrive
+/// every half tick could break the quorum or expire the sessions of other servers' clients.
 TimeSlicer::Clock::duration maxHold(const config::ZooConfig& config) {
     return config.isEnsemble() ? std::chrono::microseconds(config.tickTime.us / 4) : TimeSlicer::Clock::duration::max();
 }
@@ -42,7 +42,7 @@ TimeSlicer::Clock::duration maxHold(const config::ZooConfig& config) {
 trace::EnsembleSettings settingOf(const zab::Config& config) {
     trace::EnsembleSettings out;
     out.membership = config.membership;
-    out.timeLimits.tick = config.tick;
+    out.timeLimits.tick = config.tickTime;
     out.timeLimits.initLimit = config.initLimit;
     out.timeLimits.syncLimit = config.syncLimit;
     out.timeLimits.finalizeWait = config.finalizeWait;
@@ -53,9 +53,9 @@ trace::EnsembleSettings settingOf(const zab::Config& config) {
 }  // namespace
 
 Result<std::unique_ptr<Server>> Server::start(asio::io_context& loop, config::ZooConfig config, NodeId self,
-                                              HistoryScope scope, Supervisor supervisor) {
+                                              HistoryScope scope, SupervisorHooks supervisor) {
     if (supervisor.traceLevel != trace::TraceLevel::Off) {
-        if (config.reconfigEnabled) logLine(Level::Warn, "reconfigEnabled is ignored while tracing is on");
+        if (config.reconfigEnabled) logLine(LogLevel::Warn, "reconfigEnabled is ignored while tracing is on");
         config.reconfigEnabled = false;
         for (const auto& [id, line] : config.ensemble.servers)
             if (!id.canBeTraced())
@@ -72,13 +72,13 @@ Result<std::unique_ptr<Server>> Server::start(asio::io_context& loop, config::Zo
     replica.traceLevel = supervisor.traceLevel;
     replica.sliceBudget = ClientConnectionManager::SliceBudget;
     if (config.isEnsemble()) replica.zab.newEnsembleId = randomId();
-    std::unique_ptr<Recorder> recorder;
+    std::unique_ptr<TraceRecorder> recorder;
     if (supervisor.traceLevel != trace::TraceLevel::Off) {
-        recorder = std::make_unique<Recorder>(self, settingOf(replica.zab));
-        supervisor.onTrace(recorder->takeSections());  // before reading the disk, which can be slow
+        recorder = std::make_unique<TraceRecorder>(self, settingOf(replica.zab));
+        supervisor.onTrace(recorder->takeSections());  // send the trace now, because reading the disk can be slow
     }
     const storage::HistoryLimit recent{zab::Config{}.commitLogCount};
-    // A trace contains every transaction above the snapshot.
+    // Tracing needs the whole log in memory, because a trace contains every transaction after the snapshot.
     const bool whole = scope == HistoryScope::Whole || supervisor.traceLevel != trace::TraceLevel::Off;
     const storage::HistoryLimit keep = whole ? storage::HistoryLimit{} : recent;
     reserveTreeMemory(files.largestSnapshotBytes());
@@ -95,7 +95,8 @@ Result<std::unique_ptr<Server>> Server::start(asio::io_context& loop, config::Zo
 }
 
 Server::Server(asio::io_context& loop, const config::ZooConfig& config, const node::ReplicaConfig& replica,
-               const storage::RecoveryResult& found, Supervisor supervisor, std::unique_ptr<Recorder> recorder)
+               const storage::RecoveryResult& found, SupervisorHooks supervisor,
+               std::unique_ptr<TraceRecorder> recorder)
     : m_loop(loop),
       m_poller(ReadPoller::of(loop.get_executor())),
       m_config(config),
@@ -189,7 +190,7 @@ void Server::onEnsembleChanged(const zab::EnsembleChanged& ensemble) {
     m_election->updateEnsemble(ensemble.activeEnsemble);
     const config::ServerLine& own = m_members.ownEntry();
     const auto logFailure = [](const char* what, const std::string& problem) {
-        if (!problem.empty()) logLine(Level::Error, fmt::format("{}: {}", what, problem));
+        if (!problem.empty()) logLine(LogLevel::Error, fmt::format("{}: {}", what, problem));
     };
     if (own.electionAddress != before.electionAddress)
         logFailure("cannot listen on the new election port", m_election->listen());
@@ -201,11 +202,11 @@ void Server::onEnsembleChanged(const zab::EnsembleChanged& ensemble) {
     if (const std::string problem = saveEnsemble(m_config, m_sender.self, ensemble); !problem.empty()) {
         const std::string fallbackError = saveEnsembleFallback(m_config, *ensemble.activeEnsemble);
         if (!fallbackError.empty()) return fail("cannot save the configuration: " + fallbackError);
-        logLine(Level::Warn, "saved the configuration in dataDir because zoo.cfg could not be updated: " + problem);
+        logLine(LogLevel::Warn, "saved the configuration in dataDir because zoo.cfg could not be updated: " + problem);
     }
     std::string line = fmt::format("configuration {:#x} is active", ensemble.activeEnsemble->version());
     if (ensemble.proposedEnsemble) line += fmt::format(", {:#x} is proposed", ensemble.proposedEnsemble->version());
-    logLine(Level::Info, line);
+    logLine(LogLevel::Info, line);
 }
 
 void Server::executeCommand(const control::ControlCommand& command) {
@@ -221,7 +222,7 @@ void Server::executeCommand(const control::ControlCommand& command) {
                    [&](const control::ExpireSession& o) { feed(node::ExpireSession{o.session}); },
                    [&](const control::DropClient& o) { m_clients.dropConnection(o.session); },
                    [&](const control::SetClientFault& o) { m_clients.setFault(o); },
-                   [&](const control::SetDiskFault& o) { m_disk->setFault(o.change); },
+                   [&](const control::SetDiskFault& o) { m_disk->setFault(o.diskChange); },
                },
                command);
 }
@@ -273,19 +274,20 @@ void Server::feed(const node::Input& input) {
         execute(effect);
     effects.clear();
     m_effects = std::move(effects);
-    // ClientConnectionManager budgets the time spent on clients, but a long client step also delays other work, so it
-    // is charged here too.
+    // ClientConnectionManager has its own budget for client work. A long client step also delays background work, so
+    // its duration is charged to the background time slice as well.
     const std::chrono::microseconds taken((now() - at).us);
     if (std::holds_alternative<zab::Input>(input) || taken > TimeBudget) m_timeSlicer.chargeTime(taken);
     m_timeSlicer.holdInput(m_replica.isPreparingCommit());
-    m_timeSlicer.setUrgent(m_replica.areWritesDelayed());
+    m_timeSlicer.setUrgentMode(m_replica.areWritesDelayed());
     if (m_replica.hasDeferredWork()) m_timeSlicer.schedule();
     updateStatus();
     flushSoon();
 }
 
 void Server::record(const zab::Input& input) {
-    if (std::holds_alternative<zab::Persisted>(input)) return;  // onDurable() has recorded it
+    // onDurable() has already recorded this input in the trace.
+    if (std::holds_alternative<zab::Persisted>(input)) return;
     m_recorder->updateClock();
     std::visit(overload{
                    [&](const zab::ConnectionUp& e) {
@@ -321,7 +323,8 @@ void Server::execute(node::Effect& effect) {
             },
             [&](zab::Emit& e) {
                 // Log why this server is starting a new election.
-                if (std::holds_alternative<trace::Notice>(e.event.event)) logLine(Level::Info, e.event.text->english);
+                if (std::holds_alternative<trace::Notice>(e.event.event))
+                    logLine(LogLevel::Info, e.event.text->english);
                 if (m_recorder) m_recorder->onEventEmitted(e.event);
             },
             [&](const zab::EnsembleChanged& e) { onEnsembleChanged(e); },
@@ -338,15 +341,15 @@ void Server::execute(node::Effect& effect) {
 
 void Server::replyWithEnvironment(const node::EnvironmentRequest& request) {
     node::ProcessEnvironment info = collectEnvironment(m_config, m_election ? &m_members.ownEntry() : nullptr);
-    const DiskThread::Timings times = m_disk->timings();
+    const DiskThread::DiskTimings times = m_disk->timings();
     info.logSyncTimes = times.logSyncTimes;
     info.snapshotTimes = times.snapshotTimes;
-    info.connectionsRefused = m_clients.counts().refused;
-    info.connectionsDropped = m_clients.counts().dropped;
+    info.connectionsRefused = m_clients.counts().refusedConnections;
+    info.connectionsDropped = m_clients.counts().droppedConnections;
     info.sessionlessTimeouts = m_clients.counts().sessionlessTimeouts;
-    std::string response = m_replica.formatAdminResponse(request.word, info);
+    std::string response = m_replica.formatAdminResponse(request.adminCommand, info);
     if (!response.empty()) m_clients.send({request.connection, std::move(response)});
-    if (request.word != "srst") return;
+    if (request.adminCommand != "srst") return;
     m_disk->resetTimings();
     m_clients.resetCounts();
 }
@@ -374,9 +377,9 @@ void Server::onDurable(std::uint64_t id) {
     reportDurable();
 }
 
-/// Reports durable persists to the replica as far as the time slice allows. Returns true if more remain.
+/// Reports completed disk writes to the replica until the time slice is used up. Returns true if more remain.
 bool Server::reportDurable() {
-    while (m_outbox.lastDurableId() < m_durable && m_timeSlicer.acceptsInput()) {
+    while (m_outbox.lastDurableId() < m_durable && m_timeSlicer.canProcessInput()) {
         const std::uint64_t id = m_commitBatcher.nextBatchEnd(m_durable);
         if (m_recorder) {
             m_recorder->updateClock();
@@ -408,7 +411,7 @@ void Server::wakeAt(TimerKind kind, VirtualTime time) {
     asio::steady_timer& wakeUp = *m_wakeUps.at(static_cast<std::size_t>(kind));
     wakeUp.expires_at(m_begin + std::chrono::microseconds(time.us));
     wakeUp.async_wait([this, kind](const asio::error_code& error) {
-        if (!error && m_timers.expire(kind, now())) feed(zab::Input{zab::TimerFired{kind}});
+        if (!error && m_timers.onWakeUp(kind, now())) feed(zab::Input{zab::TimerFired{kind}});
     });
 }
 
@@ -417,7 +420,7 @@ void Server::backUpDivergedData() {
     for (const std::filesystem::path& each : versionDirectories(m_config.dataDir, m_config.dataLogDir)) {
         const std::filesystem::path copy = unusedSiblingPath(each, ".other");
         if (const std::string problem = hardLinkDirectory(each, copy, {}); !problem.empty()) return fail(problem);
-        logLine(Level::Warn,
+        logLine(LogLevel::Warn,
                 "replacing diverged local data with the leader's snapshot; the old data is saved in " + copy.string());
     }
 }
@@ -430,14 +433,14 @@ void Server::updateStatus() {
         if (!problem.empty()) fail("cannot listen on the quorum port: " + problem);
     }
     if (peer.hasForeignData() && !std::exchange(m_loggedForeignData, true))
-        logLine(Level::Error,
+        logLine(LogLevel::Error,
                 "the data in " + versionDirectory(m_config.dataDir).string() +
                     " belongs to a different ensemble than the other servers. Restart this server with the correct "
                     "data or with an empty directory. If this is the data to keep because the other servers started "
                     "empty, stop all servers, move version-2 aside on the others, and restart them");
-    const bool diverged = peer.serving() && peer.core().historyMatch.hasDiverged();
+    const bool diverged = peer.serving() && peer.core().historyMatchTracker.hasDiverged();
     if (diverged && !m_loggedDivergence)
-        logLine(Level::Error,
+        logLine(LogLevel::Error,
                 "this server's data has diverged from the leader's. While the other servers are up, stop this server, "
                 "move " +
                     versionDirectory(m_config.dataDir).string() +
@@ -453,7 +456,7 @@ void Server::updateStatus() {
     if (sameRole) return;
     std::string line = fmt::format("{}, {}", now.role, now.phase);
     if (now.leader) line += fmt::format(", leader {}, epoch {}", now.leader, now.epoch);
-    logLine(Level::Info, fmt::format("{}, last zxid {:#x}", line, now.lastZxid.value));
+    logLine(LogLevel::Info, fmt::format("{}, last zxid {:#x}", line, now.lastZxid.value));
 }
 
 /// Schedules one flush after all pending inputs, so that their output is sent together.

@@ -47,7 +47,7 @@ void touch(char* address, std::size_t bytes, const std::stop_token& stop) {
 }  // namespace
 
 void reserveTreeMemory(std::uint64_t snapshotBytes) {
-    static bool expected = false;  // a server that reloads its disk reuses the same memory
+    static bool expected = false;  // reserve memory only once, because a server that reloads its data reuses it
     if (snapshotBytes < ArenaAlignment || expected) return;
     const std::size_t bytes =
         roundedUp(snapshotBytes + snapshotBytes / 2);  // small znodes take more space in memory than in the file
@@ -59,8 +59,8 @@ void reserveTreeMemory(std::uint64_t snapshotBytes) {
         ::munmap(address, bytes);
         return;
     }
-    // The thread touches the pages while the snapshot is read; otherwise the reader would wait for each page. The tree
-    // needs at least `snapshotBytes`.
+    // A background thread prefaults the pages while the snapshot is read, so that the reader does not stall on page
+    // faults. The tree needs at least `snapshotBytes` bytes.
     static const std::jthread touching([address, snapshotBytes](const std::stop_token& stop) {
         touch(address, snapshotBytes / ChunkBytes * ChunkBytes, stop);
     });

@@ -45,7 +45,8 @@ enum class Kind : std::int32_t {
 /// changes the format, and needs a new version in Magic.
 template <class Config, class Visit>
 void forEachSetting(Config& config, Visit visit) {
-    // Only the simulator sets these two. The trace level is omitted as well, because a replay writes no trace.
+    // These two settings are not logged, because only the simulator sets them. The trace level is not logged either,
+    // because a replay writes no trace.
     const std::set<const void*> omitted{&config.zab.acksBeforeFsync, &config.acceptsHashedAuth};
     const auto visitSetting = [&]<class T>(T& setting) {
         if constexpr (std::is_same_v<const T, const Membership> ||
@@ -204,8 +205,8 @@ Result<zab::DurableState> readDurable(JuteReader& r, bool extendedTypes) {
 
 // --- Messages ------------------------------------------------------------------------------------------------------
 
-/// Returns true if a leader sent the packet. PING and REVALIDATE go both ways, so their content decides. A learner's
-/// PING without sessions is identical to a leader's and is treated as one.
+/// Returns true if a leader sent the packet. Both leaders and learners send PING and REVALIDATE, so the sender is
+/// inferred from the content. A learner's PING without sessions is identical to a leader's PING and is treated as one.
 bool isFromLeader(const zab::QuorumPacket& packet) {
     return std::visit(overload{
                           [](const zab::LearnerInfo&) { return false; },
@@ -213,7 +214,7 @@ bool isFromLeader(const zab::QuorumPacket& packet) {
                           [](const zab::Ack&) { return false; },
                           [](const zab::Request&) { return false; },
                           [](const zab::Ping& m) { return m.touchedSessions.empty(); },
-                          [](const zab::Revalidate& m) { return m.valid.has_value(); },
+                          [](const zab::Revalidate& m) { return m.isSessionValid.has_value(); },
                           [](const auto&) { return true; },
                       },
                       packet);
@@ -260,7 +261,7 @@ Result<zab::PeerMessage> readMessage(JuteReader& r, Kind kind) {
         return zab::PeerMessage{*vote};
     }
     wire::QuorumPacketDecoder packets(kind == Kind::FromLeader, MaxPacketBytes);
-    packets.liftFirstPacketLimit();  // this need not be the connection's first packet
+    packets.liftFirstPacketLimit();  // a logged packet need not be the first one on its connection
     packets.feed(bytes);
     auto packet = packets.next();
     if (!packet) return Error{{}, packets.errorMessage().empty() ? "truncated packet" : packets.errorMessage()};
@@ -294,7 +295,7 @@ void put(JuteWriter& w, const node::Input& input) {
                    [&](const zab::Input& e) { std::visit(putPeerInput, e); },
                    [&](const node::ClientOpened& e) {
                        client(Kind::ClientOpened, e.connection);
-                       w.writeBool(e.external);
+                       w.writeBool(e.isExternal);
                        w.writeString(e.address);
                        w.writeInt32(e.port);
                    },
@@ -342,7 +343,7 @@ Result<node::Input> readInput(JuteReader& r) {
             return node::Input{zab::Input{zab::Persisted{std::uint64_t{number} << 32U | connection()}}};
         case Kind::ClientOpened: {
             node::ClientOpened out{ConnectionId{number}};
-            out.external = r.readBool();
+            out.isExternal = r.readBool();
             out.address = r.readString();
             out.port = static_cast<std::uint16_t>(r.readInt32());
             return node::Input{std::move(out)};
@@ -432,7 +433,7 @@ void put(JuteWriter& w, const node::Effect& effect, const wire::SenderInfo& send
                    [&](const node::ClientClose& e) { client(e.connection); },
                    [&](const node::EnvironmentRequest& e) {
                        client(e.connection);
-                       w.writeRaw(e.word);
+                       w.writeRaw(e.adminCommand);
                    },
                },
                effect);
@@ -440,7 +441,7 @@ void put(JuteWriter& w, const node::Effect& effect, const wire::SenderInfo& send
 
 }  // namespace
 
-/// FNV-1a, 64 bits, over the effects as bytes.
+/// Computes the 64-bit FNV-1a hash of the serialized effects.
 std::uint64_t fingerprintOf(const node::Effects& effects, const zab::Config& config) {
     constexpr std::uint64_t Offset = 14695981039346656037U;
     constexpr std::uint64_t Prime = 1099511628211U;
@@ -465,7 +466,7 @@ std::string encode(const InputLogHeader& begin) {
 
 std::string encode(const InputLogStep& step) {
     JuteWriter w;
-    w.writeInt64(step.at.us);
+    w.writeInt64(step.timestamp.us);
     w.writeInt64(step.clockOriginMs);
     put(w, step.input);
     w.writeInt64(static_cast<std::int64_t>(step.effectsFingerprint));
@@ -500,7 +501,7 @@ Result<InputLogHeader> decodeHeader(std::string_view frame) {
 Result<InputLogStep> decodeStep(std::string_view frame) {
     JuteReader r(frame);
     InputLogStep out;
-    out.at.us = r.readInt64();
+    out.timestamp.us = r.readInt64();
     out.clockOriginMs = r.readInt64();
     auto input = readInput(r);
     if (!r.ok()) return r.error("step");

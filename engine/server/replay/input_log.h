@@ -20,7 +20,7 @@ struct InputLogHeader {
     std::uint64_t effectsFingerprint = 0;
 };
 struct InputLogStep {
-    VirtualTime at;
+    VirtualTime timestamp;
     std::int64_t clockOriginMs = 0;
     node::Input input;
     std::uint64_t effectsFingerprint = 0;

@@ -61,7 +61,7 @@ std::string toText(const node::Effects& effects) {
         [&](const zab::EnsembleChanged&) { add("changes the ensemble configuration"); },
         [&](const node::ClientSend& e) { add(fmt::format("sends {} bytes to a client", e.bytes.size())); },
         [&](const node::ClientClose&) { add("closes a client connection"); },
-        [&](const node::EnvironmentRequest& e) { add("requests process information for " + e.word); },
+        [&](const node::EnvironmentRequest& e) { add("requests process information for " + e.adminCommand); },
     };
     for (const node::Effect& effect : effects)
         std::visit(describe, effect);
@@ -93,14 +93,14 @@ Result<ReplayResult> replay(std::string_view log) {
         if (!step) return at(*frame, step.error());
         effects.clear();
         replica.setClockOrigin(step->clockOriginMs);
-        replica.step(step->input, step->at, effects);
+        replica.step(step->input, step->timestamp, effects);
         if (fingerprintOf(effects, begin->config.zab) != step->effectsFingerprint) {
-            out.divergence = fmt::format("step {} at {}: after {}, the replica now {}", out.matchedSteps + 1, step->at,
-                                         toText(step->input), toText(effects));
+            out.divergence = fmt::format("step {} at {}: after {}, the replica now {}", out.matchedStepCount + 1,
+                                         step->timestamp, toText(step->input), toText(effects));
             return out;
         }
-        ++out.matchedSteps;
-        out.endTime = step->at;
+        ++out.matchedStepCount;
+        out.endTime = step->timestamp;
     }
     return out;
 }

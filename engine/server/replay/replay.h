@@ -12,11 +12,11 @@
 namespace qs::replay {
 
 struct ReplayResult {
-    std::uint64_t matchedSteps = 0;  ///< number of inputs whose effects matched
-    VirtualTime endTime;             ///< time of the last matching input, since process start
-    NodeId serverId;                 ///< the recorded replica
-    /// Describes where the replay first diverged (at startup or at an input) and the new effects. nullopt if all
-    /// effects matched.
+    std::uint64_t matchedStepCount = 0;  ///< number of inputs whose effects matched
+    VirtualTime endTime;                 ///< time of the last matching input, since process start
+    NodeId serverId;                     ///< ID of the server whose inputs were recorded
+    /// Describes the first point (startup or an input) at which the effects differed from the recording, including the
+    /// new effects. nullopt if all effects matched.
     std::optional<std::string> divergence;
 };
 

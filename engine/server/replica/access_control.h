@@ -17,10 +17,11 @@ public:
     /// malformed or the identities would exceed the size limit. The limit exists because every write carries all
     /// identities to the leader.
     bool authenticate(ClientConnection& c, const codec::AuthRequest& request, StepContext& ctx);
-    bool permits(const ClientConnection& c, const tree::AclList& acl, tree::Perm perm, StepContext& ctx);
+    bool permits(const ClientConnection& c, const tree::AclList& acl, tree::AclPermission perm, StepContext& ctx);
 
 private:
-    std::map<ConnectionId, tree::PermissionCache> m_cache;  ///< results of the expensive checks in this step
+    /// Cached results of expensive ACL checks in the current step.
+    std::map<ConnectionId, tree::PermissionCache> m_cache;
 };
 
 }  // namespace qs::node

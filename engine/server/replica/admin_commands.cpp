@@ -65,25 +65,25 @@ private:
 const char* serverMode(const StepContext& ctx) {
     if (ctx.replication.isReadOnly()) return "read-only";
     const trace::Role role = ctx.replication.peer().role();
-    if (role == trace::Role::Leading) return ctx.config.standalone ? "standalone" : "leader";
+    if (role == trace::Role::Leading) return ctx.config.isStandalone ? "standalone" : "leader";
     if (role == trace::Role::Observing) return "observer";
     return role == trace::Role::Following ? "follower" : "looking";
 }
 
 /// Returns the srvr response. For stat, `clients` is the list of connections to include.
 std::string srvr(const std::string& clients, const StepContext& ctx) {
-    const Statistics& s = ctx.statistics;
+    const ServerStatistics& s = ctx.statistics;
     std::string out = fmt::format("Zookeeper version: {}\n", VersionText);
     if (ctx.replication.isReadOnly()) out += "READ-ONLY mode; serving only read-only clients\n";
-    out +=
-        fmt::format("{}Latency min/avg/max: {}/{}/{}\n", clients, s.latency.min, s.latency.meanText(), s.latency.max);
+    out += fmt::format("{}Latency min/avg/max: {}/{}/{}\n", clients, s.latencyMs.min, s.latencyMs.meanText(),
+                       s.latencyMs.max);
     out += fmt::format("Received: {}\nSent: {}\n", s.packetsReceived, s.packetsSent);
-    out += fmt::format("Connections: {}\nOutstanding: {}\n", ctx.connections.all().size(),
-                       ctx.connections.outstandingCount());
+    out += fmt::format("Connections: {}\nOutstanding: {}\n", ctx.connections.allConnections().size(),
+                       ctx.connections.outstandingRequestCount());
     out += fmt::format("Zxid: {:#x}\nMode: {}\n", ctx.replication.servedZxid().value, serverMode(ctx));
     // ZooKeeper counts the root twice, as "" and as "/".
     out += fmt::format("Node count: {}\n", ctx.replication.tree().size() + 1);
-    if (!ctx.replication.peer().leading() || ctx.config.standalone) return out;
+    if (!ctx.replication.peer().leading() || ctx.config.isStandalone) return out;
     const SizeStatistics& sizes = s.proposalSizes;
     return out + fmt::format("Proposal sizes last/min/max: {}/{}/{}\n", sizes.last, sizes.min, sizes.max);
 }
@@ -94,7 +94,7 @@ std::string remoteAddress(const ClientConnection& c) {
 
 std::string connectionLines(const ClientConnections& connections, ConnectionId requester, bool brief) {
     std::string out;
-    for (const auto& [id, c] : connections.all()) {
+    for (const auto& [id, c] : connections.allConnections()) {
         const ConnectionStatistics& s = c.statistics;
         // The number in brackets shows whether the server still reads from the connection.
         out += fmt::format(" {}[{}](queued={},recved={},sent={}", remoteAddress(c), id == requester ? 0 : 1,
@@ -102,9 +102,10 @@ std::string connectionLines(const ClientConnections& connections, ConnectionId r
         if (!brief && c.session) {
             out += fmt::format(",sid={},lop={},est={},to={}", c.session, s.lastOperation, c.openedAtMs, c.timeoutMs);
             if (s.lastCxid >= 0) out += fmt::format(",lcxid={:#x}", s.lastCxid);
-            out += fmt::format(",lzxid={:#x},lresp={},llat={}", s.lastZxid.value, s.lastResponseMs, s.latency.last);
-            const std::int64_t mean = s.latency.count == 0 ? 0 : s.latency.sum / s.latency.count;
-            out += fmt::format(",minlat={},avglat={},maxlat={}", s.latency.min, mean, s.latency.max);
+            out +=
+                fmt::format(",lzxid={:#x},lresp={},llat={}", s.lastZxid.value, s.lastResponseTimeMs, s.latencyMs.last);
+            const std::int64_t mean = s.latencyMs.count == 0 ? 0 : s.latencyMs.sum / s.latencyMs.count;
+            out += fmt::format(",minlat={},avglat={},maxlat={}", s.latencyMs.min, mean, s.latencyMs.max);
         }
         out += ")\n";
     }
@@ -114,7 +115,7 @@ std::string connectionLines(const ClientConnections& connections, ConnectionId r
 // --- wchs, wchc and wchp -------------------------------------------------------------------------------------------
 
 std::string wchs(const tree::WatchTable& watches) {
-    const tree::WatchTable::Counts counts = watches.dataWatchCounts();
+    const tree::WatchTable::WatchCounts counts = watches.dataWatchCounts();
     return fmt::format("{} connections watching {} paths\nTotal watches:{}\n", counts.connections, counts.paths,
                        counts.watches);
 }
@@ -122,7 +123,7 @@ std::string wchs(const tree::WatchTable& watches) {
 std::string wchc(const tree::WatchTable& watches, const ClientConnections& connections) {
     std::map<SessionId, std::string> pathsOf;
     for (const auto& [path, id] : watches.dataWatches())
-        pathsOf[connections.all().at(id).session] += fmt::format("\t{}\n", path);
+        pathsOf[connections.allConnections().at(id).session] += fmt::format("\t{}\n", path);
     std::string out;
     for (const auto& [session, paths] : pathsOf)
         out += fmt::format("{}\n{}", session, paths);
@@ -134,7 +135,7 @@ std::string wchp(const tree::WatchTable& watches, const ClientConnections& conne
     std::string last;
     for (const auto& [path, id] : watches.dataWatches()) {
         if (std::exchange(last, path) != path) out += path + "\n";
-        out += fmt::format("\t{}\n", connections.all().at(id).session);
+        out += fmt::format("\t{}\n", connections.allConnections().at(id).session);
     }
     return out + "\n";
 }
@@ -205,7 +206,7 @@ std::string dump(const StepContext& ctx) {
     ExpirySets sessions;
     tracker.forEach([&](SessionId session, VirtualTime at) { sessions[at].push_back(toString(session)); });
     ExpirySets connections;
-    for (const auto& [id, c] : ctx.connections.all()) {
+    for (const auto& [id, c] : ctx.connections.allConnections()) {
         const VirtualTime at = tracker.expiryBucket(c.lastReceivedAt + c.idleTimeout());
         connections[at].push_back(fmt::format("ip: {} sessionId: {}", remoteAddress(c), c.session));
     }
@@ -231,16 +232,16 @@ constexpr std::pair<tree::WatchEventType, const char*> WatcherNames[] = {
 };
 
 std::string mntr(VirtualTime uptime, const StepContext& ctx) {
-    const Statistics& s = ctx.statistics;
+    const ServerStatistics& s = ctx.statistics;
     const zab::Peer& peer = ctx.replication.peer();
     const tree::Tree& tree = ctx.replication.tree();
     Lines out("zk_", "\t");
     out.put("version", VersionText);
     out.put("server_state", serverMode(ctx));
     out.put("ephemerals_count", tree.ephemeralCount());
-    out.put("num_alive_connections", ctx.connections.all().size());
-    out.putRange("latency", s.latency);
-    out.put("outstanding_requests", ctx.connections.outstandingCount());
+    out.put("num_alive_connections", ctx.connections.allConnections().size());
+    out.putRange("latency", s.latencyMs);
+    out.put("outstanding_requests", ctx.connections.outstandingRequestCount());
     out.put("znode_count", tree.size() + 1);
     out.put("global_sessions", tree.sessions().size());
     out.put("local_sessions", ctx.replication.isReadOnly() ? ctx.sessions.tracker().size() : 0);
@@ -253,25 +254,25 @@ std::string mntr(VirtualTime uptime, const StepContext& ctx) {
     out.put("bytes_received_count", s.bytesReceived);
     out.put("connection_request_count", s.connectionRequests);
     out.put("connection_revalidate_count", s.connectionRevalidations);
-    out.put("revalidate_count", s.revalidations);
+    out.put("revalidate_count", s.revalidationCount);
     out.put("stale_sessions_expired", s.staleSessionsExpired);
-    out.put("auth_failed_count", s.authenticationsFailed);
+    out.put("auth_failed_count", s.authenticationFailures);
     out.put("readlatency", s.readLatency);
     out.put("updatelatency", s.updateLatency);
     out.put("digest_mismatches_count", s.digestMismatches);
-    out.put("proposal_count", s.proposals);
-    out.put("commit_count", s.commits);
+    out.put("proposal_count", s.proposalCount);
+    out.put("commit_count", s.committedTxnCount);
     out.put("snap_count", s.snapCount);
     out.put("diff_count", s.diffCount);
     out.put("looking_count", s.lookingCount);
     out.put("response_bytes", s.responseBytes);
-    out.put("watch_bytes", s.watchBytes);
+    out.put("watch_bytes", s.watchEventBytes);
     out.put("propagation_latency", s.propagationLatency);
     for (const auto& [type, name] : WatcherNames) {
         const auto watchers = s.watchersPerChange.find(type);
         out.put(name, watchers == s.watchersPerChange.end() ? MetricSummary{} : watchers->second);
     }
-    if (ctx.config.standalone) return out.take();
+    if (ctx.config.isStandalone) return out.take();
     out.put("election_time", s.electionTimes);
     out.put("unavailable_time", s.unavailableTimes);
     out.put("learner_proposal_received_count", s.proposalsReceived);
@@ -299,16 +300,16 @@ std::string conf(const ProcessEnvironment& environment, const ReplicaConfig& con
     out.put("clientPort", environment.clientPort);
     out.put("secureClientPort", -1);
     out.put("dataDir", environment.dataDir);
-    out.put("dataDirSize", environment.dataBytes);
+    out.put("dataDirSize", environment.dataDirBytes);
     out.put("dataLogDir", environment.dataLogDir);
-    out.put("dataLogSize", environment.logBytes);
-    out.put("tickTime", zab.tick.ms());
+    out.put("dataLogSize", environment.logDirBytes);
+    out.put("tickTime", zab.tickTime.ms());
     out.put("maxClientCnxns", environment.maxClientConnections);
     out.put("minSessionTimeout", config.negotiateSessionTimeoutMs(std::numeric_limits<std::int32_t>::min()));
     out.put("maxSessionTimeout", config.negotiateSessionTimeoutMs(std::numeric_limits<std::int32_t>::max()));
     out.put("clientPortListenBacklog", -1);  // the system default
     out.put("serverId", static_cast<int>(zab.self.value));
-    if (config.standalone) return out.take();
+    if (config.isStandalone) return out.take();
     out.put("initLimit", zab.initLimit);
     out.put("syncLimit", zab.syncLimit);
     out.put("electionAlg", 3);  // fast leader election
@@ -349,7 +350,7 @@ void AdminCommands::handle(ClientConnection& c, StepContext& ctx) {
     ctx.connections.close(c.id, makeText<Phrase::FourLetterWord>(word), ctx);
 }
 
-/// Returns the part of the response that does not depend on the process.
+/// Returns the part of the response that the replica can produce without information about the server process.
 std::string AdminCommands::execute(const ClientConnection& c, std::string_view word, StepContext& ctx) {
     if (word == "ruok") return "imok";
     if (word == "isro")
@@ -384,18 +385,18 @@ std::string AdminCommands::formatEnvironmentResponse(std::string_view word, cons
     if (word == "conf") return conf(environment, config, core);
     if (word == "dirs") {
         Lines out("", ": ");
-        out.put("datadir_size", environment.dataBytes);
-        out.put("logdir_size", environment.logBytes);
+        out.put("datadir_size", environment.dataDirBytes);
+        out.put("logdir_size", environment.logDirBytes);
         return out.take();
     }
     if (word == "envi") {
         Lines out("", "=");
         out.put("zookeeper.version", VersionText);
-        for (const auto& [key, value] : environment.properties)
+        for (const auto& [key, value] : environment.environmentProperties)
             out.put(key, value);
         return "Environment:\n" + out.take();
     }
-    if (word == "srst") return {};  // The driver only resets its counters.
+    if (word == "srst") return {};  // For srst, the driver resets its own counters and adds no text.
     Lines out("zk_", "\t");
     out.put("fsynctime", environment.logSyncTimes);
     out.put("snapshottime", environment.snapshotTimes);
@@ -403,11 +404,11 @@ std::string AdminCommands::formatEnvironmentResponse(std::string_view word, cons
     out.put("connection_drop_count", environment.connectionsDropped);
     out.put("sessionless_connections_expired", environment.sessionlessTimeouts);
     out.put("open_file_descriptor_count", environment.openDescriptorCount);
-    out.put("max_file_descriptor_count", environment.maxDescriptors);
+    out.put("max_file_descriptor_count", environment.maxDescriptorCount);
     return out.take();
 }
 
-void AdminCommands::observe(const trace::EmittedEvent& emitted, VirtualTime now, Statistics& statistics) {
+void AdminCommands::observe(const trace::EmittedEvent& emitted, VirtualTime now, ServerStatistics& statistics) {
     constexpr std::uint64_t DigestInterval = 128;
     constexpr std::size_t MaxDigests = 1024;
     if (const auto* applied = std::get_if<trace::Applied>(&emitted.event)) {
@@ -418,9 +419,9 @@ void AdminCommands::observe(const trace::EmittedEvent& emitted, VirtualTime now,
     } else if (std::holds_alternative<trace::TreeReset>(emitted.event)) {
         m_digests.clear();
     } else if (std::holds_alternative<trace::Proposed>(emitted.event)) {
-        ++statistics.proposals;
+        ++statistics.proposalCount;
     } else if (std::holds_alternative<trace::Committed>(emitted.event)) {
-        ++statistics.commits;
+        ++statistics.committedTxnCount;
     } else if (const auto* chosen = std::get_if<trace::SyncChosen>(&emitted.event)) {
         ++(chosen->mode == trace::SyncMode::Snap ? statistics.snapCount : statistics.diffCount);
     } else if (const auto* changed = std::get_if<trace::RoleChanged>(&emitted.event)) {
@@ -434,7 +435,7 @@ void AdminCommands::observe(const trace::EmittedEvent& emitted, VirtualTime now,
     }
 }
 
-void AdminCommands::onServiceUp(VirtualTime now, Statistics& statistics) {
+void AdminCommands::onServiceUp(VirtualTime now, ServerStatistics& statistics) {
     if (m_downSince) statistics.unavailableTimes.add((now - *std::exchange(m_downSince, std::nullopt)).ms());
 }
 

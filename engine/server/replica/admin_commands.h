@@ -24,17 +24,18 @@ public:
                                                  const ReplicaConfig& config, const zab::Core& core);
 
     /// Updates the metrics from a trace event of the peer.
-    void observe(const trace::EmittedEvent& emitted, VirtualTime now, Statistics& statistics);
-    void onServiceUp(VirtualTime now, Statistics& statistics);
+    void observe(const trace::EmittedEvent& emitted, VirtualTime now, ServerStatistics& statistics);
+    void onServiceUp(VirtualTime now, ServerStatistics& statistics);
 
 private:
     std::string execute(const ClientConnection& c, std::string_view word, StepContext& ctx);
 
     VirtualTime m_startedAt;
-    std::optional<VirtualTime> m_lookingSince;            ///< start of the current election
-    std::optional<VirtualTime> m_downSince;               ///< start of the first election since the peer last served
-    std::list<std::pair<Zxid, std::uint64_t>> m_digests;  ///< recent tree digests, for the hash command
-    /// Set by stmk and shown by gtmk, but otherwise unused; the default is ZooKeeper's.
+    std::optional<VirtualTime> m_lookingSince;  ///< start of the current election
+    std::optional<VirtualTime> m_downSince;     ///< start of the first election since the peer last served
+    /// Recent tree digests, reported by the `hash` four-letter word.
+    std::list<std::pair<Zxid, std::uint64_t>> m_digests;
+    /// The trace mask, which `stmk` sets and `gtmk` reports. It has no other effect. The default matches ZooKeeper's.
     std::int64_t m_traceMask = 306;
 };
 

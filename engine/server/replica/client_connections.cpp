@@ -24,8 +24,8 @@ bool shouldTrace(trace::TraceLevel level, const codec::Request& request, bool fo
     return level == trace::TraceLevel::Full && !std::holds_alternative<codec::PingRequest>(request);
 }
 
-/// A rejected write other than a multi has no operation name, because ZooKeeper 3.8 converts the write to an error
-/// before recording its name.
+/// Returns the operation name for the statistics. A rejected write other than a multi has no name, because ZooKeeper
+/// 3.8 converts the write to an error before recording its name.
 const char* operationNameOf(const PendingRequest& r) {
     const bool rejected = r.isForwarded && r.error != ErrorCode::Ok;
     return rejected && !std::holds_alternative<tree::MultiRequest>(r.frame.request) ? NoOperationName
@@ -64,7 +64,7 @@ void ClientConnections::open(const ClientOpened& opened, StepContext& ctx) {
     c.openedAtMs = ctx.wallMs();
     c.lastReceivedAt = ctx.now;
     c.identities = {{"ip", opened.address}};
-    ctx.emitEvent(trace::ClientConnected{c.id, opened.external});
+    ctx.emitEvent(trace::ClientConnected{c.id, opened.isExternal});
     if (ctx.config.validationOptions.skipAcl) ctx.emitEvent(trace::Authenticated{c.id, {}, tree::superuserHash()});
 }
 
@@ -168,7 +168,7 @@ bool ClientConnections::onFrame(ClientConnection& c, const std::string& payload,
     return true;
 }
 
-void ClientConnections::enqueue(ClientConnection& c, codec::ClientFrame&& frame, std::size_t frameSize,
+void ClientConnections::enqueue(ClientConnection& c, codec::DecodedRequest&& frame, std::size_t frameSize,
                                 StepContext& ctx) {
     const ConnectionId id = c.id;
     ctx.sessions.touch(c, ctx);
@@ -178,8 +178,8 @@ void ClientConnections::enqueue(ClientConnection& c, codec::ClientFrame&& frame,
         ctx.emitEvent(trace::ClientCall{id, c.session, frame.xid, frame.opcode, {}},
                       std::string(codec::pathOf(frame.request)));
     }
-    // An auth request takes effect on arrival, because later writes are forwarded before the auth reply is sent. A
-    // failed auth request is replaced by one without a scheme, which ReadPath rejects.
+    // An auth request takes effect on arrival, because later writes are forwarded before the auth reply is sent. If
+    // authentication fails, the request's scheme is cleared so that ReadPath later rejects it.
     const auto* auth = std::get_if<codec::AuthRequest>(&frame.request);
     if (auth && !ctx.accessControl.authenticate(c, *auth, ctx)) frame.request = codec::AuthRequest{};
     c.queue.push_back({std::move(frame), ctx.now, op.has_value(), isTraced});
@@ -193,36 +193,36 @@ void ClientConnections::enqueue(ClientConnection& c, codec::ClientFrame&& frame,
     if (op) {
         ctx.writePath.forwardLastRequest(c, std::move(*op), frameSize, ctx);
     } else if (c.queue.size() > 1) {
-        request.estimatedWork = ReadPath::estimateWork(request.frame.request, ctx);
-        c.queuedReadWork += request.estimatedWork;
+        request.estimatedWorkUnits = ReadPath::estimateWork(request.frame.request, ctx);
+        c.queuedReadWork += request.estimatedWorkUnits;
     }
     processQueue(id, ctx);
 }
 
-/// A read waits for earlier writes and syncs, and for its connection's next time slice. However, a read must not see a
-/// later write from the same connection, so it cannot yield while such a write is in flight. A write is therefore held
-/// back while expensive reads precede it. If the znodes then grow so much that those reads would stall other clients,
-/// the connection is closed.
+/// A read waits for earlier writes and syncs, and for its connection's next time slice. A read must not see a later
+/// write from the same connection, so it cannot wait for a time slice while such a write is in flight. A write is
+/// therefore forwarded only when the reads before it are cheap. If the znodes then grow so much that those reads would
+/// stall other clients, the connection is closed.
 ///
-/// Every reply also waits for the connection's pending watch events. WatchManager then calls this function again before
-/// the next transaction is applied.
+/// Every reply also waits for the connection's pending watch events. After sending those events, WatchManager calls
+/// this function again, before the next transaction is applied.
 void ClientConnections::processQueue(ConnectionId id, StepContext& ctx) {
     std::size_t readWork = 0;
     while (ClientConnection* c = find(id)) {
         if (c->queue.empty()) return;
         PendingRequest& head = c->queue.front();
         if (head.isHeld) return ctx.writePath.forwardHeldRequests(*c, ctx);
-        if (head.awaitsLeader() || !ctx.watches.sendEventsFor(id, SendMode::Sliced, ctx)) return;
+        if (head.awaitsLeader() || !ctx.watches.sendEventsFor(id, EventSendMode::Sliced, ctx)) return;
         if (head.isForwarded) {
             ctx.writePath.completeFirstRequest(*c, ctx);
         } else {
             if (c->writesInFlight == 0 && mustYield(*c, ctx.budget)) return;
-            if (c->writesInFlight > 0 && ReadPath::wouldStall(head.frame.request, readWork, ctx))
+            if (c->writesInFlight > 0 && ReadPath::wouldStallOtherClients(head.frame.request, readWork, ctx))
                 return close(id, makeText<Phrase::ReadsBeforeWriteTooLarge>(), ctx);
-            const std::size_t before = ctx.budget.usedWork();
+            const std::size_t before = ctx.budget.usedWorkUnits();
             if (!ctx.watches.restoreWatches(*c, head, ctx)) continue;
             if (!ctx.readPath.serveFirstRequest(*c, ctx)) return;
-            readWork += ctx.budget.usedWork() - before;
+            readWork += ctx.budget.usedWorkUnits() - before;
         }
         replyToFirstRequest(*c, ctx);
     }
@@ -232,10 +232,10 @@ void ClientConnections::replyToFirstRequest(ClientConnection& c, StepContext& ct
     const ConnectionId id = c.id;
     PendingRequest r = std::move(c.queue.front());
     c.queue.pop_front();
-    c.queuedReadWork -= r.estimatedWork;
+    c.queuedReadWork -= r.estimatedWorkUnits;
     --m_outstanding;
     m_outstandingBytes -= r.outstandingBytes;
-    const std::size_t size = r.sentBytes + r.reply.size() - codec::LengthPrefixBytes;
+    const std::size_t size = r.sentReplyBytes + r.reply.size() - codec::LengthPrefixBytes;
     ctx.statistics.responseSizes.add(size);
     send(c, std::move(r.reply), ctx);
     if (r.isTraced)
@@ -245,7 +245,7 @@ void ClientConnections::replyToFirstRequest(ClientConnection& c, StepContext& ct
         ctx.statistics.countReply(c.statistics, operationNameOf(r), r.frame.xid, r.zxid, r.receivedAt, ctx.now,
                                   r.isWrite());
     } else if (r.error != ErrorCode::Ok) {
-        ++ctx.statistics.authenticationsFailed;
+        ++ctx.statistics.authenticationFailures;
         close(id, makeText<Phrase::AuthenticationFailed>(), ctx);
     }
     if (r.error == ErrorCode::Unimplemented && !codec::isKnownOpcode(r.frame.opcode))

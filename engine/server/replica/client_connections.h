@@ -12,11 +12,11 @@ namespace qs::node {
 
 /// A client request between its arrival and its reply.
 struct PendingRequest {
-    codec::ClientFrame frame;
+    codec::DecodedRequest frame;
     VirtualTime receivedAt;
     bool isForwarded = false;  ///< the request is a write or sync, which needs the leader
     bool isTraced = false;
-    std::size_t outstandingBytes = 0;  ///< contribution to ClientConnections::outstandingBytes()
+    std::size_t outstandingBytes = 0;  ///< this request's share of ClientConnections::outstandingBytes()
 
     std::string reply = {};  ///< the reply frame, or its last chunk
     tree::ErrorCode error = tree::ErrorCode::Ok;
@@ -27,13 +27,14 @@ struct PendingRequest {
     bool isDone = false;  ///< the outcome is known; for a write, `reply` is set
     bool isHeld = false;  ///< the request is held back until earlier reads complete
     bool isLargeWrite = false;
-    /// ID of the last probe sent for this write (see WritePath::probeId()), or 0 if there is none.
+    /// ID of the last sync sent to check whether a SessionMoved error applies to this write, or 0 if none was sent. See
+    /// WritePath::probe().
     std::uint32_t probeId = 0;
 
     // Used by ReadPath and WatchManager.
-    std::size_t estimatedWork = 0;    ///< contribution to ClientConnection::queuedReadWork
-    std::size_t sentBytes = 0;        ///< size of the chunks sent before `reply`
-    std::size_t restoredWatches = 0;  ///< number of watches that a setWatches request has restored so far
+    std::size_t estimatedWorkUnits = 0;  ///< this request's share of ClientConnection::queuedReadWork, in work units
+    std::size_t sentReplyBytes = 0;      ///< size of the chunks sent before `reply`
+    std::size_t restoredWatchCount = 0;  ///< number of watches that a setWatches request has restored so far
 
     bool isWrite() const { return isForwarded && !std::holds_alternative<codec::SyncRequest>(frame.request); }
     bool awaitsLeader() const { return isForwarded && !isDone; }
@@ -57,19 +58,21 @@ struct ClientConnection {
     SessionId session;
     std::int32_t timeoutMs = 0;
     Zxid lastZxidSeen;
-    bool hasReadOnlyByte = true;
-    VirtualTime handshakeAt;
+    bool hasReadOnlyField = true;
+    VirtualTime handshakeTime;
 
     std::deque<PendingRequest> queue;
-    std::size_t queuedReadWork = 0;    ///< estimated work for the reads in `queue`
-    std::size_t lastLongReadWork = 0;  ///< work that the last long read took
-    std::size_t writesInFlight = 0;    ///< number of writes in `queue` that are not held
+    std::size_t queuedReadWork = 0;  ///< estimated work for the reads in `queue`
+    /// Work units spent on the connection's last read that needed several time slices.
+    std::size_t lastLongReadWork = 0;
+    std::size_t writesInFlight = 0;  ///< number of writes in `queue` that have been forwarded to the leader
     /// Writes and syncs that wait for earlier reads; see ClientConnections::processQueue()
     std::list<zab::Request> heldRequests;
     bool hasWritten = false;
-    bool awaitsBarrier = false;  ///< writes of the session's earlier connections may be in flight; see WritePath
-    bool hasYielded = false;     ///< no request is decoded and no read is served until the next ClientSlice
-    bool isParked = false;       ///< the connection is waiting for deferred work; implies `hasYielded`
+    /// Writes from the session's earlier connections may still be in flight; see WritePath.
+    bool awaitsSyncBarrier = false;
+    bool hasYielded = false;  ///< the connection is paused until its next time slice (ClientSlice)
+    bool isParked = false;    ///< the connection is waiting for deferred work; implies `hasYielded`
 
     VirtualTime idleTimeout() const { return session ? VirtualTime::ofMs(timeoutMs) : SessionlessTimeout; }
 };
@@ -99,23 +102,25 @@ public:
     bool mustYield(ClientConnection& c, const WorkBudget& budget);
     /// Handles a ClientSlice.
     void resume(ConnectionId id, StepContext& ctx);
-    /// Makes the connection yield, and ignores its ClientSlice inputs until unpark().
+    /// Suspends the connection until unpark() is called. Time slices (ClientSlice inputs) for the connection are
+    /// ignored in the meantime.
     void park(ClientConnection& c);
     void unpark(ClientConnection& c);
-    /// The connections that yielded, or were parked or unparked, in this step.
+    /// Returns the connections that used up their time slice or were suspended or resumed with park() or unpark() in
+    /// this step.
     const std::vector<ConnectionId>& yieldedConnections() const { return m_yielded; }
 
     /// Returns the connection, or null if it is closed.
     const ClientConnection* find(ConnectionId id) const;
     ClientConnection* find(ConnectionId id);
     ClientConnection& at(ConnectionId id) { return m_connections.at(id); }
-    const std::map<ConnectionId, ClientConnection>& all() const { return m_connections; }
-    std::size_t outstandingCount() const { return m_outstanding; }
+    const std::map<ConnectionId, ClientConnection>& allConnections() const { return m_connections; }
+    std::size_t outstandingRequestCount() const { return m_outstanding; }
     std::size_t outstandingBytes() const { return m_outstandingBytes; }
     void resetStatistics();
 
 private:
-    void enqueue(ClientConnection& c, codec::ClientFrame&& frame, std::size_t frameSize, StepContext& ctx);
+    void enqueue(ClientConnection& c, codec::DecodedRequest&& frame, std::size_t frameSize, StepContext& ctx);
 
     std::map<ConnectionId, ClientConnection> m_connections;
     std::vector<ConnectionId> m_yielded;

@@ -19,10 +19,12 @@ void LeaderProcessor::start(StepContext& ctx) {
 }
 
 void LeaderProcessor::compactSpeculativeTree(const Replication& replication) {
-    constexpr std::size_t MinInterval = 64;  // in transactions
+    // Minimum number of transactions between rebuilds of the speculative tree.
+    constexpr std::size_t MinInterval = 64;
     const zab::Core& core = replication.peer().core();
     if (++m_sinceCompaction < MinInterval || m_sinceCompaction / 16 < core.unappliedCount()) return;
-    if (replication.hasUnappliedLongTxn()) return;  // treeWithLogApplied() would apply it in one step
+    // treeWithLogApplied() would apply the long transaction without time slicing.
+    if (replication.hasUnappliedLongTxn()) return;
     m_sinceCompaction = 0;
     m_speculative = core.treeWithLogApplied();
 }
@@ -33,7 +35,7 @@ void LeaderProcessor::onRequest(NodeId from, zab::Request&& request, StepContext
     mustQueueRequests() ? enqueue(from, std::move(request), ctx) : process(from, std::move(request), ctx);
 }
 
-void LeaderProcessor::enqueue(NodeId from, LeaderQueue::Packet packet, StepContext& ctx) {
+void LeaderProcessor::enqueue(NodeId from, LeaderRequestQueue::Packet packet, StepContext& ctx) {
     const zab::Leader* leader = ctx.replication.peer().asLeader();
     if (!leader) return;
     const auto* request = std::get_if<zab::Request>(&packet);
@@ -43,10 +45,12 @@ void LeaderProcessor::enqueue(NodeId from, LeaderQueue::Packet packet, StepConte
 
 void LeaderProcessor::process(NodeId from, zab::Request&& request, StepContext& ctx) {
     const zab::Leader* leader = ctx.replication.peer().asLeader();
-    if (!leader || !leader->canPropose()) return;  // The leadership is ending, which closes the client's connection.
+    // This server is stepping down, which will close the client's connection.
+    if (!leader || !leader->canPropose()) return;
     if (std::holds_alternative<zab::SyncRequest>(request.op)) {
         const PendingSync sync{leader->lastProposedZxid(), from, leader->connectionOf(from)};
-        // Syncs can be pending without an outstanding proposal while a commit is being delivered.
+        // While a commit is being delivered, earlier syncs can still be pending even though no proposal is outstanding.
+        // A new sync must not overtake them.
         if (leader->outstandingCount() == 0 && m_pendingSyncs.empty()) return completeSync(sync, ctx);
         return m_pendingSyncs.push_back(sync);
     }
@@ -72,7 +76,8 @@ tree::TxnBody LeaderProcessor::prepare(const zab::Request& request, const tree::
     return tree::prepareTxn(m_speculative, {request.session, request.identities}, write, ctx.config.validationOptions);
 }
 
-/// Omits the list of ephemerals if it is too long to propose. Each replica then finds them itself.
+/// Builds a closeSession transaction. If the list of ephemeral znodes is too long to propose, it is omitted, and each
+/// replica finds the session's ephemeral znodes itself.
 tree::TxnBody LeaderProcessor::prepareClose(SessionId session, std::size_t maxTxnBytes) const {
     std::size_t bytes = 0;
     m_speculative.forEachEphemeral(session, {}, [&](const std::string& path) {
@@ -94,8 +99,8 @@ void LeaderProcessor::propose(SessionId session, std::int32_t cxid, tree::TxnBod
     txn->body = std::move(body);
     std::size_t size = codec::encodeTxn(*txn).size();
     if (size + codec::DigestBytes > ctx.config.maxTxnBytes() && !QS_MUTANT(TooLongIsProposed)) {
-        // Learners would reject a transaction this large. A closeSession must not fail, so its list of ephemerals is
-        // omitted instead.
+        // Learners reject oversized transactions. A closeSession must not fail, so if it is too large, its list of
+        // ephemeral znodes is omitted.
         const bool closes = std::holds_alternative<tree::CloseSessionTxn>(txn->body);
         txn->body = closes ? tree::TxnBody(tree::CloseSessionTxn{}) : tree::ErrorTxn{tree::ErrorCode::MarshallingError};
         size = codec::encodeTxn(*txn).size();
@@ -105,8 +110,8 @@ void LeaderProcessor::propose(SessionId session, std::int32_t cxid, tree::TxnBod
     broadcast(txn, size, m_speculative.apply(*txn), ctx);
 }
 
-/// Passes the transaction to the peer. The transaction must be the last one applied to m_speculative. `size` excludes
-/// the digest.
+/// Passes the transaction to the ZAB peer for broadcast. The transaction must be the last one applied to m_speculative.
+/// `size` is its size in bytes, excluding the digest.
 void LeaderProcessor::broadcast(const std::shared_ptr<tree::Txn>& txn, std::size_t size,
                                 const tree::ApplyOutcome& outcome, StepContext& ctx) {
     // An error transaction carries no digest (zookeeper-protocol.md 5.1).
@@ -129,8 +134,8 @@ void LeaderProcessor::completeSyncs(StepContext& ctx) {
     }
 }
 
-/// Drops the reply if the learner has reconnected, because the reply would complete a different sync on the new
-/// connection.
+/// Replies to a sync. The reply is dropped if the learner has reconnected, because it would complete a different sync
+/// on the new connection.
 void LeaderProcessor::completeSync(const PendingSync& sync, StepContext& ctx) {
     if (sync.from == ctx.config.zab.self) return ctx.writePath.onSyncReply(ctx);
     const zab::Leader* leader = ctx.replication.peer().asLeader();
@@ -162,7 +167,7 @@ void LeaderProcessor::continueLongWrite(StepContext& ctx) {
 
 void LeaderProcessor::drainQueue(StepContext& ctx) {
     while (!m_queue.empty() && !hasLongWrite() && !ctx.budget.isExhausted()) {
-        LeaderQueue::Entry next = m_queue.pop();
+        LeaderRequestQueue::Entry next = m_queue.pop();
         ctx.budget.charge(WorkBudget::ChangeCost);
         const zab::Leader* leader = ctx.replication.peer().asLeader();
         if (!leader || leader->connectionOf(next.from) != next.connection) continue;

@@ -5,7 +5,7 @@
 
 #include <list>
 
-#include "engine/server/replica/leader_queue.h"
+#include "engine/server/replica/leader_request_queue.h"
 #include "engine/server/replica/long_write.h"
 #include "engine/server/replica/step_context.h"
 
@@ -16,11 +16,12 @@ public:
     void start(StepContext& ctx);
     void stop() { *this = {}; }
 
-    /// Handles a write or sync from server `from`, or queues it if a long write precedes it.
+    /// Handles a write or sync from server `from`. The request is queued if an earlier write is still being prepared
+    /// over several time slices.
     void onRequest(NodeId from, zab::Request&& request, StepContext& ctx);
     bool hasLongWrite() const { return m_longWrite.isInProgress(); }
     bool mustQueueRequests() const { return hasLongWrite() || !m_queue.empty(); }
-    void enqueue(NodeId from, LeaderQueue::Packet packet, StepContext& ctx);
+    void enqueue(NodeId from, LeaderRequestQueue::Packet packet, StepContext& ctx);
     void dropQueuedWrites(NodeId from, SessionId session) { m_queue.dropWrites(from, session); }
     /// Proposes closeSession for each of the expired sessions, now or as deferred work.
     void closeSessions(const std::vector<SessionId>& expired, StepContext& ctx);
@@ -30,9 +31,9 @@ public:
 
     /// Answers the syncs whose preceding transactions have all been delivered.
     void completeSyncs(StepContext& ctx);
-    /// Must be called after each delivered transaction. Applying a transaction to both the speculative and the
-    /// committed tree stores its znodes twice, so this occasionally rebuilds the speculative tree to share memory
-    /// again.
+    /// Call this after each delivered transaction. Applying a transaction to both the speculative and the committed
+    /// tree stores its znodes twice. This function occasionally rebuilds the speculative tree so that the two trees
+    /// share memory again.
     void compactSpeculativeTree(const Replication& replication);
 
     std::size_t pendingSyncCount() const { return m_pendingSyncs.size(); }
@@ -65,7 +66,7 @@ private:
     tree::Tree m_speculative;  ///< the tree with all proposals applied, committed or not
     std::size_t m_sinceCompaction = 0;
     LongWrite m_longWrite;
-    LeaderQueue m_queue;
+    LeaderRequestQueue m_queue;
     std::list<PendingSync> m_pendingSyncs;  ///< oldest first
     std::list<SessionId> m_expired;         ///< expired sessions whose closeSession is not proposed yet
     std::optional<Scan> m_scan;

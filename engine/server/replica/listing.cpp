@@ -12,7 +12,7 @@ namespace {
 /// The cost of looking up a znode by path.
 constexpr std::size_t ZnodeLookupCost = 4 * ZnodeVisitCost;
 
-ErrorCode checkReadable(const ListingBuilder::Task& task, const tree::Znode* znode) {
+ErrorCode checkReadable(const ListingBuilder::ListingRequest& task, const tree::Znode* znode) {
     if (!znode) return ErrorCode::NoNode;
     return task.mayRead(znode->acl) ? ErrorCode::Ok : ErrorCode::NoAuth;
 }
@@ -26,7 +26,7 @@ bool ListingBuilder::canHandle(const codec::Request& request) {
            std::holds_alternative<codec::MultiReadRequest>(request);
 }
 
-void ListingBuilder::advance(const Task& task, std::size_t maxWork) {
+void ListingBuilder::advance(const ListingRequest& task, std::size_t maxWork) {
     m_workLimit = m_workDone + std::min(maxWork, SIZE_MAX - m_workDone);
     if (const auto* list = std::get_if<codec::GetChildrenRequest>(&task.request)) {
         m_isDone = children(task, *list);
@@ -40,16 +40,16 @@ void ListingBuilder::advance(const Task& task, std::size_t maxWork) {
     if (!m_isDone) m_reply.startChunk();
 }
 
-bool ListingBuilder::children(const Task& task, const codec::GetChildrenRequest& request) {
+bool ListingBuilder::children(const ListingRequest& task, const codec::GetChildrenRequest& request) {
     const tree::Znode* znode = task.tree.find(request.path);
     if (!m_next) m_error = checkReadable(task, znode);
     if (m_error != ErrorCode::Ok) return true;
     if (!names(task, request.path, 0)) return false;
-    if (request.withStat) m_reply.writeStat(tree::statOf(*znode));
+    if (request.includesStat) m_reply.writeStat(tree::statOf(*znode));
     return true;
 }
 
-bool ListingBuilder::descendants(const Task& task, const std::string& path) {
+bool ListingBuilder::descendants(const ListingRequest& task, const std::string& path) {
     if (!m_next) m_error = checkReadable(task, task.tree.find(path));
     if (m_error != ErrorCode::Ok) return true;
     tree::Tree::PartialDescendantCount counted =
@@ -63,7 +63,7 @@ bool ListingBuilder::descendants(const Task& task, const std::string& path) {
     return m_next->empty();
 }
 
-bool ListingBuilder::ephemerals(const Task& task, const std::string& prefix) {
+bool ListingBuilder::ephemerals(const ListingRequest& task, const std::string& prefix) {
     if (!m_next) m_reply.beginNameList();
     const std::string from = std::exchange(m_next, std::nullopt).value_or(prefix);
     task.tree.forEachEphemeral(task.session, from, [&](const std::string& path) {
@@ -72,7 +72,7 @@ bool ListingBuilder::ephemerals(const Task& task, const std::string& prefix) {
     return endNames();
 }
 
-bool ListingBuilder::parts(const Task& task, const codec::MultiReadRequest& request) {
+bool ListingBuilder::parts(const ListingRequest& task, const codec::MultiReadRequest& request) {
     for (; m_parts < request.parts.size(); ++m_parts) {
         if (!hasTime() || !part(task, request.parts[m_parts])) return false;
         if (m_error != ErrorCode::Ok) return true;
@@ -81,7 +81,7 @@ bool ListingBuilder::parts(const Task& task, const codec::MultiReadRequest& requ
     return true;
 }
 
-bool ListingBuilder::part(const Task& task, const codec::MultiReadRequest::Part& request) {
+bool ListingBuilder::part(const ListingRequest& task, const codec::MultiReadRequest::Part& request) {
     constexpr std::size_t NameOverhead = 64;  // bytes counted per name in addition to its length
     const std::string& path = std::visit([](const auto& each) -> const std::string& { return each.path; }, request);
     if (m_next) return names(task, path, NameOverhead);
@@ -105,7 +105,7 @@ bool ListingBuilder::part(const Task& task, const codec::MultiReadRequest::Part&
     return true;
 }
 
-bool ListingBuilder::names(const Task& task, const std::string& parent, std::size_t extra) {
+bool ListingBuilder::names(const ListingRequest& task, const std::string& parent, std::size_t extra) {
     if (!m_next) m_reply.beginNameList();
     const std::string from = std::exchange(m_next, std::nullopt).value_or("");
     task.tree.forEachChild(
@@ -115,9 +115,10 @@ bool ListingBuilder::names(const Task& task, const std::string& parent, std::siz
     return endNames();
 }
 
-/// Adds a name, charging `extra` bytes and `work` in addition to its length. Returns false if the size limit is
-/// exceeded or the budget is used up. In the latter case, the list resumes with this name.
-bool ListingBuilder::add(const Task& task, std::string_view name, std::size_t extra, std::size_t work) {
+/// Adds a name to the list. Charges the name's length, plus `extra` bytes and `work` work units. Returns false if the
+/// size limit is exceeded or the work budget is used up. In the latter case, the next advance() call resumes with this
+/// name.
+bool ListingBuilder::add(const ListingRequest& task, std::string_view name, std::size_t extra, std::size_t work) {
     if (!hasTime()) m_next = name;
     if (m_next || !fits(task, name.size() + extra)) return false;
     m_reply.writeName(name);
@@ -125,13 +126,14 @@ bool ListingBuilder::add(const Task& task, std::string_view name, std::size_t ex
     return true;
 }
 
-bool ListingBuilder::fits(const Task& task, std::size_t bytes) {
+bool ListingBuilder::fits(const ListingRequest& task, std::size_t bytes) {
     m_size += bytes;
     if (m_size > task.maxBytes) m_error = ErrorCode::MarshallingError;
     return m_error == ErrorCode::Ok;
 }
 
-/// Ends the list and returns true, unless the list will be resumed.
+/// Finishes the list of names and returns true. Returns false if the list is incomplete and must be resumed in a later
+/// time slice.
 bool ListingBuilder::endNames() {
     if (!m_next) m_reply.endNameList();
     return !m_next;

@@ -20,7 +20,7 @@ inline std::size_t childVisitCost(std::string_view parent) {
 class ListingBuilder {
 public:
     /// The read and its context, which must be the same in every call to advance().
-    struct Task {
+    struct ListingRequest {
         const codec::Request& request;  ///< must be a request that this class can handle
         const tree::Tree& tree;
         SessionId session;
@@ -31,9 +31,9 @@ public:
     static bool canHandle(const codec::Request& request);
 
     /// Continues until the response is complete or about `maxWork` units are spent. isDone() must be false.
-    void advance(const Task& task, std::size_t maxWork);
+    void advance(const ListingRequest& task, std::size_t maxWork);
     /// Returns the work done so far, in work units.
-    std::size_t workDone() const { return m_workDone; }
+    std::size_t workUnitsDone() const { return m_workDone; }
     bool isDone() const { return m_isDone; }
     /// Returns NoNode, NoAuth, MarshallingError if the response is too large, or Ok. A failed part of a multiRead does
     /// not count as an error.
@@ -45,15 +45,15 @@ public:
 
 private:
     // These functions return true when they have finished, possibly with an error.
-    bool children(const Task& task, const codec::GetChildrenRequest& request);
-    bool descendants(const Task& task, const std::string& path);
-    bool ephemerals(const Task& task, const std::string& prefix);
-    bool parts(const Task& task, const codec::MultiReadRequest& request);
-    bool part(const Task& task, const codec::MultiReadRequest::Part& request);
-    bool names(const Task& task, const std::string& parent, std::size_t extra);
+    bool children(const ListingRequest& task, const codec::GetChildrenRequest& request);
+    bool descendants(const ListingRequest& task, const std::string& path);
+    bool ephemerals(const ListingRequest& task, const std::string& prefix);
+    bool parts(const ListingRequest& task, const codec::MultiReadRequest& request);
+    bool part(const ListingRequest& task, const codec::MultiReadRequest::Part& request);
+    bool names(const ListingRequest& task, const std::string& parent, std::size_t extra);
 
-    bool add(const Task& task, std::string_view name, std::size_t extra, std::size_t work);
-    bool fits(const Task& task, std::size_t bytes);
+    bool add(const ListingRequest& task, std::string_view name, std::size_t extra, std::size_t work);
+    bool fits(const ListingRequest& task, std::size_t bytes);
     bool endNames();
     bool hasTime() const { return m_workDone < m_workLimit; }
 
@@ -63,7 +63,8 @@ private:
     std::optional<std::string> m_next;  ///< name or path at which an unfinished list or count resumes
     std::size_t m_parts = 0;            ///< completed parts of a multiRead
     std::int32_t m_count = 0;           ///< znodes counted for getAllChildrenNumber
-    std::size_t m_size = 0;             ///< bytes of data and names so far; exceeds Task::maxBytes only after an error
+    /// Bytes of data and names so far; exceeds the response size limit only after an error.
+    std::size_t m_size = 0;
     std::size_t m_workDone = 0;
     std::size_t m_workLimit = 0;  ///< limit on m_workDone for the current advance() call
 };

@@ -34,7 +34,7 @@ public:
     bool isInProgress() const { return !std::holds_alternative<std::monostate>(m_stage); }
     /// Starts validating `request`, which must be a write other than a reconfiguration.
     void startValidating(zab::Request request) { m_stage = Validating{std::move(request)}; }
-    /// Starts applying `txn`. `size` excludes the digest.
+    /// Starts applying `txn` to the speculative tree. `size` is the transaction's size in bytes, excluding the digest.
     void startApplying(const tree::Tree& speculative, const std::shared_ptr<tree::Txn>& txn, std::size_t size) {
         m_stage = Applying{{speculative, txn}, {txn, size}};
     }
@@ -46,7 +46,7 @@ public:
 private:
     struct Validating {
         zab::Request request;
-        std::optional<tree::MultiPreparation> multi = {};
+        std::optional<tree::IncrementalMultiPreparer> multi = {};
     };
     struct Applying {
         tree::Tree::IncrementalApplier application;

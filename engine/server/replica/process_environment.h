@@ -19,11 +19,11 @@ struct ProcessEnvironment {
     std::optional<int> maxClientConnections;
     std::optional<std::string> dataDir;
     std::optional<std::string> dataLogDir;
-    std::uint64_t dataBytes = 0;
-    std::uint64_t logBytes = 0;
-    std::vector<std::pair<std::string, std::string>> properties;
+    std::uint64_t dataDirBytes = 0;
+    std::uint64_t logDirBytes = 0;
+    std::vector<std::pair<std::string, std::string>> environmentProperties;
     std::optional<std::uint64_t> openDescriptorCount;
-    std::optional<std::uint64_t> maxDescriptors;
+    std::optional<std::uint64_t> maxDescriptorCount;
     // Metrics since process start or the last srst.
     std::optional<MetricSummary> logSyncTimes;         ///< transaction log sync times, in ms
     std::optional<MetricSummary> snapshotTimes;        ///< snapshot write times, in ms

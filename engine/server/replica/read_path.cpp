@@ -11,12 +11,13 @@
 
 namespace qs::node {
 
+using tree::AclPermission;
 using tree::ErrorCode;
-using tree::Perm;
 
 namespace {
 
-/// Builds the reply body for a read that does not grow with the tree. Each operator returns the error code.
+/// Builds the reply body for a read whose cost does not depend on the size of the tree. Each operator() returns the
+/// error code.
 struct SimpleRead {
     const ClientConnection& c;
     StepContext& ctx;
@@ -26,7 +27,7 @@ struct SimpleRead {
     ErrorCode readZnode(const std::string& path, bool withData) {
         const tree::Znode* node = ctx.replication.tree().find(path);
         if (!node) return ErrorCode::NoNode;
-        if (!ctx.accessControl.permits(c, node->acl, Perm::Read, ctx)) return ErrorCode::NoAuth;
+        if (!ctx.accessControl.permits(c, node->acl, AclPermission::Read, ctx)) return ErrorCode::NoAuth;
         body.stat = tree::statOf(*node);
         if (withData) body.data = node->data;
         return ErrorCode::Ok;
@@ -45,8 +46,9 @@ struct SimpleRead {
     ErrorCode operator()(const codec::GetAclRequest& r) {
         const tree::Znode* node = ctx.replication.tree().find(r.path);
         if (!node) return ErrorCode::NoNode;
-        const bool admin = ctx.accessControl.permits(c, node->acl, Perm::Admin, ctx) || QS_MUTANT(AclShowsHashes);
-        if (!admin && !ctx.accessControl.permits(c, node->acl, Perm::Read, ctx)) return ErrorCode::NoAuth;
+        const bool admin =
+            ctx.accessControl.permits(c, node->acl, AclPermission::Admin, ctx) || QS_MUTANT(AclShowsHashes);
+        if (!admin && !ctx.accessControl.permits(c, node->acl, AclPermission::Read, ctx)) return ErrorCode::NoAuth;
         body.stat = tree::statOf(*node);
         body.acl = *node->acl;
         if (!admin) body.acl = tree::maskDigests(body.acl);
@@ -74,7 +76,8 @@ struct SimpleRead {
                                                                       : ctx.watches.remove(c, r.path, type, ctx);
         return found ? ErrorCode::Ok : ErrorCode::NoWatcher;
     }
-    /// WatchManager::restoreWatches() has already done the work of a setWatches.
+    /// Nothing remains to be done for a ping, or for a setWatches that WatchManager::restoreWatches() has already
+    /// processed.
     ErrorCode operator()(const OneOf<codec::PingRequest, codec::SetWatchesRequest> auto&) { return ErrorCode::Ok; }
     ErrorCode operator()(const codec::SaslRequest&) {
         header.zxid = {};
@@ -95,7 +98,7 @@ struct SimpleRead {
         ctx.emitEvent(trace::Notice{}, makeText<Phrase::MalformedRequest>(r.error));
         return ErrorCode::MarshallingError;
     }
-    /// Listing and WritePath handle these requests.
+    /// These request types never reach this visitor, because ListingBuilder and WritePath handle them.
     ErrorCode operator()(
         const OneOf<codec::GetChildrenRequest, codec::MultiReadRequest, codec::GetAllChildrenNumberRequest,
                     codec::GetEphemeralsRequest, codec::SyncRequest, tree::CreateRequest, tree::DeleteRequest,
@@ -115,11 +118,11 @@ std::size_t minWorkToList(const tree::Tree& tree, const std::string& path) {
 void advanceListing(ListingBuilder& listing, const ClientConnection& c, const tree::Tree& tree, std::size_t maxWork,
                     StepContext& ctx) {
     const auto mayRead = [&c, &ctx](const tree::AclList& acl) {
-        return ctx.accessControl.permits(c, acl, Perm::Read, ctx);
+        return ctx.accessControl.permits(c, acl, AclPermission::Read, ctx);
     };
-    const std::size_t before = listing.workDone();
+    const std::size_t before = listing.workUnitsDone();
     listing.advance({c.queue.front().frame.request, tree, c.session, mayRead, ctx.config.maxResponseBytes()}, maxWork);
-    ctx.budget.charge(listing.workDone() - before);
+    ctx.budget.charge(listing.workUnitsDone() - before);
 }
 
 /// Sets the child watch that the connection's first request asks for. As in ZooKeeper, the watch remains if the list
@@ -151,10 +154,10 @@ std::size_t ReadPath::estimateWork(const codec::Request& read, StepContext& ctx)
     }
     if (const auto* r = std::get_if<codec::GetChildrenRequest>(&read)) {
         std::size_t work = BaseCost + 2 * minWorkToList(tree, r->path);
-        if (ctx.budget.exceedsReadSlice(work)) return work;
+        if (ctx.budget.exceedsReadWorkLimit(work)) return work;
         tree.forEachChild(r->path, [&](std::string_view name, const tree::Znode&) {
             ctx.budget.charge(childVisitCost(r->path));
-            return !ctx.budget.exceedsReadSlice(work += name.size());
+            return !ctx.budget.exceedsReadWorkLimit(work += name.size());
         });
         return work;
     }
@@ -164,20 +167,20 @@ std::size_t ReadPath::estimateWork(const codec::Request& read, StepContext& ctx)
     return isUnbounded ? ctx.config.maxResponseBytes() : BaseCost;
 }
 
-bool ReadPath::wouldStall(const codec::Request& read, std::size_t workBefore, const StepContext& ctx) {
+bool ReadPath::wouldStallOtherClients(const codec::Request& read, std::size_t workBefore, const StepContext& ctx) {
     const auto* children = std::get_if<codec::GetChildrenRequest>(&read);
     const std::size_t next = children ? minWorkToList(ctx.replication.tree(), children->path) : 0;
-    return ctx.budget.exceedsReadSlice((workBefore + next) / 2) &&
-           ctx.budget.exceedsReadSlice((ctx.budget.usedWork() + next) / 16);
+    return ctx.budget.exceedsReadWorkLimit((workBefore + next) / 2) &&
+           ctx.budget.exceedsReadWorkLimit((ctx.budget.usedWorkUnits() + next) / 16);
 }
 
-/// Two kinds of listing must complete in one step, regardless of cost. The first is a listing followed by an in-flight
-/// write (see ClientConnections::processQueue()). The second is a traced listing, because the checkers need its content
-/// before the next transaction.
+/// Serves a listing, which is a read such as getChildren whose cost grows with the tree. A listing is not time-sliced
+/// if a later write from the connection is in flight (see ClientConnections::processQueue()). A traced listing is not
+/// time-sliced either, because the invariant checkers need its content before the next transaction.
 bool ReadPath::serveListing(ClientConnection& c, StepContext& ctx) {
     PendingRequest& first = c.queue.front();
     const tree::Tree& tree = ctx.replication.tree();
-    const std::size_t maxWork = c.writesInFlight > 0 || first.isTraced ? SIZE_MAX : ctx.budget.readSliceSize();
+    const std::size_t maxWork = c.writesInFlight > 0 || first.isTraced ? SIZE_MAX : ctx.budget.maxReadWorkUnits();
     const bool mustWait = hasLongReads();
     ListingBuilder listing;
     // The cost is known in advance only for getChildren. For other requests, the connection's last long read serves as
@@ -207,8 +210,9 @@ void ReadPath::runLongReads(StepContext& ctx) {
     while (hasLongReads()) {
         const bool writesWait = ctx.leaderProcessor.hasLongWrite() || ctx.watches.hasPendingEvents() ||
                                 ctx.replication.mustApplyAhead(ctx.budget);
-        const std::size_t slice = writesWait && !blocksCommits() ? ctx.budget.sliceSize() : ctx.budget.readSliceSize();
-        const std::size_t before = ctx.budget.usedWork();
+        const std::size_t slice =
+            writesWait && !isBlockingCommits() ? ctx.budget.sliceWorkUnits() : ctx.budget.maxReadWorkUnits();
+        const std::size_t before = ctx.budget.usedWorkUnits();
         if (before >= slice) return;
         if (!m_active) {
             admitNext(slice - before, ctx);
@@ -218,31 +222,31 @@ void ReadPath::runLongReads(StepContext& ctx) {
         } else {
             sendChunk(ctx);
         }
-        m_waiting.charge(ctx.budget.usedWork() - before);
+        m_waiting.charge(ctx.budget.usedWorkUnits() - before);
     }
 }
 
-/// Sends the pending events of the first waiting connection, and then starts its read.
+/// Sends the pending watch events of the first connection that is waiting for a long read, and then starts that read.
 void ReadPath::admitNext(std::size_t maxWork, StepContext& ctx) {
     ClientConnection& c = ctx.connections.at(m_waiting.front());
     c.hasYielded = false;
-    if (!ctx.watches.sendEventsFor(c.id, SendMode::Sliced, ctx)) return;
+    if (!ctx.watches.sendEventsFor(c.id, EventSendMode::Sliced, ctx)) return;
     c.hasYielded = true;
     ListingBuilder listing;
     advanceListing(listing, c, ctx.replication.tree(), maxWork, ctx);
     activateNext(std::move(listing), ctx);
 }
 
-/// Makes the first waiting read the active one. `listing` must have started on the current tree, and the connection
-/// must have received all its events up to that state.
+/// Activates the first waiting long read. `listing` must have been started on the current tree, and the connection must
+/// have received all watch events up to that state.
 void ReadPath::activateNext(ListingBuilder&& listing, StepContext& ctx) {
     const ConnectionId id = m_waiting.pop();
     watchChildren(ctx.connections.at(id), listing, ctx);
     m_active = LongRead{id, {ctx.replication.tree(), ctx.replication.servedZxid()}, std::move(listing)};
 }
 
-/// Sends the next chunk of a finished listing. After the last chunk, sends the buffered events and unparks the
-/// connection.
+/// Sends the next chunk of the active long read's reply. After the last chunk, sends the buffered watch events and
+/// resumes the connection.
 void ReadPath::sendChunk(StepContext& ctx) {
     LongRead& read = *m_active;
     const ConnectionId id = read.connection;
@@ -257,11 +261,11 @@ void ReadPath::sendChunk(StepContext& ctx) {
     read.chunks.pop_front();
     ctx.budget.charge(chunk.size());
     if (!read.chunks.empty()) {
-        first.sentBytes += chunk.size();
+        first.sentReplyBytes += chunk.size();
         return ctx.out.push_back(ClientSend{id, std::move(chunk), false});
     }
     first.reply = std::move(chunk);
-    c.lastLongReadWork = read.listing.workDone();
+    c.lastLongReadWork = read.listing.workUnitsDone();
     std::string events = std::move(read.events);
     m_active.reset();
     ctx.connections.unpark(c);

@@ -12,25 +12,28 @@ namespace qs::node {
 
 class ReadPath {
 public:
-    /// Sets the reply to the connection's first request, which must be one that this server handles locally. Returns
-    /// false if the request is a long read. The connection is then parked until runLongReads() has sent the reply.
+    /// Builds the reply to the connection's first request, which must be one that this server handles locally. Returns
+    /// false if the read needs several time slices. The connection is then suspended until runLongReads() has sent the
+    /// reply.
     bool serveFirstRequest(ClientConnection& c, StepContext& ctx);
     /// Estimates the work for a request from the current tree.
     static std::size_t estimateWork(const codec::Request& read, StepContext& ctx);
-    /// Returns true if a read that cannot yield would stall other clients. This is the case when both the step and the
-    /// connection's reads far exceed their budgets. `workBefore` is the work done for the connection's earlier reads in
-    /// this step.
-    static bool wouldStall(const codec::Request& read, std::size_t workBefore, const StepContext& ctx);
+    /// Returns true if completing `read` without time slicing would stall other clients. This is the case when both the
+    /// current step and the connection's reads are far over budget. `workBefore` is the work spent on the connection's
+    /// earlier reads in this step.
+    static bool wouldStallOtherClients(const codec::Request& read, std::size_t workBefore, const StepContext& ctx);
 
     bool hasLongReads() const { return m_active || !m_waiting.empty(); }
     /// Runs the long reads for one time slice. The slice is shorter while writes wait for other deferred work.
     void runLongReads(StepContext& ctx);
-    /// Returns the buffer for the connection's watch events, or null if no long read holds them back.
-    std::string* eventBuffer(ConnectionId id) {
+    /// Returns the buffer that holds the connection's watch events while its long read is in progress, or null if it
+    /// has no such read.
+    std::string* watchEventBuffer(ConnectionId id) {
         return m_active && m_active->connection == id ? &m_active->events : nullptr;
     }
-    /// Whether so many events are buffered that no transaction should commit until the long read ends.
-    bool blocksCommits() const { return m_active && m_active->events.size() > MaxBufferedBytes; }
+    /// Returns true if the active long read has buffered so many watch events that commits should wait until the read
+    /// ends.
+    bool isBlockingCommits() const { return m_active && m_active->events.size() > MaxBufferedBytes; }
     void onDisconnected(const ClientConnection& c);
 
 private:
@@ -40,11 +43,11 @@ private:
     /// connection's later watch events are sent after the reply, so the client receives the same bytes as if the read
     /// had taken one step.
     struct LongRead {
-        ConnectionId connection;  ///< Invariant: the read is the first request in its queue
+        ConnectionId connection;  ///< Invariant: the long read is the first request in this connection's queue
         TreeView view;
         ListingBuilder listing;
         std::list<std::string> chunks = {};  ///< the unsent part of the reply; empty until the listing is done
-        std::string events = {};             ///< frames of the buffered events
+        std::string events = {};             ///< encoded watch events to send after the reply
     };
 
     bool serveListing(ClientConnection& c, StepContext& ctx);

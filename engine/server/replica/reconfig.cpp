@@ -107,7 +107,7 @@ tree::TxnBody prepareReconfig(const tree::ReconfigRequest& request, const tree::
                               const tree::Tree& speculative, const zab::Peer& peer, const ReplicaConfig& config) {
     const auto reject = [](ErrorCode code) { return tree::ErrorTxn{code}; };
     const zab::Core& core = peer.core();
-    if (!core.ensemble()) return reject(ErrorCode::Unimplemented);  // a standalone server
+    if (!core.ensemble()) return reject(ErrorCode::Unimplemented);  // a standalone server cannot be reconfigured
     if (core.proposedEnsemble()) return reject(ErrorCode::ReconfigInProgress);
     if (request.fromVersion != -1 && static_cast<std::uint64_t>(request.fromVersion) != core.ensemble()->version())
         return reject(ErrorCode::BadVersion);
@@ -120,9 +120,9 @@ tree::TxnBody prepareReconfig(const tree::ReconfigRequest& request, const tree::
     NodeSet synced = peer.asLeader()->syncedFollowers();
     synced.insert(config.zab.self);
     if (!membership.isQuorum(synced)) return reject(ErrorCode::NewConfigNoQuorum);
-    const tree::Znode* znode = speculative.find(tree::ConfigPath);
-    const bool permitted =
-        config.validationOptions.skipAcl || (znode && tree::permits(znode->acl, tree::Perm::Write, identities));
+    const tree::Znode* znode = speculative.find(tree::ConfigZnodePath);
+    const bool permitted = config.validationOptions.skipAcl ||
+                           (znode && tree::permits(znode->acl, tree::AclPermission::Write, identities));
     if (!permitted) return reject(ErrorCode::NoAuth);
     if (wanted.idOutOfRange) return reject(ErrorCode::BadArguments);
     wanted.list.version = peer.asLeader()->nextZxid().value;

@@ -59,11 +59,11 @@ bool Replica::hasDeferredWork() const {
 }
 
 void Replica::runDeferredWork(StepContext& ctx) {
-    m_watches.freeStaleWatches(m_budget.sliceSize());
+    m_watches.freeStaleWatches(m_budget.sliceWorkUnits());
     m_reads.runLongReads(ctx);
-    m_budget.reset();  // The remaining work gets its own time slice.
+    m_budget.reset();  // Give the remaining work a full time slice of its own.
     if (m_writes.canAdmitDelayedWrite(m_budget)) return m_writes.admitNextDelayedWrite(ctx);
-    if (m_watches.hasPendingEvents()) return m_watches.sendPendingEvents(SendMode::Sliced, ctx);
+    if (m_watches.hasPendingEvents()) return m_watches.sendPendingEvents(EventSendMode::Sliced, ctx);
     if (m_replication.mustApplyAhead(m_budget)) return m_replication.applyAhead(ctx);
     m_leader.runDeferredWork(ctx);
 }

@@ -36,14 +36,14 @@ public:
     bool acceptsLearners() const { return peer().acceptsLearners(); }
     bool serving() const { return peer().serving(); }
     /// The number of client requests that have no reply yet.
-    std::size_t outstandingCount() const { return m_connections.outstandingCount(); }
+    std::size_t outstandingRequestCount() const { return m_connections.outstandingRequestCount(); }
     /// The memory that the outstanding requests may occupy, here and on other servers.
     std::size_t outstandingBytes() const { return m_connections.outstandingBytes(); }
     /// The number of bytes received on the connection and not yet decoded.
     std::size_t unreadBytes(ConnectionId connection) const;
     /// Whether the next reply on the connection waits for the leader.
     bool awaitsLeader(ConnectionId connection) const;
-    /// The connections that yielded in the last step and need a ClientSlice.
+    /// Returns the connections that were paused in the last step and need another time slice (ClientSlice).
     const std::vector<ConnectionId>& yieldedConnections() const { return m_connections.yieldedConnections(); }
     /// Returns true if the connection is waiting for deferred work to complete its long read or admit its write. A
     /// ClientSlice for it has no effect until yieldedConnections() lists it again.
@@ -54,11 +54,11 @@ public:
     bool hasDeferredWork() const;
     /// Whether the transaction has more changes than fit into one time slice.
     bool isLongTxn(const tree::Txn& txn) const { return m_replication.isLongTxn(txn, m_budget); }
-    /// Returns true if deferred work should finish before the next commit. Until then, the driver holds back inputs
-    /// that could cause a commit. A commit would otherwise do all of that work in one step, or add to the buffered
-    /// watch events.
+    /// Returns true if deferred work should finish before the next commit. The driver then delays any input that could
+    /// cause a commit. Otherwise, the commit would have to do all the deferred work in one step, or would add to the
+    /// buffered watch events.
     bool isPreparingCommit() const {
-        return m_watches.hasPendingEvents() || m_replication.mustApplyAhead(m_budget) || m_reads.blocksCommits();
+        return m_watches.hasPendingEvents() || m_replication.mustApplyAhead(m_budget) || m_reads.isBlockingCommits();
     }
     /// Returns true if the writes of all clients are waiting for deferred work.
     bool areWritesDelayed() const { return m_leader.hasLongWrite() || isPreparingCommit(); }
@@ -80,7 +80,7 @@ private:
     ReplicaConfig m_config;
     VirtualTime m_now;
     WorkBudget m_budget;
-    Statistics m_statistics;
+    ServerStatistics m_statistics;
     Replication m_replication;
     ClientConnections m_connections;
     SessionManager m_sessions;

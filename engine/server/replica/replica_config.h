@@ -21,7 +21,7 @@ struct ReplicaConfig {
     zab::Config zab;
     std::int64_t clockOriginMs = 0;  ///< wall clock at virtual time 0, in ms since 1970
     tree::ValidationOptions validationOptions;
-    bool leaderServes = true;  ///< if false, the leader of an ensemble accepts no clients
+    bool leaderServesClients = true;  ///< if false, the leader of an ensemble accepts no clients
     /// Enables read-only mode. A replica that has had no leader for 2 s or one tick, whichever is longer, serves reads
     /// to clients that accept a read-only server.
     bool readOnlyMode = false;
@@ -35,17 +35,19 @@ struct ReplicaConfig {
     /// How much client activity to trace; with Off, only peer events are traced.
     trace::TraceLevel traceLevel = trace::TraceLevel::Full;
     int minVoters = 1;          ///< minimum number of voters after a reconfiguration
-    bool standalone = false;    ///< a server without an ensemble; four-letter words report it as such
+    bool isStandalone = false;  ///< a server without an ensemble; four-letter words report it as such
     std::string superDigest;    ///< the superuser's digest identity, "super:hash"; empty if there is none
-    std::string sessionSecret;  ///< see codec::sessionPassword()
-    PasswordHashAlgorithm passwordHash = PasswordHashAlgorithm::Sha1;  ///< hash algorithm for digest identities
-    bool acceptsHashedAuth = false;                                    ///< see tree::HashedAuthScheme
-    /// The size of a time slice in work units (see WorkBudget). The simulator does not need time slices.
+    std::string sessionSecret;  ///< secret from which session passwords are derived; see codec::sessionPassword()
+    PasswordHashAlgorithm passwordHashAlgorithm =
+        PasswordHashAlgorithm::Sha1;  ///< hash algorithm for digest identities
+    bool acceptsHashedAuth = false;   ///< accept credentials that are already hashed; see tree::HashedAuthScheme
+    /// The size of a time slice in work units (see WorkBudget). The default disables time slicing, which the simulator
+    /// does not need.
     std::size_t sliceBudget = std::numeric_limits<std::size_t>::max();
 
     /// Returns the session timeout granted to a client that requests `wantedMs`.
     std::int32_t negotiateSessionTimeoutMs(std::int32_t wantedMs) const {
-        const auto ticks = [this](std::int64_t n) { return static_cast<std::int32_t>(zab.tick.ms() * n); };
+        const auto ticks = [this](std::int64_t n) { return static_cast<std::int32_t>(zab.tickTime.ms() * n); };
         return std::clamp(wantedMs, minSessionTimeoutMs.value_or(ticks(2)), maxSessionTimeoutMs.value_or(ticks(20)));
     }
     /// The maximum size of a transaction in bytes. ZooKeeper's learners reject larger ones.

@@ -49,8 +49,9 @@ void Replication::feed(const zab::Input& input, StepContext& ctx) {
     m_effects = std::move(effects);
 }
 
-/// An INFORM combines a PROPOSAL and its COMMIT. For a long transaction, the two are fed separately. Like a follower,
-/// an observer can then precompute the transaction's changes before the commit.
+/// An INFORM combines a PROPOSAL and its COMMIT. If the transaction needs several time slices, the proposal and the
+/// commit are passed to the peer separately. The observer can then precompute the changes before the commit, as a
+/// follower does.
 void Replication::receive(const zab::Input& input, StepContext& ctx) {
     const auto& received = std::get<zab::Received>(input);
     const auto* packet = std::get_if<zab::QuorumPacket>(&received.message);
@@ -117,11 +118,11 @@ void Replication::handleEffects(zab::Effects& effects, StepContext& ctx) {
         std::visit(handle, effect);
 }
 
-/// Sends all pending watch events because the peer has applied further transactions. The reads queued behind the events
-/// must not see those transactions.
+/// Sends all pending watch events at once. This is necessary when the peer has applied further transactions, because
+/// the reads queued behind the events must not see those transactions.
 void Replication::flushWatchEvents(StepContext& ctx) {
     std::optional<TreeView> before = std::exchange(m_view, std::move(ctx.watches.pendingTreeView()));
-    ctx.watches.sendPendingEvents(SendMode::AtOnce, ctx);
+    ctx.watches.sendPendingEvents(EventSendMode::AtOnce, ctx);
     m_view = std::move(before);
 }
 
@@ -131,19 +132,19 @@ void Replication::onDelivered(zab::Delivered& delivered, StepContext& ctx) {
     m_view = TreeView{std::move(delivered.state), txn->zxid};
     // The timestamp comes from the leader's clock, which may be ahead of this server's.
     if (const std::int64_t took = ctx.wallMs() - txn->timeMs; took >= 0) ctx.statistics.propagationLatency.add(took);
-    if (!QS_MUTANT(EventAfterAnswer)) ctx.watches.trigger(std::move(delivered.outcome.changes), ctx);
+    if (!QS_MUTANT(EventAfterAnswer)) ctx.watches.triggerWatches(std::move(delivered.outcome.changes), ctx);
     const ConnectionId connection = ctx.sessions.connectionOf(txn->session);
     if (const auto* create = std::get_if<tree::CreateSessionTxn>(&txn->body)) {
         ctx.sessions.onSessionCreated(txn->session, create->timeoutMs, connection, ctx);
     } else {
         const bool closes = std::holds_alternative<tree::CloseSessionTxn>(txn->body);
-        // A connection that is about to close gets no further time slice for its events.
-        if (connection && closes) ctx.watches.sendEventsFor(connection, SendMode::AtOnce, ctx);
+        // Send all watch events now if the connection is about to close, because it will get no further time slice.
+        if (connection && closes) ctx.watches.sendEventsFor(connection, EventSendMode::AtOnce, ctx);
         if (connection) ctx.writePath.onCommitted(connection, txn, delivered.outcome, ctx);
         if (closes) ctx.sessions.onSessionClosed(txn->session, connection, ctx);
     }
     ctx.leaderProcessor.completeSyncs(ctx);
-    if (QS_MUTANT(EventAfterAnswer)) ctx.watches.trigger(std::move(delivered.outcome.changes), ctx);
+    if (QS_MUTANT(EventAfterAnswer)) ctx.watches.triggerWatches(std::move(delivered.outcome.changes), ctx);
     if (m_peer.leading()) ctx.leaderProcessor.compactSpeculativeTree(*this);
     if (ctx.watches.hasPendingEvents()) ctx.watches.pendingTreeView() = std::move(m_view);
     m_view.reset();
@@ -172,7 +173,7 @@ void Replication::checkRole(StepContext& ctx) {
     const bool looking = m_peer.role() == trace::Role::Looking;
     if (std::exchange(m_looking, looking) == looking) return;
     if (looking) {
-        ctx.out.push_back(zab::SetTimer{trace::TimerKind::ReadOnlyWait, std::max(MinWait, ctx.config.zab.tick)});
+        ctx.out.push_back(zab::SetTimer{trace::TimerKind::ReadOnlyWait, std::max(MinWait, ctx.config.zab.tickTime)});
     } else {
         ctx.out.push_back(zab::CancelTimer{trace::TimerKind::ReadOnlyWait});
         if (m_readOnly) leaveReadOnly(ctx);
@@ -187,8 +188,8 @@ void Replication::enterReadOnly(StepContext& ctx) {
     ctx.sessions.startTracking(ctx);
 }
 
-/// Also closes all connections and discards all watches and local sessions, because clients may have read data that was
-/// never committed.
+/// Leaves read-only mode. Closes all connections and discards all watches and local sessions, because clients may have
+/// read data that was never committed.
 void Replication::leaveReadOnly(StepContext& ctx) {
     ctx.connections.closeAll(makeText<Phrase::NoLongerReadOnly>(), ctx);
     ctx.sessions.stopTracking(ctx);

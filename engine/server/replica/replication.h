@@ -34,7 +34,7 @@ public:
     bool isReadOnly() const { return m_readOnly; }
     /// Whether clients may open read-write sessions on this server.
     bool acceptsClients(const ReplicaConfig& config) const {
-        return m_peer.serving() && (config.leaderServes || config.standalone || !m_peer.leading());
+        return m_peer.serving() && (config.leaderServesClients || config.isStandalone || !m_peer.leading());
     }
     /// The tree that clients see.
     const tree::Tree& tree() const;
@@ -48,7 +48,8 @@ public:
         return m_peer.core().tree().exceedsBudget(txn, budget.changesPerSlice());
     }
     bool hasUnappliedLongTxn() const { return m_lastLongTxn > m_peer.core().appliedZxid(); }
-    /// Whether the next transaction to commit is long and applyAhead() has not finished it.
+    /// Returns true if the next transaction to commit needs several time slices and applyAhead() has not finished
+    /// precomputing it.
     bool mustApplyAhead(const WorkBudget& budget) const;
     /// Applies one time slice of the next transaction to a copy of the tree, so that its commit is quick.
     void applyAhead(StepContext& ctx);
@@ -70,9 +71,9 @@ private:
     std::optional<TreeView> m_view;
     bool m_looking = false;   ///< the peer was LOOKING at the last checkRole(); always false without readOnlyMode
     bool m_readOnly = false;  ///< Invariant: if true, m_view is set and the peer is not serving
-    /// On an observer, the pending COMMIT half of an INFORM with a long transaction; see receive()
+    /// On an observer, the postponed COMMIT for a long transaction that arrived in an INFORM. See receive().
     std::optional<zab::Received> m_informed;
-    Zxid m_lastLongTxn;  ///< the last long transaction that was logged
+    Zxid m_lastLongTxn;  ///< zxid of the last logged transaction that needs several time slices
 };
 
 }  // namespace qs::node

@@ -11,7 +11,7 @@ namespace qs::node {
 
 using Stage = ClientConnection::Stage;
 
-SessionManager::SessionManager(const ReplicaConfig& config, VirtualTime now) : m_tracker(config.zab.tick) {
+SessionManager::SessionManager(const ReplicaConfig& config, VirtualTime now) : m_tracker(config.zab.tickTime) {
     // A session id has 8 bits of server id, 40 bits of start time and 16 bits of counter (zookeeper-protocol.md 7.1).
     const auto startMs = static_cast<std::uint64_t>(config.clockOriginMs + now.ms());
     const auto id = (static_cast<std::uint64_t>(config.zab.self.value) << 56) | ((startMs << 24) >> 8);
@@ -41,10 +41,10 @@ void SessionManager::onConnectRequest(ClientConnection& c, const std::string& pa
         return ctx.connections.close(c.id, makeText<Phrase::NotServingYet>(), ctx);
     if (request->lastZxidSeen > ctx.replication.servedZxid() && !QS_MUTANT(StaleServerAccepts))
         return ctx.connections.close(c.id, makeText<Phrase::ClientIsAhead>(request->lastZxidSeen), ctx);
-    c.hasReadOnlyByte = request->hasReadOnlyByte;
+    c.hasReadOnlyField = request->hasReadOnlyByte;
     c.timeoutMs = ctx.config.negotiateSessionTimeoutMs(request->timeoutMs);
     c.lastZxidSeen = request->lastZxidSeen;
-    c.handshakeAt = ctx.now;
+    c.handshakeTime = ctx.now;
     if (request->session) ++ctx.statistics.connectionRevalidations;
     if (ctx.replication.isReadOnly()) return openLocal(c, *request, ctx);
     if (request->session) return resume(c, *request, ctx);
@@ -59,7 +59,7 @@ void SessionManager::resume(ClientConnection& c, const codec::ConnectRequest& re
     c.session = request.session;
     if (request.password != codec::sessionPassword(c.session, ctx.config.sessionSecret))
         return finishHandshake(c, false, true, ctx);
-    // The previous connection may itself still be waiting for revalidation.
+    // Close any previous connection of this session, even one that is still waiting for revalidation.
     if (const ConnectionId previous = connectionOf(c.session))
         ctx.connections.close(previous, makeText<Phrase::SessionReconnected>(), ctx);
     m_connections[c.session] = id;
@@ -96,7 +96,7 @@ void SessionManager::openLocal(ClientConnection& c, const codec::ConnectRequest&
 
 void SessionManager::finishHandshake(ClientConnection& c, bool valid, bool resumed, StepContext& ctx) {
     codec::ConnectResponse response;
-    response.hasReadOnlyByte = c.hasReadOnlyByte;
+    response.hasReadOnlyByte = c.hasReadOnlyField;
     if (!valid) {
         detach(c);
         c.session = {};
@@ -111,7 +111,8 @@ void SessionManager::finishHandshake(ClientConnection& c, bool valid, bool resum
     response.readOnly = ctx.replication.isReadOnly();
     ClientConnections::send(c, codec::encodeConnectResponse(response), ctx);
     if (!resumed)
-        ctx.statistics.countReply(c.statistics, "SESS", 0, ctx.replication.servedZxid(), c.handshakeAt, ctx.now, true);
+        ctx.statistics.countReply(c.statistics, "SESS", 0, ctx.replication.servedZxid(), c.handshakeTime, ctx.now,
+                                  true);
     ctx.emitEvent(trace::SessionOpened{c.id, c.session, c.timeoutMs, resumed, c.lastZxidSeen});
     ctx.connections.readFrames(c.id, ctx);
 }
@@ -143,21 +144,22 @@ void SessionManager::onRevalidate(NodeId from, const zab::Revalidate& m, StepCon
 }
 
 void SessionManager::revalidate(NodeId from, const zab::Revalidate& m, StepContext& ctx) {
-    if (m.valid) {
-        // Only the response to the session's last REVALIDATE counts, whereas ZooKeeper accepts the first. If the client
-        // were admitted earlier, it could write and then move to another server. The last REVALIDATE would then reclaim
-        // the session, and the write queued behind it would be applied out of order.
+    if (m.isSessionValid) {
+        // Only the response to the session's last REVALIDATE counts, whereas ZooKeeper accepts the first. If an earlier
+        // response admitted the client, the client could send a write and then move to another server. The last
+        // REVALIDATE would then take the session back, and the write queued behind that packet would be applied out of
+        // order.
         m_revalidations.extract(m.session);
         if (m_revalidations.contains(m.session)) return;
         ClientConnection* c = ctx.connections.find(connectionOf(m.session));
-        if (c && c->stage == Stage::Revalidating) finishHandshake(*c, *m.valid, true, ctx);
+        if (c && c->stage == Stage::Revalidating) finishHandshake(*c, *m.isSessionValid, true, ctx);
         return;
     }
     if (from == ctx.config.zab.self) return m_tracker.setOwner(m.session, from);  // resume() replies to the client
-    ++ctx.statistics.revalidations;
+    ++ctx.statistics.revalidationCount;
     zab::Revalidate response = m;
-    response.valid = m_tracker.touch(m.session, m.timeoutMs, ctx.now);
-    if (*response.valid) m_tracker.setOwner(m.session, from);
+    response.isSessionValid = m_tracker.touch(m.session, m.timeoutMs, ctx.now);
+    if (*response.isSessionValid) m_tracker.setOwner(m.session, from);
     ctx.replication.send(from, response, ctx);
 }
 
@@ -221,7 +223,7 @@ void SessionManager::scheduleTick(StepContext& ctx) {
 
 void SessionManager::onTick(StepContext& ctx) {
     if (!ctx.replication.isReadOnly() && !ctx.replication.peer().canPropose()) return;
-    const std::vector<SessionId> expired = m_tracker.expire(ctx.now);
+    const std::vector<SessionId> expired = m_tracker.expireSessions(ctx.now);
     scheduleTick(ctx);
     if (!ctx.replication.isReadOnly()) return ctx.leaderProcessor.closeSessions(expired, ctx);
     for (const SessionId session : expired) {

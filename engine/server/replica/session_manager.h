@@ -28,7 +28,8 @@ public:
     void onSessionCreated(SessionId session, std::int32_t timeoutMs, ConnectionId connection, StepContext& ctx);
     void onSessionClosed(SessionId session, ConnectionId connection, StepContext& ctx);
     void onPing(NodeId from, const zab::Ping& ping, StepContext& ctx);
-    /// Calls revalidate(), or queues the packet if a long write precedes it.
+    /// Handles a REVALIDATE packet with revalidate(), or queues the packet if the leader is still preparing an earlier
+    /// write.
     void onRevalidate(NodeId from, const zab::Revalidate& m, StepContext& ctx);
     /// On the leader, reports whether the session is alive. If so, restarts its timeout and makes `from` its owner. On
     /// a learner, handles the leader's response.

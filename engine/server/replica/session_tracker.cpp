@@ -36,13 +36,14 @@ void SessionTracker::setClosing(SessionId session) {
     if (it != m_sessions.end()) it->second.closing = true;
 }
 
-/// Extends all sessions by the delay, plus one to two ticks for the learners to report their active sessions.
+/// Extends all session timeouts after a server stall of duration `late`. Adds one to two more ticks, so that the
+/// learners can report their active sessions.
 void SessionTracker::extendAll(VirtualTime late) {
     for (auto& [session, entry] : m_sessions)
         entry.expiresAt.us += (late.us / m_tick.us + 2) * m_tick.us;
 }
 
-std::vector<SessionId> SessionTracker::expire(VirtualTime now) {
+std::vector<SessionId> SessionTracker::expireSessions(VirtualTime now) {
     std::vector<SessionId> out;
     if (2 * (now - m_due).us > m_tick.us) extendAll(now - m_due);
     for (auto& [session, entry] : m_sessions) {

@@ -1,7 +1,7 @@
 // The leader's view of global sessions: when each expires, which server owns it, and which are being closed. A server
 // in read-only mode tracks its local sessions in the same way.
 // Source: ZooKeeper 3.8.6 SessionTrackerImpl, ExpiryQueue; zookeeper-protocol.md 7.2. Expiry times are rounded up to
-// the next multiple of tickTime, and expire() is called at each of these, so a session can outlive its timeout by up to
+// the next multiple of tickTime, and expireSessions() runs once per tick, so a session can outlive its timeout by up to
 // a tick.
 #pragma once
 
@@ -30,7 +30,7 @@ public:
     void setClosing(SessionId session);
     /// Marks timed-out sessions as closing and returns them in ID order. If this call is late, all timeouts are
     /// extended first, because the server was stalled and may have missed heartbeats.
-    std::vector<SessionId> expire(VirtualTime now);
+    std::vector<SessionId> expireSessions(VirtualTime now);
     std::size_t size() const { return m_sessions.size(); }
     /// Calls f(session, expiresAt) for every session, in ID order.
     template <class F>
@@ -40,7 +40,7 @@ public:
     }
     /// Returns the expiry bucket for a timeout that ends at `t`: the next multiple of a tick after `t`.
     VirtualTime expiryBucket(VirtualTime t) const { return VirtualTime{(t.us / m_tick.us + 1) * m_tick.us}; }
-    /// Schedules expire() for the next multiple of a tick and returns the time until then.
+    /// Schedules expireSessions() for the next tick boundary and returns the time until then.
     VirtualTime scheduleNextTick(VirtualTime now) {
         m_due = expiryBucket(now);
         return m_due - now;
@@ -57,7 +57,7 @@ private:
     void extendAll(VirtualTime late);
 
     VirtualTime m_tick;
-    VirtualTime m_due;  ///< time at which expire() is due
+    VirtualTime m_due;  ///< time at which the next expireSessions() call is due
     std::map<SessionId, Entry> m_sessions;
 };
 

@@ -30,26 +30,26 @@ const char* operationName(std::int32_t opcode) {
     return NoOperationName;
 }
 
-void Statistics::countReceived(ConnectionStatistics& connection, std::size_t bytes) {
+void ServerStatistics::countReceived(ConnectionStatistics& connection, std::size_t bytes) {
     ++connection.packetsReceived;
     ++packetsReceived;
     bytesReceived += bytes;
 }
 
-void Statistics::countSent(ConnectionStatistics& connection) {
+void ServerStatistics::countSent(ConnectionStatistics& connection) {
     ++connection.packetsSent;
     ++packetsSent;
 }
 
-void Statistics::countReply(ConnectionStatistics& connection, const char* operation, std::int32_t cxid, Zxid zxid,
-                            VirtualTime receivedAt, VirtualTime now, bool isUpdate) {
+void ServerStatistics::countReply(ConnectionStatistics& connection, const char* operation, std::int32_t cxid, Zxid zxid,
+                                  VirtualTime receivedAt, VirtualTime now, bool isUpdate) {
     connection.lastOperation = operation;
     if (cxid >= 0) connection.lastCxid = cxid;  // The client library's own requests, such as pings, have negative xids.
     connection.lastZxid = zxid;
-    connection.lastResponseMs = now.ms();
+    connection.lastResponseTimeMs = now.ms();
     const std::int64_t ms = (now - receivedAt).ms();
-    connection.latency.add(ms);
-    latency.add(ms);
+    connection.latencyMs.add(ms);
+    latencyMs.add(ms);
     (isUpdate ? updateLatency : readLatency).add(ms);
 }
 

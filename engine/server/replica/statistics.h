@@ -55,16 +55,16 @@ struct ConnectionStatistics {
     const char* lastOperation = NoOperationName;
     std::int32_t lastCxid = -1;
     Zxid lastZxid{UINT64_MAX};
-    std::int64_t lastResponseMs = 0;  ///< time of the last response, by the server's monotonic clock
-    MetricSummary latency;            ///< in ms
+    std::int64_t lastResponseTimeMs = 0;  ///< time of the last response, by the server's monotonic clock
+    MetricSummary latencyMs;
 };
 
-struct Statistics {
+struct ServerStatistics {
     std::uint64_t packetsReceived = 0;
     std::uint64_t packetsSent = 0;
-    MetricSummary latency;  ///< in ms
+    MetricSummary latencyMs;
     SizeStatistics responseSizes;
-    SizeStatistics proposalSizes;  ///< since this server became leader
+    SizeStatistics proposalSizes;  ///< sizes of the proposals since this server became leader
     MetricSummary readLatency;     ///< latencies in ms of requests that create no transaction
     MetricSummary updateLatency;   ///< latencies in ms of requests that create a transaction
 
@@ -72,19 +72,19 @@ struct Statistics {
     std::uint64_t bytesReceived = 0;
     std::uint64_t connectionRequests = 0;
     std::uint64_t connectionRevalidations = 0;  ///< connect requests that name a session
-    std::uint64_t revalidations = 0;            ///< leader: REVALIDATE packets from learners
+    std::uint64_t revalidationCount = 0;        ///< REVALIDATE packets received from learners as leader
     std::uint64_t staleSessionsExpired = 0;
-    std::uint64_t authenticationsFailed = 0;
+    std::uint64_t authenticationFailures = 0;
     std::uint64_t digestMismatches = 0;  ///< transactions after which the tree's digest differed from the leader's
     std::uint64_t lookingCount = 0;
-    std::uint64_t proposals = 0;          ///< leader: transactions proposed
-    std::uint64_t commits = 0;            ///< leader: transactions committed
-    std::uint64_t snapCount = 0;          ///< leader: SNAP packets to learners
-    std::uint64_t diffCount = 0;          ///< leader: DIFF and TRUNC packets to learners
-    std::uint64_t proposalsReceived = 0;  ///< learner: PROPOSAL packets
-    std::uint64_t commitsReceived = 0;    ///< learner: COMMIT and INFORM packets
+    std::uint64_t proposalCount = 0;      ///< transactions proposed as leader
+    std::uint64_t committedTxnCount = 0;  ///< transactions committed as leader
+    std::uint64_t snapCount = 0;          ///< SNAP packets sent to learners
+    std::uint64_t diffCount = 0;          ///< DIFF and TRUNC packets sent to learners
+    std::uint64_t proposalsReceived = 0;  ///< PROPOSAL packets received from the leader
+    std::uint64_t commitsReceived = 0;    ///< COMMIT and INFORM packets received from the leader
     std::uint64_t responseBytes = 0;
-    std::uint64_t watchBytes = 0;
+    std::uint64_t watchEventBytes = 0;
     MetricSummary electionTimes;       ///< duration of each election, in ms
     MetricSummary unavailableTimes;    ///< time from the start of an election until the server is serving, in ms
     MetricSummary propagationLatency;  ///< time from a transaction's creation on the leader to its delivery here, in ms

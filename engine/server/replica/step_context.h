@@ -14,8 +14,9 @@ namespace qs::node {
 using machine::ClientClosed;
 using machine::ClientOpened;
 using machine::ClientReceived;
-/// Grants a time slice to a connection that has yielded. The driver first serves other connections and waits until it
-/// can buffer more replies. If `connection` is unset, the slice is for deferred work (see Replica::hasDeferredWork()).
+/// Grants a time slice to a connection that used up its previous one. Before granting it, the driver serves other
+/// connections and waits until it can buffer more replies. If `connection` is unset, the slice is for deferred work
+/// (see Replica::hasDeferredWork()).
 struct ClientSlice {
     ConnectionId connection;
 };
@@ -32,7 +33,7 @@ using machine::ClientSend;
 /// counters.
 struct EnvironmentRequest {
     ConnectionId connection;
-    std::string word;
+    std::string adminCommand;
 };
 using Effect =
     std::variant<zab::Send, zab::Persist, zab::SetTimer, zab::CancelTimer, zab::Dial, zab::CloseConnection, zab::Emit,
@@ -55,17 +56,17 @@ class WritePath;
 struct ClientConnection;
 struct PendingRequest;
 
-/// Exists for the duration of one step. A replica is copied as a value, so its components cannot store pointers to each
-/// other and receive this context instead.
+/// Gives the components of a replica access to each other for the duration of one step. A replica is copied by value,
+/// so its components cannot store pointers to each other.
 ///
 /// Calls are reentrant. Closing a connection or sending anything to the peer can commit transactions and close other
-/// connections. After such a call, look up a connection again by its id.
+/// connections. After such a call, look up any connection again by its ID.
 struct StepContext {
     const ReplicaConfig& config;
     const VirtualTime now;
     Effects& out;
     WorkBudget& budget;
-    Statistics& statistics;
+    ServerStatistics& statistics;
     Replication& replication;
     ClientConnections& connections;
     SessionManager& sessions;

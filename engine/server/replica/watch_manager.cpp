@@ -12,17 +12,17 @@ namespace qs::node {
 
 namespace {
 
-/// Traces and counts an event that the caller sends.
+/// Records a watch event in the trace and the statistics. The caller sends the event.
 void recordEvent(ClientConnection& c, const codec::WatcherEvent& event, std::size_t frameSize, StepContext& ctx) {
     if (ctx.config.traceLevel != trace::TraceLevel::Off)  // avoids copying the path
         ctx.emitEvent(trace::WatchFired{c.id, c.session, event.type, {}}, event.path);
     ctx.statistics.countSent(c.statistics);
     ctx.statistics.responseSizes.add(frameSize - codec::LengthPrefixBytes);
-    ctx.statistics.watchBytes += frameSize - codec::LengthPrefixBytes;
+    ctx.statistics.watchEventBytes += frameSize - codec::LengthPrefixBytes;
 }
 
 void sendEvents(ConnectionId id, std::string frames, StepContext& ctx) {
-    if (std::string* buffer = ctx.readPath.eventBuffer(id)) {
+    if (std::string* buffer = ctx.readPath.watchEventBuffer(id)) {
         *buffer += frames;
     } else {
         ctx.out.push_back(ClientSend{id, std::move(frames), true});
@@ -53,9 +53,9 @@ bool WatchManager::restoreWatches(ClientConnection& c, PendingRequest& request, 
                                       {ChildWatch, &r->childWatches},
                                       {Persistent, &r->persistentWatches},
                                       {PersistentRecursive, &r->persistentRecursiveWatches}}) {
-        for (; request.restoredWatches < offset + paths->size(); ++request.restoredWatches) {
+        for (; request.restoredWatchCount < offset + paths->size(); ++request.restoredWatchCount) {
             if (ctx.budget.isExhausted() && c.writesInFlight == 0) return false;
-            restoreOne(c, kind, (*paths)[request.restoredWatches - offset], r->relativeZxid, ctx);
+            restoreOne(c, kind, (*paths)[request.restoredWatchCount - offset], r->relativeZxid, ctx);
         }
         offset += paths->size();
     }
@@ -72,7 +72,8 @@ void WatchManager::restoreOne(ClientConnection& c, tree::WatchKind kind, const s
     const auto missed = tree::missedEvent(ctx.replication.tree(), kind, path, seen);
     if (!missed) return add(c, kind, path, ctx);
     const tree::Znode* node = ctx.replication.tree().find(path);
-    if (node && !ctx.accessControl.permits(c, node->acl, tree::Perm::Read, ctx) && !QS_MUTANT(EventsIgnoreAcl)) return;
+    if (node && !ctx.accessControl.permits(c, node->acl, tree::AclPermission::Read, ctx) && !QS_MUTANT(EventsIgnoreAcl))
+        return;
     const codec::WatcherEvent event{*missed, path};
     std::string frame = codec::encodeWatcherEvent(event);
     recordEvent(c, event, frame.size(), ctx);
@@ -82,7 +83,7 @@ void WatchManager::restoreOne(ClientConnection& c, tree::WatchKind kind, const s
 void WatchManager::onDisconnected(ConnectionId id, WorkBudget& budget) {
     if (m_pending) m_pending->batches.erase(id);
     m_table.removeConnection(id);
-    budget.charge(m_table.sweepStaleWatches(budget.remainingWork()));
+    budget.charge(m_table.sweepStaleWatches(budget.remainingWorkUnits()));
 }
 
 bool WatchManager::exceedsWatchMemoryLimit(ConnectionId id) const {
@@ -93,17 +94,17 @@ bool WatchManager::exceedsWatchMemoryLimit(ConnectionId id) const {
 
 // --- Events --------------------------------------------------------------------------------------------------------
 
-void WatchManager::trigger(std::vector<tree::TreeChange>&& changes, StepContext& ctx) {
+void WatchManager::triggerWatches(std::vector<tree::TreeChange>&& changes, StepContext& ctx) {
     constexpr std::size_t MinChangesToBatch = 100;
     if (m_table.size() == 0 || changes.empty()) return;
     const bool batched = changes.size() >= MinChangesToBatch;
     m_pending = PendingEvents{std::move(changes), batched};
-    sendPendingEvents(SendMode::Sliced, ctx);
+    sendPendingEvents(EventSendMode::Sliced, ctx);
 }
 
-void WatchManager::sendPendingEvents(SendMode mode, StepContext& ctx) {
+void WatchManager::sendPendingEvents(EventSendMode mode, StepContext& ctx) {
     PendingEvents& pending = *m_pending;
-    const auto hasTime = [&] { return mode == SendMode::AtOnce || !ctx.budget.isExhausted(); };
+    const auto hasTime = [&] { return mode == EventSendMode::AtOnce || !ctx.budget.isExhausted(); };
     const auto isAhead = [&pending](ConnectionId id) {
         const auto batch = pending.batches.find(id);
         return batch != pending.batches.end() && batch->second.fired > pending.fired;
@@ -115,20 +116,22 @@ void WatchManager::sendPendingEvents(SendMode mode, StepContext& ctx) {
         const ConnectionId id = pending.batches.begin()->first;
         sendBatch(id, ctx);
         ctx.connections.processQueue(id, ctx);
-        if (!m_pending) return;  // Forwarding a held write can end the leadership, which applies the log.
+        // Forwarding a write can make the leader step down, which applies the log and clears the pending events.
+        if (!m_pending) return;
         pending.batches.erase(id);
     }
     pending.batched = true;
     if (pending.fired == pending.changes.size() && pending.batches.empty()) m_pending.reset();
 }
 
-bool WatchManager::sendEventsFor(ConnectionId id, SendMode mode, StepContext& ctx) {
+bool WatchManager::sendEventsFor(ConnectionId id, EventSendMode mode, StepContext& ctx) {
     if (!m_pending) return true;
     const std::vector<tree::TreeChange>& changes = m_pending->changes;
     std::size_t& fired = m_pending->batches[id].fired;
     fired = m_table.memoryUsageOf(id) == 0 ? changes.size() : std::max(fired, m_pending->fired);
     for (; fired < changes.size(); ++fired) {
-        if (mode == SendMode::Sliced && ctx.connections.mustYield(ctx.connections.at(id), ctx.budget)) return false;
+        if (mode == EventSendMode::Sliced && ctx.connections.mustYield(ctx.connections.at(id), ctx.budget))
+            return false;
         fire(changes[fired], {id}, ctx);
     }
     sendBatch(id, ctx);
@@ -153,8 +156,9 @@ void WatchManager::sendBatch(ConnectionId id, StepContext& ctx) {
 }
 
 void WatchManager::fire(const tree::TreeChange& change, const tree::ConnectionFilter& audience, StepContext& ctx) {
-    constexpr std::size_t LookupCost = 32;  // per change, in addition to its path, events and freed watches
-    constexpr std::size_t VisitCost = 16;   // see WatchTable::visitCount()
+    // Work units per change, in addition to the cost of its path, events and freed watches.
+    constexpr std::size_t LookupCost = 32;
+    constexpr std::size_t VisitCost = 16;  // work units per visit counted by WatchTable::visitCount()
     const std::size_t bytesBefore = m_table.memoryUsage();
     const std::size_t visitsBefore = m_table.visitCount();
     std::map<tree::WatchEventType, std::int64_t> watchers;
@@ -183,7 +187,8 @@ void WatchManager::deliver(const tree::TriggeredEvent& firing, StepContext& ctx)
             continue;
         }
         ClientConnection& c = ctx.connections.at(id);
-        if (!isOpen && !ctx.accessControl.permits(c, firing.acl, tree::Perm::Read, ctx) && !QS_MUTANT(EventsIgnoreAcl))
+        if (!isOpen && !ctx.accessControl.permits(c, firing.acl, tree::AclPermission::Read, ctx) &&
+            !QS_MUTANT(EventsIgnoreAcl))
             continue;
         recordEvent(c, event, frame.size(), ctx);
         if (m_pending->batched) {
@@ -195,14 +200,15 @@ void WatchManager::deliver(const tree::TriggeredEvent& firing, StepContext& ctx)
 }
 
 void WatchManager::beginStep() {
-    if (m_eventBytes == 0 || m_pending) return;  // Pending events count toward the step that caused them.
+    // Keep the count while events are pending, because they belong to an earlier step.
+    if (m_eventBytes == 0 || m_pending) return;
     m_eventBytes = 0;
     m_excessBytes.clear();
 }
 
-/// Counts an event against the memory limits of one step, which may deliver many transactions. Above the soft limit,
-/// each connection still has a small allowance, so that clients with few events still receive them. Once one event
-/// exceeds the limits, so do all later events for that connection.
+/// Charges a watch event against the memory limits of the current step, which may deliver many transactions. Above the
+/// soft limit, each connection still has a small allowance, so that clients with few events still receive them. Once an
+/// event is refused, all later events for that connection are refused too.
 bool WatchManager::reserve(ConnectionId id, std::size_t pathSize) {
     constexpr std::size_t Overhead = 128;
     constexpr std::size_t SoftLimit = std::size_t{32} << 20U;

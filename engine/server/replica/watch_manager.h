@@ -3,8 +3,8 @@
 //
 // A transaction can cause one event per change and watcher, so its events are sent in time slices. Deferred work fires
 // each change for all connections together. A connection that has a reply to send receives its own events early,
-// because they must precede the reply. If that connection yields first, deferred work sends its events and reply before
-// the next transaction is applied.
+// because they must precede the reply. If that connection runs out of time first, deferred work sends its events and
+// its reply before the next transaction is applied.
 #pragma once
 
 #include <map>
@@ -15,7 +15,7 @@
 namespace qs::node {
 
 /// Whether sending events stops at the end of the time slice.
-enum class SendMode : std::uint8_t { Sliced, AtOnce };
+enum class EventSendMode : std::uint8_t { Sliced, AtOnce };
 
 class WatchManager {
 public:
@@ -35,16 +35,17 @@ public:
     const tree::WatchTable& table() const { return m_table; }
 
     /// Sends as many of a transaction's watch events as the time slice allows. No earlier events may be pending.
-    void trigger(std::vector<tree::TreeChange>&& changes, StepContext& ctx);
+    void triggerWatches(std::vector<tree::TreeChange>&& changes, StepContext& ctx);
     /// Whether some events of the last applied transaction are not sent yet.
     bool hasPendingEvents() const { return m_pending.has_value(); }
     /// Continues sending the pending events of all connections, and the replies queued behind them. Requires
     /// hasPendingEvents().
-    void sendPendingEvents(SendMode mode, StepContext& ctx);
+    void sendPendingEvents(EventSendMode mode, StepContext& ctx);
     /// Sends the pending events of one connection. Watches that the connection sets afterward do not fire for the
     /// current transaction. Returns false if the connection has yielded or was closed.
-    bool sendEventsFor(ConnectionId id, SendMode mode, StepContext& ctx);
-    /// The state right after the transaction, or nullopt while it is being delivered. Requires hasPendingEvents().
+    bool sendEventsFor(ConnectionId id, EventSendMode mode, StepContext& ctx);
+    /// Returns the tree right after the transaction whose watch events are pending, or nullopt while that transaction
+    /// is being delivered. Requires hasPendingEvents().
     std::optional<TreeView>& pendingTreeView() { return m_pending->view; }
 
 private:
@@ -52,12 +53,14 @@ private:
     struct Batch {
         std::size_t fired = 0;              ///< number of changes that have already fired for this connection
         std::vector<std::uint32_t> events;  ///< unsent events, as indexes into PendingEvents::frames
-        bool overflowed = false;            ///< the memory limit was hit, so the connection is closed after `events`
+        /// The memory limit was exceeded, so the connection is closed once `events` have been sent.
+        bool overflowed = false;
     };
     struct PendingEvents {
         std::vector<tree::TreeChange> changes;
-        bool batched = false;   ///< each connection gets its remaining events in one effect, which is much cheaper
-        std::size_t fired = 0;  ///< number of changes that have fired for all connections
+        /// True if each connection's remaining events are sent in a single effect, which is much cheaper.
+        bool batched = false;
+        std::size_t fired = 0;                 ///< number of changes that have fired for all connections
         std::vector<std::string> frames = {};  ///< the batched events, which connections share
         std::map<ConnectionId, Batch> batches = {};
         std::optional<TreeView> view = {};
@@ -71,8 +74,9 @@ private:
 
     tree::WatchTable m_table;
     std::optional<PendingEvents> m_pending;
-    std::size_t m_eventBytes = 0;                       ///< memory for the events of one step; see reserve()
-    std::map<ConnectionId, std::size_t> m_excessBytes;  ///< the part of m_eventBytes above the soft limit
+    std::size_t m_eventBytes = 0;  ///< bytes used by the watch events of the current step; see reserve()
+    /// Each connection's share of the event bytes above the soft limit.
+    std::map<ConnectionId, std::size_t> m_excessBytes;
 };
 
 }  // namespace qs::node

@@ -17,18 +17,18 @@ public:
 
     void reset() { m_used = 0; }
     void charge(std::size_t work) { m_used += work; }
-    std::size_t usedWork() const { return m_used; }
-    std::size_t remainingWork() const { return m_slice - std::min(m_used, m_slice); }
+    std::size_t usedWorkUnits() const { return m_used; }
+    std::size_t remainingWorkUnits() const { return m_slice - std::min(m_used, m_slice); }
     bool isExhausted() const { return m_used >= m_slice; }
 
-    std::size_t sliceSize() const { return m_slice; }
+    std::size_t sliceWorkUnits() const { return m_slice; }
     std::size_t changesPerSlice() const { return m_slice / ChangeCost; }
     /// Returns the maximum work for a read that completes in one step.
-    std::size_t readSliceSize() const { return std::min(m_slice, SIZE_MAX / 8) * 8; }
-    bool exceedsReadSlice(std::size_t work) const { return work > readSliceSize(); }
+    std::size_t maxReadWorkUnits() const { return std::min(m_slice, SIZE_MAX / 8) * 8; }
+    bool exceedsReadWorkLimit(std::size_t work) const { return work > maxReadWorkUnits(); }
     bool isLargeFrame(std::size_t bytes) const { return bytes > m_slice / 2; }
     /// Returns true if in-flight writes totaling `bytes` form a backlog, so that no further write should be admitted.
-    bool exceedsBacklogLimit(std::size_t bytes) const { return bytes / 16 > readSliceSize(); }
+    bool exceedsBacklogLimit(std::size_t bytes) const { return bytes / 16 > maxReadWorkUnits(); }
 
 private:
     std::size_t m_slice;

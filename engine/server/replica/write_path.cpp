@@ -23,7 +23,7 @@ namespace {
 std::vector<codec::ReplyBody::Part> resultsOf(const tree::MultiRequest& request, const tree::TxnPtr& txn,
                                               const tree::ApplyOutcome& outcome) {
     const auto* multi = std::get_if<tree::MultiTxn>(&txn->body);
-    const bool failed = multi && multi->failed();
+    const bool failed = multi && multi->hasFailed();
     std::vector<codec::ReplyBody::Part> out(std::min(outcome.partOutcomes.size(), request.parts.size()));
     for (std::size_t i = 0; i < out.size(); ++i) {
         out[i].opcode = codec::resultOpcodeOf(request.parts[i]);
@@ -41,7 +41,7 @@ std::size_t largeBytesOf(const PendingRequest& request) {
 
 }  // namespace
 
-std::optional<zab::ForwardedOp> forwardedOp(const codec::ClientFrame& frame) {
+std::optional<zab::ForwardedOp> forwardedOp(const codec::DecodedRequest& frame) {
     using Out = std::optional<zab::ForwardedOp>;
     const auto write = [](tree::WriteRequest r) { return Out(std::move(r)); };
     return std::visit(
@@ -50,7 +50,8 @@ std::optional<zab::ForwardedOp> forwardedOp(const codec::ClientFrame& frame) {
                             tree::MultiRequest, tree::CloseSessionRequest, tree::ReconfigRequest> auto& r) {
                 return write(r);
             },
-            // Only the leader issues this request. ZooKeeper 3.8 rejects it from a client in the same way.
+            // Only the leader may issue deleteContainer. Like ZooKeeper 3.8, reject it with BadArguments if a client
+            // sends it.
             [&](const tree::DeleteContainerRequest&) { return write(tree::RejectedRequest{ErrorCode::BadArguments}); },
             [&](const codec::MalformedRequest&) {
                 return codec::isWriteOpcode(frame.opcode) ? write(tree::RejectedRequest{ErrorCode::MarshallingError})
@@ -76,9 +77,9 @@ std::size_t forwardingCost(const zab::ForwardedOp& op, const tree::Identities& i
 
 // --- Admission -----------------------------------------------------------------------------------------------------
 
-/// A large write can grow tenfold when decoded, so large writes wait while there is a backlog. A small write waits only
-/// if it is the first on its connection and there is a backlog of orphaned writes. Otherwise, a client that keeps
-/// reconnecting could create any number of orphaned writes.
+/// A large write can grow tenfold when decoded, so large writes wait while too many writes are in flight. A small write
+/// waits only if it is the first on its connection and closed connections have left too many writes in flight.
+/// Otherwise, a client that keeps reconnecting could accumulate any number of in-flight writes.
 bool WritePath::mustDelay(const ClientConnection& c, std::string_view payload, const WorkBudget& budget) const {
     const bool congested = budget.isLargeFrame(payload.size())
                                ? !m_delayed.empty() || isFull(budget)
@@ -115,8 +116,9 @@ std::size_t WritePath::onDisconnected(const ClientConnection& c, StepContext& ct
 }
 
 void WritePath::trackOrphanedWrites(SessionId session, std::size_t bytes, StepContext& ctx) {
-    // Small orphaned writes are not worth a sync, because they cost no more than the connection itself.
-    if (bytes <= ctx.budget.sliceSize() / 64 || !ctx.replication.peer().serving()) return;
+    // If the closed connection left only small writes in flight, do not track them with a sync. They cost no more than
+    // the connection itself did.
+    if (bytes <= ctx.budget.sliceWorkUnits() / 64 || !ctx.replication.peer().serving()) return;
     m_orphanedBytes += bytes;
     sendSync(session, {{}, std::nullopt, 0, bytes}, ctx);
 }
@@ -133,7 +135,7 @@ void WritePath::forwardLastRequest(ClientConnection& c, zab::ForwardedOp&& op, s
     PendingRequest& last = c.queue.back();
     c.hasWritten = c.hasWritten || last.isWrite();
     last.isLargeWrite = last.isWrite() && ctx.budget.isLargeFrame(frameSize);
-    last.isHeld = !c.heldRequests.empty() || ctx.budget.exceedsReadSlice(c.queuedReadWork);
+    last.isHeld = !c.heldRequests.empty() || ctx.budget.exceedsReadWorkLimit(c.queuedReadWork);
     zab::Request request{c.session, last.frame.xid, std::move(op), c.identities};
     if (last.isHeld) return c.heldRequests.push_back(std::move(request));
     countInFlight(c, last);
@@ -144,10 +146,10 @@ void WritePath::forwardHeldRequests(ClientConnection& c, StepContext& ctx) {
     const ConnectionId id = c.id;
     std::list<zab::Request> released;  // A separate list, because forwarding can reenter and change the connection.
     std::size_t work = 0;
-    for (auto it = c.queue.begin(); it != c.queue.end() && !ctx.budget.exceedsReadSlice(work); ++it) {
-        // Estimate again, because the znodes may have grown.
+    for (auto it = c.queue.begin(); it != c.queue.end() && !ctx.budget.exceedsReadWorkLimit(work); ++it) {
+        // Estimate the cost of each read again, because its znodes may have grown since it was queued.
         const std::size_t estimate = it->isForwarded ? 0 : ReadPath::estimateWork(it->frame.request, ctx);
-        c.queuedReadWork = c.queuedReadWork - std::exchange(it->estimatedWork, estimate) + estimate;
+        c.queuedReadWork = c.queuedReadWork - std::exchange(it->estimatedWorkUnits, estimate) + estimate;
         work += estimate;
         if (!std::exchange(it->isHeld, false)) continue;
         released.splice(released.end(), c.heldRequests, c.heldRequests.begin());
@@ -168,7 +170,7 @@ void WritePath::sendSync(SessionId session, const OutstandingSync& sync, StepCon
 }
 
 void WritePath::sendBarrier(ClientConnection& c, StepContext& ctx) {
-    c.awaitsBarrier = true;
+    c.awaitsSyncBarrier = true;
     sendSync(c.session, {c.id, std::nullopt}, ctx);
 }
 
@@ -193,7 +195,7 @@ void WritePath::rejectLastRequest(ClientConnection& c, StepContext& ctx) {
 void WritePath::onCommitted(ConnectionId id, const tree::TxnPtr& txn, const tree::ApplyOutcome& outcome,
                             StepContext& ctx) {
     ClientConnection* c = ctx.connections.find(id);
-    if (!c || (c->awaitsBarrier && !QS_MUTANT(AnswersByXid))) return;
+    if (!c || (c->awaitsSyncBarrier && !QS_MUTANT(AnswersByXid))) return;
     const auto write = std::ranges::find_if(c->queue, [](const PendingRequest& r) { return r.isWrite() && !r.isDone; });
     if (write == c->queue.end() || write->frame.xid != txn->cxid) return;
     if (outcome.code == ErrorCode::SessionMoved) return probe(*c, *write, ctx);
@@ -209,9 +211,9 @@ void WritePath::onCommitted(ConnectionId id, const tree::TxnPtr& txn, const tree
     ctx.connections.processQueue(id, ctx);
 }
 
-/// Handles a SessionMoved that matches `write`. Either the session has moved away from this server, or the error
-/// belongs to a late write from the session's previous server. Sends a sync to find out. In the second case, the real
-/// outcome of `write` is delivered before the sync returns.
+/// Handles a SessionMoved error that matches `write`. Either the session has moved away from this server, or the error
+/// belongs to a late write from the session's previous server. A sync distinguishes the two cases. In the second case,
+/// the real outcome of `write` is delivered before the sync returns.
 void WritePath::probe(const ClientConnection& c, PendingRequest& write, StepContext& ctx) {
     write.probeId = ++m_lastProbe;
     sendSync(c.session, {c.id, std::nullopt, write.probeId}, ctx);
@@ -229,7 +231,7 @@ void WritePath::onSyncReply(StepContext& ctx) {
                                 [&](const PendingRequest& r) { return r.probeId == sync.probe && !r.isDone; }))
             ctx.connections.close(c->id, makeText<Phrase::SessionMoved>(), ctx);
     } else if (!sync.xid) {
-        c->awaitsBarrier = false;
+        c->awaitsSyncBarrier = false;
     } else {
         const auto request = std::ranges::find_if(c->queue, [&](const PendingRequest& r) {
             return r.awaitsLeader() && !r.isWrite() && r.frame.xid == *sync.xid;
@@ -244,8 +246,8 @@ void WritePath::completeFirstRequest(ClientConnection& c, StepContext& ctx) {
     if (first.isWrite()) --c.writesInFlight;
     m_largeBytes -= largeBytesOf(first);
     if (!first.reply.empty()) return;
-    // The reply to a sync is built only now, because an earlier read may have yielded and the zxids in replies must not
-    // decrease.
+    // Build the reply to a sync only when it is sent. An earlier read may have been delayed, and the zxids in a
+    // connection's replies must not decrease.
     codec::ReplyBody body;
     body.path = std::get<codec::SyncRequest>(first.frame.request).path;
     first.setReply({first.frame.xid, ctx.replication.servedZxid(), ErrorCode::Ok}, body);

@@ -21,7 +21,7 @@
 namespace qs::node {
 
 /// Returns the operation to forward to the leader, or nullopt if the server handles the request locally.
-std::optional<zab::ForwardedOp> forwardedOp(const codec::ClientFrame& frame);
+std::optional<zab::ForwardedOp> forwardedOp(const codec::DecodedRequest& frame);
 /// Returns the bytes that the operation costs in addition to its frame, including the identities sent with it.
 std::size_t forwardingCost(const zab::ForwardedOp& op, const tree::Identities& identities);
 
@@ -36,12 +36,13 @@ public:
 
     /// Forwards the connection's last request, or holds it back if expensive reads precede it.
     void forwardLastRequest(ClientConnection& c, zab::ForwardedOp&& op, std::size_t frameSize, StepContext& ctx);
-    /// Forwards the held requests that are preceded only by cheap reads. The first request in the queue must be held.
+    /// Forwards the connection's postponed writes and syncs, as long as only cheap reads precede them. The first
+    /// request in the queue must be a postponed one.
     void forwardHeldRequests(ClientConnection& c, StepContext& ctx);
     /// Rejects the connection's last request in read-only mode. The exception is closeSession, which succeeds and ends
     /// the local session.
     static void rejectLastRequest(ClientConnection& c, StepContext& ctx);
-    /// Prepares the connection's first request for its reply. The request must be done.
+    /// Prepares the reply to the connection's first request, whose outcome must already be known.
     void completeFirstRequest(ClientConnection& c, StepContext& ctx);
     void sendBarrier(ClientConnection& c, StepContext& ctx);
 
@@ -50,15 +51,17 @@ public:
     /// Handles the leader's reply to the oldest outstanding sync.
     void onSyncReply(StepContext& ctx);
 
-    /// Releases the connection's writes. Returns the size in bytes of those still in flight, which are now orphaned.
+    /// Releases the writes of a closed connection. Returns the total size in bytes of its orphaned writes, meaning
+    /// those that are still in flight.
     std::size_t onDisconnected(const ClientConnection& c, StepContext& ctx);
-    /// Counts orphaned writes as in flight until a sync sent after them returns.
+    /// Counts the orphaned writes of a closed connection as in flight until the leader answers a sync sent after them.
     void trackOrphanedWrites(SessionId session, std::size_t bytes, StepContext& ctx);
     /// Resets the state when the peer stops serving. All connections must be closed.
     void stop();
 
 private:
-    /// A sync sent to the leader. It is a client's sync, a barrier, a probe, or a marker that follows orphaned writes.
+    /// A sync that is waiting for the leader's reply. Besides client syncs, the server sends its own syncs to resume a
+    /// session, to check a SessionMoved error, or to detect when a closed connection's writes have completed.
     struct OutstandingSync {
         ConnectionId connection;
         std::optional<std::int32_t> xid;  ///< set for a client's sync
@@ -75,7 +78,7 @@ private:
     std::list<std::pair<ConnectionId, std::string>> m_delayed;  ///< frames of delayed writes, oldest first
     std::list<OutstandingSync> m_syncs;                         ///< oldest first
     std::uint32_t m_lastProbe = 0;
-    std::size_t m_largeBytes = 0;     ///< Invariant: the size of the large writes that are queued and not held
+    std::size_t m_largeBytes = 0;     ///< total size of the large writes that are queued and have been forwarded
     std::size_t m_orphanedBytes = 0;  ///< Invariant: the sum of OutstandingSync::orphanedBytes
 };
 

@@ -49,15 +49,15 @@ inline bool needsSpace(const FileOp& op) {
     return createsFile(op) || std::holds_alternative<Append>(op);
 }
 
-struct Step {
+struct FileStep {
     FileOp op;
     /// Once this operation completes, all disk writes up to this ID are durable. The value is 0 if the operation
     /// completes no disk write.
     std::uint64_t durablePersistId = 0;
 };
-using Steps = std::vector<Step>;
+using FileSteps = std::vector<FileStep>;
 
 /// The contents of all files in the directory, by name.
-using Files = std::map<std::string, std::string>;
+using FileContentMap = std::map<std::string, std::string>;
 
 }  // namespace qs::storage

@@ -8,17 +8,17 @@
 
 namespace qs::storage {
 
-std::optional<Error> GapChecker::check(Zxid last, const Position& next) {
+std::optional<Error> GapChecker::checkForGap(Zxid last, const TxnPosition& next) {
     std::optional<Error> torn = std::exchange(m_torn, std::nullopt);
     const bool sameEpoch = next.zxid.epoch() == last.epoch();
     if (!sameEpoch && QS_MUTANT(MissingLogPasses)) return std::nullopt;
     const bool consecutive = sameEpoch && next.zxid.counter() == last.counter() + 1;
-    if (consecutive || next.predecessor == last || QS_MUTANT(RotIsEndOfFile)) return std::nullopt;
+    if (consecutive || next.predecessorZxid == last || QS_MUTANT(RotIsEndOfFile)) return std::nullopt;
     const std::string follows = fmt::format("{} follows {}", next.zxid, last);
-    if (next.predecessor && torn) return torn;
-    if (next.predecessor)
+    if (next.predecessorZxid && torn) return torn;
+    if (next.predecessorZxid)
         return Error{next.location,
-                     fmt::format("a transaction log is missing: {} instead of {}", follows, *next.predecessor)};
+                     fmt::format("a transaction log is missing: {} instead of {}", follows, *next.predecessorZxid)};
     if (torn) {
         m_gaps.push_back({next.zxid, true, *torn});
     } else if (sameEpoch) {

@@ -38,19 +38,19 @@ namespace qs::storage {
 class GapChecker {
 public:
     /// The position of a transaction in the logs.
-    struct Position {
+    struct TxnPosition {
         std::string location;  ///< file and offset, for error messages
         Zxid zxid;
         bool isFirstInFile = false;  ///< this is the first transaction in its file
         /// For the first transaction in a file, the preceding transaction named in the file header.
-        std::optional<Zxid> predecessor;
+        std::optional<Zxid> predecessorZxid;
     };
     /// Treats every gap that starts before `zxid` as an error unless a digest clears it, because no snapshot covers
     /// that range.
     void requireCompleteUpTo(Zxid zxid) { m_completeUpTo = zxid; }
     /// Checks for a gap between `last` and the next transaction. Returns an error if a transaction is definitely
     /// missing.
-    std::optional<Error> check(Zxid last, const Position& next);
+    std::optional<Error> checkForGap(Zxid last, const TxnPosition& next);
     /// Records that the most recently read log ends with a torn write, which `damage` describes.
     void recordTornTail(Error damage) { m_torn = std::move(damage); }
     /// Compares a transaction's digest with the digest of the local tree after applying the transaction. Must be called
@@ -65,12 +65,12 @@ public:
 private:
     struct Gap {
         Zxid next;             ///< first transaction after the gap
-        bool isFatal = false;  ///< recovery must fail unless a digest clears the gap
+        bool isFatal = false;  ///< recovery must fail unless a matching digest proves that the gap is harmless
         Error error;
     };
 
-    std::vector<Gap> m_gaps;      ///< in log order
-    Zxid m_completeUpTo;          ///< see requireCompleteUpTo()
+    std::vector<Gap> m_gaps;      ///< unresolved gaps, in log order
+    Zxid m_completeUpTo;          ///< the logs must have no gaps up to this zxid; see requireCompleteUpTo()
     std::optional<Error> m_torn;  ///< set if the previous log ends with a torn write
     bool m_agreed = true;         ///< whether the last digests compared were equal
 };

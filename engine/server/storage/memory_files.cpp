@@ -76,8 +76,8 @@ void MemoryFiles::execute(const FileOp& op) {
                op);
 }
 
-Files MemoryFiles::read() const {
-    Files out;
+FileContentMap MemoryFiles::readAllFiles() const {
+    FileContentMap out;
     for (const auto& [name, number] : m_written) {
         const Inode& inode = m_inodes.at(number);
         Bytes bytes = inode.synced;
@@ -97,7 +97,7 @@ void MemoryFiles::overwrite(const std::string& name, std::string bytes) {
     inode.synced.push_back(std::make_shared<const std::string>(std::move(bytes)));
 }
 
-void MemoryFiles::loseFile(const std::string& name) {
+void MemoryFiles::simulateFileLoss(const std::string& name) {
     const auto it = m_written.find(name);
     QS_CHECK(it != m_written.end());
     const std::uint32_t number = it->second;
@@ -109,7 +109,7 @@ void MemoryFiles::loseFile(const std::string& name) {
         if (isGone(entry.added, entry.inode)) entry.added.clear();
 }
 
-/// Zeroes random sectors after the first `synced` pieces.
+/// Zeroes random sectors of the file, except in its first `synced` chunks, which are durable.
 void MemoryFiles::loseSectors(Bytes& bytes, std::size_t synced, Rng rng) {
     std::size_t offset = 0;
     for (std::size_t i = 0; i < synced; ++i)
@@ -119,7 +119,7 @@ void MemoryFiles::loseSectors(Bytes& bytes, std::size_t synced, Rng rng) {
         rest += *bytes[i];
     for (std::size_t at = 0; at < rest.size();) {
         const std::size_t sector = codec::SectorBytes - (offset + at) % codec::SectorBytes;
-        if (rng.chance(1, 3)) rest.replace(at, sector, std::min(sector, rest.size() - at), '\0');
+        if (rng.withProbability(1, 3)) rest.replace(at, sector, std::min(sector, rest.size() - at), '\0');
         at += sector;
     }
     bytes.truncate(synced);
@@ -130,22 +130,22 @@ void MemoryFiles::losePower(Inode& inode, Rng& rng) {
     const std::size_t synced = inode.synced.size();
     const bool grows = std::ranges::all_of(inode.changes, [](const Change& c) { return c.appended != nullptr; });
     Rng sectors = Rng(rng).fork();
-    const auto whole = static_cast<std::size_t>(rng.below(inode.changes.size() + 1));
+    const auto whole = static_cast<std::size_t>(rng.uniformBelow(inode.changes.size() + 1));
     for (std::size_t i = 0; i < whole; ++i)
         apply(inode.changes[i], inode.synced);
     if (whole < inode.changes.size() && inode.changes[whole].appended) {
         const std::string& bytes = *inode.changes[whole].appended;
-        std::string part = bytes.substr(0, static_cast<std::size_t>(rng.below(bytes.size() + 1)));
-        if (rng.chance(1, 3)) part.resize(bytes.size(), '\0');
+        std::string part = bytes.substr(0, static_cast<std::size_t>(rng.uniformBelow(bytes.size() + 1)));
+        if (rng.withProbability(1, 3)) part.resize(bytes.size(), '\0');
         apply({std::make_shared<const std::string>(std::move(part)), 0}, inode.synced);
     }
-    if (grows && sectors.chance(1, 2)) loseSectors(inode.synced, synced, sectors);
+    if (grows && sectors.withProbability(1, 2)) loseSectors(inode.synced, synced, sectors);
     inode.changes.clear();
 }
 
-void MemoryFiles::losePower(Rng& rng) {
+void MemoryFiles::simulatePowerFailure(Rng& rng) {
     for (const Entry& entry : m_changes)
-        if (rng.chance(1, 2)) apply(entry, m_synced);
+        if (rng.withProbability(1, 2)) apply(entry, m_synced);
     m_changes.clear();
     m_written = m_synced;
     dropOrphans();

@@ -18,19 +18,20 @@ public:
     /// Executes `op`. The files it names must exist, except for the target of Create or Rename.
     void execute(const FileOp& op);
     /// Returns all files as a process sees them. A process crash does not change them.
-    Files read() const;
+    FileContentMap readAllFiles() const;
     /// Injects a fault by durably replacing the contents of an existing file.
     void overwrite(const std::string& name, std::string bytes);
     /// Injects a fault by durably removing an existing file. A later power failure restores neither this file nor an
     /// earlier one with the same name.
-    void loseFile(const std::string& name);
+    void simulateFileLoss(const std::string& name);
     /// Simulates a power failure. Whatever survives is durable.
-    void losePower(Rng& rng);
+    void simulatePowerFailure(Rng& rng);
 
 private:
     using Bytes = PersistentVector<std::shared_ptr<const std::string>>;
     struct Change {
-        std::shared_ptr<const std::string> appended;  ///< if null, the file is truncated to `size`
+        /// Appended bytes, or null if this change truncates the file to `size`
+        std::shared_ptr<const std::string> appended;
         std::uint64_t size = 0;
     };
     struct Inode {

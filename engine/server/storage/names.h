@@ -18,9 +18,11 @@ inline constexpr std::string_view TruncatePrefix = "truncate.";
 inline constexpr std::string_view TemporarySuffix = ".tmp";
 inline constexpr std::string_view AcceptedEpochName = "acceptedEpoch";
 inline constexpr std::string_view CurrentEpochName = "currentEpoch";
-/// Quorumscope only. Holds the last epoch started in standalone mode. Ensemble epochs stay in the files above.
+/// Name of the file that holds the last epoch started in standalone mode. Apache ZooKeeper has no such file. Ensemble
+/// epochs stay in the acceptedEpoch and currentEpoch files.
 inline constexpr std::string_view StandaloneEpochName = "aloneEpoch";
-/// Quorumscope only. Holds three space-separated decimal numbers: EnsembleId::value, proposedIn, and agreed (1 or 0).
+/// Name of the file that holds the ensemble ID as three space-separated decimal numbers: EnsembleId::value,
+/// proposalEpoch, and agreed (1 or 0). Apache ZooKeeper has no such file.
 inline constexpr std::string_view EnsembleIdName = "ensembleId";
 
 /// Returns the prefix followed by the zxid in hexadecimal, such as "log.100000001".

@@ -40,7 +40,7 @@ private:
         Zxid lastZxid() const { return Zxid{first.value + count - 1}; }
     };
 
-    std::vector<Run> m_runs;                  ///< all records; few runs, because zxids are consecutive within an epoch
+    std::vector<Run> m_runs;  ///< all records, grouped into runs of consecutive zxids (typically one per epoch)
     PersistentVector<std::uint32_t> m_sizes;  ///< length of each record in bytes
     std::uint64_t m_end;
 };

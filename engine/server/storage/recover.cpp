@@ -23,7 +23,7 @@ constexpr Zxid NoLimit{~std::uint64_t{0}};
 
 class InMemoryReader : public DirectoryReader {
 public:
-    explicit InMemoryReader(const Files& files) : m_files(files) {}
+    explicit InMemoryReader(const FileContentMap& files) : m_files(files) {}
     Result<std::vector<std::string>> fileNames() const override {
         std::vector<std::string> out;
         for (const auto& [name, bytes] : m_files)
@@ -36,7 +36,7 @@ public:
     }
 
 private:
-    const Files& m_files;
+    const FileContentMap& m_files;
 };
 
 /// Returns the zxid in the name of a compressed snapshot, or nullopt for any other file.
@@ -48,13 +48,9 @@ std::optional<Zxid> zxidOfCompressed(std::string_view name) {
 
 class Recovery {
 public:
-    Recovery(const DirectoryReader& folder, HistoryLimit keep, const tree::Tree& fresh, LogsWithoutSnapshot policy,
+    Recovery(const DirectoryReader& folder, HistoryLimit keep, const tree::Tree& fresh, MissingSnapshotPolicy policy,
              bool extendedTypes)
-        : m_folder(folder),
-          m_keep(keep.transactions),
-          m_fresh(fresh),
-          m_policy(policy),
-          m_extendedTypes(extendedTypes) {
+        : m_folder(folder), m_keep(keep.txnCount), m_fresh(fresh), m_policy(policy), m_extendedTypes(extendedTypes) {
         const auto names = folder.fileNames();
         if (names) {
             m_names.insert(names->begin(), names->end());
@@ -110,8 +106,8 @@ private:
         };
     }
 
-    /// Classifies files by name into those to read, those that an unfinished replacement or truncation removes
-    /// (m_dead), and leftovers.
+    /// Sorts the files by name into three groups: files to read, files that an unfinished snapshot replacement or
+    /// truncation must remove (m_dead), and leftover files.
     void classifyFiles() {
         std::string marker;
         for (const std::string& name : m_names) {
@@ -150,7 +146,8 @@ private:
     }
     bool isAlive(Zxid log) const {
         if (!m_install) return log <= m_limit;
-        // log.Z is the only live log once install.log.Z has been renamed to it.
+        // While a snapshot with zxid Z is being installed, the only valid log is log.Z, and only after install.log.Z
+        // has been renamed to that name.
         return log == *m_install && log.value != 0 && !hasPendingInstallLog();
     }
     bool hasPendingInstallLog() const { return m_names.contains(makeFileName(InstallLogPrefix, *m_install)); }
@@ -176,7 +173,7 @@ private:
             return false;
         }
         codec::FileWindow file(read(name));
-        file.readAll();
+        file.readToEnd();
         auto content = codec::gunzip(file.bytes());
         auto tree =
             content ? codec::readSnapshot(codec::memorySource(*content), zxid, m_extendedTypes) : content.error();
@@ -195,7 +192,7 @@ private:
             !m_compressed.empty() && (m_snapshots.empty() || m_compressed.rbegin()->first > m_snapshots.back());
         if (compressed && loadCompressed()) return;
         if (m_snapshots.empty() && !m_damage) {
-            if (m_segments.empty() || m_policy == LogsWithoutSnapshot::Accept) {
+            if (m_segments.empty() || m_policy == MissingSnapshotPolicy::Accept) {
                 m_snapshots.push_back({});
                 m_isNew = true;
                 m_base.tree = m_fresh;
@@ -238,8 +235,8 @@ private:
     void loadLog(LogSegment& segment, bool lastFile) {
         const bool installing = m_install && hasPendingInstallLog();
         const std::string name = makeFileName(installing ? InstallLogPrefix : LogPrefix, segment.firstZxid);
-        // During a truncation, the last surviving file must not end with a torn record, because the truncation may be
-        // removing a later file.
+        // If a truncation is in progress, the last remaining log must not end with a torn record. It may not be the
+        // newest log, because the truncation may be removing a later one.
         ++m_logsRead;
         codec::LogReader log(read(name), !lastFile || m_limit == NoLimit);
         std::size_t begin = codec::LogHeaderBytes;
@@ -249,25 +246,26 @@ private:
                 return;
             }
             addTxn(name, begin, record->txn, log.previousZxid());
-            segment.records.add(record->txn->zxid, record->endOffset);
+            segment.recordIndex.add(record->txn->zxid, record->endOffset);
             begin = record->endOffset;
         }
         if (log.error()) {
             fail(name, *log.error());
             return;
         }
-        // Even a log without a complete record names its predecessor, unless the header itself is torn. A torn header
-        // ends with a zero byte, so the decoded zxid ends with 0xff.
+        // A log's header names the preceding transaction even if the log has no complete record. Ignore that zxid if
+        // the header is torn. A torn header ends with a zero byte, so the decoded zxid ends with 0xff.
         const bool names = log.previousZxid() && (log.previousZxid()->value & 0xffU) != 0xffU;
-        if (segment.records.empty() && names)
-            setError(m_gaps.check(m_lastZxid, {name, segment.firstZxid, true, log.previousZxid()}));
+        if (segment.recordIndex.empty() && names)
+            setError(m_gaps.checkForGap(m_lastZxid, {name, segment.firstZxid, true, log.previousZxid()}));
         m_wasTorn = log.tornTailError().has_value();
         if (!m_wasTorn) return;
         m_torn.push_back({name, log.validBytes()});
         m_gaps.recordTornTail({name + ", " + log.tornTailError()->location.english, log.tornTailError()->text});
     }
 
-    /// `before` is the predecessor named in the log's header.
+    /// Adds a transaction read from a log. `before` is the zxid of the preceding transaction, as named in the log's
+    /// header.
     void addTxn(const std::string& name, std::size_t offset, const tree::TxnPtr& txn, std::optional<Zxid> before) {
         const Zxid zxid = txn->zxid;
         if (zxid == m_snapshotZxid) {
@@ -279,7 +277,7 @@ private:
         if (zxid <= m_lastZxid)
             fail(name, {position, fmt::format("transaction {} is out of order after {}", zxid, m_lastZxid)});
         const bool first = offset == codec::LogHeaderBytes;
-        setError(m_gaps.check(m_lastZxid, {name + ", " + position, zxid, first, first ? before : std::nullopt}));
+        setError(m_gaps.checkForGap(m_lastZxid, {name + ", " + position, zxid, first, first ? before : std::nullopt}));
         m_lastZxid = zxid;
         m_log.push_back(txn);
         ++m_txnCount;
@@ -295,7 +293,8 @@ private:
         m_log.dropFront(count);
     }
 
-    /// If there are uncleared gaps, applies the transactions to a copy of the tree to check their digests.
+    /// If the logs have unresolved gaps, applies the transactions to a copy of the tree and compares digests to check
+    /// whether any change is missing.
     void checkGaps() {
         if (!good()) return;
         if (m_gaps.hasUnresolvedGaps()) {
@@ -312,7 +311,7 @@ private:
     /// removes.
     void dropEmptyLogs(std::size_t begin) {
         for (std::size_t i = m_segments.size(); i-- > begin;) {
-            if (!m_segments[i].records.empty()) continue;
+            if (!m_segments[i].recordIndex.empty()) continue;
             const std::string name = makeFileName(LogPrefix, m_segments[i].firstZxid);
             m_leftovers.push_back(name);
             std::erase_if(m_torn, [&name](const Truncate& torn) { return torn.name == name; });
@@ -327,7 +326,7 @@ private:
         const std::string file(name);
         if (!m_names.contains(file)) return false;
         codec::FileWindow content(read(file));
-        content.readAll();
+        content.readToEnd();
         if (!good()) return false;
         std::string_view text = content.bytes();
         if (text.ends_with('\n')) text.remove_suffix(1);
@@ -403,7 +402,7 @@ private:
     const DirectoryReader& m_folder;
     const std::size_t m_keep;
     const tree::Tree& m_fresh;
-    const LogsWithoutSnapshot m_policy;
+    const MissingSnapshotPolicy m_policy;
     const bool m_extendedTypes;
     std::set<std::string> m_names;
     std::optional<Error> m_error;
@@ -429,17 +428,17 @@ private:
     std::size_t m_txnCount = 0;
     std::uint32_t m_logsRead = 0;
     bool m_wasTorn = false;
-    Steps m_repairs;
+    FileSteps m_repairs;
 };
 
 }  // namespace
 
 Result<RecoveryResult> recover(const DirectoryReader& folder, HistoryLimit keep, const tree::Tree& fresh,
-                               LogsWithoutSnapshot policy, bool extendedTypes) {
+                               MissingSnapshotPolicy policy, bool extendedTypes) {
     return Recovery(folder, keep, fresh, policy, extendedTypes).run();
 }
 
-Result<RecoveryResult> recover(const Files& files, const tree::Tree& fresh) {
+Result<RecoveryResult> recover(const FileContentMap& files, const tree::Tree& fresh) {
     return recover(InMemoryReader(files), HistoryLimit{}, fresh);
 }
 

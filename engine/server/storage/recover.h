@@ -24,13 +24,14 @@ struct RecoveryResult {
     /// Steps to execute before the peer starts. They complete interrupted operations, truncate torn log tails, remove
     /// leftover files and sync the newest log, whose tail may be only in the page cache. For a new replica, they write
     /// snapshot.0.
-    Steps repairs;
-    std::size_t txnsSinceSnapshot = 0;    ///< number of logged transactions after the newest snapshot
-    std::uint32_t logFileCount = 0;       ///< number of log files read
-    bool hadTornTail = false;             ///< the last record was incomplete and was dropped
-    std::optional<Error> snapshotError;   ///< set if the newest snapshot was corrupt and an older one was used
-    bool hadUnfinishedOperation = false;  ///< a truncation or snapshot replacement was interrupted; repairs finish it
-    Epoch standaloneEpoch;                ///< last epoch started in standalone mode, or 0
+    FileSteps repairSteps;
+    std::size_t txnsSinceSnapshot = 0;   ///< number of logged transactions after the newest snapshot
+    std::uint32_t logFileCount = 0;      ///< number of log files read
+    bool hadTornTail = false;            ///< the last record was incomplete and was dropped
+    std::optional<Error> snapshotError;  ///< set if the newest snapshot was corrupt and an older one was used
+    /// A truncation or snapshot replacement was interrupted, and the repair steps will finish it.
+    bool hadUnfinishedOperation = false;
+    Epoch standaloneEpoch;  ///< last epoch started in standalone mode, or 0
 };
 
 /// A directory whose files are read incrementally, because together they may be far larger than the replica's state.
@@ -45,22 +46,23 @@ public:
     virtual Result<std::size_t> read(const std::string& name, std::uint64_t offset, std::span<char> into) const = 0;
 };
 
-/// Limits the history that recovery holds in memory. It keeps between `transactions` and twice that many of the newest
-/// transactions. Older ones may be folded into the base tree, but remain on disk after DurableState::diskSnapshotZxid.
+/// Limits how much history recovery keeps in memory. Recovery keeps at least the newest `txnCount` transactions and at
+/// most twice that many. Older transactions may be folded into the base snapshot, but remain in the logs after
+/// DurableState::diskSnapshotZxid.
 struct HistoryLimit {
-    std::size_t transactions = std::numeric_limits<std::size_t>::max();
+    std::size_t txnCount = std::numeric_limits<std::size_t>::max();
 };
 
 /// How to treat logs without a snapshot, which ZooKeeper before 3.5.3 can leave behind.
-enum class LogsWithoutSnapshot : std::uint8_t {
+enum class MissingSnapshotPolicy : std::uint8_t {
     Reject,
-    Accept,  ///< only if they start with the very first transaction
+    Accept,  ///< accept the logs if they start with the very first transaction
 };
 
 /// Recovers from a directory. An empty directory yields a new replica with the tree `fresh`. For `extendedTypes`, see
 /// tree::kindOf(). Errors include the file name and, for corruption, the offset.
 Result<RecoveryResult> recover(const DirectoryReader& folder, HistoryLimit keep, const tree::Tree& fresh = tree::Tree(),
-                               LogsWithoutSnapshot policy = LogsWithoutSnapshot::Reject, bool extendedTypes = true);
-Result<RecoveryResult> recover(const Files& files, const tree::Tree& fresh = tree::Tree());
+                               MissingSnapshotPolicy policy = MissingSnapshotPolicy::Reject, bool extendedTypes = true);
+Result<RecoveryResult> recover(const FileContentMap& files, const tree::Tree& fresh = tree::Tree());
 
 }  // namespace qs::storage

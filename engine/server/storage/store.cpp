@@ -16,13 +16,13 @@ namespace {
 /// Maximum number of session-only transactions that a standalone server holds in memory.
 constexpr std::size_t MaxHeldTxns = 10'000;
 
-void writeFile(const std::string& name, std::string bytes, Steps& steps) {
+void writeFile(const std::string& name, std::string bytes, FileSteps& steps) {
     steps.push_back({Create{name}});
     steps.push_back({Append{name, std::move(bytes)}});
     steps.push_back({Fsync{name}});
 }
 
-void saveEpoch(std::string_view name, Epoch epoch, std::uint64_t id, Steps& steps) {
+void saveEpoch(std::string_view name, Epoch epoch, std::uint64_t id, FileSteps& steps) {
     if (QS_MUTANT(EpochFileInPlace)) {
         writeFile(std::string(name), std::to_string(epoch.value), steps);
         steps.push_back({SyncDirectory{}, id});
@@ -37,14 +37,14 @@ std::string textOf(const zab::EnsembleId& id) {
 
 }  // namespace
 
-void replaceFile(const std::string& name, std::string bytes, std::uint64_t durable, Steps& steps) {
+void replaceFile(const std::string& name, std::string bytes, std::uint64_t durable, FileSteps& steps) {
     const std::string temporary = name + std::string(TemporarySuffix);
     writeFile(temporary, std::move(bytes), steps);
     steps.push_back({Rename{temporary, name}});
     steps.push_back({SyncDirectory{}, durable});
 }
 
-void finishInstall(Zxid zxid, const std::vector<std::string>& dead, bool withLog, Steps& steps) {
+void finishInstall(Zxid zxid, const std::vector<std::string>& dead, bool withLog, FileSteps& steps) {
     for (const std::string& name : dead)
         steps.push_back({Remove{name}});
     steps.push_back({SyncDirectory{}});
@@ -56,7 +56,7 @@ void finishInstall(Zxid zxid, const std::vector<std::string>& dead, bool withLog
     steps.push_back({SyncDirectory{}});
 }
 
-void finishTruncation(Zxid zxid, const std::vector<std::string>& dead, const Truncate& cut, Steps& steps) {
+void finishTruncation(Zxid zxid, const std::vector<std::string>& dead, const Truncate& cut, FileSteps& steps) {
     for (const std::string& name : dead)
         steps.push_back({Remove{name}});
     if (!cut.name.empty()) {
@@ -68,8 +68,8 @@ void finishTruncation(Zxid zxid, const std::vector<std::string>& dead, const Tru
     steps.push_back({SyncDirectory{}});
 }
 
-Steps Store::write(std::span<const zab::Persist> persists) {
-    Steps steps;
+FileSteps Store::write(std::span<const zab::Persist> persists) {
+    FileSteps steps;
     std::string batch;  // records that share one Append
     for (std::size_t i = 0; i < persists.size(); ++i) {
         const std::uint64_t id = persists[i].id;
@@ -121,7 +121,7 @@ bool Store::keepsInMemory(const tree::Txn& txn) const {
             std::holds_alternative<tree::ErrorTxn>(txn.body));
 }
 
-void Store::append(const tree::Txn& txn, std::string& batch, Steps& steps) {
+void Store::append(const tree::Txn& txn, std::string& batch, FileSteps& steps) {
     if (!m_open) {
         const std::string name = makeFileName(LogPrefix, txn.zxid);
         steps.push_back({Create{name}});
@@ -133,13 +133,14 @@ void Store::append(const tree::Txn& txn, std::string& batch, Steps& steps) {
     LogSegment& segment = m_segments.back();
     const std::string record = codec::encodeLogRecord(txn, batch.size());
     batch += record;
-    segment.records.add(txn.zxid, segment.records.endOffset() + record.size());
+    segment.recordIndex.add(txn.zxid, segment.recordIndex.endOffset() + record.size());
 }
 
-void Store::truncate(Zxid zxid, std::uint64_t id, Steps& steps) {
+void Store::truncate(Zxid zxid, std::uint64_t id, FileSteps& steps) {
     QS_CHECK(!m_snapshots.empty() && m_snapshots.front() <= zxid);
     if (lastZxid() <= zxid && m_snapshots.back() <= zxid) {
-        steps.push_back({SyncDirectory{}, id});  // nothing to truncate, but the peer is waiting for this ID
+        // There is nothing to truncate, but the peer still expects this write to be reported as durable.
+        steps.push_back({SyncDirectory{}, id});
         return;
     }
     steps.push_back({Create{makeFileName(TruncatePrefix, zxid)}});
@@ -151,7 +152,7 @@ void Store::truncate(Zxid zxid, std::uint64_t id, Steps& steps) {
         dead.push_back(makeFileName(LogPrefix, m_segments.back().firstZxid));
     Truncate cut;
     if (lastZxid() > zxid) {
-        RecordIndex& records = m_segments.back().records;
+        RecordIndex& records = m_segments.back().recordIndex;
         records.truncateAfter(zxid);
         cut = {makeFileName(LogPrefix, m_segments.back().firstZxid), records.endOffset()};
     }
@@ -159,7 +160,7 @@ void Store::truncate(Zxid zxid, std::uint64_t id, Steps& steps) {
     m_open = false;
 }
 
-void Store::replace(const zab::Snapshot& snapshot, std::uint64_t id, Steps& steps) {
+void Store::replace(const zab::Snapshot& snapshot, std::uint64_t id, FileSteps& steps) {
     const Zxid zxid = snapshot.zxid();
     std::vector<std::string> dead;
     for (const Zxid old : m_snapshots)
@@ -173,22 +174,22 @@ void Store::replace(const zab::Snapshot& snapshot, std::uint64_t id, Steps& step
         const std::string header = codec::encodeLogHeader();
         const std::string record = codec::encodeLogRecord(*snapshot.lastTxn);
         writeFile(makeFileName(InstallLogPrefix, zxid), header + record, steps);
-        // The name of install.log.Z must be durable before the rename that relies on it.
+        // Sync the directory so that the install log is durable before the rename that commits the new snapshot.
         steps.push_back({SyncDirectory{}});
         LogSegment segment{zxid, {}};
-        segment.records.add(zxid, header.size() + record.size());
+        segment.recordIndex.add(zxid, header.size() + record.size());
         m_segments.push_back(std::move(segment));
     }
     replaceFile(makeFileName(InstallSnapshotPrefix, zxid), codec::encodeSnapshot(snapshot.tree), id, steps);
     finishInstall(zxid, dead, snapshot.lastTxn != nullptr, steps);
 }
 
-Steps Store::snapshotAndRollLog(const zab::Snapshot& snapshot) {
+FileSteps Store::snapshotAndRollLog(const zab::Snapshot& snapshot) {
     const Zxid zxid = snapshot.zxid();
-    Steps steps;
+    FileSteps steps;
     if (m_held || (!m_snapshots.empty() && m_snapshots.back() >= zxid)) return steps;
     writeFile(temporarySnapshotName(zxid), codec::encodeSnapshot(snapshot.tree), steps);
-    const Steps rest = adoptSnapshotAndRollLog(zxid);
+    const FileSteps rest = adoptSnapshotAndRollLog(zxid);
     steps.insert(steps.end(), rest.begin(), rest.end());
     return steps;
 }
@@ -197,8 +198,8 @@ std::string temporarySnapshotName(Zxid zxid) {
     return makeFileName(SnapshotPrefix, zxid) + std::string(TemporarySuffix);
 }
 
-Steps Store::adoptSnapshotAndRollLog(Zxid zxid) {
-    Steps steps;
+FileSteps Store::adoptSnapshotAndRollLog(Zxid zxid) {
+    FileSteps steps;
     if (m_held || (!m_snapshots.empty() && m_snapshots.back() >= zxid)) {
         steps.push_back({Remove{temporarySnapshotName(zxid)}});
         return steps;
@@ -212,7 +213,7 @@ Steps Store::adoptSnapshotAndRollLog(Zxid zxid) {
     return steps;
 }
 
-void Store::purge(Steps& steps) {
+void Store::purge(FileSteps& steps) {
     freeOldIndexes();
     if (m_retainCount == 0) return;
     const std::size_t before = steps.size();
@@ -220,7 +221,8 @@ void Store::purge(Steps& steps) {
         steps.push_back({Remove{makeFileName(SnapshotPrefix, m_snapshots.front())}});
         m_snapshots.erase(m_snapshots.begin());
     }
-    // Keep the log with the oldest snapshot's last transaction, which identifies that snapshot's history.
+    // Keep the log that contains the last transaction of the oldest snapshot, because that transaction identifies the
+    // snapshot's history.
     while (m_segments.size() > 1 && m_segments[1].firstZxid <= m_snapshots.front()) {
         steps.push_back({Remove{makeFileName(LogPrefix, m_segments.front().firstZxid)}});
         m_segments.erase(m_segments.begin());
@@ -234,14 +236,14 @@ void Store::freeOldIndexes() {
     if (m_snapshots.size() < MinRetainedSnapshots) return;
     const Zxid oldest = m_snapshots[m_snapshots.size() - MinRetainedSnapshots];
     for (std::size_t i = 0; i + 1 < m_segments.size() && m_segments[i + 1].firstZxid <= oldest; ++i)
-        m_segments[i].records = {};
+        m_segments[i].recordIndex = {};
 }
 
 void Store::appendState(StateEncoding& out) const {
     out.add(m_segments.size());
     for (const LogSegment& segment : m_segments) {
         out.add(segment.firstZxid);
-        segment.records.appendState(out);
+        segment.recordIndex.appendState(out);
     }
     out.add(m_snapshots.size());
     for (const Zxid snapshot : m_snapshots)

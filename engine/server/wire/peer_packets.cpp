@@ -134,7 +134,7 @@ RawPacket rawOf(const zab::QuorumPacket& packet, const SenderInfo& sender) {
         },
         [&](const zab::Revalidate& m) {
             w.writeInt64(m.session.value);
-            m.valid ? w.writeBool(*m.valid) : w.writeInt32(m.timeoutMs);
+            m.isSessionValid ? w.writeBool(*m.isSessionValid) : w.writeInt32(m.timeoutMs);
             return RawPacket{PacketType::Revalidate, Zxid{NoZxid}, dataOf(w)};
         },
         [](const zab::Sync&) {
@@ -149,7 +149,7 @@ std::optional<NodeId> nodeOf(std::int64_t sid) {
     return NodeId{static_cast<std::uint8_t>(sid)};
 }
 
-/// Any other role is sent as LOOKING.
+/// Maps the leader, follower and observer roles to their wire states. Any other role is sent as LOOKING.
 constexpr std::pair<trace::Role, codec::ServerState> ServingStates[] = {
     {trace::Role::Following, codec::ServerState::Following},
     {trace::Role::Leading, codec::ServerState::Leading},
@@ -185,11 +185,13 @@ zab::EnsembleId readEnsembleId(JuteReader& r) {
 }
 
 std::string encodeQuorumPacket(const zab::QuorumPacket& packet, bool fromLeader, const SenderInfo& sender) {
-    if (std::holds_alternative<zab::SnapData>(packet)) return {};  // its bytes were sent with the SNAP
+    // The snapshot data was already sent with the SNAP packet.
+    if (std::holds_alternative<zab::SnapData>(packet)) return {};
     if (const auto* snap = std::get_if<zab::Snap>(&packet))
         return encodeSnapHeader(*snap) + codec::encodeSnapshotStream(snap->snapshot->tree);
     RawPacket raw = rawOf(packet, sender);
-    if (raw.type == PacketType::Ping && fromLeader) raw.data = nullptr;  // a learner's PING always has a buffer
+    // On the wire, only a learner's PING has a data buffer.
+    if (raw.type == PacketType::Ping && fromLeader) raw.data = nullptr;
     return codec::encodePacket(raw);
 }
 
@@ -244,7 +246,8 @@ std::optional<zab::QuorumPacket> QuorumPacketDecoder::next() {
             const Zxid zxid = *std::exchange(m_snapshot, std::nullopt);
             auto snapshot = std::make_shared<zab::Snapshot>();
             snapshot->tree = std::move(*tree);
-            if (zxid != Zxid{}) snapshot->lastTxn = tree::placeholderTxn(zxid);  // the stream lacks this transaction
+            // A snapshot stream does not include its last transaction.
+            if (zxid != Zxid{}) snapshot->lastTxn = tree::placeholderTxn(zxid);
             m_ready.emplace_back(zab::SnapData{zxid, 1});
             out = zab::Snap{std::move(snapshot), 1, m_snapshotId};
         }
@@ -388,7 +391,7 @@ std::optional<zab::QuorumPacket> QuorumPacketDecoder::request(const RawPacket& r
         out.op = tree::WriteRequest{create};
         return out;
     }
-    // Decoded like the client's own frame: xid, type and body.
+    // Rebuild the client's original frame (xid, type and body), so that the client request decoder can parse it.
     JuteWriter frame;
     frame.writeInt32(out.cxid);
     frame.writeRaw(std::string_view(*raw.data).substr(r.offset()));
@@ -419,7 +422,7 @@ std::optional<zab::QuorumPacket> QuorumPacketDecoder::revalidate(const RawPacket
     zab::Revalidate out;
     out.session = SessionId{r.readInt64()};
     if (m_fromLeader) {
-        out.valid = r.readBool();
+        out.isSessionValid = r.readBool();
     } else {
         out.timeoutMs = r.readInt32();
     }

@@ -19,7 +19,7 @@ struct SenderInfo {
     std::string configText;  ///< configuration text for a NewLeader or Notification whose `ensemble` is null
 };
 
-/// An ensemble ID is encoded as i64 value, i32 proposedIn, bool agreed.
+/// Encodes an ensemble ID as i64 value, i32 proposalEpoch and bool agreed.
 void writeEnsembleId(codec::JuteWriter& w, const zab::EnsembleId& id);
 zab::EnsembleId readEnsembleId(codec::JuteReader& r);
 
@@ -29,7 +29,7 @@ std::string encodeQuorumPacket(const zab::QuorumPacket& packet, bool fromLeader,
 /// Encodes only the SNAP packet. The tree follows as a codec::SnapshotStream.
 std::string encodeSnapHeader(const zab::Snap& snap);
 std::string encodeVote(const zab::Notification& notification, const SenderInfo& sender);
-/// Returns nullopt if the sid, round or epoch is out of range.
+/// Decodes an election notification. Returns nullopt if the sid, round or epoch is out of range.
 std::optional<zab::Notification> decodeVote(const codec::ElectionNotification& n);
 
 /// Decodes the bytes that arrive at one end of a quorum connection.
@@ -71,7 +71,7 @@ private:
     std::size_t m_maxBytes;
     codec::PacketReader m_reader;
     NodeId m_learner;
-    /// Last zxid of the tree that is expected next, or nullopt if a packet is expected.
+    /// Last zxid of the snapshot that the decoder expects next, or nullopt if it expects a regular packet.
     std::optional<Zxid> m_snapshot;
     zab::EnsembleId m_snapshotId;  ///< ensemble ID from the last SNAP
     std::deque<zab::QuorumPacket> m_ready;

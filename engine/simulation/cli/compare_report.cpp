@@ -13,9 +13,9 @@ namespace qs::campaign {
 
 namespace {
 
-/// All metrics of one system.
+/// The metrics that the report shows for one of the compared systems.
 struct SystemMetrics {
-    explicit SystemMetrics(const compare::System& system, const compare::Plan& plan)
+    explicit SystemMetrics(const compare::ComparedSystem& system, const compare::ComparisonPlan& plan)
         : available(compare::availabilityOf(system.history(), plan.workload.deadline, {}, system.simulator().now())),
           consistency(compare::classifyConsistency(system.history(), system.lineage())),
           staleReads(compare::countStaleReads(system.history())),
@@ -37,7 +37,7 @@ struct SystemMetrics {
 };
 
 nlohmann::json jsonOf(const compare::SuccessRate& share) {
-    return {{"due", share.eligibleRequestCount}, {"answered", share.succeeded}};
+    return {{"due", share.eligibleRequestCount}, {"answered", share.successCount}};
 }
 
 nlohmann::json jsonOf(const compare::LatencySummary& latency) {
@@ -61,7 +61,7 @@ nlohmann::json jsonOf(const compare::DistanceMetrics& metrics) {
             {"staleReads", {{"count", metrics.staleReads.count}, {"oldestUs", metrics.staleReads.maxStaleness.us}}}};
 }
 
-nlohmann::json jsonOf(const compare::System& system, const compare::Plan& plan) {
+nlohmann::json jsonOf(const compare::ComparedSystem& system, const compare::ComparisonPlan& plan) {
     const SystemMetrics f(system, plan);
     nlohmann::json servers = nlohmann::json::object();
     for (const auto& [node, share] : f.available.byServer)
@@ -103,7 +103,7 @@ std::string millis(VirtualTime t) {
 std::string availabilityText(const compare::SuccessRate& share) {
     std::string out = share.eligibleRequestCount == 0 ? "no requests were due"
                                                       : fmt::format("{}% ({} of {} requests)", share.percent(),
-                                                                    share.succeeded, share.eligibleRequestCount);
+                                                                    share.successCount, share.eligibleRequestCount);
     if (share.excludedCount != 0)
         out += fmt::format("; excludes {} requests to crashed or frozen nodes", share.excludedCount);
     return out;
@@ -121,9 +121,9 @@ std::string latencyText(const compare::LatencySummary& latency) {
     return latency.count == 0 ? "none" : millis(latency.median) + " median, p99 " + millis(latency.p99);
 }
 
-/// Returns one line for each combination of node and quorum round-trip time, or an empty string if the round-trip times
-/// never changed.
-std::string distanceText(const compare::System& system) {
+/// Returns the latency and staleness metrics as text, with one line per server and quorum round-trip time. Returns an
+/// empty string if the round-trip times never changed.
+std::string distanceText(const compare::ComparedSystem& system) {
     if (system.quorumDistanceHistory().size() < 2) return {};
     std::string out = "  by quorum round-trip time:\n";
     for (const compare::DistanceMetrics& metrics : compare::metricsByDistance(system))
@@ -137,7 +137,7 @@ std::string distanceText(const compare::System& system) {
 
 std::string describe(const compare::Comparison& comparison) {
     std::string out;
-    for (const compare::System& system : comparison.systems()) {
+    for (const compare::ComparedSystem& system : comparison.systems()) {
         const SystemMetrics f(system, comparison.plan());
         out +=
             fmt::format("{}\n  availability: {}\n  consistency: {}\n  stale reads: {}", compare::format(system.plan()),
@@ -158,13 +158,13 @@ std::string describe(const compare::Comparison& comparison) {
 
 std::string toJson(const compare::Comparison& comparison) {
     nlohmann::json systems = nlohmann::json::array();
-    for (const compare::System& system : comparison.systems())
+    for (const compare::ComparedSystem& system : comparison.systems())
         systems.push_back(jsonOf(system, comparison.plan()));
     return toPrintableJson(nlohmann::json{
         {"name", comparison.plan().name.text}, {"endUs", comparison.now().us}, {"systems", std::move(systems)}});
 }
 
-std::string historyJsonLines(const compare::System& system) {
+std::string historyJsonLines(const compare::ComparedSystem& system) {
     /// A Jepsen process runs one operation at a time, and is retired after an operation with an unknown outcome.
     struct Process {
         std::string client;
@@ -189,7 +189,7 @@ std::string historyJsonLines(const compare::System& system) {
             first.isWrite = true;
             first.key = op.key;
             for (const char* type : {"invoke", "ok"})
-                add({}, 0, type, first, compare::InitialValue);
+                add({}, 0, type, first, compare::InitialRegisterValue);
         }
         const std::string client = (op.isWrite ? "writer" : "reader") + toString(op.node);
         const auto free = std::ranges::find_if(

@@ -12,6 +12,6 @@ std::string toJson(const compare::Comparison& comparison);
 /// Returns one JSON object per line for each invocation and completion, in chronological order. The format is the one
 /// that Jepsen's checkers and Porcupine read: {"process","type","f","key","value","time"}, with time in nanoseconds.
 /// `type` is invoke, ok, fail (did not take effect) or info (may have taken effect).
-std::string historyJsonLines(const compare::System& system);
+std::string historyJsonLines(const compare::ComparedSystem& system);
 
 }  // namespace qs::campaign

@@ -12,8 +12,8 @@ namespace qs::campaign {
 
 class InputFile {
 public:
-    /// `kind` names the expected file type in error messages, and `maxPipeBytes` is the size limit for a pipe. Fails if
-    /// the file cannot be read, is a device, or is a pipe that exceeds the limit.
+    /// Opens the file. Fails if the file cannot be read, is a device, or is a pipe with more than `maxPipeBytes` of
+    /// data. `kind` names the expected file type in error messages.
     static Result<InputFile> open(const std::string& file, const std::string& kind, std::size_t maxPipeBytes);
     /// The returned view is valid as long as this object or a copy of it exists.
     std::string_view bytes() const { return {m_bytes.get(), m_size}; }

@@ -27,7 +27,7 @@
 #include "engine/simulation/model_check/model_checker.h"
 #include "engine/simulation/operator_fuzz/operator_fuzz.h"
 #include "engine/simulation/scenario/line_reader.h"
-#include "engine/simulation/scenario/runner.h"
+#include "engine/simulation/scenario/scenario_runner.h"
 #include "engine/trace/stream/stream_writer.h"
 
 namespace {
@@ -73,13 +73,14 @@ struct RunOptions {
     std::string transcript;
 };
 
-bool writeTrace(const RunOptions& options, scenario::Runner& runner) {
+bool writeTrace(const RunOptions& options, scenario::ScenarioRunner& runner) {
     const trace::Batch batch = runner.takeBatch();
     std::string stream;
     if (!options.trace.empty()) trace::StreamWriter(stream, runner.simulator().ensembleSettings()).write(batch);
     std::string json;
     if (!options.traceJson.empty()) {
-        trace::Tables tables;  // The simulator's own tables evict old entries.
+        // Keep a full copy of the trace tables, because the simulator evicts old entries from its own.
+        trace::Tables tables;
         tables.setPaxosRoles(runner.simulator().ensembleSettings().paxosRules);
         tables.append(batch.texts, batch.txns);
         json = campaign::toJsonLines(batch, tables);
@@ -90,13 +91,13 @@ bool writeTrace(const RunOptions& options, scenario::Runner& runner) {
 /// Runs one branch, writes the requested trace files, appends to `transcript` and prints the result. Returns the exit
 /// code.
 int runBranch(const RunOptions& options, const scenario::Scenario& s, std::string& transcript) {
-    using TranscriptMode = scenario::Runner::TranscriptMode;
+    using TranscriptMode = scenario::ScenarioRunner::TranscriptMode;
     const bool keepsTrace = !options.trace.empty() || !options.traceJson.empty();
-    scenario::Runner runner(s, options.transcript.empty() ? TranscriptMode::Narration : TranscriptMode::Full);
-    if (keepsTrace) runner.limitTrace(MaxTraceRecords, "for --trace and --trace-json");
+    scenario::ScenarioRunner runner(s, options.transcript.empty() ? TranscriptMode::Narration : TranscriptMode::Full);
+    if (keepsTrace) runner.setTraceLimit(MaxTraceRecords, "for --trace and --trace-json");
     while (!runner.finished()) {
         runner.step();
-        // A day-long recording can produce more records, commands and responses than fit in memory.
+        // Discard the trace as the run proceeds, because a day-long recording may not fit in memory.
         if (!keepsTrace) runner.takeBatch();
         runner.takeCommands();
         runner.takeResponses();
@@ -139,9 +140,9 @@ int run(const RunOptions& options) {
     if (options.seed) s.config.seed = *options.seed;
     std::vector<scenario::Scenario> branches = scenario::expandBranches(s);
     if (!options.branch.empty()) {
-        const auto chosen = std::ranges::find(s.branches, options.branch, &BilingualText::text);
-        if (chosen == s.branches.end()) return reportError(options.file + ": no such branch: " + options.branch);
-        branches = {branches[static_cast<std::size_t>(chosen - s.branches.begin())]};
+        const auto chosen = std::ranges::find(s.branchNames, options.branch, &BilingualText::text);
+        if (chosen == s.branchNames.end()) return reportError(options.file + ": no such branch: " + options.branch);
+        branches = {branches[static_cast<std::size_t>(chosen - s.branchNames.begin())]};
     }
     if (branches.size() > 1 && (!options.trace.empty() || !options.traceJson.empty()))
         return reportError(options.file + ": a trace can record only one branch; select one with --branch");
@@ -176,7 +177,7 @@ int checkTrace(const TraceFileOptions& options) {
     if (!stream) return reportError(stream.error().message());
     const auto checked = campaign::checkTrace(stream->bytes());
     if (!checked) return reportError(options.file + ": " + checked.error().message());
-    for (const auto& check : checked->checks)
+    for (const auto& check : checked->checkerStatuses)
         std::cout << scenario::formatCheckStatus(check) << "\n";
     for (const auto& violation : checked->violations)
         std::cout << "record " << violation.recordSeq << " " << violation.checkerId << ": " << violation.text.english
@@ -196,7 +197,7 @@ int replayInputs(const std::string& file) {
     if (!outcome) return reportError(file + ": " + outcome.error().message());
     if (outcome->divergence) std::cout << *outcome->divergence << "\n";
     std::cout << (outcome->divergence ? "diverged: " : "ok: ") << "server " << toString(outcome->serverId) << ", "
-              << outcome->matchedSteps << " inputs replayed with identical effects, up to "
+              << outcome->matchedStepCount << " inputs replayed with identical effects, up to "
               << toString(outcome->endTime) << "\n";
     return outcome->divergence ? Violation : 0;
 }
@@ -222,11 +223,11 @@ bool parseSeeds(const std::string& range, std::uint64_t& first, std::uint64_t& l
     return to.has_value();
 }
 
-/// Returns the ID of the invariant that must catch the mutant, or an empty string if no mutant is active. The campaign
-/// stops at the first violation of that invariant.
+/// Returns the ID of the invariant that must detect the mutant (a deliberately injected bug), or an empty string if no
+/// mutant is active. The fuzz campaign stops at the first violation of that invariant.
 std::string killingInvariant(const std::string& mutant) {
     for (const Mutant& m : mutants())
-        if (m.name == mutant) return std::string(m.killedBy);
+        if (m.name == mutant) return std::string(m.killingCheckerId);
     return {};
 }
 
@@ -241,8 +242,9 @@ bool writeFailures(const std::string& folder, const campaign::FuzzResult& result
     if (folder.empty() || result.failures.empty()) return true;
     if (!createDirectory(folder)) return false;
     for (const auto& failure : result.failures) {
-        if (failure.reproducingScenario.empty()) continue;  // Violations of campaign-level checks have no scenario.
-        if (!writeFile(folder + "/" + campaign::fileNameOf(failure), failure.reproducingScenario)) return false;
+        // A failed check on the fuzzer itself has no scenario to save.
+        if (failure.reproducingScenario.empty()) continue;
+        if (!writeFile(folder + "/" + campaign::scenarioFileName(failure), failure.reproducingScenario)) return false;
     }
     return true;
 }
@@ -257,7 +259,7 @@ int fuzz(FuzzArguments args, const std::string& mutant) {
     campaign::FuzzResult result = campaign::runFuzzCampaign(args.options);
     const double cpu = static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;
     if (!args.out.empty()) result.shrinkFailures(MaxFailuresToShrink);
-    std::string replay = std::string(Program) + " fuzz --replicas " + std::to_string(args.options.replicas);
+    std::string replay = std::string(Program) + " fuzz --replicas " + std::to_string(args.options.replicaCount);
     if (args.options.protocol != Protocol::Zab) replay += " --protocol " + args.protocol;
     if (args.options.useRecipes) replay += " --recipes";
     if (!mutant.empty()) replay += " --mutant " + mutant;
@@ -265,7 +267,7 @@ int fuzz(FuzzArguments args, const std::string& mutant) {
                             : campaign::describe(result, replay));
     if (!writeFailures(args.out, result)) return BadInput;
     if (!result.failures.empty()) return Violation;
-    return result.invalidSeeds.empty() ? 0 : ExpectationFailed;
+    return result.lowActivitySeeds.empty() ? 0 : ExpectationFailed;
 }
 
 // --- fuzz-ops ------------------------------------------------------------------------------------------------------
@@ -328,17 +330,17 @@ int compareSystems(const CompareArguments& args) {
     compare::Comparison comparison(*plan);
     do {
         comparison.runSlice(plan->endTime);
-        for (compare::System& system : comparison.systems())
-            system.takeBatch();  // Nothing reads the trace, and it would grow with the run.
+        for (compare::ComparedSystem& system : comparison.systems())
+            system.takeBatch();  // Discard the unused trace to bound memory use.
         if (const auto exceeded = comparison.exceededLimit()) return reportError(args.file + ": " + *exceeded);
     } while (comparison.now() < plan->endTime);
     std::cout << (args.json ? campaign::toJson(comparison) + "\n" : campaign::describe(comparison));
     int number = 0;
-    for (const compare::System& system : comparison.systems()) {
+    for (const compare::ComparedSystem& system : comparison.systems()) {
         const std::string file = args.history + "-" + std::to_string(++number);
         if (!args.history.empty() && !writeFile(file, campaign::historyJsonLines(system))) return BadInput;
     }
-    const auto hasViolations = [](const compare::System& system) {
+    const auto hasViolations = [](const compare::ComparedSystem& system) {
         return std::ranges::any_of(system.checkerStatuses(),
                                    [](const auto& check) { return check.violationCount > 0; });
     };
@@ -387,7 +389,7 @@ int list(const std::string& what, const std::string& folder) {
             const auto more = check::initialStatuses(protocol);
             checks.insert(checks.end(), more.begin(), more.end());
         }
-        const campaign::MetaChecks meta;
+        const campaign::FuzzerSelfChecks meta;
         checks.insert(checks.end(), meta.statuses().begin(), meta.statuses().end());
         for (const auto& c : checks)
             std::cout << c.id << "  " << c.name << ": " << c.description << "\n";
@@ -396,8 +398,8 @@ int list(const std::string& what, const std::string& folder) {
         return 0;
     }
     for (const auto& m : mutants()) {
-        std::cout << m.name << "  " << m.killedBy << "  " << (m.references.empty() ? "-" : m.references) << "  "
-                  << m.description;
+        std::cout << m.name << "  " << m.killingCheckerId << "  " << (m.referenceIds.empty() ? "-" : m.referenceIds)
+                  << "  " << m.description;
         if (!m.equivalenceNote.empty()) std::cout << " (equivalent " << m.equivalenceNote << ")";
         std::cout << "\n";
     }
@@ -405,7 +407,7 @@ int list(const std::string& what, const std::string& folder) {
 }
 
 int dispatch(int argc, char** argv) {
-    const PrintableFilter output(std::cout);
+    const PrintableStreamFilter output(std::cout);
     CLI::App app{"Runs Quorumscope's deterministic simulator from the command line.", Program};
     app.set_version_flag("--version", "quorumscope-sim " QS_VERSION);
     app.require_subcommand(1);
@@ -440,7 +442,7 @@ int dispatch(int argc, char** argv) {
     std::vector<std::string> protocols{"zab", "paxos", "eventual"};
     auto* fuzzCommand = app.add_subcommand("fuzz", "Inject random faults under client load, one run per seed");
     fuzzCommand->add_option("--seeds", fuzzArguments.seeds, "Range of seeds (A..B)")->capture_default_str();
-    fuzzCommand->add_option("--replicas", fuzzArguments.options.replicas, "Number of voters")
+    fuzzCommand->add_option("--replicas", fuzzArguments.options.replicaCount, "Number of voters")
         ->check(CLI::Range(1, 9))
         ->capture_default_str();
     fuzzCommand->add_option("--protocol", fuzzArguments.protocol, "Protocol to test")
@@ -528,7 +530,7 @@ int dispatch(int argc, char** argv) {
 
 int main(int argc, char** argv) {
     io::prepareStandardStreams();
-    // Use the user's locale, as the GUI does. A trace must not depend on the locale (M-01).
+    // Use the user's locale, as the GUI does. Traces must be identical in every locale (determinism check M-01).
     std::setlocale(LC_ALL, "");
     try {
         return io::finishStandardOutput(Program, dispatch(argc, argv));

@@ -29,12 +29,12 @@ std::string failuresText(const std::vector<Failure>& failures, const std::string
 }
 
 double statesPerSecond(const explorer::ModelCheckResult& e) {
-    return e.cpuSeconds > 0 ? static_cast<double>(e.searchStats.states) / e.cpuSeconds : 0;
+    return e.cpuSeconds > 0 ? static_cast<double>(e.searchStats.stateCount) / e.cpuSeconds : 0;
 }
 
 std::uint64_t syncCount(const FuzzTotals& t, trace::SyncMode mode) {
-    const auto it = t.syncs.find(mode);
-    return it == t.syncs.end() ? 0 : it->second;
+    const auto it = t.syncCountsByMode.find(mode);
+    return it == t.syncCountsByMode.end() ? 0 : it->second;
 }
 
 std::string formatHundredths(std::int64_t hundredths) {
@@ -49,12 +49,12 @@ std::string unreachableReason(const CoverageGoal& goal, int voters, Protocol pro
     return std::string(goal.unreachableReason);
 }
 
-/// Lists the goals reached on one line, then each remaining goal on its own line. For Paxos, lists only the Paxos
-/// goals.
+/// Formats the coverage goals: one line for all goals that were reached, then one line for each goal that was not. A
+/// Paxos campaign lists only the Paxos goals.
 std::string goalsText(const GoalCounts& counts, int voters, Protocol protocol) {
     std::string reached;
     std::string missed;
-    for (const CoverageGoal& goal : goals()) {
+    for (const CoverageGoal& goal : allCoverageGoals()) {
         if (protocol == Protocol::Paxos && goal.protocol != protocol) continue;
         const std::uint64_t count = counts[static_cast<std::size_t>(goal.number - 1)];
         const std::string why = unreachableReason(goal, voters, protocol);
@@ -70,47 +70,49 @@ std::string goalsText(const GoalCounts& counts, int voters, Protocol protocol) {
 }
 
 std::string totalsText(const FuzzTotals& t, Protocol protocol) {
-    const std::string size = fmt::format("trace records: {}; virtual hours: {}", t.records,
+    const std::string size = fmt::format("trace records: {}; virtual hours: {}", t.traceRecordCount,
                                          formatHundredths(t.simulatedTime.us / 36'000'000));
     if (protocol == Protocol::Paxos)
         return fmt::format(
             "  values submitted: {}; ballots: {}; values chosen: {}; runs in which all learners learned the result: "
             "{}\n"
             "  faults: {}; {}\n",
-            t.operations, t.epochs, t.committedOperations, t.acknowledgedOperations, t.faults, size);
+            t.submittedOperations, t.epochChanges, t.committedOperations, t.acknowledgedOperations, t.faultCommandCount,
+            size);
     if (protocol == Protocol::Eventual)
         return fmt::format(
             "  client requests: {} of {} succeeded, {} with unknown outcome\n"
             "  writes persisted locally: {}; faults: {}; {}\n",
-            t.acknowledgedOperations, t.operations, t.connectionLosses, t.committedOperations, t.faults, size);
-    // Recipe clients do not count the writes that they send.
-    const std::string ofTotal = t.operations == 0 ? "" : fmt::format(" of {}", t.operations);
+            t.acknowledgedOperations, t.submittedOperations, t.connectionLosses, t.committedOperations,
+            t.faultCommandCount, size);
+    // Omit the total if it is 0, as in recipe runs, which do not count submitted requests.
+    const std::string ofTotal = t.submittedOperations == 0 ? "" : fmt::format(" of {}", t.submittedOperations);
     return fmt::format(
         "  client writes: {}{} acknowledged, {} with unknown outcome\n"
         "  transactions committed: {}; {}\n"
         "  faults: {} ({} outside the fault model); epoch changes: {}; leader changes: {}; syncs: {} DIFF, {} TRUNC, "
         "{} SNAP\n",
-        t.acknowledgedOperations, ofTotal, t.connectionLosses, t.committedOperations, size, t.faults,
-        t.outOfModelFaults, t.epochs, t.leaderChanges, syncCount(t, trace::SyncMode::Diff),
+        t.acknowledgedOperations, ofTotal, t.connectionLosses, t.committedOperations, size, t.faultCommandCount,
+        t.outOfModelFaults, t.epochChanges, t.leaderChanges, syncCount(t, trace::SyncMode::Diff),
         syncCount(t, trace::SyncMode::Trunc), syncCount(t, trace::SyncMode::Snap));
 }
 
 /// Returns the per-run checks followed by the campaign-level checks.
 std::vector<trace::CheckerStatus> allChecks(const FuzzResult& r) {
-    std::vector<trace::CheckerStatus> out = r.totals.checks;
+    std::vector<trace::CheckerStatus> out = r.totals.checkerStatuses;
     out.insert(out.end(), r.metaChecks.statuses().begin(), r.metaChecks.statuses().end());
     return out;
 }
 
 }  // namespace
 
-std::string fileNameOf(const SeedResult& failure) {
+std::string scenarioFileName(const SeedResult& failure) {
     return fmt::format("seed-{}.scenario", failure.seed);
 }
 
 std::string describe(const FuzzResult& r, const std::string& replay) {
     const FuzzTotals& t = r.totals;
-    std::string out = fmt::format("{} seeds, {} invalid, {} with a violation\n", r.seedCount, r.invalidSeeds.size(),
+    std::string out = fmt::format("{} seeds, {} invalid, {} with a violation\n", r.seedCount, r.lowActivitySeeds.size(),
                                   r.failures.size());
     out += totalsText(t, r.protocol);
     for (const trace::CheckerStatus& c : allChecks(r))
@@ -119,10 +121,10 @@ std::string describe(const FuzzResult& r, const std::string& replay) {
     if (r.protocol == Protocol::Zab)
         out += fmt::format("  register histories: {} checked, {} inconclusive\n", t.checkedRegisters,
                            t.undecidedRegisters);
-    if (r.protocol != Protocol::Eventual) out += goalsText(t.goals, r.replicas, r.protocol);
+    if (r.protocol != Protocol::Eventual) out += goalsText(t.goalCounts, r.replicaCount, r.protocol);
     for (const auto& [seed, hash] : r.traceHashes)
         out += fmt::format("  seed {} trace 0x{:016x}\n", seed, hash);
-    for (const std::uint64_t seed : r.invalidSeeds)
+    for (const std::uint64_t seed : r.lowActivitySeeds)
         out += fmt::format("INVALID seed {}: too little activity\n", seed);
     return out + failuresText(r.failures, replay);
 }
@@ -135,8 +137,8 @@ std::string toJson(const FuzzResult& r, const std::string& replay, double cpuSec
             {"evaluated", c.evaluationCount}, {"premiseTrue", c.exercisedCount}, {"violations", c.violationCount}};
     }
     nlohmann::json reached = nlohmann::json::object();
-    for (const CoverageGoal& goal : goals())
-        reached[idOf(goal)] = t.goals[static_cast<std::size_t>(goal.number - 1)];
+    for (const CoverageGoal& goal : allCoverageGoals())
+        reached[idOf(goal)] = t.goalCounts[static_cast<std::size_t>(goal.number - 1)];
     nlohmann::json hashes = nlohmann::json::object();
     for (const auto& [seed, hash] : r.traceHashes)
         hashes[std::to_string(seed)] = fmt::format("0x{:016x}", hash);
@@ -148,27 +150,27 @@ std::string toJson(const FuzzResult& r, const std::string& replay, double cpuSec
                             {"replay", replayCommand(f, replay)},
                             {"scenario", folder.empty() || f.reproducingScenario.empty()
                                              ? nlohmann::json()
-                                             : nlohmann::json(folder + "/" + fileNameOf(f))}});
+                                             : nlohmann::json(folder + "/" + scenarioFileName(f))}});
     }
     const nlohmann::json out = {{"seeds", r.seedCount},
-                                {"invalid", r.invalidSeeds.size()},
-                                {"invalidSeeds", r.invalidSeeds},
+                                {"invalid", r.lowActivitySeeds.size()},
+                                {"invalidSeeds", r.lowActivitySeeds},
                                 {"violations", r.failures.size()},
                                 {"committed", t.committedOperations},
                                 {"acknowledged", t.acknowledgedOperations},
                                 {"lost", t.connectionLosses},
-                                {"operations", t.operations},
+                                {"operations", t.submittedOperations},
                                 {"registers", t.checkedRegisters},
                                 {"undecidedRegisters", t.undecidedRegisters},
-                                {"epochs", t.epochs},
+                                {"epochs", t.epochChanges},
                                 {"leaderChanges", t.leaderChanges},
-                                {"faults", t.faults},
+                                {"faults", t.faultCommandCount},
                                 {"outsideFaults", t.outOfModelFaults},
                                 {"syncs",
                                  {{"DIFF", syncCount(t, trace::SyncMode::Diff)},
                                   {"TRUNC", syncCount(t, trace::SyncMode::Trunc)},
                                   {"SNAP", syncCount(t, trace::SyncMode::Snap)}}},
-                                {"records", t.records},
+                                {"records", t.traceRecordCount},
                                 {"simulatedHours", static_cast<double>(t.simulatedTime.ms()) / 3600000.0},
                                 {"cpuSeconds", cpuSeconds},
                                 {"goals", reached},
@@ -183,10 +185,10 @@ std::string describe(const OperatorFuzzResult& r, const std::string& replay) {
     for (const std::string& line : r.log)
         out += line + "\n";
     out += fmt::format("{} seeds, {} with a violation\n  {} transactions committed, {} starts, {} of virtual time\n",
-                       r.seedCount, r.failures.size(), r.totals.committedTxnCount, r.totals.startCount,
+                       r.seedCount, r.failures.size(), r.totals.committedTxnCount, r.totals.serverStartCount,
                        r.totals.simulatedTime);
     for (std::size_t i = 0; i < OperatorInvariants.size(); ++i) {
-        const std::uint64_t count = r.totals.exercisedCounts[i];
+        const std::uint64_t count = r.totals.invariantExerciseCounts[i];
         const bool broken = std::ranges::count(r.failures, std::string(OperatorInvariants[i].id),
                                                &OperatorSeedResult::violatedCheckId) > 0;
         const char* state = broken ? "VIOLATED" : count == 0 ? "not exercised" : "holds";
@@ -204,7 +206,7 @@ std::string describe(const OperatorFuzzResult& r, const std::string& replay) {
 std::string toJson(const OperatorFuzzResult& r, const std::string& replay, double cpuSeconds) {
     nlohmann::json invariants = nlohmann::json::object();
     for (std::size_t i = 0; i < OperatorInvariants.size(); ++i)
-        invariants[OperatorInvariants[i].id] = r.totals.exercisedCounts[i];
+        invariants[OperatorInvariants[i].id] = r.totals.invariantExerciseCounts[i];
     nlohmann::json actions = nlohmann::json::object();
     for (std::size_t i = 0; i < OperatorEventDescriptions.size(); ++i)
         actions[OperatorEventDescriptions[i]] = r.totals.eventCounts[i];
@@ -217,7 +219,7 @@ std::string toJson(const OperatorFuzzResult& r, const std::string& replay, doubl
     const nlohmann::json out = {{"seeds", r.seedCount},
                                 {"violations", r.failures.size()},
                                 {"committed", r.totals.committedTxnCount},
-                                {"starts", r.totals.startCount},
+                                {"starts", r.totals.serverStartCount},
                                 {"simulatedHours", static_cast<double>(r.totals.simulatedTime.ms()) / 3600000.0},
                                 {"cpuSeconds", cpuSeconds},
                                 {"exercised", invariants},
@@ -229,14 +231,15 @@ std::string toJson(const OperatorFuzzResult& r, const std::string& replay, doubl
 
 std::string describe(const explorer::ModelCheckResult& e, const std::string& file) {
     const explorer::SearchStats& s = e.searchStats;
-    std::string out = fmt::format("depth {}, {}, {} transitions\n{} s CPU time, {} states per second\n", s.depth,
-                                  s.complete ? "complete" : "incomplete", s.transitions,
+    std::string out = fmt::format("depth {}, {}, {} transitions\n{} s CPU time, {} states per second\n",
+                                  s.maxDepthReached, s.isComplete ? "complete" : "incomplete", s.transitionCount,
                                   formatHundredths(static_cast<std::int64_t>(e.cpuSeconds * 100)),
                                   static_cast<std::uint64_t>(statesPerSecond(e)));
-    const std::string states = fmt::format("{} distinct states\n", s.states);
+    const std::string states = fmt::format("{} distinct states\n", s.stateCount);
     if (!s.violation) return out + "no violation\n" + states;
-    out += fmt::format("VIOLATION {} after {} events: {}\n", s.violation->checkId, e.eventCount, s.violation->text);
-    for (const std::string& command : e.commands)
+    out +=
+        fmt::format("VIOLATION {} after {} events: {}\n", s.violation->checkId, e.eventCount, s.violation->description);
+    for (const std::string& command : e.counterexampleCommands)
         out += "    " + command + "\n";
     if (e.counterexample)
         out += e.simulatorViolations.empty() ? "these events do not reproduce the violation in the simulator\n"
@@ -250,13 +253,13 @@ std::string toJson(const explorer::ModelCheckResult& e, const std::string& file)
     nlohmann::json violation;
     if (s.violation) {
         violation = {{"check", s.violation->checkId},
-                     {"text", s.violation->text},
+                     {"text", s.violation->description},
                      {"events", e.eventCount},
                      {"simulator", e.simulatorViolations},
                      {"scenario", file.empty() ? nlohmann::json() : nlohmann::json(file)}};
     }
-    const nlohmann::json out = {{"states", s.states},         {"transitions", s.transitions},
-                                {"depth", s.depth},           {"complete", s.complete},
+    const nlohmann::json out = {{"states", s.stateCount},     {"transitions", s.transitionCount},
+                                {"depth", s.maxDepthReached}, {"complete", s.isComplete},
                                 {"cpuSeconds", e.cpuSeconds}, {"statesPerSecond", statesPerSecond(e)},
                                 {"violation", violation}};
     return toPrintableJson(out);

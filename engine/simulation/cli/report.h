@@ -10,7 +10,7 @@
 namespace qs::campaign {
 
 /// Returns the name of the scenario file for a failing seed, such as "seed-7.scenario".
-std::string fileNameOf(const SeedResult& failure);
+std::string scenarioFileName(const SeedResult& failure);
 /// Formats the result as multi-line text. `replay` is a command line that reruns a single seed when "--seeds S..S" is
 /// appended.
 std::string describe(const FuzzResult& result, const std::string& replay);
@@ -21,7 +21,8 @@ std::string toJson(const FuzzResult& result, const std::string& replay, double c
 std::string describe(const OperatorFuzzResult& result, const std::string& replay);
 std::string toJson(const OperatorFuzzResult& result, const std::string& replay, double cpuSeconds);
 
-/// `file` is the path of the saved counterexample, or empty if none was saved.
+/// Formats the model checker's result as text. `file` is the path of the saved counterexample, or empty if none was
+/// saved.
 std::string describe(const explorer::ModelCheckResult& e, const std::string& file);
 std::string toJson(const explorer::ModelCheckResult& e, const std::string& file);
 

@@ -59,7 +59,7 @@ Result<TraceCheckResult> checkTrace(std::string_view stream) {
                               std::make_move_iterator(batch.violations.end()));
     });
     if (error) return *error;
-    out.checks = suite.statuses();
+    out.checkerStatuses = suite.statuses();
     out.isPartial = suite.isTracePartial();
     return out;
 }

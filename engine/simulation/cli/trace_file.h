@@ -18,7 +18,7 @@ std::optional<Error> printTrace(std::string_view stream, bool json, std::ostream
 struct TraceCheckResult {
     std::uint64_t recordCount = 0;
     VirtualTime endTime;
-    std::vector<trace::CheckerStatus> checks;
+    std::vector<trace::CheckerStatus> checkerStatuses;
     std::vector<trace::Violation> violations;  ///< In record order.
     bool isPartial = false;  ///< Recording began after the ensemble started, so the trace could not be checked.
 };

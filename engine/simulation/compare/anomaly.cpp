@@ -16,8 +16,8 @@ VirtualTime endOf(const Operation& op) {
 }
 
 /// Returns one register's history as of `time`. Operations that completed later are marked as pending.
-History historyAsOf(VirtualTime time, const History& history) {
-    History out;
+OperationHistory historyAsOf(VirtualTime time, const OperationHistory& history) {
+    OperationHistory out;
     for (const Operation& op : history) {
         if (op.invokedAt > time) break;
         out.push_back(op);
@@ -27,7 +27,7 @@ History historyAsOf(VirtualTime time, const History& history) {
 }
 
 /// Returns the earliest time at which the history is no longer linearizable. The full history must not be linearizable.
-VirtualTime firstAnomalyTime(const History& history) {
+VirtualTime firstAnomalyTime(const OperationHistory& history) {
     std::vector<VirtualTime> responses;
     for (const Operation& op : history)
         if (op.outcome == OperationOutcome::Ok) responses.push_back(op.completedAt);
@@ -38,7 +38,8 @@ VirtualTime firstAnomalyTime(const History& history) {
 
 /// Returns the operations that prove that the register held `value` both after `first` and before `last`. Uses one
 /// operation if possible, otherwise two.
-History witnesses(const History& history, const std::string& value, VirtualTime first, VirtualTime last) {
+OperationHistory witnesses(const OperationHistory& history, const std::string& value, VirtualTime first,
+                           VirtualTime last) {
     const Operation* earliest = nullptr;
     const Operation* latest = nullptr;
     for (const Operation& op : history) {
@@ -48,14 +49,15 @@ History witnesses(const History& history, const std::string& value, VirtualTime 
         if (!latest || op.invokedAt > latest->invokedAt) latest = &op;
     }
     if (!earliest) return {};
-    return earliest == latest ? History{*earliest} : History{*earliest, *latest};
+    return earliest == latest ? OperationHistory{*earliest} : OperationHistory{*earliest, *latest};
 }
 
-History findRegisterAnomaly(const History& history) {
-    const History known = historyAsOf(firstAnomalyTime(history), history);
+OperationHistory findRegisterAnomaly(const OperationHistory& history) {
+    const OperationHistory known = historyAsOf(firstAnomalyTime(history), history);
     const auto [one, other] = *findContradiction(known);
-    // The interval in which operations on the value `other` conflict with operations on the value `one`.
-    VirtualTime firstEnd = one == InitialValue ? VirtualTime{-1} : VirtualTime::never();
+    // Compute the earliest completion and the latest invocation among the operations on value `one`. An operation on
+    // value `other` between those two times is a conflict.
+    VirtualTime firstEnd = one == InitialRegisterValue ? VirtualTime{-1} : VirtualTime::never();
     VirtualTime lastBegin{-1};
     const Operation* first = nullptr;
     const Operation* last = nullptr;
@@ -70,7 +72,7 @@ History findRegisterAnomaly(const History& history) {
             last = &op;
         }
     }
-    History out;
+    OperationHistory out;
     const auto insert = [&out](const Operation& op) {
         out.insert(std::ranges::upper_bound(out, op.invokedAt, {}, &Operation::invokedAt), op);
     };
@@ -82,7 +84,7 @@ History findRegisterAnomaly(const History& history) {
 
 /// Returns the first stale read, preceded by the first operation that observed its value and by the write that replaced
 /// that value. Returns an empty history if no read is stale.
-History firstStaleRead(const History& history) {
+OperationHistory firstStaleRead(const OperationHistory& history) {
     const std::vector<VirtualTime> ages = readStaleness(history);
     const auto age = std::ranges::find_if(ages, [](VirtualTime each) { return each > VirtualTime{}; });
     if (age == ages.end()) return {};
@@ -94,32 +96,33 @@ History firstStaleRead(const History& history) {
         if (op.key != read.key || op.outcome != OperationOutcome::Ok) continue;
         const bool hasValue = op.value == read.value || std::ranges::count(op.siblings, read.value) > 0;
         if (hasValue && (!shown || op.completedAt < shown->completedAt)) shown = &op;
-        if (op.isWrite && op.completedAt == replacedAt) missed = &op;  // Keep the one invoked last.
+        // If several writes match, keep the one that was invoked last.
+        if (op.isWrite && op.completedAt == replacedAt) missed = &op;
     }
-    // The value predates all operations.
-    if (read.value.empty() || read.value == InitialValue) return {*missed, read};
+    // No operation wrote the initial value, so report only the missed write and the stale read.
+    if (read.value.empty() || read.value == InitialRegisterValue) return {*missed, read};
     return {*shown, *missed, read};
 }
 
 }  // namespace
 
-History findLinearizabilityAnomaly(const History& history) {
-    if (History old = firstStaleRead(history); !old.empty()) return old;
-    std::map<std::uint32_t, History> registers;
+OperationHistory findLinearizabilityAnomaly(const OperationHistory& history) {
+    if (OperationHistory old = firstStaleRead(history); !old.empty()) return old;
+    std::map<std::uint32_t, OperationHistory> registers;
     for (const Operation& op : history)
         registers[op.key].push_back(op);
-    History out;
+    OperationHistory out;
     for (const auto& [key, operations] : registers) {
         if (!findContradiction(operations)) continue;
-        History found = findRegisterAnomaly(operations);
+        OperationHistory found = findRegisterAnomaly(operations);
         if (out.empty() || found.back().invokedAt < out.back().invokedAt) out = std::move(found);
     }
     return out;
 }
 
-History findMonotonicityAnomaly(const History& history, const Lineage& lineage) {
+OperationHistory findMonotonicityAnomaly(const OperationHistory& history, const WriteLineage& lineage) {
     struct Seen {
-        KnownVersion version;
+        ClientVersionTracker version;
         const Operation* by = nullptr;
     };
     std::map<std::tuple<NodeId, bool, std::uint32_t>, Seen> newest;  // Keyed by client and register.

@@ -51,7 +51,7 @@ void storeReadResult(Operation& read, const std::string& data) {
 
 }  // namespace
 
-System::System(const SystemPlan& plan)
+ComparedSystem::ComparedSystem(const SystemPlan& plan)
     : m_plan(plan),
       m_simulator(plan.config),
       m_suite(m_simulator.ensembleSettings()),
@@ -61,7 +61,7 @@ System::System(const SystemPlan& plan)
 }
 
 /// Returns false if the simulator rejected the command.
-bool System::submit(const command::Command& command, const std::string& text) {
+bool ComparedSystem::submit(const command::Command& command, const std::string& text) {
     const auto done = m_simulator.execute(command, trace::CommandSource::Scenario);
     if (!done) {
         m_rejections.push_back({m_simulator.now(), text, done.error().text});
@@ -72,12 +72,12 @@ bool System::submit(const command::Command& command, const std::string& text) {
     const auto* start = std::get_if<command::StartClient>(&command);
     if (request) ++m_requestCounts[request->client];
     if (start) m_clients.emplace(start->name, *start);
-    if (!request && !start) m_lastChangeTime = m_simulator.now();
+    if (!request && !start) m_lastFaultChangeTime = m_simulator.now();
     return true;
 }
 
 /// Sends a request with the given verb, using the client and znode of an existing request.
-bool System::submitRequest(command::ClientVerb verb, const command::ClientRequest& templateRequest) {
+bool ComparedSystem::submitRequest(command::ClientVerb verb, const command::ClientRequest& templateRequest) {
     command::ClientRequest out;
     out.client = templateRequest.client;
     out.verb = verb;
@@ -85,11 +85,11 @@ bool System::submitRequest(command::ClientVerb verb, const command::ClientReques
     return submit(out, command::format(out));
 }
 
-/// Returns the client that currently reads from this server. A read-only server rejects global sessions, so the
-/// application behind `reader` opens a second, read-only session, as any ZooKeeper client would. It keeps the first
-/// session and switches back as soon as the server has a leader. Source: ZooKeeper 3.8.6
+/// Returns the name of the client that currently reads from `node`. A read-only server rejects global sessions, so the
+/// application opens a second, read-only session while the server has no leader. The application keeps the session of
+/// `reader` and switches back as soon as the server has a leader again. Source: ZooKeeper 3.8.6
 /// ReadOnlyZooKeeperServer.validateSession().
-std::string System::currentReader(NodeId node, const std::string& reader) {
+std::string ComparedSystem::currentReader(NodeId node, const std::string& reader) {
     std::string& readOnlyClient = m_readOnlyClients[node];
     if (m_readOnly.contains(node) && readOnlyClient.empty()) {
         command::StartClient start = m_clients.at(reader);
@@ -98,7 +98,7 @@ std::string System::currentReader(NodeId node, const std::string& reader) {
         for (int number = 2; m_clients.contains(start.name); ++number)
             start.name = fmt::format("{}-{}", name, number);
         if (submit(start, command::format(start))) readOnlyClient = start.name;
-    } else if (!readOnlyClient.empty() && m_simulator.serving(node)) {
+    } else if (!readOnlyClient.empty() && m_simulator.isServing(node)) {
         command::ClientRequest close;
         close.client = std::exchange(readOnlyClient, {});
         close.verb = command::ClientVerb::Close;
@@ -107,9 +107,9 @@ std::string System::currentReader(NodeId node, const std::string& reader) {
     return m_readOnly.contains(node) && !readOnlyClient.empty() ? readOnlyClient : reader;
 }
 
-/// If the system keeps siblings, each write is preceded by a read, because a write replaces only the versions that its
-/// client has read.
-void System::execute(const TimedCommand& entry) {
+/// If the system keeps concurrent versions (siblings), each write is preceded by a read, because a write replaces only
+/// the versions that its client has read.
+void ComparedSystem::execute(const TimedCommand& entry) {
     const auto parsed = command::parse(entry.command);
     if (!parsed) {
         m_rejections.push_back({m_simulator.now(), entry.command, parsed.error().text});
@@ -121,7 +121,7 @@ void System::execute(const TimedCommand& entry) {
     const bool startsOperation = request && entry.operation;
     const bool isRead = startsOperation && !entry.operation->isWrite;
     const bool readsFirst = startsOperation && entry.operation->isWrite && m_lineage.keepsSiblings();
-    if (isRead && m_plan.config.readOnly) {
+    if (isRead && m_plan.config.isReadOnlyModeEnabled) {
         request->client = currentReader(entry.operation->node, request->client);
         text = command::format(command);
     }
@@ -138,36 +138,36 @@ void System::execute(const TimedCommand& entry) {
     collectTrace();
 }
 
-void System::recordStoppedServers() {
+void ComparedSystem::recordStoppedServers() {
     for (const auto& [request, index] : m_inFlight) {
         Operation& op = m_history[index];
-        const bool runs = m_simulator.alive(op.node) && !m_simulator.frozen(op.node);
+        const bool runs = m_simulator.isAlive(op.node) && !m_simulator.isFrozen(op.node);
         if (!runs && op.serverStoppedAt.isNever()) op.serverStoppedAt = m_simulator.now();
     }
 }
 
 /// Link failures that do not divide the servers, such as a one-way cut, do not count as a partition.
-void System::updatePartitions() {
+void ComparedSystem::updatePartitions() {
     std::vector<NodeSet> sides = partitionSides(m_simulator);
-    if (!m_partitions.empty() && m_partitions.back().until.isNever()) {
+    if (!m_partitions.empty() && m_partitions.back().endTime.isNever()) {
         if (m_partitions.back().sides == sides) return;
         const WriteSet still = writesAtRiskFor(sides);
         std::ranges::copy_if(writesAtRiskFor(m_partitions.back().sides),
                              std::inserter(m_previouslyAtRisk, m_previouslyAtRisk.end()),
                              [&](const auto& write) { return !still.contains(write); });
-        m_partitions.back().until = m_simulator.now();
+        m_partitions.back().endTime = m_simulator.now();
     }
     if (sides.size() > 1) m_partitions.push_back({std::move(sides), m_simulator.now()});
 }
 
-std::size_t System::atRiskWriteCount() const {
+std::size_t ComparedSystem::atRiskWriteCount() const {
     WriteSet all = m_previouslyAtRisk;
-    if (!m_partitions.empty() && m_partitions.back().until.isNever())
+    if (!m_partitions.empty() && m_partitions.back().endTime.isNever())
         all.merge(writesAtRiskFor(m_partitions.back().sides));
     return all.size();
 }
 
-void System::runUntil(VirtualTime until) {
+void ComparedSystem::runUntil(VirtualTime until) {
     // As in a scenario, no events run between two commands that are scheduled for the same time.
     if (until <= m_simulator.now()) return;
     for (;;) {
@@ -186,8 +186,9 @@ void System::runUntil(VirtualTime until) {
     collectTrace();
 }
 
-/// A read fails if the preceding sync failed, regardless of the read's own response.
-void System::processResponses() {
+/// Records the outcomes of completed operations. With `read=sync`, a read counts as failed if its preceding sync
+/// failed.
+void ComparedSystem::processResponses() {
     for (const client::ResponseWithClientName& response : m_simulator.takeClientResponses()) {
         auto open = m_inFlight.find({response.client, response.requestNumber});
         const bool isSync = open == m_inFlight.end() && m_plan.syncsBeforeReads;
@@ -211,7 +212,7 @@ void System::processResponses() {
 }
 
 /// Submits the writes whose preliminary reads completed at the current time.
-void System::submitReadyWrites() {
+void ComparedSystem::submitReadyWrites() {
     for (const std::size_t operation : std::exchange(m_readyWrites, {})) {
         const std::string text = m_deferredWrites.extract(operation).mapped();
         const command::Command command = command::parse(text).value();
@@ -220,7 +221,7 @@ void System::submitReadyWrites() {
     }
 }
 
-void System::collectTrace() {
+void ComparedSystem::collectTrace() {
     processResponses();
     trace::Batch batch = m_simulator.takeBatch();
     if (batch.records.empty()) return;
@@ -238,69 +239,70 @@ void System::collectTrace() {
     move(batch.violations, m_pending.violations);
 }
 
-trace::Batch System::takeBatch() {
+trace::Batch ComparedSystem::takeBatch() {
     m_pending.endTime = m_simulator.now();
     m_pending.checkerStatuses = m_checkerStatuses;
     return std::exchange(m_pending, {});
 }
 
-scenario::Scenario System::toScenario(VirtualTime until) const {
+scenario::Scenario ComparedSystem::toScenario(VirtualTime until) const {
     const VirtualTime end = std::min(until, m_simulator.now());
     scenario::Scenario out;
     out.config = m_simulator.config();
-    std::vector<scenario::Step> steps;
+    std::vector<scenario::ScenarioStep> steps;
     VirtualTime last = VirtualTime::never();
     for (const auto& [at, text] : m_commands) {
         if (at > end) break;
-        if (at != last) steps.push_back({0, 0, scenario::Delay{true, at}});
+        if (at != last) steps.push_back({0, 0, scenario::DelayStep{true, at}});
         steps.push_back({0, 0, scenario::RunCommand{text, 1}});
         last = at;
     }
-    if (last != end) steps.push_back({0, 0, scenario::Delay{true, end}});
+    if (last != end) steps.push_back({0, 0, scenario::DelayStep{true, end}});
     out.steps = std::move(steps);
     return out;
 }
 
 // --- All systems ---------------------------------------------------------------------------------------------------
 
-Comparison::Comparison(const Plan& plan) : m_plan(plan), m_systems(plan.systems.begin(), plan.systems.end()) {
+Comparison::Comparison(const ComparisonPlan& plan) : m_plan(plan), m_systems(plan.systems.begin(), plan.systems.end()) {
     const sim::SimulatorConfig& first = plan.systems.front().config;
     for (TimedCommand& entry :
          generateCommands(plan.workload, first.membership().allMembers().size(), first.seed, plan.endTime))
-        m_scheduled.emplace(entry.at, std::move(entry));
+        m_scheduled.emplace(entry.scheduledTime, std::move(entry));
     for (const TimedCommand& entry : plan.script)
-        m_scheduled.emplace(entry.at, entry);
+        m_scheduled.emplace(entry.scheduledTime, entry);
 }
 
 void Comparison::runUntil(VirtualTime until) {
     for (; !m_scheduled.empty() && m_scheduled.begin()->first <= until; m_scheduled.erase(m_scheduled.begin())) {
         const TimedCommand& entry = m_scheduled.begin()->second;
-        for (System& system : m_systems) {
-            system.runUntil(entry.at);
+        for (ComparedSystem& system : m_systems) {
+            system.runUntil(entry.scheduledTime);
             system.execute(entry);
         }
     }
-    for (System& system : m_systems)
+    for (ComparedSystem& system : m_systems)
         system.runUntil(until);
     m_now = until;
 }
 
-void Comparison::add(const TimedCommand& entry) {
-    m_plan.script.insert(std::ranges::upper_bound(m_plan.script, entry.at, {}, &TimedCommand::at), entry);
-    m_scheduled.emplace(entry.at, entry);
+void Comparison::addCommand(const TimedCommand& entry) {
+    m_plan.script.insert(std::ranges::upper_bound(m_plan.script, entry.scheduledTime, {}, &TimedCommand::scheduledTime),
+                         entry);
+    m_scheduled.emplace(entry.scheduledTime, entry);
     runUntil(m_now);
 }
 
 std::optional<std::string> Comparison::exceededLimit() const {
     constexpr auto Limit = sim::bounds::MaxMessagesInFlight;
-    if (std::ranges::none_of(m_systems,
-                             [](const System& system) { return system.simulator().messagesInFlight() > Limit; }))
+    if (std::ranges::none_of(
+            m_systems, [](const ComparedSystem& system) { return system.simulator().inFlightMessageCount() > Limit; }))
         return std::nullopt;
     return fmt::format("the run exceeds the limit of {} messages in flight", Limit);
 }
 
 void Comparison::dropFutureCommands() {
-    const auto isLater = [this](const TimedCommand& entry) { return entry.at > m_now && !entry.operation; };
+    const auto isLater = [this](const TimedCommand& entry) { return entry.scheduledTime > m_now && !entry.operation; };
     std::erase_if(m_plan.script, isLater);
     std::erase_if(m_scheduled, [&](const auto& item) { return isLater(item.second); });
 }

@@ -7,17 +7,17 @@
 
 #include "engine/invariants/checker.h"
 #include "engine/invariants/read_only_servers.h"
+#include "engine/simulation/compare/comparison_plan.h"
 #include "engine/simulation/compare/distance.h"
 #include "engine/simulation/compare/metrics.h"
-#include "engine/simulation/compare/plan.h"
 #include "engine/simulation/scenario/scenario.h"
 
 namespace qs::compare {
 
 /// One system in a comparison, with the history that its clients observed.
-class System {
+class ComparedSystem {
 public:
-    explicit System(const SystemPlan& plan);
+    explicit ComparedSystem(const SystemPlan& plan);
 
     /// Executes the command now. If the system rejects it, the reason is added to rejections().
     void execute(const TimedCommand& entry);
@@ -26,25 +26,26 @@ public:
 
     const SystemPlan& plan() const { return m_plan; }
     const sim::Simulator& simulator() const { return m_simulator; }
-    const History& history() const { return m_history; }
-    const Lineage& lineage() const { return m_lineage; }
+    const OperationHistory& history() const { return m_history; }
+    const WriteLineage& lineage() const { return m_lineage; }
     const std::vector<trace::CheckerStatus>& checkerStatuses() const { return m_checkerStatuses; }
     /// Returns the first invariant violation, or nullopt if there is none.
     const std::optional<trace::Violation>& firstViolation() const { return m_firstViolation; }
     /// Returns all network partitions so far, in chronological order.
-    const std::vector<Partition>& partitions() const { return m_partitions; }
+    const std::vector<PartitionPeriod>& partitions() const { return m_partitions; }
     /// Returns the time of the last non-client command (usually a fault or a recovery), or 0 if there was none.
-    VirtualTime lastChangeTime() const { return m_lastChangeTime; }
+    VirtualTime lastFaultChangeTime() const { return m_lastFaultChangeTime; }
     /// Returns the servers' quorum round-trip times after each change. The first entry is the initial state.
     const std::vector<QuorumDistances>& quorumDistanceHistory() const { return m_distances.history(); }
-    /// Returns the number of writes that are at risk now or were at risk when a partition ended.
+    /// Returns the number of acknowledged writes that are or were at risk of being overwritten when a partition heals.
+    /// See writesAtRisk().
     std::size_t atRiskWriteCount() const;
-    struct Rejection {
+    struct RejectedCommand {
         VirtualTime at;
         std::string command;
         Text reason;
     };
-    const std::vector<Rejection>& rejections() const { return m_rejections; }
+    const std::vector<RejectedCommand>& rejections() const { return m_rejections; }
     /// Returns the trace records and violations since the last call.
     trace::Batch takeBatch();
     /// Returns the run so far as a scenario that reproduces the same trace. Pass `until` to end the scenario earlier.
@@ -68,58 +69,61 @@ private:
     check::CheckerSuite m_suite;
     std::vector<trace::CheckerStatus> m_checkerStatuses;
     std::optional<trace::Violation> m_firstViolation;
-    Lineage m_lineage;
-    History m_history;
+    WriteLineage m_lineage;
+    OperationHistory m_history;
     std::map<std::string, std::uint64_t> m_requestCounts;  ///< Keyed by client.
     std::map<std::string, command::StartClient> m_clients;
     check::ReadOnlyServers m_readOnly;
-    std::map<NodeId, std::string> m_readOnlyClients;  ///< Substitute readers for servers that are or were read-only.
+    /// The name of the read-only client for each server that is or was in read-only mode.
+    std::map<NodeId, std::string> m_readOnlyClients;
     std::map<std::pair<std::string, std::uint64_t>, std::size_t> m_inFlight;  ///< Operations awaiting a response.
     /// Write commands that are waiting for a preliminary read, keyed by operation index. The read is tracked in
     /// m_inFlight under the same index.
     std::map<std::size_t, std::string> m_deferredWrites;
     std::vector<std::size_t> m_readyWrites;  ///< Deferred writes whose reads completed at the current time.
     std::vector<std::pair<VirtualTime, std::string>> m_commands;
-    std::vector<Rejection> m_rejections;
-    std::vector<Partition> m_partitions;
-    VirtualTime m_lastChangeTime;
+    std::vector<RejectedCommand> m_rejections;
+    std::vector<PartitionPeriod> m_partitions;
+    VirtualTime m_lastFaultChangeTime;
     DistanceTracker m_distances;
-    WriteSet m_previouslyAtRisk;  ///< Writes that were at risk when a partition ended.
+    /// Writes that were at risk of being overwritten when an earlier partition healed.
+    WriteSet m_previouslyAtRisk;
     trace::Batch m_pending;
 };
 
-/// Returns the metrics for the whole run so far.
-inline std::vector<DistanceMetrics> metricsByDistance(const System& system) {
+/// Returns the system's metrics for each server and quorum round-trip time, over the whole run so far.
+inline std::vector<DistanceMetrics> metricsByDistance(const ComparedSystem& system) {
     return metricsByDistance(system.history(), system.quorumDistanceHistory(), system.partitions());
 }
 
 class Comparison {
 public:
-    explicit Comparison(const Plan& plan);
+    explicit Comparison(const ComparisonPlan& plan);
 
     /// Executes the commands that are due up to and including `until`, and advances all systems to that time.
     void runUntil(VirtualTime until);
-    /// Like runUntil(), but advances by at most one second. Between slices, the caller can take the trace or cancel.
+    /// Like runUntil(), but advances by at most one second, so that the caller can drain the trace or cancel between
+    /// calls.
     void runSlice(VirtualTime until) { runUntil(std::min(until, m_now + VirtualTime::ofMs(1000))); }
-    /// Returns a description of the memory limit that a system has exceeded, or nullopt if no limit was exceeded. Call
-    /// this between slices.
+    /// Describes the memory limit that a system has exceeded, or returns nullopt if all systems are within their
+    /// limits. Call this between calls to runSlice().
     std::optional<std::string> exceededLimit() const;
     /// Adds a command for all systems to the plan, and executes the command if it is due. Precondition: the command is
     /// not scheduled before now().
-    void add(const TimedCommand& entry);
+    void addCommand(const TimedCommand& entry);
     /// Removes the plan's commands that are not yet due. The workload must have started.
     void dropFutureCommands();
     VirtualTime now() const { return m_now; }
-    /// The plan, with all commands that were added.
-    const Plan& plan() const { return m_plan; }
-    std::vector<System>& systems() { return m_systems; }
-    const std::vector<System>& systems() const { return m_systems; }
+    /// Returns the plan, including the commands that were added during the run.
+    const ComparisonPlan& plan() const { return m_plan; }
+    std::vector<ComparedSystem>& systems() { return m_systems; }
+    const std::vector<ComparedSystem>& systems() const { return m_systems; }
 
 private:
-    Plan m_plan;
+    ComparisonPlan m_plan;
     std::multimap<VirtualTime, TimedCommand> m_scheduled;  ///< Commands with equal times keep their insertion order.
     VirtualTime m_now;
-    std::vector<System> m_systems;
+    std::vector<ComparedSystem> m_systems;
 };
 
 }  // namespace qs::compare

@@ -18,7 +18,7 @@ void DistanceTracker::observe(const trace::Batch& batch) {
     }
 }
 
-/// Changes at the same instant are merged into one entry.
+/// Recomputes the quorum round-trip times. Several changes at the same instant produce a single history entry.
 void DistanceTracker::recompute(VirtualTime at) {
     QuorumDistances out{at, {}};
     for (const NodeId node : m_membership.allMembers().nodes()) {
@@ -35,28 +35,30 @@ void DistanceTracker::recompute(VirtualTime at) {
             distance = roundTrip;
         }
     }
-    if (!m_history.empty() && m_history.back().since == at) m_history.pop_back();
+    if (!m_history.empty() && m_history.back().startTime == at) m_history.pop_back();
     if (m_history.empty() || m_history.back().roundTripByServer != out.roundTripByServer)
         m_history.push_back(std::move(out));
 }
 
-std::vector<DistanceMetrics> metricsByDistance(const History& history, const std::vector<QuorumDistances>& distances,
-                                               const std::vector<Partition>& partitions) {
+std::vector<DistanceMetrics> metricsByDistance(const OperationHistory& history,
+                                               const std::vector<QuorumDistances>& distances,
+                                               const std::vector<PartitionPeriod>& partitions) {
     const std::vector<VirtualTime> ages = readStaleness(history);
-    /// The requests to one server at one distance.
+    /// The requests that one server received while its quorum round-trip time had one value.
     struct Group {
-        History writes;
+        OperationHistory writes;
         StaleReadStats staleReads;
     };
     std::map<std::pair<NodeId, VirtualTime>, Group> groups;
     auto now = distances.begin();
     for (std::size_t i = 0; i < history.size(); ++i) {
         const Operation& op = history[i];
-        while (now + 1 != distances.end() && (now + 1)->since <= op.invokedAt)
+        while (now + 1 != distances.end() && (now + 1)->startTime <= op.invokedAt)
             ++now;
-        const bool isWithinPeriod = now + 1 == distances.end() || op.completedAt < (now + 1)->since;
-        const bool overlapsPartition = std::ranges::any_of(
-            partitions, [&](const Partition& cut) { return cut.since <= op.completedAt && op.invokedAt <= cut.until; });
+        const bool isWithinPeriod = now + 1 == distances.end() || op.completedAt < (now + 1)->startTime;
+        const bool overlapsPartition = std::ranges::any_of(partitions, [&](const PartitionPeriod& cut) {
+            return cut.startTime <= op.completedAt && op.invokedAt <= cut.endTime;
+        });
         if (op.outcome != OperationOutcome::Ok || !isWithinPeriod || overlapsPartition) continue;
         Group& group = groups[{op.node, now->roundTripByServer.at(op.node)}];
         if (op.isWrite) group.writes.push_back(op);

@@ -1,7 +1,7 @@
-// Measures the cost of distance when nothing fails. A system that waits for a quorum cannot acknowledge a write in less
-// than one round trip. A system that does not wait serves stale reads until the update propagates. Source: Abadi,
-// "Consistency Tradeoffs in Modern Distributed Database System Design" (IEEE Computer, 2012), the "else" half of
-// PACELC.
+// Measures how network latency affects a system when nothing fails. A system that waits for a quorum cannot acknowledge
+// a write in less than one round trip. A system that does not wait serves stale reads until the update propagates.
+// Source: Abadi, "Consistency Tradeoffs in Modern Distributed Database System Design" (IEEE Computer, 2012), the "else"
+// half of PACELC.
 #pragma once
 
 #include <map>
@@ -14,13 +14,13 @@
 namespace qs::compare {
 
 /// The mean round-trip time from each server to the farthest member of its nearest quorum. The values apply from
-/// `since` onward.
+/// `startTime` onward.
 struct QuorumDistances {
-    VirtualTime since;
+    VirtualTime startTime;
     std::map<NodeId, VirtualTime> roundTripByServer;
 };
 
-/// Computes quorum distances from the link delays in the trace.
+/// Tracks each server's round-trip time to its nearest quorum, based on the link delays in the trace.
 class DistanceTracker {
 public:
     /// `latency` is the mean one-way latency of a link with no added delay.
@@ -39,15 +39,18 @@ private:
     std::vector<QuorumDistances> m_history;
 };
 
-/// The metrics of one server at one quorum distance, excluding periods with a partition.
+/// The metrics of one server while its quorum round-trip time had one value. Periods with a network partition are
+/// excluded.
 struct DistanceMetrics {
     NodeId node;
     VirtualTime quorumRoundTrip;
     LatencySummary writeLatency;
     StaleReadStats staleReads;
 };
-/// The result is sorted by server, then by distance. Combinations with no acknowledged write are omitted.
-std::vector<DistanceMetrics> metricsByDistance(const History& history, const std::vector<QuorumDistances>& distances,
-                                               const std::vector<Partition>& partitions);
+/// Returns the metrics for each combination of server and quorum round-trip time, sorted in that order. Combinations
+/// with no acknowledged write are omitted.
+std::vector<DistanceMetrics> metricsByDistance(const OperationHistory& history,
+                                               const std::vector<QuorumDistances>& distances,
+                                               const std::vector<PartitionPeriod>& partitions);
 
 }  // namespace qs::compare

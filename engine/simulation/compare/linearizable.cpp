@@ -25,9 +25,9 @@ struct Cluster {
     }
 };
 
-std::map<std::string, Cluster> clustersOf(const History& history) {
+std::map<std::string, Cluster> clustersOf(const OperationHistory& history) {
     std::map<std::string, Cluster> out;
-    Cluster& first = out[InitialValue];
+    Cluster& first = out[InitialRegisterValue];
     first.writeBegan = BeforeStart;
     first.isAcknowledged = true;
     first.add(BeforeStart, BeforeStart);
@@ -50,15 +50,15 @@ std::map<std::string, Cluster> clustersOf(const History& history) {
 
 }  // namespace
 
-/// All operations on value A must precede those on value B if any operation on A completed before one on B began. It is
-/// enough to look for two values that must precede each other, because every longer cycle contains such a pair.
-std::optional<Contradiction> findContradiction(const History& registerHistory) {
+/// Value A must precede value B if any operation on A completed before an operation on B began. It is enough to look
+/// for two values that must each precede the other, because every longer cycle contains such a pair.
+std::optional<OrderingContradiction> findContradiction(const OperationHistory& registerHistory) {
     std::vector<Cluster> clusters;
     const std::map<std::string, Cluster> byValue = clustersOf(registerHistory);
     for (const auto& [value, cluster] : byValue) {
         // An unacknowledged write that was never read can be ignored.
         if (!cluster.isAcknowledged && !cluster.isRead) continue;
-        if (cluster.firstEnd < cluster.writeBegan) return Contradiction{value, value};
+        if (cluster.firstEnd < cluster.writeBegan) return OrderingContradiction{value, value};
         clusters.push_back(cluster);
         clusters.back().value = &value;
     }
@@ -67,14 +67,14 @@ std::optional<Contradiction> findContradiction(const History& registerHistory) {
     const Cluster* latest = nullptr;
     for (const Cluster& cluster : clusters) {
         if (latest && latest->firstEnd < cluster.lastBegin && cluster.firstEnd < latest->lastBegin)
-            return Contradiction{*latest->value, *cluster.value};
+            return OrderingContradiction{*latest->value, *cluster.value};
         if (!latest || cluster.lastBegin > latest->lastBegin) latest = &cluster;
     }
     return std::nullopt;
 }
 
-std::optional<Contradiction> findContradictionInAnyRegister(const History& history) {
-    std::map<std::uint32_t, History> registers;
+std::optional<OrderingContradiction> findContradictionInAnyRegister(const OperationHistory& history) {
+    std::map<std::uint32_t, OperationHistory> registers;
     for (const Operation& op : history)
         registers[op.key].push_back(op);
     for (const auto& [key, operations] : registers)

@@ -6,20 +6,20 @@
 #include <optional>
 #include <utility>
 
-#include "engine/simulation/compare/history.h"
+#include "engine/simulation/compare/operation_history.h"
 
 namespace qs::compare {
 
 /// The value of a register before its first write.
-inline constexpr const char* InitialValue = "0";
+inline constexpr const char* InitialRegisterValue = "0";
 
 /// Two values that must each precede the other, which proves that a history is not linearizable. Value A must precede
 /// value B if an operation on A completed before an operation on B began. The two values are equal if a read returned a
 /// value that had not been written yet.
-using Contradiction = std::pair<std::string, std::string>;
+using OrderingContradiction = std::pair<std::string, std::string>;
 /// Returns a contradiction, or nullopt if the history is linearizable. All operations must be on one register.
-std::optional<Contradiction> findContradiction(const History& registerHistory);
+std::optional<OrderingContradiction> findContradiction(const OperationHistory& registerHistory);
 /// Checks each register separately. A history is linearizable if and only if each register's history is.
-std::optional<Contradiction> findContradictionInAnyRegister(const History& history);
+std::optional<OrderingContradiction> findContradictionInAnyRegister(const OperationHistory& history);
 
 }  // namespace qs::compare

@@ -19,13 +19,14 @@ std::size_t sideOf(NodeId node, const std::vector<NodeSet>& sides) {
     return static_cast<std::size_t>(side - sides.begin());
 }
 
-/// Replays one client's operations against the system's conflict resolution order.
+/// Checks whether one client's operations are consistent with the order in which the system resolves conflicting
+/// writes.
 class SessionOrder {
 public:
-    explicit SessionOrder(const Lineage& lineage) : m_lineage(lineage) {}
+    explicit SessionOrder(const WriteLineage& lineage) : m_lineage(lineage) {}
 
     void observe(const Operation& op) {
-        const Lineage::Write* write = m_lineage.find(registerPath(op.key), op.value);
+        const WriteLineage::Write* write = m_lineage.find(registerPath(op.key), op.value);
         m_hasRegressed = m_known[op.key].observeAndCheckRegression(write, op.value) || m_hasRegressed;
         if (!write) {
             m_isExplained = false;
@@ -35,26 +36,26 @@ public:
         // earliest position.
         m_isExplained = m_isExplained && (!op.isWrite || write->rank >= m_position);
         m_position = std::max(m_position, write->rank);
-        const std::optional<Lineage::Rank> next = m_lineage.nextRank(*write);
+        const std::optional<WriteLineage::WriteRank> next = m_lineage.nextRank(*write);
         if (next && m_position >= *next) m_isExplained = false;
     }
     bool hasRegressed() const { return m_hasRegressed; }
     bool isExplained() const { return m_isExplained; }
 
 private:
-    const Lineage& m_lineage;
-    std::map<std::uint32_t, KnownVersion> m_known;  ///< Keyed by register.
-    Lineage::Rank m_position;
+    const WriteLineage& m_lineage;
+    std::map<std::uint32_t, ClientVersionTracker> m_known;  ///< Keyed by register.
+    WriteLineage::WriteRank m_position;
     bool m_hasRegressed = false;
     bool m_isExplained = true;
 };
 
-/// The acknowledged operation of each write, by Lineage::Id; null if the write was not acknowledged.
-std::vector<const Operation*> acknowledgedWrites(const History& history, const Lineage& lineage) {
+/// The acknowledged operation of each write, by WriteLineage::Id; null if the write was not acknowledged.
+std::vector<const Operation*> acknowledgedWrites(const OperationHistory& history, const WriteLineage& lineage) {
     std::vector<const Operation*> out(lineage.writes().size());
     for (const Operation& op : history) {
         if (!op.isWrite || op.outcome != OperationOutcome::Ok) continue;
-        if (const Lineage::Write* write = lineage.find(registerPath(op.key), op.value)) out[write->id] = &op;
+        if (const WriteLineage::Write* write = lineage.find(registerPath(op.key), op.value)) out[write->id] = &op;
     }
     return out;
 }
@@ -62,19 +63,19 @@ std::vector<const Operation*> acknowledgedWrites(const History& history, const L
 /// Finds the acknowledged writes that some disk later overwrote with an older write, meaning one that had been
 /// acknowledged before the overwritten write began. Maps each overwritten write to the older write and the time of the
 /// first overwrite.
-std::map<const Operation*, Lineage::StoredVersion> overwrittenByEarlier(const History& history,
-                                                                        const Lineage& lineage) {
+std::map<const Operation*, WriteLineage::StoredVersion> overwrittenByEarlier(const OperationHistory& history,
+                                                                             const WriteLineage& lineage) {
     const std::vector<const Operation*> acknowledged = acknowledgedWrites(history, lineage);
-    std::map<const Operation*, Lineage::StoredVersion> out;
-    for (const Lineage::VersionSequence& sequence : lineage.storedVersionSequences()) {
-        // Among the versions stored later, the one that was acknowledged first.
-        const Lineage::StoredVersion* earliest = nullptr;
+    std::map<const Operation*, WriteLineage::StoredVersion> out;
+    for (const WriteLineage::VersionSequence& sequence : lineage.storedVersionSequences()) {
+        // The earliest-acknowledged version among those that the disk stored after the current one.
+        const WriteLineage::StoredVersion* earliest = nullptr;
         for (auto stored = sequence.rbegin(); stored != sequence.rend(); ++stored) {
             const Operation* op = acknowledged[stored->writeId];
             if (!op) continue;
             if (!earliest || op->completedAt < acknowledged[earliest->writeId]->completedAt) earliest = &*stored;
             if (acknowledged[earliest->writeId]->completedAt >= op->invokedAt) continue;
-            Lineage::StoredVersion& first = out.try_emplace(op, *earliest).first->second;
+            WriteLineage::StoredVersion& first = out.try_emplace(op, *earliest).first->second;
             if (earliest->at < first.at) first = *earliest;
         }
     }
@@ -83,7 +84,7 @@ std::map<const Operation*, Lineage::StoredVersion> overwrittenByEarlier(const Hi
 
 }  // namespace
 
-Availability availabilityOf(const History& history, VirtualTime deadline, VirtualTime from, VirtualTime now) {
+Availability availabilityOf(const OperationHistory& history, VirtualTime deadline, VirtualTime from, VirtualTime now) {
     Availability out;
     for (const Operation& op : history) {
         if (op.invokedAt < from || now - op.invokedAt < deadline) continue;
@@ -95,16 +96,16 @@ Availability availabilityOf(const History& history, VirtualTime deadline, Virtua
         }
         for (SuccessRate* share : {&out.overall, &out.byServer[op.node]}) {
             ++share->eligibleRequestCount;
-            if (inTime) ++share->succeeded;
+            if (inTime) ++share->successCount;
         }
         if (!op.isWrite) continue;
         ++out.writesByServer[op.node].eligibleRequestCount;
-        if (inTime) ++out.writesByServer[op.node].succeeded;
+        if (inTime) ++out.writesByServer[op.node].successCount;
     }
     return out;
 }
 
-LatencySummary latencyOf(const History& history, bool forWrites, VirtualTime from) {
+LatencySummary latencyOf(const OperationHistory& history, bool forWrites, VirtualTime from) {
     std::vector<VirtualTime> times;
     for (const Operation& op : history)
         if (op.outcome == OperationOutcome::Ok && op.isWrite == forWrites && op.invokedAt >= from)
@@ -114,9 +115,9 @@ LatencySummary latencyOf(const History& history, bool forWrites, VirtualTime fro
     return {times.size(), times[times.size() / 2], times[(times.size() * 99 - 1) / 100]};
 }
 
-std::vector<VirtualTime> readStaleness(const History& history) {
-    /// For each write: its invocation time, and the earliest acknowledgment of any write to the register invoked at or
-    /// after that time.
+std::vector<VirtualTime> readStaleness(const OperationHistory& history) {
+    /// One pair per write. The first element is the write's invocation time. The second is the earliest acknowledgment
+    /// among the register's writes that were invoked at or after that time.
     using Ends = std::vector<std::pair<VirtualTime, VirtualTime>>;
     std::map<std::uint32_t, Ends> writes;
     // When each value first appeared in a response.
@@ -125,7 +126,7 @@ std::vector<VirtualTime> readStaleness(const History& history) {
         if (op.outcome != OperationOutcome::Ok) continue;
         if (op.isWrite) writes[op.key].emplace_back(op.invokedAt, op.completedAt);
         const auto markKnown = [&](const std::string& value) {
-            const VirtualTime end = value.empty() || value == InitialValue ? BeforeAll : op.completedAt;
+            const VirtualTime end = value.empty() || value == InitialRegisterValue ? BeforeAll : op.completedAt;
             VirtualTime& since = known.try_emplace({op.key, value}, end).first->second;
             since = std::min(since, end);
         };
@@ -149,7 +150,7 @@ std::vector<VirtualTime> readStaleness(const History& history) {
     return out;
 }
 
-StaleReadStats countStaleReads(const History& history) {
+StaleReadStats countStaleReads(const OperationHistory& history) {
     StaleReadStats out;
     for (const VirtualTime age : readStaleness(history)) {
         if (age == VirtualTime{}) continue;
@@ -165,7 +166,7 @@ std::string_view toString(ConsistencyLevel v) {
     return enumName(v, Names);
 }
 
-ConsistencyLevel classifyConsistency(const History& history, const Lineage& lineage) {
+ConsistencyLevel classifyConsistency(const OperationHistory& history, const WriteLineage& lineage) {
     if (!findContradictionInAnyRegister(history)) return ConsistencyLevel::Linearizable;
     std::map<std::pair<NodeId, bool>, SessionOrder> sessions;
     for (const Operation& op : history)
@@ -181,7 +182,7 @@ ConsistencyLevel classifyConsistency(const History& history, const Lineage& line
     return violatesSequentialConsistency(history) ? ConsistencyLevel::PerSession : ConsistencyLevel::Undecided;
 }
 
-WriteSet writesAtRisk(const History& history, const Lineage& lineage, const std::vector<NodeSet>& sides) {
+WriteSet writesAtRisk(const OperationHistory& history, const WriteLineage& lineage, const std::vector<NodeSet>& sides) {
     if (sides.size() < 2 || lineage.keepsSiblings()) return {};
     const std::vector<const Operation*> acknowledged = acknowledgedWrites(history, lineage);
     std::set<std::uint32_t> keys;
@@ -192,9 +193,9 @@ WriteSet writesAtRisk(const History& history, const Lineage& lineage, const std:
         all = all.unite(side);
     WriteSet out;
     for (const std::uint32_t key : keys) {
-        const Lineage::Write* winner = lineage.newestWriteOn(all, registerPath(key));
+        const WriteLineage::Write* winner = lineage.newestWriteOn(all, registerPath(key));
         for (const NodeSet& side : sides) {
-            const Lineage::Write* newest = lineage.newestWriteOn(side, registerPath(key));
+            const WriteLineage::Write* newest = lineage.newestWriteOn(side, registerPath(key));
             if (!newest || newest == winner) continue;
             if (!newest->hasSuccessor && acknowledged[newest->id]) out.emplace(key, newest->value);
             const Operation* won = acknowledged[winner->id];
@@ -207,17 +208,17 @@ WriteSet writesAtRisk(const History& history, const Lineage& lineage, const std:
     return out;
 }
 
-std::vector<LostWrite> lostWrites(const History& history, const Lineage& lineage,
-                                  const std::vector<Partition>& partitions) {
+std::vector<LostWrite> lostWrites(const OperationHistory& history, const WriteLineage& lineage,
+                                  const std::vector<PartitionPeriod>& partitions) {
     std::vector<LostWrite> out;
     WriteSet confirmed;
     for (const Operation& op : history)
         if (op.isWrite && (op.outcome == OperationOutcome::Ok || op.outcome == OperationOutcome::Pending))
-            confirmed.emplace(op.key, op.value);  // A pending write may still be acknowledged.
-    const std::map<const Operation*, Lineage::StoredVersion> overwritten = overwrittenByEarlier(history, lineage);
+            confirmed.emplace(op.key, op.value);  // Include pending writes, which may still be acknowledged.
+    const std::map<const Operation*, WriteLineage::StoredVersion> overwritten = overwrittenByEarlier(history, lineage);
     for (const Operation& op : history) {
         if (!op.isWrite || op.outcome != OperationOutcome::Ok) continue;
-        const Lineage::Write* write = lineage.find(registerPath(op.key), op.value);
+        const WriteLineage::Write* write = lineage.find(registerPath(op.key), op.value);
         const auto earlier = overwritten.find(&op);
         const bool toEarlier = earlier != overwritten.end();
         if (write && !toEarlier && lineage.survivesOnAnyDisk(*write)) continue;
@@ -227,10 +228,11 @@ std::vector<LostWrite> lostWrites(const History& history, const Lineage& lineage
         lost.lostToEarlierWrite = toEarlier;
         lost.lostAt = toEarlier ? earlier->second.at : write->lostAt;
         if (!toEarlier && !write->overwrittenBy) continue;
-        const Lineage::Write& winner = lineage.writes()[toEarlier ? earlier->second.writeId : *write->overwrittenBy];
+        const WriteLineage::Write& winner =
+            lineage.writes()[toEarlier ? earlier->second.writeId : *write->overwrittenBy];
         lost.replacedBy = winner.value;
-        lost.lostAcrossPartition = std::ranges::any_of(partitions, [&](const Partition& partition) {
-            return partition.since <= lost.lostAt && partition.until >= op.completedAt &&
+        lost.lostAcrossPartition = std::ranges::any_of(partitions, [&](const PartitionPeriod& partition) {
+            return partition.startTime <= lost.lostAt && partition.endTime >= op.completedAt &&
                    sideOf(winner.node, partition.sides) != sideOf(write->node, partition.sides);
         });
         lost.lostToUnacknowledgedWrite = !confirmed.contains({op.key, winner.value});
@@ -238,8 +240,8 @@ std::vector<LostWrite> lostWrites(const History& history, const Lineage& lineage
     return out;
 }
 
-LostWriteCounts countLostWrites(const History& history, const Lineage& lineage,
-                                const std::vector<Partition>& partitions) {
+LostWriteCounts countLostWrites(const OperationHistory& history, const WriteLineage& lineage,
+                                const std::vector<PartitionPeriod>& partitions) {
     LostWriteCounts out;
     for (const LostWrite& lost : lostWrites(history, lineage, partitions))
         ++(lost.lostAcrossPartition       ? out.lostAcrossPartition

@@ -5,30 +5,31 @@
 #include <map>
 #include <set>
 
-#include "engine/simulation/compare/history.h"
-#include "engine/simulation/compare/lineage.h"
+#include "engine/simulation/compare/operation_history.h"
+#include "engine/simulation/compare/write_lineage.h"
 
 namespace qs::compare {
 
-/// The number of requests that were due, and how many of them succeeded before their deadline. A request does not count
-/// as due if its server crashed or froze before the deadline.
+/// The number of eligible requests, and how many of them succeeded before their deadline. A request is not eligible if
+/// its server crashed or froze before the deadline.
 struct SuccessRate {
     std::size_t eligibleRequestCount = 0;
-    std::size_t succeeded = 0;
+    std::size_t successCount = 0;
     std::size_t excludedCount = 0;  ///< Requests to a crashed or frozen server.
     int percent() const {
-        return eligibleRequestCount == 0 ? 100 : static_cast<int>(succeeded * 100 / eligibleRequestCount);
+        return eligibleRequestCount == 0 ? 100 : static_cast<int>(successCount * 100 / eligibleRequestCount);
     }
 };
 struct Availability {
     SuccessRate overall;
     std::map<NodeId, SuccessRate> byServer;
     std::map<NodeId, SuccessRate> writesByServer;  ///< Writes only. Servers that received no writes may be missing.
-    NodeSet stoppedServers;  ///< Servers with excluded requests. Only `overall` counts those requests.
+    /// Servers that crashed or froze with requests pending. Only `overall` counts those excluded requests.
+    NodeSet stoppedServers;
 };
 /// Computes availability over the requests issued since `from` whose deadline has passed. `now` is the end of the
 /// history.
-Availability availabilityOf(const History& history, VirtualTime deadline, VirtualTime from, VirtualTime now);
+Availability availabilityOf(const OperationHistory& history, VirtualTime deadline, VirtualTime from, VirtualTime now);
 
 /// Latency statistics for the successful requests issued since `from`.
 struct LatencySummary {
@@ -36,7 +37,7 @@ struct LatencySummary {
     VirtualTime median;
     VirtualTime p99;
 };
-LatencySummary latencyOf(const History& history, bool forWrites, VirtualTime from = {});
+LatencySummary latencyOf(const OperationHistory& history, bool forWrites, VirtualTime from = {});
 
 /// Statistics on stale reads. A read is stale if it missed a newer write: one that began after the returned value was
 /// known to some client and was acknowledged before the read began.
@@ -47,10 +48,10 @@ struct StaleReadStats {
     std::size_t count = 0;
     VirtualTime maxStaleness;  ///< Measured from the acknowledgment of the first missed write.
 };
-StaleReadStats countStaleReads(const History& history);
+StaleReadStats countStaleReads(const OperationHistory& history);
 /// Returns the staleness of each operation, indexed like `history`. The staleness is 0 for everything except stale
 /// reads.
-std::vector<VirtualTime> readStaleness(const History& history);
+std::vector<VirtualTime> readStaleness(const OperationHistory& history);
 
 /// The strongest consistency level that a history satisfies.
 enum class ConsistencyLevel : std::uint8_t {
@@ -61,20 +62,20 @@ enum class ConsistencyLevel : std::uint8_t {
     Linearizable,  ///< Sequential, and the order also respects real time.
 };
 std::string_view toString(ConsistencyLevel v);  ///< For example, "per session".
-ConsistencyLevel classifyConsistency(const History& history, const Lineage& lineage);
+ConsistencyLevel classifyConsistency(const OperationHistory& history, const WriteLineage& lineage);
 
 /// A set of (register number, value) pairs.
 using WriteSet = std::set<std::pair<std::uint32_t, std::string>>;
-/// Returns the acknowledged writes that another partition side will overwrite when the partition heals. For each
-/// register, these are the newest writes of all sides except the side with the highest-ranked write. With clock skew,
-/// they also include every write on those sides that began after the highest-ranked write was acknowledged.
-WriteSet writesAtRisk(const History& history, const Lineage& lineage, const std::vector<NodeSet>& sides);
+/// Returns the acknowledged writes that will be overwritten when the partition heals. For each register, the side with
+/// the highest-ranked write wins, and the newest write of every other side is at risk. With clock skew, every write on
+/// a losing side that began after the winning write was acknowledged is also at risk.
+WriteSet writesAtRisk(const OperationHistory& history, const WriteLineage& lineage, const std::vector<NodeSet>& sides);
 
 /// A period during which the network was partitioned.
-struct Partition {
+struct PartitionPeriod {
     std::vector<NodeSet> sides;
-    VirtualTime since;
-    VirtualTime until = VirtualTime::never();
+    VirtualTime startTime;
+    VirtualTime endTime = VirtualTime::never();
 };
 
 /// An acknowledged write that was lost. Either it disappeared with no later write applied on top of it, or a server
@@ -84,7 +85,7 @@ struct LostWrite {
     /// The value that replaced the write, or empty if there is none (for example, after a disk loss).
     std::string replacedBy;
     VirtualTime lostAt;  ///< When the loss first appeared on a disk, or 0 if unknown.
-    /// The lost write and the replacing write were on different sides of a partition until after the acknowledgment.
+    /// True if a partition separated this write from the write that replaced it until after the acknowledgment.
     bool lostAcrossPartition = false;
     /// The replacing write was never acknowledged: its server stored it, but too few replicas did.
     bool lostToUnacknowledgedWrite = false;
@@ -94,23 +95,23 @@ struct LostWrite {
     bool isConcurrentOverwrite() const { return !replacedBy.empty() && !lostAcrossPartition && !lostToEarlierWrite; }
 };
 /// Returns the lost writes in invocation order.
-std::vector<LostWrite> lostWrites(const History& history, const Lineage& lineage,
-                                  const std::vector<Partition>& partitions);
+std::vector<LostWrite> lostWrites(const OperationHistory& history, const WriteLineage& lineage,
+                                  const std::vector<PartitionPeriod>& partitions);
 
 /// The number of lost writes, by cause.
 struct LostWriteCounts {
     std::size_t lostAcrossPartition = 0;
-    /// See LostWrite::lostToEarlierWrite. Excludes the writes counted in `lostToOtherSide`.
+    /// See LostWrite::lostToEarlierWrite. Excludes the writes counted in `lostAcrossPartition`.
     std::size_t lostToEarlierWrite = 0;
     std::size_t lostToConcurrentWrite = 0;  ///< See LostWrite::isConcurrentOverwrite().
     /// Writes that disappeared without being overwritten, for example after a disk loss.
     std::size_t lostWithoutOverwrite = 0;
-    std::size_t count() const { return countExcludingConcurrent() + lostToConcurrentWrite; }
+    std::size_t totalCount() const { return countExcludingConcurrent() + lostToConcurrentWrite; }
     std::size_t countExcludingConcurrent() const {
         return lostAcrossPartition + lostToEarlierWrite + lostWithoutOverwrite;
     }
 };
-LostWriteCounts countLostWrites(const History& history, const Lineage& lineage,
-                                const std::vector<Partition>& partitions);
+LostWriteCounts countLostWrites(const OperationHistory& history, const WriteLineage& lineage,
+                                const std::vector<PartitionPeriod>& partitions);
 
 }  // namespace qs::compare

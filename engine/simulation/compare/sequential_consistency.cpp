@@ -10,10 +10,10 @@ namespace qs::compare {
 namespace {
 
 /// The ordering constraints that every valid total order must satisfy. Each client's operations are totally ordered, so
-/// it is enough to store, for each operation, its earliest successor in each client.
+/// each operation stores only its earliest successor among the operations of each client.
 class PrecedenceGraph {
 public:
-    explicit PrecedenceGraph(const History& history) {
+    explicit PrecedenceGraph(const OperationHistory& history) {
         indexWrites(history);
         std::map<std::pair<NodeId, bool>, std::size_t> clients;
         for (const Operation& op : history) {
@@ -60,7 +60,7 @@ private:
         std::uint32_t key = 0;
         bool isWrite = false;
         std::string value;
-        std::size_t source = 0;         ///< The write that produced the value.
+        std::size_t source = 0;         ///< The index of the write that produced this operation's value.
         std::vector<std::size_t> next;  ///< For each client, the index of its first operation that must come later.
     };
     struct Client {
@@ -72,11 +72,11 @@ private:
         std::size_t step = 0;
     };
 
-    void indexWrites(const History& history) {
+    void indexWrites(const OperationHistory& history) {
         m_clients.emplace_back();
         for (const Operation& op : history) {
-            if (m_sources.try_emplace({op.key, InitialValue}, Source{true, m_steps.size()}).second)
-                add(InitialWriter, op.key, true, InitialValue);
+            if (m_sources.try_emplace({op.key, InitialRegisterValue}, Source{true, m_steps.size()}).second)
+                add(InitialWriter, op.key, true, InitialRegisterValue);
             if (op.isWrite && op.outcome != OperationOutcome::Failed && op.outcome != OperationOutcome::Withdrawn)
                 m_sources[{op.key, op.value}].isAcknowledged = op.outcome == OperationOutcome::Ok;
         }
@@ -140,18 +140,19 @@ private:
 
 /// Returns true if operation `next` may follow the operations in the bit set `done`. A write may not overwrite a value
 /// that a remaining read returns, so a read is enabled as soon as its write is done.
-bool mayFollow(const History& ops, unsigned done, std::size_t next) {
+bool mayFollow(const OperationHistory& ops, unsigned done, std::size_t next) {
     const auto isDone = [done](std::size_t i) { return (done >> i & 1) != 0; };
     const auto isWritten = [&](const Operation& read) {
         for (std::size_t i = 0; i < ops.size(); ++i)
             if (isDone(i) && ops[i].isWrite && ops[i].key == read.key && ops[i].value == read.value) return true;
-        return read.value == InitialValue;
+        return read.value == InitialRegisterValue;
     };
     const Operation& op = ops[next];
     for (std::size_t i = 0; i < ops.size(); ++i) {
         if (isDone(i)) continue;
         const bool isSameClient = ops[i].node == op.node && ops[i].isWrite == op.isWrite;
-        // An unacknowledged write may take effect at any time.
+        // Program order constrains only successful operations, because an unacknowledged write may take effect at any
+        // time.
         if (i < next && isSameClient && ops[i].outcome == OperationOutcome::Ok && op.outcome == OperationOutcome::Ok)
             return false;
         if (op.isWrite && !ops[i].isWrite && ops[i].key == op.key && isWritten(ops[i])) return false;
@@ -161,10 +162,10 @@ bool mayFollow(const History& ops, unsigned done, std::size_t next) {
 
 }  // namespace
 
-std::optional<bool> isSequentiallyConsistent(const History& history) {
+std::optional<bool> isSequentiallyConsistent(const OperationHistory& history) {
     constexpr std::size_t MaxSearchSize = 12;
     if (history.size() > MaxSearchSize) return std::nullopt;
-    History ops = history;
+    OperationHistory ops = history;
     std::erase_if(ops, [](const Operation& op) {
         const bool mayBeDone =
             op.isWrite && (op.outcome == OperationOutcome::Pending || op.outcome == OperationOutcome::Unknown);
@@ -178,7 +179,7 @@ std::optional<bool> isSequentiallyConsistent(const History& history) {
     return bool(isReached.back());
 }
 
-bool violatesSequentialConsistency(const History& history) {
+bool violatesSequentialConsistency(const OperationHistory& history) {
     return PrecedenceGraph(history).hasContradiction();
 }
 

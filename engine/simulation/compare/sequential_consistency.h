@@ -5,13 +5,13 @@
 
 #include <optional>
 
-#include "engine/simulation/compare/history.h"
+#include "engine/simulation/compare/operation_history.h"
 
 namespace qs::compare {
 
 /// Returns true if the history is provably not sequentially consistent. A false result is inconclusive.
-bool violatesSequentialConsistency(const History& history);
+bool violatesSequentialConsistency(const OperationHistory& history);
 /// Decides sequential consistency by exhaustive search. Returns nullopt if the history has more than 12 operations.
-std::optional<bool> isSequentiallyConsistent(const History& history);
+std::optional<bool> isSequentiallyConsistent(const OperationHistory& history);
 
 }  // namespace qs::compare

@@ -24,7 +24,7 @@ Workload readWorkload(scenario::LineReader& in) {
     Workload out;
     const auto has = [](const command::Token& t, std::string_view key) { return scenario::LineReader::hasKey(t, key); };
     while (!in.atEnd()) {
-        const command::Token t = in.next("a setting");
+        const command::Token t = in.nextToken("a setting");
         if (has(t, "rate")) {
             out.requestsPerSecond = static_cast<int>(in.parseNumberValue(stripSuffix("/s", t), "rate", 1, 1000));
         } else if (has(t, "reads")) {
@@ -78,7 +78,7 @@ std::vector<TimedCommand> generateCommands(const Workload& load, int servers, st
             Operation op;
             op.node = NodeId{static_cast<std::uint16_t>(n)};
             op.isWrite = isWrite;
-            op.key = static_cast<std::uint32_t>(rng.below(static_cast<std::uint64_t>(load.registerCount)));
+            op.key = static_cast<std::uint32_t>(rng.uniformBelow(static_cast<std::uint64_t>(load.registerCount)));
             op.invokedAt = load.startTime + VirtualTime{i * intervalUs + (n - 1) * intervalUs / servers};
             if (isWrite) op.value = std::to_string(++writes);
             const std::string text = isWrite

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/simulation/compare/history.h"
+#include "engine/simulation/compare/operation_history.h"
 #include "engine/simulation/scenario/line_reader.h"
 
 namespace qs::compare {
@@ -29,7 +29,7 @@ std::string format(const Workload& load);
 
 /// A command and the time at which it runs. A workload command also carries the operation that it starts.
 struct TimedCommand {
-    VirtualTime at;
+    VirtualTime scheduledTime;
     std::string command;
     std::optional<Operation> operation = {};
 };

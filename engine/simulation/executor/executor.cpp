@@ -6,9 +6,9 @@
 
 namespace qs::executor {
 
-using Response = Executor::Response;
+using Response = CommandExecutor::Response;
 
-Response Executor::execute() {
+Response CommandExecutor::execute() {
     const auto runIfShared = [this](const auto& c) -> Response {
         if constexpr (requires { this->run(c); })
             return this->run(c);
@@ -18,7 +18,7 @@ Response Executor::execute() {
     return std::visit(runIfShared, m_command);
 }
 
-void Executor::accept() {
+void CommandExecutor::recordCommand() {
     m_target.setCause(0);
     m_cause = m_target.record(command::formatRedacted(m_command), m_source);
     m_target.setCause(m_cause);
@@ -26,27 +26,27 @@ void Executor::accept() {
 
 // --- Nodes and disks -----------------------------------------------------------------------------------------------
 
-Response Executor::forEachNode(const command::NodeSelection& selection, const NodePredicate& isEligible,
-                               Phrase ineligible, Phrase done, const std::function<void(NodeId)>& action) {
+Response CommandExecutor::forEachNode(const command::NodeSelection& selection, const NodePredicate& isEligible,
+                                      Phrase ineligible, Phrase done, const std::function<void(NodeId)>& action) {
     const command::NodeRoles selectionContext = m_target.nodeRoles();
     const auto chosen = command::selectEligible(selectionContext, selection, isEligible, ineligible);
     if (!chosen) return chosen.error();
-    accept();
+    recordCommand();
     std::string names;
     for (const NodeId n : *chosen) {
-        m_target.setCause(m_cause);  // The previous action may have changed the cause.
+        m_target.setCause(m_cause);  // Restore the trace cause, which the previous action may have changed.
         action(n);
         names += (names.empty() ? "" : ",") + selectionContext.paxos.nameOf(n);
     }
     return Text(done, {names});
 }
 
-/// Like forEachNode(), but for an action on the files of dead nodes. If `diskProblem` reports a problem for a node, the
-/// node is skipped in a group selection, and otherwise the command fails with `rejection`. If the action fails on one
-/// node, it still runs on the others.
-Response Executor::forEachDeadNode(const command::NodeSelection& selection, const NodeErrorFunction& diskProblem,
-                                   Phrase rejection, Phrase groupIneligible, Phrase done,
-                                   const NodeErrorFunction& action) {
+/// Like forEachNode(), but for an action on the files of nodes that are down. `diskProblem` reports why a node's files
+/// are unsuitable. Such a node is skipped if the selection is a group; otherwise the command fails with `rejection`. If
+/// the action fails on one node, it still runs on the remaining nodes.
+Response CommandExecutor::forEachDeadNode(const command::NodeSelection& selection, const NodeErrorFunction& diskProblem,
+                                          Phrase rejection, Phrase groupIneligible, Phrase done,
+                                          const NodeErrorFunction& action) {
     const auto nodes = select(selection);
     if (!nodes) return nodes.error();
     for (const NodeId n : *nodes) {
@@ -64,28 +64,28 @@ Response Executor::forEachDeadNode(const command::NodeSelection& selection, cons
     return errors.empty() ? response : reject(errors);
 }
 
-Response Executor::run(const command::Kill& c) {
+Response CommandExecutor::run(const command::Kill& c) {
     return forEachNode(c.nodes, alivePredicate(), Phrase::IsAlreadyDown, Phrase::Killed,
                        [&](NodeId n) { m_target.kill(n); });
 }
 
-Response Executor::run(const command::Restart& c) {
+Response CommandExecutor::run(const command::Restart& c) {
     const auto problem = [&](NodeId n) { return m_target.startBlockedReason(n); };
     return forEachDeadNode(c.nodes, problem, Phrase::CannotStart, Phrase::IsRunningOrCannotStart, Phrase::Restarted,
                            [&](NodeId n) { return m_target.start(n); });
 }
 
-Response Executor::run(const command::Freeze& c) {
+Response CommandExecutor::run(const command::Freeze& c) {
     const auto running = [&](NodeId n) { return m_target.node(n).alive && !m_target.node(n).frozen; };
     return forEachNode(c.nodes, running, Phrase::IsDownOrFrozen, Phrase::Froze, [&](NodeId n) { m_target.freeze(n); });
 }
 
-Response Executor::run(const command::Thaw& c) {
+Response CommandExecutor::run(const command::Thaw& c) {
     const auto frozen = [&](NodeId n) { return m_target.node(n).frozen; };
     return forEachNode(c.nodes, frozen, Phrase::IsNotFrozen, Phrase::Thawed, [&](NodeId n) { m_target.thaw(n); });
 }
 
-Response Executor::run(const command::DiskFault& c) {
+Response CommandExecutor::run(const command::DiskFault& c) {
     using What = command::DiskFault::Kind;
     using trace::DiskState;
     const auto change = [&](DiskState state, Phrase done) {
@@ -126,26 +126,26 @@ Response Executor::run(const command::DiskFault& c) {
         case What::Crash:
         case What::PowerOff:
         case What::Swap:
-            break;  // The simulator handles these faults itself.
+            break;  // The simulator's subclass handles the remaining disk faults.
     }
     return reject(makeText<Phrase::NoSuchFault>());
 }
 
 // --- Links ---------------------------------------------------------------------------------------------------------
 
-Response Executor::setCuts(const Result<std::vector<Link>>& selected, bool cut) {
+Response CommandExecutor::setCuts(const Result<std::vector<Link>>& selected, bool cut) {
     if (!selected) return selected.error();
     const auto changes = [&](Link link) { return m_target.cuts().contains(link) != cut; };
     if (std::ranges::none_of(*selected, changes))
         return reject(cut ? makeText<Phrase::AlreadyCut>() : makeText<Phrase::NotCut>());
-    accept();
+    recordCommand();
     for (const Link& link : *selected)
         if (changes(link)) m_target.setCut(link, cut);
     return cut ? makeText<Phrase::LinkCut>() : makeText<Phrase::LinkHealed>();
 }
 
-Response Executor::run(const command::HealAll&) {
-    accept();
+Response CommandExecutor::run(const command::HealAll&) {
+    recordCommand();
     const std::set<Link> cuts = m_target.cuts();
     for (const Link& link : cuts)
         m_target.setCut(link, false);
@@ -153,24 +153,24 @@ Response Executor::run(const command::HealAll&) {
     return cuts.size() == 1 ? makeText<Phrase::HealedOne>() : makeText<Phrase::HealedMany>(cuts.size());
 }
 
-Response Executor::run(const command::Delay& c) {
+Response CommandExecutor::run(const command::Delay& c) {
     const auto selected = links(c);
     if (!selected) return selected.error();
     if (c.latency.us == 0 && !isFuzzing() &&
         std::ranges::none_of(*selected, [&](Link l) { return m_target.isDelayed(l); }))
         return reject(makeText<Phrase::NotDelayed>());
-    accept();
+    recordCommand();
     for (const Link& link : *selected)
         m_target.setDelay(link, c.latency, c.distribution);
     return c.latency.us == 0 ? makeText<Phrase::NoLongerDelayed>() : makeText<Phrase::LinkDelayed>();
 }
 
-Response Executor::run(const command::Reset& c) {
+Response CommandExecutor::run(const command::Reset& c) {
     const auto selected = links(c);
     if (!selected) return selected.error();
     if (std::ranges::none_of(*selected, [&](Link link) { return m_target.mayBeConnected(link); }))
         return reject(makeText<Phrase::NoConnectionToReset>());
-    accept();
+    recordCommand();
     for (const Link& link : *selected) {
         m_target.setCause(m_cause);
         m_target.resetLink(link, c.afterMessages);
@@ -181,27 +181,27 @@ Response Executor::run(const command::Reset& c) {
 // --- Clients -------------------------------------------------------------------------------------------------------
 
 /// Returns why a built-in client cannot accept requests, or an empty text if it can.
-Text Executor::inactiveReason(const std::string& name, const ClientInfo& client) const {
+Text CommandExecutor::inactiveReason(const std::string& name, const ClientInfo& client) const {
     if (client.process.hasClosed || (client.isClosing && !isFuzzing())) return makeText<Phrase::ClientHasClosed>(name);
     return recipe::rejectionReason(client.process.state, name);
 }
 
-Response Executor::run(const command::StartClient& c) {
+Response CommandExecutor::run(const command::StartClient& c) {
     const ClientInfo client = m_target.client(c.name);
     if (client.exists()) {
         if (client.isExternal || *client.startCommand != c) return reject(makeText<Phrase::ClientNameInUse>(c.name));
         if (Text reason = inactiveReason(c.name, client); !reason.empty()) return reject(std::move(reason));
-        accept();
+        recordCommand();
         return makeText<Phrase::ClientAlreadyRunning>(c.name);
     }
     const auto servers = select(c.nodes);
     if (!servers) return servers.error();
-    accept();
+    recordCommand();
     m_target.startClient(c, *servers);
     return makeText<Phrase::ClientStarted>(c.name);
 }
 
-Response Executor::run(const command::ClientRequest& c) {
+Response CommandExecutor::run(const command::ClientRequest& c) {
     const ClientInfo client = m_target.client(c.client);
     if (client.isExternal) return reject(makeText<Phrase::ClientIsExternal>(c.client));
     if (!client.startCommand) return reject(makeText<Phrase::NoSuchClient>(c.client));
@@ -209,42 +209,42 @@ Response Executor::run(const command::ClientRequest& c) {
     Text reason = recipe::rejectionReason(client.process.state, c.client);
     if (reason.empty()) reason = inactiveReason(c.client, client);
     if (!reason.empty()) return reject(std::move(reason));
-    accept();
+    recordCommand();
     m_target.submit(c);
     return makeText<Phrase::RequestSubmitted>();
 }
 
-Response Executor::run(const command::RunRecipe& c) {
+Response CommandExecutor::run(const command::RunRecipe& c) {
     if (Text reason = m_target.recipes().rejectionReason(c); !reason.empty()) return reject(std::move(reason));
-    accept();
+    recordCommand();
     return m_target.runRecipe(c);
 }
 
-Response Executor::run(const command::ClientAction& c) {
+Response CommandExecutor::run(const command::ClientAction& c) {
     const recipe::RecipeClients& recipes = m_target.recipes();
     const std::string name = recipes.targetClientName(c);
     const ClientInfo client = m_target.client(name);
     if (client.isExternal) return reject(makeText<Phrase::ClientIsExternal>(name));
     const auto process = client.startCommand ? std::optional(client.process) : std::nullopt;
     if (Text reason = recipes.rejectionReason(c, name, process); !reason.empty()) return reject(std::move(reason));
-    accept();
+    recordCommand();
     const Text response = recipes.responseTo(c, name);
     m_target.applyClientAction(name, c.kind);
     return response;
 }
 
-Response Executor::run(const command::ResetClient& c) {
+Response CommandExecutor::run(const command::ResetClient& c) {
     const ClientInfo client = m_target.client(c.client);
     if (!client.exists()) return reject(makeText<Phrase::NoSuchClient>(c.client));
     if (!client.connected) return reject(makeText<Phrase::ClientNotConnected>(c.client));
-    accept();
+    recordCommand();
     m_target.resetClient(c);
     return c.afterBytes == 0 ? makeText<Phrase::ConnectionReset>() : makeText<Phrase::WillBeReset>();
 }
 
-/// An empty selection means all nodes. Healing is allowed even if the client no longer exists, so that a leftover fault
-/// can be cleared.
-Response Executor::setClientCuts(const std::string& name, const command::NodeSelection& selection, bool cut) {
+/// Cuts or heals the links between a client and the selected nodes. An empty selection means all nodes. Healing is
+/// allowed even if the client no longer exists, so that a leftover fault can be cleared.
+Response CommandExecutor::setClientCuts(const std::string& name, const command::NodeSelection& selection, bool cut) {
     const auto nodes = select(selection.set.empty() ? command::NodeSelection{command::NodeSelector::all()} : selection);
     if (!nodes) return nodes.error();
     const ClientInfo client = m_target.client(name);
@@ -253,29 +253,29 @@ Response Executor::setClientCuts(const std::string& name, const command::NodeSel
     for (const NodeId n : *nodes)
         cut ? fault.unreachableNodes.insert(n) : fault.unreachableNodes.erase(n);
     if (fault == client.fault) return reject(cut ? makeText<Phrase::AlreadyCut>() : makeText<Phrase::NotCut>());
-    accept();
+    recordCommand();
     m_target.setClientFault(name, fault);
     return cut ? makeText<Phrase::LinkCut>() : makeText<Phrase::LinkHealed>();
 }
 
-Response Executor::run(const command::DelayClient& c) {
+Response CommandExecutor::run(const command::DelayClient& c) {
     const ClientInfo client = m_target.client(c.client);
     if (c.latency.us == 0 && client.fault.delay.us == 0) return reject(makeText<Phrase::NotDelayed>());
     if (c.latency.us != 0 && !client.exists()) return reject(makeText<Phrase::NoSuchClient>(c.client));
-    accept();
+    recordCommand();
     m_target.setClientFault(c.client, {client.fault.unreachableNodes, c.latency});
     return c.latency.us == 0 ? makeText<Phrase::NoLongerDelayed>() : makeText<Phrase::LinkDelayed>();
 }
 
-Response Executor::run(const command::NameClient& c) {
+Response CommandExecutor::run(const command::NameClient& c) {
     if (!m_target.isOpen(c.connection)) return reject(makeText<Phrase::NoSuchConnection>());
     if (m_target.isNameTaken(c.name, m_source)) return reject(makeText<Phrase::ClientNameInUse>(c.name));
-    accept();
+    recordCommand();
     m_target.nameClient(c.connection, c.name);
     return makeText<Phrase::ClientNamed>(c.name);
 }
 
-Response Executor::run(const command::ExpireSession& c) {
+Response CommandExecutor::run(const command::ExpireSession& c) {
     const ClientInfo client = m_target.client(c.client);
     const SessionId session = c.client.empty() ? c.session : client.session;
     if (!session)
@@ -284,7 +284,7 @@ Response Executor::run(const command::ExpireSession& c) {
     const NodeId leader = m_target.nodeRoles().leader;
     if (!leader || m_target.node(leader).frozen) return reject(makeText<Phrase::NoLeader>());
     if (!m_target.hasSession(session)) return reject(makeText<Phrase::NoSuchSession>(toString(session)));
-    accept();
+    recordCommand();
     m_target.expire(session);
     return makeText<Phrase::ExpiringSession>();
 }

@@ -11,11 +11,11 @@ namespace qs::executor {
 
 /// Handles the commands that both the simulator and the local cluster support. The simulator derives from this class to
 /// add overloads of run() for the remaining commands.
-class Executor {
+class CommandExecutor {
 public:
     using Response = Result<Text>;
 
-    Executor(FaultTarget& target, const command::Command& command, trace::CommandSource source)
+    CommandExecutor(FaultTarget& target, const command::Command& command, trace::CommandSource source)
         : m_target(target), m_command(command), m_source(source) {}
 
     Response execute();
@@ -46,9 +46,9 @@ protected:
 
     static Error reject(Text reason) { return {{}, std::move(reason)}; }
     /// Writes the command to the trace as the cause of subsequent records. Call this after validation.
-    void accept();
-    /// Returns true if the command comes from a fuzzer. A fuzzer may clear a fault that is not active, because
-    /// rejecting such a command would change the outcome of previously recorded seeds.
+    void recordCommand();
+    /// Returns true if the command comes from a fuzzer. A fuzzer is allowed to clear a fault that is not active.
+    /// Rejecting that command would change the outcome of previously recorded seeds.
     bool isFuzzing() const { return m_source == trace::CommandSource::Campaign; }
     Result<std::vector<NodeId>> select(const command::NodeSelection& selection) const {
         return command::select(m_target.nodeRoles(), selection);
@@ -62,8 +62,8 @@ protected:
         return [this](NodeId n) { return m_target.node(n).alive; };
     }
     static bool anyNode(NodeId) { return true; }
-    /// Accepts the command and calls `action` for each selected node that satisfies `isEligible`. Returns the phrase
-    /// `done` with the node names, or the error `ineligible` if no node qualifies.
+    /// Records the command in the trace and calls `action` for each selected node that satisfies `isEligible`. Returns
+    /// the `done` message with the names of those nodes, or the `ineligible` error if no node qualifies.
     Response forEachNode(const command::NodeSelection& selection, const NodePredicate& isEligible, Phrase ineligible,
                          Phrase done, const std::function<void(NodeId)>& action);
 
@@ -79,7 +79,7 @@ private:
     FaultTarget& m_target;
     const command::Command& m_command;
     const trace::CommandSource m_source;
-    std::uint64_t m_cause = 0;  ///< The result of FaultTarget::record().
+    std::uint64_t m_cause = 0;  ///< The ID of the command's trace record, as returned by FaultTarget::record().
 };
 
 }  // namespace qs::executor

@@ -31,24 +31,26 @@ struct ClientInfo {
     bool isExternal = false;
     bool connected = false;
     SessionId session;
-    command::ClientFault fault;  ///< A fault can outlive its client.
+    /// The network fault for this client name. It can remain active after the client has exited.
+    command::ClientFault fault;
 
     bool exists() const { return startCommand || isExternal; }
 };
 
-/// The executor validates a command before calling any of these actions, so the actions do not check their arguments.
+/// The cluster operations that commands need. The executor validates each command first, so implementations do not
+/// check their arguments.
 class FaultTarget {
 public:
     virtual ~FaultTarget() = default;
 
     /// Writes a command to the trace and returns a value for setCause().
     virtual std::uint64_t record(const std::string& command, trace::CommandSource source) = 0;
-    /// Sets the cause of the following trace records.
+    /// Sets the record that subsequent trace records name as their cause. `cause` is a value returned by record().
     virtual void setCause(std::uint64_t cause) = 0;
 
     virtual command::NodeRoles nodeRoles() const = 0;
     virtual NodeInfo node(NodeId id) const = 0;
-    /// Returns an error message, or an empty text on success.
+    /// Starts the node. Returns an error message, or an empty text on success.
     virtual Text start(NodeId id) = 0;
     virtual void kill(NodeId id) = 0;
     virtual void freeze(NodeId id) = 0;
@@ -69,7 +71,7 @@ public:
     /// Returns false if the two nodes are known to have no quorum connection.
     virtual bool mayBeConnected(Link) const { return true; }
     virtual void setCut(Link link, bool cut) = 0;
-    /// A delay of zero removes the delay.
+    /// Adds latency to the link. A `delay` of zero removes the added latency.
     virtual void setDelay(Link link, VirtualTime delay, command::LatencyDistribution spread) = 0;
     /// Breaks the quorum connections of the link after `afterMessages` more messages.
     virtual void resetLink(Link link, std::uint32_t afterMessages) = 0;
@@ -78,7 +80,7 @@ public:
 
     virtual ClientInfo client(const std::string& name) const = 0;
     virtual const recipe::RecipeClients& recipes() const = 0;
-    /// Whether the cluster knows the session. Requires a leader.
+    /// Returns true if the session exists in the leader's session table. The cluster must have a leader.
     virtual bool hasSession(SessionId session) = 0;
     /// Whether the connection is open and belongs to an external client.
     virtual bool isOpen(ConnectionId connection) const = 0;

@@ -30,7 +30,7 @@ bool isSessionRejection(tree::ErrorCode error) {
 
 // --- Requests ------------------------------------------------------------------------------------------------------
 
-std::string ClientProgram::drawRequest(Rng& rng) {
+std::string ClientProgram::nextRandomRequest(Rng& rng) {
     ++m_serial;
     if (m_readRegister) return readRegister();
     if (m_submitted == 0) {
@@ -41,7 +41,7 @@ std::string ClientProgram::drawRequest(Rng& rng) {
     if (m_submitted == 2)
         return unverified(Kind::Write, "create " + protectedPathOf(m_name) + " mine auth::cdrwa,world:anyone:r");
     if (m_submitted == 3) return unverified(Kind::Write, "create /" + m_name + "-box");
-    const std::uint64_t what = rng.below(24);
+    const std::uint64_t what = rng.uniformBelow(24);
     if (what < 3) return create(false);
     if (what < 4) return create(true);
     if (what < 5) return box();
@@ -70,7 +70,7 @@ std::string ClientProgram::unverified(Kind kind, std::string request) {
 std::string ClientProgram::multi(Rng& rng) {
     const std::string path = "/" + m_name + "-m" + std::to_string(m_serial);
     const std::string data = m_name + "." + std::to_string(m_serial);
-    if (rng.chance(1, 2)) {
+    if (rng.withProbability(1, 2)) {
         m_drawn = {Kind::Multi, path, data, 0, {}};
         return "multi create " + path + " first; set " + path + " " + data + "; check " + path + " 1";
     }
@@ -93,12 +93,13 @@ std::string ClientProgram::box() {
     return request + "delete " + box + "; create " + box;
 }
 
-/// Writes the register, a znode shared by all clients. Most writes are conditional on the last version read.
+/// Generates a write to the register, a znode that all clients share. Most writes are conditional on the last version
+/// read.
 std::string ClientProgram::writeRegister(Rng& rng) {
     m_drawn = {Kind::Register, "/register", "", 0, {}};
     check::RegisterOp& op = m_drawn.op;
     op.value = m_name + "." + std::to_string(m_serial);
-    const std::uint64_t what = rng.below(8);
+    const std::uint64_t what = rng.uniformBelow(8);
     if (what > 1 && m_version >= 0) op.version = m_version;
     const std::string version = op.version < 0 ? "" : " " + std::to_string(op.version);
     if (what == 0 || m_version < 0) {
@@ -120,8 +121,8 @@ std::string ClientProgram::readRegister() {
     return "get /register";
 }
 
-std::optional<check::RegisterOp> ClientProgram::registerOp(const client::ResponseWithClientName& response,
-                                                           VirtualTime now) const {
+std::optional<check::RegisterOp> ClientProgram::completedRegisterOp(const client::ResponseWithClientName& response,
+                                                                    VirtualTime now) const {
     using Result = check::RegisterOp::Result;
     const bool writes = m_lastCompleted.kind == Kind::Register;
     if (!writes && m_lastCompleted.kind != Kind::ReadRegister) return std::nullopt;
@@ -148,22 +149,22 @@ std::optional<check::RegisterOp> ClientProgram::registerOp(const client::Respons
 
 /// Accesses a znode with a restrictive ACL. If the znode belongs to another client, the request may be denied.
 std::string ClientProgram::accessProtectedZnode(Rng& rng) {
-    const bool own = m_others.empty() || rng.chance(1, 3);
-    const std::string path = protectedPathOf(own ? m_name : m_others[rng.below(m_others.size())]);
+    const bool own = m_others.empty() || rng.withProbability(1, 3);
+    const std::string path = protectedPathOf(own ? m_name : m_others[rng.uniformBelow(m_others.size())]);
     static constexpr std::string_view ForOthers[] = {"", ",world:anyone:r", ",world:anyone:cw", ",world:anyone:rd"};
-    const std::uint64_t roll = rng.below(own ? 8 : 6);
+    const std::uint64_t roll = rng.uniformBelow(own ? 8 : 6);
     if (roll == 0) return unverified(Kind::Write, "create " + path + "/in by-" + m_name);
     if (roll == 1) return unverified(Kind::Write, "delete " + path + "/in");
     if (roll == 2) return unverified(Kind::Write, "set " + path + " " + m_name);
     if (roll == 3) return unverified(Kind::Read, "get -w " + path);
     if (roll == 4) return unverified(Kind::Read, "getacl " + path);
     if (roll == 5) return unverified(Kind::Read, "ls -w " + path);
-    return unverified(Kind::Write, fmt::format("setacl {} auth::cdrwa{}", path, ForOthers[rng.below(4)]));
+    return unverified(Kind::Write, fmt::format("setacl {} auth::cdrwa{}", path, ForOthers[rng.uniformBelow(4)]));
 }
 
 std::string ClientProgram::read(Rng& rng) {
     const std::string path = pick(rng).value_or("/" + m_name + "-counter");
-    const std::uint64_t what = rng.below(4);
+    const std::uint64_t what = rng.uniformBelow(4);
     if (what == 0) return unverified(Kind::Read, "ls /");
     if (what == 1) return unverified(Kind::Read, "exists " + path);
     return unverified(Kind::Read, "get " + path);
@@ -172,13 +173,14 @@ std::string ClientProgram::read(Rng& rng) {
 /// Creates a container or a TTL znode.
 std::string ClientProgram::createExpiringZnode(Rng& rng) {
     const std::string path = "/" + m_name + "-mortal" + std::to_string(m_serial);
-    if (rng.chance(1, 2)) return unverified(Kind::Write, "create -c " + path);
-    return unverified(Kind::Write, "create -t " + std::to_string(rng.between(1000, 20000)) + " " + path + " brief");
+    if (rng.withProbability(1, 2)) return unverified(Kind::Write, "create -c " + path);
+    return unverified(Kind::Write,
+                      "create -t " + std::to_string(rng.uniformBetween(1000, 20000)) + " " + path + " brief");
 }
 
 std::string ClientProgram::persistentWatch(Rng& rng) {
-    const std::string path = rng.chance(1, 2) ? "/" + m_name + "-counter" : "/" + m_name + "-box";
-    const std::uint64_t what = rng.below(3);
+    const std::string path = rng.withProbability(1, 2) ? "/" + m_name + "-counter" : "/" + m_name + "-box";
+    const std::uint64_t what = rng.uniformBelow(3);
     if (what == 0) return unverified(Kind::Read, "removewatches " + path);
     return unverified(Kind::Read, (what == 1 ? "addwatch " : "addwatch -r ") + path);
 }
@@ -194,20 +196,20 @@ std::string ClientProgram::create(bool sequential) {
 }
 
 std::string ClientProgram::change(Rng& rng, const std::string& path) {
-    if (rng.chance(1, 3)) {
+    if (rng.withProbability(1, 3)) {
         m_drawn = {Kind::Delete, path, "", 0, {}};
         return "delete " + path;
     }
     m_drawn = {Kind::Set, path, m_name + "." + std::to_string(m_serial), 0, {}};
-    const std::string version = rng.chance(1, 2) ? " " + std::to_string(m_expected.at(path).version) : "";
+    const std::string version = rng.withProbability(1, 2) ? " " + std::to_string(m_expected.at(path).version) : "";
     return "set " + path + " " + m_drawn.data + version;
 }
 
-/// Watches something that is likely to change: one of the client's znodes, its counter, the next znode that it may
-/// create, or the children of the root.
+/// Generates a watch on a target that is likely to change: one of the client's znodes, its counter znode, the next
+/// znode that it may create, or the children of the root.
 std::string ClientProgram::watch(Rng& rng) {
     const std::string counter = "/" + m_name + "-counter";
-    const std::uint64_t what = rng.below(4);
+    const std::uint64_t what = rng.uniformBelow(4);
     if (what == 0) return unverified(Kind::Read, "get -w " + counter);
     if (what == 1) return unverified(Kind::Read, "exists -w /" + m_name + "-" + std::to_string(m_serial + 1));
     if (what == 2) return unverified(Kind::Read, "ls -w /");
@@ -221,10 +223,10 @@ std::optional<std::string> ClientProgram::pick(Rng& rng) const {
         if (expected.exists && !expected.busy && !expected.unknown) known.push_back(path);
     }
     if (known.empty()) return std::nullopt;
-    return known[rng.below(known.size())];
+    return known[rng.uniformBelow(known.size())];
 }
 
-std::string ClientProgram::finalWriteRequest() {
+std::string ClientProgram::makeFinalWriteRequest() {
     m_drawn = {Kind::FinalWrite, "/" + m_name + "-last-" + std::to_string(++m_serial), "end", 0, {}};
     return "create " + m_drawn.path + " end";
 }
@@ -258,7 +260,8 @@ std::string ClientProgram::onResponse(const client::ResponseWithClientName& resp
         const bool ordered = response.zxid != Zxid{} && response.error != tree::ErrorCode::NotReadOnly;
         if (sent.kind == Kind::Register && ordered) m_ordered = response.requestNumber;
         if (sent.kind == Kind::ReadRegister) m_version = response.error == tree::ErrorCode::Ok ? response.version : -1;
-        // m_boxed may be wrong after a connection loss, so clear it even if RecreateBox fails.
+        // The list of known children (m_boxed) may be wrong after a connection loss, so RecreateBox clears it even on
+        // failure.
         if (sent.kind == Kind::CreateInBox && response.error == tree::ErrorCode::Ok) m_boxed.push_back(response.path);
         if (sent.kind == Kind::RecreateBox) m_boxed.clear();
         return "";
@@ -269,7 +272,7 @@ std::string ClientProgram::onResponse(const client::ResponseWithClientName& resp
     }
     if (response.error != tree::ErrorCode::Ok) {
         if (isSessionRejection(response.error)) return "";
-        // If creating the counter failed, a later set returns NoNode. That is not a lost write.
+        // If the counter znode was never created, NoNode is expected and does not indicate a lost write.
         if (sent.kind == Kind::Counter && !m_counterExists && response.error == tree::ErrorCode::NoNode) return "";
         return fmt::format("client {}, request {} on {}: the result {} contradicts an earlier acknowledged write",
                            m_name, response.requestNumber, sent.path, response.error);

@@ -1,8 +1,9 @@
 // Generates the requests of one simulated client in a fuzz run and tracks what the tree must contain as a result. Each
-// verified path belongs to a single client, so that client's responses determine the expected contents. After a
-// connection loss, the client stops using and verifying the affected path. The exception is the client's counter znode,
-// whose value must be between the last acknowledged and the last submitted value. The trace checkers cover shared
-// znodes, ACLs and watches.
+// verified path belongs to a single client, so that client's responses determine the expected contents.
+//
+// After a connection loss, the client stops using and verifying the affected path. The exception is the client's
+// counter znode, whose value must be between the last acknowledged and the last submitted value. The trace checkers
+// verify shared znodes, ACLs and watches.
 #pragma once
 
 #include <cstdint>
@@ -25,28 +26,30 @@ public:
         : m_name(std::move(name)), m_others(std::move(others)) {}
 
     const std::string& name() const { return m_name; }
-    int pendingCount() const { return static_cast<int>(m_pending.size()); }
+    int pendingRequestCount() const { return static_cast<int>(m_pending.size()); }
     /// Generates the next request, as the command text that follows "client NAME: ". The first request creates the
-    /// counter.
-    std::string drawRequest(Rng& rng);
-    /// Returns a sync as the next request.
-    std::string syncRequest() { return unverified(Kind::Read, "sync /"); }
+    /// client's counter znode.
+    std::string nextRandomRequest(Rng& rng);
+    /// Generates a sync request as the client's next request.
+    std::string makeSyncRequest() { return unverified(Kind::Read, "sync /"); }
     /// Records that the last generated request was submitted and that a response will follow.
     void onSubmitted(VirtualTime now);
-    /// Returns true if the last request must be followed immediately by a read. The next call to drawRequest() returns
-    /// that read.
+    /// Returns true if the last request must be followed immediately by a read. The next call to nextRandomRequest()
+    /// returns that read.
     bool needsFollowUpRead() const { return m_readRegister; }
     /// Generates the final write of a run, after the ensemble has healed. The write may fail once if the session has
     /// expired.
-    std::string finalWriteRequest();
+    std::string makeFinalWriteRequest();
     bool finalWriteSucceeded() const { return m_finalWriteSucceeded; }
 
     /// Processes a response. Returns a description of any inconsistency, or an empty string. `sequentialPaths` contains
     /// the sequential znode paths returned to all clients so far, and is updated by this call.
     std::string onResponse(const client::ResponseWithClientName& response, std::set<std::string>& sequentialPaths);
-    /// Returns the operation on the shared register that the last response completed, if any. A read counts only if it
-    /// directly follows a write that became a transaction, because other reads need not be linearizable.
-    std::optional<check::RegisterOp> registerOp(const client::ResponseWithClientName& response, VirtualTime now) const;
+    /// Returns the operation on the shared register znode that the last response completed, or nullopt if there is
+    /// none. A read is reported only if it directly follows a write that became a transaction, because ZooKeeper does
+    /// not guarantee that other reads are linearizable.
+    std::optional<check::RegisterOp> completedRegisterOp(const client::ResponseWithClientName& response,
+                                                         VirtualTime now) const;
     std::uint64_t acknowledgedWriteCount() const { return m_acknowledgedWrites; }
 
     struct DataLoss {
@@ -58,9 +61,9 @@ public:
     std::optional<DataLoss> findLostWrite(const tree::Tree& tree) const;
 
 private:
-    /// Request kinds. CreateInBox and all later kinds are not verified. The box is a parent znode that the client owns.
-    /// CreateInBox adds a sequential child to it, and RecreateBox deletes the box with its children and creates it
-    /// again.
+    /// Request kinds. The results of CreateInBox and all later kinds are not verified. The "box" is a parent znode that
+    /// the client owns. CreateInBox adds a sequential child to the box. RecreateBox deletes the box with its children
+    /// and creates the box again.
     enum class Kind {
         Create,
         Sequential,
@@ -82,7 +85,7 @@ private:
         std::string path;
         std::string data;
         std::uint64_t value = 0;
-        check::RegisterOp op = {};  ///< Used by Register and ReadRegister.
+        check::RegisterOp op = {};  ///< The register operation, for Kind::Register and Kind::ReadRegister.
     };
     struct ExpectedZnode {
         bool exists = true;
@@ -117,7 +120,7 @@ private:
     bool m_counterExists = false;             ///< True once a write to the counter has been acknowledged.
     std::uint64_t m_acknowledgedWrites = 0;
     bool m_finalWriteSucceeded = false;
-    std::vector<std::string> m_boxed;  ///< The known children of the box.
+    std::vector<std::string> m_boxed;  ///< The known sequential children of the client's parent ("box") znode.
     bool m_readRegister = false;       ///< A register write still needs its follow-up read.
     std::int32_t m_version = -1;       ///< The register's version at the last read, or -1 if unknown.
     std::uint64_t m_ordered = 0;       ///< The request number of the last register write that became a transaction.

@@ -22,12 +22,12 @@ protected:
 
     /// Returns a random command that injects or clears a fault. `kinds` lists the message kinds that a fault may
     /// target; an empty string means all kinds.
-    std::string drawRandomFault(const std::vector<std::string>& kinds);
+    std::string drawFaultCommand(const std::vector<std::string>& kinds);
 
-    // The fault types that this seed uses in addition to crashes and freezes.
-    const bool m_usesDiskFaults = m_rng.chance(1, 2);
-    const bool m_usesMessageFaults = m_rng.chance(2, 3);
-    const bool m_usesMachineFaults = m_rng.chance(2, 3);
+    // The fault types that this run injects in addition to crashes and freezes. Each is enabled at random.
+    const bool m_usesDiskFaults = m_rng.withProbability(1, 2);
+    const bool m_usesMessageFaults = m_rng.withProbability(2, 3);
+    const bool m_usesMachineFaults = m_rng.withProbability(2, 3);
 
 private:
     std::string drawProcessFault();
@@ -36,8 +36,8 @@ private:
     std::string drawDiskFault();
 };
 
-/// Fuzzes Paxos with one seed. Values are proposed while faults are injected. The faults are then cleared and a single
-/// proposer continues. That proposer and every learner must learn the chosen value.
+/// Fuzzes Paxos with one seed. Values are proposed while faults are injected. The faults are then cleared, and only one
+/// proposer remains active. That proposer and every learner must learn the chosen value.
 SeedResult fuzzPaxosWithSeed(const SeedOptions& options);
 /// Fuzzes the AP store with one seed. Clients of every server write, read and delete while faults are injected. The
 /// faults are then cleared, and all servers must converge.

@@ -8,7 +8,7 @@ namespace {
 
 std::string randomNode(const Membership& membership, Rng& rng) {
     const auto nodes = membership.allMembers().nodes();
-    return toString(nodes[rng.below(nodes.size())]);
+    return toString(nodes[rng.uniformBelow(nodes.size())]);
 }
 
 /// Returns a command that partitions the ensemble into two random groups, or "heal all" if one group is empty.
@@ -16,7 +16,7 @@ std::string drawPartition(const Membership& membership, Rng& rng) {
     std::string left;
     std::string right;
     for (const NodeId n : membership.allMembers().nodes()) {
-        std::string& side = rng.chance(1, 2) ? left : right;
+        std::string& side = rng.withProbability(1, 2) ? left : right;
         side += (side.empty() ? "" : ",") + toString(n);
     }
     if (left.empty() || right.empty()) return "heal all";
@@ -24,28 +24,28 @@ std::string drawPartition(const Membership& membership, Rng& rng) {
 }
 
 std::string randomLink(const Membership& membership, Rng& rng) {
-    const std::string a = rng.chance(1, 3) ? std::string("leader") : randomNode(membership, rng);
-    const std::string b = rng.chance(1, 3) ? std::string("all") : randomNode(membership, rng);
-    return rng.chance(1, 2) ? a + "->" + b : b + "->" + a;
+    const std::string a = rng.withProbability(1, 3) ? std::string("leader") : randomNode(membership, rng);
+    const std::string b = rng.withProbability(1, 3) ? std::string("all") : randomNode(membership, rng);
+    return rng.withProbability(1, 2) ? a + "->" + b : b + "->" + a;
 }
 
 std::string drawHold(const Membership& membership, Rng& rng) {
     static constexpr const char* FromLeader[] = {"PROPOSAL", "COMMIT", "NEWLEADER", "UPTODATE", "LEADERINFO"};
     static constexpr const char* ToLeader[] = {"ACK", "ACKEPOCH", "FOLLOWERINFO", "REQUEST"};
     const std::string node = randomNode(membership, rng);
-    const std::uint64_t roll = rng.below(4);
+    const std::uint64_t roll = rng.uniformBelow(4);
     if (roll < 1) return "hold " + randomLink(membership, rng);
-    if (roll < 2) return fmt::format("hold {} all->{}", FromLeader[rng.below(5)], node);
-    if (roll < 3) return fmt::format("hold {} {}->all", ToLeader[rng.below(4)], node);
+    if (roll < 2) return fmt::format("hold {} all->{}", FromLeader[rng.uniformBelow(5)], node);
+    if (roll < 3) return fmt::format("hold {} {}->all", ToLeader[rng.uniformBelow(4)], node);
     return "hold NOTIFICATION " + randomLink(membership, rng);
 }
 
 std::string drawDelay(const Membership& membership, Rng& rng) {
     static constexpr const char* Spreads[] = {"", " exp", " pareto"};
-    const std::string link = rng.chance(1, 4) ? std::string("all->all") : randomLink(membership, rng);
-    if (rng.chance(1, 3)) return "delay " + link + " ok";
-    const std::int64_t ms = rng.between(1, rng.chance(1, 3) ? 400 : 60);
-    return "delay " + link + ' ' + std::to_string(ms) + "ms" + Spreads[rng.below(3)];
+    const std::string link = rng.withProbability(1, 4) ? std::string("all->all") : randomLink(membership, rng);
+    if (rng.withProbability(1, 3)) return "delay " + link + " ok";
+    const std::int64_t ms = rng.uniformBetween(1, rng.withProbability(1, 3) ? 400 : 60);
+    return "delay " + link + ' ' + std::to_string(ms) + "ms" + Spreads[rng.uniformBelow(3)];
 }
 
 }  // namespace
@@ -53,7 +53,7 @@ std::string drawDelay(const Membership& membership, Rng& rng) {
 std::string drawFault(const Membership& membership, Rng& rng) {
     const std::string a = randomNode(membership, rng);
     const std::string b = randomNode(membership, rng);
-    const std::uint64_t roll = rng.below(20);
+    const std::uint64_t roll = rng.uniformBelow(20);
     if (roll < 2) return "kill leader";
     if (roll < 3) return "kill " + a;
     if (roll < 7) return "restart all";
@@ -62,53 +62,54 @@ std::string drawFault(const Membership& membership, Rng& rng) {
     if (roll < 10) return "cut " + a + "<->" + b;
     if (roll < 12) return "cut leader->all";
     if (roll < 13) return "cut leader<->all";
-    if (roll < 14) return "cut " + a + (rng.chance(1, 2) ? "<->all" : "->all");
+    if (roll < 14) return "cut " + a + (rng.withProbability(1, 2) ? "<->all" : "->all");
     if (roll < 15) return drawPartition(membership, rng);
-    if (roll < 16) return "freeze " + (rng.chance(1, 2) ? a : "leader");
+    if (roll < 16) return "freeze " + (rng.withProbability(1, 2) ? a : "leader");
     return roll < 17 ? "thaw all" : "heal all";
 }
 
 std::string drawDiskFault(const Membership& membership, Rng& rng) {
-    const std::string disk = "disk " + (rng.chance(1, 3) ? std::string("leader") : randomNode(membership, rng));
-    const std::string soon = ' ' + std::to_string(rng.below(rng.chance(1, 2) ? 12 : 60));
-    const std::uint64_t roll = rng.below(12);
+    const std::string disk =
+        "disk " + (rng.withProbability(1, 3) ? std::string("leader") : randomNode(membership, rng));
+    const std::string soon = ' ' + std::to_string(rng.uniformBelow(rng.withProbability(1, 2) ? 12 : 60));
+    const std::uint64_t roll = rng.uniformBelow(12);
     if (roll < 2) return disk + " crash" + soon;
     if (roll < 5) return disk + " poweroff" + soon;
     if (roll < 6) return disk + " full";
     if (roll < 7) return disk + " failing";
-    if (roll < 8) return fmt::format("{} slow {}", disk, rng.between(2, 60));
+    if (roll < 8) return fmt::format("{} slow {}", disk, rng.uniformBetween(2, 60));
     if (roll < 9) return "disk all ok";
     return disk + (roll < 10 ? " nofiles" : " short");
 }
 
 std::string drawMessageFault(const Membership& membership, Rng& rng) {
-    const std::uint64_t roll = rng.below(12);
+    const std::uint64_t roll = rng.uniformBelow(12);
     if (roll < 2) return drawHold(membership, rng);
     if (roll < 5) return "release all";
     if (roll == 11) return drawDelay(membership, rng);
     const std::string link = randomLink(membership, rng);
     if (roll < 6) return "deliver " + link;
     if (roll < 7) return "reset " + link;
-    if (roll < 8) return fmt::format("reset {} after {}", link, rng.between(1, 40));
+    if (roll < 8) return fmt::format("reset {} after {}", link, rng.uniformBetween(1, 40));
     if (roll < 9) return "drop NOTIFICATION " + link;
-    return fmt::format("clog {} {}ms", link, rng.between(100, 4000));
+    return fmt::format("clog {} {}ms", link, rng.uniformBetween(100, 4000));
 }
 
 std::string drawMachineFault(const Membership& membership, Rng& rng) {
-    const std::string node = rng.chance(1, 3) ? std::string("leader") : randomNode(membership, rng);
-    const std::uint64_t roll = rng.below(10);
+    const std::string node = rng.withProbability(1, 3) ? std::string("leader") : randomNode(membership, rng);
+    const std::uint64_t roll = rng.uniformBelow(10);
     if (roll < 2) return "poweroff " + node;
-    if (roll < 4) return fmt::format("slow {} {}ms", node, rng.between(1, rng.chance(1, 4) ? 60 : 10));
+    if (roll < 4) return fmt::format("slow {} {}ms", node, rng.uniformBetween(1, rng.withProbability(1, 4) ? 60 : 10));
     if (roll < 6) return "slow all ok";
-    if (roll < 7) return fmt::format("skew {} {}ms", node, rng.between(-100000, 100000));
-    if (roll < 8) return fmt::format("drift {} {}", node, rng.between(700, 1400));
+    if (roll < 7) return fmt::format("skew {} {}ms", node, rng.uniformBetween(-100000, 100000));
+    if (roll < 8) return fmt::format("drift {} {}", node, rng.uniformBetween(700, 1400));
     return roll < 9 ? "drift all 1000" : "restart all";
 }
 
 std::string drawLeaderChange(Rng& rng) {
     static constexpr const char* Commands[] = {"kill leader", "disk all ok", "heal all",    "thaw all",
                                                "restart all", "restart all", "slow all ok", "kill leader"};
-    return Commands[rng.below(std::size(Commands))];
+    return Commands[rng.uniformBelow(std::size(Commands))];
 }
 
 }  // namespace qs::campaign

@@ -13,7 +13,7 @@ namespace qs::campaign {
 /// Returns a random crash, freeze or link cut as command text. The simulator may reject the command.
 std::string drawFault(const Membership& membership, Rng& rng);
 /// Returns a random disk fault: a crash or power loss between two file operations, a full, failing or slow disk, file
-/// descriptor exhaustion, or short writes. See OutOfModelFaults for data corruption.
+/// descriptor exhaustion, or short writes. See DiskCorruptionInjector for data corruption.
 std::string drawDiskFault(const Membership& membership, Rng& rng);
 /// Returns a random network fault: a held or manually delivered message, a delay, a stalled link, a connection reset,
 /// or a dropped vote.

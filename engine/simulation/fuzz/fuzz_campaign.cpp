@@ -13,38 +13,38 @@ constexpr std::uint64_t ShrinkSelfTestInterval = 1000;
 }  // namespace
 
 void FuzzTotals::add(const FuzzTotals& other) {
-    operations += other.operations;
+    submittedOperations += other.submittedOperations;
     checkedRegisters += other.checkedRegisters;
     undecidedRegisters += other.undecidedRegisters;
     acknowledgedOperations += other.acknowledgedOperations;
     connectionLosses += other.connectionLosses;
     committedOperations += other.committedOperations;
-    epochs += other.epochs;
+    epochChanges += other.epochChanges;
     leaderChanges += other.leaderChanges;
-    faults += other.faults;
+    faultCommandCount += other.faultCommandCount;
     outOfModelFaults += other.outOfModelFaults;
-    for (const auto& [mode, count] : other.syncs)
-        syncs[mode] += count;
-    records += other.records;
+    for (const auto& [mode, count] : other.syncCountsByMode)
+        syncCountsByMode[mode] += count;
+    traceRecordCount += other.traceRecordCount;
     simulatedTime = simulatedTime + other.simulatedTime;
-    for (std::size_t i = 0; i < goals.size(); ++i)
-        goals[i] += other.goals[i];
-    if (checks.empty()) {
-        checks = other.checks;
+    for (std::size_t i = 0; i < goalCounts.size(); ++i)
+        goalCounts[i] += other.goalCounts[i];
+    if (checkerStatuses.empty()) {
+        checkerStatuses = other.checkerStatuses;
         return;
     }
-    for (std::size_t i = 0; i < checks.size() && i < other.checks.size(); ++i) {
-        checks[i].evaluationCount += other.checks[i].evaluationCount;
-        checks[i].exercisedCount += other.checks[i].exercisedCount;
-        checks[i].violationCount += other.checks[i].violationCount;
+    for (std::size_t i = 0; i < checkerStatuses.size() && i < other.checkerStatuses.size(); ++i) {
+        checkerStatuses[i].evaluationCount += other.checkerStatuses[i].evaluationCount;
+        checkerStatuses[i].exercisedCount += other.checkerStatuses[i].exercisedCount;
+        checkerStatuses[i].violationCount += other.checkerStatuses[i].violationCount;
     }
 }
 
-void FuzzResult::addMetaFailure(const char* check, std::uint64_t seed, const std::optional<std::string>& text) {
+void FuzzResult::addMetaCheckFailure(const char* check, std::uint64_t seed, const std::optional<std::string>& text) {
     if (!text) return;
     SeedResult found;
     found.seed = seed;
-    found.replicas = replicas;
+    found.replicaCount = replicaCount;
     found.violatedCheckId = check;
     found.violationText = *text;
     failures.push_back(std::move(found));
@@ -55,16 +55,16 @@ void FuzzResult::shrinkFailures(std::size_t maxFailures) {
     for (std::size_t i = 0; i < count; ++i) {
         const auto failing = scenario::parse(failures[i].reproducingScenario, "");
         if (!failing) continue;
-        const scenario::Scenario shrunk = shrink(*failing, failures[i].violatedCheckId);
+        const scenario::Scenario shrunk = shrinkScenario(*failing, failures[i].violatedCheckId);
         failures[i].reproducingScenario = scenario::format(shrunk);
-        addMetaFailure("M-05", failures[i].seed,
-                       metaChecks.checkShrinking(*failing, shrunk, failures[i].violatedCheckId));
+        addMetaCheckFailure("M-05", failures[i].seed,
+                            metaChecks.checkShrinking(*failing, shrunk, failures[i].violatedCheckId));
     }
 }
 
 FuzzResult runFuzzCampaign(const FuzzOptions& options) {
     FuzzResult out;
-    out.replicas = options.replicas;
+    out.replicaCount = options.replicaCount;
     out.protocol = options.protocol;
     const auto wanted = [&](const char* check) {
         return options.targetCheckId.empty() || options.targetCheckId == check;
@@ -72,7 +72,7 @@ FuzzResult runFuzzCampaign(const FuzzOptions& options) {
     for (std::uint64_t seed = options.firstSeed; seed <= options.lastSeed; ++seed) {
         const bool twice = (seed - options.firstSeed) % DeterminismCheckInterval == 0 && wanted("M-01");
         const SeedOptions one{seed,
-                              options.replicas,
+                              options.replicaCount,
                               options.protocol,
                               options.targetCheckId,
                               options.hashAllTraces || twice,
@@ -81,14 +81,14 @@ FuzzResult runFuzzCampaign(const FuzzOptions& options) {
         ++out.seedCount;
         out.totals.add(r.totals);
         if (one.computeTraceHash) out.traceHashes.emplace(seed, r.traceHash);
-        if (r.hasTooLittleActivity()) out.invalidSeeds.push_back(seed);
+        if (r.hasTooLittleActivity()) out.lowActivitySeeds.push_back(seed);
         if (!r.violatedCheckId.empty()) out.failures.push_back(std::move(r));
         if (twice)
-            out.addMetaFailure("M-01", seed,
-                               out.metaChecks.checkDeterminism(out.traceHashes.at(seed), fuzzWithSeed(one).traceHash));
+            out.addMetaCheckFailure(
+                "M-01", seed, out.metaChecks.checkDeterminism(out.traceHashes.at(seed), fuzzWithSeed(one).traceHash));
         if ((seed - options.firstSeed) % ShrinkSelfTestInterval == 0 && wanted("M-05") &&
             options.protocol == Protocol::Zab)
-            out.addMetaFailure("M-05", seed, out.metaChecks.runShrinkSelfTest(seed));
+            out.addMetaCheckFailure("M-05", seed, out.metaChecks.runShrinkSelfTest(seed));
         const bool found = !out.failures.empty() && out.failures.back().violatedCheckId == options.targetCheckId;
         if (found || seed == UINT64_MAX) break;
     }

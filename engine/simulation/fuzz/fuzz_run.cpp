@@ -9,14 +9,14 @@ FuzzRun::FuzzRun(const SeedOptions& options, std::uint64_t salt, ConfigGenerator
       m_suite(m_simulator.ensembleSettings()),
       m_onlyCheck(options.onlyCheckId) {
     m_result.seed = options.seed;
-    m_result.replicas = options.replicas;
+    m_result.replicaCount = options.replicaCount;
     m_result.protocol = options.protocol;
     if (options.computeTraceHash) m_hash.emplace(m_simulator.ensembleSettings());
 }
 
 SeedResult FuzzRun::finish() {
     m_result.totals.simulatedTime = m_simulator.now();
-    m_result.totals.checks = m_suite.statuses();
+    m_result.totals.checkerStatuses = m_suite.statuses();
     m_result.reproducingScenario = scenarioText();
     if (m_hash) m_result.traceHash = m_hash->value();
     return std::move(m_result);
@@ -46,7 +46,7 @@ void FuzzRun::collectOutput() {
     trace::Batch batch = m_simulator.takeBatch();
     if (m_hash) m_hash->add(batch);
     m_suite.observe(batch, m_simulator.tables());
-    m_result.totals.records += batch.records.size();
+    m_result.totals.traceRecordCount += batch.records.size();
     for (const trace::Record& r : batch.records)
         onRecord(r);
     for (const trace::Violation& f : batch.violations)
@@ -63,7 +63,7 @@ std::string FuzzRun::scenarioText() const {
     s.steps.add(scenario::SetCommandSource{trace::CommandSource::Campaign});
     VirtualTime last;
     for (const auto& [at, text] : m_commands) {
-        if (at != last || s.steps.size() == 1) s.steps.add(scenario::Delay{true, at});
+        if (at != last || s.steps.size() == 1) s.steps.add(scenario::DelayStep{true, at});
         s.steps.add(scenario::RunCommand{text, 1});
         last = at;
     }

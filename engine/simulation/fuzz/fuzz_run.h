@@ -31,7 +31,9 @@ protected:
     /// Called for each response to a simulated client.
     virtual void onResponse(const client::ResponseWithClientName&) {}
     /// Appends the steps between the last command and the end of the run.
-    virtual void addFinalSteps(scenario::Steps& steps) const { steps.add(scenario::Delay{true, m_simulator.now()}); }
+    virtual void addFinalSteps(scenario::StepList& steps) const {
+        steps.add(scenario::DelayStep{true, m_simulator.now()});
+    }
 
     bool hasFailed() const { return !m_result.violatedCheckId.empty(); }
     /// Records a violation. Only the first violation is kept, because later ones may be its consequences.
@@ -40,7 +42,8 @@ protected:
     bool execute(const std::string& text);
     void advance(VirtualTime span);
     void collectOutput();
-    /// Calls `play` and returns the completed result. A failed assertion ends the run and counts as a violation.
+    /// Calls `play` to perform the run and returns the run's result. A failed assertion ends the run and counts as a
+    /// violation.
     template <class Play>
     SeedResult runChecked(const Play& play) {
         try {

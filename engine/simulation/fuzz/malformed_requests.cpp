@@ -7,41 +7,42 @@ namespace qs::campaign {
 namespace {
 
 void mutate(std::string& bytes, Rng& rng) {
-    const auto at = static_cast<std::size_t>(rng.below(bytes.size()));
-    switch (rng.below(5)) {
+    const auto at = static_cast<std::size_t>(rng.uniformBelow(bytes.size()));
+    switch (rng.uniformBelow(5)) {
         case 0:
-            bytes[at] = static_cast<char>(bytes[at] ^ (1 << rng.below(8)));
+            bytes[at] = static_cast<char>(bytes[at] ^ (1 << rng.uniformBelow(8)));
             break;
         case 1:
-            bytes[at] = static_cast<char>(rng.below(256));
+            bytes[at] = static_cast<char>(rng.uniformBelow(256));
             break;
         case 2:
             bytes.resize(at + 1);
             break;
         case 3: {
-            const auto byte = static_cast<char>(rng.below(256));
-            const auto index = static_cast<std::size_t>(rng.below(4));  // A byte of the frame's length prefix.
+            const auto byte = static_cast<char>(rng.uniformBelow(256));
+            const auto index = static_cast<std::size_t>(rng.uniformBelow(4));  // A byte of the frame's length prefix.
             if (index < bytes.size()) bytes[index] = byte;  // The frame may have been truncated before this byte.
             break;
         }
         default:
-            bytes.insert(at, 1, static_cast<char>(rng.below(256)));
+            bytes.insert(at, 1, static_cast<char>(rng.uniformBelow(256)));
             break;
     }
 }
 
 std::string handshake(Rng& rng) {
     codec::ConnectRequest request;
-    request.timeoutMs = static_cast<std::int32_t>(rng.between(-1, 20000));
-    request.readOnly = rng.chance(1, 2);
-    request.hasReadOnlyByte = !rng.chance(1, 4);
-    if (rng.chance(1, 4)) request.session = SessionId{static_cast<std::int64_t>(rng.below(1ULL << 62U))};
+    request.timeoutMs = static_cast<std::int32_t>(rng.uniformBetween(-1, 20000));
+    request.readOnly = rng.withProbability(1, 2);
+    request.hasReadOnlyByte = !rng.withProbability(1, 4);
+    if (rng.withProbability(1, 4))
+        request.session = SessionId{static_cast<std::int64_t>(rng.uniformBelow(1ULL << 62U))};
     return codec::encodeConnectRequest(request);
 }
 
 std::string request(std::int32_t xid, Rng& rng) {
     static const std::string hostilePath = "/hostile";
-    switch (rng.below(7)) {
+    switch (rng.uniformBelow(7)) {
         case 0:
             return codec::encodeRequest(xid, tree::CreateRequest{hostilePath, nullptr, *tree::openAcl(), 0});
         case 1:
@@ -63,11 +64,11 @@ std::string request(std::int32_t xid, Rng& rng) {
 
 std::vector<std::string> drawMalformedRequests(Rng& rng) {
     std::vector<std::string> out{handshake(rng)};
-    if (rng.chance(1, 2)) mutate(out.front(), rng);
-    const auto requests = static_cast<std::int32_t>(rng.between(0, 4));
+    if (rng.withProbability(1, 2)) mutate(out.front(), rng);
+    const auto requests = static_cast<std::int32_t>(rng.uniformBetween(0, 4));
     for (std::int32_t xid = 1; xid <= requests; ++xid) {
         out.push_back(request(xid, rng));
-        for (auto changes = rng.below(3); changes > 0; --changes)
+        for (auto changes = rng.uniformBelow(3); changes > 0; --changes)
             mutate(out.back(), rng);
     }
     return out;

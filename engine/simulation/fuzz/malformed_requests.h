@@ -10,7 +10,7 @@
 
 namespace qs::campaign {
 
-/// Returns chunks to send in order on one external client connection.
+/// Returns byte strings to send, in order, on one external client connection.
 std::vector<std::string> drawMalformedRequests(Rng& rng);
 
 }  // namespace qs::campaign

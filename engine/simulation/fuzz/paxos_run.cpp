@@ -3,7 +3,7 @@
 #include <set>
 
 #include "engine/simulation/fuzz/fault_injection_run.h"
-#include "engine/simulation/fuzz/goals.h"
+#include "engine/simulation/fuzz/goal_tracker.h"
 
 namespace qs::campaign {
 
@@ -17,13 +17,14 @@ sim::SimulatorConfig drawPaxosConfig(const SeedOptions& options, Rng& rng) {
     sim::SimulatorConfig c;
     c.protocol = Protocol::Paxos;
     c.seed = options.seed;
-    c.latency = VirtualTime::ofMs(Latencies[rng.below(4)]);
-    c.paxosSettings.retryInterval = VirtualTime::ofMs(rng.between(50, 300));
-    c.paxosSettings.backoff = static_cast<Backoff>(rng.below(3));
-    const int proposers = static_cast<int>(rng.between(2, 3));
-    const int learners = static_cast<int>(rng.between(1, 2));
-    c.paxosSettings.rules = rng.chance(1, 3) ? PaxosRules::withCombinedRoles(options.replicas)
-                                             : PaxosRules::withSeparateRoles(proposers, options.replicas, learners);
+    c.latency = VirtualTime::ofMs(Latencies[rng.uniformBelow(4)]);
+    c.paxosSettings.retryInterval = VirtualTime::ofMs(rng.uniformBetween(50, 300));
+    c.paxosSettings.backoff = static_cast<BackoffPolicy>(rng.uniformBelow(3));
+    const int proposers = static_cast<int>(rng.uniformBetween(2, 3));
+    const int learners = static_cast<int>(rng.uniformBetween(1, 2));
+    c.paxosSettings.rules = rng.withProbability(1, 3)
+                                ? PaxosRules::withCombinedRoles(options.replicaCount)
+                                : PaxosRules::withSeparateRoles(proposers, options.replicaCount, learners);
     return c;
 }
 
@@ -31,15 +32,15 @@ class PaxosRun : FaultInjectionRun {
 public:
     explicit PaxosRun(const SeedOptions& options)
         : FaultInjectionRun(options, 3, drawPaxosConfig),
-          m_allowCorruption(options.replicas > 2 && m_rng.chance(1, 2)) {}
+          m_allowCorruption(options.replicaCount > 2 && m_rng.withProbability(1, 2)) {}
 
     SeedResult run() {
         SeedResult out = runChecked([this] {
             runFaultPhase();
             runRecoveryPhase();
         });
-        out.totals.epochs = m_ballots.size();
-        out.totals.goals = m_goals.counts();
+        out.totals.epochChanges = m_ballots.size();
+        out.totals.goalCounts = m_goals.counts();
         return out;
     }
 
@@ -55,30 +56,32 @@ private:
     void propose() {
         static constexpr const char* Values[] = {"tea", "coffee", "cocoa", "milk"};
         const std::string node = randomNodeOf(m_config.paxosSettings.rules.proposers);
-        if (execute("propose " + node + ' ' + Values[m_rng.below(4)])) ++m_result.totals.operations;
+        if (execute("propose " + node + ' ' + Values[m_rng.uniformBelow(4)])) ++m_result.totals.submittedOperations;
     }
 
-    /// Corrupts the disk of one acceptor, always the same one, so that the others still know the chosen value.
+    /// Corrupts an acceptor's disk. A run always corrupts the same acceptor, so that the other acceptors retain the
+    /// chosen value.
     void corruptOneDisk() {
         if (!m_corruptedAcceptor) m_corruptedAcceptor = randomNodeOf(m_config.paxosSettings.rules.acceptors);
         execute("kill " + *m_corruptedAcceptor);
-        if (execute("disk " + *m_corruptedAcceptor + " rot")) ++m_result.totals.faults;
+        if (execute("disk " + *m_corruptedAcceptor + " rot")) ++m_result.totals.faultCommandCount;
         execute("restart " + *m_corruptedAcceptor);
     }
 
     void runFaultPhase() {
-        const VirtualTime end{m_rng.between(MaxFaultPhaseDuration.us / 8, MaxFaultPhaseDuration.us)};
+        const VirtualTime end{m_rng.uniformBetween(MaxFaultPhaseDuration.us / 8, MaxFaultPhaseDuration.us)};
         while (!hasFailed() && m_simulator.now() < end) {
-            if (m_rng.chance(1, 12)) propose();
-            if (m_rng.chance(1, 6) && execute(drawRandomFault(Kinds))) ++m_result.totals.faults;
-            if (m_allowCorruption && m_rng.chance(1, 60)) corruptOneDisk();
+            if (m_rng.withProbability(1, 12)) propose();
+            if (m_rng.withProbability(1, 6) && execute(drawFaultCommand(Kinds))) ++m_result.totals.faultCommandCount;
+            if (m_allowCorruption && m_rng.withProbability(1, 60)) corruptOneDisk();
             advance(StepDuration);
         }
     }
 
     // --- Recovery phase --------------------------------------------------------------------------------------------
 
-    /// Longer than the time limit of invariant P-13, so that a P-13 violation is reported first.
+    /// Returns the time allowed for recovery. It exceeds the time limit of invariant P-13, so that the checker reports
+    /// a violation before the run times out.
     VirtualTime recoveryTimeout() const {
         const TimeLimits limits = m_simulator.timeLimits();
         return VirtualTime{20 * (limits.tick.us * 4 + limits.connectTimeout.us * 3)};
@@ -89,7 +92,7 @@ private:
         NodeSet learners;
         learners.insert(m_finalProposer);
         for (const NodeId n : m_config.paxosSettings.rules.learners.nodes())
-            if (m_simulator.alive(n)) learners.insert(n);
+            if (m_simulator.isAlive(n)) learners.insert(n);
         return learners.without(m_informed).empty();
     }
 
@@ -104,15 +107,15 @@ private:
         execute("restart all");
         std::vector<NodeId> running;
         for (const NodeId n : proposers.nodes())
-            if (m_simulator.alive(n)) running.push_back(n);
-        m_finalProposer = running[m_rng.below(running.size())];
+            if (m_simulator.isAlive(n)) running.push_back(n);
+        m_finalProposer = running[m_rng.uniformBelow(running.size())];
         execute("propose " + toString(m_finalProposer) + " water");
-        ++m_result.totals.operations;
+        ++m_result.totals.submittedOperations;
         const VirtualTime deadline = m_simulator.now() + recoveryTimeout();
         while (!hasFailed() && !allLearned() && m_simulator.now() < deadline)
             advance(StepDuration);
         if (!allLearned()) {
-            execute("heal all");  // Checkers run only when there is a new trace record.
+            execute("heal all");  // Produce a trace record, because the checkers run only on new records.
             collectOutput();
         }
         if (allLearned()) {

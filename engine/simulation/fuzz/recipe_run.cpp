@@ -24,10 +24,10 @@ constexpr const char* ClientNames[] = {"ada",      "bob",      "cem", "web-1", "
 sim::SimulatorConfig drawRecipeConfig(const SeedOptions& options, Rng& rng) {
     static constexpr std::int64_t Latencies[] = {2, 5, 10, 20};
     sim::SimulatorConfig c;
-    c.voters = options.replicas;
+    c.voterCount = options.replicaCount;
     c.seed = options.seed;
-    c.latency = VirtualTime::ofMs(Latencies[rng.below(4)]);
-    c.snapCount = static_cast<std::size_t>(rng.between(20, 400));
+    c.latency = VirtualTime::ofMs(Latencies[rng.uniformBelow(4)]);
+    c.snapCount = static_cast<std::size_t>(rng.uniformBetween(20, 400));
     return c;
 }
 
@@ -52,12 +52,12 @@ private:
         for (const trace::TxnRef txn : m_order.advance(r, m_simulator.tables()))
             m_committed.apply(*m_simulator.tables().txn(txn));
         if (trace::as<trace::Committed>(r)) ++m_result.totals.committedOperations;
-        if (trace::as<trace::EpochEstablished>(r)) ++m_result.totals.epochs;
+        if (trace::as<trace::EpochEstablished>(r)) ++m_result.totals.epochChanges;
         if (const auto* written = trace::as<trace::ResourceWritten>(r)) onWritten(*written);
         if (const auto* learned = trace::as<trace::ClientLearned>(r)) onLearned(*learned);
     }
 
-    /// The fenced resource must accept tokens only in order, and must never reject the lock holder.
+    /// Checks that the fenced resource accepts fencing tokens only in order and never rejects the current lock holder.
     void onWritten(const trace::ResourceWritten& e) {
         const std::string& client = m_simulator.tables().text(e.client);
         if (e.refused) {
@@ -100,32 +100,32 @@ private:
     }
 
     std::string drawClientFault() {
-        const std::string client = ClientNames[m_rng.below(std::size(ClientNames))];
-        const std::uint64_t roll = m_rng.below(12);
+        const std::string client = ClientNames[m_rng.uniformBelow(std::size(ClientNames))];
+        const std::uint64_t roll = m_rng.uniformBelow(12);
         if (roll < 2) return "freeze client " + client;
         if (roll < 5) return "thaw client " + client;
-        if (roll < 6) return fmt::format("reset client {} after {}", client, m_rng.below(200));
+        if (roll < 6) return fmt::format("reset client {} after {}", client, m_rng.uniformBelow(200));
         if (roll < 8) return "release lock";
         if (roll < 9) return "freeze holder";
-        if (roll < 10) return fmt::format("recipe names /names each={}", m_rng.between(1, NamesPerClient));
-        if (roll < 11) return fmt::format("recipe lock /lock wake={}", m_rng.chance(1, 2) ? "all" : "next");
+        if (roll < 10) return fmt::format("recipe names /names each={}", m_rng.uniformBetween(1, NamesPerClient));
+        if (roll < 11) return fmt::format("recipe lock /lock wake={}", m_rng.withProbability(1, 2) ? "all" : "next");
         return fmt::format("recipe config /config value=v{}", ++m_values);
     }
 
     std::string drawAnyFault() {
         const Membership& membership = m_simulator.membership();
-        if (m_rng.chance(1, 2)) return drawClientFault();
-        if (m_usesMessageFaults && m_rng.chance(1, 3)) return campaign::drawMessageFault(membership, m_rng);
-        if (m_usesDiskFaults && m_rng.chance(1, 4)) return campaign::drawDiskFault(membership, m_rng);
-        if (m_usesMachineFaults && m_rng.chance(1, 4)) return campaign::drawMachineFault(membership, m_rng);
+        if (m_rng.withProbability(1, 2)) return drawClientFault();
+        if (m_usesMessageFaults && m_rng.withProbability(1, 3)) return campaign::drawMessageFault(membership, m_rng);
+        if (m_usesDiskFaults && m_rng.withProbability(1, 4)) return campaign::drawDiskFault(membership, m_rng);
+        if (m_usesMachineFaults && m_rng.withProbability(1, 4)) return campaign::drawMachineFault(membership, m_rng);
         return campaign::drawFault(membership, m_rng);
     }
 
     void runFaultPhase() {
-        const VirtualTime end = VirtualTime::ofMs(m_rng.between(5000, 30'000));
+        const VirtualTime end = VirtualTime::ofMs(m_rng.uniformBetween(5000, 30'000));
         while (!hasFailed() && m_simulator.now() < end) {
-            if (m_rng.chance(1, 6) && execute(drawAnyFault())) ++m_result.totals.faults;
-            advance(VirtualTime::ofMs(m_rng.between(10, 200)));
+            if (m_rng.withProbability(1, 6) && execute(drawAnyFault())) ++m_result.totals.faultCommandCount;
+            advance(VirtualTime::ofMs(m_rng.uniformBetween(10, 200)));
         }
     }
 
@@ -142,10 +142,11 @@ private:
         if (!disagreement().empty()) reportViolation("liveness", disagreement());
     }
 
-    /// Describes the first condition that has not converged yet, or returns an empty string. The client ada publishes
-    /// the configuration that bob and cem read. The web clients discover the instances of the orders service.
+    /// Describes the first piece of recipe state on which the clients disagree, or returns an empty string if they have
+    /// converged. Client "ada" publishes the configuration that clients "bob" and "cem" read. The web clients discover
+    /// the instances of the orders service.
     std::string disagreement() {
-        if (!m_simulator.converged()) return "the servers have different data: " + m_simulator.status();
+        if (!m_simulator.hasConverged()) return "the servers have different data: " + m_simulator.status();
         for (const char* reader : {"bob", "cem"})
             if (m_known[reader] != "end") return std::string(reader) + " has the value " + m_known[reader];
         for (const char* consumer : {"web-1", "web-2"})

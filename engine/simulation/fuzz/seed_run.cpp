@@ -6,10 +6,10 @@
 
 #include "engine/base/format.h"
 #include "engine/simulation/fuzz/client_program.h"
+#include "engine/simulation/fuzz/disk_corruption_injector.h"
 #include "engine/simulation/fuzz/fault_injection_run.h"
 #include "engine/simulation/fuzz/fault_plan.h"
 #include "engine/simulation/fuzz/malformed_requests.h"
-#include "engine/simulation/fuzz/out_of_model_faults.h"
 
 namespace qs::campaign {
 
@@ -21,11 +21,12 @@ constexpr VirtualTime MaxFaultPhase = VirtualTime::ofMs(120000);
 constexpr int Clients = 4;
 constexpr int MaxPending = 4;
 constexpr int MaxPendingWhenMisbehaving = 12;
-constexpr std::uint64_t RequestOneIn = 5;  ///< On average, a client sends one request every this many steps.
+/// In each step, a client sends a request with a probability of 1 in this number.
+constexpr std::uint64_t RequestOneIn = 5;
 constexpr std::uint64_t MinWrites = 60;
 constexpr std::uint64_t MinEpochs = 2;  ///< The minimum number of epochs to establish after the first.
-/// With two voters, the first forced leader change may only establish the first epoch, which does not count toward
-/// MinEpochs.
+/// The maximum number of leader changes that a run forces. It exceeds MinEpochs because, with two voters, the first
+/// forced change may only establish the initial epoch.
 constexpr int MaxForcedLeaderChanges = 3;
 
 /// Returns true if leadership can move permanently: no voter is a quorum by itself or belongs to every quorum.
@@ -41,12 +42,12 @@ bool canChangeLeader(const Membership& membership) {
 
 void drawWeights(sim::SimulatorConfig& c, Rng& rng) {
     const sim::SimulatorConfig equal = c;
-    for (int i = 1; i <= c.voters; ++i)
+    for (int i = 1; i <= c.voterCount; ++i)
         c.weights[NodeId{static_cast<std::uint8_t>(i)}] =
-            static_cast<std::uint32_t>(rng.between(i == 1 && c.voters > 3 ? 0 : 1, 2));
-    if (c.voters >= 5 && rng.chance(1, 2)) {
-        c.groups.resize(c.voters >= 6 ? 3 : 2);
-        for (int i = 0; i < c.voters; ++i)
+            static_cast<std::uint32_t>(rng.uniformBetween(i == 1 && c.voterCount > 3 ? 0 : 1, 2));
+    if (c.voterCount >= 5 && rng.withProbability(1, 2)) {
+        c.groups.resize(c.voterCount >= 6 ? 3 : 2);
+        for (int i = 0; i < c.voterCount; ++i)
             c.groups[static_cast<std::size_t>(i) % c.groups.size()].insert(NodeId{static_cast<std::uint8_t>(i + 1)});
     }
     if (!canChangeLeader(c.membership())) c = equal;
@@ -55,24 +56,26 @@ void drawWeights(sim::SimulatorConfig& c, Rng& rng) {
 /// Draws settings that most ensembles leave at their defaults.
 void drawUncommonSettings(sim::SimulatorConfig& c, Rng& rng) {
     static constexpr std::int64_t FinalizeWaits[] = {0, 20, 100};
-    if (c.voters >= 3 && rng.chance(1, 8)) drawWeights(c, rng);
-    if (rng.chance(1, 12)) c.initialSequenceNumber = INT32_MAX - static_cast<std::int32_t>(rng.between(3, 60));
-    if (rng.chance(1, 12)) c.zxidCounterAtEpochStart = UINT32_MAX - static_cast<std::uint32_t>(rng.between(40, 300));
-    if (rng.chance(1, 4)) c.commitLogCount = static_cast<std::size_t>(rng.between(5, 100));
-    if (rng.chance(1, 6)) c.finalizeWait = VirtualTime::ofMs(FinalizeWaits[rng.below(3)]);
-    c.readOnly = rng.chance(1, 6);
+    if (c.voterCount >= 3 && rng.withProbability(1, 8)) drawWeights(c, rng);
+    if (rng.withProbability(1, 12))
+        c.initialSequenceNumber = INT32_MAX - static_cast<std::int32_t>(rng.uniformBetween(3, 60));
+    if (rng.withProbability(1, 12))
+        c.zxidCounterAtEpochStart = UINT32_MAX - static_cast<std::uint32_t>(rng.uniformBetween(40, 300));
+    if (rng.withProbability(1, 4)) c.commitLogCount = static_cast<std::size_t>(rng.uniformBetween(5, 100));
+    if (rng.withProbability(1, 6)) c.finalizeWait = VirtualTime::ofMs(FinalizeWaits[rng.uniformBelow(3)]);
+    c.isReadOnlyModeEnabled = rng.withProbability(1, 6);
 }
 
 sim::SimulatorConfig drawConfig(const SeedOptions& options, Rng& rng) {
     static constexpr std::int64_t Latencies[] = {2, 5, 10, 20, 40};
     static constexpr std::int64_t Ticks[] = {200, 300, 500};
     sim::SimulatorConfig c;
-    c.voters = options.replicas;
+    c.voterCount = options.replicaCount;
     c.seed = options.seed;
-    c.latency = VirtualTime::ofMs(Latencies[rng.below(5)]);
-    c.tick = VirtualTime::ofMs(Ticks[rng.below(3)]);
-    c.observers = rng.chance(1, 4) ? 1 : 0;
-    c.snapCount = static_cast<std::size_t>(rng.between(20, 400));
+    c.latency = VirtualTime::ofMs(Latencies[rng.uniformBelow(5)]);
+    c.tickTime = VirtualTime::ofMs(Ticks[rng.uniformBelow(3)]);
+    c.observerCount = rng.withProbability(1, 4) ? 1 : 0;
+    c.snapCount = static_cast<std::size_t>(rng.uniformBetween(20, 400));
     drawUncommonSettings(c, rng);
     return c;
 }
@@ -86,10 +89,11 @@ std::string hex(std::string_view bytes) {
 
 class SeedRun : FuzzRun {
 public:
-    // Use a separate generator to decide on misbehaving clients, so that the other random choices are unaffected.
+    // A separate random generator decides which clients misbehave, so that the run's other random choices are
+    // unaffected.
     explicit SeedRun(const SeedOptions& options)
         : FuzzRun(options, 1, drawConfig),
-          m_misbehavingClients(Rng(options.seed * 0x9e3779b97f4a7c15ULL + 2).chance(1, 2)) {}
+          m_misbehavingClients(Rng(options.seed * 0x9e3779b97f4a7c15ULL + 2).withProbability(1, 2)) {}
 
     SeedResult run() {
         SeedResult out = runChecked([this] {
@@ -99,7 +103,7 @@ public:
             if (!hasFailed()) verifyRegisters();
         });
         m_goals.finish();
-        out.totals.goals = m_goals.counts();
+        out.totals.goalCounts = m_goals.counts();
         return out;
     }
 
@@ -109,9 +113,9 @@ private:
         m_outOfModelFaults.observe(r, m_simulator.tables());
         FuzzTotals& t = m_result.totals;
         if (trace::as<trace::Committed>(r)) ++t.committedOperations;
-        if (const auto* sync = trace::as<trace::SyncChosen>(r)) ++t.syncs[sync->mode];
+        if (const auto* sync = trace::as<trace::SyncChosen>(r)) ++t.syncCountsByMode[sync->mode];
         if (trace::as<trace::EpochEstablished>(r)) {
-            if (m_leader) ++t.epochs;
+            if (m_leader) ++t.epochChanges;
             if (m_leader && m_leader != r.node) ++t.leaderChanges;
             m_leader = r.node;
         }
@@ -120,8 +124,8 @@ private:
     // --- Load ------------------------------------------------------------------------------------------------------
 
     /// Starts the clients on different nodes. Some clients know only a few servers, so their sessions can expire while
-    /// those servers are frozen (W-32). If disk corruption is enabled, a node may stay down permanently, so every
-    /// client knows all servers.
+    /// those servers are frozen (coverage goal W-32). If disk corruption is enabled, every client knows all servers,
+    /// because a node may stay down permanently.
     void startClients() {
         const auto nodes = m_simulator.membership().allMembers().nodes();
         for (std::size_t i = 0; i < Clients; ++i) {
@@ -138,7 +142,7 @@ private:
             for (std::size_t k = 0; k < Clients; ++k)
                 if (k != i) others.push_back("c" + std::to_string(k + 1));
             m_clients.emplace_back("c" + std::to_string(i + 1), others);
-            const bool readOnly = m_config.readOnly && i + 1 == Clients;
+            const bool readOnly = m_config.isReadOnlyModeEnabled && i + 1 == Clients;
             execute("client " + m_clients.back().name() + " at " + at + (readOnly ? " readonly" : "") +
                     (m_misbehavingClients ? " misbehaving" : ""));
         }
@@ -147,25 +151,25 @@ private:
     void submit(ClientProgram& client, const std::string& request) {
         if (!execute("client " + client.name() + ": " + request)) return;
         client.onSubmitted(m_simulator.now());
-        ++m_result.totals.operations;
+        ++m_result.totals.submittedOperations;
     }
 
-    /// Pipelines several requests.
+    /// Submits several requests without waiting for their responses.
     void submitBurst(ClientProgram& client) {
-        for (std::int64_t more = m_rng.between(0, 3); more > 0; --more)
-            submit(client, client.drawRequest(m_rng));
-        if (m_rng.chance(1, 4)) submit(client, client.syncRequest());
+        for (std::int64_t more = m_rng.uniformBetween(0, 3); more > 0; --more)
+            submit(client, client.nextRandomRequest(m_rng));
+        if (m_rng.withProbability(1, 4)) submit(client, client.makeSyncRequest());
     }
 
     void generateLoad() {
         if (m_simulator.now() >= m_pauseFrom && m_simulator.now() < m_pauseUntil) return;
         for (ClientProgram& client : m_clients) {
-            if (client.pendingCount() >= (m_misbehavingClients ? MaxPendingWhenMisbehaving : MaxPending) ||
-                !m_rng.chance(1, RequestOneIn))
+            if (client.pendingRequestCount() >= (m_misbehavingClients ? MaxPendingWhenMisbehaving : MaxPending) ||
+                !m_rng.withProbability(1, RequestOneIn))
                 continue;
             if (m_misbehavingClients) submitBurst(client);
-            submit(client, client.drawRequest(m_rng));
-            if (client.needsFollowUpRead()) submit(client, client.drawRequest(m_rng));
+            submit(client, client.nextRandomRequest(m_rng));
+            if (client.needsFollowUpRead()) submit(client, client.nextRandomRequest(m_rng));
         }
     }
 
@@ -176,7 +180,7 @@ private:
         const std::string inconsistency = client->onResponse(a, m_granted);
         m_result.totals.acknowledgedOperations += client->acknowledgedWriteCount() - before;
         if (a.connectionLoss) ++m_result.totals.connectionLosses;
-        if (const auto op = client->registerOp(a, m_simulator.now())) m_registers.add("/register", *op);
+        if (const auto op = client->completedRegisterOp(a, m_simulator.now())) m_registers.add("/register", *op);
         if (!inconsistency.empty()) reportViolation("durability", inconsistency);
     }
 
@@ -184,34 +188,34 @@ private:
 
     bool leadersChanged() const {
         const FuzzTotals& t = m_result.totals;
-        return t.epochs >= MinEpochs && (t.leaderChanges >= 1 || m_config.voters <= 2);
+        return t.epochChanges >= MinEpochs && (t.leaderChanges >= 1 || m_config.voterCount <= 2);
     }
 
     bool hasEnoughActivity() const { return m_result.totals.acknowledgedOperations >= MinWrites && leadersChanged(); }
 
     std::string drawAnyFault() {
         const Membership& membership = m_simulator.membership();
-        if (m_diskFaults && m_rng.chance(1, 3)) return drawDiskFault(membership, m_rng);
-        if (m_messageFaults && m_rng.chance(1, 3)) return drawMessageFault(membership, m_rng);
-        if (m_machineFaults && m_rng.chance(1, 3)) return drawMachineFault(membership, m_rng);
-        if (m_clientFaults && m_rng.chance(1, 4)) return drawClientReset();
+        if (m_diskFaults && m_rng.withProbability(1, 3)) return drawDiskFault(membership, m_rng);
+        if (m_messageFaults && m_rng.withProbability(1, 3)) return drawMessageFault(membership, m_rng);
+        if (m_machineFaults && m_rng.withProbability(1, 3)) return drawMachineFault(membership, m_rng);
+        if (m_clientFaults && m_rng.withProbability(1, 4)) return drawClientReset();
         return drawFault(membership, m_rng);
     }
 
     /// Returns a command that resets a client's connection after a few bytes, often in the middle of a message.
     std::string drawClientReset() {
-        const std::string& name = m_clients[m_rng.below(m_clients.size())].name();
-        return "reset client " + name + " after " + std::to_string(m_rng.below(200));
+        const std::string& name = m_clients[m_rng.uniformBelow(m_clients.size())].name();
+        return "reset client " + name + " after " + std::to_string(m_rng.uniformBelow(200));
     }
 
-    /// Damages a disk if the ensemble can tolerate it now. The replica may be lost permanently, so this waits until the
-    /// full ensemble has seen enough activity.
+    /// Damages a disk if the ensemble can tolerate it now. The damaged replica may never restart, so nothing is damaged
+    /// until the run has had enough activity with the full ensemble.
     void damageDisk() {
         if (!hasEnoughActivity()) return;
         const auto commands = m_outOfModelFaults.drawCommands(m_simulator.tables(), m_rng);
         for (const std::string& command : commands)
             execute(command);
-        if (!commands.empty()) ++m_result.totals.faults;
+        if (!commands.empty()) ++m_result.totals.faultCommandCount;
         m_result.totals.outOfModelFaults = m_outOfModelFaults.outOfModelFaultCount();
     }
 
@@ -219,27 +223,27 @@ private:
         m_lastMalformedConnection += 2;
         const std::string connection = "conn " + std::to_string(m_lastMalformedConnection);
         const auto nodes = m_simulator.membership().allMembers().nodes();
-        if (!execute(connection + " open " + toString(nodes[m_rng.below(nodes.size())]))) return;
+        if (!execute(connection + " open " + toString(nodes[m_rng.uniformBelow(nodes.size())]))) return;
         for (const std::string& piece : drawMalformedRequests(m_rng)) {
             execute(connection + " send " + hex(piece));
-            advance(VirtualTime::ofMs(m_rng.between(1, 30)));
+            advance(VirtualTime::ofMs(m_rng.uniformBetween(1, 30)));
         }
         execute(connection + " close");
-        ++m_result.totals.faults;
+        ++m_result.totals.faultCommandCount;
     }
 
     /// Injects a fault. Sometimes the load pauses soon after, so that an epoch may begin without new transactions.
     void injectFault() {
-        // The fault phase was extended because of too little activity.
+        // True if the fault phase is running overtime because the run has had too little activity.
         const bool late = m_simulator.now() >= FaultPhase;
         const std::string command = late ? drawLeaderChange(m_rng) : drawAnyFault();
         // While a disk ignores fsync, only damageDisk() may power a machine off.
         const bool power = command.find("poweroff") != std::string::npos;
         if ((power && m_outOfModelFaults.isIgnoringFsync()) || !execute(command)) return;
-        ++m_result.totals.faults;
-        if (!m_rng.chance(1, 4)) return;
+        ++m_result.totals.faultCommandCount;
+        if (!m_rng.withProbability(1, 4)) return;
         m_pauseFrom = m_simulator.now() + VirtualTime::ofMs(200);
-        m_pauseUntil = m_simulator.now() + VirtualTime::ofMs(m_rng.between(2000, 6000));
+        m_pauseUntil = m_simulator.now() + VirtualTime::ofMs(m_rng.uniformBetween(2000, 6000));
     }
 
     void runFaultPhase() {
@@ -249,11 +253,12 @@ private:
         while (!hasFailed() && m_simulator.now() < MaxFaultPhase &&
                (m_simulator.now() < FaultPhase || !hasEnoughActivity())) {
             generateLoad();
-            if (m_allowCorruption && m_rng.chance(1, m_outOfModelFaults.isIgnoringFsync() ? 20 : 60)) damageDisk();
-            if (m_hostileClients && m_rng.chance(1, 40)) sendMalformedRequests();
+            if (m_allowCorruption && m_rng.withProbability(1, m_outOfModelFaults.isIgnoringFsync() ? 20 : 60))
+                damageDisk();
+            if (m_hostileClients && m_rng.withProbability(1, 40)) sendMalformedRequests();
             if (m_simulator.now() >= nextFault) {
                 injectFault();
-                nextFault = m_simulator.now() + VirtualTime::ofMs(m_rng.between(100, 2500));
+                nextFault = m_simulator.now() + VirtualTime::ofMs(m_rng.uniformBetween(100, 2500));
             }
             advance(StepDuration);
         }
@@ -264,7 +269,7 @@ private:
     bool allVotersServing() const {
         const auto voters = m_simulator.membership().voters.nodes();
         return m_simulator.leader() &&
-               std::all_of(voters.begin(), voters.end(), [&](NodeId n) { return m_simulator.serving(n); });
+               std::all_of(voters.begin(), voters.end(), [&](NodeId n) { return m_simulator.isServing(n); });
     }
 
     template <typename Condition>
@@ -276,14 +281,14 @@ private:
         }
     }
 
-    /// Heals all nodes, kills the leader and waits for a new leader. Without this, a random fault such as a bad disk
-    /// can keep one node down for the whole run, so that the same leader is always elected.
+    /// Heals all nodes, kills the leader and waits for a new leader. Otherwise a fault such as a bad disk could keep
+    /// one node down for the whole run, and the same leader would always be elected.
     void forceLeaderChange() {
         clearFaults();
         execute("restart all");
         loadUntil([&] { return allVotersServing(); });
         if (hasFailed() || !execute("kill leader")) return;
-        ++m_result.totals.faults;
+        ++m_result.totals.faultCommandCount;
         loadUntil([&] { return static_cast<bool>(m_simulator.leader()); });
     }
 
@@ -306,41 +311,41 @@ private:
                    std::ranges::none_of(m_servers, [&](NodeSet servers) { return servers.intersect(core).empty(); });
         };
         m_core = startableNodes();
-        if (m_rng.chance(1, 2)) return;
+        if (m_rng.withProbability(1, 2)) return;
         std::vector<NodeId> left = m_core.nodes();
         while (!left.empty()) {
-            const auto at = left.begin() + static_cast<std::ptrdiff_t>(m_rng.below(left.size()));
+            const auto at = left.begin() + static_cast<std::ptrdiff_t>(m_rng.uniformBelow(left.size()));
             NodeSet rest = m_core;
             rest.erase(*at);
-            if (suffices(rest) && m_rng.chance(1, 2)) m_core = rest;
+            if (suffices(rest) && m_rng.withProbability(1, 2)) m_core = rest;
             left.erase(at);
         }
     }
 
-    /// Isolates a node from the core and may kill the node. No committed transaction is lost, because every quorum
-    /// intersects the core. In read-only mode the node is always killed, because a client could otherwise stay
-    /// connected to it.
+    /// Isolates a node from the nodes that take part in recovery, and may also kill it. No committed transaction is
+    /// lost, because the remaining nodes include a quorum. If read-only mode is enabled, the node is always killed so
+    /// that no client stays connected to it.
     void exclude(NodeId node) {
-        const bool dies = m_rng.chance(1, 2) || m_config.readOnly;
-        if (dies && m_simulator.alive(node)) execute("kill " + toString(node));
+        const bool dies = m_rng.withProbability(1, 2) || m_config.isReadOnlyModeEnabled;
+        if (dies && m_simulator.isAlive(node)) execute("kill " + toString(node));
         for (const NodeId inside : m_core.nodes())
             execute("cut " + toString(node) + "<->" + toString(inside));
     }
 
     bool converged() const {
         const NodeId leader = m_simulator.leader();
-        if (!leader || !m_core.contains(leader) || m_simulator.pendingClientRequests() > 0) return false;
+        if (!leader || !m_core.contains(leader) || m_simulator.pendingClientRequestCount() > 0) return false;
         const tree::Tree& tree = *m_simulator.treeOf(leader);
         for (const NodeId n : m_core.nodes()) {
-            if (!m_simulator.serving(n)) return false;
+            if (!m_simulator.isServing(n)) return false;
             const tree::Tree& other = *m_simulator.treeOf(n);
             if (other.digest() != tree.digest() || other.lastZxid() != tree.lastZxid()) return false;
         }
         return true;
     }
 
-    /// The time allowed for the core to converge. It gives clients time to find a server, and exceeds both time limits
-    /// of invariant Z-23 so that a Z-23 violation is reported first.
+    /// Returns the time allowed for the recovering nodes to converge, including time for clients to find a server. It
+    /// exceeds both time limits of invariant Z-23, so that the checker reports a violation before the run times out.
     VirtualTime recoveryTimeout() const {
         const TimeLimits limits = m_simulator.timeLimits();
         return limits.maxElectionTime() + limits.syncTimeout() + limits.initTimeout();
@@ -353,7 +358,7 @@ private:
         if (converged()) return;
         reportViolation("liveness",
                         fmt::format("no convergence {} after the faults were cleared: {}; pending requests: {}",
-                                    recoveryTimeout(), m_simulator.status(), m_simulator.pendingClientRequests()));
+                                    recoveryTimeout(), m_simulator.status(), m_simulator.pendingClientRequestCount()));
     }
 
     bool allWrote() const {
@@ -376,7 +381,7 @@ private:
         for (const NodeId n : m_simulator.membership().allMembers().nodes()) {
             if (!m_core.contains(n)) {
                 exclude(n);
-            } else if (!m_simulator.alive(n)) {
+            } else if (!m_simulator.isAlive(n)) {
                 execute("restart " + toString(n));
             }
         }
@@ -385,7 +390,7 @@ private:
         const VirtualTime deadline = m_simulator.now() + recoveryTimeout();
         while (!hasFailed() && !allWrote() && m_simulator.now() < deadline) {
             for (ClientProgram& client : m_clients) {
-                if (!client.finalWriteSucceeded()) submit(client, client.finalWriteRequest());
+                if (!client.finalWriteSucceeded()) submit(client, client.makeFinalWriteRequest());
             }
             awaitConvergence();
         }
@@ -413,7 +418,7 @@ private:
         reportViolation("linearizability", "the history of " + verdict.firstViolatingRegister + " is not linearizable");
     }
 
-    void addFinalSteps(scenario::Steps& steps) const override {
+    void addFinalSteps(scenario::StepList& steps) const override {
         if (m_core == m_simulator.membership().allMembers() && (!hasFailed() || m_lossStep))
             steps.add(scenario::ExpectConverged{recoveryTimeout()});
         else
@@ -422,18 +427,18 @@ private:
     }
 
     GoalTracker m_goals{m_simulator.membership()};
-    OutOfModelFaults m_outOfModelFaults{m_simulator.membership()};
+    DiskCorruptionInjector m_outOfModelFaults{m_simulator.membership()};
     std::vector<ClientProgram> m_clients;
     std::set<std::string> m_granted;
     check::RegisterHistory m_registers;
     std::optional<scenario::ExpectZnode> m_lossStep;
-    // The fault types that this seed uses in addition to crashes, freezes and link cuts.
-    const bool m_diskFaults = m_rng.chance(2, 3);
-    const bool m_messageFaults = m_rng.chance(1, 2);
-    const bool m_machineFaults = m_rng.chance(1, 2);
-    const bool m_clientFaults = m_rng.chance(1, 2);
-    const bool m_allowCorruption = m_rng.chance(1, 3);
-    const bool m_hostileClients = m_rng.chance(1, 4);
+    // The fault types that this run injects in addition to crashes, freezes and link cuts. Each is enabled at random.
+    const bool m_diskFaults = m_rng.withProbability(2, 3);
+    const bool m_messageFaults = m_rng.withProbability(1, 2);
+    const bool m_machineFaults = m_rng.withProbability(1, 2);
+    const bool m_clientFaults = m_rng.withProbability(1, 2);
+    const bool m_allowCorruption = m_rng.withProbability(1, 3);
+    const bool m_hostileClients = m_rng.withProbability(1, 4);
     const bool m_misbehavingClients;
     std::uint32_t m_lastMalformedConnection =
         1000001;  ///< Always odd, because simulated clients use even connection IDs.

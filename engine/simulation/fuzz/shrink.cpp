@@ -21,8 +21,8 @@ public:
     Shrinker(const scenario::Scenario& failing, const std::string& check, std::uint64_t budget)
         : m_scenario(failing), m_check(check), m_budget(budget) {
         VirtualTime at;
-        for (const scenario::Step& step : failing.steps) {
-            if (const auto* delay = std::get_if<scenario::Delay>(&step.action)) at = delay->time;
+        for (const scenario::ScenarioStep& step : failing.steps) {
+            if (const auto* delay = std::get_if<scenario::DelayStep>(&step.action)) at = delay->time;
             if (const auto* command = std::get_if<scenario::RunCommand>(&step.action))
                 m_items.push_back({at, command->text});
             m_until = std::max(m_until, at);
@@ -110,11 +110,11 @@ private:
         out.steps = {};
         VirtualTime last;
         for (const Item& item : m_items) {
-            if (item.at != last || out.steps.empty()) out.steps.add(scenario::Delay{true, item.at});
+            if (item.at != last || out.steps.empty()) out.steps.add(scenario::DelayStep{true, item.at});
             out.steps.add(scenario::RunCommand{item.command, 1});
             last = item.at;
         }
-        out.steps.add(scenario::Delay{true, m_until});
+        out.steps.add(scenario::DelayStep{true, m_until});
         out.steps.add(scenario::VerifyInvariants{});
         return out;
     }
@@ -130,7 +130,7 @@ private:
 
 }  // namespace
 
-scenario::Scenario shrink(const scenario::Scenario& failing, const std::string& check, std::uint64_t budget) {
+scenario::Scenario shrinkScenario(const scenario::Scenario& failing, const std::string& check, std::uint64_t budget) {
     return Shrinker(failing, check, budget).run();
 }
 

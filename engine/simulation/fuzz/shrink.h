@@ -9,14 +9,14 @@
 
 namespace qs::campaign {
 
-/// The maximum number of trace records that one shrink may simulate, or about 30 seconds of work. Unlike a time limit,
-/// a record limit gives the same result on every machine.
+/// The maximum number of trace records to simulate while shrinking one failure (about 30 seconds of work). Unlike a
+/// time limit, a record limit gives the same result on every machine.
 inline constexpr std::uint64_t ShrinkRecordBudget = 25'000'000;
 
 /// Returns a scenario that violates the same check with as few commands as the search can find within `budget`. The
 /// commands in `failing` must have absolute times, as the fuzzer writes them; other steps are dropped. A scenario that
 /// does not violate `check` is returned unchanged.
-scenario::Scenario shrink(const scenario::Scenario& failing, const std::string& check,
-                          std::uint64_t budget = ShrinkRecordBudget);
+scenario::Scenario shrinkScenario(const scenario::Scenario& failing, const std::string& check,
+                                  std::uint64_t budget = ShrinkRecordBudget);
 
 }  // namespace qs::campaign

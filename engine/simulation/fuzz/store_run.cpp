@@ -11,15 +11,15 @@ sim::SimulatorConfig drawStoreConfig(const SeedOptions& options, Rng& rng) {
     static constexpr std::int64_t Latencies[] = {2, 5, 10, 20};
     sim::SimulatorConfig c;
     c.protocol = Protocol::Eventual;
-    c.voters = options.replicas;
+    c.voterCount = options.replicaCount;
     c.seed = options.seed;
-    c.latency = VirtualTime::ofMs(Latencies[rng.below(4)]);
-    c.eventualSettings.antiEntropyInterval = VirtualTime::ofMs(rng.between(200, 1000));
-    c.eventualSettings.hintedHandoff = rng.chance(3, 4);
-    c.snapCount = static_cast<std::size_t>(rng.between(5, 100));
+    c.latency = VirtualTime::ofMs(Latencies[rng.uniformBelow(4)]);
+    c.eventualSettings.antiEntropyInterval = VirtualTime::ofMs(rng.uniformBetween(200, 1000));
+    c.eventualSettings.hintedHandoff = rng.withProbability(3, 4);
+    c.snapCount = static_cast<std::size_t>(rng.uniformBetween(5, 100));
     // In every third run, each request needs responses from several replicas, up to a majority.
     if (const auto variation = static_cast<int>(options.seed / 3 % 1000); options.seed % 3 == 0) {
-        const int majority = c.voters / 2 + 1;
+        const int majority = c.voterCount / 2 + 1;
         c.eventualSettings.rules = {1 + variation % majority, 1 + variation / majority % majority};
     }
     c.eventualSettings.rules.keepsSiblings = options.seed % 7 == 0;
@@ -32,7 +32,7 @@ public:
 
     SeedResult run() {
         return runChecked([this] {
-            for (int n = 1; n <= m_config.voters; ++n)
+            for (int n = 1; n <= m_config.voterCount; ++n)
                 execute("client c" + std::to_string(n) + " at " + std::to_string(n));
             execute("client mover at all");
             runFaultPhase();
@@ -51,12 +51,12 @@ private:
 
     std::string drawPath() {
         static constexpr const char* Paths[] = {"/a", "/b", "/c", "/c/x", "/c/y"};
-        return Paths[m_rng.below(5)];
+        return Paths[m_rng.uniformBelow(5)];
     }
     std::string drawRequest() {
         const std::string path = drawPath();
-        const std::string value = " v" + std::to_string(m_result.totals.operations);
-        const std::uint64_t roll = m_rng.below(8);
+        const std::string value = " v" + std::to_string(m_result.totals.submittedOperations);
+        const std::uint64_t roll = m_rng.uniformBelow(8);
         if (roll < 2) return "create " + path + value;
         if (roll < 3) return "delete " + path;
         if (roll < 4) return "ls " + path;
@@ -65,10 +65,11 @@ private:
     }
     /// Sends a request, sometimes followed immediately by a read.
     void submitRequest() {
-        const auto client = m_rng.below(static_cast<std::uint64_t>(m_config.voters) + 1);
+        const auto client = m_rng.uniformBelow(static_cast<std::uint64_t>(m_config.voterCount) + 1);
         const std::string name = client == 0 ? "mover" : "c" + std::to_string(client);
-        if (execute("client " + name + ": " + drawRequest())) ++m_result.totals.operations;
-        if (m_rng.chance(1, 3) && execute("client " + name + ": get " + drawPath())) ++m_result.totals.operations;
+        if (execute("client " + name + ": " + drawRequest())) ++m_result.totals.submittedOperations;
+        if (m_rng.withProbability(1, 3) && execute("client " + name + ": get " + drawPath()))
+            ++m_result.totals.submittedOperations;
     }
     void onResponse(const client::ResponseWithClientName& response) override {
         ++(response.connectionLoss ? m_result.totals.connectionLosses : m_result.totals.acknowledgedOperations);
@@ -79,26 +80,27 @@ private:
     /// Returns a random fault. Clock skew can make an earlier write overwrite a later one, but this violates no
     /// invariant.
     std::string drawFault() {
-        if (m_usesMachineFaults && m_rng.chance(1, 10)) {
-            const std::string ahead = std::to_string(m_rng.between(0, 5000));
+        if (m_usesMachineFaults && m_rng.withProbability(1, 10)) {
+            const std::string ahead = std::to_string(m_rng.uniformBetween(0, 5000));
             return "skew " + randomNode() + ' ' + ahead + "ms";
         }
-        if (m_rng.chance(1, 10)) return "cut " + randomNode() + "<->all";
-        return drawRandomFault(StoreKinds);
+        if (m_rng.withProbability(1, 10)) return "cut " + randomNode() + "<->all";
+        return drawFaultCommand(StoreKinds);
     }
 
-    /// A short fault phase is extended until the run has enough responses to be valid.
+    /// Injects faults under client load. The phase is extended until the run has enough responses to be meaningful.
     void runFaultPhase() {
-        const VirtualTime end{m_rng.between(MaxFaultPhaseDuration.us / 8, MaxFaultPhaseDuration.us)};
+        const VirtualTime end{m_rng.uniformBetween(MaxFaultPhaseDuration.us / 8, MaxFaultPhaseDuration.us)};
         const auto isShort = [this] { return m_result.totals.acknowledgedOperations < SeedResult::MinResponses; };
         while (!hasFailed() && (m_simulator.now() < end || (isShort() && m_simulator.now() < MaxFaultPhaseDuration))) {
-            if (m_rng.chance(1, 3)) submitRequest();
-            if (m_rng.chance(1, 12) && execute(drawFault())) ++m_result.totals.faults;
+            if (m_rng.withProbability(1, 3)) submitRequest();
+            if (m_rng.withProbability(1, 12) && execute(drawFault())) ++m_result.totals.faultCommandCount;
             advance(StepDuration);
         }
     }
 
-    /// Waits longer than the time limit of invariant A-02, so that an A-02 violation is reported first.
+    /// Waits for the servers to converge. The wait exceeds the time limit of invariant A-02, so that the checker
+    /// reports a violation before the run times out.
     void runRecoveryPhase() {
         if (hasFailed()) return;
         for (const char* text : {"heal all", "disk all ok", "slow all ok", "drift all 1000", "thaw all", "restart all"})
@@ -107,7 +109,7 @@ private:
         const VirtualTime end = m_simulator.now() + VirtualTime{12 * limits.tick.us + 30 * limits.connectTimeout.us};
         while (!hasFailed() && m_simulator.now() < end)
             advance(VirtualTime::ofMs(100));
-        if (!m_simulator.converged())
+        if (!m_simulator.hasConverged())
             reportViolation("liveness", "the servers have different data: " + m_simulator.status());
     }
 };

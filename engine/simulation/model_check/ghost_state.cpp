@@ -60,15 +60,15 @@ void GhostState::onEpochStarted(NodeId node, const EpochStarted& e, const Histor
 }
 
 void GhostState::onCommitted(TxnHash txn, const HistoryGraph& histories) {
-    const Epoch epoch = histories.zxid(txn).epoch();
+    const Epoch epoch = histories.zxidOf(txn).epoch();
     const auto later = m_initial.upper_bound(epoch);
     if (later != m_initial.end()) checkLeaderCompleteness(txn, later->first, later->second, histories);
     m_committed[epoch] = txn;
     commit(txn, histories);
 }
 
-/// A node may remove a committed transaction only if the leader requested the removal before the commit and a quorum of
-/// disks still has the transaction.
+/// Checks the removal of a transaction from a node's disk. Removing a committed transaction is allowed only if the
+/// leader requested the removal before the commit and a quorum of disks still has the transaction.
 void GhostState::onRemoved(NodeId node, TxnHash txn, const std::vector<const DurableLog*>& disks,
                            const Membership& membership, const HistoryGraph& histories) {
     if (!m_all.contains(txn)) return;
@@ -76,7 +76,7 @@ void GhostState::onRemoved(NodeId node, TxnHash txn, const std::vector<const Dur
     const bool before = ordered != m_tailAtTruncation.end() && !histories.isPrefix(txn, ordered->second);
     if (before && membership.isQuorum(holders(txn, disks))) return;
     reportViolation("Z-15",
-                    fmt::format("node {} removed committed transaction {} from its disk", node, histories.zxid(txn)));
+                    fmt::format("node {} removed committed transaction {} from its disk", node, histories.zxidOf(txn)));
 }
 
 void GhostState::onServing(NodeId node, const StartedServing& e, const HistoryGraph& histories) {
@@ -103,18 +103,18 @@ void GhostState::checkDurable(NodeId node, TxnHash txn, const std::vector<const 
     const NodeSet durable = holders(txn, disks);
     if (!membership.isQuorum(durable))
         reportViolation("Z-11", fmt::format("node {} committed {}, but only {} of {} disks have it", node,
-                                            histories.zxid(txn), durable.size(), disks.size()));
+                                            histories.zxidOf(txn), durable.size(), disks.size()));
 }
 
 void GhostState::checkLeaderCompleteness(TxnHash required, Epoch epoch, TxnHash initial,
                                          const HistoryGraph& histories) {
     if (histories.isPrefix(required, initial)) return;
     reportViolation("Z-08", fmt::format("epoch {} started without previously committed transaction {}", epoch,
-                                        histories.zxid(required)));
+                                        histories.zxidOf(required)));
 }
 
-/// Extends the committed history to `end`. If `end` does not extend the committed history, it is ignored here and
-/// reported as a Z-08 violation elsewhere.
+/// Extends the committed history up to transaction `end`. Does nothing if `end` does not descend from the committed
+/// history; the check for invariant Z-08 reports that case.
 void GhostState::commit(TxnHash end, const HistoryGraph& histories) {
     const std::vector<TxnHash> line = histories.historyUpTo(end);
     const auto at = std::find(line.begin(), line.end(), m_tail);
@@ -123,7 +123,7 @@ void GhostState::commit(TxnHash end, const HistoryGraph& histories) {
     if (end != 0) m_tail = end;
 }
 
-void GhostState::appendState(StateEncoding& out) const {
+void GhostState::encodeState(StateEncoding& out) const {
     for (const auto* epochs : {&m_initial, &m_committed}) {
         out.add(epochs->size());
         for (const auto& [epoch, txn] : *epochs) {

@@ -23,12 +23,12 @@ namespace qs::explorer {
 
 class GhostState {
 public:
-    /// Processes one output of `node`. `disks` holds the disks of all voters in ID order.
+    /// Updates the history variables with one output of `node`. `disks` holds the disks of all voters in ID order.
     void observe(NodeId node, const NodeOutput& output, const std::vector<const DurableLog*>& disks,
                  const Membership& membership, const HistoryGraph& histories);
     /// Returns the first violation in this execution, if any.
     const std::optional<InvariantViolation>& violation() const { return m_violation; }
-    void appendState(StateEncoding& out) const;
+    void encodeState(StateEncoding& out) const;
 
 private:
     void onEpochStarted(NodeId node, const EpochStarted& e, const HistoryGraph& histories);
@@ -47,7 +47,7 @@ private:
     std::map<Epoch, TxnHash> m_committed;  ///< The last transaction committed by the leader of each epoch.
     TxnHash m_tail = 0;                    ///< The last transaction of the committed history.
     std::set<TxnHash> m_all;               ///< All transactions in the committed history.
-    /// For each node, the value of m_tail when a leader last sent it TRUNC or SNAP.
+    /// For each node, the last committed transaction at the time when a leader last sent the node TRUNC or SNAP.
     std::map<NodeId, TxnHash> m_tailAtTruncation;
     std::vector<TxnHash> m_deliveryOrder;  ///< The longest sequence that any node has delivered.
     std::optional<InvariantViolation> m_violation;

@@ -1,6 +1,6 @@
-// Interns values that many states share. Each value is stored once with its fingerprint and identified by a number. A
-// model state is then just a few numbers (SPIN's collapse compression), and a replica's reaction to an input is
-// computed only once. The numbers depend on the search order, but the fingerprints depend only on the values.
+// Interns values that many model states share. Each value is stored once with its fingerprint and is identified by an
+// index. A model state then consists of a few indices (SPIN's collapse compression), and a replica's reaction to an
+// input is computed only once. The indices depend on the search order, but the fingerprints depend only on the values.
 #pragma once
 
 #include <cstdint>

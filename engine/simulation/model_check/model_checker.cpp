@@ -5,7 +5,7 @@
 
 #include "engine/simulation/model_check/paxos_model.h"
 #include "engine/simulation/scenario/line_reader.h"
-#include "engine/simulation/scenario/runner.h"
+#include "engine/simulation/scenario/scenario_runner.h"
 
 namespace qs::explorer {
 
@@ -16,7 +16,7 @@ namespace {
 std::string violatedChecks(const scenario::Scenario& schedule) {
     std::string out;
     try {
-        for (const trace::CheckerStatus& check : scenario::run(schedule).checks)
+        for (const trace::CheckerStatus& check : scenario::run(schedule).checkerStatuses)
             if (check.violationCount > 0) out += (out.empty() ? "" : " ") + std::string(check.id);
     } catch (const CheckFailed&) {
         return "assertion";
@@ -39,12 +39,12 @@ Result<ModelCheckResult> modelCheckZab(const scenario::Scenario& scenario, const
     const Result<ModelCheckPlan> plan = planModelCheck(scenario);
     if (!plan) return plan.error();
     ModelCheckResult out;
-    ZabModel model(modelConfig(), plan->voters);
+    ZabModel model(modelConfig(), plan->voterCount);
     const ZabModel::State start = model.initial();
-    model.setInitialState(replayEvents(model, plan->events), plan->bounds);
+    model.setInitialState(replayEvents(model, plan->setupEvents), plan->bounds);
     const std::vector<ModelEvent> path = runSearch(model, options, out).path;
     if (!out.searchStats.violation) return out;
-    std::vector<ModelEvent> events = plan->events;
+    std::vector<ModelEvent> events = plan->setupEvents;
     events.insert(events.end(), path.begin(), path.end());
     model.setInitialState(start, {});
     out.counterexample = buildReplayScenario(
@@ -56,16 +56,16 @@ Result<ModelCheckResult> modelCheckZab(const scenario::Scenario& scenario, const
 /// Returns the `values` parameter: the number of values that proposers choose from. Returns an error if the ensemble is
 /// too large or the scenario is not supported.
 Result<std::size_t> paxosValues(const scenario::Scenario& scenario) {
-    const auto param = std::ranges::find(scenario.parameters, "values", &scenario::Parameter::name);
+    const auto param = std::ranges::find(scenario.parameters, "values", &scenario::ScenarioParameter::name);
     const std::string text = param == scenario.parameters.end() ? "1" : param->value;
-    const std::size_t values = scenario::parseNumber(text, 1, PaxosModel::Values.size()).value_or(0);
+    const std::size_t values = scenario::parseNumber(text, 1, PaxosModel::ProposalValues.size()).value_or(0);
     if (values == 0) return Error{scenario.file, "param values: expected a number from 1 to 4, found " + text};
     const PaxosRules& rules = scenario.config.paxosSettings.rules;
     if (!rules.proposers.intersect(rules.acceptors).empty())
         return Error{scenario.file, "the model checker requires proposers and acceptors to be on separate nodes"};
     if (!PaxosModel::fitsStateLimits(rules, values))
         return Error{scenario.file, "too many acceptors, proposers or values for the model checker"};
-    if (!std::ranges::all_of(scenario.steps, [](const scenario::Step& s) {
+    if (!std::ranges::all_of(scenario.steps, [](const scenario::ScenarioStep& s) {
             return std::holds_alternative<scenario::VerifyInvariants>(s.action);
         }))
         return Error{scenario.file,
@@ -73,8 +73,8 @@ Result<std::size_t> paxosValues(const scenario::Scenario& scenario) {
     return values;
 }
 
-/// Builds a scenario that runs the commands one at a time. Every message is held until its command delivers it, and no
-/// timer fires.
+/// Builds a scenario that runs the commands one at a time. The scenario holds every message until a command delivers
+/// it, and prevents all timers from firing.
 scenario::Scenario paxosSchedule(const scenario::Scenario& explored, const std::vector<std::string>& commands,
                                  const std::string& name) {
     constexpr VirtualTime MinimalDelay{1};
@@ -85,11 +85,11 @@ scenario::Scenario paxosSchedule(const scenario::Scenario& explored, const std::
     out.config = explored.config;
     out.config.latency = out.config.fsyncTime = MinimalDelay;
     out.config.paxosSettings.retryInterval = VeryLongTimeout;
-    out.config.paxosSettings.backoff = Backoff::Fixed;
+    out.config.paxosSettings.backoff = BackoffPolicy::Fixed;
     out.steps.add(scenario::RunCommand{"hold all->all", 1});
     for (const std::string& command : commands) {
         out.steps.add(scenario::RunCommand{command, 1});
-        out.steps.add(scenario::Delay{false, SettleTime});
+        out.steps.add(scenario::DelayStep{false, SettleTime});
     }
     out.steps.add(scenario::VerifyInvariants{});
     return out;
@@ -102,9 +102,10 @@ Result<ModelCheckResult> modelCheckPaxos(const scenario::Scenario& scenario, con
     ModelCheckResult out;
     const std::vector<PaxosModel::Event> path = runSearch(model, options, out).path;
     if (!out.searchStats.violation) return out;
-    out.commands = model.commandsForPath(path);
-    out.counterexample = paxosSchedule(
-        scenario, out.commands, out.searchStats.violation->checkId + ", found by model checking " + scenario.name.text);
+    out.counterexampleCommands = model.commandsForPath(path);
+    out.counterexample =
+        paxosSchedule(scenario, out.counterexampleCommands,
+                      out.searchStats.violation->checkId + ", found by model checking " + scenario.name.text);
     out.simulatorViolations = violatedChecks(*out.counterexample);
     return out;
 }

@@ -18,7 +18,7 @@ struct ModelCheckResult {
     double cpuSeconds = 0;
     std::size_t eventCount = 0;  ///< The number of events that lead to the violation.
     /// Paxos only: the commands that lead to the violation.
-    std::vector<std::string> commands;
+    std::vector<std::string> counterexampleCommands;
     /// A scenario that reproduces the violation in the simulator, or nullopt if none was found.
     std::optional<scenario::Scenario> counterexample;
     /// The space-separated IDs of the checks that fail when the simulator runs the counterexample. The value is

@@ -56,7 +56,7 @@ bool DurableLog::contains(TxnHash txn) const {
 
 TxnHash DurableLog::find(Zxid zxid, const HistoryGraph& histories) const {
     for (std::size_t i = 0; i < validPrefixLength; ++i)
-        if (histories.zxid(txns[i]) == zxid) return txns[i];
+        if (histories.zxidOf(txns[i]) == zxid) return txns[i];
     return 0;
 }
 
@@ -70,7 +70,7 @@ void ModelDisk::checkEpochs(Epoch accepted, Epoch current) {
         reportViolation("Z-13", "a persisted epoch decreased");
     if (now.currentEpoch > now.acceptedEpoch)
         reportViolation("Z-13", "the persisted currentEpoch is greater than acceptedEpoch");
-    const Epoch logged = now.txns.empty() ? Epoch{} : m_histories->zxid(now.txns.back()).epoch();
+    const Epoch logged = now.txns.empty() ? Epoch{} : m_histories->zxidOf(now.txns.back()).epoch();
     if (logged > now.acceptedEpoch)
         reportViolation("Z-13", "a disk contains a transaction from an epoch later than its acceptedEpoch");
 }
@@ -78,10 +78,10 @@ void ModelDisk::checkEpochs(Epoch accepted, Epoch current) {
 void ModelDisk::appendDurableTxn(TxnHash txn) {
     const Epoch current = m_durable.currentEpoch;
     const bool joined = current > Epoch{} && current == m_durable.acceptedEpoch;
-    if (joined && m_histories->zxid(txn).epoch() < current)
+    if (joined && m_histories->zxidOf(txn).epoch() < current)
         reportViolation("Z-12", "a transaction from an earlier epoch was persisted after currentEpoch");
     auto& txns = m_durable.txns;
-    const bool follows = m_histories->previous(txn) == (txns.empty() ? 0 : txns.back());
+    const bool follows = m_histories->predecessorOf(txn) == (txns.empty() ? 0 : txns.back());
     if (follows && m_durable.validPrefixLength == txns.size()) ++m_durable.validPrefixLength;
     txns.push_back(txn);
     checkEpochs(m_durable.acceptedEpoch, current);
@@ -106,7 +106,7 @@ void ModelDisk::markDurable(const zab::DurableOp& op) {
                    [&](const zab::AppendTxn& o) { appendDurableTxn(HistoryGraph::hashOf(o.txn)); },
                    [&](const zab::TruncateLog& o) {
                        auto txns = m_durable.txns;
-                       while (!txns.empty() && m_histories->zxid(txns.back()) > o.zxid)
+                       while (!txns.empty() && m_histories->zxidOf(txns.back()) > o.zxid)
                            txns.pop_back();
                        setDurableHistory(std::move(txns));
                    },
@@ -121,7 +121,8 @@ void ModelDisk::markDurable(const zab::DurableOp& op) {
                op);
 }
 
-/// Updates the durable content to match the recovered state, in the order in which sim::Disk reports the differences.
+/// Updates the durable content to match the state recovered at startup. Differences are applied in the same order as in
+/// the simulator's disk.
 void ModelDisk::applyRecoveredState(const zab::DurableState& found) {
     setDurableEpochs(found.acceptedEpoch, m_durable.currentEpoch);
     std::vector<TxnHash> read = m_histories->historyUpTo(HistoryGraph::hashOf(found.history.baseSnapshot().lastTxn));
@@ -146,13 +147,13 @@ void ModelDisk::applyRecoveredState(const zab::DurableState& found) {
 // --- Process lifecycle ---------------------------------------------------------------------------------------------
 
 std::optional<zab::DurableState> ModelDisk::start() {
-    auto read = storage::recover(m_files.read());
+    auto read = storage::recover(m_files.readAllFiles());
     if (!read) {
         reportViolation("start", "a disk cannot be read: " + read.error().message());
         return std::nullopt;
     }
     storage::RecoveryResult found = std::move(read).value();
-    for (const storage::Step& step : found.repairs)
+    for (const storage::FileStep& step : found.repairSteps)
         m_files.execute(step.op);
     m_store.emplace(std::move(found.store));
     applyRecoveredState(found.state);
@@ -169,14 +170,14 @@ void ModelDisk::crash() {
 
 // --- File operations -----------------------------------------------------------------------------------------------
 
-void ModelDisk::enqueue(const zab::Persist& persist) {
+void ModelDisk::enqueuePersist(const zab::Persist& persist) {
     m_waiting.push_back(persist);
 }
 
 void ModelDisk::runUntilSync() {
     while (!m_syncing && m_store && (!m_steps.empty() || !m_waiting.empty())) {
         if (m_steps.empty()) {
-            for (storage::Step& step : m_store->write(m_waiting))
+            for (storage::FileStep& step : m_store->write(m_waiting))
                 m_steps.push_back(std::move(step));
             m_inFlight.insert(m_inFlight.end(), m_waiting.begin(), m_waiting.end());
             m_waiting.clear();
@@ -191,7 +192,7 @@ void ModelDisk::runUntilSync() {
 std::uint64_t ModelDisk::finishSync() {
     QS_CHECK(m_syncing);
     m_syncing = false;
-    const storage::Step step = std::move(m_steps.front());
+    const storage::FileStep step = std::move(m_steps.front());
     m_steps.pop_front();
     m_files.execute(step.op);
     std::uint64_t durable = 0;
@@ -202,8 +203,8 @@ std::uint64_t ModelDisk::finishSync() {
     return durable;
 }
 
-void ModelDisk::appendState(std::uint64_t durable, StateEncoding& out) const {
-    const storage::Files files = m_files.read();
+void ModelDisk::encodeState(std::uint64_t durable, StateEncoding& out) const {
+    const storage::FileContentMap files = m_files.readAllFiles();
     out.add(files.size());
     for (const auto& [name, bytes] : files) {
         out.addText(name);
@@ -218,7 +219,7 @@ void ModelDisk::appendState(std::uint64_t durable, StateEncoding& out) const {
     for (const zab::Persist& persist : m_inFlight)
         appendPersist(persist, durable, out);
     out.add(m_steps.size());
-    for (const storage::Step& step : m_steps) {
+    for (const storage::FileStep& step : m_steps) {
         appendOp(step.op, out);
         out.add(step.durablePersistId > durable ? step.durablePersistId - durable : 0);
     }

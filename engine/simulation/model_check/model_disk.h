@@ -1,6 +1,6 @@
-// A replica's disk in the model checker. Durable operations are translated to storage/ file operations, and each fsync
-// is a separate event. The disk checks Z-12 and Z-13 on its durable content and reports removed transactions for Z-15
-// (verification.md 2).
+// A replica's disk in the model checker. Durable operations are translated to file operations, and each fsync is a
+// separate event. The disk checks invariants Z-12 and Z-13 on its durable content, and reports removed transactions so
+// that Z-15 can be checked (verification.md 2).
 #pragma once
 
 #include <deque>
@@ -9,7 +9,7 @@
 
 #include "engine/server/storage/memory_files.h"
 #include "engine/server/storage/recover.h"
-#include "engine/simulation/model_check/histories.h"
+#include "engine/simulation/model_check/history_graph.h"
 #include "engine/simulation/model_check/state_search.h"
 
 namespace qs::explorer {
@@ -36,10 +36,10 @@ public:
     /// Crashes the process but not the machine. Completed writes survive in the page cache, and queued operations are
     /// dropped.
     void crash();
-    void enqueue(const zab::Persist& persist);
+    void enqueuePersist(const zab::Persist& persist);
     /// Executes file operations up to the next fsync.
     void runUntilSync();
-    bool syncing() const { return m_syncing; }
+    bool isSyncing() const { return m_syncing; }
     /// Completes the fsync in progress, which must exist. Returns the ID of the last disk write that became durable, or
     /// 0 if none did.
     std::uint64_t finishSync();
@@ -50,9 +50,9 @@ public:
     /// Returns the transactions that truncations, snapshots and restarts have removed since the last call.
     std::vector<TxnHash> takeRemovedTxns() { return std::exchange(m_removed, {}); }
 
-    /// Appends the disk's state to `out`. The state does not include which bytes are synced, because the model has no
-    /// power failures. Persist IDs are written relative to `durable`, the ID of the last durable persist.
-    void appendState(std::uint64_t durable, StateEncoding& out) const;
+    /// Appends the disk's state to `out`. The encoding omits which bytes are synced, because the model has no power
+    /// failures. Persist IDs are encoded relative to `durable`, the ID of the last write that became durable.
+    void encodeState(std::uint64_t durable, StateEncoding& out) const;
 
 private:
     void markDurable(const zab::DurableOp& op);
@@ -66,9 +66,10 @@ private:
     const HistoryGraph* m_histories;
     storage::MemoryFiles m_files;
     std::optional<storage::Store> m_store;  ///< Empty while no process is running.
-    std::vector<zab::Persist> m_waiting;    ///< Queued persists that have not been translated to file operations yet.
+    /// Queued disk writes that have not been translated to file operations yet.
+    std::vector<zab::Persist> m_waiting;
     std::deque<zab::Persist> m_inFlight;
-    std::deque<storage::Step> m_steps;
+    std::deque<storage::FileStep> m_steps;
     bool m_syncing = false;
     DurableLog m_durable;
     std::optional<InvariantViolation> m_violation;

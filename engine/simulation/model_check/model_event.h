@@ -26,18 +26,19 @@ struct ModelEvent {
     bool operator==(const ModelEvent&) const = default;
 };
 
-/// Returns true if ModelBounds::timeouts limits this timer. Without that limit, elections could continue forever.
+/// Returns true if expirations of this timer count toward the timeout limit in ModelBounds. Without that limit,
+/// elections could continue forever.
 constexpr bool isTimeout(TimerKind timer) {
     return timer != TimerKind::Notification && timer != TimerKind::FinalizeWait;
 }
 
 /// Limits on events that could otherwise repeat forever. ZabModel::State uses the same type to count them.
 struct ModelBounds {
-    std::uint8_t crashes = 0;       ///< Process crashes. Restarts are not limited.
-    std::uint8_t resets = 0;        ///< Connection resets.
-    std::uint8_t transactions = 0;  ///< Proposed transactions.
-    std::uint8_t timeouts = 0;      ///< Expirations of the initLimit, leaderTick, syncLimit and redial timers.
-    std::uint8_t resends = 0;       ///< Votes resent by the notification timer.
+    std::uint8_t crashCount = 0;    ///< Process crashes. Restarts are not limited.
+    std::uint8_t resetCount = 0;    ///< Connection resets.
+    std::uint8_t txnCount = 0;      ///< Proposed transactions.
+    std::uint8_t timeoutCount = 0;  ///< Expirations of the initLimit, leaderTick, syncLimit and redial timers.
+    std::uint8_t resendCount = 0;   ///< Votes resent by the notification timer.
     bool operator==(const ModelBounds&) const = default;
 };
 

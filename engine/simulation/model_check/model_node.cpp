@@ -55,7 +55,8 @@ void ModelNode::handle(const NodeInput& input, NodeOutputs& out) {
                        feed(zab::ConnectionDown{i.peer, number}, out);
                    },
                    [&](const ConnectionOpened& i) {
-                       // m_peer may still refer to the connection that this one replaces, so use a different number.
+                       // The state machine may still refer to the previous connection to this peer, so give the new
+                       // connection a different number.
                        ConnectionEnd& end = m_ends[i.peer];
                        end = {end.number == 1 ? 2U : 1U, {}};
                        feed(zab::ConnectionUp{i.peer, end.number}, out);
@@ -77,8 +78,8 @@ void ModelNode::handle(const NodeInput& input, NodeOutputs& out) {
                    },
                    [&](const ProposeTxn& i) {
                        const zab::Peer& leader = *m_peer;
-                       feed(zab::Propose{m_histories->propose(i.number, leader.asLeader()->nextZxid(),
-                                                              leader.core().history().lastTxn())},
+                       feed(zab::Propose{m_histories->createTxn(i.number, leader.asLeader()->nextZxid(),
+                                                                leader.core().history().lastTxn())},
                             out);
                    },
                },
@@ -122,7 +123,7 @@ void ModelNode::execute(zab::Effects& effects, NodeOutputs& out) {
     for (zab::Effect& effect : effects) {
         std::visit(overload{
                        [&](zab::Send& e) { send(e, out); },
-                       [&](zab::Persist& e) { m_disk.enqueue(e); },
+                       [&](zab::Persist& e) { m_disk.enqueuePersist(e); },
                        [&](zab::SetTimer& e) { m_timers |= bit(e.timer); },
                        [&](zab::CancelTimer& e) { m_timers &= ~bit(e.timer); },
                        [&](zab::Dial& e) { out.push_back(DialedPeer{e.peer}); },
@@ -213,11 +214,11 @@ void ModelNode::observe(const trace::EmittedEvent& emitted, NodeOutputs& out) {
     }
 }
 
-void ModelNode::appendState(StateEncoding& out) const {
+void ModelNode::encodeState(StateEncoding& out) const {
     out.add(m_config.self);
-    out.add(alive());
+    out.add(isAlive());
     if (m_peer) m_peer->appendState(out);
-    m_disk.appendState(m_persisted, out);
+    m_disk.encodeState(m_persisted, out);
     out.add(m_timers);
     out.add(m_ends.size());
     for (const auto& [peer, end] : m_ends) {

@@ -1,6 +1,6 @@
-// One replica in the model checker: the production zab::Peer state machine on a storage/ disk. It takes one input at a
-// time and returns a list of outputs, with no notion of time. Unlike node/, it has no clients, PING replies list no
-// sessions, and proposals have no originating request.
+// One replica in the model checker: the production zab::Peer state machine with a ModelDisk. The replica takes one
+// input at a time and returns a list of outputs, with no notion of time. Unlike a real server, it has no clients, so
+// PING replies list no sessions and proposals have no originating request.
 #pragma once
 
 #include <array>
@@ -17,7 +17,8 @@ namespace qs::explorer {
 
 /// Starts the process, which must be down.
 struct StartProcess {};
-/// Kills the process, which must be running. All inputs below except BreakConnection also require a running process.
+/// Kills the process, which must be running. All other inputs except StartProcess and BreakConnection also require a
+/// running process.
 struct KillProcess {};
 struct ReceiveMessage {
     NodeId from;
@@ -27,12 +28,11 @@ struct ReceiveMessage {
 struct ReceiveClose {
     NodeId from;
 };
-/// The connection to the peer breaks. The peer gets the same input. A node whose end is already closed ignores this
-/// input.
+/// Breaks the connection to the peer. Both ends receive this input. A node ignores it if its own end is already closed.
 struct BreakConnection {
     NodeId peer;
 };
-/// A new connection to the peer is open. The peer gets the same input.
+/// Reports that a new connection to the peer is open. Both ends receive this input.
 struct ConnectionOpened {
     NodeId peer;
 };
@@ -43,7 +43,7 @@ struct ConnectionRefused {
 struct FireTimer {
     TimerKind timer;
 };
-/// Completes the fsync in progress. Requires syncing().
+/// Completes the fsync in progress. The node must have started an fsync.
 struct FinishSync {};
 /// Proposes transaction `number` of this execution. Requires canPropose().
 struct ProposeTxn {
@@ -58,8 +58,8 @@ struct SentMessage {
     NodeId to;
     zab::PeerMessage message;
 };
-/// The node closed its end of the connection. Unless `silently` is set, the peer is notified after it has received all
-/// earlier messages.
+/// The node closed its end of the connection. Unless `isSilentClose` is set, the peer is notified after it has received
+/// all earlier messages.
 struct ClosedConnection {
     NodeId peer;
     bool isSilentClose = false;
@@ -67,7 +67,7 @@ struct ClosedConnection {
 struct DialedPeer {
     NodeId peer;
 };
-// The outputs below are for GhostState.
+// The following outputs are used only by GhostState to check invariants.
 struct EpochStarted {
     Epoch epoch;
     TxnHash historyHash = 0;
@@ -101,25 +101,26 @@ public:
 
     void step(const NodeInput& input, NodeOutputs& out);
 
-    bool alive() const { return m_peer.has_value(); }
+    bool isAlive() const { return m_peer.has_value(); }
     /// Returns null while the process is down.
     const zab::Peer* peer() const { return m_peer ? &*m_peer : nullptr; }
     bool hasTimer(TimerKind timer) const { return (m_timers & bit(timer)) != 0; }
     /// Returns the armed timers as a bit mask indexed by TimerKind.
     std::uint32_t armedTimerMask() const { return m_timers; }
-    bool syncing() const { return alive() && m_disk.syncing(); }
+    bool isSyncing() const { return isAlive() && m_disk.isSyncing(); }
     /// Returns true if the node is a serving leader.
-    bool canPropose() const { return alive() && m_peer->leading() && m_peer->serving(); }
-    bool acceptsLearners() const { return alive() && m_peer->acceptsLearners(); }
+    bool canPropose() const { return isAlive() && m_peer->leading() && m_peer->serving(); }
+    bool acceptsLearners() const { return isAlive() && m_peer->acceptsLearners(); }
     /// Returns the peers to which this node's end of the connection is open.
     NodeSet connectedPeers() const;
     const DurableLog& durableLog() const { return m_disk.durableLog(); }
-    /// Returns the first node-local violation: Z-12, Z-13, a failed assertion or an unreadable disk.
+    /// Returns the node's first local violation, if any: a violation of the disk invariants Z-12 or Z-13, a failed
+    /// assertion, or an unreadable disk.
     const std::optional<InvariantViolation>& violation() const { return m_violation; }
 
     /// Appends the node's state to `out`. Connection numbers are omitted because there is at most one open connection
     /// per peer.
-    void appendState(StateEncoding& out) const;
+    void encodeState(StateEncoding& out) const;
 
 private:
     struct ConnectionEnd {

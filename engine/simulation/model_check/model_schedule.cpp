@@ -15,32 +15,33 @@ namespace {
 constexpr std::size_t MaxFaultFreeEvents = 10000;
 constexpr unsigned MaxBound = 100;
 constexpr std::array<std::pair<std::string_view, std::uint8_t ModelBounds::*>, 5> Bounds{
-    {{"crashes", &ModelBounds::crashes},
-     {"resets", &ModelBounds::resets},
-     {"transactions", &ModelBounds::transactions},
-     {"timeouts", &ModelBounds::timeouts},
-     {"resends", &ModelBounds::resends}}};
+    {{"crashes", &ModelBounds::crashCount},
+     {"resets", &ModelBounds::resetCount},
+     {"transactions", &ModelBounds::txnCount},
+     {"timeouts", &ModelBounds::timeoutCount},
+     {"resends", &ModelBounds::resendCount}}};
 
 // --- Reading -------------------------------------------------------------------------------------------------------
 
 class Planner {
 public:
     explicit Planner(const scenario::Scenario& scenario)
-        : m_scenario(scenario), m_model(modelConfig(), std::clamp(scenario.config.voters, 1, 5)) {
+        : m_scenario(scenario), m_model(modelConfig(), std::clamp(scenario.config.voterCount, 1, 5)) {
         m_state = m_model.initial();
     }
 
     Result<ModelCheckPlan> run() {
         ModelCheckPlan& plan = m_plan;
-        plan.voters = m_scenario.config.voters;
+        plan.voterCount = m_scenario.config.voterCount;
         if (m_scenario.config.protocol != Protocol::Zab)
             return Error{m_scenario.file, "the model checker requires the zab protocol here"};
-        if (plan.voters > static_cast<int>(ZabModel::MaxVoters) || m_scenario.config.observers > 0)
+        if (plan.voterCount > static_cast<int>(ZabModel::MaxVoters) || m_scenario.config.observerCount > 0)
             return Error{m_scenario.file, "the model checker supports 1 to 5 replicas and no observers"};
-        if (!m_scenario.branches.empty()) return Error{m_scenario.file, "the model checker does not support branches"};
-        for (const scenario::Parameter& p : m_scenario.parameters)
+        if (!m_scenario.branchNames.empty())
+            return Error{m_scenario.file, "the model checker does not support branches"};
+        for (const scenario::ScenarioParameter& p : m_scenario.parameters)
             setBound(p);
-        for (const scenario::Step& step : m_scenario.steps) {
+        for (const scenario::ScenarioStep& step : m_scenario.steps) {
             if (m_error) break;
             m_line = step.line;
             applyStep(step.action);
@@ -55,7 +56,7 @@ private:
         m_error = Error{m_line > 0 ? m_scenario.file + ":" + std::to_string(m_line) : m_scenario.file, text};
     }
 
-    void setBound(const scenario::Parameter& p) {
+    void setBound(const scenario::ScenarioParameter& p) {
         const auto known = std::ranges::find(Bounds, p.name, [](const auto& b) { return b.first; });
         const auto value = scenario::parseNumber(p.value, 0, MaxBound);
         if (known == Bounds.end()) {
@@ -67,11 +68,11 @@ private:
         }
     }
 
-    void applyStep(const scenario::Action& action) {
+    void applyStep(const scenario::StepAction& action) {
         if (const auto* step = std::get_if<scenario::RunCommand>(&action)) return applyStep(*step);
         if (const auto* step = std::get_if<scenario::ExpectLeader>(&action)) return runUntilLeader(*step);
         if (scenario::isOneOf<scenario::ExpectConverged>(action)) return runWithoutFaults([] { return false; });
-        if (!scenario::isOneOf<scenario::Delay, scenario::ShowCaption, scenario::SetCommandSource,
+        if (!scenario::isOneOf<scenario::DelayStep, scenario::ShowCaption, scenario::SetCommandSource,
                                scenario::VerifyInvariants>(action))
             failUnsupported();
     }
@@ -137,7 +138,7 @@ private:
     }
     NodeId node(const command::NodeSelector& s) {
         if (s.kind == command::NodeSelector::Kind::Leader && leader()) return leader();
-        if (s.kind != command::NodeSelector::Kind::Node || s.node.value > m_plan.voters)
+        if (s.kind != command::NodeSelector::Kind::Node || s.node.value > m_plan.voterCount)
             fail("expected a node number, or `leader` while a leader is serving");
         return s.node;
     }
@@ -157,13 +158,13 @@ private:
         if (!isPossible(event))
             return fail("this event is not possible in the current state: " + m_model.status(m_state));
         m_state = m_model.apply(m_state, event);
-        m_plan.events.push_back(event);
+        m_plan.setupEvents.push_back(event);
         if (const auto violation = m_model.violated(m_state))
             fail(violation->checkId + " is violated before the search starts");
     }
 
-    /// Runs the ensemble without faults until `done` returns true. Messages go first, then fsyncs, finalizeWait and
-    /// redial.
+    /// Runs the ensemble without faults until `done` returns true. Events are chosen in this order of priority:
+    /// messages, fsyncs, the finalizeWait timer, the redial timer.
     template <class Done>
     void runWithoutFaults(Done&& done) {
         for (std::size_t i = 0; i < MaxFaultFreeEvents && !m_error && !done(); ++i) {
@@ -216,7 +217,7 @@ std::string commandOf(const ZabModel& model, const ZabModel::State& state, const
         case Kind::Fire:
             return "fire " + std::string(toString(e.timer)) + " " + a;
         case Kind::Propose:
-            return "client p" + std::to_string(state.eventCounts.transactions + 1) + " at " + a;
+            return "client p" + std::to_string(state.eventCounts.txnCount + 1) + " at " + a;
         case Kind::Reset:
             return "reset " + link;
         case Kind::Kill:
@@ -248,16 +249,16 @@ scenario::Scenario buildReplayScenario(ZabModel& model, const std::vector<ModelE
                                        const std::string& name) {
     scenario::Scenario out;
     out.name.text = name;
-    out.config.voters = model.membership().voters.size();
+    out.config.voterCount = model.membership().voters.size();
     out.config.latency = MinimalDelay;
     out.config.fsyncTime = MinimalDelay;
-    out.config.tick = VeryLongTimeout;
+    out.config.tickTime = VeryLongTimeout;
     for (const char* text : {"hold all->all", "hold END all->all", "disk all hold"})
         out.steps.add(scenario::RunCommand{text, 1});
     ZabModel::State state = model.initial();
     for (const ModelEvent& event : events) {
         out.steps.add(scenario::RunCommand{commandOf(model, state, event), 1});
-        out.steps.add(scenario::Delay{false, event.kind == Kind::Propose ? ClientConnectTime : SettleTime});
+        out.steps.add(scenario::DelayStep{false, event.kind == Kind::Propose ? ClientConnectTime : SettleTime});
         state = model.apply(state, event);
     }
     out.steps.add(scenario::VerifyInvariants{});

@@ -24,21 +24,22 @@
 namespace qs::explorer {
 
 struct ModelCheckPlan {
-    int voters = 3;
+    int voterCount = 3;
     ModelBounds bounds;
-    std::vector<ModelEvent> events;  ///< The events that lead to the initial state of the search.
+    std::vector<ModelEvent> setupEvents;  ///< The events that lead to the initial state of the search.
 };
 
 /// Translates a scenario's steps to events by running them on a model. Error locations have the form "file:line", or
 /// "file" if no single step is responsible.
 Result<ModelCheckPlan> planModelCheck(const scenario::Scenario& scenario);
-/// Returns the configuration of every model replica. Its durations have no effect.
+/// Returns the configuration that all model replicas use. The timeout values are irrelevant, because the model has no
+/// clock.
 zab::Config modelConfig();
 /// Returns the state after starting all processes and applying `events`.
 ZabModel::State replayEvents(ZabModel& model, const std::vector<ModelEvent>& events);
 
-/// Builds a scenario that replays the events in the simulator and ends with `verify`. The scenario prevents all other
-/// events by holding messages and by using minimal latencies and a very long tick.
+/// Builds a scenario that replays the events in the simulator and ends with `verify`. To prevent any other event, the
+/// scenario holds all messages and uses minimal latencies and a very long tick.
 scenario::Scenario buildReplayScenario(ZabModel& model, const std::vector<ModelEvent>& events, const std::string& name);
 
 }  // namespace qs::explorer

@@ -47,7 +47,7 @@ void PaxosCoach::readVotes(NodeId node, const trace::VotesRead& e, const trace::
     disk.promisedBallot = e.promised;
     disk.acceptedProposal.reset();
     if (e.accepted) disk.acceptedProposal = paxos::Proposal{e.accepted, tables.text(e.value)};
-    disk.isAcceptedCorrupt = e.isFaulty;
+    disk.isAcceptedProposalCorrupt = e.isFaulty;
     m_game.restart(m_state, node, disk);
 }
 
@@ -62,10 +62,10 @@ std::vector<PaxosMove> PaxosCoach::solve(const std::stop_token& stop) const {
     std::uint32_t states = 0;
     // Use iterative deepening. A search with a low move limit is fast because it prunes every state that needs more
     // moves.
-    for (std::uint32_t moves = game.minStepsToViolation(state); !found.violation && !found.complete; ++moves) {
+    for (std::uint32_t moves = game.minStepsToViolation(state); !found.violation && !found.isComplete; ++moves) {
         if (states >= MaxGameStates || stop.stop_requested()) break;
         found = Search<PaxosGame>(game, {moves, MaxGameStates - states, stop}).run();
-        states += static_cast<std::uint32_t>(found.states);
+        states += static_cast<std::uint32_t>(found.stateCount);
     }
     std::vector<PaxosMove> out;
     for (const PaxosGame::Event& event : found.path) {
@@ -91,11 +91,11 @@ PaxosMove PaxosCoach::moveOf(const PaxosGame::State& state, const PaxosGame::Eve
         if (envelope.sentSeq != 0) out.command += " sent=" + std::to_string(envelope.sentSeq);
         return out;
     }
-    const PaxosGame::Member& member = *state.members[event.index];
+    const PaxosGame::MemberState& member = *state.members[event.index];
     PaxosMove out;
     out.node = member.node.config().self;
     if (event.kind == PaxosGame::Event::Kind::Propose) {
-        out.value = PaxosGame::nextValue(state);
+        out.value = PaxosGame::nextUnusedValue(state);
         out.command = "propose " + name(out.node) + " " + out.value;
     } else if (event.kind == PaxosGame::Event::Kind::Retransmit) {
         out.kind = PaxosMove::Kind::Retransmit;

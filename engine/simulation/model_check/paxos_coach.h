@@ -9,7 +9,7 @@
 
 namespace qs::explorer {
 
-/// One move by the player.
+/// One player move in the Paxos game.
 struct PaxosMove {
     enum class Kind : std::uint8_t {
         Propose,     ///< Submit `value` to the proposer `node`.
@@ -20,9 +20,9 @@ struct PaxosMove {
     };
     Kind kind = Kind::Propose;
     NodeId node;
-    std::string value = {};        ///< For Propose.
+    std::string value = {};        ///< For Kind::Propose: the value to submit.
     NodeId from = {};              ///< For Deliver: the sender.
-    MessageKind messageKind = {};  ///< For Deliver.
+    MessageKind messageKind = {};  ///< For Kind::Deliver: the kind of the message.
     Ballot ballot = {};            ///< For Deliver: the message's ballot.
     /// For Deliver: the sequence number of the MessageSent record, or 0 if the message has not been sent yet.
     std::uint64_t sentSeq = 0;
@@ -31,8 +31,9 @@ struct PaxosMove {
 
 class PaxosCoach {
 public:
-    /// Each node must have a single role, and proposers must retry immediately after a rejection (backoff=none).
-    explicit PaxosCoach(const PaxosRules& rules) : m_game(rules), m_state(m_game.startState()) {}
+    /// Each node in `rules` must have a single Paxos role, and proposers must retry immediately after a rejection
+    /// (backoff=none).
+    explicit PaxosCoach(const PaxosRules& rules) : m_game(rules), m_state(m_game.makeStartState()) {}
 
     /// Processes the next trace record. Assumes that a node's writes are durable before its next event.
     void onRecord(const trace::Record& r, const trace::Tables& tables);
@@ -47,7 +48,7 @@ private:
     PaxosMove moveOf(const PaxosGame::State& state, const PaxosGame::Event& event) const;
 
     PaxosGame m_game;
-    PaxosGame::State m_state;  ///< Excludes in-flight messages.
+    PaxosGame::State m_state;  ///< The game state, excluding the in-flight messages in m_envelopes.
     /// In-flight messages, keyed by the seq of their MessageSent record.
     std::map<std::uint64_t, PaxosGame::Envelope> m_envelopes;
 };

@@ -32,22 +32,23 @@ auto orderOf(const std::shared_ptr<const PaxosGame::Envelope>& envelope) {
 
 }  // namespace
 
-PaxosGame::PaxosGame(const PaxosRules& rules) : m_rules(rules), m_initial(startState()) {
+PaxosGame::PaxosGame(const PaxosRules& rules) : m_rules(rules), m_initial(makeStartState()) {
     QS_CHECK(rules.proposers.intersect(rules.acceptors).empty());
     m_quorum = static_cast<std::uint32_t>(minQuorumSize(rules));
 }
 
-std::shared_ptr<const PaxosGame::Member> PaxosGame::withFingerprint(Member member) {
+std::shared_ptr<const PaxosGame::MemberState> PaxosGame::withFingerprint(MemberState member) {
     StateEncoding words;
     words.add(member.isRunning);
     if (const auto& proposer = member.node.proposer()) proposer->appendState(words);
     if (const auto& acceptor = member.node.acceptor()) acceptor->appendState(words);
-    words.add(member.disk.promisedBallot);  // Lower than the in-memory promise if the acceptor is forgetful.
+    // The promise on disk can be lower than the one in memory if the acceptor does not persist promises.
+    words.add(member.disk.promisedBallot);
     member.fingerprint = fingerprintOf(words);
     words.add(member.node.config().self);
     if (const auto& proposer = member.node.proposer()) words.add(proposer->responders().bits());
     member.fullFingerprint = fingerprintOf(words);
-    return std::make_shared<const Member>(std::move(member));
+    return std::make_shared<const MemberState>(std::move(member));
 }
 
 std::shared_ptr<const PaxosGame::Envelope> PaxosGame::withFingerprint(Envelope envelope) {
@@ -57,7 +58,7 @@ std::shared_ptr<const PaxosGame::Envelope> PaxosGame::withFingerprint(Envelope e
     return std::make_shared<const Envelope>(std::move(envelope));
 }
 
-PaxosGame::State PaxosGame::startState() const {
+PaxosGame::State PaxosGame::makeStartState() const {
     State out;
     for (const NodeId node : m_rules.proposers.unite(m_rules.acceptors).nodes()) {
         out.members.emplace_back();
@@ -71,8 +72,8 @@ void PaxosGame::setInitialState(State state) {
     m_initial = std::move(state);
 }
 
-PaxosGame::Outcome PaxosGame::outcomeOf(const Member& member, const paxos::Input& input) const {
-    Member next = member;
+PaxosGame::Outcome PaxosGame::outcomeOf(const MemberState& member, const paxos::Input& input) const {
+    MemberState next = member;
     const NodeId self = next.node.config().self;
     Outcome out;
     for (paxos::Send& send : stepAndPersist(next.node, next.disk, input))
@@ -82,7 +83,7 @@ PaxosGame::Outcome PaxosGame::outcomeOf(const Member& member, const paxos::Input
     return out;
 }
 
-const PaxosGame::Outcome& PaxosGame::deliveryOutcome(const Member& member, const Envelope& envelope) {
+const PaxosGame::Outcome& PaxosGame::deliveryOutcome(const MemberState& member, const Envelope& envelope) {
     StateEncoding key;
     key.add(envelope.from);
     append(member.fullFingerprint, key);
@@ -92,12 +93,12 @@ const PaxosGame::Outcome& PaxosGame::deliveryOutcome(const Member& member, const
     return known->second;
 }
 
-void PaxosGame::setMember(State& state, const std::shared_ptr<const Member>& member) const {
+void PaxosGame::setMember(State& state, const std::shared_ptr<const MemberState>& member) const {
     const NodeId node = member->node.config().self;
     state.members[indexOf(node)] = member;
     const auto& accepted = member->disk.acceptedProposal;
     if (!accepted) return;
-    const auto ballot = [](const Vote& v) { return v.proposal.ballot; };
+    const auto ballot = [](const BallotVotes& v) { return v.proposal.ballot; };
     auto vote = std::ranges::lower_bound(state.votes, accepted->ballot, {}, ballot);
     if (vote == state.votes.end() || ballot(*vote) != accepted->ballot)
         vote = state.votes.insert(vote, {*accepted, {}});
@@ -112,18 +113,18 @@ void PaxosGame::restart(State& state, NodeId node, const paxos::PaxosDurableStat
     paxos::Config config;
     config.self = node;
     config.rules = m_rules;
-    config.backoff = Backoff::None;
+    config.backoff = BackoffPolicy::None;
     state.members[indexOf(node)] = withFingerprint({paxos::Node(config, disk), disk});
 }
 
 void PaxosGame::stop(State& state, NodeId node) const {
-    Member next = *state.members[indexOf(node)];
+    MemberState next = *state.members[indexOf(node)];
     next.isRunning = false;
     state.members[indexOf(node)] = withFingerprint(std::move(next));
 }
 
-paxos::Value PaxosGame::nextValue(const State& state) {
-    for (const std::string_view value : PaxosModel::Values)
+paxos::Value PaxosGame::nextUnusedValue(const State& state) {
+    for (const std::string_view value : PaxosModel::ProposalValues)
         if (std::ranges::find(state.submittedValues, value) == state.submittedValues.end()) return std::string(value);
     return "value-" + std::to_string(state.submittedValues.size() + 1);
 }
@@ -131,7 +132,7 @@ paxos::Value PaxosGame::nextValue(const State& state) {
 // --- Messages ------------------------------------------------------------------------------------------------------
 
 const paxos::Proposer* PaxosGame::proposerOf(Ballot ballot, const State& state) {
-    const Member& member = *state.members[indexOf(ballot.proposer())];
+    const MemberState& member = *state.members[indexOf(ballot.proposer())];
     return member.isRunning && member.node.proposer()->ballot() == ballot ? &*member.node.proposer() : nullptr;
 }
 
@@ -148,7 +149,7 @@ bool PaxosGame::canAffectOutcome(const Envelope& envelope, const State& state) {
                               return isIn(m.ballot, PaxosPhase::Prepare) || isIn(m.ballot, PaxosPhase::Accept);
                           },
                           [&](const paxos::Accept& m) {
-                              const Member& acceptor = *state.members[indexOf(envelope.to)];
+                              const MemberState& acceptor = *state.members[indexOf(envelope.to)];
                               const Ballot ballot = m.proposal.ballot;
                               const bool isLate =
                                   acceptor.disk.acceptedProposal && acceptor.disk.acceptedProposal->ballot >= ballot;
@@ -196,11 +197,11 @@ void PaxosGame::enabled(const State& state, std::vector<Event>& out) const {
     for (std::size_t i = 0; i < std::min<std::size_t>(state.envelopes.size(), UINT8_MAX); ++i)
         if (state.members[indexOf(state.envelopes[i]->to)]->isRunning) add(Event::Kind::Deliver, i);
     for (std::size_t i = 0; i < state.members.size(); ++i) {
-        const Member& member = *state.members[i];
+        const MemberState& member = *state.members[i];
         if (!member.isRunning) {
             add(Event::Kind::Restart, i);
         } else if (const auto& acceptor = member.node.acceptor()) {
-            // A restart would make the acceptor forget its promise.
+            // A restart matters only if it would make the acceptor forget its promise.
             if (member.disk.promisedBallot < acceptor->promisedBallot()) add(Event::Kind::Restart, i);
         } else if (member.node.proposer()->phase() == PaxosPhase::Idle) {
             add(Event::Kind::Propose, i);
@@ -222,13 +223,13 @@ PaxosGame::State PaxosGame::apply(const State& state, const Event& event) {
         out.envelopes.erase(out.envelopes.begin() + event.index);
         follow(deliveryOutcome(*state.members[indexOf(envelope.to)], envelope));
     } else {
-        const Member& member = *state.members[event.index];
+        const MemberState& member = *state.members[event.index];
         if (event.kind == Event::Kind::Restart) {
             restart(out, member.node.config().self, member.disk);
         } else if (event.kind == Event::Kind::Retransmit) {
             follow(outcomeOf(member, paxos::TimerFired{TimerKind::Retransmit}));
         } else {
-            out.submittedValues.push_back(nextValue(state));
+            out.submittedValues.push_back(nextUnusedValue(state));
             follow(outcomeOf(member, paxos::Propose{out.submittedValues.back()}));
         }
     }
@@ -249,7 +250,7 @@ Fingerprint PaxosGame::fingerprint(const State& state) const {
         append(member->fingerprint, words);
         for (const auto& other : state.members)
             if (const auto& proposer = other->node.proposer()) words.add(proposer->responders().contains(acceptor));
-        for (const Vote& vote : state.votes)
+        for (const BallotVotes& vote : state.votes)
             words.add(vote.acceptors.contains(acceptor));
         for (const auto& envelope : state.envelopes)
             if (envelope->from == acceptor || envelope->to == acceptor) words.add(envelope->fingerprint.high);
@@ -258,7 +259,7 @@ Fingerprint PaxosGame::fingerprint(const State& state) const {
     std::ranges::sort(acceptors);
     for (const Fingerprint& each : acceptors)
         append(each, whole);
-    for (const Vote& vote : state.votes)
+    for (const BallotVotes& vote : state.votes)
         whole.add(vote.proposal.ballot);
     whole.add(state.submittedValues.size());
     return fingerprintOf(whole);
@@ -272,10 +273,11 @@ std::uint32_t PaxosGame::minStepsToViolation(const State& state) const {
     const auto missing = [this](std::size_t present) {
         return m_quorum - std::min(m_quorum, static_cast<std::uint32_t>(present));
     };
-    // A new ballot needs a proposal or a rejection, plus a quorum each of PREPARE, PROMISE and ACCEPT.
+    // A new ballot needs one move to start it (a proposal or a rejection), then a quorum each of PREPARE, PROMISE and
+    // ACCEPT deliveries.
     const Candidate further{1 + 3 * m_quorum, std::nullopt};
     std::vector<Candidate> candidates{further, further};
-    for (const Vote& vote : state.votes)
+    for (const BallotVotes& vote : state.votes)
         candidates.push_back({missing(static_cast<std::size_t>(vote.acceptors.size())), vote.proposal.value});
     for (const auto& envelope : state.envelopes)  // An ACCEPT of an abandoned ballot can still be accepted.
         if (const auto* accept = std::get_if<paxos::Accept>(&envelope->message))
@@ -303,7 +305,7 @@ std::uint32_t PaxosGame::minStepsToViolation(const State& state) const {
 
 std::optional<InvariantViolation> PaxosGame::violated(const State& state) const {
     std::set<paxos::Value> chosen;
-    for (const Vote& vote : state.votes)
+    for (const BallotVotes& vote : state.votes)
         if (m_rules.isQuorum(vote.acceptors)) chosen.insert(vote.proposal.value);
     if (chosen.size() < 2) return std::nullopt;
     return InvariantViolation{"P-01", *chosen.begin() + " and " + *chosen.rbegin() + " were both chosen"};

@@ -28,24 +28,24 @@ public:
         std::uint64_t sentSeq = 0;
         Fingerprint fingerprint = {};  ///< A hash of the message. Set by withFingerprint().
     };
-    struct Member {
+    struct MemberState {
         paxos::Node node;
         paxos::PaxosDurableState disk;
         bool isRunning = true;
-        /// A hash of the fields above, excluding the node ID and the proposer's responders.
+        /// A hash of the member's state, excluding its node ID and the set of acceptors that responded to it.
         Fingerprint fingerprint = {};
-        Fingerprint fullFingerprint = {};  ///< A hash of all fields above. withFingerprint() sets both hashes.
+        Fingerprint fullFingerprint = {};  ///< A hash of the member's entire state. Set by withFingerprint().
     };
     /// The acceptors that have ever persisted a vote in one ballot.
-    struct Vote {
+    struct BallotVotes {
         paxos::Proposal proposal;
         NodeSet acceptors;
     };
     struct State {
         /// The proposers, then the acceptors, in node ID order.
-        std::vector<std::shared_ptr<const Member>> members;
+        std::vector<std::shared_ptr<const MemberState>> members;
         std::vector<std::shared_ptr<const Envelope>> envelopes;  ///< In-flight messages.
-        std::vector<Vote> votes;                                 ///< Sorted by ballot, lowest first.
+        std::vector<BallotVotes> votes;                          ///< Sorted by ballot, lowest first.
         std::vector<paxos::Value> submittedValues;               ///< Values submitted to proposers.
     };
     struct Event {
@@ -59,12 +59,12 @@ public:
         std::uint8_t index = 0;
     };
 
-    /// Each node must have a single role.
+    /// Each node in `rules` must have a single Paxos role.
     explicit PaxosGame(const PaxosRules& rules);
 
     const PaxosRules& rules() const { return m_rules; }
     /// Returns the state in which all nodes are running and nothing has happened.
-    State startState() const;
+    State makeStartState() const;
     void setInitialState(State state);
 
     State initial() const { return m_initial; }
@@ -81,26 +81,26 @@ public:
     /// Whether the node is a proposer or an acceptor.
     bool isMember(NodeId node) const { return m_rules.proposers.contains(node) || m_rules.acceptors.contains(node); }
     static std::size_t indexOf(NodeId node) { return node.value - std::size_t{1}; }
-    /// Passes the input to the node and discards the messages that it sends. Requires has(node).
+    /// Passes the input to the node and discards the messages that it sends. Requires isMember(node).
     void step(State& state, NodeId node, const paxos::Input& input) const;
-    /// Starts the node with this disk.
+    /// Restarts the node from the durable state in `disk`.
     void restart(State& state, NodeId node, const paxos::PaxosDurableState& disk) const;
     void stop(State& state, NodeId node) const;
     /// Returns a value that has not been submitted before, for the next proposal.
-    static paxos::Value nextValue(const State& state);
+    static paxos::Value nextUnusedValue(const State& state);
     static std::shared_ptr<const Envelope> withFingerprint(Envelope envelope);
 
 private:
     /// A member's state after an input, and the messages that it sends to other members.
     struct Outcome {
-        std::shared_ptr<const Member> member;
+        std::shared_ptr<const MemberState> member;
         std::vector<std::shared_ptr<const Envelope>> envelopes;
     };
 
-    static std::shared_ptr<const Member> withFingerprint(Member member);
-    Outcome outcomeOf(const Member& member, const paxos::Input& input) const;
-    const Outcome& deliveryOutcome(const Member& member, const Envelope& envelope);
-    void setMember(State& state, const std::shared_ptr<const Member>& member) const;
+    static std::shared_ptr<const MemberState> withFingerprint(MemberState member);
+    Outcome outcomeOf(const MemberState& member, const paxos::Input& input) const;
+    const Outcome& deliveryOutcome(const MemberState& member, const Envelope& envelope);
+    void setMember(State& state, const std::shared_ptr<const MemberState>& member) const;
     /// Returns the ballot's proposer, or null if the proposer is down or has moved on to a later ballot.
     static const paxos::Proposer* proposerOf(Ballot ballot, const State& state);
     static bool canAffectOutcome(const Envelope& envelope, const State& state);

@@ -42,7 +42,7 @@ bool PaxosModel::fitsStateLimits(const PaxosRules& rules, std::size_t values) {
     // A promise reports either no accepted value or a value from a lower ballot.
     const std::size_t promises = ballots + values * ballots * (ballots - 1) / 2;
     const std::size_t messages = ballots + ballots * values + acceptors * (promises + ballots * values);
-    return acceptors <= MaxAcceptors && values <= Values.size() && messages <= MaxMessages;
+    return acceptors <= MaxAcceptors && values <= ProposalValues.size() && messages <= MaxMessages;
 }
 
 PaxosModel::PaxosModel(const PaxosRules& rules, std::size_t values)
@@ -55,7 +55,7 @@ PaxosModel::PaxosModel(const PaxosRules& rules, std::size_t values)
     std::vector<paxos::Message> prepares;
     for (const NodeId id : ids) {
         paxos::PaxosDurableState disk;
-        // ASK makes a proposer start a ballot before it has a value.
+        // Send ASK, which makes the proposer start a ballot before it has a value.
         paxos::Node& proposer = m_proposers.emplace_back(configOf(id), disk);
         prepares.push_back(stepAndPersist(proposer, disk, paxos::Received{id, 0, paxos::Ask{true}}).at(0).message);
     }
@@ -66,7 +66,7 @@ PaxosModel::PaxosModel(const PaxosRules& rules, std::size_t values)
     for (std::size_t p = 0; p < ids.size(); ++p) {
         const Ballot ballot = std::get<paxos::Prepare>(prepares[p]).ballot;
         for (std::size_t v = 0; v < m_values; ++v)
-            intern({ids[p], paxos::Accept{{ballot, std::string(Values[v])}}});
+            intern({ids[p], paxos::Accept{{ballot, std::string(ProposalValues[v])}}});
     }
     for (std::size_t a = 0; a < m_acceptorIds.size(); ++a)
         m_initial.acceptors[a] = intern(paxos::Node(configOf(m_acceptorIds[a]), {}), {});
@@ -90,7 +90,7 @@ std::uint32_t PaxosModel::intern(SentMessage message) {
     const paxos::Message& kept = m_messages[out].value.message;
     if (const auto* promise = std::get_if<paxos::Promise>(&kept)) m_promises[indexOf(promise->ballot)].insert(out);
     if (const auto* accepted = std::get_if<paxos::Accepted>(&kept)) {
-        const auto value = std::ranges::find(Values, accepted->proposal->value) - Values.begin();
+        const auto value = std::ranges::find(ProposalValues, accepted->proposal->value) - ProposalValues.begin();
         m_votes[acceptOf(indexOf(accepted->proposal->ballot), static_cast<std::size_t>(value))].insert(out);
     }
     return out;
@@ -170,7 +170,8 @@ void PaxosModel::addProposals(const State& state, std::size_t proposer, std::vec
         NodeSet acceptors;
         for (const std::uint32_t promise : quorum)
             acceptors.insert(m_messages[promise].value.from);
-        if (acceptors.size() != m_quorum) continue;  // A forgetful acceptor can promise twice.
+        // Skip sets with duplicate acceptors. An acceptor that forgets its promise can promise twice.
+        if (acceptors.size() != m_quorum) continue;
         const int orders = reportMultipleProposals(quorum) ? m_quorum : 1;
         for (; event.promiseRotation < orders; ++event.promiseRotation) {
             for (event.value = 0; event.value < m_values; ++event.value) {
@@ -216,8 +217,8 @@ std::uint32_t PaxosModel::proposedIn(const State& state, const Event& event) {
     paxos::Node proposer = m_proposers[event.proposer];
     paxos::PaxosDurableState disk;
     std::vector<paxos::Send> sent =
-        // The proposer sends nothing until the promises arrive.
-        stepAndPersist(proposer, disk, paxos::Propose{std::string(Values[event.value])});
+        // Submitting the value produces no messages, because the proposer is still waiting for promises.
+        stepAndPersist(proposer, disk, paxos::Propose{std::string(ProposalValues[event.value])});
     for (const std::uint32_t promise : promises) {
         const SentMessage& m = m_messages[promise].value;
         sent = stepAndPersist(proposer, disk, paxos::Received{m.from, 0, m.message});
@@ -268,7 +269,8 @@ std::set<paxos::Value> PaxosModel::chosenValues(const State& state) const {
     std::set<paxos::Value> out;
     for (std::uint8_t p = 0; p < proposerCount(); ++p)
         for (std::uint8_t v = 0; v < m_values; ++v)
-            if (state.sentMessages.intersectionSize(m_votes[acceptOf(p, v)]) >= m_quorum) out.emplace(Values[v]);
+            if (state.sentMessages.intersectionSize(m_votes[acceptOf(p, v)]) >= m_quorum)
+                out.emplace(ProposalValues[v]);
     return out;
 }
 
@@ -290,7 +292,7 @@ paxos::CandidateValueSet PaxosModel::candidateValues(const State& state) const {
         if (const auto* accept = std::get_if<paxos::Accept>(&message))
             proposed.emplace(accept->proposal.ballot, accept->proposal.value);
         if (const auto* promise = std::get_if<paxos::Promise>(&message))
-            acceptors[from].promises.insert(promise->ballot);
+            acceptors[from].promisedBallotHistory.insert(promise->ballot);
         if (const auto* accepted = std::get_if<paxos::Accepted>(&message))
             acceptors[from].acceptedValues.emplace(accepted->proposal->ballot, accepted->proposal->value);
     }
@@ -312,7 +314,7 @@ std::vector<std::string> PaxosModel::commandsForPath(const std::vector<Event>& p
             case PaxosKind::Begin: {
                 const auto later = std::find_if(event, path.end(), proposes);
                 const std::size_t value = later == path.end() ? 0 : later->value;
-                out.push_back("propose " + proposer + " " + std::string(Values[value]));
+                out.push_back("propose " + proposer + " " + std::string(ProposalValues[value]));
                 break;
             }
             case PaxosKind::Prepare:

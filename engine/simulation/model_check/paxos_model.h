@@ -46,22 +46,23 @@ public:
         enum class Kind : std::uint8_t {
             Begin,    ///< The proposer sends PREPARE.
             Prepare,  ///< The proposer's PREPARE reaches the acceptor.
-            /// The promises in `promiseMask` reach the proposer, which sends ACCEPT. `value` is the proposer's own
-            /// value.
+            /// The PROMISE messages selected by `promiseMask` reach the proposer, which then sends ACCEPT. `value` is
+            /// the value that the proposer uses if no promise reports one.
             Propose,
             Accept,   ///< The proposer's ACCEPT reaches the acceptor.
             Restart,  ///< The acceptor restarts from its disk.
         };
         Kind kind = Kind::Begin;
-        std::uint8_t proposer = 0;      ///< Zero-based.
-        std::uint8_t acceptor = 0;      ///< Zero-based.
-        std::uint8_t value = 0;         ///< An index into Values.
-        std::uint16_t promiseMask = 0;  ///< A bit mask over the promises sent to the proposer.
-        /// The number of promises that move from the end of the delivery order to the front.
+        std::uint8_t proposer = 0;  ///< The zero-based index of the proposer.
+        std::uint8_t acceptor = 0;  ///< The zero-based index of the acceptor.
+        std::uint8_t value = 0;     ///< An index into Values.
+        /// Selects which of the PROMISE messages sent to the proposer are delivered, one bit per message.
+        std::uint16_t promiseMask = 0;
+        /// Rotates the delivery order of the PROMISE messages: this many move from the end to the front.
         std::uint8_t promiseRotation = 0;
     };
 
-    static constexpr std::array<std::string_view, 4> Values{"tea", "coffee", "cocoa", "milk"};
+    static constexpr std::array<std::string_view, 4> ProposalValues{"tea", "coffee", "cocoa", "milk"};
 
     /// Proposers choose among the first `values` entries of Values. Requires fitsStateLimits().
     PaxosModel(const PaxosRules& rules, std::size_t values);
@@ -95,7 +96,7 @@ private:
     struct Reaction {
         bool isKnown = false;
         std::uint16_t acceptor = 0;  ///< The index of the acceptor's state after it handles the message.
-        MessageSet responses;        ///< Excludes REJECT.
+        MessageSet responses;        ///< The acceptor's responses, excluding REJECT messages.
     };
 
     std::uint8_t proposerCount() const { return static_cast<std::uint8_t>(m_proposers.size()); }
@@ -115,7 +116,7 @@ private:
     const Reaction& reaction(std::uint16_t acceptor, std::uint32_t message);
     void addDelivery(const State& state, std::uint32_t message, Event event, std::vector<Event>& out);
     void addProposals(const State& state, std::size_t proposer, std::vector<Event>& out);
-    /// The promises that reach the proposer in the event, as indices in m_messages.
+    /// Returns the PROMISE messages that `event` delivers to the proposer, as indices into m_messages.
     std::vector<std::uint32_t> promisesIn(const State& state, const Event& event) const;
     bool reportMultipleProposals(const std::vector<std::uint32_t>& promises) const;
     /// Returns the index of the ACCEPT that the proposer sends in the event. The promises must come from a quorum.

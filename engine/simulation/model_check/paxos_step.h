@@ -1,5 +1,6 @@
-// Steps a Paxos node in the model checker, where writes become durable immediately. A crash before the write would be
-// equivalent to a lost message, because a reply is sent only after its content is durable.
+// Runs one step of a Paxos node in the model checker, where disk writes become durable immediately. This loses no
+// behavior: a reply is sent only after its content is durable, so a crash before the write is equivalent to a lost
+// message.
 #pragma once
 
 #include <vector>

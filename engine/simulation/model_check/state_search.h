@@ -18,11 +18,11 @@ namespace qs::explorer {
 /// An invariant that a state violates.
 struct InvariantViolation {
     std::string checkId;  ///< The check ID, such as Z-01, or "assertion" or "start" if a replica failed.
-    std::string text;
+    std::string description;
 };
 
-/// A system that can be searched. enabled() appends the events that are possible in a state, in an order that depends
-/// only on the state. apply() returns the state after one of them.
+/// A state machine that the model checker can search. enabled() appends the events that are possible in a state, in an
+/// order that depends only on the state. apply() returns the state after one such event.
 template <class M>
 concept Model = requires(M& model, const typename M::State& state, typename M::Event event,
                          std::vector<typename M::Event>& events) {
@@ -49,10 +49,10 @@ struct SearchLimits {
 };
 
 struct SearchStats {
-    std::uint64_t states = 0;       ///< Distinct states, including the initial state.
-    std::uint64_t transitions = 0;  ///< Events applied, including those that led to a known state.
-    std::uint32_t depth = 0;        ///< The number of events from the initial state to the deepest state.
-    bool complete = false;          ///< True if all reachable states were visited.
+    std::uint64_t stateCount = 0;       ///< Distinct states, including the initial state.
+    std::uint64_t transitionCount = 0;  ///< Events applied, including those that led to a known state.
+    std::uint32_t maxDepthReached = 0;  ///< The number of events from the initial state to the deepest state.
+    bool isComplete = false;            ///< True if all reachable states were visited.
     std::optional<InvariantViolation> violation;
 };
 
@@ -107,24 +107,24 @@ public:
     SearchResult<Event> run() {
         std::vector<State> frontier;
         std::vector<State> next;
-        // The number of the frontier's first state. States are numbered in order of discovery.
+        // The index of the first state in the frontier. States are indexed in order of discovery.
         std::uint32_t number = 0;
         visit(m_model.initial(), 0, Event{}, frontier);
         std::vector<Event> events;
         for (std::uint32_t depth = 0; !frontier.empty() && !m_result.violation; ++depth) {
-            m_result.depth = depth;
+            m_result.maxDepthReached = depth;
             if (depth == m_limits.maxDepth) break;
             next.clear();
             for (std::uint32_t i = 0; i < frontier.size() && !m_result.violation && !shouldStop(); ++i) {
                 events.clear();
                 m_model.enabled(frontier[i], events);
                 for (const Event event : events) {
-                    ++m_result.transitions;
+                    ++m_result.transitionCount;
                     State after = m_model.apply(frontier[i], event);
                     if (shouldPrune(after, depth + 1)) continue;
                     visit(std::move(after), number + i, event, next);
                     if (m_result.violation) {
-                        m_result.depth = depth + 1;
+                        m_result.maxDepthReached = depth + 1;
                         break;
                     }
                 }
@@ -132,8 +132,8 @@ public:
             number += static_cast<std::uint32_t>(frontier.size());
             frontier.swap(next);
         }
-        m_result.states = m_seen.size();
-        m_result.complete = frontier.empty() && !m_result.violation && !shouldStop() && !m_hasPruned;
+        m_result.stateCount = m_seen.size();
+        m_result.isComplete = frontier.empty() && !m_result.violation && !shouldStop() && !m_hasPruned;
         return std::move(m_result);
     }
 

@@ -14,7 +14,7 @@ Fingerprint computeFingerprint(const T& value) {
     if constexpr (std::is_same_v<T, zab::PeerMessage>)
         zab::appendState(value, words);
     else
-        value.appendState(words);
+        value.encodeState(words);
     return fingerprintOf(words);
 }
 
@@ -44,9 +44,10 @@ void ZabModel::setInitialState(const State& state, const ModelBounds& bounds) {
         return static_cast<std::uint8_t>(std::min(a + b, UINT8_MAX));
     };
     m_initial = state;
-    m_bounds = {sum(state.eventCounts.crashes, bounds.crashes), sum(state.eventCounts.resets, bounds.resets),
-                sum(state.eventCounts.transactions, bounds.transactions),
-                sum(state.eventCounts.timeouts, bounds.timeouts), sum(state.eventCounts.resends, bounds.resends)};
+    m_bounds = {sum(state.eventCounts.crashCount, bounds.crashCount),
+                sum(state.eventCounts.resetCount, bounds.resetCount), sum(state.eventCounts.txnCount, bounds.txnCount),
+                sum(state.eventCounts.timeoutCount, bounds.timeoutCount),
+                sum(state.eventCounts.resendCount, bounds.resendCount)};
 }
 
 // --- Events --------------------------------------------------------------------------------------------------------
@@ -77,12 +78,12 @@ void ZabModel::appendPossibleEvents(const State& state, std::vector<Event>& out)
 
 bool ZabModel::allows(const State& state, const Event& event) const {
     const ModelBounds& used = state.eventCounts;
-    if (event.kind == Kind::Propose) return used.transactions < m_bounds.transactions;
-    if (event.kind == Kind::Reset) return used.resets < m_bounds.resets;
-    if (event.kind == Kind::Kill) return used.crashes < m_bounds.crashes;
+    if (event.kind == Kind::Propose) return used.txnCount < m_bounds.txnCount;
+    if (event.kind == Kind::Reset) return used.resetCount < m_bounds.resetCount;
+    if (event.kind == Kind::Kill) return used.crashCount < m_bounds.crashCount;
     if (event.kind != Kind::Fire) return true;
-    if (event.timer == TimerKind::Notification) return used.resends < m_bounds.resends;
-    return !isTimeout(event.timer) || used.timeouts < m_bounds.timeouts;
+    if (event.timer == TimerKind::Notification) return used.resendCount < m_bounds.resendCount;
+    return !isTimeout(event.timer) || used.timeoutCount < m_bounds.timeoutCount;
 }
 
 void ZabModel::enabled(const State& state, std::vector<Event>& out) const {
@@ -108,21 +109,21 @@ ZabModel::State ZabModel::apply(const State& before, Event event) {
             input(state, event.node, FinishSync{});
             break;
         case Kind::Fire:
-            if (event.timer == TimerKind::Notification) ++state.eventCounts.resends;
-            if (isTimeout(event.timer)) ++state.eventCounts.timeouts;
+            if (event.timer == TimerKind::Notification) ++state.eventCounts.resendCount;
+            if (isTimeout(event.timer)) ++state.eventCounts.timeoutCount;
             input(state, event.node, FireTimer{event.timer}, static_cast<std::uint32_t>(event.timer));
             break;
         case Kind::Propose:
-            ++state.eventCounts.transactions;
-            input(state, event.node, ProposeTxn{state.eventCounts.transactions}, state.eventCounts.transactions);
+            ++state.eventCounts.txnCount;
+            input(state, event.node, ProposeTxn{state.eventCounts.txnCount}, state.eventCounts.txnCount);
             break;
         case Kind::Reset:
-            ++state.eventCounts.resets;
+            ++state.eventCounts.resetCount;
             input(state, event.node, BreakConnection{event.peer}, event.peer.value);
             input(state, event.peer, BreakConnection{event.node}, event.node.value);
             break;
         case Kind::Kill:
-            ++state.eventCounts.crashes;
+            ++state.eventCounts.crashCount;
             for (const NodeId from : m_ids)
                 state.votes[linkOf(from, event.node)] = 0;
             input(state, event.node, KillProcess{});
@@ -149,7 +150,7 @@ void ZabModel::deliverPacket(State& state, NodeId from, NodeId to) {
 
 void ZabModel::input(State& state, NodeId id, const NodeInput& input, std::uint32_t argument) {
     NodeId dialed;
-    // dial() steps other nodes and may overwrite `result`, so it must be called after the last use of `result`.
+    // Call dial() only after the last use of `result`, because dial() steps other nodes and may overwrite `result`.
     {
         const Result& result = cachedStep(state.nodes[indexOf(id)], input, argument);
         state.nodes[indexOf(id)] = result.node;
@@ -239,8 +240,7 @@ void ZabModel::dial(State& state, NodeId from, NodeId to) {
         input(state, from, ConnectionRefused{to}, to.value);
         return;
     }
-    // Messages of an earlier connection are lost: the leader closes its end of that connection when the new connection
-    // opens.
+    // Drop the messages of the previous connection, because the leader closes that connection when the new one opens.
     state.queues[linkOf(from, to)] = 0;
     state.queues[linkOf(to, from)] = 0;
     QS_CHECK(!isOpen(state, from, to));
@@ -271,8 +271,8 @@ std::uint32_t ZabModel::intern(ModelNode node) {
     const ModelNode& n = shared.node;
     shared.openEnds = n.connectedPeers().bits();
     shared.timers = n.armedTimerMask();
-    shared.alive = n.alive();
-    shared.syncing = n.syncing();
+    shared.alive = n.isAlive();
+    shared.syncing = n.isSyncing();
     shared.canPropose = n.canPropose();
     shared.acceptsLearners = n.acceptsLearners();
     return m_nodes.intern(std::move(shared), hash);
@@ -356,9 +356,9 @@ Fingerprint ZabModel::fingerprint(const State& state) const {
     }
     add(fingerprintOfGhost(state.ghostStateIndex));
     const ModelBounds& used = state.eventCounts;
-    words[n++] = std::uint64_t{used.crashes} | std::uint64_t{used.resets} << 8U |
-                 std::uint64_t{used.transactions} << 16U | std::uint64_t{used.timeouts} << 24U |
-                 std::uint64_t{used.resends} << 32U;
+    words[n++] = std::uint64_t{used.crashCount} | std::uint64_t{used.resetCount} << 8U |
+                 std::uint64_t{used.txnCount} << 16U | std::uint64_t{used.timeoutCount} << 24U |
+                 std::uint64_t{used.resendCount} << 32U;
     words[n++] = state.violationIndex != 0 ? 1 : 0;
     return fingerprintOf(std::span(words.data(), n));
 }

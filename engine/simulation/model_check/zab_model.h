@@ -1,6 +1,7 @@
-// A model of a ZAB ensemble for Search. It runs the production state machines in zab/ on top of storage/, without
-// clocks, node/ or sim/. Quorum connections are FIFO channels that break as a whole. The election channel keeps only
-// the newest vote. Each fsync is an event, so a crash can occur between any two. Any armed timer can fire.
+// A model of a ZAB ensemble for the model checker. It runs the production ZAB state machines and storage code without
+// clocks, clients or the simulator. Quorum connections are FIFO channels that break as a whole. The election channel
+// keeps only the newest vote. Each fsync is an event, so a crash can occur between any two fsyncs. Any armed timer can
+// fire.
 //
 // The model is coarser than the simulator:
 // - Connection attempts complete immediately. A replica cannot observe how long they take.
@@ -48,11 +49,11 @@ public:
 
     /// Sets the initial state of the search and the event limits from that state on.
     void setInitialState(const State& state, const ModelBounds& bounds);
-    /// Appends all events that are possible in the state, ignoring the limits.
+    /// Appends all events that are possible in the state, ignoring the event limits (ModelBounds).
     void appendPossibleEvents(const State& state, std::vector<Event>& out) const;
 
     State initial() { return m_initial; }
-    /// Appends the possible events that the limits allow.
+    /// Appends the events that are possible in the state and within the event limits (ModelBounds).
     void enabled(const State& state, std::vector<Event>& out) const;
     /// Returns the state after `event`, which must be possible in `state`.
     State apply(const State& state, Event event);

@@ -27,7 +27,7 @@ constexpr VirtualTime VoteInterval = VirtualTime::ofMs(1000);
 constexpr std::int32_t SessionTimeoutMs = 600'000;  ///< Long enough that no session expires during a run.
 constexpr std::int64_t MaxWriteMs = 15;
 
-/// Records which directories are synced.
+/// A file system that records which directories have been synced.
 struct RecordingFileSystem : host::FileSystem {
     std::error_code syncDirectory(const fs::path& directory) override {
         synced.insert(directory);
@@ -48,23 +48,23 @@ struct FileServer::Process {
         /// The paths that pending requests create, keyed by xid.
         std::map<std::int32_t, std::string> createdPaths;
     };
-    /// The election connections, and the objects that they refer to.
+    /// The election connections, together with the objects that must outlive them.
     struct Election {
         wire::SenderInfo speaker;
-        host::Members members;
+        host::PeerAddressBook members;
         std::unique_ptr<host::Transport> port;
-        host::LinkFaults faults = {};  ///< always empty, because PeerNetwork injects the faults
+        host::LinkFaults faults = {};  ///< Always empty, because PeerNetwork injects the faults.
         std::unique_ptr<host::ElectionConnectionManager> links = {};
     };
 
     /// Executes the first `count` file operations.
-    void write(const storage::Steps& steps, std::size_t count = SIZE_MAX) {
+    void write(const storage::FileSteps& steps, std::size_t count = SIZE_MAX) {
         for (std::size_t i = 0; i < std::min(count, steps.size()); ++i) {
             const std::string problem = files.execute(steps[i].op);
             QS_CHECK(problem.empty());
         }
     }
-    storage::Steps snapshotSteps() { return store.snapshotAndRollLog(*replica.peer().core().takeSnapshot()); }
+    storage::FileSteps snapshotSteps() { return store.snapshotAndRollLog(*replica.peer().core().takeSnapshot()); }
 
     Mode mode;
     config::ZooConfig config;
@@ -78,7 +78,7 @@ struct FileServer::Process {
     bool isWriteScheduled = false;
     machine::Outbox<zab::PeerMessage> outbox = {};
     Client client = {};
-    std::optional<Election> election = {};  ///< nullopt for a standalone server
+    std::optional<Election> election = {};  ///< Empty for a standalone server.
 };
 
 FileServer::FileServer(NodeId id, fs::path folder, const Settings& settings, Scheduler& scheduler, PeerNetwork& network,
@@ -133,7 +133,7 @@ std::string FileServer::configText(Mode mode) const {
         SessionTimeoutMs, m_settings.snapCount, PeerNetwork::MaxTxnBytes / 2, (m_folder / "data").string());
     if (mode == Mode::Standalone) return out;
     out += "reconfigEnabled=true\nstandaloneEnabled=false\n";
-    NodeSet known = m_settings.members;
+    NodeSet known = m_settings.initialVoters;
     known.insert(m_id);
     for (const NodeId n : known.nodes())
         out += fmt::format("server.{}=h:{}:{}\n", n, 100 * n.value, 100 * n.value + 1);
@@ -196,7 +196,7 @@ void FileServer::start(Mode mode) {
 
     const auto wakeAt = [this](TimerKind kind, VirtualTime time) {
         scheduleAfter(time - m_scheduler.now(), [this, kind] {
-            if (m_process->timers.expire(kind, m_scheduler.now())) feed(zab::Input{zab::TimerFired{kind}});
+            if (m_process->timers.onWakeUp(kind, m_scheduler.now())) handleInput(zab::Input{zab::TimerFired{kind}});
         });
     };
     m_process.reset(new Process{mode, *config, std::move(files), std::move(found.store), found.txnsSinceSnapshot,
@@ -211,16 +211,16 @@ void FileServer::openElectionPort(const zab::EnsemblePtr& ensemble) {
     // To start a server that was removed from the ensemble, an operator must first add it to its own zoo.cfg.
     config::ServerList list = m_process->config.ensemble;
     list.servers.emplace(m_id, serverLineFor(m_id, false));
-    m_process->election =
-        Process::Election{{m_id, ensemble->text}, host::Members(m_id, list), m_network.createElectionTransport(m_id)};
+    m_process->election = Process::Election{
+        {m_id, ensemble->text}, host::PeerAddressBook(m_id, list), m_network.createElectionTransport(m_id)};
     Process::Election& e = *m_process->election;
     const zab::EnsemblePtr& proposed = peer().core().proposedEnsemble();
     e.members.update(peer().core().ensemble()->serverList, proposed ? &proposed->serverList : nullptr);
     host::ElectionConnectionManager::Callbacks reports;
     reports.onVoteReceived = [this](NodeId from, const codec::ElectionNotification& n) {
-        if (const auto vote = wire::decodeVote(n)) feed(zab::Input{zab::Received{from, 0, *vote}});
+        if (const auto vote = wire::decodeVote(n)) handleInput(zab::Input{zab::Received{from, 0, *vote}});
     };
-    reports.onPeerUnreachable = [this](NodeId other) { feed(zab::Input{zab::PeerUnreachable{other}}); };
+    reports.onPeerUnreachable = [this](NodeId other) { handleInput(zab::Input{zab::PeerUnreachable{other}}); };
     reports.onConnected = [](NodeId, auto) {};
     reports.onVoteSent = [](NodeId, const zab::Notification&, bool) { return std::uint64_t{0}; };
     reports.onVoteReleased = [](std::uint64_t) {};
@@ -236,7 +236,7 @@ void FileServer::scheduleAfter(VirtualTime delay, std::function<void()> task) {
     });
 }
 
-void FileServer::feed(const node::Input& input) {
+void FileServer::handleInput(const node::Input& input) {
     if (!m_process || m_process->isExiting) return;
     node::Effects effects;
     m_process->replica.step(input, m_scheduler.now(), effects);
@@ -278,15 +278,16 @@ void FileServer::transmit(const zab::Send& message) {
     m_network.send(m_id, message);
 }
 
-/// Ends the process after the current step. If `restart` is set, starts a new process with that history.
-void FileServer::exitAfterStep(std::optional<zab::RestartReplica::Source> restart) {
+/// Ends the process after the current step. If `restart` is set, starts a new process with the history that `restart`
+/// specifies.
+void FileServer::exitAfterStep(std::optional<zab::RestartReplica::HistorySource> restart) {
     if (std::exchange(m_process->isExiting, true)) return;
     scheduleAfter({}, [this, restart] {
         const config::ZooConfig config = m_process->config;
         crash();
         m_observer.onExited(*this, restart);
         if (!restart) return;
-        if (*restart == zab::RestartReplica::Source::WholeHistory) return start(Mode::WholeLog);
+        if (*restart == zab::RestartReplica::HistorySource::FullHistory) return start(Mode::WholeLog);
         const std::string problem = host::PreStandaloneBackup(config.dataDir, config.dataLogDir).restore();
         if (!problem.empty()) return m_observer.onStartFailed(*this, problem);
         start();
@@ -310,7 +311,7 @@ void FileServer::scheduleWrite() {
         const std::vector<zab::Persist> batch = std::exchange(p.pendingWrites, {});
         p.write(p.store.write(batch));
         p.outbox.onPersisted(batch.back().id, [this](const zab::Send& message) { transmit(message); });
-        feed(zab::Input{zab::Persisted{batch.back().id}});
+        handleInput(zab::Input{zab::Persisted{batch.back().id}});
         if (p.isExiting || !p.replica.serving() || hasPendingWrites() || p.sinceSnapshot < p.config.snapCount) return;
         p.sinceSnapshot = 0;
         p.write(p.snapshotSteps());
@@ -318,10 +319,10 @@ void FileServer::scheduleWrite() {
 }
 
 /// Returns the file operations of the pending writes. A serving replica may also be about to save a snapshot.
-storage::Steps FileServer::pendingSteps() {
-    storage::Steps steps = m_process->store.write(m_process->pendingWrites);
-    if (m_process->replica.serving() && m_scheduler.rng().chance(1, 4)) {
-        const storage::Steps snapshot = m_process->snapshotSteps();
+storage::FileSteps FileServer::pendingSteps() {
+    storage::FileSteps steps = m_process->store.write(m_process->pendingWrites);
+    if (m_process->replica.serving() && m_scheduler.rng().withProbability(1, 4)) {
+        const storage::FileSteps snapshot = m_process->snapshotSteps();
         steps.insert(steps.end(), snapshot.begin(), snapshot.end());
     }
     return steps;
@@ -329,10 +330,10 @@ storage::Steps FileServer::pendingSteps() {
 
 void FileServer::crash() {
     if (!m_process) return;
-    storage::Steps steps = pendingSteps();
-    std::size_t done = m_scheduler.rng().below(steps.size() + 1);
+    storage::FileSteps steps = pendingSteps();
+    std::size_t done = m_scheduler.rng().uniformBelow(steps.size() + 1);
     if (auto* append = done < steps.size() ? std::get_if<storage::Append>(&steps[done].op) : nullptr) {
-        append->bytes.resize(m_scheduler.rng().below(append->bytes.size() + 1));  // a torn write
+        append->bytes.resize(m_scheduler.rng().uniformBelow(append->bytes.size() + 1));  // Simulate a torn write.
         ++done;
     }
     m_process->write(steps, done);
@@ -341,15 +342,15 @@ void FileServer::crash() {
 
 void FileServer::losePower() {
     if (m_process) losePendingSteps();
-    if (m_diskEntryIsSynced || !fs::exists(dataDirectory()) || m_scheduler.rng().chance(1, 2)) return;
+    if (m_diskEntryIsSynced || !fs::exists(dataDirectory()) || m_scheduler.rng().withProbability(1, 2)) return;
     fs::remove_all(dataDirectory());
     m_observer.onUnsyncedDataLost(*this);
 }
 
 /// Ends the process during its pending file operations. storage::MemoryFiles decides what remains on the disk.
 void FileServer::losePendingSteps() {
-    const storage::Steps steps = pendingSteps();
-    const std::size_t done = m_scheduler.rng().below(steps.size() + 1);
+    const storage::FileSteps steps = pendingSteps();
+    const std::size_t done = m_scheduler.rng().uniformBelow(steps.size() + 1);
     storage::MemoryFiles model;
     const std::vector<std::string> names = m_process->files.fileNames().value();
     for (const std::string& name : names) {
@@ -360,9 +361,9 @@ void FileServer::losePendingSteps() {
     for (std::size_t i = 0; i < done; ++i)
         model.execute(steps[i].op);
     m_process->write(steps, done);
-    const storage::Files written = model.read();
-    model.losePower(m_scheduler.rng());
-    const storage::Files remaining = model.read();
+    const storage::FileContentMap written = model.readAllFiles();
+    model.simulatePowerFailure(m_scheduler.rng());
+    const storage::FileContentMap remaining = model.readAllFiles();
     terminate();
     if (remaining == written) return;
     for (const auto& [name, bytes] : written)
@@ -379,15 +380,15 @@ void FileServer::send(const codec::Request& request, const std::string& createdP
     Process::Client& client = m_process->client;
     if (!client.connection) {
         client.connection = ConnectionId{++m_lastClient};
-        feed(node::ClientOpened{client.connection});
+        handleInput(node::ClientOpened{client.connection});
         codec::ConnectRequest hello;
         hello.timeoutMs = SessionTimeoutMs;
-        feed(node::ClientReceived{client.connection, codec::encodeConnectRequest(hello)});
+        handleInput(node::ClientReceived{client.connection, codec::encodeConnectRequest(hello)});
     }
     if (!client.connection) return;  // The server is not serving and has closed the connection.
     const std::int32_t xid = ++client.lastXid;
     if (!createdPath.empty()) client.createdPaths[xid] = createdPath;
-    feed(node::ClientReceived{client.connection, codec::encodeRequest(xid, request)});
+    handleInput(node::ClientReceived{client.connection, codec::encodeRequest(xid, request)});
 }
 
 void FileServer::onReply(const std::string& bytes) {

@@ -18,10 +18,11 @@ namespace qs::campaign {
 
 class FileServer {
 public:
-    /// WholeLog is the same as Member, except that the server reads its whole log into memory.
+    /// Member joins the ensemble normally. WholeLog also joins the ensemble, but reads the whole log into memory.
+    /// Standalone runs without an ensemble.
     enum class Mode : std::uint8_t { Member, WholeLog, Standalone };
     struct Settings {
-        NodeSet members;  ///< The initial voters. Any other server adds itself to its own zoo.cfg.
+        NodeSet initialVoters;  ///< A server that is not an initial voter adds itself to its own zoo.cfg.
         /// The size of the in-memory commit log, and the number of log entries read at startup.
         std::size_t commitLogCount = 0;
         std::size_t snapCount = 0;
@@ -33,9 +34,9 @@ public:
         /// The server's client received a successful reply to the creation of `path`.
         virtual void onAcknowledged(const FileServer& server, const std::string& path, Zxid zxid) = 0;
         virtual void onStartFailed(const FileServer& server, const std::string& error) = 0;
-        /// The process exited. `restart` specifies the history to restart with, or is nullopt if the process exited
-        /// because it could not save its configuration.
-        virtual void onExited(const FileServer& server, std::optional<zab::RestartReplica::Source> restart) = 0;
+        /// Called when the process exits. `restart` specifies the history with which to restart. It is nullopt if the
+        /// process exited because it could not save its configuration.
+        virtual void onExited(const FileServer& server, std::optional<zab::RestartReplica::HistorySource> restart) = 0;
         virtual void onConfiguration(const zab::Ensemble& ensemble) = 0;
         /// The server saved its configuration in the data directory, because zoo.cfg is read-only.
         virtual void onConfigSavedInDataDir(const FileServer& server) = 0;
@@ -45,7 +46,7 @@ public:
     /// Returns a server's entry in the server list.
     static config::ServerLine serverLineFor(NodeId id, bool observer);
 
-    /// Creates `folder` with the configuration files. The server is down at first.
+    /// Creates `folder` and writes the configuration files into it. The server is initially down.
     FileServer(NodeId id, std::filesystem::path folder, const Settings& settings, Scheduler& scheduler,
                PeerNetwork& network, Observer& observer);
     ~FileServer();  // NOLINT(bugprone-exception-escape)
@@ -65,7 +66,7 @@ public:
 
     /// Starts a process. The server must be down.
     void start(Mode mode = Mode::Member);
-    /// Kills the process, if there is one, after a random number of its pending file operations.
+    /// Kills the process, if it is running. A random number of its pending file operations complete first.
     void crash();
     /// Kills the process, if there is one, and discards a random part of the unsynced data.
     void losePower();
@@ -74,7 +75,7 @@ public:
     /// Controls whether saving the configuration in the data directory fails.
     void setFallbackConfigReadOnly(bool readOnly);
     /// Passes an input to the replica, unless the server is down.
-    void feed(const node::Input& input);
+    void handleInput(const node::Input& input);
     /// Sends a request from the server's client, unless the server is down. `createdPath` names the persistent znode
     /// that the request creates, if any.
     void send(const codec::Request& request, const std::string& createdPath = {});
@@ -90,10 +91,10 @@ private:
     void transmit(const zab::Send& message);
     void onReply(const std::string& bytes);
     void saveConfiguration(const zab::EnsembleChanged& ensemble);
-    void exitAfterStep(std::optional<zab::RestartReplica::Source> restart);
+    void exitAfterStep(std::optional<zab::RestartReplica::HistorySource> restart);
     void terminate();
     void scheduleWrite();
-    storage::Steps pendingSteps();
+    storage::FileSteps pendingSteps();
     void losePendingSteps();
 
     const NodeId m_id;

@@ -16,11 +16,13 @@ namespace fs = std::filesystem;
 
 void OperatorActions::startRandomAction() {
     if (std::exchange(m_busy, true)) return;
-    const std::uint64_t roll = m_rng.below(12);
+    const std::uint64_t roll = m_rng.uniformBelow(12);
     if (roll < 2) return runStandalone();
-    // A foreign disk without an ensemble ID, such as one from Apache ZooKeeper, can be recognized only by its later
-    // epochs. Inserting such a disk is safe only while a quorum of the other servers keeps serving.
-    if (roll < 3) return m_rng.chance(2, 3) ? insertForeignDisk(true) : whenIdle([this] { insertForeignDisk(false); });
+    // A disk from another ensemble may have no ensemble ID, for example if Apache ZooKeeper wrote it. Such a disk can
+    // be recognized only by its higher epochs, so inserting it is safe only while a quorum of the other servers keeps
+    // serving.
+    if (roll < 3)
+        return m_rng.withProbability(2, 3) ? insertForeignDisk(true) : whenIdle([this] { insertForeignDisk(false); });
     if (roll < 4) return exchangeDisks();
     if (roll < 6) return restoreBackup();
     if (roll < 7) return removeLog();
@@ -44,7 +46,7 @@ bool OperatorActions::isIdle() {
         const FileServer& s = each.second;
         if (!s.isServing() || s.peer().leader() != leader->id() || s.hasPendingWrites()) return false;
         const zab::Core& own = s.peer().core();
-        return own.allDurable() && own.history().lastZxid() == core.appliedZxid() &&
+        return own.areAllWritesDurable() && own.history().lastZxid() == core.appliedZxid() &&
                own.acceptedEpoch() == core.acceptedEpoch() && own.currentEpoch() == core.currentEpoch() &&
                own.ensemble()->version() == core.ensemble()->version();
     });
@@ -63,7 +65,7 @@ void OperatorActions::await(std::function<bool()> ready, std::function<void()> o
 
 void OperatorActions::whenIdle(std::function<void()> onDone) {
     m_suppressesFaults = true;
-    m_cluster.network().heal();
+    m_cluster.network().healAllLinks();
     m_cluster.startAll(100);
     await([this] { return isIdle(); }, std::move(onDone));
 }
@@ -76,21 +78,21 @@ void OperatorActions::onMembershipChanged(const Membership& membership) {
 // --- Standalone servers --------------------------------------------------------------------------------------------
 
 void OperatorActions::startStandalone(NodeId id, int times, std::function<void()> onDone) {
-    m_cluster.at(id).start(FileServer::Mode::Standalone);
-    const std::int64_t writes = m_rng.chance(1, 3) ? 0 : m_rng.between(1, 12);
+    m_cluster.server(id).start(FileServer::Mode::Standalone);
+    const std::int64_t writes = m_rng.withProbability(1, 3) ? 0 : m_rng.uniformBetween(1, 12);
     for (std::int64_t i = 0; i < writes; ++i)
         m_cluster.scheduleAfterRandomDelay(70, 300, [this, id] {
-            if (m_cluster.at(id).isStandalone()) m_cluster.createZnode(id, "alone");
+            if (m_cluster.server(id).isStandalone()) m_cluster.createZnode(id, "alone");
         });
     m_cluster.scheduleAfterRandomDelay(50, 400, [this, id, times, onDone = std::move(onDone)] {
-        m_cluster.at(id).crash();
+        m_cluster.server(id).crash();
         if (times <= 1) return onDone();
         startStandalone(id, times - 1, onDone);
     });
 }
 
 void OperatorActions::runStandalone() {
-    const bool ensembleDown = m_rng.chance(1, 3);
+    const bool ensembleDown = m_rng.withProbability(1, 3);
     const NodeId id = m_cluster.randomServer();
     if (ensembleDown) {
         m_cluster.losePower();
@@ -99,21 +101,21 @@ void OperatorActions::runStandalone() {
             m_cluster.reservedServers().insert(other);
     }
     m_cluster.reservedServers().insert(id);
-    m_cluster.at(id).crash();
+    m_cluster.server(id).crash();
     m_cluster.log(fmt::format("server {} started standalone", id));
-    startStandalone(id, static_cast<int>(m_rng.between(1, 3)), [this, id, ensembleDown] {
+    startStandalone(id, static_cast<int>(m_rng.uniformBetween(1, 3)), [this, id, ensembleDown] {
         m_cluster.recordEvent(ensembleDown ? OperatorEvent::RanStandaloneDuringOutage : OperatorEvent::RanStandalone,
                               fmt::format("server {} rejoined the ensemble", id));
         finish();
-        if (ensembleDown) return m_cluster.startAll(m_rng.chance(1, 2) ? 10 : 2000);
+        if (ensembleDown) return m_cluster.startAll(m_rng.withProbability(1, 2) ? 10 : 2000);
         m_cluster.startAfterRandomDelay(id, 500);
     });
 }
 
 // --- Moving disks --------------------------------------------------------------------------------------------------
 
-/// Returns true if the disks of all other servers have an agreed ensemble ID. A server without an ID could elect a
-/// leader together with the server that has the foreign disk.
+/// Returns true if all servers except `id` have an agreed ensemble ID on disk. A server without an ensemble ID could
+/// form a quorum with a server whose disk comes from another ensemble.
 bool OperatorActions::othersHaveEnsembleId(NodeId id) {
     return std::ranges::all_of(m_cluster.servers(), [id](const auto& each) {
         return each.first == id ||
@@ -135,25 +137,25 @@ void OperatorActions::insertForeignDisk(bool hasEnsembleId) {
     if (isQuorumByItself(id) || !(hasEnsembleId ? othersHaveEnsembleId(id) : othersAreServing(id))) return finish();
     const FileServer* leader = m_cluster.leader();
     const std::uint32_t now = leader ? leader->peer().epoch().value : 3;
-    SyntheticDataDir other;
+    SyntheticDataDirSpec other;
     other.znodePrefix = "other" + std::to_string(++m_foreignDisks) + "-";
-    other.epochCount = static_cast<int>(m_rng.between(1, 3));
-    other.txnsPerEpoch = static_cast<int>(m_rng.between(4, 60));
+    other.epochCount = static_cast<int>(m_rng.uniformBetween(1, 3));
+    other.txnsPerEpoch = static_cast<int>(m_rng.uniformBetween(4, 60));
     if (hasEnsembleId) other.ensembleId = m_rng.next() | 1U;
-    const bool earlier = hasEnsembleId && m_rng.chance(1, 2);
-    other.firstEpoch = Epoch{earlier ? 1 : now + static_cast<std::uint32_t>(m_rng.between(1, 4))};
-    const fs::path disk = m_cluster.at(id).dataDirectory();
+    const bool earlier = hasEnsembleId && m_rng.withProbability(1, 2);
+    other.firstEpoch = Epoch{earlier ? 1 : now + static_cast<std::uint32_t>(m_rng.uniformBetween(1, 4))};
+    const fs::path disk = m_cluster.server(id).dataDirectory();
     const fs::path own = disk.parent_path() / "own";
     m_cluster.reservedServers().insert(id);
-    m_cluster.at(id).crash();
+    m_cluster.server(id).crash();
     fs::rename(disk, own);
     writeSyntheticDataDir(disk, other);
     m_cluster.recordEvent(
         OperatorEvent::ForeignDiskInserted,
         fmt::format("server {} got a disk from another ensemble, starting at epoch {}", id, other.firstEpoch));
-    m_cluster.at(id).start();
+    m_cluster.server(id).start();
     m_cluster.scheduleAfterRandomDelay(100, 4000, [this, id, disk, own] {
-        m_cluster.at(id).crash();
+        m_cluster.server(id).crash();
         fs::remove_all(disk);
         fs::rename(own, disk);
         m_cluster.recordEvent(OperatorEvent::OriginalDiskRestored,
@@ -179,8 +181,8 @@ void OperatorActions::exchangeDisks() {
     const NodeId b = m_cluster.randomServer();
     if (a == b || !areInterchangeable(a, b)) return finish();
     m_cluster.losePower();
-    const fs::path first = m_cluster.at(a).dataDirectory();
-    const fs::path second = m_cluster.at(b).dataDirectory();
+    const fs::path first = m_cluster.server(a).dataDirectory();
+    const fs::path second = m_cluster.server(b).dataDirectory();
     if (fs::exists(first) && fs::exists(second)) {
         const fs::path between = first.string() + ".between";
         fs::rename(first, between);
@@ -200,14 +202,14 @@ bool OperatorActions::isQuorumByItself(NodeId id) const {
     return std::ranges::any_of(m_configurations, [&](const Membership& each) { return each.isQuorum(only); });
 }
 
-/// Restores a server's backup, or takes one if there is none. All other servers must be idle and have the data that the
-/// restored disk loses (see OutOfModelFaults).
+/// Restores a server's backup, or takes a backup if there is none. A restore requires that all other servers are idle
+/// and have the data that the restored disk will lose (see DiskCorruptionInjector).
 void OperatorActions::restoreBackup() {
     const NodeId id = m_cluster.randomServer();
-    const fs::path copy = m_cluster.at(id).folder() / "copy";
-    const fs::path disk = m_cluster.at(id).dataDirectory();
+    const fs::path copy = m_cluster.server(id).folder() / "copy";
+    const fs::path disk = m_cluster.server(id).dataDirectory();
     if (!m_backups.contains(id)) {
-        m_cluster.at(id).crash();
+        m_cluster.server(id).crash();
         if (fs::exists(disk)) {
             fs::copy(disk, copy, fs::copy_options::recursive);
             m_backups.insert(id);
@@ -218,7 +220,7 @@ void OperatorActions::restoreBackup() {
     }
     whenIdle([this, id, copy, disk] {
         if (isQuorumByItself(id)) return finish();
-        m_cluster.at(id).crash();
+        m_cluster.server(id).crash();
         fs::remove_all(disk);
         fs::rename(copy, disk);
         m_backups.erase(id);
@@ -269,9 +271,10 @@ bool namesPreviousTxn(const fs::path& log) {
 
 }  // namespace
 
-/// Recovers from a copy of a disk that lacks one log. The newest log is never removed, because no file refers to it.
+/// Tests recovery from a copy of a disk with one log file removed. The newest log is never removed, because no other
+/// file refers to it and its absence cannot be detected.
 void OperatorActions::removeLog() {
-    FileServer& s = m_cluster.at(m_cluster.randomServer());
+    FileServer& s = m_cluster.server(m_cluster.randomServer());
     s.crash();
     const fs::path copy = s.folder() / "without";
     std::vector<std::pair<Zxid, std::string>> logs;
@@ -282,7 +285,7 @@ void OperatorActions::removeLog() {
     }
     std::ranges::sort(logs);
     if (logs.size() > 1) {
-        const std::string& gone = logs[m_rng.below(logs.size() - 1)].second;
+        const std::string& gone = logs[m_rng.uniformBelow(logs.size() - 1)].second;
         const auto rest = endOf(s.dataDirectory(), gone, copy);
         const std::string outcome =
             rest ? "recovered up to " + toString(rest->last) : m_cluster.withRelativePaths(rest.error().message());
@@ -303,7 +306,7 @@ Membership OperatorActions::randomMembership() {
     Membership out;
     while (out.voters.empty()) {
         for (const auto& [id, s] : m_cluster.servers()) {
-            const std::uint64_t roll = m_rng.below(10);
+            const std::uint64_t roll = m_rng.uniformBelow(10);
             out.voters.erase(id);
             out.observers.erase(id);
             if (roll < 6) out.voters.insert(id);
@@ -334,16 +337,16 @@ void OperatorActions::reconfigure() {
 void OperatorActions::reconfigureAndRevert() {
     whenIdle([this] {
         const NodeId pivot = m_cluster.leader()->id();
-        const Membership original = m_cluster.at(pivot).peer().core().membership();
+        const Membership original = m_cluster.server(pivot).peer().core().membership();
         Membership interim;
         for (auto& [id, s] : m_cluster.servers()) {
-            if (m_rng.chance(1, 6)) {
+            if (m_rng.withProbability(1, 6)) {
                 s.makeConfigReadOnly();
                 s.setFallbackConfigReadOnly(true);
             }
             if (!original.voters.contains(id)) interim.voters.insert(id);
         }
-        interim.voters.insert(m_rng.chance(2, 3) ? pivot : m_cluster.randomServer());
+        interim.voters.insert(m_rng.withProbability(2, 3) ? pivot : m_cluster.randomServer());
         requestMembership(interim);
         const auto canRevert = [this, original, interim] {
             const FileServer* leader = m_cluster.leader();
@@ -360,15 +363,15 @@ void OperatorActions::reconfigureAndRevert() {
         const auto fail = [this, original, interim] {
             m_cluster.recordEvent(OperatorEvent::RevertInterrupted, "reverting to an earlier configuration");
             m_cluster.losePower();
-            m_cluster.network().heal();
+            m_cluster.network().healAllLinks();
             restartSeparately(original.voters.intersect(interim.voters));
         };
         await(canRevert, [this, original, interim, pivot, isProposed, fail] {
             requestMembership(original);
             await(isProposed, [this, original, interim, pivot, fail] {
-                if (m_rng.chance(1, 2)) {
+                if (m_rng.withProbability(1, 2)) {
                     for (const NodeId id : interim.voters.without(original.voters).nodes())
-                        m_cluster.network().cut(pivot, id);
+                        m_cluster.network().cutLink(pivot, id);
                 }
                 m_cluster.scheduleAfterRandomDelay(1, 40, fail);
             });
@@ -377,10 +380,10 @@ void OperatorActions::reconfigureAndRevert() {
 }
 
 /// Restarts the servers after a power failure. The servers in `shared` belong to both configurations. They usually
-/// start last, so that the other servers could form two ensembles.
+/// start last, which gives the other servers a chance to form two separate ensembles.
 void OperatorActions::restartSeparately(const NodeSet& shared) {
     m_suppressesFaults = false;
-    const bool late = m_rng.chance(2, 3);
+    const bool late = m_rng.withProbability(2, 3);
     for (const auto& [id, s] : m_cluster.servers()) {
         if (late && shared.contains(id)) m_cluster.reservedServers().insert(id);
         m_cluster.startAfterRandomDelay(id, 500);
@@ -398,23 +401,25 @@ void OperatorActions::restartSeparately(const NodeSet& shared) {
 /// Sends small requests that produce large transactions.
 void OperatorActions::sendOversizedTxn() {
     const NodeId id = m_cluster.randomServer();
-    if (!m_cluster.at(id).isServing()) return finish();
-    if (m_rng.chance(1, 2)) {
+    if (!m_cluster.server(id).isServing()) return finish();
+    if (m_rng.withProbability(1, 2)) {
         const std::string tail(200, 'e');
         for (int i = 0; i < 14; ++i) {
             tree::CreateRequest request{m_cluster.uniquePath("e") + tail, {}, *tree::openAcl()};
             request.flags = static_cast<std::int32_t>(tree::CreateMode::Ephemeral);
-            m_cluster.at(id).send(request);
+            m_cluster.server(id).send(request);
         }
-        m_cluster.at(id).send(tree::CloseSessionRequest{});
+        m_cluster.server(id).send(tree::CloseSessionRequest{});
         m_cluster.recordEvent(OperatorEvent::OversizedTxn, "closed a session with many ephemeral znodes");
     } else {
         for (int i = 0; i < 10; ++i)
-            m_cluster.at(id).send(codec::AuthRequest{0, "digest", tree::Data("user" + std::to_string(i) + ":secret")});
+            m_cluster.server(id).send(
+                codec::AuthRequest{0, "digest", tree::Data("user" + std::to_string(i) + ":secret")});
         tree::MultiRequest request;
         for (int i = 0; i < 10; ++i)
-            request.parts.push_back(tree::CreateRequest{m_cluster.uniquePath("m"), {}, {{tree::AllPerms, "auth", ""}}});
-        m_cluster.at(id).send(request);
+            request.parts.push_back(
+                tree::CreateRequest{m_cluster.uniquePath("m"), {}, {{tree::AllPermissions, "auth", ""}}});
+        m_cluster.server(id).send(request);
         m_cluster.recordEvent(OperatorEvent::OversizedTxn, "sent a multi that expands to large ACLs");
     }
     m_cluster.scheduleAfterRandomDelay(20, 300, [this] { finish(); });
@@ -431,7 +436,7 @@ void OperatorActions::isolateNextLeader() {
         m_cluster.scheduleAfterRandomDelay(50, 100, [this, id] {
             for (auto& [other, s] : m_cluster.servers())
                 s.crash();
-            m_cluster.network().heal();
+            m_cluster.network().healAllLinks();
             m_leaderToIsolate = id;
             m_cluster.startAll(10);
             m_cluster.scheduleAfterRandomDelay(2000, 4000, [this] { finish(); });

@@ -2,13 +2,13 @@
 // oversized requests. An action can span several seconds of virtual time. Only one action runs at a time.
 #pragma once
 
-#include "engine/simulation/operator_fuzz/cluster.h"
+#include "engine/simulation/operator_fuzz/operator_fuzz_cluster.h"
 
 namespace qs::campaign {
 
 class OperatorActions {
 public:
-    OperatorActions(Cluster& cluster, Rng& rng, ClientVisibleHistory& history)
+    OperatorActions(OperatorFuzzCluster& cluster, Rng& rng, ClientVisibleHistory& history)
         : m_cluster(cluster), m_rng(rng), m_history(history) {}
 
     bool isBusy() const { return m_busy; }
@@ -17,10 +17,11 @@ public:
 
     /// Starts a random action, unless an action is in progress.
     void startRandomAction();
-    /// Runs a reserved server in standalone mode `times` times, with or without writes, and then calls `onDone`.
+    /// Runs the server in standalone mode `times` times, with or without writes, and then calls `onDone`. The caller
+    /// must have reserved the server.
     void startStandalone(NodeId id, int times, std::function<void()> onDone);
-    /// Makes the leader log many writes that no other server receives. These writes make it win the next election,
-    /// after which it is isolated before it can serve.
+    /// Makes the current leader log many writes that no other server receives, so that it also wins the next election.
+    /// The leader is then isolated before it can serve.
     void isolateNextLeader();
     void cancelIsolation() { m_leaderToIsolate = {}; }
 
@@ -28,7 +29,7 @@ public:
     void onMembershipChanged(const Membership& membership);
 
 private:
-    // Each of these actions ends with finish().
+    // Each of the following operator actions calls finish() when it completes.
     void runStandalone();
     void insertForeignDisk(bool hasEnsembleId);
     void exchangeDisks();
@@ -53,7 +54,7 @@ private:
     void requestMembership(const Membership& members);
     Membership randomMembership();
 
-    Cluster& m_cluster;
+    OperatorFuzzCluster& m_cluster;
     Rng& m_rng;
     ClientVisibleHistory& m_history;
     std::vector<Membership> m_configurations;  ///< Every configuration that any server has seen.

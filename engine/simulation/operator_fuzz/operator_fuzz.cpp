@@ -1,6 +1,6 @@
 #include "engine/simulation/operator_fuzz/operator_fuzz.h"
 
-#include "engine/simulation/fuzz/meta_checks.h"
+#include "engine/simulation/fuzz/fuzzer_self_checks.h"
 
 namespace qs::campaign {
 
@@ -9,10 +9,10 @@ namespace {
 void add(OperatorSeedResult& sum, const OperatorSeedResult& one) {
     for (std::size_t i = 0; i < sum.eventCounts.size(); ++i)
         sum.eventCounts[i] += one.eventCounts[i];
-    for (std::size_t i = 0; i < sum.exercisedCounts.size(); ++i)
-        sum.exercisedCounts[i] += one.exercisedCounts[i];
+    for (std::size_t i = 0; i < sum.invariantExerciseCounts.size(); ++i)
+        sum.invariantExerciseCounts[i] += one.invariantExerciseCounts[i];
     sum.committedTxnCount += one.committedTxnCount;
-    sum.startCount += one.startCount;
+    sum.serverStartCount += one.serverStartCount;
     sum.simulatedTime = sum.simulatedTime + one.simulatedTime;
 }
 
@@ -26,7 +26,8 @@ OperatorFuzzResult runOperatorFuzz(const OperatorFuzzOptions& options) {
         add(out.totals, one);
         out.log.insert(out.log.end(), one.log.begin(), one.log.end());
         if ((seed - options.firstSeed) % DeterminismCheckInterval == 0 && options.targetCheckId.empty() &&
-            one.violatedCheckId.empty() && fuzzOperatorActionsWithSeed(seed, {}).hash != one.hash) {
+            one.violatedCheckId.empty() &&
+            fuzzOperatorActionsWithSeed(seed, {}).appliedTxnsHash != one.appliedTxnsHash) {
             one.violatedCheckId = "repeats";
             one.violationText = "two runs of the same seed produced different results";
         }

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/simulation/operator_fuzz/served_history.h"
+#include "engine/simulation/operator_fuzz/client_visible_history.h"
 
 namespace qs::campaign {
 
@@ -60,11 +60,11 @@ using OperatorEventCounts = std::array<std::uint64_t, OperatorEventDescriptions.
 struct OperatorSeedResult {
     std::uint64_t seed = 1;
     OperatorEventCounts eventCounts{};
-    ClientVisibleHistory::Counts exercisedCounts{};
+    ClientVisibleHistory::ExerciseCounts invariantExerciseCounts{};
     std::uint64_t committedTxnCount = 0;
-    std::uint64_t startCount = 0;
+    std::uint64_t serverStartCount = 0;
     VirtualTime simulatedTime;
-    std::uint64_t hash = 0;       ///< A hash of every transaction that the servers applied.
+    std::uint64_t appliedTxnsHash = 0;  ///< A hash of every transaction that the servers applied.
     std::string violatedCheckId;  ///< The ID of the first violated invariant, or "internal". Empty if there was none.
     std::string violationText;
     std::vector<std::string> log;  ///< Timestamped events. Empty unless logging was requested.

@@ -29,7 +29,7 @@ public:
 
 private:
     void onEvent(const FileServer& s, const trace::EmittedEvent& emitted) override;
-    void onExited(const FileServer& s, std::optional<zab::RestartReplica::Source> restart) override;
+    void onExited(const FileServer& s, std::optional<zab::RestartReplica::HistorySource> restart) override;
     void onAcknowledged(const FileServer& s, const std::string& path, Zxid zxid) override {
         if (!s.isStandalone()) m_history.onAcknowledged(path, zxid);
     }
@@ -47,7 +47,7 @@ private:
     }
 
     void setUp();
-    // The next three methods reschedule themselves until the fault phase ends.
+    // The next three methods each reschedule themselves until the run stops injecting faults.
     void write();
     void injectFault();
     void operate();
@@ -61,7 +61,7 @@ private:
     Rng m_rng;
     ClientVisibleHistory m_history;
     OperatorSeedResult m_result;
-    Cluster m_cluster;
+    OperatorFuzzCluster m_cluster;
     Scheduler& m_scheduler = m_cluster.scheduler();
     OperatorActions m_actions{m_cluster, m_rng, m_history};
     bool m_inFaultPhase = false;
@@ -86,13 +86,13 @@ void OperatorFuzzRun::onEvent(const FileServer& s, const trace::EmittedEvent& em
     if (!s.isStandalone()) m_history.observe(s, emitted);
 }
 
-void OperatorFuzzRun::onExited(const FileServer& s, std::optional<zab::RestartReplica::Source> restart) {
+void OperatorFuzzRun::onExited(const FileServer& s, std::optional<zab::RestartReplica::HistorySource> restart) {
     const std::string name = "server " + toString(s.id());
     if (!restart) {
         m_cluster.recordEvent(OperatorEvent::ConfigSaveFailed,
                               name + " exited because it could not save its configuration");
         m_cluster.startAfterRandomDelay(s.id(), 2000);
-    } else if (*restart == zab::RestartReplica::Source::WholeHistory) {
+    } else if (*restart == zab::RestartReplica::HistorySource::FullHistory) {
         m_cluster.recordEvent(OperatorEvent::LogReloaded, name + " restarted with its full log");
     } else {
         m_cluster.recordEvent(OperatorEvent::PreStandaloneDataRestored,
@@ -103,25 +103,25 @@ void OperatorFuzzRun::onExited(const FileServer& s, std::optional<zab::RestartRe
 // --- Fault phase ---------------------------------------------------------------------------------------------------
 
 void OperatorFuzzRun::setUp() {
-    if (m_rng.chance(1, 6)) {
-        SyntheticDataDir left;
-        left.epochCount = static_cast<int>(m_rng.between(1, 4));
+    if (m_rng.withProbability(1, 6)) {
+        SyntheticDataDirSpec left;
+        left.epochCount = static_cast<int>(m_rng.uniformBetween(1, 4));
         left.znodePrefix = "left";
-        left.zooKeeperFormat = true;
+        left.mimicsZooKeeperLogs = true;
         for (const NodeId id : m_cluster.initialMembers().nodes())
-            writeSyntheticDataDir(m_cluster.at(id).dataDirectory(), left);
+            writeSyntheticDataDir(m_cluster.server(id).dataDirectory(), left);
         m_cluster.recordEvent(OperatorEvent::MigratedFromZooKeeper,
                               "the initial members have ZooKeeper data directories");
     }
-    const std::uint64_t fixed = m_rng.below(4);
+    const std::uint64_t fixed = m_rng.uniformBelow(4);
     for (auto& [id, s] : m_cluster.servers()) {
-        const bool draw = m_rng.chance(1, 2);
+        const bool draw = m_rng.withProbability(1, 2);
         if (fixed == 0 || (fixed == 1 && m_cluster.initialMembers().contains(id)) || (fixed == 2 && draw))
             s.makeConfigReadOnly();
         const bool isNew = !fs::exists(s.dataDirectory());
-        if (isNew && m_rng.chance(1, 4)) {
+        if (isNew && m_rng.withProbability(1, 4)) {
             m_cluster.reservedServers().insert(id);
-            m_actions.startStandalone(id, static_cast<int>(m_rng.between(1, 3)), [this, id = id] {
+            m_actions.startStandalone(id, static_cast<int>(m_rng.uniformBetween(1, 3)), [this, id = id] {
                 m_cluster.reservedServers().erase(id);
                 m_cluster.recordEvent(OperatorEvent::StandaloneServerJoined,
                                       fmt::format("server {} previously ran standalone", id));
@@ -137,12 +137,12 @@ void OperatorFuzzRun::write() {
     if (!m_inFaultPhase) return;
     m_cluster.scheduleAfterRandomDelay(1, 120, [this] { write(); });
     const NodeId id = m_cluster.randomServer();
-    if (m_cluster.at(id).isServing()) m_cluster.createZnode(id, "w");
+    if (m_cluster.server(id).isServing()) m_cluster.createZnode(id, "w");
 }
 
 /// Cuts the power while the servers log a burst of transactions.
 void OperatorFuzzRun::losePowerUnderLoad(NodeId id) {
-    const std::int64_t writes = m_cluster.at(id).isServing() ? m_rng.between(1, 40) : 0;
+    const std::int64_t writes = m_cluster.server(id).isServing() ? m_rng.uniformBetween(1, 40) : 0;
     for (std::int64_t i = 0; i < writes; ++i)
         m_cluster.createZnode(id, "much");
     m_cluster.scheduleAfterRandomDelay(0, 25, [this] {
@@ -157,21 +157,21 @@ void OperatorFuzzRun::injectFault() {
     m_cluster.scheduleAfterRandomDelay(100, 1500, [this] { injectFault(); });
     const NodeId id = m_cluster.randomServer();
     const NodeId other = m_cluster.randomServer();
-    const std::uint64_t what = m_rng.below(12);
+    const std::uint64_t what = m_rng.uniformBelow(12);
     if (m_actions.suppressesFaults()) return;
     if (what == 0) {
         losePowerUnderLoad(id);
     } else if (what < 5) {
-        m_cluster.network().heal();
-    } else if (!m_cluster.at(id).isRunning()) {
-        if (!m_cluster.reservedServers().contains(id)) m_cluster.at(id).start();
+        m_cluster.network().healAllLinks();
+    } else if (!m_cluster.server(id).isRunning()) {
+        if (!m_cluster.reservedServers().contains(id)) m_cluster.server(id).start();
     } else if (m_cluster.reservedServers().contains(id)) {
         return;
     } else if (what < 9) {
         m_cluster.log(fmt::format("server {} crashed", id));
-        m_cluster.at(id).crash();
+        m_cluster.server(id).crash();
     } else {
-        m_cluster.network().cut(id, other);
+        m_cluster.network().cutLink(id, other);
     }
 }
 
@@ -188,7 +188,7 @@ bool OperatorFuzzRun::allServing() {
     const FileServer* leader = m_cluster.leader();
     if (!leader || leader->peer().core().proposedEnsemble()) return false;
     return std::ranges::all_of(leader->peer().core().membership().allMembers().nodes(), [&](NodeId id) {
-        const FileServer& s = m_cluster.at(id);
+        const FileServer& s = m_cluster.server(id);
         return s.isServing() && s.peer().leader() == leader->id();
     });
 }
@@ -197,12 +197,12 @@ void OperatorFuzzRun::recover() {
     const auto over = [this] { return isOver(); };
     for (auto& [id, s] : m_cluster.servers())
         s.setFallbackConfigReadOnly(false);
-    if (m_rng.chance(1, 3)) {
+    if (m_rng.withProbability(1, 3)) {
         m_actions.isolateNextLeader();
         m_scheduler.runUntil(m_scheduler.now() + MaxActionTime, [this] { return isOver() || !m_actions.isBusy(); });
     }
     m_actions.cancelIsolation();
-    m_cluster.network().heal();
+    m_cluster.network().healAllLinks();
     m_cluster.startAll(200);
     const VirtualTime until = m_scheduler.now() + MaxRecoveryTime;
     while (!isOver() && !allServing() && m_scheduler.now() < until)
@@ -250,7 +250,7 @@ void OperatorFuzzRun::checkFinalState() {
         return m_history.reportViolation(OperatorInvariant::Liveness, what + " after recovery; servers:" + who);
     }
     for (const NodeId id : m_cluster.leader()->peer().core().membership().allMembers().nodes())
-        if (!m_history.checkHasAllWrites(m_cluster.at(id), OperatorInvariant::Convergence)) return;
+        if (!m_history.checkHasAllWrites(m_cluster.server(id), OperatorInvariant::Convergence)) return;
 }
 
 OperatorSeedResult OperatorFuzzRun::run() {
@@ -274,12 +274,12 @@ OperatorSeedResult OperatorFuzzRun::run() {
         m_result.violationText = m_history.violationMessage() + ", at " + toString(m_scheduler.now());
     }
     for (const auto& [id, s] : m_cluster.servers())
-        m_result.startCount += s.startCount();
-    m_result.exercisedCounts = m_history.exercisedCounts();
-    m_result.exercisedCounts[static_cast<std::size_t>(OperatorInvariant::Startup)] = m_result.startCount;
+        m_result.serverStartCount += s.startCount();
+    m_result.invariantExerciseCounts = m_history.exercisedCounts();
+    m_result.invariantExerciseCounts[static_cast<std::size_t>(OperatorInvariant::Startup)] = m_result.serverStartCount;
     m_result.committedTxnCount = m_history.committedTxnCount();
     m_result.simulatedTime = m_scheduler.now();
-    m_result.hash = m_history.hash();
+    m_result.appliedTxnsHash = m_history.hash();
     return std::move(m_result);
 }
 

@@ -70,15 +70,17 @@ void PeerNetwork::reset(std::uint32_t connection) {
 
 void PeerNetwork::disconnect(NodeId server) {
     m_votes.closeAll(server);
-    for (const auto& [connection, c] : std::map(m_connections))  // A copy, because close() erases connections.
+    // Iterate over a copy, because close() erases connections.
+    for (const auto& [connection, c] : std::map(m_connections))
         close(connection, server);
 }
 
-void PeerNetwork::cut(NodeId a, NodeId b) {
+void PeerNetwork::cutLink(NodeId a, NodeId b) {
     if (a == b) return;
     m_cuts.insert(std::minmax(a, b));
     m_votes.breakLinks(a, b);
-    for (const auto& [connection, c] : std::map(m_connections))  // A copy, because reset() erases connections.
+    // Iterate over a copy, because reset() erases connections.
+    for (const auto& [connection, c] : std::map(m_connections))
         if (std::minmax(c.dialer, c.acceptor) == std::minmax(a, b)) reset(connection);
 }
 

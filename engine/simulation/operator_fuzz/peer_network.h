@@ -29,9 +29,9 @@ public:
     void close(std::uint32_t connection, NodeId by);
     /// Closes all ports and connections of a process. Call this before destroying its ElectionConnectionManager.
     void disconnect(NodeId server);
-    /// Breaks all connections between two servers, and refuses new ones until heal().
-    void cut(NodeId a, NodeId b);
-    void heal() { m_cuts.clear(); }
+    /// Breaks all connections between two servers, and refuses new ones until healAllLinks().
+    void cutLink(NodeId a, NodeId b);
+    void healAllLinks() { m_cuts.clear(); }
 
 private:
     struct Connection {

@@ -16,7 +16,7 @@ public:
 
     VirtualTime now() const { return m_now; }
     Rng& rng() { return m_rng; }
-    VirtualTime randomDelay(std::int64_t maxMs) { return VirtualTime{m_rng.between(100, maxMs * 1000)}; }
+    VirtualTime randomDelay(std::int64_t maxMs) { return VirtualTime{m_rng.uniformBetween(100, maxMs * 1000)}; }
     VirtualTime networkLatency() { return randomDelay(10); }
     /// Schedules a task. Tasks that are due at the same time run in the order in which they were scheduled.
     void scheduleAfter(VirtualTime delay, std::function<void()> task) {

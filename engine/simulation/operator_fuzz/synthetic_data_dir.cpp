@@ -9,14 +9,16 @@
 
 namespace qs::campaign {
 
-void writeSyntheticDataDir(const std::filesystem::path& directory, const SyntheticDataDir& disk) {
+void writeSyntheticDataDir(const std::filesystem::path& directory, const SyntheticDataDirSpec& disk) {
     const auto write = [&](std::string_view name, const std::string& bytes) {
         std::ofstream(directory / name, std::ios::binary) << bytes;
     };
     tree::Tree tree;
     std::int32_t created = 0;
     Zxid last;
-    const auto header = [&] { return disk.zooKeeperFormat ? codec::encodeLogHeader() : codec::encodeLogHeader(last); };
+    const auto header = [&] {
+        return disk.mimicsZooKeeperLogs ? codec::encodeLogHeader() : codec::encodeLogHeader(last);
+    };
     const auto createZnode = [&](Zxid zxid) {
         tree::Txn txn;
         txn.zxid = last = zxid;
@@ -37,10 +39,10 @@ void writeSyntheticDataDir(const std::filesystem::path& directory, const Synthet
         std::string log = header();
         std::uint32_t counter = 0;
         for (int i = 0; i < disk.txnsPerEpoch; ++i) {
-            const bool skipsZxid = disk.zooKeeperFormat && i == 2;
+            const bool skipsZxid = disk.mimicsZooKeeperLogs && i == 2;
             counter += skipsZxid ? 2 : 1;
             const std::string record = createZnode(Zxid::of(epoch, counter));
-            if (disk.zooKeeperFormat && i == 3) {  // The log ends with a torn record.
+            if (disk.mimicsZooKeeperLogs && i == 3) {  // The log ends with a torn record.
                 write(storage::makeFileName(storage::LogPrefix, first), log + record.substr(0, record.size() / 2));
                 first = last;
                 log = header();

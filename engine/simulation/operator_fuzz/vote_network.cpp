@@ -59,7 +59,7 @@ public:
     const NodeId peer;
 
 private:
-    /// An empty string signals the end of the connection.
+    /// Sends bytes to the other end. An empty string signals the end of the connection.
     void send(std::string bytes) {
         m_lastArrival = std::max(m_lastArrival, m_scheduler.now() + m_scheduler.networkLatency());
         m_scheduler.scheduleAfter(m_lastArrival - m_scheduler.now(), [to = m_other, bytes = std::move(bytes)] {
@@ -144,7 +144,7 @@ void VoteNetwork::closeAll(NodeId server) {
 }
 
 void VoteNetwork::breakLinks(NodeId a, NodeId b) {
-    const auto ends = m_ends;  // A copy, because a notified end may reconnect.
+    const auto ends = m_ends;  // Iterate over a copy, because a connection end may reconnect when notified.
     for (const auto& each : ends)
         if (const auto end = each.lock(); end && std::minmax(end->self, end->peer) == std::minmax(a, b)) end->abort();
 }

@@ -43,7 +43,7 @@ private:
     /// Reads the next token, and handles the settings that all protocols share. Returns false at the end of the line.
     bool nextSetting() {
         while (!m_in.atEnd()) {
-            m_token = m_in.next("a setting");
+            m_token = m_in.nextToken("a setting");
             const bool known = number("seed", m_config.seed, sim::Bounds<std::uint64_t>{0, UINT64_MAX}) ||
                                time("latency", m_config.latency) || time("fsync", m_config.fsyncTime);
             if (!known) return true;
@@ -54,17 +54,17 @@ private:
     void readZab() {
         auto& c = m_config;
         while (nextSetting()) {
-            const bool known = number("replicas", c.voters, bounds::Voters) ||
-                               number("observers", c.observers, bounds::Observers) ||
-                               number("initLimit", c.initLimit, bounds::InitAndSyncLimitTicks) ||
-                               number("syncLimit", c.syncLimit, bounds::InitAndSyncLimitTicks) ||
-                               number("snapCount", c.snapCount, bounds::TxnCount) ||
-                               number("commitLogCount", c.commitLogCount, bounds::TxnCount) ||
+            const bool known = number("replicas", c.voterCount, bounds::VoterCountRange) ||
+                               number("observers", c.observerCount, bounds::ObserverCountRange) ||
+                               number("initLimit", c.initLimit, bounds::LimitTicksRange) ||
+                               number("syncLimit", c.syncLimit, bounds::LimitTicksRange) ||
+                               number("snapCount", c.snapCount, bounds::TxnCountRange) ||
+                               number("commitLogCount", c.commitLogCount, bounds::TxnCountRange) ||
                                number("startCounter", c.zxidCounterAtEpochStart, bounds::InitialZxidCounterRange) ||
                                number("firstSequence", c.initialSequenceNumber, bounds::InitialSequenceNumberRange) ||
-                               boundedDuration("tick", c.tick, bounds::Tick) ||
-                               boundedDuration("finalizeWait", c.finalizeWait, bounds::FinalizeWait) ||
-                               flag("readonly", "on", "off", c.readOnly) || zabVariant() ||
+                               boundedDuration("tick", c.tickTime, bounds::TickTimeRange) ||
+                               boundedDuration("finalizeWait", c.finalizeWait, bounds::FinalizeWaitRange) ||
+                               flag("readonly", "on", "off", c.isReadOnlyModeEnabled) || zabVariant() ||
                                list("weights", "weights=1:2,3:0", parseWeights, c.weights) ||
                                list("groups", "groups=1,2|3,4,5", parseGroups, c.groups);
             if (known) continue;
@@ -85,10 +85,11 @@ private:
         int replicas = 0;
         while (nextSetting()) {
             const bool known =
-                number("proposers", proposers, bounds::PaxosRoleCount) ||
-                number("acceptors", acceptors, bounds::PaxosRoleCount) ||
-                number("learners", learners, bounds::Learners) || number("replicas", replicas, bounds::Voters) ||
-                boundedDuration("retry", c.paxosSettings.retryInterval, bounds::Period) ||
+                number("proposers", proposers, bounds::PaxosRoleCountRange) ||
+                number("acceptors", acceptors, bounds::PaxosRoleCountRange) ||
+                number("learners", learners, bounds::LearnerCountRange) ||
+                number("replicas", replicas, bounds::VoterCountRange) ||
+                boundedDuration("retry", c.paxosSettings.retryInterval, bounds::IntervalRange) ||
                 word("backoff", "none, fixed or random", parseBackoff, c.paxosSettings.backoff) ||
                 word("variant", "none, ignore-accepted, forgetful or half", parseProtocolVariant, c.variant);
             if (known) continue;
@@ -118,10 +119,12 @@ private:
         bool keepsNewest = !rules.keepsSiblings;
         while (nextSetting()) {
             const bool known =
-                number("replicas", c.voters, bounds::Voters) || number("r", rules.readQuorum, bounds::Voters) ||
-                number("w", rules.writeQuorum, bounds::Voters) || number("snapCount", c.snapCount, bounds::TxnCount) ||
-                boundedDuration("antiEntropy", c.eventualSettings.antiEntropyInterval, bounds::Period) ||
-                boundedDuration("grace", c.eventualSettings.tombstoneGracePeriod, bounds::TombstoneGracePeriod) ||
+                number("replicas", c.voterCount, bounds::VoterCountRange) ||
+                number("r", rules.readQuorum, bounds::VoterCountRange) ||
+                number("w", rules.writeQuorum, bounds::VoterCountRange) ||
+                number("snapCount", c.snapCount, bounds::TxnCountRange) ||
+                boundedDuration("antiEntropy", c.eventualSettings.antiEntropyInterval, bounds::IntervalRange) ||
+                boundedDuration("grace", c.eventualSettings.tombstoneGracePeriod, bounds::TombstoneGracePeriodRange) ||
                 flag("handoff", "on", "off", c.eventualSettings.hintedHandoff) ||
                 flag("conflicts", "newest", "siblings", keepsNewest);
             if (known) continue;
@@ -130,7 +133,7 @@ private:
                 "replicas=, r=, w=, conflicts=, antiEntropy=, grace=, handoff=, seed=, latency=, fsync= or snapCount=");
         }
         rules.keepsSiblings = !keepsNewest;
-        if (std::max(rules.readQuorum, rules.writeQuorum) > c.voters)
+        if (std::max(rules.readQuorum, rules.writeQuorum) > c.voterCount)
             m_in.failAtNextToken("r and w cannot exceed the number of replicas");
     }
 
@@ -195,27 +198,27 @@ private:
 
 }  // namespace
 
-std::optional<Weights> parseWeights(std::string_view text) {
-    Weights out;
+std::optional<VoterWeights> parseWeights(std::string_view text) {
+    VoterWeights out;
     const bool good = forEachPart(text, ',', [&](std::string_view part) {
         const auto colon = part.find(':');
         if (colon == std::string_view::npos) return false;
         const auto node = nodeOf(part.substr(0, colon));
-        const auto weight = parseNumber(part.substr(colon + 1), 0, bounds::MaxWeight);
+        const auto weight = parseNumber(part.substr(colon + 1), 0, bounds::MaxVoterWeight);
         return node && weight && out.emplace(*node, static_cast<std::uint32_t>(*weight)).second;
     });
     return good ? std::optional(out) : std::nullopt;
 }
 
-std::string formatWeights(const Weights& weights) {
+std::string formatWeights(const VoterWeights& weights) {
     std::string out;
     for (const auto& [node, weight] : weights)
         out += fmt::format("{}{}:{}", out.empty() ? "" : ",", node, weight);
     return out;
 }
 
-std::optional<Groups> parseGroups(std::string_view text) {
-    Groups out;
+std::optional<VoterGroups> parseGroups(std::string_view text) {
+    VoterGroups out;
     const bool good = forEachPart(text, '|', [&](std::string_view group) {
         out.emplace_back();
         return forEachPart(group, ',', [&](std::string_view part) {
@@ -227,7 +230,7 @@ std::optional<Groups> parseGroups(std::string_view text) {
     return good ? std::optional(out) : std::nullopt;
 }
 
-std::string formatGroups(const Groups& groups) {
+std::string formatGroups(const VoterGroups& groups) {
     std::string out;
     for (const NodeSet group : groups)
         out += fmt::format("{}{}", out.empty() ? "" : "|", fmt::join(group.nodes(), ","));
@@ -235,7 +238,7 @@ std::string formatGroups(const Groups& groups) {
 }
 
 void readEnsemble(LineReader& in, sim::SimulatorConfig& config) {
-    const Token word = in.next("zab, paxos or eventual");
+    const Token word = in.nextToken("zab, paxos or eventual");
     const std::optional<Protocol> protocol = parseProtocol(word.text);
     if (!protocol) in.failExpected(word, "zab, paxos or eventual");
     config.protocol = protocol.value_or(Protocol::Zab);
@@ -244,7 +247,7 @@ void readEnsemble(LineReader& in, sim::SimulatorConfig& config) {
 
 Result<sim::SimulatorConfig> parseEnsembleLine(std::string_view line) {
     const command::NodeBindings noNames;
-    const std::vector<Parameter> noParameters;
+    const std::vector<ScenarioParameter> noParameters;
     LineReader in(line, 1, noNames, noParameters);
     sim::SimulatorConfig out;
     if (!in.consume("ensemble")) in.failAtNextToken("expected ensemble");
@@ -271,7 +274,7 @@ std::string formatEnsembleLine(const sim::SimulatorConfig& c) {
     }
     if (c.protocol == Protocol::Eventual) {
         const StoreRules& rules = c.eventualSettings.rules;
-        out += fmt::format("replicas={} {} antiEntropy={}", c.voters, shared,
+        out += fmt::format("replicas={} {} antiEntropy={}", c.voterCount, shared,
                            formatDuration(c.eventualSettings.antiEntropyInterval));
         if (c.eventualSettings.tombstoneGracePeriod.us > 0)
             out += " grace=" + formatDuration(c.eventualSettings.tombstoneGracePeriod);
@@ -281,15 +284,15 @@ std::string formatEnsembleLine(const sim::SimulatorConfig& c) {
         if (c.snapCount != defaults.snapCount) out += fmt::format(" snapCount={}", c.snapCount);
         return out;
     }
-    out += fmt::format("replicas={} observers={} {} tick={} initLimit={} syncLimit={} snapCount={}", c.voters,
-                       c.observers, shared, formatDuration(c.tick), c.initLimit, c.syncLimit, c.snapCount);
+    out += fmt::format("replicas={} observers={} {} tick={} initLimit={} syncLimit={} snapCount={}", c.voterCount,
+                       c.observerCount, shared, formatDuration(c.tickTime), c.initLimit, c.syncLimit, c.snapCount);
     if (c.commitLogCount != defaults.commitLogCount) out += fmt::format(" commitLogCount={}", c.commitLogCount);
     if (c.zxidCounterAtEpochStart != defaults.zxidCounterAtEpochStart)
         out += fmt::format(" startCounter={}", c.zxidCounterAtEpochStart);
     if (c.initialSequenceNumber != defaults.initialSequenceNumber)
         out += fmt::format(" firstSequence={}", c.initialSequenceNumber);
     if (c.finalizeWait != defaults.finalizeWait) out += " finalizeWait=" + formatDuration(c.finalizeWait);
-    if (c.readOnly) out += " readonly=on";
+    if (c.isReadOnlyModeEnabled) out += " readonly=on";
     if (c.variant != defaults.variant) out += fmt::format(" variant={}", c.variant);
     if (!c.weights.empty()) out += " weights=" + formatWeights(c.weights);
     if (!c.groups.empty()) out += " groups=" + formatGroups(c.groups);

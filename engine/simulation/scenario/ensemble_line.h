@@ -12,15 +12,15 @@
 
 namespace qs::scenario {
 
-using Weights = std::map<NodeId, std::uint32_t>;
-using Groups = std::vector<NodeSet>;
+using VoterWeights = std::map<NodeId, std::uint32_t>;
+using VoterGroups = std::vector<NodeSet>;
 
-/// These functions parse and format weights ("1:2,3:0", as node:weight) and groups ("1,2|3,4,5").
-/// Membership::validate() checks the result against the voters.
-std::optional<Weights> parseWeights(std::string_view text);
-std::string formatWeights(const Weights& weights);
-std::optional<Groups> parseGroups(std::string_view text);
-std::string formatGroups(const Groups& groups);
+/// These functions parse and format the weights ("1:2,3:0", as node:weight) and groups ("1,2|3,4,5") of a hierarchical
+/// quorum. They do not check the node IDs; Membership::validate() does.
+std::optional<VoterWeights> parseWeights(std::string_view text);
+std::string formatWeights(const VoterWeights& weights);
+std::optional<VoterGroups> parseGroups(std::string_view text);
+std::string formatGroups(const VoterGroups& groups);
 
 /// Reads the protocol and the settings after `ensemble`, up to the end of the line.
 void readEnsemble(LineReader& in, sim::SimulatorConfig& config);

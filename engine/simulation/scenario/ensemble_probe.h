@@ -15,7 +15,7 @@ class EnsembleProbe {
 public:
     virtual ~EnsembleProbe() = default;
     virtual const trace::Tables& tables() const = 0;
-    /// Returns the nodes that the selection currently matches. Ignores NodeSelection::any.
+    /// Returns the nodes that the selection currently matches. Ignores NodeSelection::firstEligibleOnly.
     virtual std::vector<NodeId> nodes(const command::NodeSelection& selection) const = 0;
     /// Returns the serving leader, or an invalid ID if there is none.
     virtual NodeId leader() const = 0;
@@ -44,9 +44,9 @@ public:
     }
     NodeId leader() const override { return m_simulator.leader(); }
     trace::Role role(NodeId node) const override { return m_simulator.role(node); }
-    bool serving(NodeId node) const override { return m_simulator.serving(node); }
+    bool serving(NodeId node) const override { return m_simulator.isServing(node); }
     const tree::Tree* treeOf(NodeId node) const override { return m_simulator.treeOf(node); }
-    bool converged() const override { return m_simulator.converged(); }
+    bool converged() const override { return m_simulator.hasConverged(); }
     bool hasClient(const std::string& name) const override { return m_simulator.hasClient(name); }
     std::vector<std::string> clientNames() const override { return m_simulator.clientNames(); }
     const PaxosRules& paxosRules() const override { return m_simulator.config().paxosSettings.rules; }

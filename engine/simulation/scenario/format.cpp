@@ -34,9 +34,10 @@ std::string data(const std::optional<std::string>& d) {
 
 std::string text(const WaitForEvent& s) {
     const std::string kind = s.messageKind ? fmt::format(" {}", *s.messageKind) : "";
-    const std::string peer =
-        s.peer.empty() ? "" : (s.eventKind == WaitForEvent::EventKind::Sent ? " to " : " from ") + s.peer;
-    return "on " + s.node + " " + keywordFor(EventKeywords, s.eventKind) + kind + peer + path(s.path) +
+    const std::string peer = s.peerSelector.empty()
+                                 ? ""
+                                 : (s.eventKind == WaitForEvent::EventKind::Sent ? " to " : " from ") + s.peerSelector;
+    return "on " + s.nodeSelector + " " + keywordFor(EventKeywords, s.eventKind) + kind + peer + path(s.path) +
            (s.zxid ? option("zxid", toString(*s.zxid)) : "") + within(s.timeout);
 }
 
@@ -47,26 +48,26 @@ std::string text(const ExpectLeader& s) {
 }
 
 std::string lines(const AskQuestion& s, const std::string& indent) {
-    std::string out = "ask " + quoted(s.question);
+    std::string out = "ask " + formatQuotedText(s.question);
     for (const LessonChoice& each : s.choices) {
-        out += "\n" + indent + (each.isCorrect() ? "right " : "wrong ") + quoted(each.label);
-        if (!each.isCorrect()) out += " because " + quoted(each.feedback);
+        out += "\n" + indent + (each.isCorrect() ? "right " : "wrong ") + formatQuotedText(each.label);
+        if (!each.isCorrect()) out += " because " + formatQuotedText(each.feedback);
     }
     return out;
 }
 
 std::string lines(const AssignTask& s, const std::string& indent) {
-    std::string out = "task " + quoted(s.text);
+    std::string out = "task " + formatQuotedText(s.text);
     for (const std::string& each : s.commands)
         out += fmt::format("\n{}{}", indent, each);
     return out;
 }
 
 /// Formats a step. Continuation lines are prefixed with `indent`.
-std::string text(const Action& action, const std::string& indent) {
+std::string text(const StepAction& action, const std::string& indent) {
     return std::visit(
         overload{
-            [](const Delay& s) { return (s.isAbsolute ? "at " : "wait ") + formatDuration(s.time); },
+            [](const DelayStep& s) { return (s.isAbsolute ? "at " : "wait ") + formatDuration(s.time); },
             [](const RunCommand& s) {
                 return (s.repeatCount > 1 ? "repeat " + std::to_string(s.repeatCount) + " " : "") + s.text;
             },
@@ -75,28 +76,29 @@ std::string text(const Action& action, const std::string& indent) {
                 return s.eventCount == 1 ? std::string("step") : "step " + std::to_string(s.eventCount);
             },
             [](const SetCommandSource& s) { return std::string("by ") + keywordFor(SourceKeywords, s.source); },
-            [](const ShowCaption& s) { return "say " + quoted(s.text); },
+            [](const ShowCaption& s) { return "say " + formatQuotedText(s.text); },
             [&](const AskQuestion& s) { return lines(s, indent); },
             [&](const AssignTask& s) { return lines(s, indent); },
-            [](const ShowExplanation& s) { return "explain " + quoted(s.text); },
+            [](const ShowExplanation& s) { return "explain " + formatQuotedText(s.text); },
             [](const WaitForEvent& s) { return text(s); },
             [](const ExpectLeader& s) { return text(s); },
             [](const ExpectCommitted& s) { return "expect committed" + path(s.path) + within(s.timeout); },
             [](const ExpectResponse& s) {
-                return "expect response " + s.client + " " + s.result + data(s.data) + path(s.path) + within(s.timeout);
+                return "expect response " + s.client + " " + s.expectedResult + data(s.data) + path(s.path) +
+                       within(s.timeout);
             },
-            [](const ExpectResponses& s) {
-                return "expect responses " + s.client + " " + s.result + within(s.timeout);
+            [](const ExpectAllResponses& s) {
+                return "expect responses " + s.client + " " + s.expectedResult + within(s.timeout);
             },
             [](const ExpectRole& s) {
-                return "expect role " + s.node + " " + keywordFor(RoleKeywords, s.role) + within(s.timeout);
+                return "expect role " + s.nodeSelector + " " + keywordFor(RoleKeywords, s.role) + within(s.timeout);
             },
             [](const ExpectZnode& s) {
                 return std::string(s.mustExist ? "expect present" : "expect absent") + path(s.path) + data(s.data) +
-                       " on " + s.node + within(s.timeout);
+                       " on " + s.nodeSelector + within(s.timeout);
             },
             [](const ExpectSync& s) {
-                return "expect sync " + s.node + " " + keywordFor(SyncKeywords, s.mode) + within(s.timeout);
+                return "expect sync " + s.nodeSelector + " " + keywordFor(SyncKeywords, s.mode) + within(s.timeout);
             },
             [](const ExpectWatchFired& s) {
                 return fmt::format("expect fired{} {}{}", path(s.path), s.count, within(s.timeout));
@@ -108,9 +110,9 @@ std::string text(const Action& action, const std::string& indent) {
                                        : "expect chosen " + quoteText(s.value) + within(s.timeout);
             },
             [](const ExpectLearned& s) {
-                return "expect learned " + quoteText(s.value) + " on " + s.node + within(s.timeout);
+                return "expect learned " + quoteText(s.value) + " on " + s.nodeSelector + within(s.timeout);
             },
-            [](const ExpectBallots& s) {
+            [](const ExpectBallotCount& s) {
                 return "expect ballots >= " + std::to_string(s.minCount) + within(s.timeout);
             },
             [](const ExpectViolation& s) { return "expect violation " + s.checkId + within(s.timeout); },
@@ -124,31 +126,32 @@ std::string text(const Action& action, const std::string& indent) {
 
 }  // namespace
 
-std::string format(const Action& action) {
+std::string format(const StepAction& action) {
     return text(action, "  ");
 }
 
-std::string quoted(const BilingualText& bilingual) {
+std::string formatQuotedText(const BilingualText& bilingual) {
     return quoteText(bilingual.text) + (bilingual.chinese.empty() ? "" : " zh_CN " + quoteText(bilingual.chinese));
 }
 
 std::string format(const Scenario& s) {
-    std::string out = "scenario " + quoted(s.name) + "\n";
-    if (!s.question.text.empty()) out += "question " + quoted(s.question) + "\n";
-    for (const Parameter& p : s.parameters)
+    std::string out = "scenario " + formatQuotedText(s.name) + "\n";
+    if (!s.question.text.empty()) out += "question " + formatQuotedText(s.question) + "\n";
+    for (const ScenarioParameter& p : s.parameters)
         out += "param" + option(p.name.c_str(), p.value) + "\n";
     out += formatEnsembleLine(s.config) + "\n";
     std::size_t begun = 0;
-    const auto beginBranches = [&](std::size_t upTo) {  // Includes branches that have no steps.
+    // Emits the header of each branch up to `upTo`, even if the branch has no steps.
+    const auto beginBranches = [&](std::size_t upTo) {
         for (; begun < upTo; ++begun)
-            out += "branch " + quoted(s.branches[begun]) + "\n";
+            out += "branch " + formatQuotedText(s.branchNames[begun]) + "\n";
     };
-    for (const Step& step : s.steps) {
-        beginBranches(step.branch);
-        const std::string indent(static_cast<std::size_t>(step.depth) * 2, ' ');
+    for (const ScenarioStep& step : s.steps) {
+        beginBranches(step.branchNumber);
+        const std::string indent(static_cast<std::size_t>(step.nestingDepth) * 2, ' ');
         out += fmt::format("{}{}\n", indent, text(step.action, indent + "  "));
     }
-    beginBranches(s.branches.size());
+    beginBranches(s.branchNames.size());
     return out;
 }
 

@@ -10,16 +10,16 @@ namespace {
 constexpr std::size_t MaxChoices = 4;
 
 /// Returns true if the step is an `expect`.
-bool isExpectation(const Action& action) {
-    return isOneOf<ExpectLeader, ExpectCommitted, ExpectResponse, ExpectResponses, ExpectRole, ExpectZnode, ExpectSync,
-                   ExpectWatchFired, ExpectConverged, ExpectEpoch, ExpectChosen, ExpectLearned, ExpectBallots,
-                   ExpectViolation>(action);
+bool isExpectation(const StepAction& action) {
+    return isOneOf<ExpectLeader, ExpectCommitted, ExpectResponse, ExpectAllResponses, ExpectRole, ExpectZnode,
+                   ExpectSync, ExpectWatchFired, ExpectConverged, ExpectEpoch, ExpectChosen, ExpectLearned,
+                   ExpectBallotCount, ExpectViolation>(action);
 }
 
 /// Validates steps one at a time. problem() returns an error message, or null if the step is valid.
 class LessonValidator {
 public:
-    const char* problem(const Action& action) {
+    const char* problem(const StepAction& action) {
         if (const auto* ask = std::get_if<AskQuestion>(&action)) return onAsk(*ask);
         if (const auto* task = std::get_if<AssignTask>(&action)) {
             if (!m_open || std::exchange(m_hasTask, true))
@@ -54,13 +54,15 @@ private:
 
 std::optional<Error> validateLesson(const Scenario& scenario) {
     LessonValidator validator;
-    const auto at = [&](const Step& step, const char* text) { return Error{std::to_string(step.line) + ":1", text}; };
-    const Step* last = nullptr;
-    for (const Step& step : scenario.steps) {
+    const auto at = [&](const ScenarioStep& step, const char* text) {
+        return Error{std::to_string(step.line) + ":1", text};
+    };
+    const ScenarioStep* last = nullptr;
+    for (const ScenarioStep& step : scenario.steps) {
         if (const char* problem = validator.problem(step.action)) return at(step, problem);
         if (!isOneOf<AskQuestion>(step.action)) continue;
         last = &step;
-        if (!scenario.branches.empty()) return at(step, "a lesson cannot have branches");
+        if (!scenario.branchNames.empty()) return at(step, "a lesson cannot have branches");
     }
     if (validator.isOpen()) return at(*last, "this question has no `explain`");
     return std::nullopt;
@@ -68,7 +70,7 @@ std::optional<Error> validateLesson(const Scenario& scenario) {
 
 std::vector<LessonPage> lessonPages(const Scenario& scenario) {
     std::vector<LessonPage> pages;
-    for (const Step& step : scenario.steps) {
+    for (const ScenarioStep& step : scenario.steps) {
         if (const auto* ask = std::get_if<AskQuestion>(&step.action)) {
             pages.push_back({ask->question, ask->choices, {}, {}});
         } else if (const auto* task = std::get_if<AssignTask>(&step.action)) {

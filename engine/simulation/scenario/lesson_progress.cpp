@@ -9,7 +9,8 @@ namespace {
 /// Returns the first step of this kind, or steps.end().
 template <class Kind>
 auto firstOf(LessonProgress::RemainingSteps steps) {
-    return std::ranges::find_if(steps, [](const Step& step) { return std::holds_alternative<Kind>(step.action); });
+    return std::ranges::find_if(steps,
+                                [](const ScenarioStep& step) { return std::holds_alternative<Kind>(step.action); });
 }
 
 }  // namespace
@@ -47,7 +48,7 @@ bool LessonProgress::waitForTask(const sim::Simulator& simulator) {
 }
 
 void LessonProgress::onCommand(const command::Command& command) {
-    // A saved run has no pages and may have millions of commands.
+    // Outside a lesson page, track only client starts, because a saved run may have millions of commands.
     if (m_position.pageNumber > 0 || std::holds_alternative<command::StartClient>(command)) m_taskTracker.add(command);
 }
 
@@ -62,7 +63,7 @@ bool LessonProgress::allowsCommand(const command::Command& command, RemainingSte
 
 bool LessonProgress::leavePage(RemainingSteps steps) {
     if (!m_hasUnexpectedFault || firstOf<ShowExplanation>(steps) == steps.end()) return true;
-    ++m_position.pageNumber;  // The student can replay the lesson up to this page.
+    ++m_position.pageNumber;  // Advance anyway, so that the student can replay the lesson up to the new page.
     return false;
 }
 

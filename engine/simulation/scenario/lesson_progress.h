@@ -1,5 +1,5 @@
 // Tracks a student's progress through a lesson: the current page, what the lesson is waiting for, and whether the
-// page's task is done. Without a student, the lesson never waits and the runner performs the tasks itself.
+// page's task is done. In an unattended run, the lesson never waits and the runner performs the tasks itself.
 #pragma once
 
 #include <optional>
@@ -14,7 +14,7 @@ class LessonProgress {
 public:
     using Stage = LessonPosition::Stage;
     /// The current step and all later steps.
-    using RemainingSteps = std::span<const Step>;
+    using RemainingSteps = std::span<const ScenarioStep>;
 
     /// Sets the first page on which the lesson waits for the student.
     void setFirstPage(std::size_t page) { m_firstPage = page; }
@@ -22,15 +22,15 @@ public:
     const LessonPosition& lessonPosition() const { return m_position; }
 
     void beginPage();
-    /// Resolves the task's commands with resolveSelectors(), once per page. Fails if a command uses a name that is not
-    /// bound yet.
+    /// Resolves the node selectors in the task's commands, once per page. Returns an error if a command uses a node
+    /// name that is not bound yet.
     std::optional<Error> resolveTask(const AssignTask& task, const command::NodeBindings& names,
                                      const sim::Simulator& simulator);
     /// Returns the commands of the task that are not done yet.
     std::vector<command::Command> remainingCommands(const sim::Simulator& simulator) const {
         return m_taskTracker.remainingCommands(m_task, simulator);
     }
-    /// If there is a student, enters the stage and returns true. Otherwise returns false.
+    /// Enters `stage` and returns true if a student is taking the lesson. Returns false in an unattended run.
     bool waitForStudentAt(Stage stage);
     /// Like waitForStudentAt(Stage::Task), but returns false if the task is done.
     bool waitForTask(const sim::Simulator& simulator);
@@ -40,13 +40,13 @@ public:
     void onCommand(const command::Command& command);
     /// Returns false if the student's command is a fault that would invalidate the explanation of this page.
     bool allowsCommand(const command::Command& command, RemainingSteps steps);
-    /// Leaves the current page. If a fault injected after the explanation has invalidated the next page, advances to
-    /// that page and returns false.
+    /// Leaves the current page. Returns false if the student injected a fault after the explanation and thereby
+    /// invalidated the next page. In that case, the position advances to the invalidated page.
     bool leavePage(RemainingSteps steps);
     void onFailure(RemainingSteps steps);
 
 private:
-    std::size_t m_firstPage = 0;  ///< 0 if there is no student.
+    std::size_t m_firstPage = 0;  ///< The first page that waits for the student, or 0 in an unattended run.
     LessonPosition m_position;
     std::vector<command::Command> m_task;  ///< Empty until resolveTask() has succeeded on this page.
     bool m_hasUnexpectedFault = false;     ///< The student injected a fault after an explanation.

@@ -40,7 +40,7 @@ std::string missingNode(const sim::SimulatorConfig& ensemble, const command::Nod
     whole.followers = voters;
     if (ensemble.protocol == Protocol::Paxos) whole.paxos = ensemble.paxosSettings.rules;
     command::NodeSelection named = nodes;
-    named.excluded.clear();  // A name that is bound later may refer to any node.
+    named.excluded.clear();  // Ignore exclusions, because a name that is bound at run time may refer to any node.
     const auto found = command::select(whole, named);
     return found ? std::string() : found.error().text.english;
 }
@@ -59,7 +59,7 @@ bool isParameterChar(char c) {
 }
 
 LineReader::LineReader(std::string_view line, int number, const command::NodeBindings& names,
-                       const std::vector<Parameter>& parameters, const sim::SimulatorConfig* ensemble,
+                       const std::vector<ScenarioParameter>& parameters, const sim::SimulatorConfig* ensemble,
                        std::size_t expansion)
     : m_number(number),
       m_names(names),
@@ -80,8 +80,9 @@ LineReader::LineReader(std::string_view line, int number, const command::NodeBin
     }
 }
 
-/// A substituted value stays a single token. If the result is empty or contains whitespace, it is treated as quoted.
-void LineReader::replaceParameters(Token& token, const std::vector<Parameter>& parameters) {
+/// Replaces each $NAME in the token with the parameter's value. The result remains a single token, and is treated as
+/// quoted if it is empty or contains whitespace.
+void LineReader::replaceParameters(Token& token, const std::vector<ScenarioParameter>& parameters) {
     const std::string_view text = token.text;
     std::string out;
     std::size_t copied = 0;
@@ -89,9 +90,9 @@ void LineReader::replaceParameters(Token& token, const std::vector<Parameter>& p
         std::size_t end = at + 1;
         while (end < text.size() && isParameterChar(text[end]))
             ++end;
-        const auto known = std::ranges::find(parameters, text.substr(at + 1, end - at - 1), &Parameter::name);
+        const auto known = std::ranges::find(parameters, text.substr(at + 1, end - at - 1), &ScenarioParameter::name);
         if (known == parameters.end()) continue;
-        if (!chargeExpansionBytes(token, known->value.size())) return;
+        if (!tryAddExpansionBytes(token, known->value.size())) return;
         out.append(text.substr(copied, at - copied)).append(known->value);
         copied = end;
     }
@@ -100,7 +101,7 @@ void LineReader::replaceParameters(Token& token, const std::vector<Parameter>& p
     if (token.text.empty() || token.text.find_first_of(" \t") != std::string::npos) token.quoted = true;
 }
 
-bool LineReader::chargeExpansionBytes(const Token& at, std::uint64_t bytes) {
+bool LineReader::tryAddExpansionBytes(const Token& at, std::uint64_t bytes) {
     if (bytes > MaxExpansionBytes - m_expansion) {
         fail(at, fmt::format("param, repeat and branch expand the file by more than the limit of {} MiB",
                              MaxExpansionBytes >> 20U));
@@ -111,7 +112,8 @@ bool LineReader::chargeExpansionBytes(const Token& at, std::uint64_t bytes) {
 }
 
 void LineReader::failAt(int column, std::string text) {
-    constexpr std::size_t MaxMessageBytes = 1000;  // A message can quote a word of many megabytes.
+    // Error messages are truncated because they can quote a huge token.
+    constexpr std::size_t MaxMessageBytes = 1000;
     if (text.size() > MaxMessageBytes) text.replace(MaxMessageBytes, text.npos, "...");
     if (!m_error) m_error = Error{fmt::format("{}:{}", m_number, column), std::move(text)};
 }
@@ -137,13 +139,13 @@ void LineReader::expectEnd() {
     if (!atEnd()) failAtNextToken("expected the end of the line");
 }
 
-Token LineReader::next(const std::string& expected) {
+Token LineReader::nextToken(const std::string& expected) {
     if (!atEnd()) return m_tokens[m_at++];
     failAtNextToken("expected " + expected);
-    return peek();
+    return peekToken();
 }
 
-Token LineReader::peek() const {
+Token LineReader::peekToken() const {
     return atEnd() ? Token{"", m_endColumn, false} : m_tokens[m_at];
 }
 
@@ -164,14 +166,14 @@ std::optional<Token> LineReader::extractKeyValueToken(std::string_view key) {
 }
 
 VirtualTime LineReader::readDuration() {
-    const Token t = next("a duration such as 500ms or 3s");
+    const Token t = nextToken("a duration such as 500ms or 3s");
     const auto d = parseDuration(t.text);
     if (!d) failExpected(t, "a duration such as 500ms or 3s, at most 1000 days");
     return d.value_or(VirtualTime{});
 }
 
 std::uint64_t LineReader::readNumber(const std::string& expected, std::uint64_t low, std::uint64_t high) {
-    const Token t = next(expected);
+    const Token t = nextToken(expected);
     const auto n = parseNumber(t.text, low, high);
     if (!n) failExpected(t, fmt::format("{} from {} to {}", expected, low, high));
     return n.value_or(low);
@@ -184,7 +186,8 @@ void LineReader::expectSupported(command::KeywordKind kind, const Token& word) {
     if (foreign) fail(word, foreign->error.english);
 }
 
-/// Fails at the first token from index `from` that contains the unsupported keyword.
+/// If `foreign` is set, reports an error at the first token from index `from` onward that contains the unsupported
+/// keyword.
 void LineReader::expectSupported(const std::optional<command::UnsupportedKeyword>& foreign, std::size_t from) {
     if (!foreign) return;
     const auto begin = m_tokens.begin() + static_cast<std::ptrdiff_t>(from);
@@ -195,22 +198,22 @@ void LineReader::expectSupported(const std::optional<command::UnsupportedKeyword
 }
 
 std::string LineReader::readNodes() {
-    const Token first = peek();
+    const Token first = peekToken();
     const std::size_t from = m_at;
     std::string selector;
     const auto more = [&](const std::string& expected) {
-        selector += (selector.empty() ? "" : " ") + command::quoteIfNeeded(next(expected).text);
+        selector += (selector.empty() ? "" : " ") + command::quoteIfNeeded(nextToken(expected).text);
     };
     const bool any = consume("any");
     if (any) selector = "any";
-    const auto isSet = [&](const Token& t) { return command::parseSelection(t.text, m_names).ok(); };
-    if (!any || (!atEnd() && !peek().quoted && peek().text != "not" && isSet(peek()))) more("a node");
+    const auto isSet = [&](const Token& t) { return command::parseNodeSelection(t.text, m_names).ok(); };
+    if (!any || (!atEnd() && !peekToken().quoted && peekToken().text != "not" && isSet(peekToken()))) more("a node");
     if (consume("not")) {
         selector += " not";
         more("the nodes to exclude");
     }
     if (error()) return selector;
-    const auto parsed = command::parseSelection(selector, m_names);
+    const auto parsed = command::parseNodeSelection(selector, m_names);
     if (!parsed) {
         failExpected(first, "nodes (1 to 63, leader, followers, all, any or a bound name)");
     } else if (m_ensemble) {
@@ -221,7 +224,7 @@ std::string LineReader::readNodes() {
 }
 
 MessageKind LineReader::readMessageKind() {
-    const Token t = next("a message type such as PROPOSAL");
+    const Token t = nextToken("a message type such as PROPOSAL");
     const auto kind = parseMessageKind(t.text);
     if (!kind || *kind == MessageKind::End) failExpected(t, "a message type such as PROPOSAL");
     expectSupported(command::KeywordKind::Message, t);
@@ -229,7 +232,7 @@ MessageKind LineReader::readMessageKind() {
 }
 
 std::string LineReader::readName() {
-    const Token t = next("a name");
+    const Token t = nextToken("a name");
     const bool good = !t.text.empty() && isLetter(t.text.front()) && t.text != "any" && t.text != "not" &&
                       !command::isRoleKeyword(t.text) && std::all_of(t.text.begin(), t.text.end(), isNameChar);
     if (!good) failExpected(t, "a name such as A");
@@ -237,14 +240,14 @@ std::string LineReader::readName() {
 }
 
 std::string LineReader::readClientName() {
-    const Token t = next("a client name");
+    const Token t = nextToken("a client name");
     if (!command::isValidClientName(t.text)) failExpected(t, "a client name containing only letters, digits, _ and -");
     return t.text;
 }
 
 std::string LineReader::readExpectedResult() {
     constexpr const char* Expected = "ok, ConnectionLoss, refused or an error name such as NoNode";
-    const Token t = next(Expected);
+    const Token t = nextToken(Expected);
     if (t.text != "ConnectionLoss" && t.text != "refused" && !tree::parseErrorCode(t.text)) failExpected(t, Expected);
     return t.text;
 }
@@ -283,7 +286,7 @@ bool LineReader::hasKey(const Token& t, std::string_view key) {
 
 std::string LineReader::readValue(std::string_view key) {
     const std::string expected = std::string(key) + (key == "path" ? "=/..." : "=...");
-    const Token t = next(expected);
+    const Token t = nextToken(expected);
     if (!hasKey(t, key)) {
         failExpected(t, expected);
         return {};

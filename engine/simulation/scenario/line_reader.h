@@ -19,7 +19,7 @@ bool isParameterChar(char c);
 /// Parses a decimal number. Returns nullopt if the text contains anything else or the number is out of range.
 std::optional<std::uint64_t> parseNumber(std::string_view text, std::uint64_t min = 0, std::uint64_t max = UINT64_MAX);
 
-/// The maximum amount of text that parameters, `repeat` and branches may add to one file.
+/// The maximum number of bytes by which parameter substitution, `repeat` and branches may expand one scenario file.
 inline constexpr std::size_t MaxExpansionBytes = std::size_t{16} << 20U;
 
 class LineReader {
@@ -28,13 +28,14 @@ public:
     /// parameter NAME. Keywords and nodes that are not valid for `ensemble` are rejected; pass null to skip this check.
     /// `expansion` is the result of expansionBytes() for the previous line.
     LineReader(std::string_view line, int number, const command::NodeBindings& names,
-               const std::vector<Parameter>& parameters, const sim::SimulatorConfig* ensemble = nullptr,
+               const std::vector<ScenarioParameter>& parameters, const sim::SimulatorConfig* ensemble = nullptr,
                std::size_t expansion = 0);
 
     /// Adds `bytes` to expansionBytes(). If that would exceed MaxExpansionBytes, reports an error at token `at` and
     /// returns false.
-    bool chargeExpansionBytes(const command::Token& at, std::uint64_t bytes);
-    /// The number of bytes by which the file has expanded, up to and including this line.
+    bool tryAddExpansionBytes(const command::Token& at, std::uint64_t bytes);
+    /// Returns the number of bytes that parameters, `repeat` and branches have added to the file, up to and including
+    /// this line.
     std::size_t expansionBytes() const { return m_expansion; }
 
     const std::optional<Error>& error() const { return m_error; }
@@ -51,9 +52,9 @@ public:
     void failAtNextToken(const std::string& text);
     void expectEnd();
 
-    command::Token next(const std::string& expected);
-    command::Token peek() const;
-    void unread() { --m_at; }
+    command::Token nextToken(const std::string& expected);
+    command::Token peekToken() const;
+    void unreadToken() { --m_at; }
     /// Consumes the next token if it is the unquoted keyword `word`.
     bool consume(std::string_view word);
     /// Removes and returns the KEY=VALUE token from anywhere in the rest of the line, or returns nullopt if there is
@@ -79,7 +80,7 @@ public:
     void expectSupported(command::KeywordKind kind, const command::Token& word);
     template <class T, std::size_t N>
     T readKeyword(const KeywordTable<T, N>& keywords) {
-        const command::Token t = next(formatChoices(keywords));
+        const command::Token t = nextToken(formatChoices(keywords));
         for (const auto& [text, value] : keywords) {
             if (t.text == text) return value;
         }
@@ -98,7 +99,7 @@ public:
     VirtualTime parseDurationValue(const command::Token& t, std::string_view key);
 
 private:
-    void replaceParameters(command::Token& token, const std::vector<Parameter>& parameters);
+    void replaceParameters(command::Token& token, const std::vector<ScenarioParameter>& parameters);
     void failAt(int column, std::string text);
     void expectSupported(const std::optional<command::UnsupportedKeyword>& foreign, std::size_t from);
 

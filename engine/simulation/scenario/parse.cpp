@@ -44,10 +44,10 @@ public:
             LineReader line(text, ++m_line, m_names, m_out.parameters, m_anyProtocol ? nullptr : &m_out.config,
                             m_expansion);
             m_text.remove_prefix(end == std::string_view::npos ? m_text.size() : end + 1);
-            // expandBranches() copies the whole scenario once per branch.
+            // Branches count toward the size limit, because expandBranches() copies the whole scenario once per branch.
             const std::size_t size = text.size() + (line.expansionBytes() - m_expansion);
             m_size += size;
-            line.chargeExpansionBytes(line.peek(), size * m_out.branches.size());
+            line.tryAddExpansionBytes(line.peekToken(), size * m_out.branchNames.size());
             parseLine(line);
             m_expansion = line.expansionBytes();
             if (line.error()) m_error = inFile(*line.error());
@@ -81,13 +81,13 @@ private:
             m_branch = 0;
             if (m_indent > 1) return in.failAtNextToken("an indented line must be inside an `on` or `branch` block");
         }
-        if (!parseLessonLine(in)) statement(in, in.next("a step"));
+        if (!parseLessonLine(in)) statement(in, in.nextToken("a step"));
         in.expectEnd();
     }
 
     void statement(LineReader& in, Token verb) {
-        for (; !verb.quoted && (verb.text == "at" || verb.text == "after"); verb = in.next("a step")) {
-            add(in, Delay{verb.text == "at", in.readDuration()});
+        for (; !verb.quoted && (verb.text == "at" || verb.text == "after"); verb = in.nextToken("a step")) {
+            add(in, DelayStep{verb.text == "at", in.readDuration()});
             if (in.atEnd()) return;
         }
         if (verb.quoted) return addCommand(in);  // A quoted token is never a keyword.
@@ -97,7 +97,7 @@ private:
         if (verb.text == "param") return parameter(in);
         if (verb.text == "branch") return branch(in, verb);
         if (verb.text == "wait" && in.consume("client")) return add(in, WaitForClient{in.readClientName(), within(in)});
-        if (verb.text == "wait") return add(in, Delay{false, in.readDuration()});
+        if (verb.text == "wait") return add(in, DelayStep{false, in.readDuration()});
         if (verb.text == "say") return add(in, ShowCaption{nonEmptyText(in, "quoted text")});
         if (verb.text == "ask" || verb.text == "task") return beginLessonBlock(in, verb.text == "ask");
         if (verb.text == "explain") return add(in, ShowExplanation{nonEmptyText(in, "quoted text")});
@@ -112,7 +112,7 @@ private:
         if (verb.text == "repeat") {
             const auto times = static_cast<int>(in.readNumber("a repeat count", 1, MaxRepeats));
             RunCommand repeated{in.readCommandText(), times};
-            in.chargeExpansionBytes(verb, repeated.text.size() * static_cast<std::uint64_t>(times - 1));
+            in.tryAddExpansionBytes(verb, repeated.text.size() * static_cast<std::uint64_t>(times - 1));
             return add(in, std::move(repeated));
         }
         addCommand(in);
@@ -120,15 +120,15 @@ private:
 
     /// Reads a command whose first token has already been consumed.
     void addCommand(LineReader& in) {
-        in.unread();
+        in.unreadToken();
         add(in, RunCommand{in.readCommandText(), 1});
     }
 
     /// Reads a choice inside an `ask` block or a command inside a `task` block. Returns false if the line is in
     /// neither.
     bool parseLessonLine(LineReader& in) {
-        if (m_out.steps.empty() || static_cast<int>(m_blocks.size()) <= m_out.steps.back().depth) return false;
-        Action& owner = m_out.steps.detach().back().action;
+        if (m_out.steps.empty() || static_cast<int>(m_blocks.size()) <= m_out.steps.back().nestingDepth) return false;
+        StepAction& owner = m_out.steps.detach().back().action;
         if (auto* task = std::get_if<AssignTask>(&owner)) {
             task->commands.push_back(in.readCommandText());
             return true;
@@ -147,27 +147,27 @@ private:
         return true;
     }
 
-    void add(LineReader& in, Action action) {
+    void add(LineReader& in, StepAction action) {
         if (!in.error())
             m_out.steps.push_back({m_line, static_cast<int>(m_blocks.size()), std::move(action), m_branch});
     }
 
     void beginLessonBlock(LineReader& in, bool isQuestion) {
         const BilingualText text = nonEmptyText(in, isQuestion ? "a question in quotes" : "a task in quotes");
-        add(in, isQuestion ? Action(AskQuestion{text, {}}) : Action(AssignTask{text, {}}));
+        add(in, isQuestion ? StepAction(AskQuestion{text, {}}) : StepAction(AssignTask{text, {}}));
         m_blocks.push_back(m_indent);
     }
 
     /// Reads a string and its optional zh_CN translation.
     static BilingualText bilingualText(LineReader& in, const std::string& expected) {
-        BilingualText out{in.next(expected).text};
-        if (in.consume("zh_CN")) out.chinese = in.next(expected).text;
+        BilingualText out{in.nextToken(expected).text};
+        if (in.consume("zh_CN")) out.chinese = in.nextToken(expected).text;
         return out;
     }
 
     /// Like bilingualText(), but rejects an empty string.
     static BilingualText nonEmptyText(LineReader& in, const std::string& expected) {
-        const Token first = in.peek();
+        const Token first = in.peekToken();
         BilingualText out = bilingualText(in, expected);
         if (out.text.empty()) in.fail(first, "expected " + expected + ", found an empty string");
         return out;
@@ -193,11 +193,11 @@ private:
     }
 
     bool isParameter(std::string_view name) const {
-        return std::ranges::count(m_out.parameters, name, &Parameter::name) > 0;
+        return std::ranges::count(m_out.parameters, name, &ScenarioParameter::name) > 0;
     }
 
     void parameter(LineReader& in) {
-        const Token t = in.next("NAME=VALUE");
+        const Token t = in.nextToken("NAME=VALUE");
         const auto equals = t.text.find('=');
         const std::string name = t.text.substr(0, equals);
         const bool good = equals != std::string::npos && !name.empty() && std::ranges::all_of(name, isParameterChar);
@@ -212,16 +212,16 @@ private:
     }
 
     void branch(LineReader& in, const Token& verb) {
-        const Token first = in.peek();
+        const Token first = in.peekToken();
         const BilingualText name = bilingualText(in, "a branch name");
         if (!m_blocks.empty()) return in.fail(verb, "`branch` must not be indented");
-        if (std::ranges::count(m_out.branches, name.text, &BilingualText::text) > 0)
+        if (std::ranges::count(m_out.branchNames, name.text, &BilingualText::text) > 0)
             return in.fail(first, "branch " + command::quote(name.text) + " is already defined");
-        if (m_out.branches.size() == MaxBranches)
+        if (m_out.branchNames.size() == MaxBranches)
             return in.fail(verb, fmt::format("a scenario can have at most {} branches", MaxBranches));
-        in.chargeExpansionBytes(verb, m_size);
-        m_out.branches.push_back(name);
-        m_branch = m_out.branches.size();
+        in.tryAddExpansionBytes(verb, m_size);
+        m_out.branchNames.push_back(name);
+        m_branch = m_out.branchNames.size();
         m_blocks.push_back(m_indent);
     }
 
@@ -231,15 +231,15 @@ private:
 
     void on(LineReader& in) {
         WaitForEvent out;
-        out.node = in.readNodes();
-        in.expectSupported(command::KeywordKind::Event, in.peek());
+        out.nodeSelector = in.readNodes();
+        in.expectSupported(command::KeywordKind::Event, in.peekToken());
         out.eventKind = in.readKeyword(EventKeywords);
         const bool sent = out.eventKind == WaitForEvent::EventKind::Sent;
         if (sent || out.eventKind == WaitForEvent::EventKind::Received) {
             if (in.nextIsMessageKind()) out.messageKind = in.readMessageKind();
-            if (in.consume(sent ? "to" : "from")) out.peer = in.readNodes();
+            if (in.consume(sent ? "to" : "from")) out.peerSelector = in.readNodes();
         }
-        const Token detail = in.peek();
+        const Token detail = in.peekToken();
         if (out.eventKind <= WaitForEvent::EventKind::Sent) parseTxnFilter(in, out);
         if (sent && out.messageKind && !out.path.empty() && !refersToTxn(*out.messageKind))
             in.fail(detail, fmt::format("{} messages cannot be matched by path", *out.messageKind));
@@ -250,10 +250,10 @@ private:
 
     static void parseTxnFilter(LineReader& in, WaitForEvent& out) {
         if (in.nextHasKey("path") || in.nextHasKey("zxid"))
-            in.expectSupported(command::KeywordKind::MessageFilter, in.peek());
+            in.expectSupported(command::KeywordKind::MessageFilter, in.peekToken());
         if (in.nextHasKey("path")) out.path = in.readValue("path");
         if (in.nextHasKey("zxid")) {
-            const Token t = in.peek();
+            const Token t = in.peekToken();
             out.zxid = parseZxid(in.readValue("zxid"));
             if (!out.zxid) in.failExpected(t, "zxid=EPOCH:COUNTER");
         }
@@ -270,7 +270,7 @@ private:
             {Protocol::Eventual, {check::initialStatuses(Protocol::Eventual), "A-02"}}};
         const Protocol protocol = m_out.config.protocol;
         const Known& known = all.at(protocol);
-        const Token t = in.next("a check ID such as Z-01");
+        const Token t = in.nextToken("a check ID such as Z-01");
         if (t.text == "agreement") return known.agreement;
         if (t.text == "linearizable" && protocol == Protocol::Zab) return "S-01";
         const auto is = [&](const trace::CheckerStatus& c) { return c.id == t.text; };
@@ -288,24 +288,24 @@ private:
     }
 
     void expect(LineReader& in) {
-        const Token what = in.next("a condition");
+        const Token what = in.nextToken("a condition");
         const bool isNegative = what.text == "no" || what.text == "nothing";
-        in.expectSupported(command::KeywordKind::Expectation, isNegative ? in.peek() : what);
+        in.expectSupported(command::KeywordKind::Expectation, isNegative ? in.peekToken() : what);
         if (what.text == "leader" || what.text == "no") return expectLeader(in, what.text == "no");
         if (what.text == "chosen" || what.text == "nothing" || what.text == "learned" || what.text == "ballots")
             return expectPaxos(in, what.text);
         if (what.text == "present" || what.text == "absent") return expectZnode(in, what.text == "present");
         if (what.text == "response") return expectResponse(in);
-        // The arguments of a braced initializer are evaluated from left to right.
+        // The read order is well defined, because a braced initializer is evaluated from left to right.
         if (what.text == "committed") return add(in, ExpectCommitted{in.readValue("path"), within(in)});
         if (what.text == "responses")
-            return add(in, ExpectResponses{in.readClientName(), in.readExpectedResult(), within(in)});
+            return add(in, ExpectAllResponses{in.readClientName(), in.readExpectedResult(), within(in)});
         if (what.text == "sync") return add(in, ExpectSync{in.readNodes(), in.readKeyword(SyncKeywords), within(in)});
         if (what.text == "converged") return add(in, ExpectConverged{within(in)});
         if (what.text == "violation") return add(in, ExpectViolation{checkId(in), within(in)});
         if (what.text == "role") {
             const std::string node = in.readNodes();
-            in.expectSupported(command::KeywordKind::Role, in.peek());
+            in.expectSupported(command::KeywordKind::Role, in.peekToken());
             add(in, ExpectRole{node, in.readKeyword(RoleKeywords), within(in)});
         } else if (what.text == "fired") {
             add(in, ExpectWatchFired{in.readValue("path"), static_cast<int>(in.readNumber("a count", 0, MaxRepeats)),
@@ -322,12 +322,12 @@ private:
     void expectPaxos(LineReader& in, const std::string& what) {
         if (what == "nothing") {
             if (!in.consume("chosen")) return in.failAtNextToken("expected chosen");
-            add(in, ExpectChosen{});  // Checked immediately, so it has no timeout.
+            add(in, ExpectChosen{});  // This expectation is checked immediately, so it has no timeout.
         } else if (what == "ballots") {
             if (!in.consume(">=")) return in.failAtNextToken("expected >=");
-            add(in, ExpectBallots{in.readNumber("a number of ballots", 1, MaxEvents), within(in)});
+            add(in, ExpectBallotCount{in.readNumber("a number of ballots", 1, MaxEvents), within(in)});
         } else {
-            const std::string value = in.next("a value").text;
+            const std::string value = in.nextToken("a value").text;
             if (what == "chosen") return add(in, ExpectChosen{value, within(in)});
             if (!in.consume("on")) return in.failAtNextToken("expected on NODE");
             add(in, ExpectLearned{value, in.readNodes(), within(in)});
@@ -350,7 +350,7 @@ private:
     void expectResponse(LineReader& in) {
         ExpectResponse e;
         e.client = in.readClientName();
-        e.result = in.readExpectedResult();
+        e.expectedResult = in.readExpectedResult();
         if (in.nextHasKey("data")) e.data = in.readValue("data");
         if (in.nextHasKey("path")) e.path = in.readValue("path");
         e.timeout = within(in);
@@ -363,7 +363,7 @@ private:
         e.path = in.readValue("path");
         if (present && in.nextHasKey("data")) e.data = in.readValue("data");
         if (!in.consume("on")) return in.failAtNextToken("expected on NODE");
-        e.node = in.readNodes();
+        e.nodeSelector = in.readNodes();
         e.timeout = within(in);
         add(in, e);
     }
@@ -376,7 +376,7 @@ private:
     std::size_t m_size = 0;       ///< Bytes read so far, including the values of parameters.
     std::size_t m_expansion = 0;  ///< LineReader::expansionBytes() for the previous line.
     int m_indent = 1;
-    std::vector<int> m_blocks;  ///< The indentation of each line that opened a current block.
+    std::vector<int> m_blocks;  ///< The indentation of the opening line of each enclosing block.
     std::size_t m_branch = 0;
     bool m_ensemble = false;
     command::NodeBindings m_names;  ///< The names bound so far. Their nodes are known only at run time.
@@ -402,17 +402,18 @@ Result<Scenario> parse(std::string_view text, const std::string& file, const Par
 }
 
 std::vector<Scenario> expandBranches(const Scenario& scenario) {
-    if (scenario.branches.empty()) return {scenario};
+    if (scenario.branchNames.empty()) return {scenario};
     std::vector<Scenario> out;
-    for (std::size_t i = 0; i < scenario.branches.size(); ++i) {
+    for (std::size_t i = 0; i < scenario.branchNames.size(); ++i) {
         Scenario& one = out.emplace_back(scenario);
-        const BilingualText& branch = scenario.branches[i];
+        const BilingualText& branch = scenario.branchNames[i];
         if (!one.name.chinese.empty()) one.name.chinese += "：" + branch.chineseOrEnglish();
         one.name.text += (one.name.text.empty() ? "" : ": ") + branch.text;
-        one.branches.clear();
-        std::erase_if(one.steps.detach(), [&](const Step& s) { return s.branch != 0 && s.branch != i + 1; });
-        for (Step& s : one.steps.detach())
-            s.branch = 0;
+        one.branchNames.clear();
+        std::erase_if(one.steps.detach(),
+                      [&](const ScenarioStep& s) { return s.branchNumber != 0 && s.branchNumber != i + 1; });
+        for (ScenarioStep& s : one.steps.detach())
+            s.branchNumber = 0;
     }
     return out;
 }

@@ -27,7 +27,7 @@ std::string escaped(const std::string& text) {
     return out;
 }
 
-std::string junitSuite(const Scenario& scenario, const Report& report) {
+std::string junitSuite(const Scenario& scenario, const ScenarioReport& report) {
     const std::string suite = escaped(scenario.name.text.empty() ? scenario.file : scenario.name.text);
     std::string cases;
     int tests = 0;
@@ -43,19 +43,19 @@ std::string junitSuite(const Scenario& scenario, const Report& report) {
         add(name, fmt::format(R"(<failure message="{}"/>)", escaped(message)));
     };
     for (std::size_t i = 0; i < scenario.steps.size(); ++i) {
-        const Action& action = scenario.steps[i].action;
-        if (i == report.completedSteps && report.failure) {
+        const StepAction& action = scenario.steps[i].action;
+        if (i == report.completedStepCount && report.failure) {
             const auto* commandStep = std::get_if<RunCommand>(&action);
             fail(
                 format(commandStep ? RunCommand{withoutPassword(commandStep->text), commandStep->repeatCount} : action),
                 report.failure->message());
         } else if (StepEvaluator::canEvaluate(action)) {
-            if (i >= report.completedSteps) ++skipped;
-            add(format(action), i >= report.completedSteps ? "<skipped/>" : "");
+            if (i >= report.completedStepCount) ++skipped;
+            add(format(action), i >= report.completedStepCount ? "<skipped/>" : "");
         }
     }
-    for (const trace::CheckerStatus& check : report.checks)
-        if (check.violationCount > 0 && report.unexpectedViolations > 0)
+    for (const trace::CheckerStatus& check : report.checkerStatuses)
+        if (check.violationCount > 0 && report.unexpectedViolationCount > 0)
             fail(fmt::format("{} {}", check.id, check.name), fmt::format("{} violations", check.violationCount));
     return fmt::format(R"(<testsuite name="{}" tests="{}" failures="{}" skipped="{}" errors="0" time="{}">)", suite,
                        tests, failures, skipped, std::to_string(static_cast<double>(report.endTime.us) / 1e6)) +
@@ -78,14 +78,14 @@ std::string formatCheckStatus(const trace::CheckerStatus& c) {
     return fmt::format("{} {}: {} (premise true {})", c.id, c.name, statusText(c), c.exercisedCount);
 }
 
-std::string toText(const Scenario& scenario, const Report& report) {
+std::string toText(const Scenario& scenario, const ScenarioReport& report) {
     std::string out;
     // Put the reason first, because test runners show only the first line of the output.
     if (report.failure) out += toPrintable(report.failure->message()) + "\n";
-    for (const trace::CheckerStatus& check : report.checks)
+    for (const trace::CheckerStatus& check : report.checkerStatuses)
         if (!report.failure || check.violationCount > 0) out += formatCheckStatus(check) + "\n";
     const std::string name = toPrintable(scenario.name.text);
-    const char* verdict = report.exitCode() == 0 ? "ok" : report.unexpectedViolations > 0 ? "violated" : "failed";
+    const char* verdict = report.exitCode() == 0 ? "ok" : report.unexpectedViolationCount > 0 ? "violated" : "failed";
     return fmt::format("{}{}: {}{}{}{}\n", out, verdict, name, name.empty() ? "" : ", ", report.endTime,
                        report.isRealTime ? "" : " of virtual time");
 }

@@ -21,7 +21,8 @@ void RunObserver::observe(const std::vector<trace::Record>& records, const trace
         for (const trace::TxnRef txn : m_order.advance(r, tables))
             recordCommitted(txn, tables);
         if (const auto* decided = trace::as<trace::Committed>(r)) {
-            // After a fault outside the fault model, this transaction may not extend the committed order.
+            // Record the transaction explicitly, because after a fault outside the fault model it may not extend the
+            // committed history.
             recordCommitted(decided->txn, tables);
         } else if (const auto* proposed = trace::as<trace::Proposed>(r)) {
             m_proposed.insert_or_assign(proposed->zxid, proposed->txn);
@@ -56,19 +57,19 @@ void RunObserver::observe(std::vector<client::ResponseWithClientName> responses)
     for (client::ResponseWithClientName& a : responses) {
         auto& of = m_responses[a.client];
         --m_pending[a.client];
-        --m_totalPending;
+        --m_totalPendingRequestCount;
         if (m_ignored.erase({a.client, a.requestNumber}) > 0) continue;
         count(of.emplace_back(std::move(a)));
     }
     if (!exceedsResponseLimit()) return;
-    m_responseBytes = 0;  // Steps have removed responses since the last count.
+    m_responseBytes = 0;  // Recount, because steps may have consumed responses since the last count.
     for (const auto& [client, kept] : m_responses)
         std::ranges::for_each(kept, count);
 }
 
 void RunObserver::onClientKilled(const std::string& client) {
     int& abandoned = m_abandoned[client];
-    m_totalPending -= pendingRequestCount(client) - abandoned;
+    m_totalPendingRequestCount -= pendingRequestCount(client) - abandoned;
     abandoned = pendingRequestCount(client);
 }
 

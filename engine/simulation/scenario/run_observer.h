@@ -20,16 +20,16 @@ public:
     void onRequestSent(const std::string& client) {
         ++m_pending[client];
         ++m_requestCounts[client];
-        ++m_totalPending;
+        ++m_totalPendingRequestCount;
     }
     /// Records that the client was killed, so its pending requests will never receive a response.
     void onClientKilled(const std::string& client);
     /// Returns the number of pending requests from running clients.
-    std::int64_t totalPending() const { return m_totalPending; }
+    std::int64_t totalPendingRequestCount() const { return m_totalPendingRequestCount; }
     /// Returns true if the responses that no step has examined yet hold more than MaxResponseBytes of data.
     bool exceedsResponseLimit() const { return m_responseBytes > MaxResponseBytes; }
     static constexpr std::size_t MaxResponseBytes = std::size_t{256} << 20U;
-    /// Excludes the response to the client's last request from all steps.
+    /// Hides the response to the client's last request from the scenario's `expect` steps.
     void ignoreLastRequest(const std::string& client) { m_ignored.emplace(client, m_requestCounts[client]); }
 
     /// Returns true if a committed transaction affects a znode that matches the pattern (see tree::matchesPattern()).
@@ -41,19 +41,19 @@ public:
     std::optional<trace::SyncMode> lastSyncMode(NodeId node) const;
     /// Returns the epoch in which the node last started serving, or 0 if it never has.
     Epoch servingEpoch(NodeId node) const { return valueOrDefault(m_epochs, node); }
-    /// Returns the client's unexamined responses, oldest first. Steps remove the ones that they examine.
+    /// Returns the client's responses that no `expect` step has consumed yet, oldest first.
     std::deque<client::ResponseWithClientName>& responses(const std::string& client) { return m_responses[client]; }
     /// Returns the number of the client's pending requests.
     int pendingRequestCount(const std::string& client) const { return valueOrDefault(m_pending, client); }
     bool hasSentRequests(const std::string& client) const { return m_pending.contains(client); }
     /// Returns the transaction last proposed with this zxid, or 0 if there is none.
     trace::TxnRef proposedTxn(Zxid zxid) const { return valueOrDefault(m_proposed, zxid); }
-    /// Returns the zxid acknowledged by the message with sequence number `sent`, or 0 if the message is not an ACK. The
-    /// entry is dropped at the first observe() call after the ACK is received.
+    /// Returns the zxid that a message acknowledges, or 0 if the message is not an ACK. `sent` is the sequence number
+    /// of the MessageSent record. The zxid is available until the first observe() call after the ACK is received.
     Zxid ackedZxid(std::uint64_t sent) const { return valueOrDefault(m_acks, sent); }
     /// Returns true if a quorum of acceptors has accepted the value.
     bool isChosen(const std::string& value) const { return m_chosen.contains(value); }
-    bool isAnyChosen() const { return !m_chosen.empty(); }
+    bool isAnyValueChosen() const { return !m_chosen.empty(); }
     /// Returns true if the node has learned the value since it last started.
     bool hasLearned(NodeId node, const std::string& value) const {
         const auto it = m_learned.find(node);
@@ -77,16 +77,17 @@ private:
     std::map<NodeId, trace::SyncMode> m_sync;
     std::map<NodeId, Epoch> m_epochs;
     std::map<Zxid, trace::TxnRef> m_proposed;
-    /// Keyed by the sequence number of the MessageSent record. See ackedZxid().
+    /// The zxid of each ACK, keyed by the sequence number of its MessageSent record.
     std::map<std::uint64_t, Zxid> m_acks;
-    std::vector<std::uint64_t> m_receivedAcks;  ///< Keys to remove from m_acks.
+    /// The keys of received ACKs. The next observe() call removes them from m_acks.
+    std::vector<std::uint64_t> m_receivedAcks;
     std::map<std::string, std::deque<client::ResponseWithClientName>> m_responses;
     /// An upper bound on the data size of m_responses. The value is exact whenever it exceeds the limit.
     std::size_t m_responseBytes = 0;
     std::map<std::string, int> m_pending;
     /// For each killed client, the number of requests that were pending when it was killed.
     std::map<std::string, int> m_abandoned;
-    std::int64_t m_totalPending = 0;
+    std::int64_t m_totalPendingRequestCount = 0;
     std::map<std::string, std::uint64_t> m_requestCounts;  ///< Keyed by client.
     std::set<std::pair<std::string, std::uint64_t>> m_ignored;
     std::set<std::string> m_chosen;

@@ -3,31 +3,32 @@
 
 namespace qs::scenario {
 
-bool Step::operator==(const Step& other) const {
-    return depth == other.depth && action == other.action && branch == other.branch;
+bool ScenarioStep::operator==(const ScenarioStep& other) const {
+    return nestingDepth == other.nestingDepth && action == other.action && branchNumber == other.branchNumber;
 }
 
-Steps::Steps(std::vector<Step> steps) : m_steps(std::make_shared<std::vector<Step>>(std::move(steps))) {}
+StepList::StepList(std::vector<ScenarioStep> steps)
+    : m_steps(std::make_shared<std::vector<ScenarioStep>>(std::move(steps))) {}
 
-void Steps::push_back(Step step) {
+void StepList::push_back(ScenarioStep step) {
     detach().push_back(std::move(step));
 }
 
-void Steps::add(Action action) {
+void StepList::add(StepAction action) {
     push_back({0, 0, std::move(action)});
 }
 
-std::vector<Step>& Steps::detach() {
-    if (m_steps.use_count() != 1) m_steps = std::make_shared<std::vector<Step>>(all());
+std::vector<ScenarioStep>& StepList::detach() {
+    if (m_steps.use_count() != 1) m_steps = std::make_shared<std::vector<ScenarioStep>>(all());
     return *m_steps;
 }
 
-bool Steps::operator==(const Steps& other) const {
+bool StepList::operator==(const StepList& other) const {
     return all() == other.all();
 }
 
-const std::vector<Step>& Steps::all() const {
-    static const std::vector<Step> none;
+const std::vector<ScenarioStep>& StepList::all() const {
+    static const std::vector<ScenarioStep> none;
     return m_steps ? *m_steps : none;
 }
 

@@ -19,10 +19,10 @@
 namespace qs::scenario {
 
 /// Waits until an absolute time (`at 3s`) or for a duration (`after 200ms`, `wait 500ms`).
-struct Delay {
+struct DelayStep {
     bool isAbsolute = false;  ///< Measure from the start of the run instead of from the previous step.
     VirtualTime time;
-    bool operator==(const Delay&) const = default;
+    bool operator==(const DelayStep&) const = default;
 };
 /// Executes a command. Bound node names are resolved when the step runs.
 struct RunCommand {
@@ -30,12 +30,13 @@ struct RunCommand {
     int repeatCount = 1;  ///< Set by `repeat N COMMAND`. All repetitions run at the same instant.
     bool operator==(const RunCommand&) const = default;
 };
-/// `step N` processes the next N events, whenever they are due. For `settle`, see the simulator's settle().
+/// Processes simulator events. `step N` processes the next N events, whenever they are due. `settle` calls
+/// Simulator::settle().
 struct HandleEvents {
-    std::uint64_t eventCount = 1;  ///< 0 means `settle`.
+    std::uint64_t eventCount = 1;  ///< The number of events to process, or 0 for `settle`.
     bool operator==(const HandleEvents&) const = default;
 };
-/// `by user` sets the source that the trace records for the following commands.
+/// A `by SOURCE` step, such as `by user`. Sets the source that the trace records for subsequent commands.
 struct SetCommandSource {
     trace::CommandSource source = trace::CommandSource::Scenario;
     bool operator==(const SetCommandSource&) const = default;
@@ -44,33 +45,35 @@ struct ShowCaption {
     BilingualText text;
     bool operator==(const ShowCaption&) const = default;
 };
-/// `ask TEXT`: a lesson question. It starts a page, which ends with the next Explain. If there is a student, the run
-/// waits for an answer.
+/// `ask TEXT` shows a question and starts a lesson page, which ends at the next `explain` step. If a student is taking
+/// the lesson, the run waits for an answer.
 struct AskQuestion {
     BilingualText question;
     std::vector<LessonChoice> choices;
     bool operator==(const AskQuestion&) const = default;
 };
-/// `task TEXT` executes the commands. If there is a student, the run instead waits until the student has performed
-/// equivalent actions.
+/// `task TEXT` assigns a lesson task. If a student is taking the lesson, the run waits until the student has performed
+/// actions equivalent to the commands. Otherwise the run executes the commands itself.
 struct AssignTask {
     BilingualText text;
     std::vector<std::string> commands;  ///< The commands as written. Bound names are not resolved yet.
     bool operator==(const AssignTask&) const = default;
 };
-/// `explain TEXT` ends a page. If there is a student, the run waits until the text has been read.
+/// `explain TEXT` ends a lesson page. If a student is taking the lesson, the run waits until the student has read the
+/// text.
 struct ShowExplanation {
     BilingualText text;
     bool operator==(const ShowExplanation&) const = default;
 };
-/// Returns true if `on NODES sent` can match this message kind by path, because it carries a transaction or its zxid.
+/// Returns true if messages of this kind carry a transaction or its zxid, so that an `on NODES sent` step can match
+/// them by znode path.
 constexpr bool refersToTxn(MessageKind kind) {
     return carriesPath(kind) || kind == MessageKind::Ack || kind == MessageKind::Commit;
 }
-/// `on NODES EVENT`: waits until the event happens at one of these nodes.
+/// `on NODES EVENT` waits until the event occurs on one of the selected nodes.
 struct WaitForEvent {
-    /// Proposed through Applied are transaction events, Sent and Received are message events, and the rest are node
-    /// events. Promised through Learned apply only to Paxos.
+    /// The enumerators from Proposed to Applied are transaction events. Sent and Received are message events. All
+    /// others are node events, of which those from Promised to Learned apply only to Paxos.
     enum class EventKind : std::uint8_t {
         Proposed,
         Logged,
@@ -90,10 +93,10 @@ struct WaitForEvent {
         Chosen,
         Learned,
     };
-    std::string node;  ///< A node selection. `any` matches all nodes.
+    std::string nodeSelector;  ///< A node selection. `any` matches all nodes.
     EventKind eventKind = EventKind::Logged;
     std::optional<MessageKind> messageKind;  ///< For Sent and Received: the message kind, or nullopt for any.
-    std::string peer;                        ///< For Sent and Received: the nodes at the other end, or empty for any.
+    std::string peerSelector;                ///< For Sent and Received: the nodes at the other end, or empty for any.
     std::string path;                        ///< The transaction's path, or empty for any.
     std::optional<Zxid> zxid;                ///< The zxid of the transaction or message, or nullopt for any.
     VirtualTime timeout;
@@ -112,25 +115,26 @@ struct ExpectCommitted {
     VirtualTime timeout;
     bool operator==(const ExpectCommitted&) const = default;
 };
-/// Waits for the client's oldest unexamined response and checks it.
+/// Waits for the client's oldest response that no earlier step has consumed, and checks it.
 struct ExpectResponse {
     std::string client;
-    std::string result;               ///< "ok", "ConnectionLoss", "refused" or an error name such as "NoNode".
+    std::string expectedResult;       ///< "ok", "ConnectionLoss", "refused" or an error name such as "NoNode".
     std::optional<std::string> data;  ///< The expected data of a get, or nullopt for any.
     std::string path;                 ///< The expected path of a created znode, or empty for any.
     VirtualTime timeout;
     bool operator==(const ExpectResponse&) const = default;
 };
-/// Waits until all of the client's requests have completed. Every unexamined response must match `result`.
-struct ExpectResponses {
+/// Waits until all of the client's requests have completed. Every response that no earlier step has consumed must match
+/// `expectedResult`.
+struct ExpectAllResponses {
     std::string client;
-    std::string result;
+    std::string expectedResult;
     VirtualTime timeout;
-    bool operator==(const ExpectResponses&) const = default;
+    bool operator==(const ExpectAllResponses&) const = default;
 };
 /// Waits until each selected node has the role. For roles other than Looking and Down, the node must also be serving.
 struct ExpectRole {
-    std::string node;
+    std::string nodeSelector;
     trace::Role role = trace::Role::Following;
     VirtualTime timeout;
     bool operator==(const ExpectRole&) const = default;
@@ -141,13 +145,13 @@ struct ExpectZnode {
     bool mustExist = true;
     std::string path;
     std::optional<std::string> data;
-    std::string node;
+    std::string nodeSelector;
     VirtualTime timeout;
     bool operator==(const ExpectZnode&) const = default;
 };
 /// Waits until a leader syncs the node in this mode. Only the latest sync since the node's last crash counts.
 struct ExpectSync {
-    std::string node;
+    std::string nodeSelector;
     trace::SyncMode mode = trace::SyncMode::Diff;
     VirtualTime timeout;
     bool operator==(const ExpectSync&) const = default;
@@ -177,18 +181,18 @@ struct ExpectChosen {
     VirtualTime timeout;
     bool operator==(const ExpectChosen&) const = default;
 };
-/// Waits until each of these nodes has learned the value.
+/// Waits until each selected node has learned the Paxos value.
 struct ExpectLearned {
     std::string value;
-    std::string node;
+    std::string nodeSelector;
     VirtualTime timeout;
     bool operator==(const ExpectLearned&) const = default;
 };
 /// Waits until the proposers have started at least this many ballots.
-struct ExpectBallots {
+struct ExpectBallotCount {
     std::uint64_t minCount = 1;
     VirtualTime timeout;
-    bool operator==(const ExpectBallots&) const = default;
+    bool operator==(const ExpectBallotCount&) const = default;
 };
 /// Waits until the check reports a violation. Scenarios outside the fault model use this to demonstrate a violation on
 /// purpose, so violations of this check do not fail the run.
@@ -210,55 +214,56 @@ struct WaitForClient {
     bool operator==(const WaitForClient&) const = default;
 };
 
-using Action =
-    std::variant<Delay, RunCommand, HandleEvents, SetCommandSource, ShowCaption, AskQuestion, AssignTask,
-                 ShowExplanation, WaitForEvent, ExpectLeader, ExpectCommitted, ExpectResponse, ExpectResponses,
+using StepAction =
+    std::variant<DelayStep, RunCommand, HandleEvents, SetCommandSource, ShowCaption, AskQuestion, AssignTask,
+                 ShowExplanation, WaitForEvent, ExpectLeader, ExpectCommitted, ExpectResponse, ExpectAllResponses,
                  ExpectRole, ExpectZnode, ExpectSync, ExpectWatchFired, ExpectConverged, ExpectEpoch, ExpectChosen,
-                 ExpectLearned, ExpectBallots, ExpectViolation, VerifyInvariants, WaitForClient>;
+                 ExpectLearned, ExpectBallotCount, ExpectViolation, VerifyInvariants, WaitForClient>;
 template <class... Kinds>
-bool isOneOf(const Action& action) {
+bool isOneOf(const StepAction& action) {
     return (std::holds_alternative<Kinds>(action) || ...);
 }
 
-struct Step {
-    int line = 0;   ///< The 1-based line number, or 0 for a generated step.
-    int depth = 0;  ///< The number of `on` and `branch` blocks that enclose the step.
-    Action action;
-    /// 0 if the step belongs to every branch. Otherwise it belongs only to branches[branch - 1].
-    std::size_t branch = 0;
+struct ScenarioStep {
+    int line = 0;          ///< The 1-based line number, or 0 for a generated step.
+    int nestingDepth = 0;  ///< The number of `on` and `branch` blocks that enclose the step.
+    StepAction action;
+    /// The 1-based number of the branch that the step belongs to, or 0 if the step belongs to every branch.
+    std::size_t branchNumber = 0;
     /// Compares everything except `line`.
-    bool operator==(const Step& other) const;
+    bool operator==(const ScenarioStep& other) const;
 };
-/// The steps of a scenario. They are copy-on-write, because a saved run has a step for every client request.
-class Steps {
+/// The steps of a scenario. The list is copy-on-write because it can be very long: a saved run has one step per client
+/// request.
+class StepList {
 public:
-    Steps() = default;
-    Steps(std::vector<Step> steps);
+    StepList() = default;
+    StepList(std::vector<ScenarioStep> steps);
 
     std::size_t size() const { return all().size(); }
     bool empty() const { return all().empty(); }
-    const Step& operator[](std::size_t index) const { return all()[index]; }
-    const Step& front() const { return all().front(); }
-    const Step& back() const { return all().back(); }
+    const ScenarioStep& operator[](std::size_t index) const { return all()[index]; }
+    const ScenarioStep& front() const { return all().front(); }
+    const ScenarioStep& back() const { return all().back(); }
     auto begin() const { return all().begin(); }
     auto end() const { return all().end(); }
-    void push_back(Step step);
+    void push_back(ScenarioStep step);
     /// Appends a top-level step that has no line in a file.
-    void add(Action action);
+    void add(StepAction action);
     /// Returns the steps for modification, detaching them from any copies.
-    std::vector<Step>& detach();
-    bool operator==(const Steps& other) const;
+    std::vector<ScenarioStep>& detach();
+    bool operator==(const StepList& other) const;
 
 private:
-    const std::vector<Step>& all() const;
-    std::shared_ptr<std::vector<Step>> m_steps;
+    const std::vector<ScenarioStep>& all() const;
+    std::shared_ptr<std::vector<ScenarioStep>> m_steps;
 };
 
 /// `param NAME=VALUE` replaces $NAME with VALUE in all later lines.
-struct Parameter {
+struct ScenarioParameter {
     std::string name;
     std::string value;
-    bool operator==(const Parameter&) const = default;
+    bool operator==(const ScenarioParameter&) const = default;
 };
 /// Parameter overrides, keyed by name.
 using ParameterOverrides = std::map<std::string, std::string, std::less<>>;
@@ -266,15 +271,15 @@ using ParameterOverrides = std::map<std::string, std::string, std::less<>>;
 struct Scenario {
     std::string file;  ///< The file name, for error messages. May be empty.
     BilingualText name;
-    BilingualText question;             ///< The question that the run answers. May be empty.
-    std::vector<Parameter> parameters;  ///< With overrides applied.
+    BilingualText question;                     ///< The question that the run answers. May be empty.
+    std::vector<ScenarioParameter> parameters;  ///< The declared parameters, with any overrides applied.
     sim::SimulatorConfig config;
-    std::vector<BilingualText> branches;  ///< The branch names. The English names are unique.
-    Steps steps;
+    std::vector<BilingualText> branchNames;  ///< The English names must be unique.
+    StepList steps;
 };
 
-/// The maximum size of a scenario file, for both reading and writing. A saved run contains everything that external
-/// clients sent. The limit is enough for one day at 15 writes per second.
+/// The maximum size of a scenario file, for both reading and writing. Saved runs can be large, because they contain
+/// everything that external clients sent. The limit allows one day at 15 writes per second.
 inline constexpr std::size_t MaxScenarioBytes = std::size_t{1} << 28U;
 
 /// Parses a scenario. An error states what was expected. Its location is "file:line:column", or "file" if no single
@@ -301,14 +306,14 @@ private:
 
 std::string format(const Scenario& scenario);
 /// Formats one step. A lesson step can span several lines.
-std::string format(const Action& action);
+std::string format(const StepAction& action);
 /// Returns the pages of a lesson, or an empty list if the scenario is not a lesson.
 std::vector<LessonPage> lessonPages(const Scenario& scenario);
 /// Validates the structure of a lesson's questions, tasks and explanations. Returns the first error, with a
 /// "line:column" location, or nullopt if there is none.
 std::optional<Error> validateLesson(const Scenario& scenario);
 /// Formats a TEXT token of the grammar: a quoted string and its optional translation.
-std::string quoted(const BilingualText& bilingual);
+std::string formatQuotedText(const BilingualText& bilingual);
 /// Returns one complete scenario per branch, or the scenario itself if it has no branches.
 std::vector<Scenario> expandBranches(const Scenario& scenario);
 

@@ -19,7 +19,7 @@ std::string resultName(const client::ResponseWithClientName& a) {
 
 /// A step that does not wait for a condition in the ensemble.
 template <class S>
-concept ActionStep = std::same_as<S, Delay> || std::same_as<S, RunCommand> || std::same_as<S, HandleEvents> ||
+concept ActionStep = std::same_as<S, DelayStep> || std::same_as<S, RunCommand> || std::same_as<S, HandleEvents> ||
     std::same_as<S, SetCommandSource> || std::same_as<S, ShowCaption> || std::same_as<S, AskQuestion> ||
     std::same_as<S, AssignTask> || std::same_as<S, ShowExplanation>;
 
@@ -35,12 +35,12 @@ void StepEvaluator::observe(const std::vector<trace::Record>& records, const tra
 }
 
 std::vector<NodeId> StepEvaluator::nodesOf(const std::string& selector, const EnsembleProbe& probe) const {
-    const auto selection = command::parseSelection(selector, m_names);
+    const auto selection = command::parseNodeSelection(selector, m_names);
     return selection ? probe.nodes(*selection) : std::vector<NodeId>();
 }
 
 void StepEvaluator::resolveNodesBeforeEvent(const WaitForEvent* on, const EnsembleProbe& probe) {
-    m_nodesBefore = on ? nodesOf(on->node, probe) : std::vector<NodeId>();
+    m_nodesBefore = on ? nodesOf(on->nodeSelector, probe) : std::vector<NodeId>();
 }
 
 std::uint64_t StepEvaluator::unexpectedViolationCount(const std::vector<trace::CheckerStatus>& checks) const {
@@ -70,7 +70,7 @@ public:
     }
 
     bool matches(const WaitForEvent& s, const trace::Record& r) const {
-        auto nodes = nodesOf(s.node);
+        auto nodes = nodesOf(s.nodeSelector);
         nodes.insert(nodes.end(), m_evaluator.m_nodesBefore.begin(), m_evaluator.m_nodesBefore.end());
         const auto about = [&](WaitForEvent::EventKind what, NodeId node, trace::TxnRef txn) {
             if (s.eventKind != what || !txn || std::find(nodes.begin(), nodes.end(), node) == nodes.end()) return false;
@@ -90,13 +90,14 @@ public:
             const bool isOwnAck = r.node == m_probe.leader() && about(WaitForEvent::EventKind::Acked, r.node, e->txn);
             return isOwnAck || about(WaitForEvent::EventKind::Durable, r.node, e->txn);
         }
-        // A leader forgets a proposal once it is committed, so no ProposalAcked record is written for a late ACK.
+        // Match a late ACK by its MessageReceived record. The leader emits no ProposalAcked record once the proposal is
+        // committed.
         if (const auto* e = trace::as<trace::MessageReceived>(r)) {
             const RunObserver& observed = m_evaluator.m_observer;
             return e->kind == MessageKind::Ack &&
                    about(WaitForEvent::EventKind::Acked, e->from, observed.proposedTxn(observed.ackedZxid(e->sent)));
         }
-        // The leader writes this record; `by` is the node that acknowledged.
+        // ProposalAcked is emitted by the leader, so match the acknowledging node (`by`) instead.
         if (const auto* e = trace::as<trace::ProposalAcked>(r)) {
             return about(WaitForEvent::EventKind::Acked, e->by, m_evaluator.m_observer.proposedTxn(e->zxid));
         }
@@ -107,7 +108,7 @@ public:
     bool matchesOther(const WaitForEvent& s, const trace::Record& r, const std::vector<NodeId>& nodes) const {
         if (std::find(nodes.begin(), nodes.end(), r.node) == nodes.end()) return false;
         const auto isPeer = [&](NodeId node) {
-            return s.peer.empty() || std::ranges::count(nodesOf(s.peer), node) > 0;
+            return s.peerSelector.empty() || std::ranges::count(nodesOf(s.peerSelector), node) > 0;
         };
         using enum WaitForEvent::EventKind;
         if (const auto* e = trace::as<trace::MessageSent>(r)) {
@@ -144,7 +145,7 @@ public:
         if (!learns && s.eventKind != Promised && s.eventKind != Accepted && s.eventKind != Chosen) return {};
         const PaxosRules& rules = m_probe.paxosRules();
         const NodeSet able = learns ? rules.proposers.unite(rules.learners) : rules.acceptors;
-        const std::vector<NodeId> nodes = nodesOf(s.node);
+        const std::vector<NodeId> nodes = nodesOf(s.nodeSelector);
         if (nodes.empty() || std::ranges::any_of(nodes, [&](NodeId n) { return able.contains(n); })) return {};
         const std::string name = rules.nameOf(nodes.front());
         return learns ? notALearnerMessage(name) : name + " is not an acceptor";
@@ -180,7 +181,8 @@ public:
         if (responses.empty()) return false;
         const client::ResponseWithClientName response = responses.front();
         responses.pop_front();
-        if (resultName(response) != s.result) return failed(responseText(response) + ", expected " + s.result);
+        if (resultName(response) != s.expectedResult)
+            return failed(responseText(response) + ", expected " + s.expectedResult);
         if (!s.path.empty() && response.path != s.path)
             return failed(
                 fmt::format(R"({} with path "{}", expected "{}")", responseText(response), response.path, s.path));
@@ -190,27 +192,27 @@ public:
         return true;
     }
 
-    Result<bool> operator()(const ExpectResponses& s) {
+    Result<bool> operator()(const ExpectAllResponses& s) {
         if (!m_evaluator.m_observer.hasSentRequests(s.client))
             return failed("client " + s.client + " has not sent any requests");
         auto& responses = m_evaluator.m_observer.responses(s.client);
         for (; !responses.empty(); responses.pop_front()) {
-            if (resultName(responses.front()) != s.result)
-                return failed(responseText(responses.front()) + ", expected " + s.result);
+            if (resultName(responses.front()) != s.expectedResult)
+                return failed(responseText(responses.front()) + ", expected " + s.expectedResult);
         }
         return m_evaluator.m_observer.pendingRequestCount(s.client) == 0;
     }
 
     Result<bool> operator()(const ExpectRole& s) {
-        return holdsForAll(s.node, [&](NodeId n) {
+        return holdsForAll(s.nodeSelector, [&](NodeId n) {
             const bool settled = s.role == trace::Role::Looking || s.role == trace::Role::Down || m_probe.serving(n);
             return m_probe.role(n) == s.role && settled;
         });
     }
 
     Result<bool> operator()(const ExpectZnode& s) {
-        return holdsForAll(s.node, [&](NodeId n) {
-            const tree::Tree* tree = m_probe.treeOf(n);  // Null for a Paxos node.
+        return holdsForAll(s.nodeSelector, [&](NodeId n) {
+            const tree::Tree* tree = m_probe.treeOf(n);  // Null for a Paxos node, which has no znode tree.
             if (!tree || !m_probe.serving(n)) return false;
             const tree::Znode* znode = tree->find(s.path);
             if (!s.mustExist) return znode == nullptr;
@@ -219,7 +221,7 @@ public:
     }
 
     Result<bool> operator()(const ExpectSync& s) {
-        return holdsForAll(s.node, [&](NodeId n) { return m_evaluator.m_observer.lastSyncMode(n) == s.mode; });
+        return holdsForAll(s.nodeSelector, [&](NodeId n) { return m_evaluator.m_observer.lastSyncMode(n) == s.mode; });
     }
 
     Result<bool> operator()(const ExpectWatchFired& s) {
@@ -235,19 +237,19 @@ public:
 
     Result<bool> operator()(const ExpectChosen& s) {
         if (!s.value.empty()) return m_evaluator.m_observer.isChosen(s.value);
-        if (m_evaluator.m_observer.isAnyChosen()) return failed("a value was chosen");
+        if (m_evaluator.m_observer.isAnyValueChosen()) return failed("a value was chosen");
         return true;
     }
 
     Result<bool> operator()(const ExpectLearned& s) {
         const PaxosRules& rules = m_probe.paxosRules();
-        for (const NodeId n : nodesOf(s.node))
+        for (const NodeId n : nodesOf(s.nodeSelector))
             if (!rules.proposers.contains(n) && !rules.learners.contains(n))
                 return failed(notALearnerMessage(rules.nameOf(n)));
-        return holdsForAll(s.node, [&](NodeId n) { return m_evaluator.m_observer.hasLearned(n, s.value); });
+        return holdsForAll(s.nodeSelector, [&](NodeId n) { return m_evaluator.m_observer.hasLearned(n, s.value); });
     }
 
-    Result<bool> operator()(const ExpectBallots& s) { return m_evaluator.m_observer.ballotCount() >= s.minCount; }
+    Result<bool> operator()(const ExpectBallotCount& s) { return m_evaluator.m_observer.ballotCount() >= s.minCount; }
 
     Result<bool> operator()(const ExpectViolation& s) {
         for (const trace::CheckerStatus& c : m_checks) {
@@ -270,7 +272,7 @@ private:
     static Error failed(std::string text) { return {{}, std::move(text)}; }
     /// Resolves a selection against the current state. For `any`, returns all candidates.
     std::vector<NodeId> nodesOf(const std::string& selector) const { return m_evaluator.nodesOf(selector, m_probe); }
-    /// Returns false if the selection is empty.
+    /// Applies the predicate to the selected nodes. Returns false if the selection is empty.
     template <class Predicate>
     bool holdsForAll(const std::string& selection, Predicate holds) const {
         const std::vector<NodeId> nodes = nodesOf(selection);
@@ -282,16 +284,16 @@ private:
     const std::vector<trace::CheckerStatus>& m_checks;
 };
 
-Result<bool> StepEvaluator::isDone(const Action& action, const EnsembleProbe& probe,
+Result<bool> StepEvaluator::isDone(const StepAction& action, const EnsembleProbe& probe,
                                    const std::vector<trace::CheckerStatus>& checks) {
     return std::visit(Evaluation(*this, probe, checks), action);
 }
 
-bool StepEvaluator::canEvaluate(const Action& action) {
+bool StepEvaluator::canEvaluate(const StepAction& action) {
     return std::visit([]<class S>(const S&) { return !ActionStep<S>; }, action);
 }
 
-VirtualTime timeoutOf(const Action& action) {
+VirtualTime timeoutOf(const StepAction& action) {
     return std::visit(
         [](const auto& s) {
             if constexpr (requires { s.timeout; }) return s.timeout;
@@ -300,33 +302,36 @@ VirtualTime timeoutOf(const Action& action) {
         action);
 }
 
-std::string StepEvaluator::timeoutMessage(const Action& action, const EnsembleProbe& probe) const {
+std::string StepEvaluator::timeoutMessage(const StepAction& action, const EnsembleProbe& probe) const {
     const auto expectation = overload{
         [](const ActionStep auto&) { return std::string(); },
         [](const VerifyInvariants&) { return std::string(); },
         [](const WaitForEvent& s) {
             const std::string about = s.messageKind ? std::string(toString(*s.messageKind)) : s.path;
             return fmt::format("no `{}` event{} on node {}", keywordFor(EventKeywords, s.eventKind),
-                               about.empty() ? "" : " for " + about, s.node);
+                               about.empty() ? "" : " for " + about, s.nodeSelector);
         },
         [](const ExpectLeader& s) {
             return std::string(s.expectsNoLeader ? "there is still a leader" : "there is no matching leader");
         },
         [](const ExpectCommitted& s) { return s.path + " was not committed"; },
         [](const ExpectResponse& s) { return fmt::format("client {} received no response", s.client); },
-        [&](const ExpectResponses& s) {
+        [&](const ExpectAllResponses& s) {
             return fmt::format("client {} still has {} pending requests", s.client,
                                m_observer.pendingRequestCount(s.client));
         },
-        [](const ExpectRole& s) { return fmt::format("node {} is not {}", s.node, keywordFor(RoleKeywords, s.role)); },
+        [](const ExpectRole& s) {
+            return fmt::format("node {} is not {}", s.nodeSelector, keywordFor(RoleKeywords, s.role));
+        },
         [](const ExpectZnode& s) {
             if (!s.mustExist)
-                return fmt::format("{} still exists on node {}, or the node is not serving", s.path, s.node);
-            if (s.data) return fmt::format("{} does not have the data \"{}\" on node {}", s.path, *s.data, s.node);
-            return fmt::format("{} does not exist on node {}", s.path, s.node);
+                return fmt::format("{} still exists on node {}, or the node is not serving", s.path, s.nodeSelector);
+            if (s.data)
+                return fmt::format("{} does not have the data \"{}\" on node {}", s.path, *s.data, s.nodeSelector);
+            return fmt::format("{} does not exist on node {}", s.path, s.nodeSelector);
         },
         [](const ExpectSync& s) {
-            return fmt::format("node {} did not sync with {}", s.node, keywordFor(SyncKeywords, s.mode));
+            return fmt::format("node {} did not sync with {}", s.nodeSelector, keywordFor(SyncKeywords, s.mode));
         },
         [&](const ExpectWatchFired& s) {
             return fmt::format("{} watches fired on {} instead of {}", m_observer.firedWatchCount(s.path), s.path,
@@ -336,9 +341,9 @@ std::string StepEvaluator::timeoutMessage(const Action& action, const EnsemblePr
         [](const ExpectEpoch& s) { return fmt::format("epoch {} has no leader", s.epoch); },
         [](const ExpectChosen& s) { return s.value + " was not chosen"; },
         [](const ExpectLearned& s) {
-            return fmt::format("node {} has not learned that {} was chosen", s.node, s.value);
+            return fmt::format("node {} has not learned that {} was chosen", s.nodeSelector, s.value);
         },
-        [&](const ExpectBallots&) {
+        [&](const ExpectBallotCount&) {
             return fmt::format("the number of ballots started is only {}", m_observer.ballotCount());
         },
         [](const WaitForClient& s) { return fmt::format("client {} has not connected", s.client); },

@@ -22,18 +22,19 @@ public:
     void observe(std::vector<client::ResponseWithClientName> responses) { m_observer.observe(std::move(responses)); }
     /// Records that the scenario sent a request from this client.
     void onRequestSent(const std::string& client) { m_observer.onRequestSent(client); }
-    /// Marks this client's last request as the student's, so that no step examines its response.
+    /// Hides the response to the client's last request from `expect` steps. Used for requests that a student sends
+    /// during a lesson.
     void ignoreLastRequest(const std::string& client) { m_observer.ignoreLastRequest(client); }
     /// Call this before each event and command, so that selectors such as `leader` resolve against the preceding state.
     /// `on` is the first `on` step that the event could complete, or null if there is none.
     void resolveNodesBeforeEvent(const WaitForEvent* on, const EnsembleProbe& probe);
 
     /// Returns whether the step is complete, or an error if it failed. Requires canEvaluate(action).
-    Result<bool> isDone(const Action& action, const EnsembleProbe& probe,
+    Result<bool> isDone(const StepAction& action, const EnsembleProbe& probe,
                         const std::vector<trace::CheckerStatus>& checks);
-    static bool canEvaluate(const Action& action);
+    static bool canEvaluate(const StepAction& action);
     /// Describes a step that timed out: what it was waiting for, and the state of all nodes.
-    std::string timeoutMessage(const Action& action, const EnsembleProbe& probe) const;
+    std::string timeoutMessage(const StepAction& action, const EnsembleProbe& probe) const;
 
     /// Returns the node names that the scenario has bound so far.
     const command::NodeBindings& bindings() const { return m_names; }
@@ -47,12 +48,12 @@ private:
     RunObserver m_observer;
     command::NodeBindings m_names;
     std::vector<trace::Record> m_latestRecords;  ///< The records of the last event or command, for `on` steps.
-    /// The nodes that the next `on` step selected before the last event or command.
+    /// The nodes that the next `on` step's selector matched just before the last event or command.
     std::vector<NodeId> m_nodesBefore;
     std::set<std::string, std::less<>> m_expected;  ///< Checks whose violation the scenario expected.
 };
 
 /// Returns a step's timeout: zero if it does not wait, or never() if it waits indefinitely.
-VirtualTime timeoutOf(const Action& action);
+VirtualTime timeoutOf(const StepAction& action);
 
 }  // namespace qs::scenario

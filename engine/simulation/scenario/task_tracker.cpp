@@ -25,7 +25,8 @@ bool holdsForSelection(const command::NodeSelection& nodes, const sim::Simulator
     return nodes.firstEligibleOnly ? std::ranges::any_of(found, predicate) : std::ranges::all_of(found, predicate);
 }
 
-/// Returns true if every link in the command is cut (if `cut` is set) or intact (otherwise).
+/// Returns true if every link that the command names is in the expected state: cut if `cut` is set, and intact
+/// otherwise.
 template <class Links>
 bool areCut(const Links& links, const sim::Simulator& simulator, bool cut) {
     return holdsForSelection(links.from, simulator, [&](NodeId a) {
@@ -44,13 +45,13 @@ bool isWrite(command::ClientVerb verb) {
 /// Returns whether the command's effect is in place, or nullopt if that cannot be determined from the ensemble's state.
 std::optional<bool> isInEffect(const command::Command& wanted, const sim::Simulator& simulator) {
     if (const auto* c = std::get_if<command::Kill>(&wanted))
-        return holdsForSelection(c->nodes, simulator, [&](NodeId n) { return !simulator.alive(n); });
+        return holdsForSelection(c->nodes, simulator, [&](NodeId n) { return !simulator.isAlive(n); });
     if (const auto* c = std::get_if<command::Restart>(&wanted))
-        return holdsForSelection(c->nodes, simulator, [&](NodeId n) { return simulator.alive(n); });
+        return holdsForSelection(c->nodes, simulator, [&](NodeId n) { return simulator.isAlive(n); });
     if (const auto* c = std::get_if<command::Freeze>(&wanted))
-        return holdsForSelection(c->nodes, simulator, [&](NodeId n) { return simulator.frozen(n); });
+        return holdsForSelection(c->nodes, simulator, [&](NodeId n) { return simulator.isFrozen(n); });
     if (const auto* c = std::get_if<command::Thaw>(&wanted))
-        return holdsForSelection(c->nodes, simulator, [&](NodeId n) { return !simulator.frozen(n); });
+        return holdsForSelection(c->nodes, simulator, [&](NodeId n) { return !simulator.isFrozen(n); });
     if (const auto* c = std::get_if<command::Cut>(&wanted)) return areCut(*c, simulator, true);
     if (const auto* c = std::get_if<command::Heal>(&wanted)) return areCut(*c, simulator, false);
     return std::nullopt;

@@ -37,7 +37,7 @@ private:
     bool wasExecuted(const command::Command& wanted, const ServersByClient& servers) const;
 
     ServersByClient m_servers;
-    std::vector<command::Command> m_executed;  ///< With selectors resolved.
+    std::vector<command::Command> m_executed;  ///< The executed commands, with their node selectors resolved.
 };
 
 }  // namespace qs::scenario

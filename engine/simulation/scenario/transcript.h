@@ -1,5 +1,5 @@
-// The transcript of a scenario, with one line per `say` step, failure, violation and notable trace record. Each step
-// shows only the first few records of each kind and counts the rest, so that a thousand writes stay readable.
+// The transcript of a scenario run, with one line per `say` step, failure, violation and notable trace record. To keep
+// long runs readable, each step lists only the first few records of each kind and counts the rest.
 #pragma once
 
 #include <map>

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/simulation/simulator/nodes.h"
+#include "engine/simulation/simulator/node_manager.h"
 #include "engine/simulation/simulator/sim_clients.h"
 
 namespace qs::sim {
@@ -27,8 +27,8 @@ bool isRequest(const std::string& bytes) {
     return static_cast<signed char>(xid.front()) >= 0 && xid != std::string_view("\0\0\0\0", XidBytes);
 }
 
-/// Returns true if a response of `size` bytes must break its connection, because the simulated network already holds
-/// too much data. Small responses always pass, because the limit on pending requests bounds them.
+/// Returns true if a response of `size` bytes must break its connection because the simulated network already holds too
+/// much data. Small responses are always allowed, because the limit on pending requests bounds their total size.
 bool exceedsTransitLimit(const std::map<ConnectionId, ClientLink>& links, std::size_t size) {
     constexpr std::size_t SmallResponseBytes = 4096;
     constexpr std::size_t MaxBytesInTransit = std::size_t{320} << 20U;
@@ -38,12 +38,13 @@ bool exceedsTransitLimit(const std::map<ConnectionId, ClientLink>& links, std::s
     return size > MaxBytesInTransit;
 }
 
-/// Returns the prefix of `bytes` that fits into the link's byte budget. The link breaks when the budget is exhausted.
+/// Returns the prefix of `bytes` that can be sent before a scheduled reset (bytesUntilReset). Breaks the link once that
+/// limit is reached.
 std::string spendBudget(ClientLink& link, const std::string& bytes) {
     if (!link.bytesUntilReset) return bytes;
     const auto passing = std::min<std::size_t>(*link.bytesUntilReset, bytes.size());
     *link.bytesUntilReset -= static_cast<std::uint32_t>(passing);
-    link.broken = *link.bytesUntilReset == 0;
+    link.isBroken = *link.bytesUntilReset == 0;
     return bytes.substr(0, passing);
 }
 
@@ -58,7 +59,7 @@ SessionId resumedSession(const std::string& bytes) {
 
 }  // namespace
 
-void ClientNetwork::attach(Journal& journal, Scheduler& scheduler, Nodes& nodes, SimClients& clients) {
+void ClientNetwork::attach(Journal& journal, Scheduler& scheduler, NodeManager& nodes, SimClients& clients) {
     std::tie(m_journal, m_scheduler, m_nodes, m_clients) = std::tuple(&journal, &scheduler, &nodes, &clients);
 }
 
@@ -69,13 +70,13 @@ const ClientLink* ClientNetwork::find(ConnectionId connection) const {
 
 // --- Sending -------------------------------------------------------------------------------------------------------
 
-/// Also removes connections that have ended. Connections that ended at the current instant are kept, because their
-/// clients may have sent more bytes before noticing.
+/// Opens the connection, and removes the records of connections that have ended. A connection that ended at the current
+/// instant is kept, because its client may have sent more bytes before noticing the close.
 void ClientNetwork::open(ConnectionId connection, NodeId node) {
     std::erase_if(m_links,
                   [this](const auto& l) { return l.second.endedAt < m_journal->now() && !l.second.isOpenAtNode; });
     m_links[connection] = ClientLink{node};
-    sendToNode(connection, ToNodeKind::Opened);
+    sendToNode(connection, ToNodeEventKind::Opened);
 }
 
 ConnectionId ClientNetwork::dial(const std::string& client, NodeId node, VirtualTime responseLatency,
@@ -87,13 +88,13 @@ ConnectionId ClientNetwork::dial(const std::string& client, NodeId node, Virtual
     while (m_links.contains(ConnectionId{m_lastConnection}));
     const ConnectionId connection{m_lastConnection};
     m_links[connection] = ClientLink{node, false, client, responseLatency, misbehaving};
-    sendToNode(connection, ToNodeKind::Opened);
+    sendToNode(connection, ToNodeEventKind::Opened);
     return connection;
 }
 
 /// Returns the time at which data sent now would arrive on an idle connection.
 VirtualTime ClientNetwork::earliestArrival(const ClientLink& link, bool atNode) const {
-    const VirtualTime latency = atNode && !link.external ? ClientLatency : link.responseLatency;
+    const VirtualTime latency = atNode && !link.isExternal ? ClientLatency : link.responseLatency;
     return m_journal->now() + latency + faultOf(link.clientName).delay;
 }
 
@@ -104,11 +105,11 @@ VirtualTime ClientNetwork::nextArrival(ClientLink& link, bool atNode) const {
     return last = std::max(last, earliestArrival(link, atNode));
 }
 
-void ClientNetwork::sendToNode(ConnectionId connection, ToNodeKind what, const std::string& bytes) {
+void ClientNetwork::sendToNode(ConnectionId connection, ToNodeEventKind what, const std::string& bytes) {
     ClientLink& link = m_links.at(connection);
-    const bool isBytes = what == ToNodeKind::Bytes;
-    if (link.external) {
-        if (what == ToNodeKind::Closed) link.closedByClient = true;
+    const bool isBytes = what == ToNodeEventKind::Bytes;
+    if (link.isExternal) {
+        if (what == ToNodeEventKind::Closed) link.closedByClient = true;
         // The new connection inherits the name of the resumed session, so that the client's fault still applies.
         if (isBytes && !link.session)
             if (std::string name = nameOf(resumedSession(bytes)); !name.empty()) link.clientName = std::move(name);
@@ -121,20 +122,20 @@ void ClientNetwork::sendToNode(ConnectionId connection, ToNodeKind what, const s
     arrival.countsAsTraffic = isRequest(arrival.bytes);
     if (arrival.countsAsTraffic) ++m_traffic;
     if (!isBytes || !arrival.bytes.empty()) m_scheduler->scheduleAt(nextArrival(link, true), std::move(arrival));
-    if (isBytes && link.broken) breakLink(connection);
+    if (isBytes && link.isBroken) breakLink(connection);
 }
 
-void ClientNetwork::sendToClient(ConnectionId connection, ToClientKind what, const std::string& bytes) {
+void ClientNetwork::sendToClient(ConnectionId connection, ToClientEventKind what, const std::string& bytes) {
     ClientLink& link = m_links.at(connection);
-    if (link.external) {
-        if (what == ToClientKind::Opened) return;
+    if (link.isExternal) {
+        if (what == ToClientEventKind::Opened) return;
         ScheduledEvent arrival = NodeToClientDelivery{connection, what, bytes, m_journal->cause()};
         const VirtualTime due = nextArrival(link, false);
         if (due > m_journal->now()) return m_scheduler->scheduleAt(due, std::move(arrival));
-        if (!intercept(arrival)) m_scheduler->dispatch(arrival);
+        if (!deferIfPartitioned(arrival)) m_scheduler->dispatch(arrival);
         return;
     }
-    const bool isBytes = what == ToClientKind::Bytes;
+    const bool isBytes = what == ToClientEventKind::Bytes;
     if (exceedsTransitLimit(m_links, bytes.size())) link.bytesUntilReset = 0;
     NodeToClientDelivery arrival{connection, what, isBytes ? spendBudget(link, bytes) : bytes, m_journal->cause()};
     link.bytesInTransit += arrival.bytes.size();
@@ -142,18 +143,18 @@ void ClientNetwork::sendToClient(ConnectionId connection, ToClientKind what, con
     if (arrival.countsAsTraffic) ++m_traffic;
     const VirtualTime due = nextArrival(link, false);
     if (!isBytes || !arrival.bytes.empty()) m_scheduler->scheduleAt(due, std::move(arrival));
-    if (link.broken) breakLink(connection);
+    if (link.isBroken) breakLink(connection);
 }
 
 // --- Receiving -----------------------------------------------------------------------------------------------------
 
-bool ClientNetwork::intercept(const ScheduledEvent& event) {
+bool ClientNetwork::deferIfPartitioned(const ScheduledEvent& event) {
     const auto* request = std::get_if<ClientToNodeDelivery>(&event);
     const auto* response = std::get_if<NodeToClientDelivery>(&event);
     if (!request && !response) return false;
     if (request ? request->countsAsTraffic : response->countsAsTraffic) --m_traffic;
     if (!isCutOff(connectionOf(event))) return false;
-    ScheduledEvent& parked = m_links.at(connectionOf(event)).parkedEvents.emplace_back(event);
+    ScheduledEvent& parked = m_links.at(connectionOf(event)).deferredEvents.emplace_back(event);
     (request ? std::get<ClientToNodeDelivery>(parked).countsAsTraffic
              : std::get<NodeToClientDelivery>(parked).countsAsTraffic) = false;
     return true;
@@ -165,30 +166,30 @@ void ClientNetwork::handle(const ClientToNodeDelivery& event) {
     ClientLink& link = it->second;
     m_journal->setCause(event.causeSeq);
     const SimNode& node = (*m_nodes)[link.node];
-    const bool isOpen = link.isOpenAtNode && node.process && node.incarnation == link.incarnation;
-    if (event.kind == ToNodeKind::Opened) {
-        link.incarnation = node.incarnation;
+    const bool isOpen = link.isOpenAtNode && node.process && node.incarnation == link.nodeIncarnation;
+    if (event.kind == ToNodeEventKind::Opened) {
+        link.nodeIncarnation = node.incarnation;
         link.isOpenAtNode = node.process.has_value();
         if (node.poweredOff) return;
-        sendToClient(event.connection, link.isOpenAtNode ? ToClientKind::Opened : ToClientKind::Refused);
-        if (link.isOpenAtNode) m_nodes->feed(link.node, machine::ClientOpened{event.connection, link.external});
-    } else if (isOpen && event.kind == ToNodeKind::Bytes) {
+        sendToClient(event.connection, link.isOpenAtNode ? ToClientEventKind::Opened : ToClientEventKind::Refused);
+        if (link.isOpenAtNode) m_nodes->feed(link.node, machine::ClientOpened{event.connection, link.isExternal});
+    } else if (isOpen && event.kind == ToNodeEventKind::Bytes) {
         m_nodes->feed(link.node, machine::ClientReceived{event.connection, event.bytes});
     } else if (isOpen) {
         link.isOpenAtNode = false;
         m_nodes->feed(link.node, machine::ClientClosed{event.connection});
     } else if (link.closedSilently && !node.poweredOff) {
         link.closedSilently = false;
-        sendToClient(event.connection, ToClientKind::Closed);
+        sendToClient(event.connection, ToClientEventKind::Closed);
     }
-    if (event.kind == ToNodeKind::Closed) forgetClosed(event.connection);
+    if (event.kind == ToNodeEventKind::Closed) forgetClosed(event.connection);
 }
 
 void ClientNetwork::handle(const NodeToClientDelivery& event) {
     const auto it = m_links.find(event.connection);
     if (it == m_links.end()) return;
-    if (!it->second.external) return m_clients->receive(it->second.clientName, event);
-    const bool isClosed = event.kind != ToClientKind::Bytes;
+    if (!it->second.isExternal) return m_clients->receive(it->second.clientName, event);
+    const bool isClosed = event.kind != ToClientEventKind::Bytes;
     m_output.push_back({event.connection, event.bytes, isClosed});
     if (isClosed) it->second.endedAt = m_journal->now();
 }
@@ -202,53 +203,53 @@ void ClientNetwork::markReadByClient(const NodeToClientDelivery& event, bool don
 // --- Closing -------------------------------------------------------------------------------------------------------
 
 void ClientNetwork::closeAtNode(ConnectionId connection) {
-    sendToClient(connection, ToClientKind::Closed);
+    sendToClient(connection, ToClientEventKind::Closed);
     m_links.at(connection).isOpenAtNode = false;
 }
 
 void ClientNetwork::reset(ConnectionId connection, std::uint32_t afterBytes) {
     ClientLink& link = m_links.at(connection);
     link.bytesUntilReset = afterBytes;
-    link.broken = link.external || afterBytes == 0;
-    if (link.broken) breakLink(connection);
+    link.isBroken = link.isExternal || afterBytes == 0;
+    if (link.isBroken) breakLink(connection);
 }
 
-/// Discards the parked events and closes both ends. The close arrives after the data in flight, except that an external
-/// client is notified immediately.
+/// Discards the connection's deferred events and closes both ends. Each end is notified after the data in flight has
+/// arrived, except that an external client is notified immediately.
 void ClientNetwork::breakLink(ConnectionId connection) {
     ClientLink& link = m_links.at(connection);
-    link.parkedEvents.clear();
-    if (link.external) {
+    link.deferredEvents.clear();
+    if (link.isExternal) {
         m_output.push_back({connection, {}, true});
-        return sendToNode(connection, ToNodeKind::Closed);
+        return sendToNode(connection, ToNodeEventKind::Closed);
     }
-    if (!link.misbehaving) sendToNode(connection, ToNodeKind::Closed);
+    if (!link.isMisbehaving) sendToNode(connection, ToNodeEventKind::Closed);
     m_scheduler->scheduleAt(nextArrival(link, false),
-                            NodeToClientDelivery{connection, ToClientKind::Closed, {}, m_journal->cause()});
+                            NodeToClientDelivery{connection, ToClientEventKind::Closed, {}, m_journal->cause()});
 }
 
 /// Erases a connection whose client end has closed, unless a built-in client still has to be notified of the close.
 void ClientNetwork::forgetClosed(ConnectionId connection) {
     const ClientLink* link = find(connection);
-    if (link && (link->external || m_clients->find(link->clientName)->connection != connection))
+    if (link && (link->isExternal || m_clients->find(link->clientName)->connection != connection))
         m_links.erase(connection);
 }
 
 void ClientNetwork::onNodeDown(NodeId id, bool powerFailure, const std::list<ScheduledEvent>& backlog) {
     for (auto& [connection, link] : m_links) {
-        if (link.node != id || link.incarnation != (*m_nodes)[id].incarnation) continue;
-        if (link.isOpenAtNode && !powerFailure) sendToClient(connection, ToClientKind::Closed);
+        if (link.node != id || link.nodeIncarnation != (*m_nodes)[id].incarnation) continue;
+        if (link.isOpenAtNode && !powerFailure) sendToClient(connection, ToClientEventKind::Closed);
         link.closedSilently = link.isOpenAtNode && powerFailure;
         link.isOpenAtNode = false;
     }
     for (const ScheduledEvent& event : backlog) {
         const auto* unread = std::get_if<ClientToNodeDelivery>(&event);
         if (!unread || !find(unread->connection)) continue;
-        if (unread->kind == ToNodeKind::Closed) forgetClosed(unread->connection);
-        if (unread->kind != ToNodeKind::Opened) continue;
-        // The operating system had accepted this connection on behalf of the process.
+        if (unread->kind == ToNodeEventKind::Closed) forgetClosed(unread->connection);
+        if (unread->kind != ToNodeEventKind::Opened) continue;
+        // The operating system accepted this connection, although the process never handled it.
         m_links.at(unread->connection).closedSilently = powerFailure;
-        if (!powerFailure) sendToClient(unread->connection, ToClientKind::Refused);
+        if (!powerFailure) sendToClient(unread->connection, ToClientEventKind::Refused);
     }
 }
 
@@ -262,7 +263,7 @@ void ClientNetwork::setName(ConnectionId connection, const std::string& name) {
         return;
     }
     for (auto& [id, other] : m_links)
-        if (other.external && other.clientName == before) other.clientName = name;
+        if (other.isExternal && other.clientName == before) other.clientName = name;
     for (auto* bySession : {&m_names, &m_formerNames})
         for (auto& [session, each] : *bySession)
             if (each == before) each = name;
@@ -272,15 +273,15 @@ void ClientNetwork::setName(ConnectionId connection, const std::string& name) {
     setFault(before, {});
 }
 
-/// A client that reconnects keeps the name of its session. A new session takes the name of its connection, even if an
-/// older session has that name.
+/// A client that reconnects keeps the name of its session. A new session takes the client name of its connection, even
+/// if an older session has the same name.
 void ClientNetwork::trackSessions(const trace::EmittedEvent& emitted) {
     if (std::holds_alternative<trace::Committed>(emitted.event) &&
         std::holds_alternative<tree::CloseSessionTxn>(emitted.txn->body))
         return retire(emitted.txn->session);
     const auto* opened = std::get_if<trace::SessionOpened>(&emitted.event);
     const auto it = opened ? m_links.find(opened->connection) : m_links.end();
-    if (it == m_links.end() || !it->second.external) return;
+    if (it == m_links.end() || !it->second.isExternal) return;
     ClientLink& link = it->second;
     link.session = opened->session;
     if (const auto known = m_names.find(link.session); known != m_names.end()) {
@@ -303,11 +304,13 @@ void ClientNetwork::retire(SessionId session) {
 
 void ClientNetwork::forgetFormerSessions(const std::string& client) {
     for (auto& [connection, link] : m_links)
-        if (link.external && link.clientName == client && m_formerNames.contains(link.session)) link.clientName.clear();
+        if (link.isExternal && link.clientName == client && m_formerNames.contains(link.session))
+            link.clientName.clear();
     std::erase_if(m_formerNames, [&](const auto& former) { return former.second == client; });
 }
 
-/// Looks the session up in the trees, because not every session end is reported and the AP store has no sessions.
+/// Checks the session tables in the znode trees, because not every session end is reported. The AP store has no
+/// sessions.
 bool ClientNetwork::isExternal(const std::string& name) const {
     if (name.empty() || m_clients->find(name)) return false;
     const auto hasName = [&](const auto& l) { return l.second.clientName == name && l.second.isOpenExternally(); };
@@ -369,8 +372,8 @@ void ClientNetwork::healAll() {
     }
 }
 
-/// Reschedules the client's events in flight so that none arrives later than data that is sent now. Events that are due
-/// immediately are parked, and the caller must release them.
+/// Reschedules the client's in-flight events so that none arrives later than data that is sent now. Events that become
+/// due immediately are deferred, and the caller must call releaseParked().
 void ClientNetwork::shortenDelay(const std::string& client) {
     for (auto& [connection, link] : m_links) {
         if (link.clientName != client) continue;
@@ -385,20 +388,20 @@ void ClientNetwork::shortenDelay(const std::string& client) {
         ClientLink& link = m_links.at(connectionOf(event));
         const VirtualTime bound = earliestArrival(link, std::holds_alternative<ClientToNodeDelivery>(event));
         if (bound == m_journal->now()) {
-            link.parkedEvents.push_back(std::move(event));
+            link.deferredEvents.push_back(std::move(event));
         } else {
             m_scheduler->scheduleAt(std::min(at, bound), std::move(event));
         }
     }
 }
 
-/// Delivers the parked events of connections that are not cut. Responses come first, because a node may respond to an
-/// external client immediately, and that response must not overtake older ones.
+/// Delivers the deferred events of connections that are no longer cut. Responses are delivered first, because a node
+/// may respond to an external client immediately, and that response must not overtake older ones.
 void ClientNetwork::releaseParked() {
     std::vector<ScheduledEvent> released;
     for (auto& [connection, link] : m_links) {
-        if (link.parkedEvents.empty() || isCutOff(link)) continue;
-        std::ranges::move(std::exchange(link.parkedEvents, {}), std::back_inserter(released));
+        if (link.deferredEvents.empty() || isCutOff(link)) continue;
+        std::ranges::move(std::exchange(link.deferredEvents, {}), std::back_inserter(released));
     }
     std::stable_partition(released.begin(), released.end(),
                           [](const ScheduledEvent& e) { return std::holds_alternative<NodeToClientDelivery>(e); });

@@ -12,11 +12,11 @@ namespace {
 
 using executor::Link;
 
-void releaseAllHolds(Network& network, Nodes& nodes) {
-    for (const MessagePattern& pattern : std::vector(network.holds()))
+void releaseAllHolds(Network& network, NodeManager& nodes) {
+    for (const MessagePattern& pattern : std::vector(network.holdRules()))
         network.release(pattern);
     for (const auto& [id, node] : nodes.all())
-        if (node.timersHeld) nodes.holdTimers(id, false);
+        if (node.timersHeld) nodes.setTimersHeld(id, false);
 }
 
 class SimTarget final : public executor::FaultTarget {
@@ -28,10 +28,10 @@ public:
     }
     void setCause(std::uint64_t cause) override { m_sim.journal.setCause(cause); }
 
-    command::NodeRoles nodeRoles() const override { return m_sim.nodes.selectionContext(); }
+    command::NodeRoles nodeRoles() const override { return m_sim.nodes.nodeRoles(); }
     executor::NodeInfo node(NodeId id) const override {
         const SimNode& state = m_sim.nodes[id];
-        return {state.process.has_value(), state.frozen, state.disk.isFaulty()};
+        return {state.process.has_value(), state.isFrozen, state.disk.isFaulty()};
     }
     Text start(NodeId id) override {
         m_sim.nodes.start(id);
@@ -52,17 +52,21 @@ public:
         return m_sim.nodes[id].disk.damageRejectionReason(damage);
     }
 
-    const std::set<Link>& cuts() const override { return m_sim.network.cuts(); }
+    const std::set<Link>& cuts() const override { return m_sim.network.cutLinks(); }
     bool isDelayed(Link link) const override { return m_sim.network.delays().contains(link); }
-    bool mayBeConnected(Link link) const override { return m_sim.peers.areConnected(link.first, link.second); }
+    bool mayBeConnected(Link link) const override {
+        return m_sim.peerConnections.areConnected(link.first, link.second);
+    }
     void setCut(Link link, bool cut) override {
         m_sim.network.setCut(link.first, link.second, cut);
-        m_sim.peers.resumeDials(link.first, link.second);
+        m_sim.peerConnections.resumeDials(link.first, link.second);
     }
     void setDelay(Link link, VirtualTime delay, command::LatencyDistribution spread) override {
         m_sim.network.setDelay(link.first, link.second, {delay, spread});
     }
-    void resetLink(Link link, std::uint32_t after) override { m_sim.peers.reset(link.first, link.second, after); }
+    void resetLink(Link link, std::uint32_t after) override {
+        m_sim.peerConnections.reset(link.first, link.second, after);
+    }
     bool healOtherFaults() override {
         const std::size_t recordsBefore = m_sim.journal.pendingRecords().size();
         releaseAllHolds(m_sim.network, m_sim.nodes);
@@ -78,7 +82,7 @@ public:
         executor::ClientInfo info;
         if (const SimClient* builtIn = m_sim.clients.find(name)) {
             info.startCommand = &builtIn->startCommand;
-            info.process = {builtIn->state, builtIn->stateMachine.closed()};
+            info.process = {builtIn->processState, builtIn->stateMachine.isClosed()};
             info.isClosing = builtIn->closeRequestNumber != 0;
         }
         info.isExternal = m_sim.clientNetwork.isExternal(name);
@@ -95,7 +99,8 @@ public:
         const ClientLink* link = m_sim.clientNetwork.find(connection);
         return link && link->isOpenExternally();
     }
-    /// A connecting client may inherit the name of its earlier session or connection.
+    /// A name is not necessarily taken if it is in use, because a connecting client may inherit the name of its earlier
+    /// session or connection.
     bool isNameTaken(const std::string& name, trace::CommandSource source) const override {
         const bool mayInherit = source == trace::CommandSource::ExternalClient;
         return m_sim.clients.find(name) || (!mayInherit && m_sim.clientNetwork.isExternal(name));
@@ -127,17 +132,17 @@ private:
     Simulation& m_sim;
 };
 
-/// Adds the commands that need control over single messages, timers, clocks or file operations.
-class SimExecutor : executor::Executor {
+/// Adds the simulator-only commands, which control individual messages, timers, clocks or file operations.
+class SimExecutor : executor::CommandExecutor {
 public:
     SimExecutor(SimTarget& target, Simulation& simulation, const command::Command& command, trace::CommandSource source)
-        : Executor(target, command, source),
+        : CommandExecutor(target, command, source),
           m_now(simulation.journal.now()),
           m_network(simulation.network),
           m_nodes(simulation.nodes),
           m_clientNetwork(simulation.clientNetwork) {}
 
-    using Executor::run;
+    using CommandExecutor::run;
 
     // --- Nodes -----------------------------------------------------------------------------------------------------
 
@@ -147,7 +152,9 @@ public:
     }
     Response run(const command::Slow& c) {
         const bool ends = c.timePerEvent.us == 0;
-        const auto isEligible = [&](NodeId n) { return !ends || m_nodes[n].processingTime.us != 0 || isFuzzing(); };
+        const auto isEligible = [&](NodeId n) {
+            return !ends || m_nodes[n].processingTimePerEvent.us != 0 || isFuzzing();
+        };
         return forEachNode(c.nodes, isEligible, Phrase::IsNotSlow, ends ? Phrase::NoLongerSlow : Phrase::Slowed,
                            [&](NodeId n) { m_nodes.setProcessingTime(n, c.timePerEvent); });
     }
@@ -155,7 +162,7 @@ public:
     Response run(const command::Drift& c) { return setClocks(c.nodes, std::nullopt, c.ratePerMille); }
     Response run(const command::FireTimer& c) {
         const auto armed = [&](NodeId n) {
-            return m_nodes[n].timers.contains(c.timer) && !m_nodes[n].mustQueue(m_now);
+            return m_nodes[n].timers.contains(c.timer) && !m_nodes[n].mustQueueEvents(m_now);
         };
         return forEachNode(c.nodes, armed, Phrase::HasNoSuchTimer, Phrase::TimerFiredOn,
                            [&](NodeId n) { m_nodes.fireTimer(n, c.timer); });
@@ -175,7 +182,7 @@ public:
             return forEachNode(c.nodes, alivePredicate(), Phrase::IsDown, Phrase::WillCrashDuringIo, [&](NodeId n) {
                 m_nodes.crashAfterDiskOperations(n, c.numericArgument, c.kind == What::PowerOff);
             });
-        if (c.kind != What::Sync) return Executor::run(c);
+        if (c.kind != What::Sync) return CommandExecutor::run(c);
         const auto waits = [&](NodeId n) { return m_nodes[n].hasHeldSync; };
         return forEachNode(c.nodes, waits, Phrase::HasNoHeldSync, Phrase::DiskSynced,
                            [&](NodeId n) { m_nodes.finishSync(n); });
@@ -195,9 +202,9 @@ public:
     }
     Response run(const command::ReleaseAll&) {
         const auto holdsTimers = [](const auto& node) { return node.second.timersHeld; };
-        if (m_network.holds().empty() && std::ranges::none_of(m_nodes.all(), holdsTimers))
+        if (m_network.holdRules().empty() && std::ranges::none_of(m_nodes.all(), holdsTimers))
             return reject(makeText<Phrase::NothingHeld>());
-        accept();
+        recordCommand();
         releaseAllHolds(m_network, m_nodes);
         return makeText<Phrase::Released>();
     }
@@ -220,7 +227,7 @@ public:
         const bool ends = c.duration.us == 0;
         if (ends && std::ranges::find_first_of(*selected, m_network.cloggedLinks(m_now)) == selected->end())
             return reject(makeText<Phrase::NotClogged>());
-        accept();
+        recordCommand();
         for (const auto& [from, to] : *selected)
             ends ? m_network.unclog(from, to) : m_network.clog(from, to, c.duration);
         return ends ? makeText<Phrase::NoLongerClogged>() : makeText<Phrase::LinkClogged>();
@@ -232,24 +239,24 @@ public:
         if (!m_nodes.membership().allMembers().contains(c.node)) return reject(makeText<Phrase::NoSuchNode>(c.node));
         if (!m_nodes[c.node].process) return reject(makeText<Phrase::NodeIsDown>(c.node));
         if (m_clientNetwork.find(c.connection)) return reject(makeText<Phrase::ConnectionNumberInUse>());
-        accept();
+        recordCommand();
         m_clientNetwork.open(c.connection, c.node);
         return makeText<Phrase::ConnectionOpened>();
     }
     Response run(const command::SendClientBytes& c) {
-        return sendExternal(c.connection, ToNodeKind::Bytes, c.bytes, Phrase::BytesSent);
+        return sendExternal(c.connection, ToNodeEventKind::Bytes, c.bytes, Phrase::BytesSent);
     }
     Response run(const command::CloseClientConnection& c) {
-        return sendExternal(c.connection, ToNodeKind::Closed, {}, Phrase::ConnectionClosed);
+        return sendExternal(c.connection, ToNodeEventKind::Closed, {}, Phrase::ConnectionClosed);
     }
     Response run(const command::ResetClient& c) {
         if (c.afterBytes != 0 && m_clientNetwork.externalConnection(c.client))
             return reject(makeText<Phrase::ExternalResetIsImmediate>());
-        return Executor::run(c);
+        return CommandExecutor::run(c);
     }
 
 private:
-    /// Leaves a setting unchanged if its argument is nullopt.
+    /// Changes the clock settings of the selected nodes. A nullopt argument leaves that setting unchanged.
     Response setClocks(const command::NodeSelection& selection, std::optional<VirtualTime> ahead,
                        std::optional<std::int64_t> perMille) {
         const auto nodes = select(selection);
@@ -267,7 +274,7 @@ private:
         const auto changes = [&](NodeId n) { return m_nodes[n].timersHeld != on; };
         return forEachNode(selection, changes, on ? Phrase::HasTimersHeld : Phrase::HasNoTimersHeld,
                            on ? Phrase::HoldingTimers : Phrase::ReleasedTimers,
-                           [&](NodeId n) { m_nodes.holdTimers(n, on); });
+                           [&](NodeId n) { m_nodes.setTimersHeld(n, on); });
     }
     Response swapDisks(const command::DiskFault& c) {
         const auto one = select(c.nodes);
@@ -279,15 +286,15 @@ private:
         for (const NodeId n : {one->front(), other->front()})
             if (m_nodes[n].process)
                 return reject(makeText<Phrase::NodeNotEligible>(nameOf(n), makeText<Phrase::IsRunning>()));
-        accept();
+        recordCommand();
         m_nodes.swapDisks(one->front(), other->front());
         return makeText<Phrase::DisksSwapped>(one->front(), other->front());
     }
 
-    bool isHeld(const MessagePattern& pattern) const { return std::ranges::count(m_network.holds(), pattern) > 0; }
-    /// Calls `action` with one pattern for each selected direction. Fails with `rejection` if `applies` is false for
-    /// every pattern. Otherwise sums the actions' results, and returns `done` if the sum is 1, or `doneMany` with the
-    /// sum.
+    bool isHeld(const MessagePattern& pattern) const { return std::ranges::count(m_network.holdRules(), pattern) > 0; }
+    /// Calls `action` with a message pattern for each selected link direction, and sums the counts that it returns. The
+    /// response is `done` if the sum is 1, and `doneMany` otherwise. Fails with `rejection` if `applies` is false for
+    /// every pattern.
     template <class Count>
     Response forEachPattern(const command::MessageSelector& s,
                             const std::function<bool(const MessagePattern&)>& applies, Phrase rejection,
@@ -299,24 +306,24 @@ private:
         for (const auto& [from, to] : *selected)
             patterns.push_back({from, to, s.kind, s.zxid, s.path, s.sentSeq});
         if (std::ranges::none_of(patterns, applies)) return reject(Text(rejection, {}));
-        accept();
+        recordCommand();
         int count = 0;
         for (const MessagePattern& pattern : patterns)
             count += (m_network.*action)(pattern);
         return count == 1 || doneMany == Phrase::None ? Text(done, {}) : Text(doneMany, {std::to_string(count)});
     }
 
-    Response sendExternal(ConnectionId connection, ToNodeKind what, const std::string& bytes, Phrase done) {
+    Response sendExternal(ConnectionId connection, ToNodeEventKind what, const std::string& bytes, Phrase done) {
         const ClientLink* link = m_clientNetwork.find(connection);
-        if (!link || !link->external) return reject(makeText<Phrase::NoSuchConnection>());
-        accept();
+        if (!link || !link->isExternal) return reject(makeText<Phrase::NoSuchConnection>());
+        recordCommand();
         m_clientNetwork.sendToNode(connection, what, bytes);
         return Text(done, {});
     }
 
     const VirtualTime m_now;
     Network& m_network;
-    Nodes& m_nodes;
+    NodeManager& m_nodes;
     ClientNetwork& m_clientNetwork;
 };
 
@@ -325,7 +332,8 @@ private:
 Result<Text> executeCommand(Simulation& simulation, const command::Command& command, trace::CommandSource source) {
     if (const auto foreign = command::findUnsupportedKeyword(simulation.nodes.config().protocol, command))
         return Error{{}, foreign->error};
-    // A saved run contains no passwords. Clients always send the hash, so that a replay produces the same trace.
+    // Saved runs must not contain passwords. Clients therefore always send the password's hash, so that a replay
+    // produces the same trace.
     const auto* request = std::get_if<command::ClientRequest>(&command);
     if (request && request->verb == command::ClientVerb::Auth && !request->isPasswordHashed)
         return executeCommand(simulation, withoutPassword(*request), source);

@@ -10,7 +10,7 @@ namespace qs::sim {
 namespace {
 
 /// Returns true if the payload carries a transaction that changes a znode matching the pattern.
-bool carriesTxnAbout(const Payload& payload, std::string_view pattern) {
+bool carriesTxnAbout(const NetworkPayload& payload, std::string_view pattern) {
     const auto* message = std::get_if<Message>(&payload);
     return message && message->txn && tree::affectsPath(message->txn->body, pattern);
 }
@@ -22,21 +22,22 @@ trace::HoldChanged toTraceEvent(const MessagePattern& p, bool on, trace::TextRef
 
 bool matches(const MessagePattern& p, const InFlightMessage& f) {
     const bool concerns = std::holds_alternative<Message>(f.payload) ||
-                          (p.kind == trace::MessageKind::End && std::holds_alternative<Fin>(f.payload));
+                          (p.kind == trace::MessageKind::End && std::holds_alternative<FinPacket>(f.payload));
     return concerns && f.from == p.from && f.to == p.to && (!p.kind || *p.kind == f.kind) &&
            (!p.zxid || *p.zxid == f.zxid) && (p.path.empty() || carriesTxnAbout(f.payload, p.path)) &&
            (p.sentSeq == 0 || p.sentSeq == f.sentSeq);
 }
 
-/// A message that is not held is delivered only if the pattern names it explicitly.
+/// Returns true if a `deliver` command may deliver the message. A message that is not held qualifies only if the
+/// pattern identifies it by sequence number.
 bool mayDeliver(const MessagePattern& messages, const InFlightMessage& flight) {
-    return (flight.held || messages.sentSeq != 0) && matches(messages, flight);
+    return (flight.isHeld || messages.sentSeq != 0) && matches(messages, flight);
 }
 
 }  // namespace
 
 VirtualTime Network::drawLatency() {
-    const std::int64_t percent = m_rng.between(80, 120);
+    const std::int64_t percent = m_rng.uniformBetween(80, 120);
     return VirtualTime{m_latency.us * percent / 100};
 }
 
@@ -54,7 +55,7 @@ VirtualTime Network::arrivalOf(const InFlightMessage& flight) {
 
 /// Updates traffic() after the message's state has changed.
 void Network::updateTrafficCount(InFlightMessage& flight) {
-    const bool idle = flight.sentSeq == 0 || flight.held || flight.arrived || flight.isRetransmission;
+    const bool idle = flight.sentSeq == 0 || flight.isHeld || flight.isQueuedAtReceiver || flight.isRetransmission;
     updateTrafficCount(flight, !idle && !flight.isBackgroundTraffic);
 }
 
@@ -69,15 +70,15 @@ void Network::updateTrafficCount(InFlightMessage& flight, bool busy) {
 /// held.
 VirtualTime Network::schedule(InFlightMessage& flight) {
     if (flight.channel == trace::Channel::Datagram) flight.datagramId = m_lastFlight;
-    flight.held = mustWait(flight);
-    if (flight.held) return VirtualTime::never();
+    flight.isHeld = mustWait(flight);
+    if (flight.isHeld) return VirtualTime::never();
     const VirtualTime due = arrivalOf(flight);
-    m_scheduler->scheduleAt(due, MessageArrival{m_lastFlight, flight.attempt});
+    m_scheduler->scheduleAt(due, MessageArrival{m_lastFlight, flight.arrivalGeneration});
     return due;
 }
 
-/// Adds a message without scheduling it. The message stays in place until it arrives, because messages are expensive to
-/// move.
+/// Adds a message without scheduling its arrival. The message is never moved afterward, because moving a message is
+/// expensive.
 InFlightMessage& Network::add(InFlightMessage&& flight) {
     return m_flights.emplace_hint(m_flights.end(), ++m_lastFlight, std::move(flight))->second;
 }
@@ -123,7 +124,7 @@ void Network::sendControl(InFlightMessage flight) {
 void Network::supersedeHeldVote(NodeId from, NodeId to) {
     for (auto it = m_flights.begin(); it != m_flights.end();) {
         const InFlightMessage& f = it->second;
-        if (f.held && f.from == from && f.to == to && f.channel == trace::Channel::Election) {
+        if (f.isHeld && f.from == from && f.to == to && f.channel == trace::Channel::Election) {
             m_journal->write(from, trace::MessageDropped{f.sentSeq, trace::DropReason::Superseded, f.channel});
             it = m_flights.erase(it);
         } else {
@@ -134,7 +135,7 @@ void Network::supersedeHeldVote(NodeId from, NodeId to) {
 
 NodeId Network::receiver(const MessageArrival& due) const {
     const auto it = m_flights.find(due.messageId);
-    if (it == m_flights.end() || it->second.held || it->second.attempt != due.attempt) return {};
+    if (it == m_flights.end() || it->second.isHeld || it->second.arrivalGeneration != due.arrivalGeneration) return {};
     return it->second.to;
 }
 
@@ -150,14 +151,14 @@ bool Network::isDeliverableBackgroundTraffic(const MessageArrival& due, VirtualT
 
 void Network::queueAtReceiver(const MessageArrival& due) {
     InFlightMessage& flight = m_flights.at(due.messageId);
-    flight.arrived = true;
+    flight.isQueuedAtReceiver = true;
     updateTrafficCount(flight);
 }
 
 Network::ArrivedMessage Network::takeArrivedMessage(const MessageArrival& due) {
     const auto it = m_flights.find(due.messageId);
-    if (it == m_flights.end() || it->second.held || it->second.attempt != due.attempt) return {};
-    it->second.arrived = true;
+    if (it == m_flights.end() || it->second.isHeld || it->second.arrivalGeneration != due.arrivalGeneration) return {};
+    it->second.isQueuedAtReceiver = true;
     updateTrafficCount(it->second);
     return m_flights.extract(it);
 }
@@ -168,7 +169,8 @@ void Network::forgetConnection(std::uint32_t connection) {
     });
 }
 
-/// Returns true if a cut or hold applies to a new message, or an earlier message in its lane is held.
+/// Returns true if a new message must be held: its link is cut, a hold rule matches it, or an earlier message in its
+/// FIFO channel is held.
 bool Network::mustWait(const InFlightMessage& flight) const {
     if (isCut(flight.from, flight.to)) return true;
     if (m_holds.empty()) return false;
@@ -176,7 +178,7 @@ bool Network::mustWait(const InFlightMessage& flight) const {
     if (!flight.isDeliveryForced && std::any_of(m_holds.begin(), m_holds.end(), concerns)) return true;
     const Lane lane = laneOf(flight);
     return std::any_of(m_flights.begin(), m_flights.end(),
-                       [&](const auto& f) { return f.second.held && laneOf(f.second) == lane; });
+                       [&](const auto& f) { return f.second.isHeld && laneOf(f.second) == lane; });
 }
 
 /// Recomputes which messages from `from` to `to` are held, in send order. Call this after the direction's cuts or holds
@@ -184,22 +186,22 @@ bool Network::mustWait(const InFlightMessage& flight) const {
 void Network::updateHolds(NodeId from, NodeId to) {
     std::set<Lane> blocked;
     for (auto& [id, flight] : m_flights) {
-        if (flight.from != from || flight.to != to || flight.arrived) continue;
+        if (flight.from != from || flight.to != to || flight.isQueuedAtReceiver) continue;
         const auto concerns = [&f = flight](const MessagePattern& p) { return matches(p, f); };
         const bool hold = isCut(from, to) || blocked.contains(laneOf(flight)) ||
                           (!flight.isDeliveryForced && std::any_of(m_holds.begin(), m_holds.end(), concerns));
         if (hold) blocked.insert(laneOf(flight));
-        if (hold == flight.held) continue;
-        flight.held = hold;
+        if (hold == flight.isHeld) continue;
+        flight.isHeld = hold;
         if (hold) {
             updateTrafficCount(flight);
-            ++flight.attempt;
+            ++flight.arrivalGeneration;
             if (flight.sentSeq != 0) m_journal->write(from, trace::MessageHeld{flight.sentSeq});
             continue;
         }
         const VirtualTime due = arrivalOf(flight);
         updateTrafficCount(flight);
-        m_scheduler->scheduleAt(due, MessageArrival{id, flight.attempt});
+        m_scheduler->scheduleAt(due, MessageArrival{id, flight.arrivalGeneration});
         if (flight.sentSeq != 0) m_journal->write(from, trace::MessageReleased{flight.sentSeq, due});
     }
 }
@@ -239,15 +241,15 @@ int Network::deliver(const MessagePattern& messages) {
     std::set<Lane> seen;
     int delivered = 0;
     for (auto& [id, flight] : m_flights) {
-        if (flight.from != messages.from || flight.to != messages.to || flight.arrived) continue;
+        if (flight.from != messages.from || flight.to != messages.to || flight.isQueuedAtReceiver) continue;
         const bool head = seen.insert(laneOf(flight)).second;
         if (!head || !mayDeliver(messages, flight)) continue;
-        if (!flight.held) ++flight.attempt;  // Cancel the scheduled arrival.
-        flight.held = false;
+        if (!flight.isHeld) ++flight.arrivalGeneration;  // Cancel the scheduled arrival.
+        flight.isHeld = false;
         flight.isDeliveryForced = true;
         updateTrafficCount(flight);
         if (flight.datagramId == 0) m_lastArrival[laneOf(flight)] = m_journal->now();
-        m_scheduler->scheduleAt(m_journal->now(), MessageArrival{id, flight.attempt});
+        m_scheduler->scheduleAt(m_journal->now(), MessageArrival{id, flight.arrivalGeneration});
         if (flight.sentSeq != 0)
             m_journal->write(flight.from, trace::MessageReleased{flight.sentSeq, m_journal->now()});
         ++delivered;
@@ -260,7 +262,7 @@ bool Network::canDeliver(const MessagePattern& messages) const {
     if (isCut(messages.from, messages.to)) return false;
     std::set<Lane> seen;
     for (const auto& [id, flight] : m_flights) {
-        if (flight.from != messages.from || flight.to != messages.to || flight.arrived) continue;
+        if (flight.from != messages.from || flight.to != messages.to || flight.isQueuedAtReceiver) continue;
         if (seen.insert(laneOf(flight)).second && mayDeliver(messages, flight)) return true;
     }
     return false;
@@ -268,14 +270,14 @@ bool Network::canDeliver(const MessagePattern& messages) const {
 
 bool Network::hasMatchingMessage(const MessagePattern& messages) const {
     return std::any_of(m_flights.begin(), m_flights.end(),
-                       [&](const auto& f) { return !f.second.arrived && matches(messages, f.second); });
+                       [&](const auto& f) { return !f.second.isQueuedAtReceiver && matches(messages, f.second); });
 }
 
 int Network::drop(const MessagePattern& messages) {
     int lost = 0;
     for (auto it = m_flights.begin(); it != m_flights.end();) {
         InFlightMessage& flight = it->second;
-        if (flight.arrived || !matches(messages, flight)) {
+        if (flight.isQueuedAtReceiver || !matches(messages, flight)) {
             ++it;
             continue;
         }
@@ -290,7 +292,8 @@ int Network::drop(const MessagePattern& messages) {
 }
 
 Text Network::duplicateRejectionReason() const {
-    constexpr std::size_t MaxInFlight = 10'000;  // Each call of duplicate() can double the number.
+    // Bounds growth, because each duplicate() call can double the messages in flight.
+    constexpr std::size_t MaxInFlight = 10'000;
     if (inFlightCount() <= MaxInFlight) return {};
     return "cannot duplicate while more than " + std::to_string(MaxInFlight) + " messages are in flight";
 }
@@ -298,13 +301,13 @@ Text Network::duplicateRejectionReason() const {
 int Network::duplicate(const MessagePattern& messages) {
     std::vector<InFlightMessage> copies;
     for (const auto& [id, flight] : m_flights) {
-        if (!flight.arrived && matches(messages, flight)) copies.push_back(flight);
+        if (!flight.isQueuedAtReceiver && matches(messages, flight)) copies.push_back(flight);
     }
     for (InFlightMessage& copy : copies) {
-        copy.held = false;
+        copy.isHeld = false;
         copy.isDeliveryForced = false;
         copy.countsAsTraffic = false;
-        copy.attempt = 0;
+        copy.arrivalGeneration = 0;
         const NodeId from = copy.from;
         const trace::Channel channel = copy.channel;
         const std::uint64_t original = copy.sentSeq;
@@ -323,7 +326,7 @@ VirtualTime Network::drawExtraLatency(NodeId from, NodeId to) {
     if (e.distribution == command::LatencyDistribution::None) return e.mean;
     const auto& quantiles =
         e.distribution == command::LatencyDistribution::Pareto ? ParetoQuantiles : ExponentialQuantiles;
-    return scaleQuantile(e.mean, quantiles[m_faultRng.below(quantiles.size())]);
+    return scaleQuantile(e.mean, quantiles[m_faultRng.uniformBelow(quantiles.size())]);
 }
 
 void Network::setDelay(NodeId from, NodeId to, ExtraLatency added) {
@@ -344,9 +347,9 @@ void Network::reschedule(NodeId from, NodeId to) {
         if (std::get<0>(lane) == from && std::get<1>(lane) == to) last = m_journal->now();
     }
     for (auto& [id, flight] : m_flights) {
-        if (flight.from != from || flight.to != to || flight.arrived || flight.held) continue;
+        if (flight.from != from || flight.to != to || flight.isQueuedAtReceiver || flight.isHeld) continue;
         const VirtualTime due = arrivalOf(flight);
-        m_scheduler->scheduleAt(due, MessageArrival{id, ++flight.attempt});
+        m_scheduler->scheduleAt(due, MessageArrival{id, ++flight.arrivalGeneration});
         if (flight.sentSeq != 0) m_journal->write(from, trace::MessageReleased{flight.sentSeq, due});
     }
 }

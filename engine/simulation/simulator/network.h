@@ -1,8 +1,9 @@
 // The simulated network between replicas. Connections and votes use FIFO channels with latency, while datagrams can be
-// reordered. As in TCP, a connection breaks as a whole, and a held message blocks the messages behind it. A cut
-// silently holds the traffic in one direction. That traffic arrives after the link heals, unless either end has closed
-// the connection. As in ZooKeeper's election queues, a new vote replaces any held vote between the same sender and
-// receiver.
+// reordered. As in TCP, a connection breaks as a whole, and a held message blocks the messages behind it.
+//
+// Cutting a link silently blocks the traffic in one direction. That traffic arrives after the link heals, unless either
+// end has closed the connection. As in ZooKeeper's election queues, a new vote replaces any held vote between the same
+// sender and receiver.
 #pragma once
 
 #include <map>
@@ -22,30 +23,30 @@ namespace qs::sim {
 struct DialAccepted {};
 struct DialRefused {};
 /// Notifies one end of a connection that the other end has closed it or crashed.
-struct Fin {};
-using Payload = std::variant<Message, DialAccepted, DialRefused, Fin>;
+struct FinPacket {};
+using NetworkPayload = std::variant<Message, DialAccepted, DialRefused, FinPacket>;
 
 /// A peer message or a control packet (DialAccepted, DialRefused or Fin) in flight between two nodes.
 struct InFlightMessage {
     NodeId from;
     NodeId to;
     std::uint32_t connection = 0;  ///< The quorum connection, or 0 for other channels and for DialRefused.
-    std::uint64_t datagramId = 0;  ///< A unique lane number for Channel::Datagram, otherwise 0.
+    std::uint64_t datagramId = 0;  ///< A unique ID for a datagram, or 0 for other channels.
     std::uint32_t receiverIncarnation = 0;
-    Payload payload;
+    NetworkPayload payload;
     std::uint64_t sentSeq = 0;   ///< The sequence number of the MessageSent record, or 0 for a control packet.
     std::uint64_t causeSeq = 0;  ///< For a control packet, the sequence number of the record that caused it.
     trace::MessageKind kind = trace::MessageKind::End;  ///< The message kind, or End for a control packet.
     trace::Channel channel{};
-    Zxid zxid;                         ///< The zxid in the packet.
-    bool held = false;                 ///< Blocked by a cut, a hold or an earlier held message.
-    bool isDeliveryForced = false;     ///< True if a command forced delivery, so that holds do not apply.
-    bool arrived = false;              ///< Queued at a frozen or busy process.
+    Zxid zxid;            ///< The zxid in the packet.
+    bool isHeld = false;  ///< True if a link cut, a `hold` command or an earlier held message blocks this message.
+    bool isDeliveryForced = false;     ///< True if a `deliver` command overrides any `hold` on this message.
+    bool isQueuedAtReceiver = false;   ///< True if the message has reached a frozen or busy process.
     bool isRetransmission = false;     ///< A vote that was resent by a timer.
     bool isBackgroundTraffic = false;  ///< A heartbeat, or a message for session creation.
-    bool countsAsTraffic = false;      ///< Included in traffic().
-    /// Incremented when a scheduled arrival is canceled. An arrival event with a different value is stale.
-    std::uint32_t attempt = 0;
+    bool countsAsTraffic = false;      ///< True if Network::traffic() counts this message.
+    /// Incremented when a scheduled arrival is canceled. An arrival event that carries an older value is ignored.
+    std::uint32_t arrivalGeneration = 0;
 };
 
 /// Selects messages from one node to another. An unset field matches every message.
@@ -59,14 +60,14 @@ struct MessagePattern {
     std::uint64_t sentSeq = 0;
     bool operator==(const MessagePattern&) const = default;
 };
-/// Counts of in-flight messages between replicas, excluding routine ones.
+/// Counts of in-flight messages between replicas, excluding heartbeats and session creation.
 struct TrafficCounts {
     int electionMessages = 0;     ///< Election, discovery and synchronization messages.
     int replicationMessages = 0;  ///< All other messages.
     /// Incremented whenever a message is added to or removed from these counts.
     std::uint64_t changeCount = 0;
 };
-/// Latency that a command adds to one direction.
+/// The latency that a `delay` command adds to one direction of a link.
 struct ExtraLatency {
     VirtualTime mean;
     command::LatencyDistribution distribution = command::LatencyDistribution::None;
@@ -80,22 +81,23 @@ public:
     }
 
     bool isCut(NodeId from, NodeId to) const { return m_cuts.contains({from, to}); }
-    /// Cuts or heals the direction from `from` to `to`, which must be in the opposite state.
+    /// Cuts or heals the link from `from` to `to`. The link must not already be in the requested state.
     void setCut(NodeId from, NodeId to, bool cut);
-    const std::set<std::pair<NodeId, NodeId>>& cuts() const { return m_cuts; }
+    const std::set<std::pair<NodeId, NodeId>>& cutLinks() const { return m_cuts; }
 
-    /// Holds all current and future messages that match. Returns false if the same hold already exists.
+    /// Adds a hold rule that blocks all current and future messages matching the pattern. Returns false if the same
+    /// rule already exists.
     bool hold(const MessagePattern& messages);
-    /// Removes the hold with exactly this pattern. Returns false if there is none.
+    /// Removes the hold rule with exactly this pattern. Returns false if there is none.
     bool release(const MessagePattern& messages);
-    const std::vector<MessagePattern>& holds() const { return m_holds; }
+    const std::vector<MessagePattern>& holdRules() const { return m_holds; }
     /// Immediately delivers the first message on each connection from `messages.from` to `messages.to`. The message
     /// must match the pattern, and must be either held or identified by `messages.sentSeq`. Delivers nothing while the
     /// direction is cut. Returns the number of messages delivered.
     int deliver(const MessagePattern& messages);
-    /// Whether deliver() would find a message.
+    /// Returns true if deliver() would deliver at least one message.
     bool canDeliver(const MessagePattern& messages) const;
-    /// Whether drop() and duplicate() would find a message.
+    /// Returns true if an in-flight message matches the pattern, so that drop() or duplicate() would have an effect.
     bool hasMatchingMessage(const MessagePattern& messages) const;
     /// Drops the matching messages and returns their count. Dropping a message on a quorum connection is outside the
     /// fault model (trace::isLossy).
@@ -123,7 +125,7 @@ public:
     /// Returns the receiver of a due message, or an invalid ID if the message has since been held, rescheduled or
     /// dropped.
     NodeId receiver(const MessageArrival& due) const;
-    /// Queues a due message at its frozen or busy receiver. Cuts and holds no longer affect the message.
+    /// Marks a message as queued at its frozen or busy receiver. Link cuts and hold rules no longer affect the message.
     void queueAtReceiver(const MessageArrival& due);
     /// Removes and returns a due message. The result is empty if the message has since been held, rescheduled or
     /// dropped.
@@ -140,8 +142,8 @@ public:
     const TrafficCounts& traffic() const { return m_traffic; }
     /// While `on` is set, outgoing votes are marked as retransmissions.
     void setRetransmitting(bool on) { m_retransmitting = on; }
-    /// Returns true if the message is a routine message or a control packet, is first in its lane, and is on a link
-    /// that is not stalled at `now`.
+    /// Returns true if the message is background traffic or a control packet that can be delivered now. It must be
+    /// first in its FIFO channel, and its link must not be stalled at `now`.
     bool isDeliverableBackgroundTraffic(const MessageArrival& due, VirtualTime now) const;
 
 private:
@@ -166,11 +168,14 @@ private:
     Journal* m_journal = nullptr;
     Scheduler* m_scheduler = nullptr;
     Rng m_rng;
-    Rng m_faultRng;  ///< Separate, so that a delay on one link does not change the latencies of others.
+    /// A separate generator for injected delays, so that delaying one link does not change the latencies of other
+    /// links.
+    Rng m_faultRng;
     VirtualTime m_latency;
     std::set<std::pair<NodeId, NodeId>> m_cuts;
     std::vector<MessagePattern> m_holds;
-    /// The paths in m_holds. A release must use the same TextRef as the matching hold, no matter how old the hold is.
+    /// The interned path of each hold rule. The trace must use the same TextRef for a hold and its release, however
+    /// much time has passed.
     std::map<std::string, trace::TextRef> m_heldPaths;
     std::map<std::pair<NodeId, NodeId>, ExtraLatency> m_delays;
     std::map<std::pair<NodeId, NodeId>, VirtualTime> m_clogs;  ///< The time at which each stall ends.

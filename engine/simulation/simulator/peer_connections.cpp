@@ -1,13 +1,13 @@
 #include "engine/simulation/simulator/peer_connections.h"
 
 #include "engine/base/overload.h"
-#include "engine/simulation/simulator/nodes.h"
+#include "engine/simulation/simulator/node_manager.h"
 
 namespace qs::sim {
 
 using trace::Channel;
 
-void PeerConnections::attach(Journal& journal, Scheduler& scheduler, Network& network, Nodes& nodes) {
+void PeerConnections::attach(Journal& journal, Scheduler& scheduler, Network& network, NodeManager& nodes) {
     std::tie(m_journal, m_scheduler, m_network, m_nodes) = std::tuple(&journal, &scheduler, &network, &nodes);
 }
 
@@ -87,7 +87,7 @@ void PeerConnections::send(NodeId from, Send& send) {
 }
 
 void PeerConnections::sendControl(NodeId from, NodeId to, std::uint32_t connection, std::uint64_t cause,
-                                  Payload&& payload) {
+                                  NetworkPayload&& payload) {
     InFlightMessage flight;
     flight.from = from;
     flight.to = to;
@@ -116,7 +116,7 @@ void PeerConnections::handle(const MessageArrival& due) {
                        m_journal->setCause(flight.causeSeq);
                        m_nodes->feed(flight.to, machine::ConnectionDown{flight.from, 0});
                    },
-                   [&](const Fin&) {
+                   [&](const FinPacket&) {
                        if (!isOpen(flight.connection, flight.to)) return;
                        m_journal->setCause(flight.causeSeq);
                        m_journal->setCause(closeEnd(flight.to, flight.connection));
@@ -129,7 +129,8 @@ void PeerConnections::handle(const MessageArrival& due) {
 void PeerConnections::receive(InFlightMessage& flight, Message& message) {
     m_journal->setCause(flight.sentSeq);
     const SimNode& node = (*m_nodes)[flight.to];
-    // A datagram is addressed to the node, not to one of its processes.
+    // A datagram is addressed to the node rather than to a process incarnation, so it survives a restart of the
+    // receiver.
     const bool isDown =
         !node.process || (flight.channel != Channel::Datagram && node.incarnation != flight.receiverIncarnation);
     if (isDown || (flight.channel == Channel::Quorum && !isOpen(flight.connection, flight.to))) {
@@ -138,7 +139,7 @@ void PeerConnections::receive(InFlightMessage& flight, Message& message) {
         // A machine that has restarted after a power failure resets the connections that it no longer knows.
         Connection* c = find(flight.connection);
         if (c && !node.poweredOff && std::exchange(c->silent, false))
-            sendControl(flight.to, flight.from, flight.connection, m_journal->cause(), Fin{});
+            sendControl(flight.to, flight.from, flight.connection, m_journal->cause(), FinPacket{});
         return;
     }
     const trace::MessageReceived received{flight.sentSeq, flight.from, flight.kind, flight.channel};
@@ -195,7 +196,7 @@ std::uint64_t PeerConnections::closeEnd(NodeId id, std::uint32_t connection, boo
     const std::uint64_t closed = m_journal->write(id, trace::ConnectionClosed{other, Channel::Quorum, connection});
     if (c->isOpenAt(other)) {
         c->silent = silently;
-        if (!silently) sendControl(id, other, connection, closed, Fin{});
+        if (!silently) sendControl(id, other, connection, closed, FinPacket{});
     } else {
         m_connections.erase(connection);
         m_network->forgetConnection(connection);

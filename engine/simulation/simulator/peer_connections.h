@@ -8,7 +8,7 @@ namespace qs::sim {
 
 class PeerConnections {
 public:
-    void attach(Journal& journal, Scheduler& scheduler, Network& network, Nodes& nodes);
+    void attach(Journal& journal, Scheduler& scheduler, Network& network, NodeManager& nodes);
 
     /// Sends the message, unless the sender has closed the connection.
     void send(NodeId from, Send& send);
@@ -22,12 +22,12 @@ public:
     void reset(NodeId from, NodeId to, std::uint32_t afterMessages = 0);
     bool areConnected(NodeId a, NodeId b) const;
 
-    /// Returns the node that is being dialed, or no node if the dial was abandoned.
+    /// Returns the target of a connection attempt, or an invalid ID if the attempt was abandoned.
     NodeId receiver(const DialArrival& due) const;
     void handle(const DialArrival& due);
     void handle(const MessageArrival& due);
-    /// The number of messages that nodes have received, excluding routine messages.
-    std::uint64_t deliveredCount() const { return m_delivered; }
+    /// Returns the number of messages that nodes have received, excluding heartbeats and session creation.
+    std::uint64_t deliveredMessageCount() const { return m_delivered; }
 
 private:
     struct Dial {
@@ -35,9 +35,10 @@ private:
         NodeId to;
         std::uint32_t incarnation = 0;  ///< The incarnation of the dialing process.
         std::uint64_t cause = 0;        ///< The seq of the record that caused the dial.
-        bool parked = false;            ///< The dial is waiting for a cut to heal.
+        bool parked = false;            ///< The connection attempt is waiting for a cut link to heal.
     };
-    /// Each end stays open until it closes the connection or learns that the other end has closed it.
+    /// A quorum connection. Each end stays open until its node closes the connection or learns that the peer has closed
+    /// it.
     struct Connection {
         NodeId dialer;
         NodeId acceptor;
@@ -56,13 +57,13 @@ private:
     std::vector<std::uint32_t> openAt(NodeId id);
     bool isBlocked(const Dial& dial) const;
     void receive(InFlightMessage& flight, Message& message);
-    void sendControl(NodeId from, NodeId to, std::uint32_t connection, std::uint64_t cause, Payload&& payload);
+    void sendControl(NodeId from, NodeId to, std::uint32_t connection, std::uint64_t cause, NetworkPayload&& payload);
     std::uint64_t closeEnd(NodeId id, std::uint32_t connection, bool silently = false);
 
     Journal* m_journal = nullptr;
     Scheduler* m_scheduler = nullptr;
     Network* m_network = nullptr;
-    Nodes* m_nodes = nullptr;
+    NodeManager* m_nodes = nullptr;
     std::map<std::uint64_t, Dial> m_dials;
     std::uint64_t m_lastDial = 0;
     std::map<std::uint32_t, Connection> m_connections;  ///< Connections with at least one open end.

@@ -14,14 +14,14 @@ node::ReplicaConfig configOf(const SimulatorConfig& config, NodeId self, Virtual
     node::ReplicaConfig out;
     out.zab.self = self;
     out.zab.membership = config.membership();
-    out.zab.tick = config.tick;
+    out.zab.tickTime = config.tickTime;
     out.zab.initLimit = config.initLimit;
     out.zab.syncLimit = config.syncLimit;
     out.zab.finalizeWait = config.finalizeWait;
     out.zab.commitLogCount = config.commitLogCount;
     out.zab.zxidCounterAtEpochStart = config.zxidCounterAtEpochStart;
     if (config.variant == ProtocolVariant::EarlyAck) out.zab.acksBeforeFsync = true;
-    out.readOnlyMode = config.readOnly;
+    out.readOnlyMode = config.isReadOnlyModeEnabled;
     out.acceptsHashedAuth = true;
     out.clockOriginMs = clockOrigin(config, wallClockOffset);
     return out;
@@ -36,12 +36,12 @@ eventual::Config storeConfigOf(const SimulatorConfig& config, NodeId self, Virtu
     out.tombstoneGrace = config.eventualSettings.tombstoneGracePeriod;
     out.hintedHandoff = config.eventualSettings.hintedHandoff;
     out.rules = config.eventualSettings.rules;
-    out.tick = config.tick;
+    out.tickTime = config.tickTime;
     return out;
 }
 
-StateMachine makeMachine(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset,
-                         const StartupState& durable, VirtualTime now) {
+ProtocolStateMachine makeMachine(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset,
+                                 const StartupState& durable, VirtualTime now) {
     if (config.protocol == Protocol::Paxos) {
         const paxos::Config own{self, config.paxosSettings.rules, config.paxosSettings.backoff,
                                 config.paxosSettings.retryInterval, config.seed};
@@ -70,31 +70,31 @@ std::string describePaxos(const paxos::Node& node) {
 
 }  // namespace
 
-Send Effects::wrap(zab::Send& send) {
+Send EffectList::wrap(zab::Send& send) {
     trace::EmittedEvent record = zab::describe(send.message);
     return {send.to, send.connection, send.afterPersistId,
             Message{std::get<trace::MessageSent>(record.event), std::move(record.txn), {}, std::move(send.message)}};
 }
 
-Send Effects::wrap(paxos::Send& send) {
+Send EffectList::wrap(paxos::Send& send) {
     trace::EmittedEvent record = paxos::describe(send.message);
     return {
         send.to, send.connection, send.afterPersistId,
         Message{std::get<trace::MessageSent>(record.event), nullptr, std::move(record.text), std::move(send.message)}};
 }
 
-Send Effects::wrap(eventual::Send& send) {
+Send EffectList::wrap(eventual::Send& send) {
     trace::EmittedEvent record = eventual::describe(send.message);
     return {send.to, send.connection, send.afterPersistId,
             Message{std::get<trace::MessageSent>(record.event), std::move(record.txn), std::move(record.text),
                     std::move(send.message)}};
 }
 
-Process::Process(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset, const StartupState& durable,
-                 VirtualTime now)
+SimulatedProcess::SimulatedProcess(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset,
+                                   const StartupState& durable, VirtualTime now)
     : m_machine(makeMachine(config, self, wallClockOffset, durable, now)), m_isRestart(now.us > 0) {}
 
-void Process::start(Effects& out) {
+void SimulatedProcess::start(EffectList& out) {
     std::visit(overload{
                    [&](node::Replica& m) { m.start(out.m_replicaEffects); },
                    [&](paxos::Node& m) { m.start(m_isRestart, out.m_paxosEffects); },
@@ -103,7 +103,7 @@ void Process::start(Effects& out) {
                m_machine);
 }
 
-void Process::step(machine::Received<Message>&& received, VirtualTime now, Effects& out) {
+void SimulatedProcess::step(machine::Received<Message>&& received, VirtualTime now, EffectList& out) {
     std::visit(overload{
                    [&](zab::PeerMessage& m) {
                        step(zab::Received{received.from, received.connection, std::move(m)}, now, out);
@@ -118,20 +118,20 @@ void Process::step(machine::Received<Message>&& received, VirtualTime now, Effec
                received.message.content);
 }
 
-void Process::setClock(const SimulatorConfig& config, VirtualTime wallClockOffset) {
+void SimulatedProcess::setClock(const SimulatorConfig& config, VirtualTime wallClockOffset) {
     if (auto* m = std::get_if<node::Replica>(&m_machine)) m->setClockOrigin(clockOrigin(config, wallClockOffset));
     if (auto* m = std::get_if<eventual::Store>(&m_machine)) m->setClockOrigin(clockOrigin(config, wallClockOffset));
 }
 
 /// Only ZAB has roles. Every server of the AP store counts as a follower. A Paxos node counts as an observer, so that
 /// neither `leader` nor `followers` selects it.
-ProcessStatus Process::status() const {
+ProcessStatus SimulatedProcess::status() const {
     if (!replica()) return {store() ? trace::Role::Following : trace::Role::Observing, {}, {}, true};
     const zab::Peer& peer = replica()->peer();
     return {peer.role(), peer.epoch(), peer.core().history().lastZxid(), serving()};
 }
 
-std::string Process::describe(bool frozen) const {
+std::string SimulatedProcess::describe(bool frozen) const {
     const char* suffix = frozen ? " frozen" : "";
     if (store())
         return fmt::format("{} serving {} versions{}", store()->config().self, store()->versions().size(), suffix);
@@ -141,23 +141,23 @@ std::string Process::describe(bool frozen) const {
                                    frozen);
 }
 
-const tree::Tree* Process::tree() const {
+const tree::Tree* SimulatedProcess::tree() const {
     return replica() ? &replica()->tree() : store() ? &store()->versions().tree() : nullptr;
 }
 
-DataFingerprint Process::dataFingerprint() const {
+DataFingerprint SimulatedProcess::dataFingerprint() const {
     if (store()) return {store()->versions().digestWithoutTombstones(eventual::Timestamp::farFuture()), {}};
     return replica() ? DataFingerprint{tree()->digest(), tree()->lastZxid()} : DataFingerprint{};
 }
 
-std::string Process::describe(const EnvironmentRequest& request, std::uint64_t diskBytes) const {
+std::string SimulatedProcess::describe(const EnvironmentRequest& request, std::uint64_t diskBytes) const {
     node::ProcessEnvironment environment;
-    environment.dataBytes = environment.logBytes = diskBytes;
-    return replica() ? replica()->formatAdminResponse(request.word, environment) : std::string();
+    environment.dataDirBytes = environment.logDirBytes = diskBytes;
+    return replica() ? replica()->formatAdminResponse(request.adminCommand, environment) : std::string();
 }
 
 /// The snapshot contains only applied transactions. They are committed, so no leader will ask to truncate them.
-zab::SnapshotPtr Process::snapshotUpTo(Zxid zxid) const {
+zab::SnapshotPtr SimulatedProcess::snapshotUpTo(Zxid zxid) const {
     const zab::Core& core = replica()->peer().core();
     return serving() && core.appliedZxid() <= zxid ? core.takeSnapshot() : nullptr;
 }
@@ -179,7 +179,7 @@ TimeLimits timeLimitsOf(const SimulatorConfig& config) {
         out.connectTimeout = VirtualTime{(config.latency.us * 240 + config.fsyncTime.us * 960) / 100};
         return out;
     }
-    out.tick = config.tick;
+    out.tick = config.tickTime;
     out.initLimit = config.initLimit;
     out.syncLimit = config.syncLimit;
     out.finalizeWait = config.finalizeWait;

@@ -20,11 +20,11 @@ namespace qs::sim {
 using MessageContent = std::variant<zab::PeerMessage, paxos::Message, eventual::Message>;
 using StartupState = std::variant<zab::DurableState, paxos::PaxosDurableState, eventual::Durable>;
 
-/// A message between replicas. The network and the trace never look at `content`.
+/// A message between replicas. `content` is opaque to the network and the trace.
 struct Message {
     trace::MessageSent sentEvent;  ///< The network fills in the receiver, connection and arrival time.
-    tree::TxnPtr txn;              ///< May be null.
-    std::optional<Text> text;      ///< For example, a Paxos value.
+    tree::TxnPtr txn;              ///< The transaction that the message carries, or null.
+    std::optional<Text> text;      ///< A text payload for the trace, such as a Paxos value.
     MessageContent content;
 };
 using Send = machine::Send<Message>;
@@ -32,8 +32,8 @@ using node::EnvironmentRequest;
 using node::ExpireSession;
 using paxos::Propose;
 
-/// The effects of one step, in order.
-class Effects {
+/// The effects produced by one step of a protocol state machine, in order.
+class EffectList {
 public:
     /// Calls `handler` with each effect. The handler may move from the effect. An effect is a Send, an
     /// EnvironmentRequest, or a type from engine/protocols/common/step.h. A Persist carries the protocol's own
@@ -49,7 +49,7 @@ public:
             std::visit(overload{
                            [&](zab::Send& e) { send(e); },
                            [](zab::EnsembleChanged&) {},  // Simulated ensembles are never reconfigured.
-                           // Never sent, because a simulated replica starts with its full history.
+                           // This effect never occurs, because a simulated replica always starts with its full history.
                            [](zab::RestartReplica&) {},
                            pass,
                        },
@@ -67,7 +67,7 @@ public:
     }
 
 private:
-    friend class Process;
+    friend class SimulatedProcess;
     static Send wrap(zab::Send& send);
     static Send wrap(paxos::Send& send);
     static Send wrap(eventual::Send& send);
@@ -91,22 +91,22 @@ struct DataFingerprint {
     bool operator==(const DataFingerprint&) const = default;
 };
 
-using StateMachine = std::variant<node::Replica, paxos::Node, eventual::Store>;
+using ProtocolStateMachine = std::variant<node::Replica, paxos::Node, eventual::Store>;
 
 /// The process of one node, for any protocol. Copying it creates a checkpoint.
-class Process {
+class SimulatedProcess {
 public:
     /// `wallClockOffset` is how far the node's wall clock is ahead of true time. `now` is measured on the node's own
     /// clock.
-    Process(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset, const StartupState& durable,
-            VirtualTime now);
+    SimulatedProcess(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset,
+                     const StartupState& durable, VirtualTime now);
 
-    void start(Effects& out);
-    void step(machine::Received<Message>&& received, VirtualTime now, Effects& out);
-    /// Passes a command or one of the inputs in engine/protocols/common/step.h. A protocol ignores the inputs that it
-    /// does not define.
+    void start(EffectList& out);
+    void step(machine::Received<Message>&& received, VirtualTime now, EffectList& out);
+    /// Passes an input to the state machine. The input is a command or a type from engine/protocols/common/step.h. A
+    /// protocol ignores the inputs that it does not define.
     template <class Input>
-    void step(Input&& input, VirtualTime now, Effects& out) {
+    void step(Input&& input, VirtualTime now, EffectList& out) {
         if (auto* server = std::get_if<node::Replica>(&m_machine)) {
             if constexpr (std::is_constructible_v<zab::Input, Input>)
                 server->step(node::Input(std::in_place_type<zab::Input>, std::forward<Input>(input)), now,
@@ -120,7 +120,7 @@ public:
             std::get<eventual::Store>(m_machine).step(std::forward<Input>(input), now, out.m_storeEffects);
         }
     }
-    /// Sets the wall clock offset. See the constructor.
+    /// Sets how far the node's wall clock is ahead of true time.
     void setClock(const SimulatorConfig& config, VirtualTime wallClockOffset);
 
     ProcessStatus status() const;
@@ -132,7 +132,8 @@ public:
     /// Returns the in-memory znode tree, or null if the protocol has none.
     const tree::Tree* tree() const;
     DataFingerprint dataFingerprint() const;
-    /// Returns the response to a four-letter word. `diskBytes` is the total size of the node's files.
+    /// Returns the response to a ZooKeeper four-letter command such as `stat`. `diskBytes` is the total size of the
+    /// node's files.
     std::string describe(const EnvironmentRequest& request, std::uint64_t diskBytes) const;
     /// Returns a snapshot of the applied transactions, or null if the process is not serving or has applied a
     /// transaction after `zxid`. Requires ZAB.
@@ -142,13 +143,13 @@ private:
     const node::Replica* replica() const { return std::get_if<node::Replica>(&m_machine); }
     const eventual::Store* store() const { return std::get_if<eventual::Store>(&m_machine); }
 
-    StateMachine m_machine;
+    ProtocolStateMachine m_machine;
     bool m_isRestart;
 };
 
 /// Returns true if the message is part of creating a session. `known` must contain the ensemble's transactions.
 bool opensSession(const Message& message, const trace::Interner& known);
-/// Time limits of the protocol in an ensemble with this configuration.
+/// Returns the election and sync time limits for an ensemble with this configuration.
 TimeLimits timeLimitsOf(const SimulatorConfig& config);
 /// Returns true if this message kind belongs to election, discovery or synchronization.
 bool isElectionMessage(trace::MessageKind kind);

@@ -2,13 +2,13 @@
 
 #include "engine/base/overload.h"
 #include "engine/simulation/simulator/client_network.h"
-#include "engine/simulation/simulator/nodes.h"
+#include "engine/simulation/simulator/node_manager.h"
 #include "engine/simulation/simulator/peer_connections.h"
 #include "engine/simulation/simulator/sim_clients.h"
 
 namespace qs::sim {
 
-void Scheduler::attach(Journal& journal, const Network& network, PeerConnections& peers, Nodes& nodes,
+void Scheduler::attach(Journal& journal, const Network& network, PeerConnections& peers, NodeManager& nodes,
                        ClientNetwork& clientNetwork, SimClients& clients) {
     std::tie(m_journal, m_network, m_peers, m_nodes, m_clientNetwork, m_clients) =
         std::tuple(&journal, &network, &peers, &nodes, &clientNetwork, &clients);
@@ -23,7 +23,7 @@ bool Scheduler::step() {
 }
 
 bool Scheduler::settle() {
-    constexpr int MaxEvents = 10'000;  // Events could cause each other forever.
+    constexpr int MaxEvents = 10'000;  // Guards against an endless chain of events.
     int done = 0;
     for (; done < MaxEvents; ++done) {
         const auto next = m_queue.takeFirstMatching([this](const ScheduledEvent& event) { return needsNoTime(event); });
@@ -35,7 +35,7 @@ bool Scheduler::settle() {
 
 void Scheduler::deliver(const ScheduledEvent& event) {
     m_journal->setCause(0);
-    if (m_clientNetwork->intercept(event)) return;
+    if (m_clientNetwork->deferIfPartitioned(event)) return;
     if (const NodeId receiver = receiverOf(event)) return m_nodes->receive(receiver, event);
     dispatch(event);
 }
@@ -55,7 +55,8 @@ void Scheduler::dispatch(const ScheduledEvent& event) {
                event);
 }
 
-/// Returns the node whose process handles the event, if any. NodeReady has no receiver because it must not be queued.
+/// Returns the node whose process handles the event, if any. NodeReady events have no receiver, so that they are never
+/// added to a node's backlog.
 NodeId Scheduler::receiverOf(const ScheduledEvent& event) const {
     return std::visit(overload{
                           [&](const MessageArrival& e) { return m_network->receiver(e); },

@@ -3,7 +3,7 @@
 
 #include <tuple>
 
-#include "engine/simulation/simulator/schedule.h"
+#include "engine/simulation/simulator/event_queue.h"
 #include "engine/trace/record/journal.h"
 
 namespace qs::sim {
@@ -11,19 +11,19 @@ namespace qs::sim {
 using trace::Journal;
 class ClientNetwork;
 class Network;
-class Nodes;
+class NodeManager;
 class PeerConnections;
 class SimClients;
 
 class Scheduler {
 public:
-    void attach(Journal& journal, const Network& network, PeerConnections& peers, Nodes& nodes,
+    void attach(Journal& journal, const Network& network, PeerConnections& peers, NodeManager& nodes,
                 ClientNetwork& clientNetwork, SimClients& clients);
 
     void scheduleAt(VirtualTime when, ScheduledEvent&& event) { m_queue.scheduleAt(when, std::move(event)); }
     /// Removes and returns the events that match, in order.
     template <class Predicate>
-    std::vector<Schedule::TimedEvent> cancel(const Predicate& matches) {
+    std::vector<EventQueue::TimedEvent> cancel(const Predicate& matches) {
         return m_queue.takeAllMatching(matches);
     }
     std::optional<VirtualTime> nextEventTime() const {
@@ -34,8 +34,8 @@ public:
 
     /// Advances the clock to the next event and delivers it. Returns false if no event is scheduled.
     bool step();
-    /// Delivers all events except timers and non-routine peer messages (InFlightMessage::routine), without advancing
-    /// the clock. Returns false if there were none.
+    /// Delivers pending events without advancing the clock. Timers are excluded, as are peer messages other than
+    /// background traffic (InFlightMessage::isBackgroundTraffic). Returns false if no event was delivered.
     bool settle();
     /// Dispatches the event. If its receiver is a partitioned client or a frozen or busy node, queues the event
     /// instead.
@@ -50,10 +50,10 @@ private:
     Journal* m_journal = nullptr;
     const Network* m_network = nullptr;
     PeerConnections* m_peers = nullptr;
-    Nodes* m_nodes = nullptr;
+    NodeManager* m_nodes = nullptr;
     ClientNetwork* m_clientNetwork = nullptr;
     SimClients* m_clients = nullptr;
-    Schedule m_queue;
+    EventQueue m_queue;
     std::uint64_t m_handled = 0;
 };
 

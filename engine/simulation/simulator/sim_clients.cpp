@@ -5,7 +5,7 @@
 #include "engine/base/overload.h"
 #include "engine/simulation/simulator/client_network.h"
 #include "engine/simulation/simulator/network.h"
-#include "engine/simulation/simulator/nodes.h"
+#include "engine/simulation/simulator/node_manager.h"
 #include "engine/trace/record/fields.h"
 
 namespace qs::sim {
@@ -19,7 +19,7 @@ constexpr VirtualTime MisbehavingBackoff = VirtualTime::ofMs(10);
 
 }  // namespace
 
-void SimClients::attach(Journal& journal, Scheduler& scheduler, const Network& network, const Nodes& nodes,
+void SimClients::attach(Journal& journal, Scheduler& scheduler, const Network& network, const NodeManager& nodes,
                         ClientNetwork& clientNetwork) {
     std::tie(m_journal, m_scheduler, m_network, m_nodes, m_clientNetwork) =
         std::tuple(&journal, &scheduler, &network, &nodes, &clientNetwork);
@@ -33,7 +33,7 @@ const SimClient* SimClients::find(const std::string& name) const {
 // --- Commands ------------------------------------------------------------------------------------------------------
 
 void SimClients::start(const command::StartClient& start, std::vector<NodeId> servers) {
-    auto config = client::configOf(start, servers, static_cast<std::int32_t>(m_nodes->config().tick.ms() * 8));
+    auto config = client::configOf(start, servers, static_cast<std::int32_t>(m_nodes->config().tickTime.ms() * 8));
     if (start.misbehaving) config.reconnectBackoff = MisbehavingBackoff;
     const auto [it, isNew] =
         m_clients.emplace(start.name, SimClient{client::Client(config), start, std::move(servers)});
@@ -61,7 +61,7 @@ Text SimClients::runRecipe(const command::RunRecipe& recipe) {
 void SimClients::applyAction(const std::string& name, command::ClientAction::Kind action) {
     SimClient& c = m_clients.at(name);
     const auto setState = [&](trace::ClientProcessState state) {
-        c.state = state;
+        c.processState = state;
         m_journal->setCause(m_journal->write({}, trace::ClientChanged{m_journal->internText(name), state}));
     };
     recipe::RecipeClients::Effects effects;
@@ -82,7 +82,7 @@ void SimClients::applyAction(const std::string& name, command::ClientAction::Kin
             return m_recipes.freeze(name);
         case command::ClientAction::Kind::Thaw:
             setState(trace::ClientProcessState::Running);
-            m_recipes.thaw(name, c.stateMachine.established(), effects);
+            m_recipes.thaw(name, c.stateMachine.isEstablished(), effects);
             apply(std::exchange(effects, {}));
             for (const ScheduledEvent& event : std::exchange(c.backlog, {}))
                 m_scheduler->dispatch(event);
@@ -96,13 +96,13 @@ void SimClients::applyAction(const std::string& name, command::ClientAction::Kin
 // NOLINTNEXTLINE(performance-unnecessary-value-param): markReadByClient() can destroy the caller's string.
 void SimClients::receive(std::string name, const NodeToClientDelivery& event) {
     SimClient& c = m_clients.at(name);
-    if (c.state == trace::ClientProcessState::Frozen) return c.backlog.push_back(event);
+    if (c.processState == trace::ClientProcessState::Frozen) return c.backlog.push_back(event);
     if (c.connection != event.connection) return m_clientNetwork->markReadByClient(event, c.startCommand.misbehaving);
-    const bool isClosed = event.kind == ToClientKind::Refused || event.kind == ToClientKind::Closed;
+    const bool isClosed = event.kind == ToClientEventKind::Refused || event.kind == ToClientEventKind::Closed;
     m_clientNetwork->markReadByClient(event, isClosed);
     m_journal->setCause(event.causeSeq);
-    if (event.kind == ToClientKind::Opened) return step(name, client::Connected{});
-    if (event.kind == ToClientKind::Bytes) return step(name, client::BytesReceived{event.bytes});
+    if (event.kind == ToClientEventKind::Opened) return step(name, client::Connected{});
+    if (event.kind == ToClientEventKind::Bytes) return step(name, client::BytesReceived{event.bytes});
     c.connection = {};
     step(name, client::Disconnected{});
 }
@@ -110,7 +110,7 @@ void SimClients::receive(std::string name, const NodeToClientDelivery& event) {
 void SimClients::handle(const ClientTimerDue& due) {
     SimClient& c = m_clients.at(due.client);
     if (c.timerGeneration != due.generation) return;
-    if (c.state == trace::ClientProcessState::Frozen) return c.backlog.push_back(due);
+    if (c.processState == trace::ClientProcessState::Frozen) return c.backlog.push_back(due);
     m_journal->setCause(due.causeSeq);
     step(due.client, client::TimerFired{});
 }
@@ -118,7 +118,7 @@ void SimClients::handle(const ClientTimerDue& due) {
 void SimClients::handle(const LockWriteDue& due) {
     m_journal->setCause(due.causeSeq);
     recipe::RecipeClients::Effects effects;
-    m_recipes.doWork(due.client, due.token, m_clients.at(due.client).stateMachine.established(), effects);
+    m_recipes.doWork(due.client, due.fencingToken, m_clients.at(due.client).stateMachine.isEstablished(), effects);
     apply(effects);
 }
 
@@ -139,7 +139,7 @@ void SimClients::apply(const std::string& name, const client::Effects& effects) 
                 [&](const client::Dial& e) { dial(c, e.server); },
                 [&](const client::SendBytes& e) { send(c, e.bytes); },
                 [&](const client::Close&) {
-                    if (!c.startCommand.misbehaving) m_clientNetwork->sendToNode(c.connection, ToNodeKind::Closed);
+                    if (!c.startCommand.misbehaving) m_clientNetwork->sendToNode(c.connection, ToNodeEventKind::Closed);
                     c.connection = {};
                 },
                 [&](const client::SetTimer& e) {
@@ -154,7 +154,7 @@ void SimClients::apply(const std::string& name, const client::Effects& effects) 
         m_recipes.step(name, effect, recipeEffects);
     }
     apply(recipeEffects);
-    if (!c.stateMachine.closed()) return;
+    if (!c.stateMachine.isClosed()) return;
     recipeEffects.clear();
     m_recipes.remove(name, recipeEffects);
     apply(recipeEffects);
@@ -199,23 +199,24 @@ void SimClients::dial(SimClient& c, NodeId server) {
     c.connection = open(server);
 }
 
-/// If the client has a duplicate connection, the bytes are a connect request. That request is first sent on the
-/// duplicate connection, followed by a write, and the duplicate is then abandoned.
+/// Sends bytes to the server. If a misbehaving client has a duplicate connection, `bytes` is a connect request. The
+/// client first sends that request and a write on the duplicate connection, and then abandons the duplicate.
 void SimClients::send(SimClient& c, const std::string& bytes) {
     if (const ConnectionId twin = std::exchange(c.duplicateConnection, {})) {
         const tree::CreateRequest write{"/" + c.startCommand.name + "-twin", tree::Data("x"), *tree::openAcl()};
-        m_scheduler->scheduleAt(
-            m_journal->now() + ClientLatency,
-            ClientToNodeDelivery{twin, ToNodeKind::Bytes, bytes + codec::encodeRequest(1, write), m_journal->cause()});
+        m_scheduler->scheduleAt(m_journal->now() + ClientLatency,
+                                ClientToNodeDelivery{twin, ToNodeEventKind::Bytes,
+                                                     bytes + codec::encodeRequest(1, write), m_journal->cause()});
     }
-    m_clientNetwork->sendToNode(c.connection, ToNodeKind::Bytes, bytes);
+    m_clientNetwork->sendToNode(c.connection, ToNodeEventKind::Bytes, bytes);
 }
 
 void SimClients::onResponse(SimClient& c, const client::Response& response) {
     if (response.withdrawn && response.requestNumber == c.closeRequestNumber) c.closeRequestNumber = 0;
     if (response.zxid != Zxid{})
         m_journal->write({}, trace::ResponseReceived{c.stateMachine.session(), response.error, response.zxid});
-    if (m_recipes.contains(c.startCommand.name)) return;  // No command is waiting for this response.
+    // Responses to recipe requests are not reported, because no command is waiting for them.
+    if (m_recipes.contains(c.startCommand.name)) return;
     const client::ResponseWithClientName& named =
         m_responses.emplace_back(client::withClientName(c.startCommand.name, response));
     if (!response.connectionLoss && !response.withdrawn) return;
@@ -224,7 +225,7 @@ void SimClients::onResponse(SimClient& c, const client::Response& response) {
     for (const auto& [id, node] : m_nodes->all())
         if (node.isRunning() && m_nodes->config().protocol != Protocol::Eventual) running.insert(id);
     const trace::AbandonReason outcome =
-        client::abandonReasonOf(named, m_nodes->membership(), running, m_network->cuts());
+        client::abandonReasonOf(named, m_nodes->membership(), running, m_network->cutLinks());
     m_journal->write(named.server,
                      trace::RequestAbandoned{m_journal->internText(named.client), named.requestNumber, outcome});
 }

@@ -21,16 +21,16 @@ struct SimClient {
     std::uint32_t dialCount = 0;  ///< The number of connections that a misbehaving client has opened.
     ConnectionId duplicateConnection =
         {};  ///< A second connection on which a misbehaving client is about to resume its session.
-    trace::ClientProcessState state = trace::ClientProcessState::Running;
+    trace::ClientProcessState processState = trace::ClientProcessState::Running;
     std::uint64_t requestCount = 0;  ///< The number of requests that commands have submitted.
-    /// The request number of the close request, or 0 if there is none or it was withdrawn.
+    /// The request number of the client's close-session request, or 0 if there is none or it was withdrawn.
     std::uint64_t closeRequestNumber = 0;
     std::deque<ScheduledEvent> backlog = {};  ///< Events that arrived while the process was frozen.
 };
 
 class SimClients {
 public:
-    void attach(Journal& journal, Scheduler& scheduler, const Network& network, const Nodes& nodes,
+    void attach(Journal& journal, Scheduler& scheduler, const Network& network, const NodeManager& nodes,
                 ClientNetwork& clientNetwork);
 
     const std::map<std::string, SimClient>& all() const { return m_clients; }
@@ -39,7 +39,7 @@ public:
     const recipe::RecipeClients& recipes() const { return m_recipes; }
     std::vector<client::ResponseWithClientName> takeResponses() { return std::exchange(m_responses, {}); }
 
-    /// The next four functions require a command that the executor has validated.
+    /// start(), submit(), runRecipe() and applyAction() require a command that the executor has already validated.
     void start(const command::StartClient& start, std::vector<NodeId> servers);
     void submit(const command::ClientRequest& request);
     Text runRecipe(const command::RunRecipe& recipe);
@@ -61,7 +61,7 @@ private:
     Journal* m_journal = nullptr;
     Scheduler* m_scheduler = nullptr;
     const Network* m_network = nullptr;
-    const Nodes* m_nodes = nullptr;
+    const NodeManager* m_nodes = nullptr;
     ClientNetwork* m_clientNetwork = nullptr;
     std::map<std::string, SimClient> m_clients;
     recipe::RecipeClients m_recipes;

@@ -3,14 +3,14 @@
 #pragma once
 
 #include "engine/simulation/simulator/client_network.h"
-#include "engine/simulation/simulator/nodes.h"
+#include "engine/simulation/simulator/node_manager.h"
 #include "engine/simulation/simulator/peer_connections.h"
 #include "engine/simulation/simulator/sim_clients.h"
 
 namespace qs::sim {
 
-/// Owns and connects the components. A copy is an independent checkpoint: each component is copied by value, and its
-/// pointers to the other components are then updated.
+/// Owns and connects the simulator's components. Copying a Simulation creates an independent checkpoint: each component
+/// is copied by value, and its pointers to the other components are then updated.
 struct Simulation {
     explicit Simulation(const SimulatorConfig& config)
         : network(Rng(config.seed), Rng(config.seed ^ 0xfa17ULL), config.latency), nodes(config) {
@@ -21,7 +21,7 @@ struct Simulation {
         : journal(other.journal),
           scheduler(other.scheduler),
           network(other.network),
-          peers(other.peers),
+          peerConnections(other.peerConnections),
           nodes(other.nodes),
           clientNetwork(other.clientNetwork),
           clients(other.clients) {
@@ -32,17 +32,17 @@ struct Simulation {
     trace::Journal journal;
     Scheduler scheduler;
     Network network;
-    PeerConnections peers;
-    Nodes nodes;
+    PeerConnections peerConnections;
+    NodeManager nodes;
     ClientNetwork clientNetwork;
     SimClients clients;
 
 private:
     void attachParts() {
-        scheduler.attach(journal, network, peers, nodes, clientNetwork, clients);
+        scheduler.attach(journal, network, peerConnections, nodes, clientNetwork, clients);
         network.attach(journal, scheduler);
-        peers.attach(journal, scheduler, network, nodes);
-        nodes.attach(journal, scheduler, network, peers, clientNetwork);
+        peerConnections.attach(journal, scheduler, network, nodes);
+        nodes.attach(journal, scheduler, network, peerConnections, clientNetwork);
         clientNetwork.attach(journal, scheduler, nodes, clients);
         clients.attach(journal, scheduler, network, nodes, clientNetwork);
     }

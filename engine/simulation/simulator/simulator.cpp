@@ -13,14 +13,15 @@ Membership SimulatorConfig::membership() const {
                 paxosSettings.rules.allNodes().without(paxosSettings.rules.acceptors),
                 {},
                 {}};
-    Membership out = Membership::ofSize(voters, observers);
+    Membership out = Membership::ofSize(voterCount, observerCount);
     out.weights = weights;
     out.groups = groups;
     return out;
 }
 
 Simulator::Simulator(const SimulatorConfig& config) : m_simulation(std::make_unique<Simulation>(config)) {
-    QS_CHECK(config.voters >= 1 && config.voters <= 9 && config.observers >= 0 && config.observers <= 9);
+    QS_CHECK(config.voterCount >= 1 && config.voterCount <= 9 && config.observerCount >= 0 &&
+             config.observerCount <= 9);
     QS_CHECK(config.membership().validate().empty());
     QS_CHECK(config.protocol != Protocol::Paxos || config.paxosSettings.rules.variant == config.variant);
     for (const NodeId id : m_simulation->nodes.membership().allMembers().nodes())
@@ -59,20 +60,20 @@ const trace::Tables& Simulator::tables() const {
     return m_simulation->journal.tables();
 }
 trace::Batch Simulator::takeBatch() {
-    m_simulation->journal.evict();
+    m_simulation->journal.evictOldEntries();
     return m_simulation->journal.takeBatch();
 }
-std::vector<ClientOutput> Simulator::takeClientOutput() {
+std::vector<ExternalClientOutput> Simulator::takeClientOutput() {
     return m_simulation->clientNetwork.takeOutput();
 }
 std::vector<client::ResponseWithClientName> Simulator::takeClientResponses() {
     return m_simulation->clients.takeResponses();
 }
 
-int Simulator::pendingClientRequests() const {
+int Simulator::pendingClientRequestCount() const {
     int out = 0;
     for (const auto& [name, c] : m_simulation->clients.all())
-        if (c.state != trace::ClientProcessState::Dead) out += c.stateMachine.pendingCount();
+        if (c.processState != trace::ClientProcessState::Dead) out += c.stateMachine.pendingCount();
     return out;
 }
 
@@ -82,11 +83,11 @@ std::optional<VirtualTime> Simulator::nextEventAt() const {
     return m_simulation->scheduler.nextEventTime();
 }
 
-std::uint64_t Simulator::eventsHandled() const {
+std::uint64_t Simulator::handledEventCount() const {
     return m_simulation->scheduler.handledEventCount();
 }
 
-std::size_t Simulator::messagesInFlight() const {
+std::size_t Simulator::inFlightMessageCount() const {
     return m_simulation->network.inFlightCount();
 }
 
@@ -107,30 +108,30 @@ void Simulator::runUntil(VirtualTime until) {
 
 // --- Queries -------------------------------------------------------------------------------------------------------
 
-bool Simulator::alive(NodeId node) const {
+bool Simulator::isAlive(NodeId node) const {
     return m_simulation->nodes[node].process.has_value();
 }
 trace::Role Simulator::role(NodeId node) const {
     const SimNode& state = m_simulation->nodes[node];
     return state.process ? state.process->status().role : trace::Role::Down;
 }
-bool Simulator::frozen(NodeId node) const {
-    return m_simulation->nodes[node].frozen;
+bool Simulator::isFrozen(NodeId node) const {
+    return m_simulation->nodes[node].isFrozen;
 }
-bool Simulator::poweredOff(NodeId node) const {
+bool Simulator::isPoweredOff(NodeId node) const {
     return m_simulation->nodes[node].poweredOff;
 }
 bool Simulator::canStart(NodeId node) const {
     const SimNode& state = m_simulation->nodes[node];
     return state.process || state.disk.startupError().empty();
 }
-bool Simulator::converged() const {
+bool Simulator::hasConverged() const {
     if (config().protocol != Protocol::Eventual && !leader()) return false;
     std::optional<DataFingerprint> common;
     for (const auto& [id, state] : m_simulation->nodes.all()) {
         if (!state.process) continue;
         const DataFingerprint own = state.process->dataFingerprint();
-        if (!serving(id) || (common && *common != own)) return false;
+        if (!isServing(id) || (common && *common != own)) return false;
         common = own;
     }
     return common.has_value();
@@ -138,7 +139,7 @@ bool Simulator::converged() const {
 bool Simulator::isLinkCut(NodeId from, NodeId to) const {
     return m_simulation->network.isCut(from, to);
 }
-bool Simulator::isCutOff(ConnectionId connection) const {
+bool Simulator::isClientPartitioned(ConnectionId connection) const {
     return m_simulation->clientNetwork.isCutOff(connection);
 }
 SimulatorActivity Simulator::activity() const {
@@ -153,10 +154,10 @@ SimulatorActivity Simulator::activity() const {
         if (std::ranges::any_of(m_simulation->nodes.all(), isStoring)) return Persisting;
         return m_simulation->clientNetwork.inFlightCount() > 0 ? ClientRequests : None;
     };
-    return {kind(), traffic.changeCount, m_simulation->peers.deliveredCount()};
+    return {kind(), traffic.changeCount, m_simulation->peerConnections.deliveredMessageCount()};
 }
 
-bool Simulator::serving(NodeId node) const {
+bool Simulator::isServing(NodeId node) const {
     const SimNode& state = m_simulation->nodes[node];
     return state.isRunning() && state.process->serving();
 }
@@ -171,7 +172,7 @@ const tree::Tree* Simulator::treeOf(NodeId node) const {
 }
 
 std::vector<NodeId> Simulator::selectNodes(const command::NodeSelection& selection) const {
-    const auto found = command::select(m_simulation->nodes.selectionContext(), selection);
+    const auto found = command::select(m_simulation->nodes.nodeRoles(), selection);
     return found ? *found : std::vector<NodeId>();
 }
 
@@ -208,7 +209,7 @@ std::string Simulator::status() const {
     std::string out;
     for (const auto& [id, state] : m_simulation->nodes.all()) {
         if (!out.empty()) out += "; ";
-        out += state.process ? state.process->describe(state.frozen) : tables().nameOf(id) + " down";
+        out += state.process ? state.process->describe(state.isFrozen) : tables().nameOf(id) + " down";
     }
     return out;
 }

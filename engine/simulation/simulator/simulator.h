@@ -27,42 +27,44 @@ namespace qs::sim {
 /// Settings of `ensemble paxos`.
 struct PaxosSettings {
     PaxosRules rules = PaxosRules::withSeparateRoles(2, 3, 1);
-    Backoff backoff = Backoff::Random;
+    BackoffPolicy backoff = BackoffPolicy::Random;
     /// The retransmission interval, and the mean time that a proposer waits after a REJECT.
     VirtualTime retryInterval = VirtualTime::ofMs(200);
     bool operator==(const PaxosSettings&) const = default;
 };
 
 /// Settings of `ensemble eventual`, the AP store. The quorum sizes in `rules` must not exceed the number of servers.
-struct EventualSettings {
+struct EventualStoreSettings {
     VirtualTime antiEntropyInterval =
         VirtualTime::ofMs(1000);  ///< The interval at which a server sends digests to its peers.
-    /// How long a server keeps a tombstone, measured on its own clock. If 0, a tombstone is kept until every server has
-    /// it.
+    /// How long a server keeps a tombstone, measured on the server's own clock. If 0, a tombstone is kept until every
+    /// server has received it.
     VirtualTime tombstoneGracePeriod;
     bool hintedHandoff = true;  ///< Enables hinted handoff for unreachable servers.
     StoreRules rules = {};
-    bool operator==(const EventualSettings&) const = default;
+    bool operator==(const EventualStoreSettings&) const = default;
 };
 
 struct SimulatorConfig {
     Protocol protocol = Protocol::Zab;
     ProtocolVariant variant = ProtocolVariant::None;
-    /// Used only by Protocol::Paxos, along with seed, latency and fsync. paxos.rules.variant must equal `variant`.
+    /// Used only by Protocol::Paxos, which also uses `seed`, `latency` and `fsyncTime`. `paxosSettings.rules.variant`
+    /// must equal `variant`.
     PaxosSettings paxosSettings;
-    EventualSettings
-        eventualSettings;  ///< Used only by Protocol::Eventual, along with voters, seed, latency and fsync.
-    int voters = 3;        ///< The number of voting replicas, 1 to 9.
-    int observers = 0;     ///< The number of observers, 0 to 9.
+    EventualStoreSettings
+        /// Used only by Protocol::Eventual, which also uses `voters`, `seed`, `latency` and `fsyncTime`.
+        eventualSettings;
+    int voterCount = 3;                       ///< The number of voting replicas, 1 to 9.
+    int observerCount = 0;                    ///< The number of observers, 0 to 9.
     std::map<NodeId, std::uint32_t> weights;  ///< Unlisted voters have weight 1.
     std::vector<NodeSet> groups;              ///< Disjoint groups of voters for a hierarchical quorum. May be empty.
     std::uint64_t seed = 1;
     /// The mean one-way latency. Each message takes 80% to 120% of this time.
     VirtualTime latency = VirtualTime::ofMs(10);
-    VirtualTime fsyncTime = VirtualTime::ofMs(2);  ///< The mean fsync time. Each fsync takes 80% to 120% of this time.
-    VirtualTime tick = VirtualTime::ofMs(500);     ///< ZooKeeper's tickTime, the unit of initLimit and syncLimit.
-    int initLimit = 10;                            ///< The time limit for discovery and synchronization, in ticks.
-    int syncLimit = 4;                             ///< Timeout for a silent leader or learner, in ticks.
+    VirtualTime fsyncTime = VirtualTime::ofMs(2);   ///< The mean fsync time. Each fsync takes 80% to 120% of this time.
+    VirtualTime tickTime = VirtualTime::ofMs(500);  ///< ZooKeeper's tickTime, the unit of initLimit and syncLimit.
+    int initLimit = 10;                             ///< The time limit for discovery and synchronization, in ticks.
+    int syncLimit = 4;                              ///< Timeout for a silent leader or learner, in ticks.
     /// How long an election waits for a better vote. May be zero.
     VirtualTime finalizeWait = VirtualTime::ofMs(200);
     std::size_t snapCount = 1000;  ///< The number of transactions between snapshots.
@@ -72,7 +74,7 @@ struct SimulatorConfig {
     std::uint32_t zxidCounterAtEpochStart = 0;
     /// The first sequence number under "/". Use a value near 2^31 - 1 to test overflow.
     std::int32_t initialSequenceNumber = 0;
-    bool readOnly = false;  ///< Enables read-only mode on replicas that have no leader.
+    bool isReadOnlyModeEnabled = false;  ///< Enables read-only mode on replicas that have no leader.
     /// Wall clock at virtual time 0, in milliseconds since 1970: 2026-01-01T00:00:00Z. It determines ctime and mtime.
     std::int64_t clockOriginMs = 1767225600000;
 
@@ -80,10 +82,10 @@ struct SimulatorConfig {
 };
 
 /// Bytes that a replica sent to an external (not simulated) client.
-struct ClientOutput {
+struct ExternalClientOutput {
     ConnectionId connection;
     std::string bytes;
-    bool closed = false;  ///< The replica closed or refused the connection, or crashed.
+    bool isConnectionClosed = false;  ///< The replica closed or refused the connection, or crashed.
 };
 
 /// The protocol work in progress. Heartbeats, resent votes, held messages and session creation do not count.
@@ -138,50 +140,52 @@ public:
     bool settle();
     /// Returns the number of events processed so far. Together with the executed commands, it identifies a point in the
     /// run.
-    std::uint64_t eventsHandled() const;
+    std::uint64_t handledEventCount() const;
 
     SimulatorActivity activity() const;
     /// The number of messages between replicas that have not been received yet, including held ones.
-    std::size_t messagesInFlight() const;
+    std::size_t inFlightMessageCount() const;
     /// Returns the serving leader, even if it is frozen, or an invalid ID if there is none. If there are several,
     /// returns the one with the highest epoch.
     NodeId leader() const;
-    bool alive(NodeId node) const;
+    bool isAlive(NodeId node) const;
     trace::Role role(NodeId node) const;  ///< Down if the node is not running.
-    bool frozen(NodeId node) const;
-    bool poweredOff(NodeId node) const;
+    bool isFrozen(NodeId node) const;
+    bool isPoweredOff(NodeId node) const;
     /// Returns true if the replica is running, not frozen, and serving clients. Read-only mode does not count.
-    bool serving(NodeId node) const;
+    bool isServing(NodeId node) const;
     /// Returns true if the node is running or can start from its files. Ignores disk faults such as `full`, which can
     /// also prevent a start.
     bool canStart(NodeId node) const;
     /// Returns true if all running nodes are serving the same data and, if the protocol has leaders, a leader is
     /// serving.
-    bool converged() const;
+    bool hasConverged() const;
     bool isLinkCut(NodeId from, NodeId to) const;
     /// Returns true if the external client on this connection is partitioned from its node.
-    bool isCutOff(ConnectionId connection) const;
+    bool isClientPartitioned(ConnectionId connection) const;
     /// Returns true if a simulated or external client with this name is connected and has a session.
     bool hasClient(const std::string& name) const;
     /// Returns the names of all connected clients that have a session: simulated clients in ascending order, then
     /// external clients.
     std::vector<std::string> clientNames() const;
     command::ClientNameStatus clientNameStatus(const std::string& name) const;
-    /// Returns true if the session has a name, which a connection inherits when it resumes the session.
+    /// Returns true if a client name is associated with the session. A connection that resumes the session inherits
+    /// that name.
     bool hasSessionName(SessionId session) const;
     /// Returns the built-in client that holds the lock, or an empty string if there is none.
     std::string lockHolder() const;
-    /// Returns the nodes that the selection currently matches, in ascending order. Ignores NodeSelection::any.
+    /// Returns the nodes that the selection currently matches, in ascending order. Ignores
+    /// NodeSelection::firstEligibleOnly.
     std::vector<NodeId> selectNodes(const command::NodeSelection& selection) const;
     /// Describes every node for the `status` command, as in "1 following epoch 2 zxid 2:17 serving; 2 down".
     std::string status() const;
 
     /// Returns the output to external clients since the last call, in order.
-    std::vector<ClientOutput> takeClientOutput();
+    std::vector<ExternalClientOutput> takeClientOutput();
     /// Returns the responses to simulated clients since the last call.
     std::vector<client::ResponseWithClientName> takeClientResponses();
     /// Returns the number of pending requests from simulated clients.
-    int pendingClientRequests() const;
+    int pendingClientRequestCount() const;
 
     /// Returns the trace records since the last call, with the table entries that they need. The batch has no
     /// violations or check statuses.

@@ -10,14 +10,14 @@ namespace qs::sim {
 
 // --- ZAB -----------------------------------------------------------------------------------------------------------
 
-Result<storage::Steps> ReplicaStorage::read(const storage::Files& files, const tree::Tree& fresh) {
+Result<storage::FileSteps> ReplicaStorage::read(const storage::FileContentMap& files, const tree::Tree& fresh) {
     auto recovered = storage::recover(files, fresh);
     if (!recovered) return recovered.error();
     m_recovered.emplace(std::move(recovered).value());
-    return std::exchange(m_recovered->repairs, {});
+    return std::exchange(m_recovered->repairSteps, {});
 }
 
-std::string ReplicaStorage::validate(const storage::Files& files) const {
+std::string ReplicaStorage::validate(const storage::FileContentMap& files) const {
     const auto recovered = storage::recover(files, tree::Tree());
     return recovered ? std::string() : recovered.error().message();
 }
@@ -59,7 +59,7 @@ bool ReplicaStorage::isWritingOnlySessions() const {
     return m_inFlight > 0;
 }
 
-storage::Steps ReplicaStorage::write(const Journal& journal) {
+storage::FileSteps ReplicaStorage::write(const Journal& journal) {
     std::vector<zab::Persist> persists;
     writeWaiting([&](const zab::Persist& persist) { persists.push_back(persist); });
     m_lastWrittenZxid = journal.tables().zxid(lastQueuedTxn());
@@ -77,12 +77,12 @@ std::uint64_t ReplicaStorage::finish(NodeId node, std::uint64_t step, Journal& j
     return durable;
 }
 
-std::uint64_t ReplicaStorage::snapshotIfDue(NodeId node, const Process& process, std::size_t snapCount,
-                                            Journal& journal, std::deque<storage::Step>& out) {
+std::uint64_t ReplicaStorage::snapshotIfDue(NodeId node, const SimulatedProcess& process, std::size_t snapCount,
+                                            Journal& journal, std::deque<storage::FileStep>& out) {
     if (m_sinceSnapshot < snapCount) return 0;
     const zab::SnapshotPtr snapshot = process.snapshotUpTo(m_lastWrittenZxid);
     if (!snapshot) return 0;
-    for (storage::Step& step : m_store->snapshotAndRollLog(*snapshot))
+    for (storage::FileStep& step : m_store->snapshotAndRollLog(*snapshot))
         out.push_back(std::move(step));
     m_sinceSnapshot = 0;
     return journal.write(node, trace::SnapshotStarted{snapshot->zxid()});
@@ -92,18 +92,18 @@ std::uint64_t ReplicaStorage::snapshotIfDue(NodeId node, const Process& process,
 
 /// If the previous process crashed between renaming the file and syncing the directory, a power failure could still
 /// bring back the old file. Sync the directory before the node acts on what it has read.
-Result<storage::Steps> PaxosStorage::read(const storage::Files& files, const tree::Tree&) {
+Result<storage::FileSteps> PaxosStorage::read(const storage::FileContentMap& files, const tree::Tree&) {
     m_state = {};
     const auto file = files.find(paxos::StateFileName);
-    if (file == files.end()) return storage::Steps();
+    if (file == files.end()) return storage::FileSteps();
     auto recovered = paxos::decodeState(file->second);
     if (!recovered) return recovered.error();
     m_state = std::move(recovered).value();
-    if (QS_MUTANT(VoteFileNotSynced)) return storage::Steps();
-    return storage::Steps{{storage::SyncDirectory{}}};
+    if (QS_MUTANT(VoteFileNotSynced)) return storage::FileSteps();
+    return storage::FileSteps{{storage::SyncDirectory{}}};
 }
 
-std::string PaxosStorage::validate(const storage::Files& files) const {
+std::string PaxosStorage::validate(const storage::FileContentMap& files) const {
     const auto file = files.find(paxos::StateFileName);
     if (file == files.end()) return {};
     const auto recovered = paxos::decodeState(file->second);
@@ -117,7 +117,7 @@ StartupState PaxosStorage::open(NodeId node, bool damaged, Journal& journal) {
     const Ballot accepted = ballotOf(m_state.acceptedProposal);
     const Ballot knownAccepted = ballotOf(m_known.acceptedProposal);
     const bool lacks = m_state.promisedBallot < m_known.promisedBallot || m_state.round < m_known.round ||
-                       (!m_state.isAcceptedCorrupt && accepted < knownAccepted);
+                       (!m_state.isAcceptedProposalCorrupt && accepted < knownAccepted);
     if (damaged && lacks)
         journal.write(node, trace::EmittedEvent{trace::DiskLost{}, nullptr, makeText<Phrase::DiskLostVotes>()});
     const Text value = m_state.acceptedProposal ? Text(m_state.acceptedProposal->value) : Text();
@@ -126,15 +126,15 @@ StartupState PaxosStorage::open(NodeId node, bool damaged, Journal& journal) {
     if (m_state.promisedBallot > std::max(m_known.promisedBallot, accepted))
         journal.write(node, trace::BallotPromised{m_state.promisedBallot});
     m_known = m_state;
-    journal.write(node,
-                  trace::EmittedEvent{trace::VotesRead{m_state.promisedBallot, accepted, {}, m_state.isAcceptedCorrupt},
-                                      nullptr, value});
+    journal.write(node, trace::EmittedEvent{
+                            trace::VotesRead{m_state.promisedBallot, accepted, {}, m_state.isAcceptedProposalCorrupt},
+                            nullptr, value});
     return m_state;
 }
 
-storage::Steps PaxosStorage::write(const Journal&) {
+storage::FileSteps PaxosStorage::write(const Journal&) {
     writeWaiting([this](const paxos::Persist& persist) { paxos::apply(persist.op, m_state); });
-    storage::Steps out;
+    storage::FileSteps out;
     storage::replaceFile(paxos::StateFileName, paxos::encodeState(m_state), lastQueuedId(), out);
     return out;
 }
@@ -171,19 +171,19 @@ void ChosenValueDetector::observe(std::size_t first, Journal& journal) {
 
 /// The previous process may have crashed before part of its log or the file's directory entry was synced. Sync both
 /// before the server acts on what it has read.
-Result<storage::Steps> EventualStorage::read(const storage::Files& files, const tree::Tree&) {
+Result<storage::FileSteps> EventualStorage::read(const storage::FileContentMap& files, const tree::Tree&) {
     const auto file = files.find(eventual::StoreFileName);
     m_recovered = {};
     m_recordsSinceCompaction = 0;
     if (file == files.end()) {
-        storage::Steps steps;
+        storage::FileSteps steps;
         storage::replaceFile(eventual::StoreFileName, eventual::encodeState({}), 0, steps);
         return steps;
     }
     auto recovered = eventual::decodeLog(file->second);
     if (!recovered) return recovered.error();
     m_recovered = recovered->state;
-    storage::Steps repairs;
+    storage::FileSteps repairs;
     if (recovered->validBytes < file->second.size())
         repairs.push_back({storage::Truncate{eventual::StoreFileName, recovered->validBytes}});
     repairs.push_back({storage::Fsync{eventual::StoreFileName}});
@@ -191,7 +191,7 @@ Result<storage::Steps> EventualStorage::read(const storage::Files& files, const 
     return repairs;
 }
 
-std::string EventualStorage::validate(const storage::Files& files) const {
+std::string EventualStorage::validate(const storage::FileContentMap& files) const {
     const auto file = files.find(eventual::StoreFileName);
     if (file == files.end()) return {};
     const auto recovered = eventual::decodeLog(file->second);
@@ -202,7 +202,8 @@ std::string EventualStorage::validate(const storage::Files& files) const {
 StartupState EventualStorage::open(NodeId node, bool damaged, Journal& journal) {
     reopen();
     bool lacks = false;
-    std::vector<tree::TxnPtr> forgotten;  // An intact log omits only tombstones that it has garbage-collected.
+    // The only versions missing from an intact log are garbage-collected tombstones.
+    std::vector<tree::TxnPtr> forgotten;
     m_known.versions.forEach([&](const eventual::VersionSet& known) {
         const eventual::VersionSet* recovered = m_recovered.versions.find(tree::pathOf(known.newest()->body));
         const eventual::Revision mark = recovered ? eventual::revisionOf(*recovered) : eventual::Revision{};
@@ -229,7 +230,7 @@ StartupState EventualStorage::open(NodeId node, bool damaged, Journal& journal) 
     return m_recovered;
 }
 
-storage::Steps EventualStorage::write(const Journal&) {
+storage::FileSteps EventualStorage::write(const Journal&) {
     std::string records;
     writeWaiting([&](const eventual::Persist& persist) {
         records += eventual::encodeRecord(persist.op);
@@ -239,8 +240,8 @@ storage::Steps EventualStorage::write(const Journal&) {
             {storage::Fsync{eventual::StoreFileName}, lastQueuedId()}};
 }
 
-/// Traces the operation as durable and applies it to the traced state. If several siblings arrive together, the newest
-/// is recorded as replacing all the removed versions.
+/// Records in the trace that the operation is durable, and applies it to m_known. If several concurrent versions
+/// (siblings) arrive together, the newest one is recorded as replacing all the removed versions.
 void EventualStorage::recordDurable(NodeId node, const eventual::DurableOp& op, Journal& journal) {
     const auto* kept = std::get_if<eventual::SaveVersions>(&op);
     const auto versions = [&] {
@@ -272,11 +273,11 @@ std::uint64_t EventualStorage::finish(NodeId node, std::uint64_t step, Journal& 
     return finishUpTo(step, journal, [&](const eventual::DurableOp& op) { recordDurable(node, op, journal); });
 }
 
-std::uint64_t EventualStorage::snapshotIfDue(NodeId node, const Process&, std::size_t snapCount, Journal& journal,
-                                             std::deque<storage::Step>& out) {
+std::uint64_t EventualStorage::snapshotIfDue(NodeId node, const SimulatedProcess&, std::size_t snapCount,
+                                             Journal& journal, std::deque<storage::FileStep>& out) {
     if (m_recordsSinceCompaction < std::max(snapCount, m_known.versions.size()) || m_inFlight > 0) return 0;
     m_recordsSinceCompaction = 0;
-    storage::Steps steps;
+    storage::FileSteps steps;
     storage::replaceFile(eventual::StoreFileName, eventual::encodeState(m_known), 0, steps);
     out.insert(out.end(), steps.begin(), steps.end());
     return journal.write(node, trace::SnapshotStarted{eventual::zxidOf(m_known.newestTimestamp)});

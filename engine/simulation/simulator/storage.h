@@ -1,6 +1,6 @@
-// The storage layer of one simulated node, which maps a protocol's durable state to files. It translates persists to
-// file operations and traces what is queued and what is durable. The storage belongs to the disk, outlives the process,
-// and is copied as part of a checkpoint.
+// The storage layer of one simulated node, which maps a protocol's durable state to files. It translates the protocol's
+// writes to file operations, and records in the trace what is queued and what is durable. The storage belongs to the
+// disk, outlives the process, and is copied as part of a checkpoint.
 #pragma once
 
 #include <deque>
@@ -13,7 +13,7 @@
 
 #include "engine/protocols/eventual/log_file.h"
 #include "engine/protocols/paxos/state_file.h"
-#include "engine/protocols/zab/persist_trace.h"
+#include "engine/protocols/zab/persist_tracer.h"
 #include "engine/server/storage/recover.h"
 #include "engine/simulation/simulator/process.h"
 #include "engine/trace/record/journal.h"
@@ -29,11 +29,12 @@ public:
 
     /// Reads the files at process startup. `fresh` is the initial tree of a new disk. Returns the repairs that the
     /// caller must execute before open(), or an error if the files cannot be read.
-    virtual Result<storage::Steps> read(const storage::Files& files, const tree::Tree& fresh) = 0;
+    virtual Result<storage::FileSteps> read(const storage::FileContentMap& files, const tree::Tree& fresh) = 0;
     /// Returns why a process cannot start from these files, or an empty string if it can.
-    virtual std::string validate(const storage::Files& files) const = 0;
-    /// Opens the state that read() recovered and traces how it differs from what was recorded so far. For `damaged`,
-    /// see trace::DurableStateTracker::learn.
+    virtual std::string validate(const storage::FileContentMap& files) const = 0;
+    /// Opens the state that read() recovered, and emits trace records for any difference from the state recorded so
+    /// far. `damaged` indicates that the disk was corrupted since the last startup (see
+    /// trace::DurableStateTracker::reconcile()).
     virtual StartupState open(NodeId node, bool damaged, Journal& journal) = 0;
     /// Opens the state that read() recovered, without tracing anything.
     virtual void reopen() = 0;
@@ -46,25 +47,26 @@ public:
     virtual trace::TxnRef lastQueuedTxn() const { return {}; }
     /// Returns the ID of the last queued disk write that is not yet durable, or 0 if there is none.
     virtual std::uint64_t lastQueuedId() const = 0;
-    /// Returns the seq of the trace record that caused the first unwritten persist, or nullopt if there is none.
+    /// Returns the sequence number of the trace record that caused the oldest write that has not started yet, or
+    /// nullopt if there is none.
     virtual std::optional<std::uint64_t> firstUnwrittenCauseSeq() const = 0;
-    /// Returns true if there are persists in flight and all of them are session creations.
+    /// Returns true if writes are in progress and all of them are session creations.
     virtual bool isWritingOnlySessions() const { return false; }
     /// Returns the file operations for all waiting disk writes. Adjacent transactions share a sync.
-    virtual storage::Steps write(const Journal& journal) = 0;
-    /// Call this when a file operation with Step::durable == `step` completes. Returns the ID of the last disk write
-    /// that the operation made durable, or 0 if there is none.
+    virtual storage::FileSteps write(const Journal& journal) = 0;
+    /// Call this when a file operation with FileStep::durable == `step` completes. Returns the ID of the last disk
+    /// write that the operation made durable, or 0 if there is none.
     virtual std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal) = 0;
     /// Starts a snapshot or log compaction if one is due (see SimulatorConfig::snapCount). Appends its file operations
     /// to `out` and returns the seq of the trace record that caused them, or 0 if nothing is due. `process` must belong
     /// to this node, and no file operation may be in progress.
-    virtual std::uint64_t snapshotIfDue(NodeId /*node*/, const Process& /*process*/, std::size_t /*snapCount*/,
-                                        Journal&, std::deque<storage::Step>& /*out*/) {
+    virtual std::uint64_t snapshotIfDue(NodeId /*node*/, const SimulatedProcess& /*process*/, std::size_t /*snapCount*/,
+                                        Journal&, std::deque<storage::FileStep>& /*out*/) {
         return 0;
     }
 };
 
-/// The queue of disk writes that are not durable yet. All protocols use this class.
+/// The queue of disk writes that are not durable yet. The base class of every protocol's storage.
 template <class Persist>
 class PersistQueue : public Storage {
 public:
@@ -89,7 +91,7 @@ protected:
             write(m_waiting[m_inFlight].persist);
     }
     /// Calls `onDurable` with the operation of each disk write up to ID `step`. During each call, the journal's cause
-    /// is set to the cause of that persist. Returns `step`.
+    /// is set to the cause of that write. Returns `step`.
     template <class OnDurable>
     std::uint64_t finishUpTo(std::uint64_t step, Journal& journal, const OnDurable& onDurable) {
         const std::uint64_t cause = journal.cause();
@@ -115,8 +117,8 @@ protected:
 /// Keeps ZAB's log, snapshots and epochs in ZooKeeper's formats.
 class ReplicaStorage : public PersistQueue<zab::Persist> {
 public:
-    Result<storage::Steps> read(const storage::Files& files, const tree::Tree& fresh) override;
-    std::string validate(const storage::Files& files) const override;
+    Result<storage::FileSteps> read(const storage::FileContentMap& files, const tree::Tree& fresh) override;
+    std::string validate(const storage::FileContentMap& files) const override;
     StartupState open(NodeId node, bool damaged, Journal& journal) override;
     void reopen() override;
     void close() override;
@@ -124,29 +126,29 @@ public:
     void queuePersist(NodeId node, const zab::Persist& persist, Journal& journal);
     trace::TxnRef lastQueuedTxn() const override { return m_persistTrace.lastSubmittedTxn(); }
     bool isWritingOnlySessions() const override;
-    storage::Steps write(const Journal& journal) override;
+    storage::FileSteps write(const Journal& journal) override;
     std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal) override;
     /// Takes a snapshot when `snapCount` transactions were logged since the last one.
-    std::uint64_t snapshotIfDue(NodeId node, const Process& process, std::size_t snapCount, Journal& journal,
-                                std::deque<storage::Step>& out) override;
+    std::uint64_t snapshotIfDue(NodeId node, const SimulatedProcess& process, std::size_t snapCount, Journal& journal,
+                                std::deque<storage::FileStep>& out) override;
 
 private:
     std::optional<storage::RecoveryResult> m_recovered;  ///< The result of read(), until open() or reopen().
     std::optional<storage::Store> m_store;               ///< Empty while no process is running.
-    zab::PersistTrace m_persistTrace;
+    zab::PersistTracer m_persistTrace;
     Zxid m_lastWrittenZxid;           ///< The last zxid in the log once the current file operations complete.
     std::size_t m_sinceSnapshot = 0;  ///< The number of transactions logged since the last snapshot.
 };
 
-/// Keeps the votes of a Paxos node in one small file.
+/// Stores a Paxos node's promised ballot and accepted proposal in one small file.
 class PaxosStorage : public PersistQueue<paxos::Persist> {
 public:
-    Result<storage::Steps> read(const storage::Files& files, const tree::Tree& fresh) override;
-    std::string validate(const storage::Files& files) const override;
+    Result<storage::FileSteps> read(const storage::FileContentMap& files, const tree::Tree& fresh) override;
+    std::string validate(const storage::FileContentMap& files) const override;
     StartupState open(NodeId node, bool damaged, Journal& journal) override;
 
-    /// One write of the file makes all pending updates durable.
-    storage::Steps write(const Journal& journal) override;
+    /// Returns the operations that rewrite the file, which makes all pending updates durable at once.
+    storage::FileSteps write(const Journal& journal) override;
     std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal) override;
 
 private:
@@ -157,15 +159,15 @@ private:
 /// Stores the versions of an AP store server in a log that is compacted periodically.
 class EventualStorage : public PersistQueue<eventual::Persist> {
 public:
-    Result<storage::Steps> read(const storage::Files& files, const tree::Tree& fresh) override;
-    std::string validate(const storage::Files& files) const override;
+    Result<storage::FileSteps> read(const storage::FileContentMap& files, const tree::Tree& fresh) override;
+    std::string validate(const storage::FileContentMap& files) const override;
     StartupState open(NodeId node, bool damaged, Journal& journal) override;
 
-    storage::Steps write(const Journal& journal) override;
+    storage::FileSteps write(const Journal& journal) override;
     std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal) override;
     /// Compacts the log once the number of new records reaches both `snapCount` and the number of stored versions.
-    std::uint64_t snapshotIfDue(NodeId node, const Process& process, std::size_t snapCount, Journal& journal,
-                                std::deque<storage::Step>& out) override;
+    std::uint64_t snapshotIfDue(NodeId node, const SimulatedProcess& process, std::size_t snapCount, Journal& journal,
+                                std::deque<storage::FileStep>& out) override;
 
 private:
     void recordDurable(NodeId node, const eventual::DurableOp& op, Journal& journal);

@@ -17,7 +17,7 @@ struct ClientFault {
 struct ClientNameStatus {
     bool isBuiltIn = false;   ///< A built-in client has this name.
     bool isExternal = false;  ///< An external client has a session or connection with this name.
-    ClientFault fault;        ///< The active fault, which persists across sessions.
+    ClientFault fault;        ///< The network fault applied to this client name. It persists across sessions.
 };
 
 }  // namespace qs::command

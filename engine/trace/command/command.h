@@ -162,7 +162,8 @@ struct NodeSelector {
     static NodeSelector all() { return {Kind::All, {}}; }
     bool operator==(const NodeSelector&) const = default;
 };
-std::string toString(const NodeSelector& s);  ///< "3", "leader", "A2", "acceptors" ...
+/// Returns the selector as written in a command, such as "3", "leader" or "A2".
+std::string toString(const NodeSelector& s);
 /// A selection of nodes, written as `[any] SET [not SET]`.
 struct NodeSelection {
     NodeSelection() = default;
@@ -238,8 +239,8 @@ struct DiskFault {
     /// For Slow, the slowdown factor from 2 to 1000. For Crash and PowerOff, the number of file operations before the
     /// failure.
     std::uint32_t numericArgument = 0;
-    std::optional<Zxid> zxid;       ///< Rot: the log record to corrupt, or nullopt for a random position.
-    NodeSelection swapTarget = {};  ///< Swap: the other node.
+    std::optional<Zxid> zxid;       ///< For Kind::Rot, the log record to corrupt, or nullopt for a random position.
+    NodeSelection swapTarget = {};  ///< For Kind::Swap, the node to swap disks with.
     bool operator==(const DiskFault&) const = default;
     bool hasNumericArgument() const { return kind == Kind::Slow || kind == Kind::Crash || kind == Kind::PowerOff; }
 };
@@ -251,9 +252,10 @@ struct MessageSelector {
     NodeSelection to;
     bool bidirectional = false;
     std::optional<MessageKind> kind;
-    std::optional<Zxid> zxid;   ///< The packet's zxid, or nullopt to match any.
-    std::string path;           ///< The transaction path in a PROPOSAL or INFORM, or empty to match any.
-    std::uint64_t sentSeq = 0;  ///< The seq of a MessageSent record, or 0 to match any. Always 0 in Hold and Release.
+    std::optional<Zxid> zxid;  ///< The packet's zxid, or nullopt to match any.
+    std::string path;          ///< The transaction path in a PROPOSAL or INFORM, or empty to match any.
+    /// The sequence number of the MessageSent record to match, or 0 to match any message. Always 0 in Hold and Release.
+    std::uint64_t sentSeq = 0;
     bool operator==(const MessageSelector&) const = default;
 };
 struct Hold {
@@ -297,7 +299,8 @@ struct Clog {
 struct Reset {
     NodeSelection from;
     NodeSelection to;
-    /// Affects only which messages count toward afterMessages, because a reset always closes both directions.
+    /// Whether messages in both directions count toward `afterMessages`. The reset itself always closes both
+    /// directions.
     bool bidirectional = false;
     std::uint32_t afterMessages = 0;  ///< The number of messages from `from` to `to` that arrive before the reset.
     bool operator==(const Reset&) const = default;
@@ -307,7 +310,7 @@ struct ResetClient {
     std::uint32_t afterBytes = 0;  ///< The number of bytes, in both directions combined, transferred before the reset.
     bool operator==(const ResetClient&) const = default;
 };
-/// Applies to both built-in and external clients, which are identified by name.
+/// Blocks traffic between the named client and the given nodes. The client may be built-in or external.
 struct CutClient {
     std::string client;
     NodeSelection nodes;  ///< The nodes to cut the client off from. Empty means all nodes.
@@ -315,7 +318,7 @@ struct CutClient {
 };
 struct HealClient {
     std::string client;
-    NodeSelection nodes;  ///< Empty means all nodes.
+    NodeSelection nodes;  ///< The nodes to restore the client's links to. Empty means all nodes.
     bool operator==(const HealClient&) const = default;
 };
 struct DelayClient {
@@ -396,9 +399,10 @@ struct NameClient {
 struct StartClient {
     std::string name;
     NodeSelection nodes;
-    std::string chroot = {};       ///< A prefix for all of this client's paths. May be empty.
-    bool allowReadOnly = false;    ///< Whether the client may connect to a read-only server.
-    bool misbehaving = false;      ///< See client::ClientConfig.
+    std::string chroot = {};     ///< A prefix for all of this client's paths. May be empty.
+    bool allowReadOnly = false;  ///< Whether the client may connect to a read-only server.
+    /// Whether the client deliberately misbehaves, as described in client::ClientConfig.
+    bool misbehaving = false;
     VirtualTime sendTimeout = {};  ///< An unsent request is canceled after this time. 0 disables the timeout.
     bool operator==(const StartClient&) const = default;
 };
@@ -416,15 +420,16 @@ struct ClientRequest {
     std::string client;
     ClientVerb verb = ClientVerb::Get;
     std::string path;
-    std::string data;               ///< Auth: "user:password"
-    bool isPasswordHashed = false;  ///< Auth: `data` is "user:hash", as in an ACL. Only simulated servers accept this.
+    std::string data;  ///< The znode data, or "user:password" for an auth request.
+    /// Whether the `data` of an auth request is "user:hash", as in an ACL. Only simulated servers accept this form.
+    bool isPasswordHashed = false;
     std::int32_t version = -1;
     bool ephemeral = false;
     bool sequential = false;
     bool watch = false;
     bool container = false;
     std::int64_t ttlMs = 0;  ///< The time to live, or 0 if this is not a TTL znode.
-    std::string acl;         ///< In the format of tree/acl_text.h. Empty means the open ACL.
+    std::string acl;         ///< The ACL in text form (tree/acl_text.h). Empty means the open ACL.
     bool recursive = false;
     std::vector<MultiOperation> parts;
     bool operator==(const ClientRequest&) const = default;
@@ -435,15 +440,20 @@ struct RunRecipe {
     static constexpr std::uint32_t MaxClients = 100;
     static constexpr std::uint32_t MaxNamesPerClient = 100;
     Recipe recipe = Recipe::Lock;
-    std::string path;  ///< Config: the znode that stores the value. Other recipes: the parent znode.
+    /// For the Config recipe, the znode that stores the value. For other recipes, the parent znode.
+    std::string path;
     std::optional<std::uint32_t> clientCount = {};  ///< From 1 to MaxClients.
-    std::optional<bool> wakesAllWaiters = {};       ///< Lock, Election: a release wakes all waiters. Initially false.
-    std::optional<bool> usesFencing = {};           ///< Lock: the shared resource rejects stale tokens. Initially true.
-    std::optional<std::string> value = {};          ///< Config: the value to publish, 1 to 100 bytes. Initially none.
-    std::optional<std::uint32_t> namesPerClient = {};  ///< Names: from 1 to MaxNamesPerClient. Initially 1.
+    /// For the Lock and Election recipes, whether a release wakes all waiters. Initially false.
+    std::optional<bool> wakesAllWaiters = {};
+    /// For the Lock recipe, whether the shared resource rejects stale fencing tokens. Initially true.
+    std::optional<bool> usesFencing = {};
+    /// For the Config recipe, the value to publish (1 to 100 bytes). Initially unset.
+    std::optional<std::string> value = {};
+    /// For the Names recipe, the number of names that each client allocates (1 to MaxNamesPerClient). Initially 1.
+    std::optional<std::uint32_t> namesPerClient = {};
     bool operator==(const RunRecipe&) const = default;
 };
-/// An action on the process of a built-in client.
+/// Kills, freezes or thaws a built-in client, or makes the client release its lock or leadership.
 struct ClientAction {
     enum class Kind : std::uint8_t { Release, Kill, Freeze, Thaw };
     Kind kind = Kind::Release;
@@ -463,8 +473,9 @@ inline constexpr bool IsAlternative = false;
 template <class T, class... Alternatives>
 inline constexpr bool IsAlternative<T, std::variant<Alternatives...>> = (std::is_same_v<T, Alternatives> || ...);
 
-/// Any command. Use it like the variant that it derives from. Its special members are defined in command.cpp, because
-/// instantiating them for so many alternatives takes several seconds in every source file that copies a command.
+/// A variant that holds any command. The special member functions are defined in command.cpp, because instantiating
+/// them for this many alternatives would add several seconds of compile time to every source file that copies a
+/// command.
 struct Command : CommandVariant {
     Command();
     template <class Alternative>
@@ -493,8 +504,9 @@ std::string formatRedacted(const Command& command);
 /// Returns the request with its password, if any, replaced by the hash.
 ClientRequest withoutPassword(ClientRequest request);
 /// Parses a standalone node selection, as used in scenario steps.
-Result<NodeSelection> parseSelection(std::string_view text, const NodeBindings& bindings = {});
-/// Whether `word` is a role keyword such as "leader" or "followers". These cannot be bound to a node.
+Result<NodeSelection> parseNodeSelection(std::string_view text, const NodeBindings& bindings = {});
+/// Whether `word` is a role keyword such as "leader" or "followers". A scenario cannot use a role keyword as a node
+/// name.
 bool isRoleKeyword(std::string_view word);
 /// Whether `word` is a valid client name: one or more letters, digits, underscores or hyphens.
 bool isValidClientName(std::string_view word);

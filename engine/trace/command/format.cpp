@@ -32,12 +32,13 @@ std::string hex(std::string_view bytes) {
 }
 
 std::string_view verbKeyword(ClientVerb verb) {
-    for (const auto& [text, known] : ClientVerbs)
+    for (const auto& [text, known] : ClientVerbKeywords)
         if (known == verb) return text;
     return "?";
 }
 
-/// Quotes a path that ends in a semicolon, which would otherwise end an operation of a multi.
+/// Formats a path. A path that ends in a semicolon is quoted, because an unquoted semicolon separates the operations of
+/// a multi.
 std::string pathText(const std::string& path) {
     return path.ends_with(';') ? quote(path) : quoteIfNeeded(path);
 }
@@ -112,7 +113,7 @@ std::string afterText(std::uint32_t after) {
     return after > 0 ? fmt::format(" after {}", after) : std::string();
 }
 
-/// Returns an empty string for an empty selection, which means all nodes.
+/// Formats the `at NODES` clause. Returns an empty string for an empty selection, which means all nodes.
 std::string atText(const NodeSelection& nodes) {
     return nodes.set.empty() ? std::string() : " at " + text(nodes);
 }
@@ -209,7 +210,8 @@ std::string format(const Command& command) {
             [](const FireTimer& c) { return fmt::format("fire {} {}", c.timer, text(c.nodes)); },
             [](const DiskFault& c) { return diskText(c); },
             [](const Propose& c) {
-                // Without quotes, `not` would start a list of excluded nodes.
+                // Quote the value "not". Otherwise, the parser would read it as the keyword that excludes nodes from a
+                // selection.
                 return "propose " + text(c.nodes) + ' ' + (c.value == "not" ? quote(c.value) : quoteIfNeeded(c.value));
             },
             [](const RunRecipe& c) { return recipeText(c); },
@@ -232,7 +234,7 @@ std::string formatRedacted(const Command& command) {
 
 std::string toString(const NodeSelector& s) {
     if (s.kind == NodeSelector::Kind::Node) return toString(s.node);
-    for (const auto& [letter, kind] : RoleLetters)
+    for (const auto& [letter, kind] : PaxosRolePrefixes)
         if (s.kind == kind && s.node) return letter + toString(s.node);
     for (const auto& [keyword, kind] : RoleKeywords)
         if (s.kind == kind) return std::string(keyword);

@@ -21,10 +21,10 @@ inline constexpr std::array<std::pair<std::string_view, NodeSelector::Kind>, 10>
      {"acceptors", NodeSelector::Kind::Acceptor},
      {"learners", NodeSelector::Kind::Learner}}};
 /// The role prefixes in Paxos node names such as A2.
-inline constexpr std::array<std::pair<char, NodeSelector::Kind>, 3> RoleLetters{
+inline constexpr std::array<std::pair<char, NodeSelector::Kind>, 3> PaxosRolePrefixes{
     {{'P', NodeSelector::Kind::Proposer}, {'A', NodeSelector::Kind::Acceptor}, {'L', NodeSelector::Kind::Learner}}};
 
-inline constexpr std::array<std::pair<std::string_view, ClientVerb>, 15> ClientVerbs{
+inline constexpr std::array<std::pair<std::string_view, ClientVerb>, 15> ClientVerbKeywords{
     {{"create", ClientVerb::Create},
      {"set", ClientVerb::Set},
      {"delete", ClientVerb::Delete},

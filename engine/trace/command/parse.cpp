@@ -99,9 +99,9 @@ NodeSelector Parser::selector(std::string_view word, const Token& token) {
     }
     const auto bound = m_bindings.find(word);
     if (bound != m_bindings.end()) return NodeSelector::of(bound->second);
-    const auto role =
-        std::ranges::find(RoleLetters, word.empty() ? '?' : word.front(), &std::pair<char, NodeSelector::Kind>::first);
-    const bool hasRole = role != RoleLetters.end();
+    const auto role = std::ranges::find(PaxosRolePrefixes, word.empty() ? '?' : word.front(),
+                                        &std::pair<char, NodeSelector::Kind>::first);
+    const bool hasRole = role != PaxosRolePrefixes.end();
     std::uint32_t id = 0;
     if (!number(word.substr(hasRole ? 1 : 0), id) || id < 1 || id > NodeId::MaxTraceableId)
         fail(token, Phrase::ExpectKnownNode);
@@ -198,7 +198,7 @@ bool isRoleKeyword(std::string_view word) {
     return std::any_of(RoleKeywords.begin(), RoleKeywords.end(), [&](const auto& w) { return w.first == word; });
 }
 
-Result<NodeSelection> parseSelection(std::string_view text, const NodeBindings& bindings) {
+Result<NodeSelection> parseNodeSelection(std::string_view text, const NodeBindings& bindings) {
     auto tokens = tokenize(text);
     if (!tokens) return tokens.error();
     return Parser(std::move(tokens).value(), static_cast<int>(text.size()) + 1, bindings).parseNodes();

@@ -13,9 +13,9 @@ namespace qs::command {
 namespace {
 
 std::optional<ClientVerb> verbOf(std::string_view word) {
-    const auto* known =
-        std::find_if(ClientVerbs.begin(), ClientVerbs.end(), [&](const auto& v) { return v.first == word; });
-    return known == ClientVerbs.end() ? std::nullopt : std::optional(known->second);
+    const auto* known = std::find_if(ClientVerbKeywords.begin(), ClientVerbKeywords.end(),
+                                     [&](const auto& v) { return v.first == word; });
+    return known == ClientVerbKeywords.end() ? std::nullopt : std::optional(known->second);
 }
 
 bool isAllowedInMulti(ClientVerb verb) {

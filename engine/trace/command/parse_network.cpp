@@ -32,9 +32,9 @@ std::uint32_t Parser::after(Phrase what) {
     return out;
 }
 
-/// Parses the message selector that follows `verb`. The hold and release commands do not accept sent=, because future
-/// messages have no record yet. The deliver command accepts only sent=, because it always delivers the first message of
-/// a connection.
+/// Parses the message selector that follows `verb`. The hold and release commands reject the sent= filter, because they
+/// also apply to messages that have not been sent yet. The deliver command accepts no filter other than sent=, because
+/// it always delivers the first message of a connection.
 MessageSelector Parser::messages(std::string_view verb) {
     const bool byContent = verb != "deliver";
     const bool byRecord = verb != "hold" && verb != "release";
@@ -70,7 +70,7 @@ Command Parser::hold(std::string_view verb) {
     if (verb == "release" && consume("timers")) return ReleaseTimers{nodes()};
     const Token kind = atEnd() ? Token{"", m_endColumn, false} : m_tokens[m_position];
     const MessageSelector selected = messages(verb);
-    // TCP retransmits a lost FIN, so a connection close always arrives.
+    // A connection close cannot be dropped, because TCP retransmits a lost FIN.
     if (verb == "drop" && selected.kind == MessageKind::End)
         failAt(kind.column, makeText<Phrase::CannotDropEnd>(quote(kind.text)));
     if (verb == "duplicate" && selected.kind == MessageKind::End)

@@ -33,7 +33,8 @@ Command Parser::recipe() {
         return HealAll{};
     }
     const Token path = next(Phrase::ExpectPath);
-    // Only the naming recipe may use the root znode, because a scenario can set the root's first sequence number.
+    // Only the Names recipe may use the root znode. Scenarios need this because they can preset the sequence counter
+    // only for the root.
     const bool isRoot = path.text == "/" && *known != Recipe::Names;
     if (tree::validatePath(path.text) || isRoot) fail(path, Phrase::ExpectNonRootPath);
     RunRecipe out{*known, path.text};

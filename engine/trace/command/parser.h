@@ -35,11 +35,11 @@ private:
     void acl(ClientRequest& out);
     void multi(ClientRequest& out);
     void part(ClientRequest& out, ClientVerb verb);
-    // recipe() through clientAction() are defined in parse_recipe.cpp.
+    // The functions that parse recipe commands and client actions are defined in parse_recipe.cpp.
     Command recipe();
     void recipeSetting(RunRecipe& out);
     std::optional<Command> clientAction(std::string_view verb);
-    // hold() through after() are defined in parse_network.cpp.
+    // The functions that parse message, link and clock commands are defined in parse_network.cpp.
     Command hold(std::string_view verb);
     Command delay();
     Command clog();

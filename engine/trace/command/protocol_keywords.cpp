@@ -11,12 +11,12 @@ namespace {
 
 constexpr unsigned Zab = 1;
 constexpr unsigned Paxos = 2;
-constexpr unsigned Store = 4;  ///< the AP store
+constexpr unsigned Store = 4;  ///< The bit for Protocol::Eventual.
 
 struct Row {
-    unsigned protocols;  ///< A bit mask.
+    unsigned protocols;  ///< A bit mask of the protocols that support the keywords.
     KeywordKind kind;
-    std::string_view keywords;  ///< Separated by single spaces.
+    std::string_view keywords;  ///< A space-separated list of keywords.
 };
 
 constexpr Row Table[] = {
@@ -60,7 +60,7 @@ unsigned supportingProtocols(KeywordKind kind, std::string_view keyword) {
     return 0;
 }
 
-/// Returns 0 for a test-only protocol, which accepts every keyword.
+/// Returns the protocol's bit in the keyword table. Returns 0 for a test-only protocol, which accepts every keyword.
 unsigned bitOf(Protocol protocol) {
     switch (protocol) {
         case Protocol::Zab:
@@ -82,7 +82,8 @@ Text namesOf(unsigned protocols) {
     return out;
 }
 
-/// `canonical` is the keyword as it appears in the table, such as "acceptors" for "A2".
+/// Returns an error if `protocol` does not support the keyword. `canonical` is the keyword as it appears in the keyword
+/// table, such as "acceptors" for "A2".
 std::optional<UnsupportedKeyword> checkKeyword(Protocol protocol, KeywordKind kind, std::string_view canonical,
                                                const std::string& keyword) {
     if (supportsKeyword(protocol, kind, canonical)) return std::nullopt;
@@ -110,7 +111,7 @@ public:
                 [](const CutClient&) { return "client"; }, [](const HealClient&) { return "client"; },
                 [](const DelayClient&) { return "client"; }, [](const OpenClientConnection&) { return "conn"; },
                 [](const SendClientBytes&) { return "conn"; }, [](const CloseClientConnection&) { return "conn"; },
-                [](const auto&) { return ""; },  // all protocols have machines, disks, links and messages
+                [](const auto&) { return ""; },  // The remaining commands apply to every protocol.
             },
             command);
         check(KeywordKind::CommandVerb, keyword, keyword);

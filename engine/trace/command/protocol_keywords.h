@@ -1,6 +1,6 @@
-// Keywords that apply only to some protocols: commands, node roles, message types, timers and scenario events. They are
-// all listed in one table in protocol_keywords.cpp. Command and scenario parsers reject keywords of other protocols,
-// because a step that used one would wait forever.
+// Keywords that apply only to some protocols: commands, node roles, message types, timers and scenario events. One
+// table in protocol_keywords.cpp lists them all. The command and scenario parsers reject keywords that the ensemble's
+// protocol does not support. Otherwise, a scenario step could wait forever for an event that cannot occur.
 #pragma once
 
 #include <optional>
@@ -19,9 +19,9 @@ enum class KeywordKind : std::uint8_t {
     Message,           ///< a message type
     Timer,             ///< a timer name
     MessageFilter,     ///< a message filter: zxid or path
-    Event,             ///< scenario: `on NODES EVENT`
-    Expectation,       ///< scenario: `expect WHAT`
-    Role,              ///< scenario: `expect role NODE ROLE`
+    Event,             ///< The EVENT in the scenario step `on NODES EVENT`.
+    Expectation,       ///< The WHAT in the scenario step `expect WHAT`.
+    Role,              ///< The ROLE in the scenario step `expect role NODE ROLE`.
 };
 
 /// Whether `protocol` supports the keyword. Keywords that are not in the table apply to all protocols.
@@ -30,7 +30,7 @@ bool supportsKeyword(Protocol protocol, KeywordKind kind, std::string_view keywo
 /// A keyword that the ensemble's protocol does not support.
 struct UnsupportedKeyword {
     std::string keyword;
-    Text error;  ///< "PROMISE applies only to Paxos, but this ensemble runs ZAB"
+    Text error;  ///< The error message, such as "PROMISE applies only to Paxos, but this ensemble runs ZAB".
 };
 /// Returns the keyword and an error message if `protocol` does not support it, or nullopt otherwise.
 std::optional<UnsupportedKeyword> findUnsupportedKeyword(Protocol protocol, KeywordKind kind,

@@ -18,15 +18,16 @@ struct NodeRoles {
     Membership membership;
     NodeId leader;  ///< None if there is no leader.
     NodeSet followers;
-    PaxosRules paxos = {};  ///< Empty for other protocols.
+    PaxosRules paxos = {};  ///< The Paxos roles. Empty unless the ensemble runs Paxos.
 };
 
-/// Returns the selected nodes in ascending order. Ignores NodeSelection::any, because only the caller knows which nodes
-/// are eligible. Fails if a node is not in the ensemble, no node has a selected role, or the result is empty.
+/// Returns the selected nodes in ascending order. Ignores NodeSelection::firstEligibleOnly, because only the caller
+/// knows which nodes are eligible. Fails if a node is not in the ensemble, no node has a selected role, or the result
+/// is empty.
 Result<std::vector<NodeId>> select(const NodeRoles& roles, const NodeSelection& selection);
-/// Returns the selected nodes that satisfy `isEligible`, or only the first one if NodeSelection::any is set. Ineligible
-/// members of a group are skipped. Fails if select() fails, if an explicitly listed node is ineligible, or if a group
-/// has no eligible node. `reason` completes the error message, as in "2 is running".
+/// Returns the selected nodes that satisfy `isEligible`, or only the first one if NodeSelection::firstEligibleOnly is
+/// set. Ineligible members of a group are skipped. Fails if select() fails, if an explicitly listed node is ineligible,
+/// or if a group has no eligible node. `reason` explains why a node is ineligible, such as "is running".
 Result<std::vector<NodeId>> selectEligible(const NodeRoles& roles, const NodeSelection& selection,
                                            const std::function<bool(NodeId)>& isEligible, Phrase reason);
 /// Returns the (sender, receiver) pairs for a link such as 1->2. Fails if select() fails or if the link does not

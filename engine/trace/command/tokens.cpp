@@ -106,7 +106,7 @@ Result<std::vector<Token>> tokenize(std::string_view line, bool allowComments) {
     return out;
 }
 
-/// Letters are not escaped, so that Chinese paths remain readable.
+/// Quotes and escapes `text`. Non-ASCII letters are not escaped, so that Chinese paths remain readable.
 std::string quote(std::string_view text) {
     std::string out = "\"";
     for (std::size_t at = 0; at < text.size(); ++at) {

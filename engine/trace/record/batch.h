@@ -15,7 +15,7 @@ namespace qs::trace {
 /// An invariant violation reported by a checker.
 struct Violation {
     std::string checkerId;    ///< For example, "Z-03".
-    std::uint64_t recordSeq;  ///< The seq of the violating record.
+    std::uint64_t recordSeq;  ///< The sequence number of the record that violates the invariant.
     Text text;                ///< One sentence that describes the violation.
 };
 
@@ -28,10 +28,11 @@ struct Narration {
 
 /// The cumulative result of one checker, shown in the Invariants panel.
 struct CheckerStatus {
-    std::string_view id;    ///< For example, "Z-03". `id`, `name` and `description` all point to string literals.
-    std::string_view name;  ///< For example, "Agreement".
-    std::string_view description;       ///< The invariant in one sentence.
-    std::uint64_t evaluationCount = 0;  ///< The number of evaluations.
+    /// The checker's ID, such as "Z-03". Like `name` and `description`, it points to a string literal.
+    std::string_view id;
+    std::string_view name;         ///< The invariant's name, such as "Agreement".
+    std::string_view description;  ///< The invariant in one sentence.
+    std::uint64_t evaluationCount = 0;
     /// The number of evaluations in which the invariant's premise was true. If it is 0, the invariant was never
     /// exercised.
     std::uint64_t exercisedCount = 0;
@@ -39,7 +40,7 @@ struct CheckerStatus {
 };
 
 struct Batch {
-    VirtualTime endTime;  ///< May be later than the last record.
+    VirtualTime endTime;  ///< The time at which the batch ends, which may be later than its last record.
     std::vector<Record> records;
     std::vector<Text> texts;     ///< New text table entries.
     std::vector<TxnEntry> txns;  ///< New transaction table entries.

@@ -10,7 +10,8 @@ namespace qs::trace {
 
 class DiskFaults {
 public:
-    /// Adds a fault, or clears all faults for DiskState::Ok. A second Slow replaces the previous factor.
+    /// Adds a fault, or clears all faults for DiskState::Ok. If the disk is already slow, DiskState::Slow replaces the
+    /// slowdown factor.
     constexpr void apply(DiskChanged event) {
         m_faults = event.state == DiskState::Ok ? 0 : m_faults | bit(event.state);
         if (event.state == DiskState::Slow) m_factor = event.factor;

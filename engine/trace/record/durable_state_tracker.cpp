@@ -41,7 +41,8 @@ void DurableStateTracker::reconcile(NodeId node, const RecoveredState& found, bo
     if (zxid(m_txn) < zxid(found.snapshotTxn)) writePersisted(PersistedKind::Snapshot, found.snapshotTxn);
     for (const TxnRef txn : found.logTxns)
         if (zxid(m_txn) <= zxid(txn) && txn != m_txn) writePersisted(PersistedKind::Txn, txn);
-    // The records follow the order of the writes: acceptedEpoch, the history, then currentEpoch (verification.md Z-12).
+    // Report currentEpoch last, because a replica persists acceptedEpoch, then its history, then currentEpoch
+    // (verification.md Z-12).
     reconcileEpoch(node, PersistedKind::CurrentEpoch, found.currentEpoch, m_currentEpoch, journal);
 }
 

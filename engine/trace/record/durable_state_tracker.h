@@ -22,8 +22,8 @@ public:
     TxnRef lastDurableTxn() const { return m_txn; }
     void apply(const Persisted& record);
     /// Writes a Persisted record for each difference between the tracked state and `found`, the state read from disk.
-    /// `damaged` indicates that the disk was corrupted since the last startup. If the corruption lost tracked data, the
-    /// function first writes a DiskLost record and resets the tracked state.
+    /// `damaged` indicates that the disk was corrupted since the last startup. If the corruption destroyed data that
+    /// was tracked as durable, the function first writes a DiskLost record and resets the tracked state.
     void reconcile(NodeId node, const RecoveredState& found, bool damaged, Journal& journal);
 
 private:

@@ -9,12 +9,13 @@
 
 namespace qs::trace {
 
-/// On interning, `text` is stored in the TextRef field of `event` and `txn` in its TxnRef field, if the event has such
-/// fields.
+/// When the event is recorded, `text` and `txn` are added to the trace tables. References to them are stored in the
+/// TextRef and TxnRef fields of `event`, if it has such fields.
 struct EmittedEvent {
     Event event;
     tree::TxnPtr txn = nullptr;
-    std::optional<Text> text = {};  ///< Unset for most events, which keeps them cheap to move.
+    /// The event's text. Most events have none, so using an optional keeps them cheap to move.
+    std::optional<Text> text = {};
 };
 
 }  // namespace qs::trace

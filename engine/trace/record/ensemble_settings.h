@@ -14,7 +14,8 @@ namespace qs::trace {
 struct EnsembleSettings {
     Membership membership;
     TimeLimits timeLimits = {};
-    std::uint32_t initialZxidCounter = 0;  ///< The first transaction of each epoch has this zxid counter plus 1.
+    /// The zxid counter at the start of each epoch. The epoch's first transaction uses the next value.
+    std::uint32_t initialZxidCounter = 0;
     std::int32_t firstSequenceNumber = 0;  ///< The sequence number of the first sequential znode under "/".
     Protocol protocol = Protocol::Zab;
     ProtocolVariant variant = ProtocolVariant::None;

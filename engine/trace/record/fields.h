@@ -7,8 +7,8 @@
 namespace qs::trace {
 
 /// Calls visit("name", field) for each field of the event, in stream order. The visitor may modify the fields. For a
-/// MessageSent, the fields of `content` are visited in place of `content` itself. `kind` is visited first, because it
-/// determines the type of `content`.
+/// MessageSent, the nested fields of `content` are visited individually. They follow `kind`, which determines the type
+/// of `content`.
 template <class Visit>
 void visitFields(Event& event, Visit&& visit) {
     const auto visitMessage = [&](MessageSent& message) {

@@ -11,7 +11,7 @@ class Journal {
 public:
     void setTime(VirtualTime now) { m_now = now; }
     VirtualTime now() const { return m_now; }
-    /// Sets the cause of subsequent records to the given seq, or to none for 0.
+    /// Sets the sequence number of the record that causes all subsequent records. 0 means no cause.
     void setCause(std::uint64_t cause) { m_cause = cause; }
     std::uint64_t cause() const { return m_cause; }
 
@@ -28,9 +28,9 @@ public:
     const Interner& tables() const { return m_tables; }
     /// Removes and returns the records and table entries added since the last call.
     Batch takeBatch();
-    /// Evicts old table entries to bound memory use (see Interner::evict()). Call this before each takeBatch(). The
-    /// caller must have finished reading the previous batch through tables() and must hold no references to texts.
-    void evict() { m_tables.evict(); }
+    /// Evicts old table entries to bound memory use. Call this before each takeBatch(). The caller must have finished
+    /// reading the previous batch through tables() and must hold no references to texts.
+    void evictOldEntries() { m_tables.evictOldEntries(); }
 
 private:
     VirtualTime m_now;

@@ -22,16 +22,19 @@ QS_FIELDS(SessionNamed, client, session, recipe);
 struct RecipeChanged {
     command::Recipe recipe;
     TextRef path;
-    std::uint32_t clients;         ///< The number of running clients.
-    bool wakesAll;                 ///< Lock, Election: a release wakes all waiters instead of only the next one.
-    bool usesFencing;              ///< Lock: the shared resource rejects tokens lower than the highest it has seen.
+    std::uint32_t clients;  ///< The number of running clients.
+    /// For the Lock and Election recipes, whether a release wakes all waiters instead of only the next one.
+    bool wakesAll;
+    /// For the Lock recipe, whether the shared resource rejects fencing tokens lower than the highest token that it has
+    /// seen.
+    bool usesFencing;
     std::uint32_t namesPerClient;  ///< Used only by the Names recipe.
 };
 QS_FIELDS(RecipeChanged, recipe, path, clients, wakesAll, usesFencing, namesPerClient);
 /// The client now believes that it has gained or lost the lock or the leadership. The ensemble may disagree.
 struct ClientLockChanged {
     TextRef client;
-    command::Recipe recipe;  ///< Lock or Election
+    command::Recipe recipe;  ///< Either Recipe::Lock or Recipe::Election.
     Zxid token;              ///< The czxid of the client's lock znode, or 0 if it no longer holds the lock.
 };
 QS_FIELDS(ClientLockChanged, client, recipe, token);
@@ -48,7 +51,7 @@ struct ResourceWritten {
     TextRef client;
     Zxid token;    ///< The client's fencing token.
     Zxid highest;  ///< The highest token that the resource had seen before, or 0.
-    bool refused;  ///< Fencing rejected the write.
+    bool refused;  ///< True if the resource rejected the write because its fencing token was stale.
 };
 QS_FIELDS(ResourceWritten, client, token, highest, refused);
 /// The client process was frozen, thawed or killed.

@@ -52,15 +52,17 @@ using command::LatencyDistribution;
 enum class LinkState : std::uint8_t { Up, Cut };
 /// Why a replica rejected a message.
 enum class RejectReason : std::uint8_t {
-    Stale,         ///< The connection is closed, or the receiver is no longer in the intended role.
+    /// The message's connection is closed, or the receiver no longer has the role that the message was meant for.
+    Stale,
     OutOfOrder,    ///< The protocol does not allow this packet in the current state.
     Inconsistent,  ///< The message conflicts with the receiver's history, configuration or ensemble.
-    LowEpoch,      ///< LEADERINFO: the epoch is lower than acceptedEpoch, or an observer's currentEpoch.
-    NonVoter,      ///< Notification: the sender or the candidate is not a voter.
-    NotLooking,    ///< Notification: neither the sender nor the receiver is LOOKING.
+    /// The epoch in a LEADERINFO is lower than the receiver's acceptedEpoch or, for an observer, its currentEpoch.
+    LowEpoch,
+    NonVoter,    ///< The sender or the candidate of an election notification is not a voter.
+    NotLooking,  ///< Neither the sender nor the receiver of an election notification is LOOKING.
 };
-/// Why a built-in client abandoned a request. For every value except OutcomeUnknown, the request was never sent and
-/// cannot take effect, and the value indicates why the node was unavailable.
+/// Why a built-in client abandoned a request. Every value except OutcomeUnknown means that the request was never sent
+/// and cannot take effect. Those values indicate why the node was unavailable.
 enum class AbandonReason : std::uint8_t {
     OutcomeUnknown,      ///< The connection was lost after the request was sent, so the outcome is unknown.
     ServerUnresponsive,  ///< The node is down or frozen.
@@ -111,8 +113,8 @@ struct SentPacket {
     /// The packet's epoch. It is 0 for DIFF, TRUNC, SNAP, SNAPDATA, PING and packets without a zxid. For ACKEPOCH, it
     /// is the sender's currentEpoch, or 0 if absent.
     Epoch epoch;
-    std::uint32_t touches;  ///< PING: number of sessions touched
-    TxnRef txn;             ///< PROPOSAL, INFORM: transaction in the packet
+    std::uint32_t touches;  ///< For PING, the number of client sessions that the learner reports as active.
+    TxnRef txn;             ///< For PROPOSAL and INFORM, the transaction that the packet carries.
 };
 QS_FIELDS(SentPacket, zxid, epoch, touches, txn);
 /// The content of a Paxos message.
@@ -121,21 +123,25 @@ struct SentBallot {
     /// For PROMISE, the ballot of the previously accepted proposal, if any. For REJECT, the ballot that the acceptor
     /// has promised.
     Ballot other;
-    TextRef value;        ///< The proposed value, or for PROMISE the previously accepted value. 0 if there is none.
-    bool isFaulty;        ///< PROMISE: the acceptor's accepted value is unreadable, so the promise does not count.
-    bool requestsBallot;  ///< ASK: the learner asks a proposer to start a ballot instead of querying an acceptor.
+    TextRef value;  ///< The proposed value, or for PROMISE the previously accepted value. 0 if there is none.
+    /// For PROMISE, true if the acceptor cannot read its accepted value from disk. Such a promise does not count toward
+    /// a quorum.
+    bool isFaulty;
+    /// For ASK, true if the learner asks a proposer to start a ballot, and false if the learner queries an acceptor.
+    bool requestsBallot;
 };
 QS_FIELDS(SentBallot, ballot, other, value, isFaulty, requestsBallot);
 struct MessageSent {
     NodeId to;
     Channel channel;
     MessageKind kind;
-    bool opensSession;  ///< The message requests a new session, or proposes, acknowledges or commits its creation.
+    /// True if the message requests, proposes, acknowledges or commits the creation of a session.
+    bool opensSession;
     std::uint32_t connection;  ///< The quorum connection number, or 0 for a Notification.
-    /// The expected arrival time, which a later MessageHeld or MessageReleased record can change. Equals never() if a
-    /// cut or hold blocks the message, or if the message is a vote that is waiting for a connection.
+    /// The expected arrival time, which a later MessageHeld or MessageReleased record can change. It is never() while a
+    /// cut link or a `hold` command blocks the message, and for a vote that is waiting for a connection.
     VirtualTime expectedAt;
-    /// Always holds the alternative that ensureContentMatchesKind() selects for `kind`.
+    /// The message payload. `kind` determines the alternative (see ensureContentMatchesKind()).
     std::variant<SentVote, SentPacket, SentBallot, SentVersion> content;
 
     const SentVote* vote() const { return std::get_if<SentVote>(&content); }
@@ -152,18 +158,20 @@ struct MessageSent {
 QS_FIELDS(MessageSent, to, channel, kind, opensSession, connection, expectedAt, content);
 /// Resets the content to an empty value of the type that matches the message's kind, unless it already has that type.
 void ensureContentMatchesKind(MessageSent& message);
-/// A cut or hold blocked an in-flight message. It stays blocked until a MessageReleased or MessageDropped.
+/// A cut link or a `hold` command blocked an in-flight message. The message stays blocked until a MessageReleased or
+/// MessageDropped record refers to it.
 struct MessageHeld {
     std::uint64_t sent;
 };
 QS_FIELDS(MessageHeld, sent);
-/// A blocked message resumed, or the arrival time of an in-flight message changed.
+/// A blocked message was unblocked, or the arrival time of an in-flight message changed.
 struct MessageReleased {
     std::uint64_t sent;
     VirtualTime expectedAt;
 };
 QS_FIELDS(MessageReleased, sent, expectedAt);
-/// The node received a message. `sent` is the seq of its MessageSent record, which is also the cause.
+/// The node received a message. `sent` is the sequence number of the message's MessageSent record, which is also this
+/// record's cause.
 struct MessageReceived {
     std::uint64_t sent;
     NodeId from;
@@ -364,7 +372,7 @@ struct SessionOpened {
     SessionId session;
     std::int32_t timeoutMs;
     bool resumed;
-    Zxid lastZxidSeen = {};  ///< As reported in the client's connect request.
+    Zxid lastZxidSeen = {};  ///< The last zxid that the client has seen, as reported in its connect request.
 };
 QS_FIELDS(SessionOpened, connection, session, timeoutMs, resumed, lastZxidSeen);
 /// The leader detected that the session timed out. A closeSession transaction follows.
@@ -379,7 +387,7 @@ QS_FIELDS(SessionExpired, session);
 struct ResponseReceived {
     SessionId session;
     tree::ErrorCode error;
-    Zxid zxid;  ///< From the reply header. Replies with zxid 0 are not recorded.
+    Zxid zxid;  ///< The zxid in the reply header. Replies with zxid 0 are not recorded.
 };
 QS_FIELDS(ResponseReceived, session, error, zxid);
 /// A built-in client abandoned a request because it lost the connection or its send timeout (client::ClientConfig)
@@ -422,8 +430,9 @@ struct SnapshotStarted {
     Zxid zxid;
 };
 QS_FIELDS(SnapshotStarted, zxid);
-/// A hold on messages from `from` to `to` was added (if `on` is true) or removed. The hold matches messages of `kind`,
-/// or of every kind except END if `anyKind` is set. A nonzero `zxid` or nonempty `path` narrows the match.
+/// A rule that holds back messages from `from` to `to` was added (if `on` is true) or removed. The rule matches
+/// messages of `kind`, or of every kind except END if `anyKind` is set. A nonzero `zxid` or nonempty `path` narrows the
+/// match.
 struct HoldChanged {
     NodeId from;
     NodeId to;
@@ -455,8 +464,8 @@ struct NodeSlowed {
     VirtualTime cost;
 };
 QS_FIELDS(NodeSlowed, cost);
-/// The node's wall clock is now `offset` ahead of true time (behind if negative), and its clocks run at `perMille` /
-/// 1000 of real speed.
+/// The node's clocks changed. The wall clock is now `offset` ahead of true time, or behind if `offset` is negative.
+/// `perMille` is the clock rate, where 1000 is normal speed.
 struct ClockChanged {
     VirtualTime offset;
     std::uint32_t perMille;
@@ -469,16 +478,16 @@ struct PacketRejected {
     RejectReason reason;
 };
 QS_FIELDS(PacketRejected, from, kind, reason);
-/// The client authenticated with an additional identity, given as its tree::identityHash. With skipACL, every client is
-/// treated as the superuser as soon as it connects.
+/// The client authenticated with an additional identity, given as its tree::identityHash. If skipACL is enabled, every
+/// client is treated as the superuser as soon as it connects.
 struct Authenticated {
     ConnectionId connection;
     SessionId session;
     std::uint64_t identity;
 };
 QS_FIELDS(Authenticated, connection, session, identity);
-/// A setWatches request restored a watch after a reconnect. It is followed by a WatchSet or WatchFired for `path`,
-/// unless the watch should fire but the client lacks READ permission.
+/// A setWatches request restored a watch after a reconnect. A WatchSet or WatchFired record for `path` normally
+/// follows. Neither follows if the watch should fire but the client lacks READ permission.
 struct WatchRestored {
     ConnectionId connection;
     SessionId session;
@@ -531,8 +540,8 @@ struct BallotStarted {
 };
 QS_FIELDS(BallotStarted, ballot);
 /// A proposer received promises from a quorum and proposed `value`. If an acceptor had already accepted this value in
-/// an earlier ballot, `reporter` is that acceptor and `from` is that ballot. `reporter` is None if the proposer was
-/// free to choose.
+/// an earlier ballot, `reporter` is that acceptor and `from` is that ballot. `reporter` is None if no promise reported
+/// an accepted value.
 struct ValueProposed {
     Ballot ballot;
     TextRef value;
@@ -612,7 +621,8 @@ using PaxosEvents = EventFamily<ValueSubmitted, BallotStarted, ValueProposed, Ba
 using RecipeEvents =
     EventFamily<SessionNamed, RecipeChanged, ClientLockChanged, ClientLearned, ResourceWritten, ClientChanged>;
 using StoreEvents = EventFamily<VersionStored, TombstonePurged, VersionsRead, HandoffChanged, RequestDeclined>;
-/// Client network faults. This family comes last so that older trace files remain readable.
+/// Events for client network faults. This family comes last in the Event variant, so that the event indices in older
+/// trace files remain valid.
 using ClientFaultEvents = EventFamily<ClientLinkChanged>;
 
 template <class... A, class... B>
@@ -623,8 +633,8 @@ std::variant<E...> variantOf(EventFamily<E...>);
 using Event = decltype(variantOf(DriverEvents() + LogEvents() + ClientEvents() + ZabEvents() + PaxosEvents() +
                                  RecipeEvents() + StoreEvents() + ClientFaultEvents()));
 
-/// Matches any event in family F. In a visitor, an overload that takes `const InFamily<F> auto&` handles every event of
-/// that family without a more specific overload. An unhandled event is a compile error.
+/// Matches any event type in the family F. A visitor overload that takes `const InFamily<F> auto&` serves as the
+/// default for that family. An event that matches no overload is still a compile error.
 template <class E, class F>
 concept InFamily = F::template Contains<E>;
 
@@ -632,7 +642,9 @@ struct Record {
     std::uint64_t seq = 0;    ///< The sequence number. Starts at 1 and has no gaps.
     VirtualTime at;           ///< The event time. Never decreases as seq increases.
     std::uint64_t cause = 0;  ///< The seq of the record that caused this one, or 0 if there is none.
-    NodeId node;              ///< None for commands, link and client faults, ResponseReceived and RecipeEvents.
+    /// The node on which the event occurred. None for commands, link and client faults, ResponseReceived and
+    /// RecipeEvents.
+    NodeId node;
     Event event;
 };
 static_assert(std::is_trivially_copyable_v<Record>);
@@ -645,11 +657,11 @@ const E* as(const Record& r) {
 }
 
 std::string_view toString(Channel v);
-std::string_view toString(Role v);  ///< "LOOKING", "FOLLOWING", "LEADING", "OBSERVING", "DOWN"
+std::string_view toString(Role v);  ///< Returns the uppercase name, such as "LOOKING" or "DOWN".
 std::string_view toString(Phase v);
-using qs::toString;  // for IDs, MessageKind and TimerKind
+using qs::toString;  // Keeps the overloads for IDs, MessageKind and TimerKind visible in this namespace.
 std::string_view toString(PersistedKind v);
-std::string_view toString(DiskState v);  ///< "ok", "full", "failing", "lying", "slow", "held", "nofiles", "short"
+std::string_view toString(DiskState v);  ///< Returns the lowercase name, such as "ok" or "nofiles".
 std::string_view toString(SyncMode v);
 std::string_view toString(CommandSource v);
 std::string_view toString(DropReason v);
@@ -657,7 +669,7 @@ std::string_view toString(LinkState v);
 std::string_view toString(RejectReason v);
 Phrase phraseOf(RejectReason v);  ///< Returns Phrase{} for an invalid value.
 std::string_view toString(AbandonReason v);
-std::string_view toString(ClientProcessState v);  ///< "running", "frozen", "dead"
+std::string_view toString(ClientProcessState v);  ///< Returns "running", "frozen" or "dead".
 /// Formats a replica's state for the `status` command: "2 following epoch 1 zxid 1:5 serving frozen" or "2 down".
 std::string formatNodeStatus(NodeId node, Role role, Epoch epoch, Zxid lastZxid, bool serving, bool frozen);
 /// Returns the name of the event's type, such as "MessageSent".
@@ -668,7 +680,8 @@ constexpr bool isLossy(Channel channel) {
     return channel != Channel::Quorum;
 }
 
-/// True for PING and DIGEST. Views hide or only count heartbeats, and automatic slow motion ignores them.
+/// Whether the message is a heartbeat (PING or DIGEST). The GUI does not show heartbeats individually or slow down
+/// playback for them.
 bool isHeartbeat(MessageKind kind);
 
 /// Returns the name of a client opcode, such as "getData", or "opcode 77" if it is unknown.

@@ -13,11 +13,11 @@ namespace qs::trace {
 /// The content of an AP store message.
 struct SentVersion {
     Zxid zxid;     ///< The znode version that the message refers to, or 0.
-    TxnRef txn;    ///< WRITE: the version itself
-    TextRef path;  ///< KEPT, READ, LIST: path of the znode
+    TxnRef txn;    ///< For WRITE, the transaction that holds the znode version.
+    TextRef path;  ///< For KEPT, READ and LIST, the path of the znode.
 };
 QS_FIELDS(SentVersion, zxid, txn, path);
-/// The server persisted the version and now returns it to readers.
+/// The server persisted a znode version and now returns that version to readers.
 struct VersionStored {
     TxnRef txn;
     Zxid replaced;  ///< The server's previous version of the znode, or 0.
@@ -30,12 +30,13 @@ struct TombstonePurged {
 QS_FIELDS(TombstonePurged, txn);
 /// A summary of the data that a server read from disk at startup.
 struct VersionsRead {
-    std::uint32_t count;   ///< The number of znodes and tombstones.
-    std::uint64_t digest;  ///< The sum of tree::contentHash() over their versions.
+    std::uint32_t count;  ///< The number of znodes and tombstones.
+    /// The sum of tree::contentHash() over the stored versions of all znodes and tombstones.
+    std::uint64_t digest;
 };
 QS_FIELDS(VersionsRead, count, digest);
-/// Hinted handoff changed state. If `unreachable` is true, the server started storing writes for `peer`. Otherwise, it
-/// is replaying them to `peer`.
+/// Hinted handoff for `peer` changed state. If `unreachable` is true, the server started storing writes for the peer.
+/// Otherwise, the server is replaying the stored writes to the peer.
 struct HandoffChanged {
     NodeId peer;
     bool unreachable;

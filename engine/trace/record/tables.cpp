@@ -39,14 +39,16 @@ TextRef Interner::intern(const Text& text) {
     m_texts.push_back(text);
     m_textIndex.insertNew(text, index);
     m_textBytes += text.english.size();
-    if (m_textIndex.size() > MaxTexts || m_textBytes > MaxTextBytes) retireTexts();
+    if (m_textIndex.size() > MaxIndexedTexts || m_textBytes > MaxIndexedTextBytes) retireTexts();
     return {index};
 }
 
 void Interner::retireTexts() {
     if (!m_roles.allNodes().empty()) return;
     const auto newest = static_cast<std::uint32_t>(textCount() - 1);
-    const auto isFull = [this] { return m_textIndex.size() > MaxTexts / 2 || m_textBytes > MaxTextBytes / 2; };
+    const auto isFull = [this] {
+        return m_textIndex.size() > MaxIndexedTexts / 2 || m_textBytes > MaxIndexedTextBytes / 2;
+    };
     while (isFull() && m_textsRetired + 1 < newest) {
         const Text& oldest = translatableText({++m_textsRetired});
         m_textBytes -= oldest.english.size();
@@ -80,8 +82,8 @@ TxnRef Interner::intern(const tree::TxnPtr& txn, TxnRef previous, const TreePtr&
     return {index};
 }
 
-/// Returns the index of the entry that holds this exact object, or 0 if there is none. Most transactions are interned
-/// repeatedly as the same object, so this avoids hashing them.
+/// Returns the index of the entry that points to the same object as `txn`, or 0 if there is none. This fast path avoids
+/// hashing a transaction that is interned repeatedly.
 std::uint32_t Interner::indexOfObject(const tree::TxnPtr& txn) const {
     std::uint32_t out = 0;
     m_txnIndex.forEachFrom(TxnKey{txn->zxid, 0}, [&](const TxnKey& key, std::uint32_t each) {
@@ -100,7 +102,7 @@ TxnRef Interner::find(Zxid zxid) const {
     return out ? out : m_evicted.find(zxid);
 }
 
-void Interner::evict() {
+void Interner::evictOldEntries() {
     if (m_retiredBefore > m_evictedTextCount) {
         m_texts.dropFront(m_retiredBefore - m_evictedTextCount);
         m_evictedTextCount = m_retiredBefore;
@@ -113,7 +115,7 @@ void Interner::evict() {
         ++m_unreferencedUpTo;
 }
 
-/// Evicts the oldest transactions up to m_unreferencedUpTo, stopping at the first one that is referenced again.
+/// Evicts the oldest transactions, up to index m_unreferencedUpTo. Stops at the first transaction that is in use again.
 void Interner::evictTxns() {
     const std::uint32_t before = m_evicted.size();
     std::ptrdiff_t count = 0;

@@ -12,7 +12,7 @@
 #include "engine/base/persistent_map.h"
 #include "engine/base/persistent_vector.h"
 #include "engine/base/text.h"
-#include "engine/trace/record/evicted_txns.h"
+#include "engine/trace/record/evicted_txn_table.h"
 #include "engine/trace/record/record.h"
 
 namespace qs::tree {
@@ -27,12 +27,12 @@ using TreePtr = std::shared_ptr<const tree::Tree>;
 struct TxnEntry {
     tree::TxnPtr txn;
     TxnRef previous;
-    /// The tree after `txn`. Set only if tracing started after the ensemble did, in which case earlier transactions are
-    /// unknown and `previous` is 0.
+    /// The tree after `txn`. Set only if tracing started while the ensemble was already running. In that case, earlier
+    /// transactions are unknown and `previous` is 0.
     TreePtr treeAfterTxn = nullptr;
 };
 
-/// Read access to the tables.
+/// Provides read-only access to the texts and transactions that trace records refer to.
 class Tables {
 public:
     Tables();
@@ -55,7 +55,7 @@ public:
     /// Returns a node's display name: its ID, or "P1", "A2" or "L1" in a Paxos ensemble with separate roles.
     std::string nameOf(NodeId node) const { return m_roles.nameOf(node); }
     void setPaxosRoles(const PaxosRules& roles) { m_roles = roles; }
-    /// textCount() and txnCount() include evicted entries and entry 0.
+    /// Returns the number of texts. Like txnCount(), this includes evicted entries and the reserved entry 0.
     std::size_t textCount() const { return 1 + m_evictedTextCount + m_texts.size(); }
     std::size_t txnCount() const { return m_evicted.size() + m_txns.size(); }
     void append(const std::vector<Text>& texts, const std::vector<TxnEntry>& txns);
@@ -64,14 +64,15 @@ protected:
     PersistentVector<Text> m_texts;  ///< Element i has index m_evictedTextCount + 1 + i.
     std::uint32_t m_evictedTextCount = 0;
     std::vector<TxnEntry> m_txns;  ///< Element 0 is the empty history. Element i has index m_evicted.size() + i.
-    EvictedTxns m_evicted;
+    EvictedTxnTable m_evicted;
     /// An evicted transaction that was interned again.
     struct RestoredEntry : TxnEntry {
-        /// Nothing outside the table referenced the transaction at the last eviction.
+        /// True if nothing outside the table referenced the transaction at the last eviction.
         bool isUnreferenced = false;
     };
-    std::map<std::uint32_t, RestoredEntry> m_restored;  ///< Keyed by index.
-    PaxosRules m_roles;                                 ///< Empty except for Paxos.
+    /// Evicted transactions that were interned again, keyed by table index.
+    std::map<std::uint32_t, RestoredEntry> m_restored;
+    PaxosRules m_roles;  ///< The node roles. Empty unless the ensemble runs Paxos.
 
 private:
     static const Text& emptyText();
@@ -83,19 +84,19 @@ private:
     Zxid evictedZxid(TxnRef ref) const { return ref ? m_evicted.zxid(ref) : Zxid{}; }
 };
 
-/// Write access to the tables. Looks up entries and adds those that are missing.
+/// Adds texts and transactions to the trace tables, reusing an existing entry where there is one.
 class Interner : public Tables {
 public:
-    static constexpr std::size_t MaxTexts = 32'768;  ///< maximum number of indexed texts
-    /// Maximum total length of the indexed texts.
-    static constexpr std::size_t MaxTextBytes = std::size_t{8} << 20U;
-    /// Number of newest transactions that are never evicted.
+    static constexpr std::size_t MaxIndexedTexts = 32'768;  ///< The maximum number of texts in the deduplication index.
+    /// The maximum total length of the texts in the deduplication index.
+    static constexpr std::size_t MaxIndexedTextBytes = std::size_t{8} << 20U;
+    /// The number of most recent transactions that are exempt from eviction.
     static constexpr std::uint32_t MinRetainedTxns = 8'192;
 
-    /// Returns a reference to `text`, adding an entry if necessary. When MaxTexts or MaxTextBytes is exceeded, the
-    /// older half of the texts is removed from the index. Interning one of those texts again creates a new entry.
-    /// Removal depends only on the sequence of texts, so references are deterministic. Paxos texts are never removed,
-    /// because checkers compare values by reference.
+    /// Returns a reference to `text`, adding an entry if necessary. When MaxIndexedTexts or MaxIndexedTextBytes is
+    /// exceeded, the older half of the texts is removed from the deduplication index. Interning a removed text again
+    /// creates a new entry. Removal depends only on the sequence of texts, so references are deterministic. Paxos texts
+    /// are never removed, because checkers compare Paxos values by their TextRef.
     TextRef intern(const Text& text);
     /// Returns a reference to `txn`, adding an entry if necessary. `previous` and `state` are used only for a new
     /// entry. If `txn` is a placeholder, returns the real transaction with the same zxid if the table has one. Evicted
@@ -106,7 +107,7 @@ public:
 
     /// Frees texts that are no longer indexed and old transactions that are not referenced elsewhere. Entries used by
     /// records written since the previous call are retained until the next call.
-    void evict();
+    void evictOldEntries();
 
 private:
     void retireTexts();
@@ -124,9 +125,10 @@ private:
     PersistentMap<Text, std::uint32_t, TextLess> m_textIndex;
     std::size_t m_textBytes = 0;        ///< The total length of the English texts in m_textIndex.
     std::uint32_t m_textsRetired = 0;   ///< Texts up to this index have been removed from m_textIndex.
-    std::uint32_t m_retiredBefore = 0;  ///< The value of m_textsRetired at the last evict().
+    std::uint32_t m_retiredBefore = 0;  ///< The value of m_textsRetired at the last evictOldEntries().
     PersistentMap<TxnKey, std::uint32_t> m_txnIndex;
-    /// Transactions up to this index were unreferenced at the last evict() and have not been interned again since then.
+    /// Transactions up to this index were unreferenced at the last evictOldEntries() and have not been interned again
+    /// since then.
     std::uint32_t m_unreferencedUpTo = 0;
 };
 

@@ -23,7 +23,8 @@ constexpr std::uint32_t MaxTicks = 1'000'000;
 constexpr int MaxPhraseDepth = 4;  ///< limit for nested phrases
 
 #ifdef FUZZING_BUILD_MODE_UNSAFE_FOR_PRODUCTION
-constexpr bool VerifyChecksums = false;  // A fuzzer would never get past a checksum.
+// Checksums are not verified in fuzzing builds, because almost every mutated input would fail them.
+constexpr bool VerifyChecksums = false;
 #else
 constexpr bool VerifyChecksums = true;
 #endif
@@ -78,7 +79,7 @@ private:
 template <class E>
 bool isKnown(E value) {
     if constexpr (std::is_same_v<E, tree::ErrorCode>) {
-        return true;  // other server versions define more error codes
+        return true;  // Accept any error code, because other server versions define additional codes.
     } else if constexpr (std::is_same_v<E, tree::WatcherType>) {
         return value >= tree::WatcherType::ChildWatches && value <= tree::WatcherType::AnyWatches;
     } else {
@@ -103,7 +104,8 @@ public:
         v.us = m_cursor.integer<std::int64_t>();
         if (v.us < -VirtualTime::never().us) m_cursor.fail("invalid time");
     }
-    /// A node must be a member of the ensemble. Only the fields `voteFor`, `leader` and `reporter` may be empty.
+    /// Reads a node ID, which must belong to the ensemble. Only the fields `voteFor`, `leader` and `reporter` may be
+    /// None.
     void operator()(std::string_view name, NodeId& v) {
         v = NodeId::fromByte(m_cursor.integer<std::uint8_t>());
         if (!v && (name == "voteFor" || name == "leader" || name == "reporter")) return;
@@ -148,7 +150,8 @@ bool emplaceByIndex(std::size_t index, Event& event) {
     }
 }
 
-/// Whether the record may have no node: commands, link and client faults, recipe events and ResponseReceived.
+/// Whether the record may have no node. This is true for commands, link and client faults, recipe events and
+/// ResponseReceived.
 bool mayOmitNode(const Record& r) {
     return as<CommandIssued>(r) || as<LinkChanged>(r) || as<HoldChanged>(r) || as<LinkDelayed>(r) ||
            as<LinkClogged>(r) || as<ResponseReceived>(r) || as<ClientLinkChanged>(r) ||
@@ -219,7 +222,7 @@ TreePtr readState(Cursor& c, Zxid zxid) {
     return nullptr;
 }
 
-/// `before` is the previous record, against which the new record's seq and time are validated.
+/// Reads one record and validates its sequence number and time against `before`, the previous record.
 Record readRecord(Cursor& c, FieldReader fieldReader, const Record& before) {
     Record r;
     r.seq = c.integer<std::uint64_t>();
@@ -241,7 +244,8 @@ Record readRecord(Cursor& c, FieldReader fieldReader, const Record& before) {
 
 void readMembership(Cursor& c, Membership& members) {
     const auto set = [&] {
-        constexpr std::uint64_t NoNode = 1;  // the bit for node 0, which cannot be traced (see NodeId)
+        // The mask bit for node ID 0, which is not valid in a trace (see NodeId).
+        constexpr std::uint64_t NoNode = 1;
         const auto bits = c.integer<std::uint64_t>();
         if ((bits & NoNode) != 0) c.fail("node 0 cannot be a member");
         return NodeSet{bits};

@@ -471,9 +471,9 @@ public:
     }
 
 private:
-    /// Returns a text that is never translated, such as a path.
+    /// Returns the referenced text verbatim. Use this for text that must not be translated, such as a path.
     const std::string& text(TextRef ref) const { return m_tables.text(ref); }
-    /// Returns a text that may consist of phrases, which the GUI translates.
+    /// Returns the referenced text as a description that the GUI can translate.
     Description phrase(TextRef ref) const { return Description(m_tables.translatableText(ref)); }
     std::string name(NodeId node) const { return m_tables.nameOf(node); }
     std::string names(std::uint64_t nodeBits, const char* separator) const {
@@ -482,7 +482,7 @@ private:
             out += (out.empty() ? "" : separator) + name(node);
         return out;
     }
-    /// Returns the zxid, followed by the transaction unless it has been evicted.
+    /// Describes a transaction by its zxid and content. The content is omitted if it has been evicted from the table.
     Description txn(TxnRef ref) const {
         if (!ref) return tr("the empty history");
         const tree::TxnPtr& content = m_tables.txn(ref);

@@ -8,8 +8,8 @@
 
 namespace qs::trace {
 
-/// Supplies context for descriptions, such as client names. The default implementation suits transcripts, which show
-/// only what is in the record. The GUI overrides the methods, because it knows all clients of the run.
+/// Supplies context for record descriptions, such as client names. The default implementation is for transcripts, which
+/// show only the content of each record. The GUI overrides the methods to add what it knows about the run's clients.
 class DescriptionContext {
 public:
     virtual ~DescriptionContext() = default;

@@ -33,7 +33,7 @@ struct Description {
 };
 
 /// A string literal whose placeholders are checked at compile time. The literal must use every argument, and must
-/// contain %n exactly if `HasCount` is true.
+/// contain %n if and only if `HasCount` is true.
 template <std::size_t Arguments, bool HasCount>
 struct TranslationPattern {
     consteval TranslationPattern(const char* literal) : english(literal) {
@@ -71,7 +71,8 @@ Description tr(TranslationPattern<sizeof...(Args), false> pattern, Args&&... arg
     return out;
 }
 
-/// Like tr(), for a pattern such as "%n byte(s)". In English, "(s)" is omitted if `count` is 1 and is "s" otherwise.
+/// Like tr(), but for a plural pattern such as "%n byte(s)". In English, the suffix "(s)" is removed if `count` is 1
+/// and becomes "s" otherwise.
 template <class... Args>
 Description trPlural(TranslationPattern<sizeof...(Args), true> pattern, std::size_t count, Args&&... args) {
     Description out = concat(std::forward<Args>(args)...);

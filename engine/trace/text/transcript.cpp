@@ -29,7 +29,7 @@ bool isShownByDefault(const Record& record) {
             [](const InFamily<Never> auto&) { return false; },
             [](const CommandIssued& e) { return e.source != CommandSource::ExternalClient; },
             [](const Persisted& e) { return e.what == PersistedKind::Truncation || e.what == PersistedKind::Snapshot; },
-            // The first start of a replica finds an empty disk, which is not notable.
+            // Hide the read of an empty disk, which happens whenever a replica first starts.
             [](const DiskRead& e) { return e.last != Zxid{} || e.torn || e.unfinished; },
             [](const PacketRejected& e) { return e.kind != MessageKind::Notification; },
             [](const VotesRead& e) { return e.promised || e.isFaulty; },

@@ -111,7 +111,8 @@ struct ConnectRequest {
     SessionId session;  ///< The session to resume, or 0 for a new session.
     std::string password;
     bool readOnly = false;
-    bool hasReadOnlyByte = true;  ///< False for clients older than 3.4. Their response also omits the byte.
+    /// False for clients older than ZooKeeper 3.4, which omit the readOnly byte and do not expect it in the response.
+    bool hasReadOnlyByte = true;
 };
 struct ConnectResponse {
     /// The negotiated timeout. `timeoutMs` and `session` are both 0 if the session cannot be resumed.
@@ -124,14 +125,13 @@ struct ConnectResponse {
 /// Fails if the record is truncated or the password length is invalid. Ignores trailing bytes.
 Result<ConnectRequest> decodeConnectRequest(std::string_view payload);
 Result<ConnectResponse> decodeConnectResponse(std::string_view payload);
-/// encodeConnectRequest() and encodeConnectResponse() return complete frames. An empty password is sent as 16 zero
-/// bytes.
+/// Encodes a complete frame, as does encodeConnectResponse(). An empty password is sent as 16 zero bytes.
 std::string encodeConnectRequest(const ConnectRequest& request);
 std::string encodeConnectResponse(const ConnectResponse& response);
 /// Returns the 16-byte password of a session. The password depends only on the session ID and `secret`, so all servers
 /// compute the same value (zookeeper-protocol.md 2.1). Without a secret, anyone can compute the password. With a
-/// secret, the password is a prefix of HMAC-SHA256(secret, id), which Apache ZooKeeper servers reject. Session 0
-/// requests a new session and can never be resumed.
+/// secret, the password is a prefix of HMAC-SHA256(secret, id), and Apache ZooKeeper servers do not accept it. Session
+/// ID 0 requests a new session and can never be resumed.
 std::string sessionPassword(SessionId session, std::string_view secret = {});
 
 // --- Requests ------------------------------------------------------------------------------------------------------
@@ -150,7 +150,7 @@ struct GetAclRequest {
 struct GetChildrenRequest {
     std::string path;
     bool watch = false;
-    bool withStat = false;  ///< getChildren2: the reply also contains the Stat.
+    bool includesStat = false;  ///< True for getChildren2, whose reply also contains the Stat.
 };
 struct SyncRequest {
     std::string path;
@@ -163,7 +163,8 @@ struct SetWatchesRequest {
     std::vector<std::string> childWatches;
     std::vector<std::string> persistentWatches{};
     std::vector<std::string> persistentRecursiveWatches{};
-    bool isSetWatches2 = false;  ///< The request also contains the two persistent lists.
+    /// True for setWatches2, which also carries the persistent and persistent recursive watches.
+    bool isSetWatches2 = false;
 };
 struct AddWatchRequest {
     std::string path;
@@ -185,7 +186,8 @@ struct GetAllChildrenNumberRequest {
 };
 struct WhoAmIRequest {};
 struct MultiReadRequest {
-    using Part = std::variant<GetChildrenRequest, GetDataRequest>;  ///< Watch flags are ignored.
+    /// One read operation of a multiRead. Its watch flag is ignored.
+    using Part = std::variant<GetChildrenRequest, GetDataRequest>;
     std::vector<Part> parts;
 };
 struct AuthRequest {
@@ -193,8 +195,8 @@ struct AuthRequest {
     std::string scheme;
     tree::Data credentials;
 };
-/// A SASL step, which clients with a login configuration send automatically. The server responds with a null token to
-/// indicate that it does not support SASL.
+/// A SASL authentication request, which clients with a login configuration send automatically. The server responds with
+/// a null token to indicate that it does not support SASL.
 struct SaslRequest {};
 /// A request with an opcode that this server does not implement.
 struct UnsupportedRequest {};
@@ -209,13 +211,13 @@ using Request = std::variant<tree::CreateRequest, tree::DeleteRequest, tree::Set
                              GetEphemeralsRequest, GetAllChildrenNumberRequest, WhoAmIRequest, AuthRequest, SaslRequest,
                              tree::ReconfigRequest, UnsupportedRequest, MalformedRequest>;
 
-struct ClientFrame {
+struct DecodedRequest {
     std::int32_t xid = 0;
     std::int32_t opcode = 0;
     Request request;
 };
 /// Fails if the payload is too short to contain an xid and an opcode.
-Result<ClientFrame> decodeRequest(std::string_view payload);
+Result<DecodedRequest> decodeRequest(std::string_view payload);
 /// Encodes a complete frame. Requires: the request is not an UnsupportedRequest or a MalformedRequest.
 std::string encodeRequest(std::int32_t xid, const Request& request);
 /// Returns the opcode that encodeRequest() writes, or 0 if the request cannot be encoded.
@@ -263,7 +265,7 @@ Result<ReplyHeader> decodeReplyHeader(std::string_view payload);
 /// Returns the tree::ContentHash of the tree data in a successful reply. The results of getEphemerals and multiRead are
 /// excluded.
 std::uint64_t contentHash(std::int32_t opcode, const ReplyBody& body);
-/// Requires: the header is valid and has no error.
+/// Decodes the record that follows a reply header. Requires: the header is valid and has no error.
 Result<ReplyBody> decodeReplyBody(std::string_view payload, std::int32_t opcode);
 
 struct WatcherEvent {
@@ -272,7 +274,7 @@ struct WatcherEvent {
 };
 /// Encodes a complete frame with the header {-1, -1, 0} and the state SyncConnected.
 std::string encodeWatcherEvent(const WatcherEvent& event);
-/// Requires: decodeReplyHeader(payload) has xid -1.
+/// Decodes a watch notification. Requires: the reply header of `payload` has xid -1.
 Result<WatcherEvent> decodeWatcherEvent(std::string_view payload);
 
 }  // namespace qs::codec

@@ -105,7 +105,7 @@ void writeReplyBody(JuteWriter& w, std::int32_t opcode, const ReplyBody& body) {
     if (field == Field::Number) w.writeInt32(body.descendantCount);
     if (field == Field::Zero) w.writeInt32(0);
     if (field == Field::Identities) w.writeIdentities(body.identities);
-    if (field == Field::Parts) writeResults(w, body.parts);
+    if (field == Field::Parts) writeMultiResults(w, body.parts);
     if (hasStat) w.writeStat(body.stat);
 }
 
@@ -113,7 +113,7 @@ std::string encodeReply(const ReplyHeader& header, std::int32_t opcode, const Re
     constexpr std::size_t FrameAndStat = 4 + 16 + 4 + 68;
     JuteWriter w;
     w.reserve(FrameAndStat + body.path.size() + body.data.size());
-    // Reserve the length prefix now, because takeFrame() would have to move a large response.
+    // Write a placeholder length prefix now. Prepending the prefix later would move the entire response in memory.
     writeReplyPrefix(w, 0, header);
     if (header.error == tree::ErrorCode::Ok) writeReplyBody(w, opcode, body);
     JuteWriter length;
@@ -139,7 +139,7 @@ ReplyBody readReplyBody(JuteReader& r, std::int32_t opcode) {
     if (field == Field::Number) out.descendantCount = r.readInt32();
     if (field == Field::Zero) r.readInt32();
     if (field == Field::Identities) out.identities = r.readIdentities();
-    if (field == Field::Parts) out.parts = readResults(r);
+    if (field == Field::Parts) out.parts = readMultiResults(r);
     if (hasStat) out.stat = r.readStat();
     return out;
 }

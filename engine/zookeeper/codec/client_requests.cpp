@@ -18,19 +18,19 @@ Request readBody(JuteReader& r, Opcode opcode) {
         case Opcode::Create2:
         case Opcode::CreateContainer:
         case Opcode::CreateTtl:
-            return readCreate(r, opcode);
+            return readCreateRequest(r, opcode);
         case Opcode::DeleteContainer:
             return tree::DeleteContainerRequest{r.readRemaining()};
         case Opcode::Delete:
-            return readDelete(r);
+            return readDeleteRequest(r);
         case Opcode::SetData:
-            return readSetData(r);
+            return readSetDataRequest(r);
         case Opcode::SetAcl:
             return tree::SetAclRequest{.path = r.readString(), .acl = r.readAcl(), .version = r.readInt32()};
         case Opcode::Multi:
-            return readMulti(r);
+            return readMultiRequest(r);
         case Opcode::MultiRead:
-            return readMultiRead(r);
+            return readMultiReadRequest(r);
         case Opcode::Exists:
             return ExistsRequest{.path = r.readString(), .watch = r.readBool()};
         case Opcode::GetData:
@@ -40,7 +40,7 @@ Request readBody(JuteReader& r, Opcode opcode) {
         case Opcode::GetChildren:
         case Opcode::GetChildren2:
             return GetChildrenRequest{
-                .path = r.readString(), .watch = r.readBool(), .withStat = opcode == Opcode::GetChildren2};
+                .path = r.readString(), .watch = r.readBool(), .includesStat = opcode == Opcode::GetChildren2};
         case Opcode::Sync:
             return SyncRequest{r.readNullableString()};  // sync accepts any path, even null
         case Opcode::Ping:
@@ -173,9 +173,9 @@ bool isWriteOpcode(std::int32_t opcode) {
     }
 }
 
-Result<ClientFrame> decodeRequest(std::string_view payload) {
+Result<DecodedRequest> decodeRequest(std::string_view payload) {
     JuteReader r(payload);
-    ClientFrame out;
+    DecodedRequest out;
     out.xid = r.readInt32();
     out.opcode = r.readInt32();
     if (!r.ok()) return r.error("request header");
@@ -207,7 +207,7 @@ std::int32_t opcodeOf(const Request& request) {
             [](const ExistsRequest&) { return Opcode::Exists; },
             [](const GetDataRequest&) { return Opcode::GetData; },
             [](const GetAclRequest&) { return Opcode::GetAcl; },
-            [](const GetChildrenRequest& r) { return r.withStat ? Opcode::GetChildren2 : Opcode::GetChildren; },
+            [](const GetChildrenRequest& r) { return r.includesStat ? Opcode::GetChildren2 : Opcode::GetChildren; },
             [](const PingRequest&) { return Opcode::Ping; },
             [](const SetWatchesRequest& r) { return r.isSetWatches2 ? Opcode::SetWatches2 : Opcode::SetWatches; },
             [](const AuthRequest&) { return Opcode::Auth; },
@@ -235,7 +235,7 @@ bool changesClientState(const Request& request) {
 }
 
 std::string_view pathOf(const Request& request) {
-    if (std::holds_alternative<tree::ReconfigRequest>(request)) return tree::ConfigPath;
+    if (std::holds_alternative<tree::ReconfigRequest>(request)) return tree::ConfigZnodePath;
     const auto path = [](const auto& r) -> std::string_view {
         if constexpr (requires { r.path; }) return r.path;
         return {};

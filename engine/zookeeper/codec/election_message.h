@@ -32,12 +32,14 @@ enum class ServerState : std::int32_t { Looking = 0, Following = 1, Leading = 2,
 
 struct ElectionNotification {
     ServerState state = ServerState::Looking;
-    std::int64_t leader = 0;  ///< The candidate's sid, or -2^63 from a LOOKING observer.
+    /// The candidate's server ID, or INT64_MIN if the sender is an observer in the LOOKING state.
+    std::int64_t leader = 0;
     std::int64_t zxid = 0;
     std::int64_t round = 0;
     std::int64_t peerEpoch = 0;
-    std::string configText;        ///< configuration text (zookeeper-protocol.md 4.4)
-    std::uint64_t ensembleId = 0;  ///< 0 if absent.
+    std::string configText;  ///< configuration text (zookeeper-protocol.md 4.4)
+    /// Identifies the sender's ensemble, or 0 if the notification has no ensemble ID. This is a Quorumscope extension.
+    std::uint64_t ensembleId = 0;
 };
 /// Encodes a complete frame.
 std::string encodeNotification(const ElectionNotification& notification);

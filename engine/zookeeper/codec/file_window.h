@@ -37,7 +37,7 @@ public:
     /// Reads until bytes() has at least `count` bytes. Returns false if the file ends earlier or a read fails.
     bool ensureAvailable(std::size_t count);
     /// Reads the rest of the file into bytes(), stopping at a read error.
-    void readAll() { ensureAvailable(SIZE_MAX); }
+    void readToEnd() { ensureAvailable(SIZE_MAX); }
     /// Returns the error reported by the source, if any.
     const std::optional<Error>& error() const { return m_error; }
 

@@ -27,7 +27,7 @@ bool isFourLetterWord(std::string_view first4);
 class FrameReader {
 public:
     FrameReader() = default;
-    /// `maxFrameBytes` is the maximum payload size in bytes.
+    /// Creates a reader that accepts payloads of up to `maxFrame` bytes.
     explicit FrameReader(std::size_t maxFrame) : m_maxFrame(maxFrame) {}
 
     void feed(std::string_view bytes);
@@ -45,7 +45,8 @@ private:
     // Erasing from the front of a string takes linear time. To avoid quadratic behavior with many small frames,
     // consumed frames are erased only when bufferedBytes() is called or no complete frame remains.
     mutable std::string m_buffer;
-    mutable std::size_t m_consumed = 0;  ///< Bytes of m_buffer already returned. At most m_buffer.size().
+    /// The number of bytes at the start of m_buffer that next() has already consumed.
+    mutable std::size_t m_consumed = 0;
     bool m_broken = false;
 };
 

@@ -7,11 +7,11 @@
 namespace qs::codec {
 
 Result<std::string> gunzip(std::string_view file) {
-    constexpr std::size_t MinFileSize = 18;            // header and trailer of a member
-    constexpr std::size_t MaxCompressionRatio = 1032;  // the limit of DEFLATE
+    constexpr std::size_t MinFileSize = 18;            // The combined size of the gzip header and trailer.
+    constexpr std::size_t MaxCompressionRatio = 1032;  // The highest ratio that DEFLATE can achieve.
     const Error damaged{{}, "corrupt or truncated gzip file"};
     if (file.size() < MinFileSize) return damaged;
-    std::size_t size = 0;  // stored little-endian in the last four bytes
+    std::size_t size = 0;  // The uncompressed size, which gzip stores little-endian in the last four bytes.
     for (int i = 1; i <= 4; ++i)
         size = size << 8U | static_cast<unsigned char>(file[file.size() - static_cast<std::size_t>(i)]);
     if (size / MaxCompressionRatio > file.size()) return damaged;

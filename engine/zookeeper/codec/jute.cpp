@@ -167,7 +167,8 @@ std::size_t JuteReader::count(std::size_t minimum, bool& null) {
         fail("invalid vector length");
         return 0;
     }
-    // A decoded element takes up to eight times as much memory as an encoded one.
+    // Limit the element count to bound memory use, because a decoded element can be eight times the size of its
+    // encoding.
     constexpr std::int32_t MaxElements = 2'000'000;
     if (n > MaxElements) {
         fail("a vector has more than 2000000 elements");

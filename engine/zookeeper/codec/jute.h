@@ -56,8 +56,10 @@ private:
 Error errorAtByte(std::uint64_t offset, std::string text);
 
 /// Decodes values from bytes that must outlive the reader. After the first error, every read returns an empty value.
-/// Lengths and counts are checked against the remaining bytes before memory is allocated. Several reads may appear in
-/// one braced initializer list, which is evaluated from left to right, but not in the arguments of one function call.
+/// Lengths and counts are checked against the remaining bytes before memory is allocated.
+///
+/// It is safe to put several reads in one braced initializer list, which is evaluated from left to right. Do not put
+/// several reads in the arguments of one function call, whose evaluation order is unspecified.
 class JuteReader {
 public:
     explicit JuteReader(std::string_view bytes) : m_bytes(bytes) {}

@@ -22,7 +22,7 @@ bool isValidType(std::int32_t type) {
 }  // namespace
 
 std::string encodePacket(const RawPacket& packet) {
-    constexpr std::size_t TypicalOverhead = 64;  // a packet with one identity and no data
+    constexpr std::size_t TypicalOverhead = 64;  // The approximate size of a packet with one identity and no data.
     JuteWriter w;
     w.reserve(TypicalOverhead + packet.data.size());
     w.writeInt32(static_cast<std::int32_t>(packet.type));

@@ -49,7 +49,7 @@ std::string encodePacket(const RawPacket& packet);
 /// Encodes the stream that follows a SNAP packet.
 std::string encodeSnapshotStream(const tree::Tree& tree);
 
-/// Produces the same stream lazily, in chunks.
+/// Produces the stream that follows a SNAP packet lazily, one chunk at a time.
 class SnapshotStream {
 public:
     explicit SnapshotStream(const tree::Tree& tree) : m_tree(tree) {}
@@ -64,8 +64,8 @@ private:
 /// Splits a byte stream into packets and snapshots. Stops at the first error.
 class PacketReader {
 public:
-    /// `maxDataBytes` limits the data of a packet. A znode in a snapshot may exceed it by up to 1 MiB. See
-    /// tree::kindOf() for `extendedTypes`.
+    /// `maxDataBytes` limits the size of a packet's data field. A znode in a snapshot may exceed this limit by up to 1
+    /// MiB. `extendedTypes` enables TTL znodes (see tree::kindOf()).
     explicit PacketReader(std::size_t maxDataBytes, bool extendedTypes = true)
         : m_maxDataBytes(maxDataBytes), m_extendedTypes(extendedTypes) {}
 

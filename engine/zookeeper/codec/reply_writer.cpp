@@ -27,7 +27,7 @@ void ReplyWriter::endNameList() {
 }
 
 void ReplyWriter::writeMultiResult(const ReplyBody::Part& part) {
-    writeResult(m_chunks.back(), part);
+    writeMultiResultEntry(m_chunks.back(), part);
 }
 
 void ReplyWriter::beginChildrenResult() {

@@ -10,7 +10,7 @@ namespace qs::codec {
 
 namespace {
 
-/// Indexed by tree::CreateOpcode.
+/// The wire opcode for each tree::CreateOpcode value.
 constexpr std::array CreateOpcodes{Opcode::Create, Opcode::Create2, Opcode::CreateContainer, Opcode::CreateTtl};
 
 MultiHeader readMultiHeader(JuteReader& r) {
@@ -25,7 +25,7 @@ void writeMultiHeader(JuteWriter& w, const MultiHeader& h) {
     w.writeInt32(h.error);
 }
 
-tree::CreateRequest readCreate(JuteReader& r, Opcode opcode) {
+tree::CreateRequest readCreateRequest(JuteReader& r, Opcode opcode) {
     tree::CreateRequest out{.path = r.readString(), .data = r.readBuffer(), .acl = r.readAcl(), .flags = r.readInt32()};
     out.createOpcode =
         static_cast<tree::CreateOpcode>(std::ranges::find(CreateOpcodes, opcode) - CreateOpcodes.begin());
@@ -33,11 +33,11 @@ tree::CreateRequest readCreate(JuteReader& r, Opcode opcode) {
     return out;
 }
 
-tree::DeleteRequest readDelete(JuteReader& r) {
+tree::DeleteRequest readDeleteRequest(JuteReader& r) {
     return {.path = r.readString(), .version = r.readInt32()};
 }
 
-tree::SetDataRequest readSetData(JuteReader& r) {
+tree::SetDataRequest readSetDataRequest(JuteReader& r) {
     return {.path = r.readString(), .data = r.readBuffer(), .version = r.readInt32()};
 }
 
@@ -86,7 +86,7 @@ std::int32_t resultOpcodeOf(const tree::MultiRequest::Part& part) {
     return static_cast<std::int32_t>(withStat ? Opcode::Create2 : opcode);
 }
 
-tree::MultiRequest readMulti(JuteReader& r) {
+tree::MultiRequest readMultiRequest(JuteReader& r) {
     tree::MultiRequest out;
     for (MultiHeader h = readMultiHeader(r); r.ok() && !h.done; h = readMultiHeader(r)) {
         switch (const auto opcode = static_cast<Opcode>(h.opcode)) {
@@ -94,13 +94,13 @@ tree::MultiRequest readMulti(JuteReader& r) {
             case Opcode::Create2:
             case Opcode::CreateContainer:
             case Opcode::CreateTtl:
-                out.parts.emplace_back(readCreate(r, opcode));
+                out.parts.emplace_back(readCreateRequest(r, opcode));
                 break;
             case Opcode::Delete:
-                out.parts.emplace_back(readDelete(r));
+                out.parts.emplace_back(readDeleteRequest(r));
                 break;
             case Opcode::SetData:
-                out.parts.emplace_back(readSetData(r));
+                out.parts.emplace_back(readSetDataRequest(r));
                 break;
             case Opcode::Check:
                 out.parts.emplace_back(tree::CheckRequest{.path = r.readString(), .version = r.readInt32()});
@@ -113,7 +113,7 @@ tree::MultiRequest readMulti(JuteReader& r) {
     return out;
 }
 
-MultiReadRequest readMultiRead(JuteReader& r) {
+MultiReadRequest readMultiReadRequest(JuteReader& r) {
     MultiReadRequest out;
     for (MultiHeader h = readMultiHeader(r); r.ok() && !h.done; h = readMultiHeader(r)) {
         if (h.opcode == static_cast<std::int32_t>(Opcode::GetChildren)) {
@@ -149,7 +149,7 @@ void write(JuteWriter& w, const MultiReadRequest& r) {
     writeMultiHeader(w, {});
 }
 
-void writeResult(JuteWriter& w, const ReplyBody::Part& part) {
+void writeMultiResultEntry(JuteWriter& w, const ReplyBody::Part& part) {
     const auto error = static_cast<std::int32_t>(part.error);
     writeMultiHeader(w, {part.failed ? -1 : part.opcode, false, error});
     if (part.failed) {
@@ -159,13 +159,13 @@ void writeResult(JuteWriter& w, const ReplyBody::Part& part) {
     }
 }
 
-void writeResults(JuteWriter& w, const std::vector<ReplyBody::Part>& parts) {
+void writeMultiResults(JuteWriter& w, const std::vector<ReplyBody::Part>& parts) {
     for (const auto& part : parts)
-        writeResult(w, part);
+        writeMultiResultEntry(w, part);
     writeMultiHeader(w, {});
 }
 
-std::vector<ReplyBody::Part> readResults(JuteReader& r) {
+std::vector<ReplyBody::Part> readMultiResults(JuteReader& r) {
     std::vector<ReplyBody::Part> out;
     for (MultiHeader h = readMultiHeader(r); r.ok() && !h.done; h = readMultiHeader(r)) {
         const auto opcode = static_cast<Opcode>(h.opcode);

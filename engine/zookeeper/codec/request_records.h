@@ -7,10 +7,10 @@
 
 namespace qs::codec {
 
-/// `opcode` must be one of the four create opcodes.
-tree::CreateRequest readCreate(JuteReader& r, Opcode opcode);
-tree::DeleteRequest readDelete(JuteReader& r);
-tree::SetDataRequest readSetData(JuteReader& r);
+/// Reads a create request. `opcode` must be Create, Create2, CreateContainer or CreateTtl.
+tree::CreateRequest readCreateRequest(JuteReader& r, Opcode opcode);
+tree::DeleteRequest readDeleteRequest(JuteReader& r);
+tree::SetDataRequest readSetDataRequest(JuteReader& r);
 void write(JuteWriter& w, const tree::CreateRequest& r);
 void write(JuteWriter& w, const tree::DeleteRequest& r);
 void write(JuteWriter& w, const tree::SetDataRequest& r);
@@ -24,8 +24,8 @@ struct MultiHeader {
 };
 void writeMultiHeader(JuteWriter& w, const MultiHeader& h);
 
-tree::MultiRequest readMulti(JuteReader& r);
-MultiReadRequest readMultiRead(JuteReader& r);
+tree::MultiRequest readMultiRequest(JuteReader& r);
+MultiReadRequest readMultiReadRequest(JuteReader& r);
 void write(JuteWriter& w, const tree::MultiRequest& r);
 void write(JuteWriter& w, const MultiReadRequest& r);
 
@@ -34,8 +34,8 @@ void writeReplyPrefix(JuteWriter& w, std::size_t length, const ReplyHeader& head
 /// Writes a reply record, either standalone or as a multi result. `opcode` determines the layout.
 void writeReplyBody(JuteWriter& w, std::int32_t opcode, const ReplyBody& body);
 ReplyBody readReplyBody(JuteReader& r, std::int32_t opcode);
-void writeResult(JuteWriter& w, const ReplyBody::Part& part);
-void writeResults(JuteWriter& w, const std::vector<ReplyBody::Part>& parts);
-std::vector<ReplyBody::Part> readResults(JuteReader& r);
+void writeMultiResultEntry(JuteWriter& w, const ReplyBody::Part& part);
+void writeMultiResults(JuteWriter& w, const std::vector<ReplyBody::Part>& parts);
+std::vector<ReplyBody::Part> readMultiResults(JuteReader& r);
 
 }  // namespace qs::codec

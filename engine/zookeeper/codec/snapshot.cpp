@@ -64,7 +64,7 @@ public:
     explicit ChunkWriter(const std::function<bool(std::string_view)>& sink) : m_sink(sink) {}
     JuteWriter& writer() { return m_writer; }
     void flushIfFull() {
-        if (m_writer.bytes().size() >= TreeWriter::ChunkBytes) flush();
+        if (m_writer.bytes().size() >= TreeWriter::TargetChunkBytes) flush();
     }
     void writeChecksum() {
         flush();
@@ -100,8 +100,8 @@ public:
                 if (!m_tree.error().empty()) fail(m_tree.error(), r.offset());
             });
         verifyChecksum();
-        // The digest is not verified. It is advisory in ZooKeeper too, because a snapshot taken under load may contain
-        // znodes that are newer than its digest.
+        // Skip the tree digest without verifying it. ZooKeeper also treats the digest as advisory, because a snapshot
+        // taken under load may contain znodes that are newer than the digest.
         if (has(DigestTrailerBytes + ChecksumBytes)) skipTrailer(DigestTrailerBytes);
         if (has(1)) skipTrailer(ZxidTrailerBytes);
         if (has(1)) fail("trailing data after the end of the snapshot", 0);
@@ -252,7 +252,7 @@ void TreeReader::finish() {
     m_tree = std::move(tree).value();
 }
 
-/// Returns the key for `acl`, and adds the number of bytes encoded to `encoded`.
+/// Returns the key of `acl` in the snapshot's ACL table. Adds the number of bytes that had to be encoded to `encoded`.
 std::int64_t TreeWriter::keyOf(const tree::AclList& acl, std::size_t& encoded) {
     if (acl == tree::openAcl() || *acl == *tree::openAcl()) return OpenAclKey;
     JuteWriter w;
@@ -273,7 +273,7 @@ void TreeWriter::writeSessions(JuteWriter& w) const {
 }
 
 bool TreeWriter::writeNextChunk(JuteWriter& w) {
-    const std::size_t full = w.bytes().size() + ChunkBytes;
+    const std::size_t full = w.bytes().size() + TargetChunkBytes;
     while (m_hasAcls && m_aclsWritten < m_acls.size()) {
         if (w.bytes().size() >= full) return true;
         const tree::AclList& acl = m_acls[m_aclsWritten++];

@@ -31,9 +31,9 @@ class JuteWriter;
 /// Encodes a snapshot file and passes it to `sink` in chunks. Stops and returns false if `sink` returns false.
 bool writeSnapshot(const tree::Tree& tree, const std::function<bool(std::string_view)>& sink);
 std::string encodeSnapshot(const tree::Tree& tree);
-/// Reads a snapshot file. `zxid` becomes Tree::lastZxid() and comes from the file name, because the content may not
-/// include it. See tree::kindOf() for `extendedTypes`. Fails on a read error or on corruption. A corruption error
-/// includes the byte offset.
+/// Reads a snapshot file. `zxid` becomes Tree::lastZxid(). The caller takes it from the file name, because the content
+/// may not include it. `extendedTypes` enables TTL znodes (see tree::kindOf()). Fails on a read error or on corruption.
+/// A corruption error includes the byte offset.
 Result<tree::Tree> readSnapshot(ByteSource next, Zxid zxid, bool extendedTypes = true);
 Result<tree::Tree> decodeSnapshot(std::string_view file, Zxid zxid, bool extendedTypes = true);
 
@@ -42,8 +42,8 @@ Result<tree::Tree> decodeSnapshot(std::string_view file, Zxid zxid, bool extende
 class TreeWriter {
 public:
     static constexpr std::size_t MaxZnodesPerStep = 4096;
-    static constexpr std::size_t ChunkBytes =
-        std::size_t{256} * 1024;  ///< A step ends once it has produced this many bytes.
+    static constexpr std::size_t TargetChunkBytes =
+        std::size_t{256} * 1024;  ///< writeNextChunk() returns once it has produced at least this many bytes.
 
     explicit TreeWriter(const tree::Tree& tree) : m_tree(tree) {}
     /// Appends the next chunk to `w`. Chunks are empty during the first pass, which collects the ACLs. Returns false
@@ -55,11 +55,11 @@ private:
     void writeSessions(JuteWriter& w) const;
 
     tree::Tree m_tree;
-    std::string m_nextPath = "/";  ///< where the next step resumes
-    bool m_hasAcls = false;        ///< whether the ACL pass is complete
+    std::string m_nextPath = "/";  ///< The path at which the next writeNextChunk() call resumes.
+    bool m_hasAcls = false;        ///< True once the first pass has collected all ACLs.
     // Maps each encoded ACL to its key. Keys are assigned from 1 in order of first use.
     std::map<std::string, std::int64_t> m_keys;
-    std::vector<tree::AclList> m_acls;  ///< in key order
+    std::vector<tree::AclList> m_acls;  ///< The distinct ACLs, ordered by their key in the snapshot's ACL table.
     std::size_t m_aclsWritten = 0;      ///< number of entries of m_acls written so far
 };
 

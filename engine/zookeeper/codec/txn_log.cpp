@@ -91,7 +91,7 @@ Result<tree::Txn> decodeEntry(std::string_view entry, std::size_t& batchOffset) 
 
 enum class Write : std::uint8_t {
     Any,
-    Later,  ///< a write that started after the corrupt one was synced
+    Later,  ///< A write that started after the corrupt record had been synced.
 };
 
 /// Whether `file` contains a complete record. `file` starts `distance` bytes after the start of a corrupt record. Tries
@@ -116,10 +116,11 @@ std::size_t sectorEnd(std::size_t offset) {
     return (offset / SectorBytes + 1) * SectorBytes;
 }
 
-/// Whether part of the corrupt record at the start of `file` was never written, and so reads as zeros up to a sector
-/// boundary. `offset` is the record's position in the log.
+/// Whether the corrupt record at the start of `file` contains a sector that was never written. Such a sector reads as
+/// zeros up to the sector boundary. `offset` is the record's position in the log.
 bool hasUnwrittenSector(std::string_view file, const ParsedRecord& s, std::size_t offset) {
-    constexpr std::size_t LeadingZeros = 4;  // every record starts with these
+    // Every record starts with four zero bytes, the unused high half of its checksum field.
+    constexpr std::size_t LeadingZeros = 4;
     const std::size_t length = std::min(std::max(s.end, RecordHeadBytes), file.size());
     for (std::size_t begin = 0; begin < length;) {
         const std::size_t end = std::min(sectorEnd(offset + begin) - offset, file.size());
@@ -182,7 +183,7 @@ LogReader::LogReader(ByteSource file, bool mayBeTorn) : m_file(std::move(file)),
         m_valid = header.size();
         return;
     }
-    if (mayBeTorn) m_file.readAll();
+    if (mayBeTorn) m_file.readToEnd();
     end(mayBeTorn && isTornHeader(m_file.bytes(), header), "not a version 2 transaction log header");
 }
 
@@ -194,7 +195,7 @@ std::optional<LogRecord> LogReader::next() {
     if (error()) return std::nullopt;
     if (s.error) {
         if (QS_MUTANT(RotIsEndOfFile)) return std::nullopt;
-        if (m_mayBeTorn) m_file.readAll();
+        if (m_mayBeTorn) m_file.readToEnd();
         end(m_mayBeTorn && isTornTail(m_file.bytes(), s, m_valid), s.error);
         return std::nullopt;
     }
@@ -209,8 +210,8 @@ std::optional<LogRecord> LogReader::next() {
     return LogRecord{std::make_shared<const tree::Txn>(std::move(txn).value()), m_valid};
 }
 
-/// Whether no records remain, because the rest of the file is empty or starts with an all-zero record header. Only zero
-/// padding may follow such a header, unless the write was torn. Any other byte indicates corruption.
+/// Whether no records remain, because the rest of the file is empty or starts with an all-zero record header. Nonzero
+/// bytes after an all-zero header indicate either a torn write or corruption.
 bool LogReader::atEnd() {
     m_file.ensureAvailable(RecordHeadBytes);
     if (!allZero(m_file.bytes().substr(0, RecordHeadBytes))) return false;
@@ -222,7 +223,7 @@ bool LogReader::atEnd() {
     if (QS_MUTANT(RotIsEndOfFile)) return true;
     const std::size_t content = m_file.offset() + m_file.bytes().find_first_not_of('\0');
     const bool hasUnwrittenSector = sectorEnd(m_valid + RecordHeadBytes - 1) <= content;
-    if (m_mayBeTorn && hasUnwrittenSector) m_file.readAll();
+    if (m_mayBeTorn && hasUnwrittenSector) m_file.readToEnd();
     end(m_mayBeTorn && hasUnwrittenSector && !containsRecord(m_file.bytes(), m_file.offset() - m_valid, Write::Later),
         "zero-length record");
     return true;

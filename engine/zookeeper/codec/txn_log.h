@@ -24,9 +24,10 @@ namespace qs::codec {
 inline constexpr std::size_t LogHeaderBytes = 16;
 inline constexpr std::size_t SectorBytes = 512;  ///< Disks write each sector atomically.
 
-/// `previousZxid` is the zxid that precedes the file's first transaction: zero if there is none, or nullopt if unknown.
+/// Encodes the log file header. `previousZxid` is the zxid that precedes the file's first transaction. Pass zero if
+/// there is no earlier transaction, or nullopt if the zxid is unknown.
 std::string encodeLogHeader(std::optional<Zxid> previousZxid = {});
-/// `batchOffset` is the number of bytes that precede this record in the same write.
+/// Encodes one log record. `batchOffset` is the number of bytes that precede the record in the same write batch.
 std::string encodeLogRecord(const tree::Txn& txn, std::size_t batchOffset = 0);
 
 struct LogRecord {
@@ -51,8 +52,8 @@ public:
     const std::optional<Error>& error() const { return m_file.error() ? m_file.error() : m_error; }
     /// Returns the zxid that precedes the file's first transaction, as passed to encodeLogHeader().
     std::optional<Zxid> previousZxid() const { return m_previousZxid; }
-    /// tornTail() describes where a torn write was detected, if any. See LogContent for validBytes(). Both are valid
-    /// once next() has returned nullopt without an error.
+    /// Describes where a torn write was detected, or returns nullopt if there was none. Like validBytes(), this is
+    /// meaningful only after next() has returned nullopt without an error.
     const std::optional<Error>& tornTailError() const { return m_torn; }
     std::size_t validBytes() const { return m_valid; }
 

@@ -61,7 +61,7 @@ void write(JuteWriter& w, const tree::ReconfigTxn& b) {
 }
 tree::ReconfigTxn readReconfigTxn(JuteReader& r) {
     tree::SetDataTxn b = readSetDataTxn(r);
-    if (b.path != tree::ConfigPath) r.setError("reconfig transaction has the wrong path");
+    if (b.path != tree::ConfigZnodePath) r.setError("reconfig transaction has the wrong path");
     return {std::move(b.data)};
 }
 
@@ -83,8 +83,8 @@ void write(JuteWriter& w, const tree::CreateSessionTxn& b) {
 void write(JuteWriter& w, const tree::CloseSessionTxn& b) {
     w.writeStrings(b.paths);
 }
-/// ZooKeeper omits the closeSession record before 3.6, or if closeSessionTxn.enabled=false. In the latter case, the
-/// digest directly follows the header and must not be misread as a list of two empty paths.
+/// Reads a closeSession record, which ZooKeeper omits before version 3.6 or if closeSessionTxn.enabled is false. With
+/// that setting, the digest directly follows the header and must not be misread as a list of two empty paths.
 tree::CloseSessionTxn readCloseSession(JuteReader& r) {
     JuteReader ahead = r;
     const bool onlyDigest = r.remaining() == DigestBytes && ahead.readInt32() == DigestVersion;
@@ -189,7 +189,8 @@ std::size_t payloadSize(const tree::TxnBody& body) {
 }  // namespace
 
 std::string encodeTxn(const tree::Txn& txn) {
-    constexpr std::size_t TypicalOverhead = 96;  // a create with one ACL entry, excluding path and data
+    // The approximate size of a create transaction with one ACL entry, excluding its path and data.
+    constexpr std::size_t TypicalOverhead = 96;
     JuteWriter w;
     w.reserve(TypicalOverhead + payloadSize(txn.body));
     w.writeInt64(txn.session.value);

@@ -37,8 +37,9 @@ enum class TxnType : std::int32_t {
 };
 
 std::string encodeTxn(const tree::Txn& txn);
-/// Fails if the entry is truncated, has an unknown type or an invalid record, or has trailing bytes after its digest.
-/// If `rest` is given, fewer than DigestBytes trailing bytes are allowed and are returned in it.
+/// Decodes a transaction. Fails if the entry is truncated, has an unknown type or an invalid record, or has trailing
+/// bytes after its digest. If `rest` is not null, it receives any trailing bytes, provided that there are fewer than
+/// DigestBytes.
 Result<tree::Txn> decodeTxn(std::string_view entry, std::string_view* rest = nullptr);
 
 }  // namespace qs::codec

@@ -13,7 +13,7 @@ namespace qs::config {
 struct Property {
     int line = 0;  ///< The 1-based line on which the property starts.
     std::string key;
-    std::string value;                 ///< With surrounding whitespace removed.
+    std::string value;                 ///< The value, with surrounding whitespace removed.
     std::vector<int> overriddenLines;  ///< The numbers of earlier lines that have the same key.
 };
 

@@ -18,7 +18,8 @@ constexpr std::int64_t MinRetainedSnapshots = 3;
 constexpr std::int64_t MinSnapCount = 2;
 constexpr std::int64_t MaxInt = std::numeric_limits<std::int32_t>::max();
 constexpr std::int64_t MinBufferBytes = 1024;
-// A transaction can be twice this size, and its length must fit in an i32.
+// The upper limit for jute.maxbuffer. A transaction can be twice as large as a request, and its length must fit in an
+// i32.
 constexpr std::int64_t MaxBufferBytes = 1 << 30;
 
 /// Apache ZooKeeper keys that are ignored because the feature is unsupported, always enabled or not configurable.
@@ -80,7 +81,7 @@ constexpr BoolSetting BoolSettings[] = {
     {"quorumListenOnAllIPs", BoolSyntax::TrueOrFalse, &ZooConfig::listenOnAllAddresses},
     {"standaloneEnabled", BoolSyntax::TrueOrFalse, &ZooConfig::standaloneEnabled},
     {"reconfigEnabled", BoolSyntax::TrueOrFalse, &ZooConfig::reconfigEnabled},
-    {"readonlymode.enabled", BoolSyntax::OnlyTrue, &ZooConfig::readOnlyMode},
+    {"readonlymode.enabled", BoolSyntax::OnlyTrue, &ZooConfig::readOnlyModeEnabled},
     {"extendedTypesEnabled", BoolSyntax::OnlyTrue, &ZooConfig::extendedTypesEnabled},
     {"enforceQuota", BoolSyntax::OnlyTrue, &ZooConfig::enforceQuota},
     {"snapshot.trust.empty", BoolSyntax::OnlyTrue, &ZooConfig::trustEmptySnapshot},
@@ -91,7 +92,7 @@ constexpr BoolSetting BoolSettings[] = {
 
 /// Parses a comma-separated list of four-letter words. Returns nullopt if it contains *, which means all.
 std::optional<FourLetterWordSet> parseWhitelist(std::string_view list) {
-    FourLetterWordSet out{"srvr"};  // always enabled, as in Apache ZooKeeper, because zkServer.sh uses it
+    FourLetterWordSet out{"srvr"};  // As in Apache ZooKeeper, srvr is always enabled because zkServer.sh uses it.
     while (!list.empty()) {
         const std::size_t end = std::min(list.find(','), list.size());
         const std::string_view word = trimmed(list.substr(0, end));
@@ -121,7 +122,7 @@ std::optional<std::int64_t> decodeJavaInteger(std::string_view text) {
 
 class Parser {
 public:
-    Parser(std::string file, const FileReader& read) : m_file(std::move(file)), m_read(read) {}
+    Parser(std::string file, const ConfigFileReader& read) : m_file(std::move(file)), m_read(read) {}
 
     Result<ZooConfig> parse(std::string_view text) {
         for (const Property& property : readProperties(text)) {
@@ -306,7 +307,7 @@ private:
         std::erase(name, '-');
         const auto* const known = std::ranges::find(PasswordHashes, name, &HashName::name);
         if (known == std::end(PasswordHashes)) return failValue(p, "SHA1, SHA-256 or SHA-512");
-        m_out.passwordHash = known->hash;
+        m_out.passwordHashAlgorithm = known->hash;
     }
     bool parseBoolSetting(std::string_view key, const Property& p) {
         const auto* const known = std::ranges::find(BoolSettings, key, &BoolSetting::key);
@@ -370,7 +371,7 @@ private:
     };
 
     std::string m_file;
-    const FileReader& m_read;
+    const ConfigFileReader& m_read;
     int m_line = 0;
     std::map<std::string, int> m_lines;  ///< line of each key
     std::optional<DynamicFile> m_dynamicFile;
@@ -384,7 +385,7 @@ private:
 
 }  // namespace
 
-Result<ZooConfig> parseZooConfig(std::string_view text, const std::string& file, const FileReader& read) {
+Result<ZooConfig> parseZooConfig(std::string_view text, const std::string& file, const ConfigFileReader& read) {
     return Parser(file, read).parse(text);
 }
 

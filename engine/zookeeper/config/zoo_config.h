@@ -33,18 +33,19 @@ struct ZooConfig {
     /// The timeout for discovery and synchronization, in ticks. 0 means unset, which is an error in an ensemble.
     int initLimit = 0;
     int syncLimit = 0;  ///< The heartbeat timeout, in ticks. 0 means unset, which is an error in an ensemble.
-    /// How long an election waits for more votes after reaching a quorum. If this is set, the election also waits for
-    /// servers that refuse connections, as in Apache ZooKeeper. If it is unset, the election waits 200 ms and ignores
-    /// such servers. This key is a Quorumscope extension.
+    /// How long an election waits for more votes after reaching a quorum. This key is a Quorumscope extension. If it is
+    /// set, the election also waits for servers that refuse connections, as Apache ZooKeeper does. If it is unset, the
+    /// election waits 200 ms and does not wait for those servers.
     std::optional<VirtualTime> finalizeWait;
     std::string dataDir;
     std::string dataLogDir;  ///< The transaction log directory. If empty, dataDir is used.
     /// The client listen address, from clientPortAddress and clientPort or from a standalone server's server line.
     std::optional<HostPort> clientAddress;
-    /// Empty for a standalone server. The version comes from the name of the dynamicConfigFile, so
-    /// "zoo.cfg.dynamic.100000000" means 0x100000000.
+    /// The ensemble's servers, or an empty list for a standalone server. The list's version is the hexadecimal suffix
+    /// of the dynamicConfigFile name, as in "zoo.cfg.dynamic.100000000".
     ServerList ensemble;
-    std::string dynamicConfigFile;  ///< The dynamicConfigFile, or empty if zoo.cfg lists the servers.
+    /// The path of the dynamic configuration file, or empty if zoo.cfg lists the servers.
+    std::string dynamicConfigFile;
 
     int maxClientConnections = 60;                    ///< The limit per client address. 0 means unlimited.
     std::optional<std::int32_t> minSessionTimeoutMs;  ///< Defaults to 2 ticks.
@@ -59,21 +60,24 @@ struct ZooConfig {
     std::size_t globalOutstandingLimit = 1000;
     bool forceSync = true;
     std::uint64_t preAllocBytes =
-        std::uint64_t{64} * 1024 * 1024;     ///< Space to preallocate for a log (preAllocSize, in KiB).
+        /// The number of bytes to preallocate for a log file. The preAllocSize key specifies this value in KiB.
+        std::uint64_t{64} * 1024 * 1024;
     std::size_t maxBufferBytes = 1'048'575;  ///< The maximum request size in bytes (jute.maxbuffer).
     bool leaderServes = true;                ///< Whether the leader accepts client connections.
     bool trustEmptySnapshot = false;         ///< Whether to load logs that have no snapshot (snapshot.trust.empty).
-    bool readOnlyMode = false;
+    bool readOnlyModeEnabled = false;
     bool extendedTypesEnabled = false;
     bool enforceQuota = false;
     bool skipAcl = false;
     std::string superDigest;  ///< "super:" followed by the hash of "super:PASSWORD". Empty disables the superuser.
     /// The key from which session passwords are derived. If empty, passwords are derived as in ZooKeeper.
     std::string sessionSecret;
-    PasswordHashAlgorithm passwordHash = PasswordHashAlgorithm::Sha1;  ///< DigestAuthenticationProvider.digestAlg
+    /// The hash function for digest authentication (DigestAuthenticationProvider.digestAlg).
+    PasswordHashAlgorithm passwordHashAlgorithm = PasswordHashAlgorithm::Sha1;
     bool standaloneEnabled = true;
     bool reconfigEnabled = false;
-    bool listenOnAllAddresses = false;  ///< Applies to the quorum and election ports (quorumListenOnAllIPs).
+    /// Whether the quorum and election ports listen on all local addresses (quorumListenOnAllIPs).
+    bool listenOnAllAddresses = false;
     VirtualTime containerCheckInterval = VirtualTime::ofMs(60'000);
     std::vector<ConfigWarning> warnings;
 
@@ -82,7 +86,7 @@ struct ZooConfig {
 };
 
 /// Reads a file that the configuration refers to.
-using FileReader = std::function<Result<std::string>(const std::string& path)>;
+using ConfigFileReader = std::function<Result<std::string>(const std::string& path)>;
 
 /// Returns `key` without the "zookeeper." system property prefix.
 std::string_view stripZooKeeperPrefix(std::string_view key);
@@ -90,7 +94,7 @@ std::string_view stripZooKeeperPrefix(std::string_view key);
 /// Parses zoo.cfg. `file` is used in error locations ("FILE:LINE"). `read` loads the dynamicConfigFile; if `read` is
 /// empty, that setting is an error. Fails on an invalid value, a missing setting, conflicting servers or an unreadable
 /// dynamicConfigFile. An unknown key produces only a warning.
-Result<ZooConfig> parseZooConfig(std::string_view text, const std::string& file, const FileReader& read = {});
+Result<ZooConfig> parseZooConfig(std::string_view text, const std::string& file, const ConfigFileReader& read = {});
 
 struct ParsedMyId {
     NodeId id;

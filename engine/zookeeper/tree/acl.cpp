@@ -50,7 +50,7 @@ Address maskOf(unsigned bits) {
 
 /// Parses "a.b.c.d" or "a.b.c.d/bits"; nullopt for any other text.
 std::optional<Network> parseNetwork(std::string_view text) {
-    // Limits the number of leading zeros, which would be parsed on every access.
+    // Limit the length, because an address padded with many leading zeros would slow down every permission check.
     constexpr std::size_t MaxLength = 32;
     if (text.size() > MaxLength) return std::nullopt;
     const auto slash = text.find('/');
@@ -73,12 +73,12 @@ bool matches(const Identity& identities, const Acl& acl) {
 }
 
 bool isSuper(const Identities& identities) {
-    return std::ranges::any_of(identities, [](const Identity& w) { return w.scheme == SuperScheme; });
+    return std::ranges::any_of(identities, [](const Identity& w) { return w.scheme == SuperuserScheme; });
 }
 
 /// Whether the entry grants `perm` to the caller. `matchesCaller(entry)` decides for all schemes except `world`.
 template <class F>
-bool grants(const Acl& entry, Perm perm, const F& matchesCaller) {
+bool grants(const Acl& entry, AclPermission perm, const F& matchesCaller) {
     if ((entry.perms & static_cast<std::int32_t>(perm)) == 0) return false;
     return entry.scheme == "world"sv ? entry.id == "anyone"sv : matchesCaller(entry);
 }
@@ -94,7 +94,7 @@ std::uint64_t keyOf(Network network) {
     return mixHash(mixHash(0, network.mask), network.address & network.mask) & ~PositionMask;
 }
 
-/// See AclEntries::index.
+/// Builds the lookup index of an ACL, in the format described for AclEntries::index.
 std::vector<std::uint64_t> indexOf(const std::vector<Acl>& list) {
     std::vector<std::uint64_t> out;
     out.reserve(list.size());
@@ -110,7 +110,8 @@ std::vector<std::uint64_t> indexOf(const std::vector<Acl>& list) {
 /// one identity thousands of times by varying unused permission bits or the spelling of a network.
 void dropRedundant(std::vector<std::uint64_t>& index, const std::vector<Acl>& list) {
     using Named = std::tuple<std::string_view, std::string_view, Address, Address>;
-    std::map<Named, std::int32_t> granted;  // permissions granted so far under the current key
+    // The permissions that earlier entries with the same hash key have granted.
+    std::map<Named, std::int32_t> granted;
     std::uint64_t key = 0;
     std::size_t kept = 0;
     for (std::size_t at = 0; at < index.size(); ++at) {
@@ -123,7 +124,7 @@ void dropRedundant(std::vector<std::uint64_t>& index, const std::vector<Acl>& li
             std::int32_t& perms =
                 granted[network ? Named{entry.scheme, {}, network->address & network->mask, network->mask}
                                 : Named{entry.scheme, entry.id, 0, 0}];
-            if (!isFirst && (entry.perms & AllPerms & ~perms) == 0) continue;
+            if (!isFirst && (entry.perms & AllPermissions & ~perms) == 0) continue;
             perms |= entry.perms;
         }
         index[kept++] = index[at];
@@ -132,7 +133,7 @@ void dropRedundant(std::vector<std::uint64_t>& index, const std::vector<Acl>& li
 }
 
 /// Whether an indexed ACL grants `perm`. An address is looked up once for each of the 33 possible prefix lengths.
-bool indexGrants(const AclEntries& list, Perm perm, const Identities& identities) {
+bool indexGrants(const AclEntries& list, AclPermission perm, const Identities& identities) {
     const auto grantsTo = [&](const Identity& w, std::uint64_t key) {
         const auto isMatch = [&w](const Acl& entry) { return matches(w, entry); };
         for (auto it = std::ranges::lower_bound(list.index, key); it != list.index.end() && *it <= (key | PositionMask);
@@ -199,11 +200,11 @@ const AclList& unknownAcl() {
 }
 
 const AclList& readOnlyAcl() {
-    static const AclList list = makeAcl({{static_cast<std::int32_t>(Perm::Read), "world", "anyone"}});
+    static const AclList list = makeAcl({{static_cast<std::int32_t>(AclPermission::Read), "world", "anyone"}});
     return list;
 }
 
-bool permits(const AclList& acl, Perm perm, const Identities& identities) {
+bool permits(const AclList& acl, AclPermission perm, const Identities& identities) {
     if (acl == openAcl() || acl->empty() || isSuper(identities)) return true;
     if (!acl->index.empty()) return indexGrants(*acl, perm, identities);
     const auto isMatch = [&](const Acl& a) {
@@ -212,7 +213,7 @@ bool permits(const AclList& acl, Perm perm, const Identities& identities) {
     return std::ranges::any_of(*acl, [&](const Acl& a) { return grants(a, perm, isMatch); });
 }
 
-bool PermissionCache::permits(const AclList& acl, Perm perm, const Identities& identities) {
+bool PermissionCache::permits(const AclList& acl, AclPermission perm, const Identities& identities) {
     if (!isWorthCaching(acl, identities)) return tree::permits(acl, perm, identities);
     if (m_cache.empty()) index(identities);
     const auto [known, isNew] = m_cache.try_emplace({&*acl, perm}, CacheEntry{acl, false});
@@ -244,7 +245,7 @@ bool PermissionCache::matchesCaller(const Acl& entry, const Identities& identiti
 }
 
 std::size_t authExpansionSize(const Identities& identities) {
-    constexpr std::size_t FixedBytes = 12;  // the permissions and two length fields
+    constexpr std::size_t FixedBytes = 12;  // The size of an entry's permissions field and two length fields.
     std::size_t out = 0;
     for (const Identity& w : identities)
         if (w.scheme == "digest") out += FixedBytes + w.scheme.size() + w.id.size();

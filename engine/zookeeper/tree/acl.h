@@ -15,7 +15,7 @@
 
 namespace qs::tree {
 
-enum class Perm : std::int32_t { Read = 1, Write = 2, Create = 4, Delete = 8, Admin = 16 };
+enum class AclPermission : std::int32_t { Read = 1, Write = 2, Create = 4, Delete = 8, Admin = 16 };
 
 /// An identity of a connection. Every connection has ("ip", address), and an `auth` request adds ("digest",
 /// "user:hash"). Authenticating as the superuser also adds ("super", ""), which bypasses all ACLs.
@@ -32,12 +32,12 @@ const AclList& readOnlyAcl();
 /// Returns the placeholder for an ACL that is not yet known. It permits nothing.
 const AclList& unknownAcl();
 
-inline constexpr std::string_view SuperScheme = "super";
+inline constexpr std::string_view SuperuserScheme = "super";
 /// The scheme of an `auth` request that contains "user:hash". This scheme is a Quorumscope extension. Only the
 /// simulator accepts it, because anyone who can read an ACL could otherwise impersonate the listed users.
 inline constexpr std::string_view HashedAuthScheme = "hashed";
 
-bool permits(const AclList& acl, Perm perm, const Identities& identities);
+bool permits(const AclList& acl, AclPermission perm, const Identities& identities);
 
 /// Caches the results of permits() for one caller whose identities do not change. A long ACL is evaluated only once,
 /// even if a request refers to its znode thousands of times.
@@ -47,34 +47,36 @@ public:
     static bool isWorthCaching(const AclList& acl, const Identities& identities) {
         return acl->size() * identities.size() >= 32;
     }
-    bool permits(const AclList& acl, Perm perm, const Identities& identities);
-    /// Returns the number of entries examined in long ACLs. An index lookup counts as one.
+    bool permits(const AclList& acl, AclPermission perm, const Identities& identities);
+    /// Returns the number of entries examined so far in ACLs that are long enough to be cached. An index lookup counts
+    /// as one entry.
     std::size_t entriesExamined() const { return m_entriesExamined; }
 
 private:
     struct CacheEntry {
-        AclList acl;  ///< Keeps the entries alive so that their address is not reused.
+        AclList acl;  ///< Keeps the ACL alive, so that its address cannot be reused while it serves as a cache key.
         bool permitted = false;
     };
     void index(const Identities& identities);
     bool matchesCaller(const Acl& entry, const Identities& identities) const;
 
-    std::map<std::pair<const std::vector<Acl>*, Perm>, CacheEntry> m_cache;
+    std::map<std::pair<const std::vector<Acl>*, AclPermission>, CacheEntry> m_cache;
     // m_byId and m_addresses are built when the first long ACL is checked.
     std::vector<std::size_t> m_byId;         ///< indices of the caller's identities, sorted by ID and scheme
-    std::vector<std::uint32_t> m_addresses;  ///< IPv4 addresses among these identities
+    std::vector<std::uint32_t> m_addresses;  ///< The IPv4 addresses among the caller's identities.
     std::size_t m_entriesExamined = 0;
 };
 
-/// The limit on the total size of the ACL entries that `auth` entries expand to in one transaction. It equals the
-/// default transaction size limit.
+/// The maximum number of bytes that expanding `auth` ACL entries into digest identities may produce in one transaction.
+/// It equals the default transaction size limit.
 inline constexpr std::size_t MaxAuthExpansionBytes = std::size_t{2} << 20U;
 /// Returns the size in bytes of the entries that one `auth` entry expands to, or 0 if there is no digest identity.
 std::size_t authExpansionSize(const Identities& identities);
 
 /// Returns the ACL to store, with duplicates removed and `auth` expanded to the caller's digest identities. Returns
 /// nullopt (InvalidACL) if the list is empty, has an unknown scheme or an invalid ID, or uses `auth` without a digest
-/// identity. The expansion size is deducted from `budget`. Unlike in ZooKeeper 3.8.6, exceeding that budget also fails.
+/// identity. The size of the expansion is deducted from `budget`. Exceeding the budget also returns nullopt; ZooKeeper
+/// 3.8.6 has no such limit.
 std::optional<std::vector<Acl>> resolveAcl(const std::vector<Acl>& acl, const Identities& identities,
                                            std::size_t& budget);
 

@@ -7,8 +7,11 @@ namespace qs::tree {
 
 namespace {
 
-constexpr std::pair<char, Perm> Letters[] = {
-    {'c', Perm::Create}, {'d', Perm::Delete}, {'r', Perm::Read}, {'w', Perm::Write}, {'a', Perm::Admin}};
+constexpr std::pair<char, AclPermission> Letters[] = {{'c', AclPermission::Create},
+                                                      {'d', AclPermission::Delete},
+                                                      {'r', AclPermission::Read},
+                                                      {'w', AclPermission::Write},
+                                                      {'a', AclPermission::Admin}};
 
 std::optional<std::int32_t> parsePerms(std::string_view text) {
     std::int32_t out = 0;

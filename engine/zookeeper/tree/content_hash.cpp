@@ -89,7 +89,7 @@ std::uint64_t identityHash(std::string_view scheme, std::string_view id) {
 }
 
 std::uint64_t superuserHash() {
-    static const std::uint64_t hash = identityHash(SuperScheme, "");
+    static const std::uint64_t hash = identityHash(SuperuserScheme, "");
     return hash;
 }
 

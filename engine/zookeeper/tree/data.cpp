@@ -13,8 +13,8 @@ namespace qs::tree {
 
 namespace {
 
-/// The minimum data size for which the checksum is cached. The checksum is needed for every change to the znode or its
-/// children.
+/// The minimum data size for which the CRC-32 is cached. Without the cache, updating the tree digest would reread the
+/// data on every change to the znode or its children.
 constexpr std::size_t MinCachedBytes = std::size_t{16} * 1024;
 
 /// Multiplies two polynomials modulo the CRC-32 polynomial. The highest bit is the coefficient of x^0.
@@ -31,7 +31,8 @@ std::uint32_t product(std::uint32_t a, std::uint32_t b) {
 /// The cached checksum, stored after the bytes of large data.
 struct Checksum {
     std::uint32_t crc32;
-    std::uint32_t shift;  ///< x^(8 * size), the multiplier for the CRC-32 of the preceding bytes
+    /// The polynomial x^(8 * size). When this data is appended, the CRC-32 of the preceding bytes is multiplied by it.
+    std::uint32_t shift;
 };
 
 Checksum checksumOf(std::string_view bytes) {

@@ -13,7 +13,8 @@ std::size_t lastSlash(std::string_view path) {
     return slash == std::string_view::npos ? 0 : slash;
 }
 
-/// Offset of the first slash at or after `at`, or path.size(). A plain loop is fastest unless the rest is long.
+/// Returns the offset of the first slash at or after `at`, or path.size() if there is none. `IsLong` selects a search
+/// that is faster for long paths.
 template <bool IsLong>
 inline std::size_t slashFrom(std::string_view path, std::size_t at) {
     if constexpr (IsLong) return std::min(path.find('/', at), path.size());
@@ -37,13 +38,15 @@ inline int orderFrom(std::string_view a, std::string_view b, std::size_t at) {
     return static_cast<unsigned char>(a[at]) < static_cast<unsigned char>(b[at]) ? -1 : 1;
 }
 
-/// Kept out of line, because its function calls would force every short-path comparison to save registers.
+/// Compares two long paths. This function is not inlined, because the calls that it makes would force every short-path
+/// comparison to save registers.
 [[gnu::noinline]] int orderOfLong(std::string_view a, std::string_view b, std::size_t at) {
     return orderFrom<true>(a, b, at);
 }
 
-/// Decodes the UTF-8 code point at `i` and advances `i`. Like Java, returns the forbidden character U+FFFD for
-/// malformed UTF-8. It does the same for code points above U+FFFF, which Java represents as forbidden surrogate pairs.
+/// Decodes the UTF-8 code point at `i` and advances `i`. Returns U+FFFD, which is forbidden in paths, for malformed
+/// UTF-8. Also returns U+FFFD for code points above U+FFFF, because ZooKeeper forbids the surrogate pairs that
+/// represent them in Java.
 std::uint32_t nextCodePoint(std::string_view s, std::size_t& i) {
     const auto byte = [&](std::size_t k) { return static_cast<unsigned char>(s[k]); };
     const std::uint32_t first = byte(i++);
@@ -65,8 +68,8 @@ bool forbidden(std::uint32_t c) {
 }  // namespace
 
 int PathLess::order(std::string_view a, std::string_view b) {
-    // Only the first difference and the slashes after it affect the order. This is the tree's hottest function, and
-    // splitting each path into parent and name would be slower.
+    // Compare the paths in place, because splitting each into parent and name would slow down the tree's hottest
+    // function. Only the first differing byte and the slashes after it affect the order.
     const std::size_t common = std::min(a.size(), b.size());
     std::size_t at = 0;
     for (; at + 8 <= common; at += 8) {
@@ -79,7 +82,8 @@ int PathLess::order(std::string_view a, std::string_view b) {
     while (at < common && a[at] == b[at])
         ++at;
     if (at == a.size() && at == b.size()) return 0;
-    constexpr std::size_t Short = 32;  // bytes after the first difference
+    // The fast comparison is used if at most this many bytes remain after the first difference.
+    constexpr std::size_t Short = 32;
     if (std::max(a.size(), b.size()) - at > Short) [[unlikely]]
         return orderOfLong(a, b, at);
     return orderFrom<false>(a, b, at);

@@ -21,8 +21,8 @@ void readField(std::string_view field, QuotaValues& out) {
     const std::string_view name = field.substr(0, equals);
     const auto value = parseInteger<std::int64_t>(field.substr(equals + 1));
     if (!value || *value > MaxQuotaMagnitude || *value < -MaxQuotaMagnitude) return;
-    if (name == "count") out.count = *value;
-    if (name == "bytes") out.bytes = *value;
+    if (name == "count") out.znodeCount = *value;
+    if (name == "bytes") out.totalDataBytes = *value;
     if (name == "countHardLimit") out.countHardLimit = *value;
     if (name == "byteHardLimit") out.byteHardLimit = *value;
 }
@@ -33,7 +33,7 @@ std::optional<std::string> quotaRootOf(std::string_view path, std::string_view n
     if (!path.starts_with(QuotaRoot) || !path.ends_with(name)) return std::nullopt;
     path.remove_prefix(QuotaRoot.size());
     path.remove_suffix(name.size());
-    // A sibling of /zookeeper/quota, not a descendant.
+    // Reject a path such as /zookeeper/quota2, which starts with the quota root but is not below it.
     if (!path.empty() && path.front() != '/') return std::nullopt;
     return path.empty() ? "/" : std::string(path);
 }
@@ -44,14 +44,15 @@ bool exceedsMaxQuotaDepth(std::string_view path) {
 }
 
 QuotaValues parseQuota(std::string_view text) {
-    // Any client can write these znodes, and every write under the quota parses them.
+    // Limit the length, because any client can write a quota znode and every write to the quota's subtree parses it.
     constexpr std::size_t MaxLength = 1024;
     text = text.substr(0, MaxLength);
     QuotaValues out;
     for (std::size_t at = 0; at <= text.size();) {
         const auto end = std::min(text.find_first_of(",;", at), text.size());
         std::string_view field = text.substr(at, end - at);
-        if (field.ends_with('=')) field.remove_suffix(1);  // "bytes=M=;byteHardLimit=..."
+        // ZooKeeper writes an extra "=" before the hard limits, as in "bytes=M=;byteHardLimit=B".
+        if (field.ends_with('=')) field.remove_suffix(1);
         readField(field, out);
         at = end + 1;
     }

@@ -14,8 +14,8 @@ namespace qs::tree {
 
 /// The values in a limits or stats znode. -1 means unlimited or absent.
 struct QuotaValues {
-    std::int64_t count = -1;  ///< The number of znodes, including the subtree root.
-    std::int64_t bytes = -1;  ///< The total data size.
+    std::int64_t znodeCount = -1;      ///< The number of znodes, including the subtree root.
+    std::int64_t totalDataBytes = -1;  ///< The total size of the data in the subtree.
     std::int64_t countHardLimit = -1;
     std::int64_t byteHardLimit = -1;
 };

@@ -11,7 +11,7 @@ namespace qs::tree {
 namespace {
 
 bool isSpecial(std::string_view path) {
-    return path == "/" || path == "/zookeeper" || path == "/zookeeper/quota" || path == ConfigPath;
+    return path == "/" || path == "/zookeeper" || path == "/zookeeper/quota" || path == ConfigZnodePath;
 }
 
 /// Returns the suffix of a sequential znode: the counter, zero-padded to ten characters as in ZooKeeper. After an
@@ -46,7 +46,7 @@ std::optional<Mode> modeOf(std::int32_t flags) {
     return std::nullopt;
 }
 
-using SharedState = MultiPreparation::SharedState;
+using SharedState = IncrementalMultiPreparer::SharedState;
 
 /// Validates individual writes against a tree. Within a multi, the tree is a copy with the earlier operations applied.
 class Preparer {
@@ -68,7 +68,7 @@ public:
         if (!acl) return reject(ErrorCode::InvalidAcl);
         const Znode* parent = m_tree.find(parentPath(r.path));
         if (!parent) return reject(ErrorCode::NoNode);
-        if (!hasPermission(*parent, Perm::Create)) return reject(ErrorCode::NoAuth);
+        if (!hasPermission(*parent, AclPermission::Create)) return reject(ErrorCode::NoAuth);
         const std::string path = mode->sequential ? r.path + sequenceSuffix(sequenceNumber(*parent)) : r.path;
         if (path.size() > MaxPathBytes || validatePath(path)) return reject(ErrorCode::BadArguments);
         if (m_tree.find(path)) return reject(ErrorCode::NodeExists);
@@ -86,7 +86,8 @@ public:
         if (r.path.find('/') == std::string::npos || isSpecial(r.path)) return reject(ErrorCode::BadArguments);
         const Znode* parent = m_tree.find(parentPath(r.path));
         if (!parent) return reject(ErrorCode::NoNode);
-        if (!hasPermission(*parent, Perm::Delete) && !QS_MUTANT(DeleteIgnoresAcl)) return reject(ErrorCode::NoAuth);
+        if (!hasPermission(*parent, AclPermission::Delete) && !QS_MUTANT(DeleteIgnoresAcl))
+            return reject(ErrorCode::NoAuth);
         const Znode* node = m_tree.find(r.path);
         if (!node) return reject(ErrorCode::NoNode);
         if (r.version != -1 && r.version != node->version) return reject(ErrorCode::BadVersion);
@@ -99,7 +100,7 @@ public:
         if (validatePath(r.path)) return reject(ErrorCode::BadArguments);
         const Znode* node = m_tree.find(r.path);
         if (!node) return reject(ErrorCode::NoNode);
-        if (!hasPermission(*node, Perm::Write)) return reject(ErrorCode::NoAuth);
+        if (!hasPermission(*node, AclPermission::Write)) return reject(ErrorCode::NoAuth);
         if (overQuota(r.path, 0, r.data.length() - node->data.length())) return reject(ErrorCode::QuotaExceeded);
         if (r.version != -1 && r.version != node->version) return reject(ErrorCode::BadVersion);
         return SetDataTxn{r.path, r.data, incremented(node->version)};
@@ -110,7 +111,7 @@ public:
         if (validatePath(r.path)) return reject(ErrorCode::BadArguments);
         const Znode* node = m_tree.find(r.path);
         if (!node) return reject(ErrorCode::NoNode);
-        if (!hasPermission(*node, Perm::Read)) return reject(ErrorCode::NoAuth);
+        if (!hasPermission(*node, AclPermission::Read)) return reject(ErrorCode::NoAuth);
         if (r.version != -1 && r.version != node->version) return reject(ErrorCode::BadVersion);
         return CheckTxn{r.path, incremented(node->version)};
     }
@@ -122,7 +123,7 @@ public:
         if (!acl) return reject(ErrorCode::InvalidAcl);
         const Znode* node = m_tree.find(r.path);
         if (!node) return reject(ErrorCode::NoNode);
-        if (!hasPermission(*node, Perm::Admin)) return reject(ErrorCode::NoAuth);
+        if (!hasPermission(*node, AclPermission::Admin)) return reject(ErrorCode::NoAuth);
         if (r.version != -1 && r.version != node->aversion) return reject(ErrorCode::BadVersion);
         return SetAclTxn{r.path, makeAcl(std::move(*acl)), incremented(node->aversion)};
     }
@@ -147,7 +148,7 @@ private:
     static std::int32_t sequenceNumber(const Znode& parent) {
         return QS_MUTANT(SequenceFromChildren) ? parent.childCount : parent.cversion;
     }
-    bool hasPermission(const Znode& node, Perm perm) const {
+    bool hasPermission(const Znode& node, AclPermission perm) const {
         return m_rules.skipAcl || m_shared.permissions.permits(node.acl, perm, m_caller.identities);
     }
 
@@ -157,8 +158,10 @@ private:
         if (root.empty()) return false;
         const QuotaValues limits = m_tree.quotaLimits(root);
         const QuotaValues usage = m_tree.quotaUsage(root);
-        const bool tooMany = znodes > 0 && limits.countHardLimit > -1 && usage.count + znodes > limits.countHardLimit;
-        const bool tooBig = bytes > 0 && limits.byteHardLimit > -1 && usage.bytes + bytes > limits.byteHardLimit;
+        const bool tooMany =
+            znodes > 0 && limits.countHardLimit > -1 && usage.znodeCount + znodes > limits.countHardLimit;
+        const bool tooBig =
+            bytes > 0 && limits.byteHardLimit > -1 && usage.totalDataBytes + bytes > limits.byteHardLimit;
         return tooMany || tooBig;
     }
 
@@ -170,8 +173,8 @@ private:
 
 }  // namespace
 
-std::optional<TxnBody> MultiPreparation::advance(const Caller& caller, const MultiRequest& request,
-                                                 const ValidationOptions& rules, std::size_t budget) {
+std::optional<TxnBody> IncrementalMultiPreparer::advance(const Caller& caller, const MultiRequest& request,
+                                                         const ValidationOptions& rules, std::size_t budget) {
     m_txn.parts.reserve(request.parts.size());
     while (m_txn.parts.size() < request.parts.size()) {
         if (m_failed) {
@@ -205,7 +208,7 @@ TxnBody prepareTxn(const Tree& tree, const Caller& caller, const WriteRequest& r
             [&](const DeleteRequest& r) { return bodyOf(preparer(r)); },
             [&](const SetDataRequest& r) { return bodyOf(preparer(r)); },
             [&](const SetAclRequest& r) { return preparer.setAcl(r); },
-            [&](const MultiRequest& r) { return *MultiPreparation(tree).advance(caller, r, rules, SIZE_MAX); },
+            [&](const MultiRequest& r) { return *IncrementalMultiPreparer(tree).advance(caller, r, rules, SIZE_MAX); },
             [&](const DeleteContainerRequest& r) { return preparer.deleteContainer(r); },
             [](const CreateSessionRequest& r) -> TxnBody { return CreateSessionTxn{r.timeoutMs}; },
             [&](const CloseSessionRequest&) -> TxnBody {
@@ -220,9 +223,11 @@ TxnBody prepareTxn(const Tree& tree, const Caller& caller, const WriteRequest& r
 }
 
 std::size_t estimateExtraCost(const WriteRequest& request, const Identities& identities) {
-    constexpr std::size_t NewQuota = std::size_t{2} << 20U;  // the subtree size is unknown
-    constexpr std::size_t PerAuthByte = 4;                   // every server allocates an object per entry
-    constexpr std::size_t PerOperation = 256;                // overhead per multi operation
+    // A fixed estimate for scanning the subtree of a new quota, whose size is unknown.
+    constexpr std::size_t NewQuota = std::size_t{2} << 20U;
+    // The cost per byte of expanded `auth` ACL entries. Every server allocates an object for each entry.
+    constexpr std::size_t PerAuthByte = 4;
+    constexpr std::size_t PerOperation = 256;  // overhead per multi operation
     std::size_t parts = 0;
     std::size_t auths = 0;
     std::size_t quotas = 0;

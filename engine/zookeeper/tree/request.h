@@ -56,10 +56,10 @@ struct CheckRequest {
 };
 struct MultiRequest {
     using Part = std::variant<CreateRequest, DeleteRequest, SetDataRequest, CheckRequest>;
-    std::vector<Part> parts;  ///< may be empty
+    std::vector<Part> parts;  ///< The operations of the multi. The list may be empty.
 };
-/// The leader's internal request to delete an empty container or an expired TTL znode. It is rejected if the znode has
-/// children or is of another kind. The TTL is not rechecked.
+/// The leader's internal request to delete an empty container or an expired TTL znode. The request is rejected if the
+/// znode has children or is neither a container nor a TTL znode. The TTL is not rechecked.
 struct DeleteContainerRequest {
     std::string path;
 };
@@ -85,8 +85,8 @@ using WriteRequest =
     std::variant<CreateRequest, DeleteRequest, SetDataRequest, SetAclRequest, MultiRequest, DeleteContainerRequest,
                  CreateSessionRequest, CloseSessionRequest, RejectedRequest, ReconfigRequest>;
 
-/// The maximum path length of a new znode, in bytes. Long paths are expensive, because lookups compare the path of
-/// every znode that they visit and writes copy it.
+/// The maximum path length of a new znode, in bytes. Long paths are expensive, because every lookup compares paths and
+/// every write copies them.
 inline constexpr std::size_t MaxPathBytes = std::size_t{16} << 10U;
 /// The maximum number of quota stats znodes that one multi may create. Each new stats znode makes every server scan a
 /// subtree.
@@ -114,7 +114,7 @@ TxnBody prepareTxn(const Tree& tree, const Caller& caller, const WriteRequest& r
                    const ValidationOptions& rules = {});
 
 /// An incremental version of prepareTxn() for a multi.
-class MultiPreparation {
+class IncrementalMultiPreparer {
 public:
     /// State shared by all operations of a multi.
     struct SharedState {
@@ -123,7 +123,7 @@ public:
         std::size_t newQuotaCount = 0;  ///< The number of quota stats znodes created so far.
     };
 
-    explicit MultiPreparation(const Tree& tree) : m_scratch(tree.scratchCopy()) {}
+    explicit IncrementalMultiPreparer(const Tree& tree) : m_scratch(tree.scratchCopy()) {}
     /// Validates more operations, spending about `budget` units of work (see changeCost()). Returns the transaction
     /// after the last operation, and nullopt before that. Requires: the other arguments are the same in every call.
     std::optional<TxnBody> advance(const Caller& caller, const MultiRequest& request, const ValidationOptions& rules,
@@ -136,8 +136,9 @@ private:
     bool m_failed = false;
 };
 
-/// Estimates a write's cost beyond its encoded size, in bytes. This covers multi operations, `auth` expansion and the
-/// subtree scan for a new quota. It needs no tree, so any server can compute it.
+/// Estimates the cost of a write beyond its encoded size, in bytes. The estimate covers multi operations, the expansion
+/// of `auth` ACL entries and the subtree scan for a new quota. It does not depend on the tree, so any server can
+/// compute it.
 std::size_t estimateExtraCost(const WriteRequest& request, const Identities& identities);
 
 }  // namespace qs::tree

@@ -25,8 +25,8 @@ Result<Tree> Tree::Builder::build(Zxid lastZxid) && {
     std::string_view parent;
     std::int32_t children = 0;
     const auto count = [&] {
-        // The map has no copies yet, so findForWrite() clones nothing and forEachFrom() can safely continue. childCount
-        // affects neither the digest nor the data size.
+        // Modifying the map during iteration is safe here. The map has no copies yet, so findForWrite() clones nothing.
+        // Changing childCount affects neither the digest nor the data size.
         Znode* node = children > 0 ? nodes.findForWrite(parent) : nullptr;
         if (node) node->childCount = children;
         return node != nullptr || children == 0;

@@ -111,12 +111,12 @@ Tree::Tree(std::int32_t firstSequence) {
     config.aversion = -1;
     put("/", root);
     put("/zookeeper", system);
-    put(ConfigPath, config);
+    put(ConfigZnodePath, config);
     put("/zookeeper/quota", fresh);
 }
 
 void Tree::setConfigZnode(std::string text, Zxid version, std::int64_t nowMs) {
-    change(ConfigPath, [&](Znode& n) {
+    change(ConfigZnodePath, [&](Znode& n) {
         n.data = Data(std::move(text));
         n.version = -1;
         n.mzxid = version;
@@ -152,7 +152,7 @@ void Tree::forEachChild(std::string_view path, const std::function<bool(std::str
                         std::string_view from) const {
     const std::string start = childrenStart(path);
     m_nodes.forEachFrom(start + std::string(from), [&](std::string_view key, const Znode& node) {
-        if (key == path) return true;  // the root sorts before its own children
+        if (key == path) return true;  // Skip the root, which sorts directly before its own children.
         const bool isChild = key.starts_with(start) && key.find('/', start.size()) == std::string_view::npos;
         return isChild && f(key.substr(start.size()), node);
     });
@@ -192,7 +192,8 @@ Tree::ExpiredZnodes Tree::findExpired(std::int64_t nowMs, std::string_view from,
 std::string Tree::forEachDescendant(std::string_view path, const std::string& from,
                                     const std::function<bool(std::string_view, const Znode&)>& f) const {
     const std::string below = childrenStart(path);
-    const std::string deeper = below + "/";  // sorts before all descendants below the direct children
+    // This key sorts before all descendants that are deeper than the direct children.
+    const std::string deeper = below + "/";
     std::string stop;
     const auto walk = [&](const std::string& begin, const auto& isInRange) {
         m_nodes.forEachFrom(from.empty() ? begin : std::max(begin, from, PathLess()),
@@ -214,13 +215,13 @@ std::int32_t Tree::descendantCount(std::string_view path) const {
 Tree::PartialDescendantCount Tree::countDescendants(std::string_view path, std::string from,
                                                     const std::function<bool(std::string_view)>& shouldContinue) const {
     constexpr int SkipThreshold =
-        16;  // beyond this many children, looking up the parent's count is faster than iterating
+        16;  // Beyond this many siblings, reading the parent's childCount is faster than iterating over them.
     const Znode* top = find(path);
     if (!top) return {};
     if (path == "/") return {static_cast<std::int32_t>(size()) - 1, {}};
     const std::string below = childrenStart(path);
     PartialDescendantCount out{from.empty() ? top->childCount : 0, {}};
-    if (from.empty()) from = below + "/";  // sorts before all descendants below the direct children
+    if (from.empty()) from = below + "/";  // Start before all descendants that are deeper than the direct children.
     bool hasTime = true;
     while (!from.empty()) {
         std::string_view parent;
@@ -239,7 +240,7 @@ Tree::PartialDescendantCount Tree::countDescendants(std::string_view path, std::
             ++out.znodeCount;
             if (passed < SkipThreshold) return true;
             out.znodeCount += find(own)->childCount - SkipThreshold;
-            from = std::string(own) + std::string("\0/", 2);  // just past its last child
+            from = std::string(own) + std::string("\0/", 2);  // Resume just after the last child of `own`.
             return false;
         });
     }
@@ -343,8 +344,8 @@ void Tree::create(const Txn& txn, const CreateTxn& body, ApplyOutcome& out) {
     const bool isNew = !find(body.path);
     AclList parentAcl = openAcl();
     change(parent, [&](Znode& n) {
-        // This comparison handles cversion overflow. ZooKeeper compares the raw values, so after 2147483647 it keeps
-        // assigning the same sequence number.
+        // The cversion comparison below allows for overflow. ZooKeeper compares the raw values instead, so it keeps
+        // assigning the same sequence number once the counter reaches 2147483647.
         const bool increments = body.parentCversion == CreateTxn::IncrementCversion;
         if (increments || wrappedDifference(body.parentCversion, n.cversion) > 0) {
             n.cversion = increments ? n.cversion + 1 : body.parentCversion;
@@ -355,7 +356,8 @@ void Tree::create(const Txn& txn, const CreateTxn& body, ApplyOutcome& out) {
     });
     out.path = body.path;
     if (!isNew) {
-        change(body.path, [&](Znode& n) { n.acl = body.acl; });  // a fuzzy snapshot may lack the ACL
+        // Set the ACL of the existing znode, because a fuzzy snapshot may have omitted that ACL.
+        change(body.path, [&](Znode& n) { n.acl = body.acl; });
         out.code = ErrorCode::NodeExists;
         return;
     }
@@ -432,7 +434,7 @@ void Tree::setAcl(const SetAclTxn& body, ApplyOutcome& out) {
 }
 
 bool Tree::multi(const Txn& txn, const MultiTxn& body, Progress& progress, ApplyOutcome& out) {
-    if (progress.applied == 0) progress.failed = body.failed();
+    if (progress.applied == 0) progress.failed = body.hasFailed();
     out.partOutcomes.reserve(body.parts.size());
     out.changes.reserve(progress.failed ? 0 : body.parts.size());
     while (progress.applied < body.parts.size()) {
@@ -443,7 +445,7 @@ bool Tree::multi(const Txn& txn, const MultiTxn& body, Progress& progress, Apply
         ApplyOutcome& one = out.partOutcomes.emplace_back();
         if (const auto* error = std::get_if<ErrorTxn>(&part)) one.code = error->code;
         if (progress.failed && !QS_MUTANT(MultiHalfApplied)) continue;
-        std::swap(one.changes, out.changes);  // each operation appends to the shared list
+        std::swap(one.changes, out.changes);  // All operations of a multi append to one list of changes.
         std::visit(overload{
                        [&](const CreateTxn& b) { create(txn, b, one); },
                        [&](const DeleteTxn& b) { remove(txn, b.path, one); },
@@ -499,14 +501,15 @@ QuotaValues Tree::quotaUsage(std::string_view path) const {
     return node && node->data ? parseQuota(*node->data) : QuotaValues{};
 }
 
-/// Adds to the usage of the nearest quota at or above `path`. This is not a transaction, so the version and mzxid of
-/// the stats znode do not change.
+/// Adds `znodes` and `bytes` to the usage of the nearest quota at or above `path`. This update is not a transaction, so
+/// the version and mzxid of the stats znode do not change.
 void Tree::updateQuotaUsage(std::string_view path, std::int64_t znodes, std::int64_t bytes) {
     if (path.starts_with("/zookeeper/")) return;
     const std::string root = findQuotaRoot(path);
     if (root.empty()) return;
     const QuotaValues now = quotaUsage(root);
-    change(quotaStatsPath(root), [&](Znode& n) { n.data = Data(formatQuota(now.count + znodes, now.bytes + bytes)); });
+    change(quotaStatsPath(root),
+           [&](Znode& n) { n.data = Data(formatQuota(now.znodeCount + znodes, now.totalDataBytes + bytes)); });
 }
 
 /// Updates m_quotas after `path` was created or deleted. A subtree has a quota while its limits znode exists.
@@ -522,8 +525,9 @@ void Tree::updateQuotaIndex(std::string_view path) {
 
 /// Computes the usage for the stats znodes that a transaction has created. Returns true when all are done.
 bool Tree::countUsages(Progress& progress) {
-    constexpr std::size_t BytesPerUnit = 2048;  // path bytes that cost one unit of work
-    constexpr std::size_t BytesPerZnode = 64;   // overhead in addition to the path
+    constexpr std::size_t BytesPerUnit = 2048;  // Scanning this many bytes of paths costs one unit of work.
+    // The fixed cost of scanning a znode, in addition to its path length.
+    constexpr std::size_t BytesPerZnode = 64;
     std::size_t bytesLeft = std::min(progress.budgetLeft, SIZE_MAX / BytesPerUnit) * BytesPerUnit;
     auto& [stats, next, znodes, bytes] = progress.usage;
     for (; !stats.empty(); stats.erase(stats.begin())) {

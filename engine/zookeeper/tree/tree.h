@@ -33,9 +33,10 @@ struct Znode {
     std::int32_t cversion = 0;  ///< The number of children ever created, as ZooKeeper persists it.
     std::int32_t aversion = 0;
     std::int32_t childCount = 0;
-    ZnodeKind kind = ZnodeKind::Persistent;  ///< Always consistent with `owner`; see kindOf().
+    /// The kind of znode, which always matches the kind encoded in `owner` (see kindOf()).
+    ZnodeKind kind = ZnodeKind::Persistent;
 
-    std::int64_t ttlMs() const;  ///< Requires: `kind` is Ttl
+    std::int64_t ttlMs() const;  ///< Returns the time to live. Requires: `kind` is ZnodeKind::Ttl.
 };
 inline constexpr std::uint64_t ContainerEphemeralOwner = 0x8000000000000000;
 inline constexpr std::uint64_t TtlEphemeralOwnerMask = 0xff00000000000000;
@@ -76,7 +77,7 @@ struct ApplyOutcome {
     ErrorCode code = ErrorCode::Ok;
     std::string path;                 ///< The affected path, or empty if there is not exactly one.
     Stat stat;                        ///< The Stat of `path` after a create, setData or setACL.
-    std::vector<TreeChange> changes;  ///< In the order in which they trigger watches.
+    std::vector<TreeChange> changes;  ///< The changes to the tree, in the order in which they trigger watches.
     /// One outcome per multi operation, including operations that were not applied. The `changes` of these outcomes are
     /// empty.
     std::vector<ApplyOutcome> partOutcomes;
@@ -90,13 +91,13 @@ struct PathLess {
     bool operator()(std::string_view a, std::string_view b) const { return order(a, b) < 0; }
 };
 
-/// "/a/b" -> "/a"; "/a" -> "/"; "/" -> "/".
+/// Returns the parent path, such as "/a" for "/a/b". The parent of "/" is "/".
 std::string_view parentPath(std::string_view path);
-/// "/a/b" -> 2; "/" -> 0.
+/// Returns the number of path components, such as 2 for "/a/b" and 0 for "/".
 std::size_t pathDepth(std::string_view path);
 /// Returns the ancestor at depth `levels`, or the path itself if it is not that deep.
 std::string_view ancestorAtDepth(std::string_view path, std::size_t levels);
-/// "/a/b" -> "b"; "/" -> "".
+/// Returns the last path component, such as "b" for "/a/b". Returns an empty string for "/".
 std::string_view baseName(std::string_view path);
 /// Returns nullptr if the path starts with a slash and has no empty, . or .. components. Otherwise returns an error
 /// message.
@@ -104,11 +105,12 @@ const char* validatePathStructure(std::string_view path);
 /// Returns nullptr if the path is valid (zookeeper-protocol.md 9.10), or an error message otherwise.
 const char* validatePath(std::string_view path);
 
-/// Returns the cost of changing the znode at `path`. One unit is a change to a znode with a short path.
+/// Returns the cost of changing the znode at `path`, in work units. Changing a znode with a short path costs one unit.
 inline std::size_t changeCost(std::string_view path) {
     return 1 + path.size() / 128;
 }
-/// Returns the cost of creating the znode. A quota stats znode requires scanning a subtree of unknown size.
+/// Returns the cost of creating the znode at `path`, in work units. A quota stats znode has a high fixed cost, because
+/// creating one requires scanning a subtree of unknown size.
 inline std::size_t createCost(std::string_view path) {
     return isQuotaStatsPath(path) ? std::size_t{1} << 20U : changeCost(path);
 }
@@ -163,7 +165,7 @@ public:
                           const std::function<bool(const std::string&)>& f) const;
     std::size_t ephemeralCount() const { return m_ephemerals.size(); }
     struct ExpiredZnodes {
-        std::vector<std::string> paths;  ///< In byte order.
+        std::vector<std::string> paths;  ///< The paths of the expired znodes, sorted bytewise.
         std::string resumePath;          ///< Where to resume the scan, or empty if it is complete.
     };
     /// Returns the znodes that the leader should delete at Unix time `nowMs`: empty containers that once had a child,
@@ -217,20 +219,25 @@ private:
 
     /// The state of a partially applied transaction.
     struct Progress {
-        std::size_t budgetLeft = SIZE_MAX;  ///< for the current call; see changeCost()
-        std::size_t applied = 0;            ///< multi operations or listed ephemerals applied so far
-        bool failed = false;                ///< MultiTxn::failed(), cached by the first call
-        bool isApplied = false;             ///< only the usage scan remains
+        std::size_t budgetLeft = SIZE_MAX;  ///< The work units that remain for the current call (see changeCost()).
+        std::size_t applied = 0;  ///< The number of multi operations applied, or ephemeral znodes deleted, so far.
+        bool failed = false;      ///< The result of MultiTxn::hasFailed(), cached when the multi starts to be applied.
+        /// True once all changes are applied and only the usage of new quotas remains to be computed.
+        bool isApplied = false;
         struct Usage {
-            std::set<std::string_view> stats;  ///< new stats znodes still to scan; the transaction owns the paths
-            std::string next;         ///< where the scan for the first entry of `stats` resumes; empty if not started
+            /// The paths of new quota stats znodes whose subtrees remain to be scanned. The transaction owns the
+            /// strings.
+            std::set<std::string_view> stats;
+            /// The path at which the current subtree scan resumes, or empty if the scan has not started.
+            std::string next;
             std::int64_t znodes = 0;  ///< descendants counted so far
             std::int64_t bytes = 0;   ///< total data size of the descendants counted so far
         } usage;
 
         void spend(std::string_view path) { budgetLeft -= std::min(budgetLeft, changeCost(path)); }
     };
-    /// This overload of apply() returns true when it has finished, as do multi(), closeSession() and countUsages().
+    /// Applies part of `txn`, within the budget in `progress`. Returns true when it has finished, as do multi(),
+    /// closeSession() and countUsages().
     bool apply(const Txn& txn, Progress& progress, ApplyOutcome& out);
     /// Returns a znode's contribution to approximateDataSize().
     static std::int64_t sizeOf(std::string_view path, const Znode& node);
@@ -271,13 +278,15 @@ private:
     PersistentMap<std::string, bool> m_expirable;                         ///< every container and TTL znode
     PersistentMap<std::string, bool> m_quotas;                            ///< paths that have a quota
     std::size_t m_quotaLevels = 0;  ///< an upper bound on the depth of the paths in m_quotas
-    bool m_isScratch = false;       ///< see scratchCopy()
+    /// True for a copy made by scratchCopy(), which does not maintain the digest or data size.
+    bool m_isScratch = false;
     Zxid m_lastZxid;
     std::uint64_t m_digest = 0;
     std::int64_t m_dataSize = 0;
 };
 
-/// Works on a private copy of the tree, so that a partially applied transaction is never visible.
+/// Applies a transaction in steps to a private copy of the tree, so that a partially applied transaction is never
+/// visible.
 class Tree::IncrementalApplier {
 public:
     IncrementalApplier(Tree before, TxnPtr txn) : m_tree(std::move(before)), m_txn(std::move(txn)) {}

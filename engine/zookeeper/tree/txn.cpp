@@ -123,7 +123,7 @@ std::optional<ErrorCode> parseErrorCode(std::string_view name) {
 }
 
 const AclList& openAcl() {
-    static const AclList list(AclEntries({{AllPerms, "world", "anyone"}}));
+    static const AclList list(AclEntries({{AllPermissions, "world", "anyone"}}));
     return list;
 }
 
@@ -148,10 +148,10 @@ std::size_t heapSize(const TxnBody& body) {
 }
 
 SetDataTxn ReconfigTxn::asSetData() const {
-    return {std::string(ConfigPath), configText, -1};
+    return {std::string(ConfigZnodePath), configText, -1};
 }
 
-bool MultiTxn::failed() const {
+bool MultiTxn::hasFailed() const {
     return std::ranges::any_of(parts, [](const TxnPart& p) { return std::holds_alternative<ErrorTxn>(p); });
 }
 
@@ -189,7 +189,7 @@ std::string_view pathOf(const TxnBody& body) {
                  [](const SetDataTxn& b) { return View(b.path); }, [](const SetAclTxn& b) { return View(b.path); },
                  [](const MultiTxn&) { return View(); }, [](const CreateSessionTxn&) { return View(); },
                  [](const CloseSessionTxn&) { return View(); }, [](const ErrorTxn&) { return View(); },
-                 [](const ReconfigTxn&) { return ConfigPath; }},
+                 [](const ReconfigTxn&) { return ConfigZnodePath; }},
         body);
 }
 
@@ -199,7 +199,7 @@ std::vector<std::string_view> pathsOf(const TxnBody& body) {
     const auto* multi = std::get_if<MultiTxn>(&body);
     if (!multi) {
         if (const std::string_view path = pathOf(body); !path.empty()) out.push_back(path);
-    } else if (!multi->failed()) {
+    } else if (!multi->hasFailed()) {
         for (const TxnPart& part : multi->parts) {
             std::visit(overload{[&](const auto& changed) { out.emplace_back(changed.path); }, [](const CheckTxn&) {},
                                 [](const ErrorTxn&) {}},

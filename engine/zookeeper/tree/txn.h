@@ -47,21 +47,21 @@ std::string toString(ErrorCode code);
 std::optional<ErrorCode> parseErrorCode(std::string_view name);
 
 struct Acl {
-    std::int32_t perms = 0;  ///< A bit mask of Perm values (acl.h).
+    std::int32_t perms = 0;  ///< A bit mask of AclPermission values (acl.h).
     std::string scheme;
     std::string id;
     bool operator==(const Acl&) const = default;
 };
-inline constexpr std::int32_t AllPerms = 31;
+inline constexpr std::int32_t AllPermissions = 31;
 /// The entries of an ACL. Long ACLs are indexed, so that a permission check need not scan every entry (acl.cpp).
 struct AclEntries : std::vector<Acl> {
     explicit AclEntries(std::vector<Acl> entries);
-    /// One sorted element per non-redundant entry. The high 32 bits hold a hash of the entry's identity or network, and
-    /// the low 32 bits hold its position. Empty for a short ACL.
+    /// A sorted lookup index with one element per non-redundant ACL entry. The high 32 bits hold a hash of the entry's
+    /// identity or network, and the low 32 bits hold the entry's position. Empty for a short ACL.
     std::vector<std::uint64_t> index;
 };
 using AclList = Shared<AclEntries>;     ///< shared between znodes; never null in a znode
-const AclList& openAcl();               ///< world:anyone, all permissions
+const AclList& openAcl();               ///< Returns the ACL that grants all permissions to world:anyone.
 AclList makeAcl(std::vector<Acl> acl);  ///< Returns the shared openAcl() if the entries match it.
 
 enum class ZnodeKind : std::uint8_t { Persistent, Ephemeral, Container, Ttl };
@@ -71,7 +71,8 @@ struct CreateTxn {
     Data data;
     AclList acl;  ///< `auth` entries are already expanded to the client's identities.
     ZnodeKind kind = ZnodeKind::Persistent;
-    /// The parent's persisted cversion after this create, or IncrementCversion to increment it.
+    /// The parent's persisted cversion after this create. The sentinel IncrementCversion means the parent's current
+    /// cversion plus 1.
     std::int32_t parentCversion = 0;
     static constexpr std::int32_t IncrementCversion = -1;
     std::int64_t ttlMs = 0;  ///< From 1 to MaxTtlMs for a TTL znode, and 0 otherwise.
@@ -89,7 +90,7 @@ struct SetDataTxn {
 struct SetAclTxn {
     std::string path;
     AclList acl;
-    std::int32_t version = 0;  ///< the new aversion
+    std::int32_t version = 0;  ///< The znode's new ACL version (aversion).
 };
 /// A version check inside a multi. The leader has already verified it, so applying it has no effect.
 struct CheckTxn {
@@ -103,12 +104,12 @@ struct CloseSessionTxn {
     /// The ephemerals to delete. Tree::apply() also deletes any others that the session owns.
     std::vector<std::string> paths;
 };
-/// Replaces the ensemble configuration. It is encoded like a SetDataTxn on ConfigPath, but with a distinct type.
+/// Replaces the ensemble configuration. It is encoded like a SetDataTxn on ConfigZnodePath, but with a distinct type.
 struct ReconfigTxn {
     Data configText;  ///< configuration text (zookeeper-protocol.md 4.4); its version is this transaction's zxid
     SetDataTxn asSetData() const;
 };
-inline constexpr std::string_view ConfigPath = "/zookeeper/config";
+inline constexpr std::string_view ConfigZnodePath = "/zookeeper/config";
 /// A write that failed validation; it consumes a zxid and changes nothing.
 struct ErrorTxn {
     ErrorCode code = ErrorCode::Ok;
@@ -119,11 +120,12 @@ using TxnPart = std::variant<CreateTxn, DeleteTxn, SetDataTxn, CheckTxn, ErrorTx
 /// hold RuntimeInconsistency.
 struct MultiTxn {
     std::vector<TxnPart> parts;
-    bool failed() const;
+    bool hasFailed() const;
 };
 using TxnBody = std::variant<CreateTxn, DeleteTxn, SetDataTxn, SetAclTxn, MultiTxn, CreateSessionTxn, CloseSessionTxn,
                              ErrorTxn, ReconfigTxn>;
-TxnBody bodyOf(TxnPart part);  ///< Requires: not a CheckTxn
+/// Converts a multi operation to a transaction body. Requires: `part` is not a CheckTxn.
+TxnBody bodyOf(TxnPart part);
 
 struct Txn {
     SessionId session;

@@ -25,8 +25,9 @@ WatchTable::Watches::const_iterator WatchTable::find(const Watches& watches, Con
     return it != watches.end() ? it : watches.find({connection, Mode::Recursive});
 }
 
-/// Returns the range of recursive watches, non-recursive watches, or both. If `only` is set, the range is restricted to
-/// that connection. Requires: `recursive` or `others` is true.
+/// Returns the iterator range of the recursive watches (if `recursive` is true), the non-recursive watches (if `others`
+/// is true), or both. If `only` is set, the range is restricted to that connection. Requires: `recursive` or `others`
+/// is true.
 std::pair<WatchTable::Watches::const_iterator, WatchTable::Watches::const_iterator> WatchTable::group(
     const Watches& watches, bool recursive, bool others, ConnectionId only) {
     if (only) {
@@ -66,7 +67,8 @@ void WatchTable::put(Table& table, ConnectionId connection, Mode mode, const std
 }
 
 void WatchTable::add(ConnectionId connection, WatchKind kind, const std::string& path) {
-    if (m_closed.contains(connection)) sweep(connection, SIZE_MAX);  // the ID of a closed connection was reused
+    // If a closed connection's ID is reused, free its stale watches first.
+    if (m_closed.contains(connection)) sweep(connection, SIZE_MAX);
     sweepStaleWatches(2 * estimateBytesFor(path));
     switch (kind) {
         case WatchKind::DataWatch:
@@ -107,7 +109,7 @@ std::size_t WatchTable::sweep(ConnectionId connection, std::size_t bytes) {
     return before - m_bytes;
 }
 
-/// Returns false if there is no such watch.
+/// Removes the connection's watch on `path` from `table`. Returns false if there is no such watch.
 bool WatchTable::erase(Table& table, ConnectionId connection, std::string_view path) {
     const auto it = table.find(path);
     if (it == table.end()) return false;
@@ -224,8 +226,8 @@ std::size_t WatchTable::memoryUsageOf(ConnectionId connection) const {
     return it == m_watchers.end() ? 0 : it->second.bytes;
 }
 
-WatchTable::Counts WatchTable::dataWatchCounts() const {
-    Counts out{0, m_dataTable.size(), 0};
+WatchTable::WatchCounts WatchTable::dataWatchCounts() const {
+    WatchCounts out{0, m_dataTable.size(), 0};
     for (const auto& [connection, watcher] : m_watchers) {
         if (watcher.dataWatches > 0) ++out.connections;
         out.watches += watcher.dataWatches;

@@ -23,8 +23,8 @@ enum class WatchEventType : std::int32_t {
 };
 std::string_view toString(WatchEventType type);
 
-/// The first three kinds fire once, and the persistent kinds remain set. A recursive watch also fires for all
-/// descendants, but never for NodeChildrenChanged.
+/// Data, exists and child watches fire once. Persistent watches remain set after they fire. A recursive watch also
+/// fires for all descendants, but never for NodeChildrenChanged.
 enum class WatchKind : std::uint8_t { DataWatch, ExistsWatch, ChildWatch, Persistent, PersistentRecursive };
 std::string_view toString(WatchKind kind);
 
@@ -42,22 +42,24 @@ enum class WatcherType : std::int32_t { ChildWatches = 1, DataWatches = 2, AnyWa
 struct TriggeredEvent {
     WatchEventType type;
     std::string path;
-    /// A client needs READ permission to receive the event. A one-time watch is consumed regardless.
+    /// The ACL under which a client needs READ permission to receive the event. A one-time watch is consumed even if
+    /// permission is denied.
     AclList acl;
-    std::vector<ConnectionId> connections;  ///< Sorted and never empty.
+    std::vector<ConnectionId> connections;  ///< The connections to notify. The list is sorted and never empty.
 };
 
 /// Restricts the connections whose watches a change may trigger.
 struct ConnectionFilter {
-    ConnectionId onlyConnection = {};                   ///< If set, only this connection's watches may fire.
-    std::function<bool(ConnectionId)> isExcluded = {};  ///< If empty, no connection is excluded.
+    ConnectionId onlyConnection = {};  ///< If set, only this connection's watches may fire.
+    /// Returns true for a connection whose watches must not fire. If unset, no connection is excluded.
+    std::function<bool(ConnectionId)> isExcluded = {};
 };
 
 class WatchTable {
 public:
     /// Registers a watch. Exists watches go in the data table, and persistent watches go in both tables. Each call also
-    /// frees stale watches totaling twice the size of the new one, so that stale watches do not accumulate as clients
-    /// come and go.
+    /// frees stale watches of closed connections, up to twice the size of the new watch. This prevents stale watches
+    /// from accumulating.
     void add(ConnectionId connection, WatchKind kind, const std::string& path);
     /// Marks all watches of a closed connection as stale, in constant time. Stale watches no longer fire, but are
     /// counted until sweepStaleWatches() frees them.
@@ -80,23 +82,23 @@ public:
     std::size_t size() const { return m_size; }
     /// Estimates the memory used by one connection's watches on `path`, in bytes.
     static std::size_t estimateBytesFor(std::string_view path) { return 384 + 3 * path.size(); }
-    /// memoryUsage() estimates the bytes used by all watches, and memoryUsageOf() the bytes used by the watches of one
-    /// connection.
+    /// Returns the estimated memory used by all watches, in bytes. memoryUsageOf() does the same for one connection.
     std::size_t memoryUsage() const { return m_bytes; }
     std::size_t memoryUsageOf(ConnectionId connection) const;
-    struct Counts {
+    struct WatchCounts {
         std::size_t connections = 0;
         std::size_t paths = 0;
         std::size_t watches = 0;
     };
     /// Returns statistics for the data table.
-    Counts dataWatchCounts() const;
+    WatchCounts dataWatchCounts() const;
     /// Returns the path and connection of each live data watch, sorted by path and then by connection.
     std::vector<std::pair<std::string, ConnectionId>> dataWatches() const;
 
 private:
-    /// Compares lengths first, so that most comparisons need not read the paths. This matters for recursive watches,
-    /// which require a lookup for every ancestor of a znode, and ancestors can share a prefix of thousands of bytes.
+    /// Orders paths by length first, so that most comparisons need not read the paths. This speeds up recursive
+    /// watches, which require a lookup for every ancestor of a znode. Those ancestors can share a prefix of thousands
+    /// of bytes.
     struct ShorterFirst {
         using is_transparent = void;
         bool operator()(std::string_view a, std::string_view b) const {
@@ -104,7 +106,8 @@ private:
         }
     };
     enum class Mode : std::uint8_t { Once, Persistent, Recursive };
-    /// Recursive watches sort last, so that a change visits only the group that it can trigger.
+    /// A connection's watch on one path. Recursive watches sort last, so that a change to a descendant can skip the
+    /// non-recursive watches.
     struct Watch {
         ConnectionId connection;
         Mode mode;
@@ -117,10 +120,12 @@ private:
     using Table = std::map<std::string, Watches, ShorterFirst>;
     /// The watches of one connection.
     struct Watcher {
-        std::set<std::string, ShorterFirst> paths;  ///< Each path has a watch in at least one table.
+        /// The paths on which the connection has a data watch, a child watch or both.
+        std::set<std::string, ShorterFirst> paths;
         std::size_t dataWatches = 0;
-        std::size_t recursive = 0;  ///< This connection's contribution to m_recursive.
-        std::size_t bytes = 0;      ///< The sum of estimateBytesFor() over `paths`.
+        /// The number of recursive watches that this connection contributes to m_recursive.
+        std::size_t recursive = 0;
+        std::size_t bytes = 0;  ///< The sum of estimateBytesFor() over `paths`.
     };
 
     void put(Table& table, ConnectionId connection, Mode mode, const std::string& path);
@@ -136,10 +141,12 @@ private:
 
     Table m_dataTable;
     Table m_childTable;
-    std::map<ConnectionId, Watcher> m_watchers;  ///< Every watcher has at least one path.
-    std::set<ConnectionId> m_closed;             ///< Closed connections whose stale watches have not been freed yet.
+    /// The watches of each connection. Connections without watches have no entry.
+    std::map<ConnectionId, Watcher> m_watchers;
+    std::set<ConnectionId> m_closed;  ///< Closed connections whose stale watches have not been freed yet.
     std::size_t m_size = 0;
-    std::size_t m_recursive = 0;        ///< number of recursive watches, counted as in size()
+    /// The number of recursive watches. A watch that is in both the data and child tables counts twice.
+    std::size_t m_recursive = 0;
     std::size_t m_recursiveLevels = 0;  ///< An upper bound on the depth of recursive watches.
     std::size_t m_bytes = 0;
     std::size_t m_visits = 0;

@@ -1,11 +1,11 @@
-// Tests LineInput with a pipe: complete, fragmented, unterminated and overlong lines.
+// Tests AsyncLineReader with a pipe: complete, fragmented, unterminated and overlong lines.
 #include <sys/ioctl.h>
 #include <unistd.h>
 
 #include <QSignalSpy>
 #include <QTest>
 
-#include "app/cli/line_input.h"
+#include "app/cli/async_line_reader.h"
 
 namespace tst_line_input {
 
@@ -36,8 +36,8 @@ private slots:
     }
 
     void splitsInputIntoLines() {
-        LineInput input(m_pipe[0]);
-        QSignalSpy lines(&input, &LineInput::lineRead);
+        AsyncLineReader input(m_pipe[0]);
+        QSignalSpy lines(&input, &AsyncLineReader::lineRead);
         write("kill 1\r\n\nstatus\n");
         QTRY_COMPARE(lines.size(), 3);
         QCOMPARE(lines[0][0].toByteArray(), QByteArray("kill 1"));
@@ -46,8 +46,8 @@ private slots:
     }
 
     void reassemblesFragmentedLine() {
-        LineInput input(m_pipe[0]);
-        QSignalSpy lines(&input, &LineInput::lineRead);
+        AsyncLineReader input(m_pipe[0]);
+        QSignalSpy lines(&input, &AsyncLineReader::lineRead);
         write("sta");
         QTRY_VERIFY(isDrained());
         QVERIFY(lines.isEmpty());
@@ -57,9 +57,9 @@ private slots:
     }
 
     void emitsUnterminatedLastLine() {
-        LineInput input(m_pipe[0]);
-        QSignalSpy lines(&input, &LineInput::lineRead);
-        QSignalSpy ended(&input, &LineInput::ended);
+        AsyncLineReader input(m_pipe[0]);
+        QSignalSpy lines(&input, &AsyncLineReader::lineRead);
+        QSignalSpy ended(&input, &AsyncLineReader::inputEnded);
         write("quit");
         closeWriter();
         QTRY_COMPARE(ended.size(), 1);
@@ -71,10 +71,10 @@ private slots:
     }
 
     void skipsAndReportsOverlongLine() {
-        LineInput input(m_pipe[0]);
-        QSignalSpy lines(&input, &LineInput::lineRead);
-        QSignalSpy overlong(&input, &LineInput::lineTooLong);
-        const QByteArray piece(LineInput::MaxLineBytes / 2, 'x');
+        AsyncLineReader input(m_pipe[0]);
+        QSignalSpy lines(&input, &AsyncLineReader::lineRead);
+        QSignalSpy overlong(&input, &AsyncLineReader::lineTooLong);
+        const QByteArray piece(AsyncLineReader::MaxLineBytes / 2, 'x');
         for (int i = 0; i < 6; ++i) {
             write(piece);
             QTRY_VERIFY(isDrained());  // Writing to a full pipe would block forever.
@@ -86,8 +86,8 @@ private slots:
     }
 
     void disabledInputWaits() {
-        LineInput input(m_pipe[0]);
-        QSignalSpy lines(&input, &LineInput::lineRead);
+        AsyncLineReader input(m_pipe[0]);
+        QSignalSpy lines(&input, &AsyncLineReader::lineRead);
         input.setEnabled(false);
         write("status\n");
         QTest::qWait(50);

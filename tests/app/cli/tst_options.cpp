@@ -23,10 +23,10 @@ class TstOptions : public QObject {
 private slots:
     void defaultsToThreeReplicasAndSeedOne() {
         const auto result = parsed({});
-        const auto* options = std::get_if<Options>(&result);
+        const auto* options = std::get_if<CommandLineOptions>(&result);
         QVERIFY(options);
-        QCOMPARE(options->replicas, 3);
-        QCOMPARE(options->observers, 0);
+        QCOMPARE(options->voterCount, 3);
+        QCOMPARE(options->observerCount, 0);
         QVERIFY(!options->clientPort);
         QCOMPARE(options->seed, quint64(1));
         QVERIFY(!options->headless && !options->speed && options->scenarioPath.isEmpty());
@@ -36,11 +36,11 @@ private slots:
         const auto result = parsed(
             u"--headless --backend sim --replicas 5 --observers 2 --client-port 3000 --seed 42 "
             u"--speed 0.5 --trace t"_s);
-        const auto* options = std::get_if<Options>(&result);
+        const auto* options = std::get_if<CommandLineOptions>(&result);
         QVERIFY(options);
         QVERIFY(options->headless);
-        QCOMPARE(options->replicas, 5);
-        QCOMPARE(options->observers, 2);
+        QCOMPARE(options->voterCount, 5);
+        QCOMPARE(options->observerCount, 2);
         QCOMPARE(options->clientPort, std::optional<quint16>(3000));
         QCOMPARE(options->seed, quint64(42));
         QCOMPARE(options->speed.value_or(0), 0.5);
@@ -49,16 +49,16 @@ private slots:
 
     void parsesLocalCluster() {
         const auto result = parsed(u"--headless --backend local --data-dir /d --observers 1"_s);
-        const auto* options = std::get_if<Options>(&result);
+        const auto* options = std::get_if<CommandLineOptions>(&result);
         QVERIFY(options);
         QCOMPARE(options->dataDir, u"/d"_s);
-        QCOMPARE(options->observers, 1);
+        QCOMPARE(options->observerCount, 1);
     }
 
     void parsesScreenshot() {
         const auto result =
             parsed(u"--scenario a.scenario --at 2500ms --screenshot o.png --theme dark --size 1280x800"_s);
-        const auto* options = std::get_if<Options>(&result);
+        const auto* options = std::get_if<CommandLineOptions>(&result);
         QVERIFY(options);
         QCOMPARE(options->scenarioPath, u"a.scenario"_s);
         QCOMPARE(options->screenshotTime.us, 2'500'000);
@@ -69,7 +69,7 @@ private slots:
 
     void parsesReport() {
         const auto result = parsed(u"--headless compare a.comparison --report o.pdf --language zh_CN"_s);
-        const auto* options = std::get_if<Options>(&result);
+        const auto* options = std::get_if<CommandLineOptions>(&result);
         QVERIFY(options);
         QCOMPARE(options->comparisonPath, u"a.comparison"_s);
         QCOMPARE(options->reportPath, u"o.pdf"_s);
@@ -77,7 +77,7 @@ private slots:
 
     void parsesWorksheet() {
         const auto result = parsed(u"a.scenario --worksheet o.pdf --language zh_CN"_s);
-        const auto* options = std::get_if<Options>(&result);
+        const auto* options = std::get_if<CommandLineOptions>(&result);
         QVERIFY(options);
         QCOMPARE(options->worksheetPath, u"o.pdf"_s);
         QCOMPARE(options->scenarioPath, u"a.scenario"_s);
@@ -86,9 +86,9 @@ private slots:
     /// Other machines can connect only if the user asks for it.
     void listensOnLoopbackByDefault() {
         const auto usual = parsed({});
-        QCOMPARE(std::get<Options>(usual).listenAddress, QHostAddress(QHostAddress::LocalHost));
+        QCOMPARE(std::get<CommandLineOptions>(usual).listenAddress, QHostAddress(QHostAddress::LocalHost));
         const auto open = parsed(u"--listen 0.0.0.0"_s);
-        QCOMPARE(std::get<Options>(open).listenAddress, QHostAddress(QHostAddress::AnyIPv4));
+        QCOMPARE(std::get<CommandLineOptions>(open).listenAddress, QHostAddress(QHostAddress::AnyIPv4));
     }
 
     void helpAndVersionTakePrecedence() {
@@ -98,14 +98,14 @@ private slots:
 
     void emptyValueDoesNotConsumeTheNextArgument() {
         const auto result = parsed(u"--headless --trace= a.scenario"_s);
-        QCOMPARE(std::get<Options>(result).traceFile, QString());
-        QCOMPARE(std::get<Options>(result).scenarioPath, u"a.scenario"_s);
+        QCOMPARE(std::get<CommandLineOptions>(result).traceFile, QString());
+        QCOMPARE(std::get<CommandLineOptions>(result).scenarioPath, u"a.scenario"_s);
     }
 
     void repeatedOptionKeepsTheLastValueExceptForSet() {
         const auto result = parsed(u"--backend local --data-dir d --replicas 0 --replicas 09 --set a=1 --set [b,c]"_s);
-        QCOMPARE(std::get<Options>(result).replicas, 9);
-        QCOMPARE(std::get<Options>(result).extraConfig, (QStringList{u"a=1"_s, u"[b,c]"_s}));
+        QCOMPARE(std::get<CommandLineOptions>(result).voterCount, 9);
+        QCOMPARE(std::get<CommandLineOptions>(result).extraConfig, (QStringList{u"a=1"_s, u"[b,c]"_s}));
     }
 
     void rejectsInvalidArguments_data() {

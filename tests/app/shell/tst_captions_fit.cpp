@@ -9,7 +9,7 @@
 #include "app/model/text/caption_text.h"
 #include "app/ui/frame/caption_bar.h"
 #include "app/ui/style/fonts.h"
-#include "engine/simulation/scenario/runner.h"
+#include "engine/simulation/scenario/scenario_runner.h"
 #include "engine/simulation/simulator/simulator.h"
 
 namespace tst_captions_fit {
@@ -70,8 +70,8 @@ private slots:
         QCoreApplication::installTranslator(&translator);
         QAction back;
         QAction forward;
-        QAction why(QCoreApplication::translate("qs::app::Narrator", "Why?"));
-        QAction goToLive(QCoreApplication::translate("qs::app::Narrator", "Go to live"));
+        QAction why(QCoreApplication::translate("qs::app::CaptionController", "Why?"));
+        QAction goToLive(QCoreApplication::translate("qs::app::CaptionController", "Go to live"));
         CaptionBar bar({&back, &forward, &why, &goToLive});
         bar.resize(Width, CaptionBar::Height);
         bar.show();
@@ -86,7 +86,7 @@ private slots:
             QVERIFY(in.open(QIODevice::ReadOnly));
             const auto parsed = scenario::parse(in.readAll().toStdString(), name.toStdString());
             QVERIFY(parsed.ok());
-            scenario::Runner runner(scenario::expandBranches(*parsed).front());
+            scenario::ScenarioRunner runner(scenario::expandBranches(*parsed).front());
             runner.run();
             Run run(runner.simulator().ensembleSettings());
             run.append(runner.takeBatch());
@@ -102,7 +102,7 @@ private:
     void measureFaults(const CaptionArea& area, Protocol protocol) {
         sim::SimulatorConfig config;
         config.protocol = protocol;
-        config.voters = 7;
+        config.voterCount = 7;
         sim::Simulator lab(config);
         for (const char* text : {"client you at all",
                                  "client you: create /services/payments/primary \"10.0.0.17:8080\"",

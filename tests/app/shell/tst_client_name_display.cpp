@@ -20,7 +20,7 @@
 #include "app/shell/snapshot_window.h"
 #include "app/ui/frame/window_frame.h"
 #include "app/views/history/timeline/time_band.h"
-#include "app/views/topology/scene_text.h"
+#include "app/views/topology/topology_text.h"
 #include "app/views/znodes/browser/znode_panel.h"
 #include "app/workspaces/recipes/recipe_canvas.h"
 #include "engine/zookeeper/codec/client_protocol.h"
@@ -69,7 +69,7 @@ void addDebug(MainWindow& window, TextsByLocation& out) {
         out[name] << window.findChild<QLabel*>(name)->text();
     out[u"fault button"_s] << window.findChild<QAbstractButton*>(u"faultCutAll"_s)->toolTip();
     const auto* band = window.findChild<TimeBand*>();
-    for (const BandEvent& stop : band->bandIndex().events())
+    for (const TimeBandEvent& stop : band->bandIndex().events())
         out[u"marks"_s] << band->labelOf(stop);
 }
 
@@ -97,7 +97,7 @@ TextsByLocation collectTexts(MainWindow& window, const Run& run, LiveStatus& liv
         settle();
         out[name] = textsIn(*panels.panel(name));
     }
-    out[u"topology"_s] << SceneText::describeTopology(run.index, run.clients.requests);
+    out[u"topology"_s] << TopologyText::describeTopology(run.index, run.clients.requests);
     for (const Caption& caption : run.index.captions().captions())
         out[u"captions"_s] << captionText(caption, run.index, run.clients.requests).title;
     return out;
@@ -158,7 +158,7 @@ struct Fixture : CommandSink {
         advance(200);
         constexpr std::int32_t EphemeralSequential = 3;
         const tree::CreateRequest create{
-            "/f00__lock__", tree::Data(identifier), {{tree::AllPerms, "world", "anyone"}}, EphemeralSequential};
+            "/f00__lock__", tree::Data(identifier), {{tree::AllPermissions, "world", "anyone"}}, EphemeralSequential};
         executeExternal(command::SendClientBytes{connection, codec::encodeRequest(1, create)});
         advance(200);
     }
@@ -224,7 +224,7 @@ private slots:
         QVERIFY(saved.ok());
         SnapshotWindow& again = **saved;
         again.run().viewState.selectClient("billing");
-        checkNames(collectTexts(again.window(), again.run(), again.live()), u"billing"_s, u"worker-|python3"_s);
+        checkNames(collectTexts(again.window(), again.run(), again.liveStatus()), u"billing"_s, u"worker-|python3"_s);
     }
 
     void restartedClientsKeepNamesRowsAndHistory() {
@@ -257,7 +257,7 @@ private slots:
         b.execute("expire client worker");
         const auto* band = b.window.findChild<TimeBand*>();
         const auto& stops = band->bandIndex().events();
-        const auto lost = std::ranges::find(stops, BandEvent::Kind::SessionExpired, &BandEvent::kind);
+        const auto lost = std::ranges::find(stops, TimeBandEvent::Kind::SessionExpired, &TimeBandEvent::kind);
         QVERIFY(lost != stops.end());
         QCOMPARE(band->labelOf(*lost, true), u"worker"_s);
     }
@@ -288,7 +288,7 @@ private slots:
     void f2RenamesClientAndRejectsInvalidCharacters() {
         Fixture b;
         b.start(1, "worker-a");
-        const tree::CreateRequest create{"/a", tree::Data(""), {{tree::AllPerms, "world", "anyone"}}, 0};
+        const tree::CreateRequest create{"/a", tree::Data(""), {{tree::AllPermissions, "world", "anyone"}}, 0};
         b.executeExternal(command::SendClientBytes{ConnectionId{1}, codec::encodeRequest(2, create)});
         b.advance(200);
         QAbstractItemView& view = b.sessions();

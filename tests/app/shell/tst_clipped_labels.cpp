@@ -80,7 +80,7 @@ private slots:
         if (size.isValid()) {
             for (const QString& workspace : {u"start"_s, u"recipes"_s, u"compare"_s, u"debug"_s}) {
                 scene->window().frame().open(workspace);
-                scene->settle();
+                scene->waitForStableLayout();
                 inspect();
             }
         }
@@ -133,7 +133,7 @@ private slots:
             const VirtualTime until = page->displayedState() ? page->displayedState()->now + span : VirtualTime();
             QVERIFY(QTest::qWaitFor([&] { return page->displayedState() && page->displayedState()->now >= until; },
                                     60'000));
-            scene->settle();
+            scene->waitForStableLayout();
             problems << test::clippedTexts(*page) << test::misplacedWidgets(*page);
             for (const MetricTable* metrics : page->findChildren<MetricTable*>())
                 problems << metrics->elidedTexts();
@@ -152,7 +152,7 @@ private slots:
         QFETCH(QString, language);
         const auto scene = openAtFourSeconds(language, u"zab_overview"_s, {1280, 720});
         MainWindow& window = scene->window();
-        window.presenter().setOn(true);
+        window.presenterMode().setPresenting(true);
         window.setWindowState(Qt::WindowNoState);
         window.resize(1280, 720);
         window.frame().open(u"compare"_s);
@@ -167,7 +167,7 @@ private slots:
             QVERIFY(QTest::qWaitFor(hasSides, 60'000));
             const VirtualTime until = page->displayedState()->now + VirtualTime::ofMs(6000);
             QVERIFY(QTest::qWaitFor([&] { return page->displayedState()->now >= until; }, 60'000));
-            scene->settle();
+            scene->waitForStableLayout();
             QStringList problems = test::clippedTexts(*page) + test::misplacedWidgets(*page);
             for (const MetricTable* metrics : page->findChildren<MetricTable*>())
                 problems << metrics->elidedTexts();
@@ -178,14 +178,14 @@ private slots:
             for (const SystemState& system : page->displayedState()->systems)
                 for (const PartitionSideItem& side : system.scene.sides)
                     if (sides == 3 &&
-                        QFontMetrics(uiFont(FontSize::Small, true)).size(0, side.narrowTitle).width() > MaxTitleWidth)
-                        problems << side.narrowTitle;
+                        QFontMetrics(uiFont(FontSize::Small, true)).size(0, side.twoLineTitle).width() > MaxTitleWidth)
+                        problems << side.twoLineTitle;
             QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
             for (const CompareTopologyView* view : page->findChildren<CompareTopologyView*>())
                 QVERIFY2(view->nodeLayout().nodeRadius >= 28,
                          qPrintable(QString::number(view->nodeLayout().nodeRadius)));
         }
-        window.presenter().setOn(false);
+        window.presenterMode().setPresenting(false);
     }
 
     void eventTimesFit_data() {
@@ -198,7 +198,7 @@ private slots:
         const auto scene = openAtFourSeconds(language, u"five_nodes_split"_s);
         scene->window().frame().panelColumn().open(u"events"_s);
         test::finishSlicedWork();
-        scene->settle();
+        scene->waitForStableLayout();
         const auto* table = scene->window().findChild<QTableView*>(u"eventTable"_s);
         QVERIFY(table->model()->rowCount() > 20);
         for (int row = 0; row < table->model()->rowCount(); ++row) {
@@ -217,10 +217,10 @@ private slots:
         int wrapped = 0;
         for (const int height : {720, 733, 900}) {
             scene->window().resize(1280, height);
-            scene->settle();
+            scene->waitForStableLayout();
             for (const int top : {table->model()->rowCount() - 1, 12, 0}) {
                 table->scrollTo(table->model()->index(top, 0), QAbstractItemView::PositionAtTop);
-                scene->settle();
+                scene->waitForStableLayout();
                 for (int row = table->rowAt(0); row >= 0 && row <= table->rowAt(table->viewport()->height() - 1);
                      ++row) {
                     const QString text = table->model()->index(row, EventLogModel::Description).data().toString();
@@ -237,7 +237,7 @@ private slots:
     void znodeTreeShowsAtLeastSixRows() {
         const auto scene = openAtFourSeconds(u"en"_s, u"zab_overview"_s, {1280, 720});
         scene->window().frame().panelColumn().open(u"znodes"_s);
-        scene->settle();
+        scene->waitForStableLayout();
         const auto* tree = scene->window().findChild<QTreeView*>(u"znodeTree"_s);
         const int row = tree->visualRect(tree->model()->index(0, 0)).height();
         QVERIFY2(tree->viewport()->height() >= 6 * row, qPrintable(QString::number(tree->viewport()->height())));
@@ -278,9 +278,9 @@ private slots:
         QFETCH(QString, scenario);
         const auto scene = openAtFourSeconds(u"zh_CN"_s, scenario);
         QCOMPARE(scene->run().index.violations().empty(), scenario == u"sessions_and_ephemerals"_s);
-        scene->run().eventLog.setShowAll(true);
+        scene->run().eventLog.setShowAllRecords(true);
         test::finishSlicedWork();
-        scene->live().setSpeed({0.05, makeText<Phrase::SlowForMessages>(), 10, 0.05});
+        scene->liveStatus().setSpeed({0.05, makeText<Phrase::SlowForMessages>(), 10, 0.05});
         QVERIFY(scene->run().eventLog.rowCount() > 200);
         QStringList english;
         test::eachPage(*scene, [&] { english << test::englishIn(scene->window()); });

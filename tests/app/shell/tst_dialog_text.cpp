@@ -21,8 +21,8 @@
 #include "app/views/znodes/actions/acl_dialog.h"
 #include "app/views/znodes/actions/create_znode_dialog.h"
 #include "app/views/znodes/actions/delete_dialog.h"
+#include "app/views/znodes/actions/duplicate_or_move_dialog.h"
 #include "app/views/znodes/actions/import_dialog.h"
-#include "app/views/znodes/actions/target_dialog.h"
 #include "app/views/znodes/editor/merge_dialog.h"
 #include "app/workspaces/start/local_cluster_dialog.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
@@ -87,8 +87,14 @@ private:
              [] {
                  return new MergeDialog(u"/app"_s, {"a", "b", "c", 1, 2}, {DataFormat::Text});
              }},
-            {"move", [this] { return new TargetDialog(TargetDialog::Purpose::Move, "/zookeeper", m_tree); }},
-            {"duplicate", [this] { return new TargetDialog(TargetDialog::Purpose::Duplicate, "/zookeeper", m_tree); }},
+            {"move",
+             [this] {
+                 return new DuplicateOrMoveDialog(DuplicateOrMoveDialog::Operation::Move, "/zookeeper", m_tree);
+             }},
+            {"duplicate",
+             [this] {
+                 return new DuplicateOrMoveDialog(DuplicateOrMoveDialog::Operation::Duplicate, "/zookeeper", m_tree);
+             }},
         };
     }
 

@@ -218,7 +218,7 @@ wait 1s
         QVERIFY(scene);
         MainWindow& window = scene->window();
         window.frame().panelColumn().open(u"znodes"_s);
-        scene->settle();
+        scene->waitForStableLayout();
         auto* tree = window.findChild<QTreeView*>(u"znodeTree"_s);
         const QModelIndexList rows = tree->model()->match(tree->model()->index(0, 0), Qt::DisplayRole, u"0"_s, 1,
                                                           Qt::MatchStartsWith | Qt::MatchRecursive);
@@ -229,9 +229,9 @@ wait 1s
                 m_inspector->inspectPopups([&] { window.findChild<QAction*>(QLatin1String(action))->trigger(); }) > 0,
                 action);
         const QString text = QString::fromStdString(m_text);
-        scene->live().reportResult(text, false, text);
-        scene->live().appendLine(text);
-        emit scene->live().noticePosted(text);
+        scene->liveStatus().reportCommandResult(text, false, text);
+        scene->liveStatus().appendConsoleLine(text);
+        emit scene->liveStatus().noticePosted(text);
         inspectMainWindow(*scene);
         QVERIFY2(m_inspector->faults().isEmpty(), qPrintable(m_inspector->faults()));
     }
@@ -269,7 +269,7 @@ wait 1s
         for (const std::string& content :
              {m_text, scenarioText("branch NAME\n  kill 1\nbranch \"other\"\n  kill 2\n")}) {
             QCOMPARE(saveFile(file, content), QString());
-            QCOMPARE(m_inspector->inspectPopups([&] { files.open(file, false); }), 1);
+            QCOMPARE(m_inspector->inspectPopups([&] { files.openScenarioFile(file, false); }), 1);
         }
         files.addRecentFile(file, false);
         for (const char* menu : {"recentFiles", "profiles"})
@@ -280,7 +280,7 @@ wait 1s
         LocalClusterDialog dialog({3, 0, 2181, m_directory.filePath(u"cluster"_s), u"tickTime="_s + name}, false, {});
         QCOMPARE(m_inspector->inspectPopups([&] { dialog.show(); }), 1);
         scene->window().frame().open(u"start"_s);
-        scene->settle();
+        scene->waitForStableLayout();
         m_inspector->inspectPage(scene->window());
         QVERIFY2(m_inspector->faults().isEmpty(), qPrintable(m_inspector->faults()));
     }
@@ -358,7 +358,7 @@ private:
         });
         for (const char* workspace : {"recipes", "debug", "learn"}) {
             window.frame().open(QLatin1String(workspace));
-            scene.settle();
+            scene.waitForStableLayout();
             m_inspector->inspectPage(window);
             m_inspector->inspectMenus(window);
         }

@@ -36,7 +36,7 @@ private slots:
         const WId windowId = host.winId();
         session->saveLayout();
         session->stopEnsemble();
-        options.config.voters = 5;
+        options.config.voterCount = 5;
         session = std::make_unique<LiveSession>(options, host, theme, language, LiveSession::ReopenCallback());
         QApplication::processEvents();
         QCOMPARE(host.winId(), windowId);

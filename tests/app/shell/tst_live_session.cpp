@@ -31,7 +31,7 @@ private slots:
         LanguageManager language(u"en"_s);
         SimulatorBackendOptions options;
         options.clientPort = 0;
-        options.speed = app::Speed{false, false, 1};  // in slow motion, the election takes ten seconds
+        options.speed = app::SpeedSettings{false, false, 1};  // in slow motion, the election takes ten seconds
         LiveSession session(options, m_host, m_theme, language, {});
         QTRY_VERIFY(session.run().index.liveState().leader());
         m_host.resize(m_host.width(), Height);
@@ -70,15 +70,15 @@ private slots:
         QVERIFY(QTest::qWaitForWindowActive(&m_host));
         QTest::keyClick(&session->window(), Qt::Key_F5);
         QTRY_VERIFY(requested);
-        QVERIFY(session->window().presenter().isOn());
+        QVERIFY(session->window().presenterMode().isPresenting());
         options.scenario = std::get<ScenarioFile>(*requested).scenario;
         options.lessonPage = 1;
         session->saveLayout();
         session.emplace(options, m_host, m_theme, language, LiveSession::ReopenCallback());
-        QTRY_VERIFY(session->window().presenter().isOn());
+        QTRY_VERIFY(session->window().presenterMode().isPresenting());
         QCOMPARE(session->window().frame().workspaces().at(session->window().frame().currentIndex()).name, u"learn"_s);
         QTest::keyClick(&session->window(), Qt::Key_F5);
-        QVERIFY(!session->window().presenter().isOn());
+        QVERIFY(!session->window().presenterMode().isPresenting());
     }
 
     void everyLessonOpens() {
@@ -108,7 +108,7 @@ private slots:
         LanguageManager language(u"en"_s);
         SimulatorBackendOptions options;
         options.clientPort = 0;
-        options.speed = app::Speed{false, false, 1};
+        options.speed = app::SpeedSettings{false, false, 1};
         LiveSession session(options, m_host, m_theme, language, {}, LiveSession::StartMode::OnDemand);
         QTest::qWait(3 * SettleMs);
         QCOMPARE(session.run().index.records().size(), std::size_t{0});
@@ -125,9 +125,9 @@ private slots:
         MainWindow& window = session.window();
         window.frame().open(u"explore"_s);
         window.frame().panelColumn().open(u"znodes"_s);
-        window.presenter().setOn(true);
+        window.presenterMode().setPresenting(true);
         window.frame().open(u"debug"_s);
-        window.presenter().setOn(false);
+        window.presenterMode().setPresenting(false);
         const auto* page = window.findChild<QWidget*>(u"debugPage"_s);
         const QWidget* znodes = window.frame().panelColumn().panel(u"znodes"_s);
         QVERIFY(page->isAncestorOf(znodes));
@@ -140,7 +140,7 @@ private slots:
         LanguageManager language(u"en"_s);
         SimulatorBackendOptions game;
         game.config.protocol = Protocol::Paxos;
-        game.config.paxosSettings.backoff = Backoff::None;
+        game.config.paxosSettings.backoff = BackoffPolicy::None;
         game.clientPort = 0;
         game.speed.paused = game.speed.manualDelivery = true;
         game.challenge.kind = Challenge::Kind::BreakSafety;
@@ -173,7 +173,7 @@ private slots:
             QTRY_VERIFY(back->isEnabled());
             back->trigger();
             QTRY_VERIFY(requested);
-            game.scenario = std::get<ReplayedAttempt>(*requested).scenario;
+            game.scenario = std::get<ChallengeReplay>(*requested).scenario;
             game.isReplay = true;
             requested.reset();
             session.emplace(game, m_host, m_theme, language, reopen);
@@ -186,7 +186,7 @@ private slots:
         const auto openRequested = [&] {
             QTRY_VERIFY(requested);
             SimulatorBackendOptions last;
-            const BackendKind next = backendOptionsFor(*std::exchange(requested, {}), last);
+            const AnyBackendOptions next = backendOptionsFor(*std::exchange(requested, {}), last);
             session.emplace(next, m_host, m_theme, language, reopen);
         };
         press(u"challengeAgain"_s);

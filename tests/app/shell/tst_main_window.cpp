@@ -136,9 +136,9 @@ private slots:
             auto* box = qobject_cast<QComboBox*>(each);
             if (box && box->isEditable()) continue;
             each->setFocus();
-            const bool paused = m_window->playback().speedSetting().paused;
+            const bool paused = m_window->playbackController().speedSetting().paused;
             QTest::keyClick(each, Qt::Key_Space);
-            QVERIFY2(m_window->playback().speedSetting().paused != paused, qPrintable(each->objectName()));
+            QVERIFY2(m_window->playbackController().speedSetting().paused != paused, qPrintable(each->objectName()));
             QVERIFY2(m_sink.commands.empty(), qPrintable(each->objectName()));
             ++toggles;
         }
@@ -146,10 +146,10 @@ private slots:
         openPanel(u"events"_s);
         auto* line = m_window->findChild<QLineEdit*>(u"console"_s);
         line->setFocus();
-        const bool paused = m_window->playback().speedSetting().paused;
+        const bool paused = m_window->playbackController().speedSetting().paused;
         QTest::keyClick(line, Qt::Key_Space);
         QCOMPARE(line->text(), u" "_s);
-        QCOMPARE(m_window->playback().speedSetting().paused, paused);
+        QCOMPARE(m_window->playbackController().speedSetting().paused, paused);
         line->clear();
         openPanel(u"faults"_s);
         auto* apply = m_window->findChild<QPushButton*>(u"faultApply"_s);
@@ -238,12 +238,12 @@ private slots:
     void presenterModeCanBeExitedWithMouse() {
         auto* leave = m_window->findChild<QPushButton*>(u"leaveStage"_s);
         QVERIFY(!leave->isVisible());
-        m_window->presenter().setOn(true);
+        m_window->presenterMode().setPresenting(true);
         QApplication::processEvents();
         QVERIFY(leave->isVisible());
         QVERIFY(m_window->rect().contains(QRect(leave->mapTo(m_window.get(), QPoint()), leave->size())));
         QTest::mouseClick(leave, Qt::LeftButton);
-        QVERIFY(!m_window->presenter().isOn() && !leave->isVisible());
+        QVERIFY(!m_window->presenterMode().isPresenting() && !leave->isVisible());
     }
 
     void savedRunIsNamedAfterItsFile() {
@@ -646,7 +646,7 @@ private slots:
         detached->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(detached));
         QTest::keyClick(detached, Qt::Key_Space);
-        QVERIFY(m_window->playback().speedSetting().paused);
+        QVERIFY(m_window->playbackController().speedSetting().paused);
         QVERIFY(detached->screen()->availableGeometry().contains(detached->frameGeometry()));
         QTest::keyClick(detached, Qt::Key_Escape);  // returns focus to the topology view
         QVERIFY(panels.panel(u"logs"_s)->isVisible());
@@ -658,7 +658,7 @@ private slots:
     }
 
     void shortcutTogglesRecording() {
-        QSignalSpy asked(&m_window->playback(), &PlaybackController::recordingRequested);
+        QSignalSpy asked(&m_window->playbackController(), &PlaybackController::recordingRequested);
         trigger(u"F9"_s);
         trigger(u"F9"_s);
         QCOMPARE(asked.count(), 2);
@@ -666,7 +666,7 @@ private slots:
         QCOMPARE(asked.at(1).at(0).toBool(), false);
         m_live->setRecording(true);
         build();  // simulates a language change
-        QVERIFY(m_window->playback().recordAction()->isChecked());
+        QVERIFY(m_window->playbackController().recordAction()->isChecked());
     }
 
     void undoRevertsInjectedFault() {
@@ -699,7 +699,7 @@ private slots:
         m_window.reset();
         m_run = std::make_unique<Run>(played->settings);
         WindowInfo servers;
-        servers.folder = folder.path();
+        servers.configFolder = folder.path();
         servers.capabilities = capabilitiesOf(LocalBackendOptions{});
         build(servers);
         m_window->appendBatch(played->batch);
@@ -732,16 +732,16 @@ private slots:
     void presenterKeysWorkOnlyInPresenterMode() {
         QTest::keyClick(m_window.get(), Qt::Key_K);
         QVERIFY(m_sink.commands.empty());
-        m_window->presenter().setOn(true);
+        m_window->presenterMode().setPresenting(true);
         QVERIFY(!m_window->menuBar()->isVisible());
         QTest::keyClick(m_window.get(), Qt::Key_K);
         QTest::keyClick(m_window.get(), Qt::Key_H);
         QCOMPARE(m_sink.commands, (std::vector<std::string>{"kill leader", "heal all"}));
         QTest::keyClick(m_window.get(), Qt::Key_W);
         QCOMPARE(m_sink.commands.back(), std::string("client you: create /hello \"a\""));
-        QSignalSpy stepped(&m_window->playback(), &PlaybackController::stepMessageRequested);
+        QSignalSpy stepped(&m_window->playbackController(), &PlaybackController::stepMessageRequested);
         QTest::keyClick(m_window.get(), Qt::Key_Right);
-        QVERIFY(m_window->playback().speedSetting().paused);
+        QVERIFY(m_window->playbackController().speedSetting().paused);
         QCOMPARE(stepped.count(), 0);
         QTest::keyClick(m_window.get(), Qt::Key_Right);
         QCOMPARE(stepped.count(), 1);
@@ -750,9 +750,9 @@ private slots:
         const auto* status = m_window->findChild<QLabel*>(u"rowWords"_s);
         QVERIFY2(status->isVisible() && status->text().startsWith(u"Armed: "_s), qPrintable(status->text()));
         QTest::keyClick(m_window.get(), Qt::Key_D);
-        QVERIFY(m_live->armedTrigger().isEmpty());
+        QVERIFY(m_live->armedTriggerText().isEmpty());
         QTest::keyClick(m_window.get(), Qt::Key_Escape);
-        QVERIFY(!m_window->presenter().isOn());
+        QVERIFY(!m_window->presenterMode().isPresenting());
         QVERIFY(m_window->menuBar()->isVisible());
     }
 
@@ -761,7 +761,7 @@ private slots:
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         for (const bool on : {true, false}) {
             QTest::keyClick(m_window.get(), Qt::Key_P, Qt::ControlModifier | Qt::ShiftModifier);
-            QCOMPARE(m_window->presenter().isOn(), on);
+            QCOMPARE(m_window->presenterMode().isPresenting(), on);
         }
     }
 
@@ -779,13 +779,13 @@ private slots:
         };
         const auto before = state();
         const int usual = QFontInfo(QApplication::font()).pixelSize();
-        m_window->presenter().setOn(true);
+        m_window->presenterMode().setPresenting(true);
         state();
         QVERIFY(QFontInfo(QApplication::font()).pixelSize() * 4 >= usual * 5);
         QVERIFY(m_window->frame().panelColumn().openPanels().isEmpty());
         for (const QString& name : {u"timeBand"_s, u"timePause"_s, u"largeWrite"_s, u"sentenceBar"_s})
             QVERIFY2(m_window->findChild<QWidget*>(name)->isVisible(), qPrintable(name));
-        m_window->presenter().setOn(false);
+        m_window->presenterMode().setPresenting(false);
         const auto after = state();
         QCOMPARE(after.size(), before.size());
         QStringList changed;
@@ -811,9 +811,9 @@ private slots:
     void savedLayoutIgnoresPresenterMode() {
         const test::TemporarySettings settings;
         openPanel(u"promises"_s);
-        m_window->presenter().setOn(true);
+        m_window->presenterMode().setPresenting(true);
         m_window->saveLayout();
-        QVERIFY(!m_window->presenter().isOn());
+        QVERIFY(!m_window->presenterMode().isPresenting());
         build();
         m_window->restoreLayout();
         QCOMPARE(m_window->frame().panelColumn().openPanels(), QStringList{u"promises"_s});
@@ -861,7 +861,7 @@ private slots:
         m_window.reset();
         m_language.reset();
         const LanguageManager system{QString()};  // the locale of the tests is C, which has no translation
-        QCOMPARE(QCoreApplication::translate("qs::app::TreePage", "%1 of %n child(ren)", nullptr, 1).arg(1),
+        QCOMPARE(QCoreApplication::translate("qs::app::ZnodeTreePage", "%1 of %n child(ren)", nullptr, 1).arg(1),
                  u"1 of 1 child"_s);
     }
 

@@ -56,8 +56,8 @@ public:
 
     static sim::SimulatorConfig config() {
         sim::SimulatorConfig out;
-        out.voters = 3;
-        out.observers = 1;
+        out.voterCount = 3;
+        out.observerCount = 1;
         return out;
     }
     trace::EnsembleSettings setting() const { return m_simulator.ensembleSettings(); }
@@ -116,7 +116,7 @@ public:
 
     /// Returns to `workspace` if the last event switched to another one. Periodically leaves presenter mode.
     void stayIn(const QString& workspace, std::uint64_t number) {
-        if (number % MaxPresenterModeEvents == 0) m_window.presenter().setOn(false);
+        if (number % MaxPresenterModeEvents == 0) m_window.presenterMode().setPresenting(false);
         m_window.frame().open(workspace);
     }
 
@@ -126,11 +126,11 @@ public:
     void play(std::uint64_t number) {
         m_rng = Rng(m_seed * 1'000'003 + number);
         m_popupKeys = 0;
-        if (m_rng.chance(1, 12)) return triggerEntry();
+        if (m_rng.withProbability(1, 12)) return triggerEntry();
         QWidget* widget = pickWidget();
         if (!widget) return;
         const QPoint at = pickPoint(*widget);
-        const auto what = m_rng.below(10);
+        const auto what = m_rng.uniformBelow(10);
         m_played = QStringLiteral("mouse or key %1 at %2,%3 of a %4 '%5'")
                        .arg(what)
                        .arg(at.x())
@@ -167,7 +167,7 @@ private:
         constexpr Qt::Key Keys[] = {Qt::Key_Down, Qt::Key_Up, Qt::Key_Right, Qt::Key_Return, Qt::Key_Tab, Qt::Key_A};
         if (++m_popupKeys < 6) {
             QWidget* focus = popup->focusWidget() ? popup->focusWidget() : popup;
-            const Qt::Key key = Keys[m_rng.below(std::size(Keys))];
+            const Qt::Key key = Keys[m_rng.uniformBelow(std::size(Keys))];
             // Tab could navigate to other folders on the machine, where Qt blocks forever if it reads a named pipe.
             if (key != Qt::Key_Tab || !qobject_cast<QFileDialog*>(popup)) QTest::keyClick(focus, key);
         } else if (auto* box = qobject_cast<QMessageBox*>(popup); box && box->button(QMessageBox::Discard)) {
@@ -186,7 +186,8 @@ private:
                 if (!action->menu() && !action->isSeparator() && action->isEnabled() && !quits) entries.append(action);
             }
         }
-        QAction* entry = entries.at(static_cast<qsizetype>(m_rng.below(static_cast<std::uint64_t>(entries.size()))));
+        QAction* entry =
+            entries.at(static_cast<qsizetype>(m_rng.uniformBelow(static_cast<std::uint64_t>(entries.size()))));
         m_played = QStringLiteral("menu entry '%1'").arg(entry->text());
         entry->trigger();
     }
@@ -203,17 +204,19 @@ private:
             if (each->isVisible() && each->width() > 2 && each->height() > 2 && !each->isWindow()) all.append(each);
         }
         if (all.isEmpty()) return nullptr;
-        return all.at(static_cast<qsizetype>(m_rng.below(static_cast<std::uint64_t>(all.size()))));
+        return all.at(static_cast<qsizetype>(m_rng.uniformBelow(static_cast<std::uint64_t>(all.size()))));
     }
 
     QPoint pickPoint(const QWidget& widget) {
-        const auto x = static_cast<int>(m_rng.below(static_cast<std::uint64_t>(widget.width())));
-        const auto y = static_cast<int>(m_rng.below(static_cast<std::uint64_t>(widget.height())));
+        const auto x = static_cast<int>(m_rng.uniformBelow(static_cast<std::uint64_t>(widget.width())));
+        const auto y = static_cast<int>(m_rng.uniformBelow(static_cast<std::uint64_t>(widget.height())));
         return {x, y};
     }
 
     Qt::KeyboardModifiers pickModifiers() {
-        return m_rng.chance(1, 6) ? Qt::ControlModifier : m_rng.chance(1, 6) ? Qt::ShiftModifier : Qt::NoModifier;
+        return m_rng.withProbability(1, 6)   ? Qt::ControlModifier
+               : m_rng.withProbability(1, 6) ? Qt::ShiftModifier
+                                             : Qt::NoModifier;
     }
 
     void drag(QWidget& widget, QPoint from) {
@@ -230,7 +233,7 @@ private:
     }
 
     void turnWheel(QWidget& widget, QPoint at) {
-        const int turn = m_rng.chance(1, 2) ? 120 : -120;
+        const int turn = m_rng.withProbability(1, 2) ? 120 : -120;
         QWheelEvent event(at, widget.mapToGlobal(at), {}, {0, turn}, Qt::NoButton, pickModifiers(), Qt::NoScrollPhase,
                           false);
         QApplication::sendEvent(&widget, &event);
@@ -242,7 +245,7 @@ private:
                                     Qt::Key_K,     Qt::Key_H,     Qt::Key_X,      Qt::Key_F,    Qt::Key_Delete,
                                     Qt::Key_Plus,  Qt::Key_Minus, Qt::Key_S,      Qt::Key_Z,    Qt::Key_F10,
                                     Qt::Key_F6,    Qt::Key_F7,    Qt::Key_F9,     Qt::Key_F11,  Qt::Key_PageUp};
-        const Qt::Key key = Keys[m_rng.below(std::size(Keys))];
+        const Qt::Key key = Keys[m_rng.uniformBelow(std::size(Keys))];
         QTest::keyClick(&widget, key, pickModifiers());
     }
 
@@ -328,11 +331,12 @@ private:
     /// The test controls time. A step button processes one simulator event, and every run-until goal is met
     /// immediately.
     static void connectPlayback(MainWindow& window, SteppedSimulator& simulator) {
-        PlaybackController& bar = window.playback();
+        PlaybackController& bar = window.playbackController();
         QObject::connect(&bar, &PlaybackController::stepEventRequested, [&simulator] { simulator.handleOne(); });
         QObject::connect(&bar, &PlaybackController::stepMessageRequested, [&simulator] { simulator.handleOne(); });
         QObject::connect(
-            &bar, &PlaybackController::goalRequested, &bar, [&bar] { bar.handleGoalReached(); }, Qt::QueuedConnection);
+            &bar, &PlaybackController::runUntilRequested, &bar, [&bar] { bar.handleGoalReached(); },
+            Qt::QueuedConnection);
     }
 
 private slots:

@@ -57,7 +57,7 @@ private slots:
             QTest::keyClick(dialog, Qt::Key_Return);
             QCOMPARE(opened.count(), 1);
             const auto what = opened.takeFirst().at(0).value<OpenRequest>();
-            QCOMPARE(std::get<EnsembleOptions>(what).simulatorConfig.voters, voters);
+            QCOMPARE(std::get<EnsembleOptions>(what).simulatorConfig.voterCount, voters);
             build();
             dialog = newEnsemble();
             QVERIFY(dialog->findChild<QPlainTextEdit*>(u"newScenarioLine"_s)
@@ -73,7 +73,7 @@ private slots:
         QVERIFY(
             !writeScenario(file, u"scenario \"End\"\nbranch \"killed\"\n  kill 1\nbranch \"frozen\"\n  freeze 1\n"_s));
         QSignalSpy opened(m_files, &RunFiles::openRequested);
-        m_files->open(file, false);
+        m_files->openScenarioFile(file, false);
         QCOMPARE(opened.count(), 0);
         const auto offered = m_window->findChild<QDialog*>(u"chooseFuture"_s)->findChildren<PageButton*>();
         QCOMPARE(offered.size(), 2);
@@ -83,7 +83,7 @@ private slots:
         const auto what = opened.takeFirst().at(0).value<OpenRequest>();
         const scenario::Scenario& played = std::get<ScenarioFile>(what).scenario;
         QCOMPARE(scenario::format(played.steps.front().action), std::string("freeze 1"));
-        QVERIFY(played.branches.empty());
+        QVERIFY(played.branchNames.empty());
     }
 
     /// The dialog restores the last settings, but preselects the protocol of the current run.
@@ -137,7 +137,7 @@ private slots:
         m_files->setEndpoints({{NodeId{1}, busy}});
         QCOMPARE(offeredPort(), int{busy});
         m_files->setEndpoints({{NodeId{1}, 0}});  // the run reserves the port of a stopped server
-        LocalBackendOptions servers{ManagedServers{3, 0, busy, {}, {}}};
+        LocalBackendOptions servers{ManagedClusterOptions{3, 0, busy, {}, {}}};
         m_files->setInitialOptions(servers);
         QCOMPARE(offeredPort(), int{busy});
         servers.detach = true;
@@ -161,7 +161,7 @@ private slots:
     void profileWithBusyPortsKeepsCurrentRun() {
         QTcpServer other;
         QVERIFY(other.listen(QHostAddress::LocalHost));
-        ManagedServers own;
+        ManagedClusterOptions own;
         own.clientPort = other.serverPort();
         own.directory = path(u"servers"_s);
         m_files->setInitialOptions(LocalBackendOptions{own});
@@ -304,12 +304,12 @@ private slots:
         for (int i = 0; i < 12; ++i)
             m_files->addRecentFile(path(u"%1.scenario"_s.arg(i)), false);
         m_files->addRecentFile(path(u"5.scenario"_s), true);
-        QCOMPARE(recent().size(), RecentFiles::MaxFiles);
+        QCOMPARE(recent().size(), RecentFiles::MaxRecentFiles);
         QCOMPARE(recent().at(0)->text(), u"&1  5.scenario (run)"_s);
         QCOMPARE(recent().at(0)->toolTip(), QDir::toNativeSeparators(path(u"5.scenario"_s)));
         QCOMPARE(recent().at(1)->text(), u"&2  11.scenario"_s);
         build();
-        QCOMPARE(recent().size(), RecentFiles::MaxFiles);
+        QCOMPARE(recent().size(), RecentFiles::MaxRecentFiles);
         QCOMPARE(recent().at(0)->text(), u"&1  5.scenario (run)"_s);
     }
 
@@ -332,13 +332,13 @@ private slots:
         const QByteArray comments = (QByteArray("# ") + QByteArray(98, 'x') + '\n').repeated(40'000);
         const QString file = write(u"long.scenario"_s, "scenario \"Long\"\nkill 1\n" + comments);
         QSignalSpy opened(m_files, &RunFiles::openRequested);
-        m_files->open(file, true);
+        m_files->openScenarioFile(file, true);
         QCOMPARE(opened.count(), 0);
         QTRY_COMPARE(opened.count(), 1);
         QCOMPARE(std::get<ScenarioFile>(opened.takeFirst().at(0).value<OpenRequest>()).scenario.name.text,
                  std::string("Long"));
 
-        m_files->open(file, true);
+        m_files->openScenarioFile(file, true);
         m_window->findChild<QProgressDialog*>(u"readingFile"_s)->findChild<QPushButton*>()->click();
         QTRY_VERIFY(!m_window->findChild<QProgressDialog*>(u"readingFile"_s));
         QCOMPARE(opened.count(), 0);
@@ -348,7 +348,7 @@ private slots:
             problem = qobject_cast<QMessageBox*>(box)->text();
             QTest::keyClick(box, Qt::Key_Return);
         });
-        m_files->open(write(u"bad.scenario"_s, comments + "nonsense\n"), true);
+        m_files->openScenarioFile(write(u"bad.scenario"_s, comments + "nonsense\n"), true);
         QTRY_VERIFY2(problem.contains(u"bad.scenario:40001:1: expected"_s), qPrintable(problem));
         QCOMPARE(opened.count(), 0);
     }
@@ -428,7 +428,7 @@ private slots:
     void profilesAreSavedOpenedAndRemoved() {
         QVERIFY(!profiles()->findChild<QAction*>(u"saveProfile"_s)->isEnabled());
         EnsembleOptions lab;
-        lab.simulatorConfig.voters = 7;
+        lab.simulatorConfig.voterCount = 7;
         m_files->setInitialOptions(lab);
         saveProfile(u"  seven  of them "_s);
         saveProfile(u"   "_s);
@@ -437,7 +437,7 @@ private slots:
         QSignalSpy opened(m_files, &RunFiles::openRequested);
         profile(u"seven of them"_s)->trigger();
         QTRY_COMPARE(opened.count(), 1);
-        QCOMPARE(std::get<EnsembleOptions>(opened.at(0).at(0).value<OpenRequest>()).simulatorConfig.voters, 7);
+        QCOMPARE(std::get<EnsembleOptions>(opened.at(0).at(0).value<OpenRequest>()).simulatorConfig.voterCount, 7);
         QAction* remove = profiles()->findChild<QMenu*>(u"removeProfile"_s)->actions().first();
         remove->trigger();
         QTRY_VERIFY(ProfileStore().names().isEmpty());

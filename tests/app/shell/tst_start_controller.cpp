@@ -104,7 +104,7 @@ private slots:
         QSignalSpy opened(m_files, &RunFiles::openRequested);
         button(u"startEnsemble5"_s)->click();
         QCOMPARE(opened.count(), 1);
-        QCOMPARE(std::get<EnsembleOptions>(opened.first().first().value<OpenRequest>()).simulatorConfig.voters, 5);
+        QCOMPARE(std::get<EnsembleOptions>(opened.first().first().value<OpenRequest>()).simulatorConfig.voterCount, 5);
     }
 
     /// The cluster starts immediately, unless the folder contains a cluster of a different size. In that case the
@@ -117,11 +117,11 @@ private slots:
         button(u"startServers"_s)->click();
         QTRY_COMPARE(opened.count(), 1);
         const auto options = std::get<LocalBackendOptions>(opened.first().first().value<OpenRequest>());
-        QCOMPARE(std::get<ManagedServers>(options.servers).voters, 3);
+        QCOMPARE(std::get<ManagedClusterOptions>(options.servers).voters, 3);
         QCOMPARE(directoryOf(options), folder.path());
 
         EnsembleOptions five;
-        five.simulatorConfig.voters = 5;
+        five.simulatorConfig.voterCount = 5;
         QVERIFY(exportServerConfigs(folder.path(), five).ok());
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);  // deletes the previous dialog
         button(u"startServers"_s)->click();

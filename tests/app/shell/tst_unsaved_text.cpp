@@ -15,7 +15,7 @@
 #include "app/ui/frame/window_frame.h"
 #include "app/views/znodes/actions/create_znode_dialog.h"
 #include "app/views/znodes/editor/znode_editor.h"
-#include "app/workspaces/remote/attach_window.h"
+#include "app/workspaces/remote/remote_ensemble_window.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
 #include "engine/simulation/simulator/simulator.h"
 #include "tests/support/temporary_settings.h"
@@ -39,7 +39,7 @@ private slots:
         lab.runUntil(lab.now() + VirtualTime::ofMs(3000));
         m_run = std::make_unique<Run>(lab.ensembleSettings());
         WindowInfo info;
-        info.folder = u"/servers"_s;
+        info.configFolder = u"/servers"_s;
         info.capabilities = capabilitiesOf(LocalBackendOptions{});
         m_window = std::make_unique<MainWindow>(info, ViewContext{*m_run, m_sink, m_live}, m_theme, m_language);
         m_window->show();
@@ -94,7 +94,7 @@ private slots:
     void attachWindowCanCancelQuit() {
         for (int i = 0; i < 6; ++i)
             QTest::keyClick(text(), Qt::Key_Backspace);
-        const QPointer other = new AttachWindow(connectionFor(u"127.0.0.1:1"_s));
+        const QPointer other = new RemoteEnsembleWindow(connectionFor(u"127.0.0.1:1"_s));
         other->show();
         tree::Znode znode;
         znode.data = tree::Data("x");
@@ -120,7 +120,7 @@ private slots:
     }
 
     void confirmsNewZnodeInAttachWindow() {
-        const QPointer other = new AttachWindow(connectionFor(u"127.0.0.1:1"_s));
+        const QPointer other = new RemoteEnsembleWindow(connectionFor(u"127.0.0.1:1"_s));
         other->show();
         auto* dialog = new CreateZnodeDialog("/", other);
         dialog->open();

@@ -45,7 +45,7 @@ QStringList keysOf(const QWidget& window) {
 /// A main window on a static run.
 class Fixture : public CommandSink {
 public:
-    explicit Fixture(const PlayedScenario& played) : m_run(played.settings) {
+    explicit Fixture(const ScenarioPlaybackResult& played) : m_run(played.settings) {
         m_theme.setTheme(u"light"_s);
         window.appendBatch(played.batch);
         window.show();
@@ -55,8 +55,8 @@ public:
 
     /// Returns the state that menu shortcuts can change.
     auto state() {
-        const Speed& speed = m_live.speedSetting();
-        return std::tuple(m_commands, speed.paused, speed.factor, speed.automatic, m_live.isRecording(),
+        const SpeedSettings& speed = m_live.speedSetting();
+        return std::tuple(m_commands, speed.paused, speed.factor, speed.autoSlowMotion, m_live.isRecording(),
                           m_run.index.isLive(), window.frame().diagramHeight(),
                           window.frame().panelColumn().openPanels());
     }

@@ -62,8 +62,8 @@ private slots:
         std::map<int, int> reference;
         std::vector<std::pair<PersistentMap<int, int>, std::map<int, int>>> copies;
         for (int i = 0; i < 6000; ++i) {
-            const int key = static_cast<int>(rng.below(300));
-            if (rng.chance(2, 5)) {
+            const int key = static_cast<int>(rng.uniformBelow(300));
+            if (rng.withProbability(2, 5)) {
                 QCOMPARE(map.erase(key), reference.erase(key) == 1);
             } else {
                 map.insertOrAssign(key, i);
@@ -97,12 +97,12 @@ private slots:
         PersistentMap<std::string, std::string> copy;
         std::map<std::string, std::string> copyReference;
         for (int i = 0; i < 4000; ++i) {
-            const std::string key(rng.below(40), static_cast<char>('a' + rng.below(3)));
+            const std::string key(rng.uniformBelow(40), static_cast<char>('a' + rng.uniformBelow(3)));
             if (i == 2000) {
                 copy = map;
                 copyReference = reference;
             }
-            if (rng.chance(1, 3)) {
+            if (rng.withProbability(1, 3)) {
                 QCOMPARE(map.erase(key), reference.erase(key) == 1);
             } else {
                 map.insertOrAssign(key, std::to_string(i));
@@ -159,7 +159,7 @@ private slots:
             std::map<std::string, int> reference;
             int duplicates = 0;
             for (int i = 0; i < count; ++i) {
-                const int number = ascending ? 10'000 + i : 10'000 + static_cast<int>(rng.below(900));
+                const int number = ascending ? 10'000 + i : 10'000 + static_cast<int>(rng.uniformBelow(900));
                 if (!reference.emplace(std::to_string(number), i).second) ++duplicates;
                 builder.add(std::to_string(number), i);
             }
@@ -168,7 +168,7 @@ private slots:
             QCOMPARE(callbacks, duplicates);
             QCOMPARE(map.size(), reference.size());
             for (int i = 0; i < 50; ++i) {
-                const std::string key = std::to_string(10'000 + rng.below(2000));
+                const std::string key = std::to_string(10'000 + rng.uniformBelow(2000));
                 QCOMPARE(map.erase(key), reference.erase(key) == 1);
                 map.insertOrAssign(key, i);
                 reference[key] = i;
@@ -207,15 +207,16 @@ private slots:
             return true;
         };
         for (int step = 0; step < 3000; ++step) {
-            switch (rng.below(8)) {
+            switch (rng.uniformBelow(8)) {
                 case 0: {
-                    const auto count = static_cast<std::size_t>(rng.below(reference.size() + 1));
+                    const auto count = static_cast<std::size_t>(rng.uniformBelow(reference.size() + 1));
                     v.dropFront(count);
                     reference.erase(reference.begin(), reference.begin() + static_cast<std::ptrdiff_t>(count));
                     break;
                 }
                 case 1: {
-                    const auto count = reference.size() - static_cast<std::size_t>(rng.below(reference.size() / 2 + 1));
+                    const auto count =
+                        reference.size() - static_cast<std::size_t>(rng.uniformBelow(reference.size() / 2 + 1));
                     v.truncate(count);
                     reference.resize(count);
                     break;
@@ -241,7 +242,7 @@ private slots:
         QCOMPARE(rng.next(), std::uint64_t{12966619160104079557ULL});
         QCOMPARE(rng.next(), std::uint64_t{9600361134598540522ULL});
         for (int i = 0; i < 1000; ++i) {
-            const auto n = rng.between(-3, 3);
+            const auto n = rng.uniformBetween(-3, 3);
             QVERIFY(n >= -3 && n <= 3);
         }
     }

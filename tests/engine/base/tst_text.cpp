@@ -27,7 +27,7 @@ private slots:
     void filterEscapesAStreamAndKeepsItsErrorState() {
         std::ostringstream out;
         {
-            const PrintableFilter filter(out);
+            const PrintableStreamFilter filter(out);
             out << "a\x1b" << 7;
             out.put('\a').put('\n');
             out.setstate(std::ios::badbit);
@@ -49,14 +49,14 @@ private slots:
         QVERIFY(!(closed < Text(closed.english)));
     }
     void looksUpPhrasesByName() {
-        for (std::size_t i = 1; i < std::size(Phrases); ++i)
-            QVERIFY2(phraseFromName(Phrases[i].name) == static_cast<Phrase>(i), Phrases[i].name);
+        for (std::size_t i = 1; i < std::size(PhraseTable); ++i)
+            QVERIFY2(phraseFromName(PhraseTable[i].name) == static_cast<Phrase>(i), PhraseTable[i].name);
         QVERIFY(!phraseFromName(""));
         QVERIFY(!phraseFromName("clientclosed"));
     }
     void phraseTextsAreUnique() {
         std::set<std::string_view> seen;
-        for (const PhraseEntry& each : Phrases)
+        for (const PhraseEntry& each : PhraseTable)
             QVERIFY2(seen.insert(each.english).second, each.name);
     }
 };

@@ -97,11 +97,11 @@ private slots:
         coffee.ballot = ballot(1, 2);
         coffee.value = v.text("coffee");
         v.add(2, coffee);
-        QCOMPARE(v.violations(makeProposalsAreSafeChecker(setting)),
+        QCOMPARE(v.violations(makeProposalSafetyChecker(setting)),
                  std::string("P2 proposed coffee in ballot 1.2, but no quorum of promises allows that value\n"));
         v.add(4, trace::BallotPromised{ballot(1, 2)});
         v.add(2, coffee);
-        QVERIFY(v.violations(makeProposalsAreSafeChecker(setting))
+        QVERIFY(v.violations(makeProposalSafetyChecker(setting))
                     .ends_with("\nP2 proposed coffee in ballot 1.2, but A1 promised that ballot and had already "
                                "accepted tea\n"));
     }

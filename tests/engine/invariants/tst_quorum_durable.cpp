@@ -13,7 +13,7 @@ using namespace qs::check;
 class TestQuorumDurable : public QObject {
     Q_OBJECT
     static trace::Batch evaluate(const History& h) {
-        return h.evaluate(makeCommitIsQuorumDurableChecker(Membership::ofSize(3, 1)));
+        return h.evaluate(makeQuorumDurabilityChecker(Membership::ofSize(3, 1)));
     }
 
 private slots:

@@ -21,7 +21,7 @@ RegisterOp op(Kind kind, Outcome result, const std::string& value, std::int64_t 
     return {kind, result, value, version, VirtualTime{from}, VirtualTime{to}};
 }
 
-Linearizability evaluate(const Ops& ops) {
+LinearizabilityResult evaluate(const Ops& ops) {
     return checkRegisterLinearizability(ops);
 }
 
@@ -87,18 +87,19 @@ Ops drawHistory(Rng& rng) {
     static constexpr Kind Kinds[] = {Kind::Create, Kind::Set, Kind::Delete, Kind::Read, Kind::Set};
     static constexpr Outcome Results[] = {Outcome::Ok, Outcome::Ok, Outcome::Ok, Outcome::Unknown, Outcome::Missing};
     Ops out;
-    const auto count = rng.between(2, 6);
+    const auto count = rng.uniformBetween(2, 6);
     for (std::int64_t i = 0; i < count; ++i) {
         RegisterOp o;
-        o.kind = Kinds[rng.below(5)];
-        o.result = Results[rng.below(5)];
+        o.kind = Kinds[rng.uniformBelow(5)];
+        o.result = Results[rng.uniformBelow(5)];
         if (o.kind == Kind::Create && o.result == Outcome::Missing) o.result = Outcome::Exists;
-        if (o.kind == Kind::Set && rng.chance(1, 6)) o.result = Outcome::BadVersion;
-        if (o.kind != Kind::Delete) o.value.assign(1, rng.chance(1, 2) ? 'a' : 'b');
-        if (o.kind != Kind::Create && rng.chance(1, 3)) o.version = static_cast<std::int32_t>(rng.between(0, 2));
-        const std::int64_t from = rng.between(0, 12);
+        if (o.kind == Kind::Set && rng.withProbability(1, 6)) o.result = Outcome::BadVersion;
+        if (o.kind != Kind::Delete) o.value.assign(1, rng.withProbability(1, 2) ? 'a' : 'b');
+        if (o.kind != Kind::Create && rng.withProbability(1, 3))
+            o.version = static_cast<std::int32_t>(rng.uniformBetween(0, 2));
+        const std::int64_t from = rng.uniformBetween(0, 12);
         o.invokedAt = VirtualTime{from};
-        if (o.result != Outcome::Unknown) o.returnedAt = VirtualTime{from + rng.between(1, 6)};
+        if (o.result != Outcome::Unknown) o.returnedAt = VirtualTime{from + rng.uniformBetween(1, 6)};
         out.push_back(o);
     }
     return out;
@@ -109,42 +110,42 @@ Ops drawHistory(Rng& rng) {
 class TestRegisterHistory : public QObject {
     Q_OBJECT
 private slots:
-    void acceptsEmptyHistory() { QCOMPARE(evaluate({}), Linearizability::Holds); }
+    void acceptsEmptyHistory() { QCOMPARE(evaluate({}), LinearizabilityResult::Holds); }
 
     void acceptsSequentialHistory() {
         QCOMPARE(evaluate({op(Kind::Create, Outcome::Ok, "a", 0, 1), op(Kind::Set, Outcome::Ok, "b", 2, 3),
                            op(Kind::Read, Outcome::Ok, "b", 4, 5, 1)}),
-                 Linearizability::Holds);
+                 LinearizabilityResult::Holds);
     }
 
     void rejectsStaleRead() {
         QCOMPARE(evaluate({op(Kind::Create, Outcome::Ok, "a", 0, 1), op(Kind::Set, Outcome::Ok, "b", 2, 3),
                            op(Kind::Read, Outcome::Ok, "a", 4, 5)}),
-                 Linearizability::Violated);
+                 LinearizabilityResult::Violated);
     }
 
     void concurrentReadMaySeeEitherValue() {
         for (const char* seen : {"a", "b"}) {
             QCOMPARE(evaluate({op(Kind::Create, Outcome::Ok, "a", 0, 1), op(Kind::Set, Outcome::Ok, "b", 2, 9),
                                op(Kind::Read, Outcome::Ok, seen, 4, 5)}),
-                     Linearizability::Holds);
+                     LinearizabilityResult::Holds);
         }
     }
 
     void rejectsOldValueAfterNewValue() {
         QCOMPARE(evaluate({op(Kind::Create, Outcome::Ok, "a", 0, 1), op(Kind::Set, Outcome::Ok, "b", 2, 9),
                            op(Kind::Read, Outcome::Ok, "b", 3, 4), op(Kind::Read, Outcome::Ok, "a", 5, 6)}),
-                 Linearizability::Violated);
+                 LinearizabilityResult::Violated);
     }
 
     void onlyOneConditionalSetSucceedsPerVersion() {
         const RegisterOp created = op(Kind::Create, Outcome::Ok, "a", 0, 1);
         QCOMPARE(evaluate({created, op(Kind::Set, Outcome::Ok, "b", 2, 5, 0),
                            op(Kind::Set, Outcome::BadVersion, "c", 2, 5, 0)}),
-                 Linearizability::Holds);
+                 LinearizabilityResult::Holds);
         QCOMPARE(
             evaluate({created, op(Kind::Set, Outcome::Ok, "b", 2, 5, 0), op(Kind::Set, Outcome::Ok, "c", 2, 5, 0)}),
-            Linearizability::Violated);
+            LinearizabilityResult::Violated);
     }
 
     void unknownOutcomeMayOrMayNotTakeEffect() {
@@ -152,15 +153,16 @@ private slots:
         RegisterOp lost = op(Kind::Set, Outcome::Unknown, "b", 2, 0);
         lost.returnedAt = VirtualTime::never();
         for (const char* seen : {"a", "b"}) {
-            QCOMPARE(evaluate({created, lost, op(Kind::Read, Outcome::Ok, seen, 50, 51)}), Linearizability::Holds);
+            QCOMPARE(evaluate({created, lost, op(Kind::Read, Outcome::Ok, seen, 50, 51)}),
+                     LinearizabilityResult::Holds);
         }
-        QCOMPARE(evaluate({created, lost, op(Kind::Read, Outcome::Ok, "c", 50, 51)}), Linearizability::Violated);
-        QCOMPARE(evaluate({created, op(Kind::Read, Outcome::Ok, "b", 0, 1), lost}), Linearizability::Violated);
+        QCOMPARE(evaluate({created, lost, op(Kind::Read, Outcome::Ok, "c", 50, 51)}), LinearizabilityResult::Violated);
+        QCOMPARE(evaluate({created, op(Kind::Read, Outcome::Ok, "b", 0, 1), lost}), LinearizabilityResult::Violated);
     }
 
     void operationsSharingAnInstantAreConcurrent() {
         QCOMPARE(evaluate({op(Kind::Create, Outcome::Ok, "a", 0, 2), op(Kind::Read, Outcome::Missing, "", 2, 3)}),
-                 Linearizability::Holds);
+                 LinearizabilityResult::Holds);
     }
 
     void agreesWithBruteForce() {
@@ -172,7 +174,7 @@ private slots:
             std::vector<bool> placed(ops.size(), false);
             const bool expected = hasLinearization(ops, placed, {});
             (expected ? holds : broken) += 1;
-            if (evaluate(ops) != (expected ? Linearizability::Holds : Linearizability::Violated)) {
+            if (evaluate(ops) != (expected ? LinearizabilityResult::Holds : LinearizabilityResult::Violated)) {
                 QFAIL(qPrintable(QStringLiteral("the brute-force search disagrees on history %1").arg(i)));
             }
         }
@@ -185,8 +187,8 @@ private slots:
         for (int i = 0; i < 40; ++i)
             many.push_back(op(Kind::Set, Outcome::Ok, std::to_string(i), 2, 9));
         many.push_back(op(Kind::Read, Outcome::Ok, "none of these", 10, 11));
-        QCOMPARE(checkRegisterLinearizability(many, {1000, 200}), Linearizability::Undecided);
-        QCOMPARE(checkRegisterLinearizability(many, {1000, 10}), Linearizability::Undecided);
+        QCOMPARE(checkRegisterLinearizability(many, {1000, 200}), LinearizabilityResult::Undecided);
+        QCOMPARE(checkRegisterLinearizability(many, {1000, 10}), LinearizabilityResult::Undecided);
     }
 
     void checksRegistersIndependently() {

@@ -109,18 +109,14 @@ private slots:
                                .ephemeral(B, "/b")
                                .txn(B, tree::DeleteTxn{"/gone"})
                                .txn(A, tree::CloseSessionTxn{{"/a"}})
-                               .evaluate(makeEphemeralsEndWithSessionChecker());
+                               .evaluate(makeEphemeralCleanupChecker());
         QVERIFY(valid.violations.empty());
         QCOMPARE(valid.checkerStatuses.front().exercisedCount, std::uint64_t{1});
-        const auto left = Commits()
-                              .ephemeral(A, "/a")
-                              .txn(A, tree::CloseSessionTxn{})
-                              .evaluate(makeEphemeralsEndWithSessionChecker());
+        const auto left =
+            Commits().ephemeral(A, "/a").txn(A, tree::CloseSessionTxn{}).evaluate(makeEphemeralCleanupChecker());
         QCOMPARE(left.violations.size(), std::size_t{1});
-        const auto other = Commits()
-                               .ephemeral(B, "/b")
-                               .txn(A, tree::CloseSessionTxn{{"/b"}})
-                               .evaluate(makeEphemeralsEndWithSessionChecker());
+        const auto other =
+            Commits().ephemeral(B, "/b").txn(A, tree::CloseSessionTxn{{"/b"}}).evaluate(makeEphemeralCleanupChecker());
         QCOMPARE(other.violations.size(), std::size_t{1});
     }
 
@@ -129,12 +125,12 @@ private slots:
         const auto whole = Commits()
                                .txn(A, tree::MultiTxn{{create}})
                                .txn(A, tree::CloseSessionTxn{})
-                               .evaluate(makeEphemeralsEndWithSessionChecker());
+                               .evaluate(makeEphemeralCleanupChecker());
         QCOMPARE(whole.violations.size(), std::size_t{1});
         const auto failed = Commits()
                                 .txn(A, tree::MultiTxn{{create, tree::ErrorTxn{tree::ErrorCode::NoNode}}})
                                 .txn(A, tree::CloseSessionTxn{})
-                                .evaluate(makeEphemeralsEndWithSessionChecker());
+                                .evaluate(makeEphemeralCleanupChecker());
         QVERIFY(failed.violations.empty());
     }
 };

@@ -143,7 +143,7 @@ private:
     std::uint32_t m_counter = 0;
 };
 
-tree::AclList only(const std::string& id, std::int32_t perms = tree::AllPerms) {
+tree::AclList only(const std::string& id, std::int32_t perms = tree::AllPermissions) {
     return tree::makeAcl({{perms, "digest", id}});
 }
 
@@ -308,7 +308,7 @@ private slots:
             Server s;
             s.commit(1, tree::CreateTxn{"/e", nullptr, tree::openAcl(), tree::ZnodeKind::Ephemeral, 1}).apply();
             s.commit(2, tree::CloseSessionTxn{{"/e"}}).apply(wrong);
-            QCOMPARE(s.violations(makeEphemeralsEndWithSessionChecker()), std::size_t{wrong});
+            QCOMPARE(s.violations(makeEphemeralCleanupChecker()), std::size_t{wrong});
         }
     }
 
@@ -395,14 +395,14 @@ private slots:
         Server notified = s;
         notified.fire(WatchEventType::NodeDataChanged, "/a")
             .respond(-8, opcode::SetWatches, ErrorCode::Ok, notified.now());
-        QCOMPARE(notified.violations(makeNoEventLostChecker()), std::size_t{0});
-        QCOMPARE(notified.premise(makeNoEventLostChecker()), std::uint64_t{1});
+        QCOMPARE(notified.violations(makeLostEventChecker()), std::size_t{0});
+        QCOMPARE(notified.premise(makeLostEventChecker()), std::uint64_t{1});
         Server setAgain = s;
         setAgain.watch(WatchKind::DataWatch, "/a").respond(-8, opcode::SetWatches, ErrorCode::Ok, s.now());
-        QCOMPARE(setAgain.violations(makeNoEventLostChecker()), std::size_t{1});
+        QCOMPARE(setAgain.violations(makeLostEventChecker()), std::size_t{1});
         s.respond(-8, opcode::SetWatches, ErrorCode::Ok, s.now());
         // SetWatches produced neither an event nor a new watch.
-        QCOMPARE(s.violations(makeNoEventLostChecker()), std::size_t{1});
+        QCOMPARE(s.violations(makeLostEventChecker()), std::size_t{1});
     }
 
     void setWatchesChecksChildAndExistsWatches() {
@@ -414,14 +414,14 @@ private slots:
         s.restored(WatchKind::ExistsWatch, "/a/b", s.at(1)).watch(WatchKind::ExistsWatch, "/a/b");
         s.restored(WatchKind::PersistentRecursive, "/a", s.at(1)).watch(WatchKind::PersistentRecursive, "/a");
         s.respond(-8, opcode::SetWatches, ErrorCode::Ok, s.now());
-        QCOMPARE(s.violations(makeNoEventLostChecker()), std::size_t{2});
+        QCOMPARE(s.violations(makeLostEventChecker()), std::size_t{2});
     }
 
     void allowsEventWithheldWithoutReadPermission() {
         Server s;
         s.create(1, "/a", only("b:x")).set(2, "/a").call(-8, opcode::SetWatches);
         s.restored(WatchKind::DataWatch, "/a", s.at(1)).respond(-8, opcode::SetWatches, ErrorCode::Ok, s.now());
-        QCOMPARE(s.violations(makeNoEventLostChecker()), std::size_t{0});
+        QCOMPARE(s.violations(makeLostEventChecker()), std::size_t{0});
     }
 
     // --- S-16: events need READ ------------------------------------------------------------------------------------
@@ -431,16 +431,16 @@ private slots:
         s.create(1, "/a", only("a:x"));
         Server authorized = s;
         authorized.authenticate("a:x").set(2, "/a").fire(WatchEventType::NodeDataChanged, "/a");
-        QCOMPARE(authorized.violations(makeEventsRequireReadPermissionChecker()), std::size_t{0});
-        QCOMPARE(authorized.premise(makeEventsRequireReadPermissionChecker()), std::uint64_t{1});
+        QCOMPARE(authorized.violations(makeEventPermissionChecker()), std::size_t{0});
+        QCOMPARE(authorized.premise(makeEventPermissionChecker()), std::uint64_t{1});
         s.set(2, "/a").fire(WatchEventType::NodeDataChanged, "/a");
-        QCOMPARE(s.violations(makeEventsRequireReadPermissionChecker()), std::size_t{1});
+        QCOMPARE(s.violations(makeEventPermissionChecker()), std::size_t{1});
     }
 
     void usesLastAclOfDeletedZnode() {
         Server s;
         s.create(1, "/a", only("a:x")).remove(2, "/a").fire(WatchEventType::NodeDeleted, "/a");
-        QCOMPARE(s.violations(makeEventsRequireReadPermissionChecker()), std::size_t{1});
+        QCOMPARE(s.violations(makeEventPermissionChecker()), std::size_t{1});
     }
 
     // --- S-18: access control --------------------------------------------------------------------------------------
@@ -478,8 +478,8 @@ private slots:
     }
 
     void onlyAdminsSeeDigestHashes() {
-        const Acls whole{{tree::AllPerms, "digest", "a:hash"}, {1, "world", "anyone"}};
-        const Acls masked{{tree::AllPerms, "digest", "a:x"}, {1, "world", "anyone"}};
+        const Acls whole{{tree::AllPermissions, "digest", "a:hash"}, {1, "world", "anyone"}};
+        const Acls masked{{tree::AllPermissions, "digest", "a:x"}, {1, "world", "anyone"}};
         const auto ask = [&](bool admin, const Acls& shown) {
             Server s;
             s.create(1, "/a", tree::makeAcl(whole)).call(2, opcode::GetAcl, "/a");
@@ -495,12 +495,12 @@ private slots:
 
     void superuserHasAllPermissions() {
         Server s;
-        s.create(1, "/a", only("a:x")).authenticate("", tree::SuperScheme);
+        s.create(1, "/a", only("a:x")).authenticate("", tree::SuperuserScheme);
         Server refused = s;
         s.set(2, "/a").fire(WatchEventType::NodeDataChanged, "/a").call(3, opcode::GetData, "/a");
         s.respond(3, opcode::GetData, ErrorCode::Ok, s.now(), s.dataContent("/a"));
         QCOMPARE(s.violations(makeAccessControlChecker()), std::size_t{0});
-        QCOMPARE(s.violations(makeEventsRequireReadPermissionChecker()), std::size_t{0});
+        QCOMPARE(s.violations(makeEventPermissionChecker()), std::size_t{0});
         refused.call(2, opcode::SetData, "/a").commit(2, tree::ErrorTxn{ErrorCode::NoAuth});
         QCOMPARE(refused.violations(makeAccessControlChecker()), std::size_t{1});
     }
@@ -508,18 +508,18 @@ private slots:
     /// An ip ACL entry may grant or deny access. Traces contain no addresses, so the checkers accept both outcomes.
     void doesNotCheckIpAcls() {
         Server s;
-        s.create(1, "/a", tree::makeAcl({{tree::AllPerms, "ip", "10.0.0.0/8"}, {1, "digest", "a:x"}}));
+        s.create(1, "/a", tree::makeAcl({{tree::AllPermissions, "ip", "10.0.0.0/8"}, {1, "digest", "a:x"}}));
         Server refused = s;
         s.set(2, "/a").fire(WatchEventType::NodeDataChanged, "/a").call(3, opcode::GetData, "/a");
         s.respond(3, opcode::GetData, ErrorCode::Ok, s.now(), s.dataContent("/a"));
         QCOMPARE(s.violations(makeAccessControlChecker()), std::size_t{0});
-        QCOMPARE(s.violations(makeEventsRequireReadPermissionChecker()), std::size_t{0});
+        QCOMPARE(s.violations(makeEventPermissionChecker()), std::size_t{0});
         refused.call(2, opcode::SetData, "/a").commit(2, tree::ErrorTxn{ErrorCode::NoAuth});
         refused.call(3, opcode::GetData, "/a").respond(3, opcode::GetData, ErrorCode::NoAuth, refused.now());
         refused.call(-8, opcode::SetWatches).restored(WatchKind::DataWatch, "/a", refused.at(1));
         refused.respond(-8, opcode::SetWatches, ErrorCode::Ok, refused.now());
         QCOMPARE(refused.violations(makeAccessControlChecker()), std::size_t{0});
-        QCOMPARE(refused.violations(makeNoEventLostChecker()), std::size_t{0});
+        QCOMPARE(refused.violations(makeLostEventChecker()), std::size_t{0});
         // The digest entry grants read access regardless of the address.
         refused.authenticate("a:x").call(4, opcode::GetData, "/a");
         refused.respond(4, opcode::GetData, ErrorCode::NoAuth, refused.now());

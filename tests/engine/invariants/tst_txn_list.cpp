@@ -21,9 +21,9 @@ private slots:
             std::vector<trace::TxnRef> reference;
             std::uint32_t next = 1;
             for (int i = 0; i < 200; ++i) {
-                if (rng.chance(1, 6)) next += static_cast<std::uint32_t>(rng.below(9));
-                if (rng.chance(1, 12)) {
-                    reference.resize(rng.below(reference.size() + 1));
+                if (rng.withProbability(1, 6)) next += static_cast<std::uint32_t>(rng.uniformBelow(9));
+                if (rng.withProbability(1, 12)) {
+                    reference.resize(rng.uniformBelow(reference.size() + 1));
                     list.truncate(reference.size());
                 } else {
                     list.push_back({next});
@@ -46,7 +46,7 @@ private slots:
             TxnSet set;
             std::set<std::uint32_t> reference;
             for (int i = 0; i < 100; ++i) {
-                const auto each = static_cast<std::uint32_t>(1 + rng.below(120));
+                const auto each = static_cast<std::uint32_t>(1 + rng.uniformBelow(120));
                 set.insert({each});
                 reference.insert(each);
                 for (std::uint32_t at = 0; at <= 122; ++at)

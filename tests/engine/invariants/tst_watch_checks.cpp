@@ -57,7 +57,7 @@ public:
     /// Returns the violation counts of S-10, S-11 and S-13, in that order.
     std::vector<std::size_t> all() const {
         return {violations(makeWatchesFireOnceChecker()), violations(makeEventsBeforeResponsesChecker()),
-                violations(makeNoEventWithoutCauseChecker())};
+                violations(makeSpuriousEventChecker())};
     }
 
 private:
@@ -118,9 +118,9 @@ private slots:
         s.watch(WatchKind::Persistent, "/x").watch(WatchKind::DataWatch, "/y").set("/x").set("/y");
         Server valid = s;
         valid.fire(WatchEventType::NodeDataChanged, "/x").fire(WatchEventType::NodeDataChanged, "/y").respond();
-        QCOMPARE(valid.violations(makeEventsInOrderChecker()), std::size_t{0});
+        QCOMPARE(valid.violations(makeEventOrderChecker()), std::size_t{0});
         s.fire(WatchEventType::NodeDataChanged, "/y").fire(WatchEventType::NodeDataChanged, "/x").respond();
-        QCOMPARE(s.violations(makeEventsInOrderChecker()), std::size_t{1});
+        QCOMPARE(s.violations(makeEventOrderChecker()), std::size_t{1});
         QCOMPARE(s.all(), (Counts{0, 0, 0}));
     }
 
@@ -136,7 +136,7 @@ private slots:
                     s.fire(WatchEventType::NodeDataChanged, "/x");
             }
             const std::clock_t start = std::clock();
-            s.violations(makeEventsInOrderChecker());
+            s.violations(makeEventOrderChecker());
             return std::clock() - start;
         };
         QVERIFY(cpuTime(20'000) < 20 * cpuTime(1));

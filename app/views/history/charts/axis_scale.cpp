@@ -4,7 +4,7 @@
 
 namespace qs::app {
 
-double niceCeiling(double value) {
+double roundUpAxisValue(double value) {
     double unit = 1;
     while (true) {
         for (const double step : {1.0, 2.0, 3.0, 4.0, 5.0, 6.0, 8.0}) {
@@ -14,7 +14,7 @@ double niceCeiling(double value) {
     }
 }
 
-double niceStep(double seconds, int maxTicks) {
+double timeTickInterval(double seconds, int maxTicks) {
     const double minStep = seconds / maxTicks;
     for (const double unit : {0.001, 0.01, 0.1, 1.0}) {
         for (const double step : {1.0, 2.0, 5.0}) {
@@ -24,11 +24,12 @@ double niceStep(double seconds, int maxTicks) {
     for (const double step : {10.0, 15.0, 30.0, 60.0, 120.0, 300.0, 600.0, 900.0, 1800.0, 3600.0}) {
         if (step >= minStep) return step;
     }
-    return niceCeiling(minStep / 3600) * 3600;
+    return roundUpAxisValue(minStep / 3600) * 3600;
 }
 
 int decimalPlacesFor(double step) {
-    constexpr double AlmostOne = 0.99;  // 1000 * 0.001 may be a little less than 1
+    // Allows for floating-point error, which can make a scaled step slightly less than 1.
+    constexpr double AlmostOne = 0.99;
     int decimals = 0;
     for (; step < AlmostOne; step *= 10)
         ++decimals;

@@ -11,11 +11,11 @@ inline double inSeconds(VirtualTime t) {
 }
 
 /// Rounds `value` up to the next of 1, 2, 3, 4, 5, 6, 8, 10, 20, 30, and so on. The result is at least 1.
-double niceCeiling(double value);
+double roundUpAxisValue(double value);
 /// Returns the tick interval of a time axis in seconds: the smallest round interval (0.001, 0.002, 0.005, ..., 1, 2, 5,
 /// 10, 15, 30, 60, ...) that divides `seconds` into at most `maxTicks` parts. Both arguments must be positive.
-double niceStep(double seconds, int maxTicks);
-/// Returns the number of decimal places needed to label multiples of `step`, which must come from niceStep().
+double timeTickInterval(double seconds, int maxTicks);
+/// Returns the number of decimal places needed to label multiples of `step`, which must come from timeTickInterval().
 int decimalPlacesFor(double step);
 
 }  // namespace qs::app

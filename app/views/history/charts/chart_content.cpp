@@ -14,7 +14,7 @@ namespace {
 /// Minimum bucket width for rates. In a 250 ms bucket, a single commit would appear as 4 per second.
 constexpr VirtualTime RateWidth = VirtualTime::ofMs(1000);
 
-std::vector<ActivityBucket> completedBuckets(const Activity& activity, const TimeSpan& span, VirtualTime now,
+std::vector<ActivityBucket> completedBuckets(const ActivityHistory& activity, const TimeSpan& span, VirtualTime now,
                                              VirtualTime narrowest) {
     std::vector<ActivityBucket> out =
         activity.bucketsBetween(span.from, std::min(span.to, now), narrowest, MaxCurvePoints - 2);
@@ -35,7 +35,7 @@ bool allZero(const QList<QPointF>& points) {
     return std::all_of(points.begin(), points.end(), [](const QPointF& p) { return p.y() == 0; });
 }
 
-ChartContent throughput(const Activity& activity, const TimeSpan& span, VirtualTime now) {
+ChartContent throughput(const ActivityHistory& activity, const TimeSpan& span, VirtualTime now) {
     const auto points = pointsOf(completedBuckets(activity, span, now, RateWidth), [](const ActivityBucket& bucket) {
         return static_cast<double>(bucket.commitCount) / inSeconds(bucket.width);
     });
@@ -45,7 +45,7 @@ ChartContent throughput(const Activity& activity, const TimeSpan& span, VirtualT
     return out;
 }
 
-ChartContent latency(const Activity& activity, const TimeSpan& span, VirtualTime now) {
+ChartContent latency(const ActivityHistory& activity, const TimeSpan& span, VirtualTime now) {
     std::vector<ActivityBucket> buckets = completedBuckets(activity, span, now, BucketWidth);
     std::erase_if(buckets, [](const ActivityBucket& bucket) { return bucket.writeLatency.count() == 0; });
     ChartContent out;
@@ -64,7 +64,7 @@ ChartContent latency(const Activity& activity, const TimeSpan& span, VirtualTime
 }
 
 /// Returns one curve per replica, plotting the given member of NodeActivity.
-QList<Curve> curvesOfNodes(const Activity& activity, const std::vector<ActivityBucket>& buckets,
+QList<Curve> curvesOfNodes(const ActivityHistory& activity, const std::vector<ActivityBucket>& buckets,
                            std::int32_t NodeActivity::*value) {
     QList<Curve> out;
     for (std::size_t i = 0; i < activity.nodes().size(); ++i) {
@@ -81,27 +81,28 @@ bool allZero(const QList<Curve>& curves) {
     return std::all_of(curves.begin(), curves.end(), [](const Curve& curve) { return allZero(curve.points); });
 }
 
-ChartContent lag(const Activity& activity, const TimeSpan& span, VirtualTime now) {
+ChartContent lag(const ActivityHistory& activity, const TimeSpan& span, VirtualTime now) {
     ChartContent out;
-    out.curves = curvesOfNodes(activity, completedBuckets(activity, span, now, BucketWidth), &NodeActivity::lag);
+    out.curves =
+        curvesOfNodes(activity, completedBuckets(activity, span, now, BucketWidth), &NodeActivity::lagTxnCount);
     out.isEmpty = allZero(out.curves);
     return out;
 }
 
-ChartContent queues(const Activity& activity, const TimeSpan& span, VirtualTime now) {
+ChartContent queues(const ActivityHistory& activity, const TimeSpan& span, VirtualTime now) {
     const std::vector<ActivityBucket> buckets = completedBuckets(activity, span, now, BucketWidth);
     ChartContent out;
-    out.curves = curvesOfNodes(activity, buckets, &NodeActivity::inFlightCount);
+    out.curves = curvesOfNodes(activity, buckets, &NodeActivity::inFlightMessageCount);
     out.curves.append(
         {ChartText::pendingProposalsLabel(),
          ChartText::pendingProposalsLabel(),
          {CurveStyle::Kind::Outstanding, 0},
-         pointsOf(buckets, [](const ActivityBucket& bucket) { return double(bucket.outstandingProposals); })});
+         pointsOf(buckets, [](const ActivityBucket& bucket) { return double(bucket.outstandingProposalCount); })});
     out.isEmpty = allZero(out.curves);
     return out;
 }
 
-ChartContent elections(const Activity& activity, const TimeSpan& span, VirtualTime now) {
+ChartContent elections(const ActivityHistory& activity, const TimeSpan& span, VirtualTime now) {
     ChartContent out;
     QList<QPointF> points;
     const auto buckets = completedBuckets(activity, span, now, BucketWidth);
@@ -122,13 +123,13 @@ ChartContent elections(const Activity& activity, const TimeSpan& span, VirtualTi
     return out;
 }
 
-ChartContent availability(const Activity& activity, const TimeSpan& span, VirtualTime now) {
+ChartContent availability(const ActivityHistory& activity, const TimeSpan& span, VirtualTime now) {
     ChartContent out;
     const VirtualTime to = std::min(span.to, now);
     if (to <= span.from) return out;
     const auto outages = activity.outages().bandsBetween(span.from, to);
     for (const NodeId node : activity.nodes()) {
-        ServiceLane lane{node, {}};
+        AvailabilityLane lane{node, {}};
         VirtualTime reached = span.from;
         const auto add = [&](VirtualTime end, ServiceState service) {
             end = std::min(end, to);
@@ -149,7 +150,7 @@ ChartContent availability(const Activity& activity, const TimeSpan& span, Virtua
 
 }  // namespace
 
-ChartContent chartContentOf(ChartKind kind, const Activity& activity, const TimeSpan& span, VirtualTime now) {
+ChartContent chartContentOf(ChartKind kind, const ActivityHistory& activity, const TimeSpan& span, VirtualTime now) {
     switch (kind) {
         case ChartKind::Throughput:
             return throughput(activity, span, now);
@@ -167,7 +168,7 @@ ChartContent chartContentOf(ChartKind kind, const Activity& activity, const Time
     return availability(activity, span, now);
 }
 
-QList<FaultBand> faultBandsIn(const Activity& activity, const TimeSpan& span, VirtualTime now) {
+QList<FaultBand> faultBandsIn(const ActivityHistory& activity, const TimeSpan& span, VirtualTime now) {
     QList<FaultBand> out;
     const VirtualTime to = std::min(span.to, now);
     for (const auto& band : activity.faults().bandsBetween(span.from, to)) {

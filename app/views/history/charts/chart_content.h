@@ -6,7 +6,7 @@
 #include <QPointF>
 #include <QString>
 
-#include "app/model/history/activity.h"
+#include "app/model/history/activity_history.h"
 #include "app/views/history/charts/time_window.h"
 
 namespace qs::app {
@@ -24,7 +24,7 @@ struct CurveStyle {
 
 struct Curve {
     QString name;       ///< Empty for Throughput and Elections, which have only one curve.
-    QString shortName;  ///< Used when the heading would otherwise be too tall.
+    QString shortName;  ///< An abbreviated name, used when the full names would make the chart heading too tall.
     CurveStyle style;
     QList<QPointF> points;  ///< Sorted by x, which is in virtual seconds.
     /// True if the next curve continues this one after a gap. The legend lists only the next curve.
@@ -32,7 +32,7 @@ struct Curve {
 };
 
 /// A replica's row in the availability chart.
-struct ServiceLane {
+struct AvailabilityLane {
     NodeId node;
     struct Interval {
         double from = 0;
@@ -44,28 +44,29 @@ struct ServiceLane {
 
 struct ChartContent {
     QList<Curve> curves;
-    QList<ServiceLane> lanes;     ///< One row per replica. Used only by ChartKind::Availability.
-    QList<double> electionTimes;  ///< Election times in virtual seconds, drawn as vertical lines.
-    bool isEmpty = true;          ///< True if all values are 0. The chart then shows ChartText::placeholder().
+    QList<AvailabilityLane> lanes;  ///< One row per replica. Used only by ChartKind::Availability.
+    QList<double> electionTimes;    ///< Election times in virtual seconds, drawn as vertical lines.
+    bool isEmpty = true;            ///< True if all values are 0. The chart then shows ChartText::placeholder().
 };
 
 /// A fault, shown as a band in every chart.
 struct FaultBand {
     FaultKind kind;
     NodeId from;
-    NodeId to;         ///< Unset if the fault affects the node `from` rather than a link.
-    double begin = 0;  ///< Virtual seconds, clamped to the visible range.
-    double end = 0;    ///< Virtual seconds, clamped to the visible range and the current time.
+    /// The destination of the faulty link. Unset if the fault affects the node `from` rather than a link.
+    NodeId to;
+    double begin = 0;  ///< The start time in virtual seconds, clamped to the visible range.
+    double end = 0;    ///< The end time in virtual seconds, clamped to the visible range and the current time.
 };
 
 /// The labels and the number format of a chart.
 struct ChartDescriptor {
-    QString id;  ///< See idOf().
+    QString id;  ///< The chart's identifier in settings and object names.
     QString title;
     QString unit;
     QString description;
-    QString placeholder;  ///< Shown instead of the data while ChartContent::empty is true.
-    bool isInteger = false;
+    QString placeholder;  ///< The text shown instead of the data while ChartContent::isEmpty is true.
+    bool hasIntegerValues = false;
     bool hasLanes = false;  ///< True if the chart has one row per replica instead of curves.
 
     QString formatValue(double value) const;
@@ -88,11 +89,12 @@ public:
 /// Returns the chart's identifier for settings and object names. It is never shown to the user.
 QString idOf(ChartKind kind);
 
-/// Maximum number of buckets per curve, because Qt Charts is slow.
+/// Maximum number of points per curve. The limit is needed because Qt Charts draws large series slowly.
 inline constexpr int MaxCurvePoints = 300;
 
-/// `now` is the latest time to show. Curves end with the last bucket that is complete at `now`.
-ChartContent chartContentOf(ChartKind kind, const Activity& activity, const TimeSpan& span, VirtualTime now);
-QList<FaultBand> faultBandsIn(const Activity& activity, const TimeSpan& span, VirtualTime now);
+/// Computes the content of a chart for `span`. `now` is the latest time to show. Curves end with the last time bucket
+/// that is complete at `now`.
+ChartContent chartContentOf(ChartKind kind, const ActivityHistory& activity, const TimeSpan& span, VirtualTime now);
+QList<FaultBand> faultBandsIn(const ActivityHistory& activity, const TimeSpan& span, VirtualTime now);
 
 }  // namespace qs::app

@@ -44,7 +44,7 @@ QByteArray faultName(FaultKind kind) {
     return "clock";
 }
 
-QByteArray faultsCell(const Activity& activity, const ActivityBucket& bucket) {
+QByteArray faultsCell(const ActivityHistory& activity, const ActivityBucket& bucket) {
     QByteArrayList out;
     for (const Fault& fault : activity.faults().bandsBetween(bucket.begin, bucket.end())) {
         QByteArray text = faultName(fault.key.kind) + ' ' + QByteArray::number(fault.key.from.value);
@@ -63,7 +63,7 @@ double servingFraction(const std::vector<Outage>& outages, NodeId node, const Ac
     return 1 - static_cast<double>(lost) / static_cast<double>(bucket.width.us);
 }
 
-QByteArray header(const Activity& activity) {
+QByteArray header(const ActivityHistory& activity) {
     QByteArray out =
         "begin_s,width_s,committed,elections,writes,write_p50_ms,write_p90_ms,write_p99_ms,write_max_ms,"
         "open_proposals";
@@ -84,7 +84,7 @@ QByteArrayList latencies(const LatencyHistogram& writes) {
 
 }  // namespace
 
-QByteArray activityToCsv(const Activity& activity, VirtualTime now) {
+QByteArray activityToCsv(const ActivityHistory& activity, VirtualTime now) {
     QByteArray out = header(activity);
     for (const ActivityBucket& bucket :
          activity.bucketsBetween({}, now, BucketWidth, std::numeric_limits<int>::max())) {
@@ -92,10 +92,11 @@ QByteArray activityToCsv(const Activity& activity, VirtualTime now) {
         QByteArrayList cells{secondsCell(bucket.begin), secondsCell(bucket.width),
                              QByteArray::number(bucket.commitCount), QByteArray::number(bucket.electionCount),
                              QByteArray::number(bucket.writeLatency.count())};
-        cells << latencies(bucket.writeLatency) << QByteArray::number(bucket.outstandingProposals);
+        cells << latencies(bucket.writeLatency) << QByteArray::number(bucket.outstandingProposalCount);
         const auto outages = activity.outages().bandsBetween(bucket.begin, bucket.end());
         for (std::size_t i = 0; i < activity.nodes().size(); ++i) {
-            cells << QByteArray::number(bucket.nodes[i].lag) << QByteArray::number(bucket.nodes[i].inFlightCount)
+            cells << QByteArray::number(bucket.nodes[i].lagTxnCount)
+                  << QByteArray::number(bucket.nodes[i].inFlightMessageCount)
                   << number(servingFraction(outages, activity.nodes()[i], bucket));
         }
         // The names of faults contain no comma and no quote, so the cell needs no escaping.

@@ -4,7 +4,7 @@
 
 #include <QByteArray>
 
-#include "app/model/history/activity.h"
+#include "app/model/history/activity_history.h"
 
 namespace qs::app {
 
@@ -13,6 +13,6 @@ namespace qs::app {
 /// followed by lag_N, in_flight_N and served_N (the fraction of the bucket spent in ServiceState::Serving) for each
 /// node N. The last column, faults, lists the faults active during the bucket, such as "dead 3; cut 1->2". Latencies
 /// are empty if no write completed in the bucket.
-QByteArray activityToCsv(const Activity& activity, VirtualTime now);
+QByteArray activityToCsv(const ActivityHistory& activity, VirtualTime now);
 
 }  // namespace qs::app

@@ -11,7 +11,8 @@ namespace {
 /// Nodes 1 to 7 each have their own color. Higher IDs reuse the colors with different dash patterns.
 QPen nodePen(int sid, const Theme& t) {
     static constexpr std::array Styles{Qt::SolidLine, Qt::DashLine, Qt::DotLine, Qt::DashDotLine};
-    const std::array hues{t.following, t.leading, t.commit, t.request, t.observing, t.looking, t.frozen};
+    const std::array hues{t.followerNode, t.leaderNode,  t.commit,    t.request,
+                          t.observerNode, t.lookingNode, t.frozenNode};
     const auto number = static_cast<std::size_t>(std::max(sid - 1, 0));
     return QPen(hues[number % hues.size()], 1.6, Styles[number / hues.size() % Styles.size()]);
 }
@@ -24,12 +25,12 @@ QPen penOf(const CurveStyle& style, const Theme& theme) {
         case CurveStyle::Kind::Commit:
             return QPen(theme.commit, 1.6);
         case CurveStyle::Kind::Request: {
-            const std::array hues{theme.request, theme.looking, theme.bad};
+            const std::array hues{theme.request, theme.lookingNode, theme.statusError};
             const auto variant = static_cast<std::size_t>(style.variant);
             return QPen(hues.at(variant), 1.6, Quantiles.at(variant));
         }
         case CurveStyle::Kind::Election:
-            return QPen(theme.leading, 1.6);
+            return QPen(theme.leaderNode, 1.6);
         case CurveStyle::Kind::Outstanding:
             return QPen(theme.proposal, 2, Qt::DashDotDotLine);
         case CurveStyle::Kind::Node:
@@ -41,38 +42,38 @@ QPen penOf(const CurveStyle& style, const Theme& theme) {
 QPen penOf(FaultKind kind, const Theme& theme) {
     switch (kind) {
         case FaultKind::Dead:
-            return QPen(theme.down, 3);
+            return QPen(theme.downNode, 3);
         case FaultKind::Frozen:
-            return QPen(theme.frozen, 3);
+            return QPen(theme.frozenNode, 3);
         case FaultKind::Cut:
         case FaultKind::Disk:
-            return QPen(theme.bad, 3);
+            return QPen(theme.statusError, 3);
         case FaultKind::Hold:
-            return QPen(theme.bad, 3, Qt::DashLine);
+            return QPen(theme.statusError, 3, Qt::DashLine);
         case FaultKind::Delay:
         case FaultKind::Slow:
-            return QPen(theme.bad, 3, Qt::DotLine);
+            return QPen(theme.statusError, 3, Qt::DotLine);
         case FaultKind::Clog:
         case FaultKind::Clock:
             break;
     }
-    return QPen(theme.bad, 3, Qt::DashDotLine);
+    return QPen(theme.statusError, 3, Qt::DashDotLine);
 }
 
 QColor colorOf(ServiceState service, const Theme& theme) {
     switch (service) {
         case ServiceState::Serving:
-            return theme.good;
+            return theme.statusOk;
         case ServiceState::ReadOnly:
-            return theme.observing;
+            return theme.observerNode;
         case ServiceState::NotServing:
-            return theme.looking;
+            return theme.lookingNode;
         case ServiceState::Frozen:
-            return theme.frozen;
+            return theme.frozenNode;
         case ServiceState::Down:
             break;
     }
-    return theme.down;
+    return theme.downNode;
 }
 
 void paintServiceState(QPainter& p, const QRectF& where, ServiceState service, const Theme& theme) {

@@ -165,7 +165,7 @@ ChartDescriptor ChartText::descriptor(ChartKind kind) {
 }
 
 QString ChartDescriptor::formatValue(double value) const {
-    return QLocale::c().toString(value, 'f', isInteger || value >= 100 ? 0 : 1);
+    return QLocale::c().toString(value, 'f', hasIntegerValues || value >= 100 ? 0 : 1);
 }
 
 }  // namespace qs::app

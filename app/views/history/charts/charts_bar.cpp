@@ -23,7 +23,8 @@ ChartsBar::ChartsBar(QWidget* parent)
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(4);
-    // Any other constraint could reserve space for m_chips even while it is hidden.
+    // Disable the size constraint. Otherwise, the layout could reserve space for the chart toggle buttons even while
+    // they are hidden.
     row->setSizeConstraint(QLayout::SetNoConstraint);
     row->addWidget(m_chips);
     row->addWidget(m_chooser);
@@ -61,7 +62,7 @@ QWidget* ChartsBar::makeChips() {
         auto* chip = new QToolButton(chips);
         chip->setObjectName(u"chip_%1"_s.arg(idOf(kind)));
         chip->setDefaultAction(action);
-        chip->setAutoRaise(true);  // Only checked or hovered chips have a frame.
+        chip->setAutoRaise(true);  // Show a frame only while the button is checked or hovered.
         row->addWidget(chip);
     }
     return chips;
@@ -108,7 +109,7 @@ void ChartsBar::resizeEvent(QResizeEvent* event) {
     m_chooser->setVisible(!fits);
 }
 
-/// The "Zoomed" item exists only while the charts are zoomed.
+/// Selects `mode` in the time range combo box. The "Zoomed" item exists only while the charts are zoomed.
 void ChartsBar::setMode(TimeWindow::Mode mode) {
     const int zoomed = m_mode->findData(int(TimeWindow::Mode::Zoomed));
     if (mode == TimeWindow::Mode::Zoomed) {

@@ -210,7 +210,7 @@ void ChartsPanel::scheduleRefresh() {
 
 void ChartsPanel::refreshNow() {
     const TimeSpan shown = visibleSpan();
-    const Activity& activity = m_index.activity();
+    const ActivityHistory& activity = m_index.activity();
     const QList<FaultBand> faults = faultBandsIn(activity, shown, latestTime());
     std::optional<double> cursorTime;
     if (!m_index.isLive()) cursorTime = static_cast<double>(m_index.now().us) / 1e6;

@@ -1,5 +1,5 @@
-// The Charts panel shows up to three charts with a shared time range. New records trigger at most four redraws per
-// second. Clicking a chart moves all views to that time.
+// The Charts panel shows up to three charts with a shared time range. The charts are redrawn at most four times per
+// second as trace records arrive. Clicking a chart moves all views to the clicked time.
 #pragma once
 
 #include <QTimer>

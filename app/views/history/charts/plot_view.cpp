@@ -115,7 +115,7 @@ double PlotView::faultLabelHeight() const {
 }
 
 void PlotView::paintFaults(QPainter& p, const QRectF& plot) const {
-    QColor shade = m_theme.bad;
+    QColor shade = m_theme.statusError;
     shade.setAlphaF(m_theme.isDark() ? 0.16F : 0.10F);
     p.setFont(smallFont(font()));
     for (const FaultInterval& interval : m_faults) {
@@ -139,13 +139,13 @@ void PlotView::paintLanes(QPainter& p, const QRectF& plot) const {
     p.setFont(smallFont(font()));
     const double top = plot.top() + faultLabelHeight();  // Leave space for the fault labels.
     const double height = (plot.bottom() - top) / static_cast<double>(m_content.lanes.size());
-    // Label every nth lane.
+    // If the lanes are shorter than a line of text, skip some labels so that they do not overlap.
     const auto every = static_cast<qsizetype>(std::ceil(p.fontMetrics().ascent() / height));
     for (qsizetype i = 0; i < m_content.lanes.size(); ++i) {
-        const ServiceLane& lane = m_content.lanes[i];
+        const AvailabilityLane& lane = m_content.lanes[i];
         const QRectF row(plot.left(), top + static_cast<double>(i) * height, plot.width(), height);
         const double bar = std::min(height * 0.6, 22.0);
-        for (const ServiceLane::Interval& interval : lane.intervals) {
+        for (const AvailabilityLane::Interval& interval : lane.intervals) {
             const double left = xOf(interval.from);
             const QRectF where(left, row.center().y() - bar / 2, std::max(xOf(interval.to) - left, 1.0), bar);
             paintServiceState(p, where, interval.service, m_theme);
@@ -171,7 +171,7 @@ void PlotView::drawForeground(QPainter* p, const QRectF& rect) {
     p->save();
     p->setRenderHint(QPainter::Antialiasing, false);
     if (!m_content.lanes.isEmpty()) paintLanes(*p, plot);
-    QColor fine = m_theme.leading;
+    QColor fine = m_theme.leaderNode;
     fine.setAlphaF(0.45F);
     p->setPen(QPen(fine, 1, Qt::DashLine));
     for (const double mark : m_content.electionTimes)
@@ -264,8 +264,8 @@ void PlotView::keyPressEvent(QKeyEvent* event) {
 
 QString PlotView::toolTipAtTime(double second) const {
     QStringList lines{tr("At %1 s").arg(QLocale::c().toString(second, 'f', 2))};
-    for (const ServiceLane& lane : m_content.lanes) {
-        for (const ServiceLane::Interval& interval : lane.intervals) {
+    for (const AvailabilityLane& lane : m_content.lanes) {
+        for (const AvailabilityLane::Interval& interval : lane.intervals) {
             if (second < interval.from || second >= interval.to) continue;
             lines << tr("%1: %2").arg(ChartText::nodeName(lane.node), ChartText::serviceLabel(interval.service));
         }

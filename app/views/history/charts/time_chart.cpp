@@ -23,7 +23,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int HeadingHeightDivisor = 4;  ///< A heading taller than the chart height divided by this value is shortened.
-/// Minimum plot height, in lines of text, for labeling each quarter of the value axis.
+/// The value axis gets a label at every quarter only if the plot is at least this many text lines tall.
 constexpr int MinLinesForQuarterTicks = 16;
 constexpr double ColumnsPerLabel = 9;  ///< Minimum spacing of time axis labels, in digit widths.
 
@@ -97,9 +97,9 @@ void TimeChart::setContent(const ChartContent& content, const QList<FaultBand>& 
     for (qsizetype i = content.curves.size(); i < m_series.size(); ++i)
         m_series[i]->clear();
     // Make the axis maximum twice a round number, so that the middle label is also round.
-    const double half = niceCeiling(highest / 2);
+    const double half = roundUpAxisValue(highest / 2);
     m_value->setRange(0, 2 * half);
-    // Label the quarters only if their values are integers.
+    // Label every quarter of the value axis only if the plot is tall enough and the labels would be integers.
     const bool tall = m_view->height() >= MinLinesForQuarterTicks * fontMetrics().height();
     m_value->setTickCount(tall && std::fmod(half, 2) == 0 ? 5 : 3);
     updateTimeAxis(span);
@@ -131,15 +131,15 @@ void TimeChart::updateTimeAxis(const TimeSpan& span) {
     m_span = span;
     const double length = inSeconds(span.length());
     const int maxTicks = std::max(2, int(width() / (ColumnsPerLabel * fontMetrics().horizontalAdvance(u'0'))));
-    const double step = niceStep(length, maxTicks);
+    const double step = timeTickInterval(length, maxTicks);
     m_time->setRange(inSeconds(span.from), inSeconds(span.to));
     m_time->setTickInterval(step);
     m_time->setLabelFormat(u"%.%1f s"_s.arg(decimalPlacesFor(step)));
     m_view->setSpan(inSeconds(span.from), inSeconds(span.to));
 }
 
-/// Adds series until there is one for each curve, and sets their pens. Availability has one series without points.
-/// Series are reused, because creating a series costs more than filling it.
+/// Creates a series for each curve that lacks one, and sets the pens. The availability chart has a single, empty
+/// series. Series are reused, because creating a series costs more than filling it.
 void TimeChart::syncSeries() {
     const bool lanes = m_descriptor.hasLanes;
     while (m_series.size() < std::max<qsizetype>(m_content.curves.size(), lanes ? 1 : 0)) {
@@ -168,10 +168,12 @@ QString TimeChart::legend(bool brief, bool widest) const {
     if (m_content.lanes.isEmpty()) return parts.join(u"&nbsp; "_s);
     for (const ServiceState service : {ServiceState::Serving, ServiceState::NotServing, ServiceState::ReadOnly,
                                        ServiceState::Frozen, ServiceState::Down}) {
-        const bool occurs = std::any_of(m_content.lanes.begin(), m_content.lanes.end(), [&](const ServiceLane& lane) {
-            return std::any_of(lane.intervals.begin(), lane.intervals.end(),
-                               [&](const ServiceLane::Interval& stretch) { return stretch.service == service; });
-        });
+        const bool occurs =
+            std::any_of(m_content.lanes.begin(), m_content.lanes.end(), [&](const AvailabilityLane& lane) {
+                return std::any_of(
+                    lane.intervals.begin(), lane.intervals.end(),
+                    [&](const AvailabilityLane::Interval& stretch) { return stretch.service == service; });
+            });
         if (!occurs) continue;
         parts << u"<nobr>%1 %2</nobr>"_s.arg(colored(colorOf(service, m_theme), legendSymbolOf(service)),
                                              ChartText::serviceLabel(service));
@@ -183,7 +185,7 @@ void TimeChart::applyPalette() {
     const QFont small = scaledFont(font(), 0.85);
     for (QValueAxis* axis : {m_time, m_value}) {
         axis->setLabelsBrush(m_theme.mutedText);
-        axis->setGridLineColor(m_theme.grid);
+        axis->setGridLineColor(m_theme.gridLine);
         axis->setLinePenColor(m_theme.border);
         axis->setLabelsFont(small);
     }

@@ -40,7 +40,8 @@ private:
     void syncSeries();
     void updateTimeAxis(const TimeSpan& span);
     void updateHeading();
-    /// If `widest` is true, numbers are replaced by the widest possible placeholder.
+    /// Returns the heading text. If `widest` is true, each number is replaced by the widest possible placeholder, for
+    /// use in measuring.
     QString headingText(bool brief, bool widest) const;
     QString legend(bool brief, bool widest) const;
 
@@ -52,7 +53,8 @@ private:
     /// Cache key for m_brief and m_maxHeadingHeight: the widest heading text and the chart size.
     std::pair<QString, QSize> m_layoutKey;
     bool m_brief = false;  ///< True if the heading uses short names.
-    /// Height of the widest heading. Reserved so that changing values do not shift the plot.
+    /// The height of the heading when all of its numbers have their maximum width. This height is reserved so that
+    /// changing values do not shift the plot.
     int m_maxHeadingHeight = 0;
     QSpacerItem* m_gap;  ///< The space between the heading and the plot.
     QChart* m_chart;

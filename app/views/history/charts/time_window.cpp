@@ -8,7 +8,7 @@ TimeSpan TimeWindow::span(VirtualTime now) const {
     switch (m_mode) {
         case Mode::LastMinute: {
             const VirtualTime to = std::max(now, MinLastMinuteSpan);
-            return {std::max(to - Minute, VirtualTime{}), to};
+            return {std::max(to - OneMinute, VirtualTime{}), to};
         }
         case Mode::WholeRun:
             return {{}, std::max(now, MinSpan)};

@@ -16,10 +16,10 @@ struct TimeSpan {
 class TimeWindow {
 public:
     enum class Mode { LastMinute, WholeRun, Zoomed };
-    static constexpr VirtualTime Minute = VirtualTime::ofMs(60'000);
+    static constexpr VirtualTime OneMinute = VirtualTime::ofMs(60'000);
     /// Minimum range in Mode::LastMinute, even if the run is shorter.
     static constexpr VirtualTime MinLastMinuteSpan = VirtualTime::ofMs(10'000);
-    /// Minimum range in the other modes.
+    /// Minimum visible time range in Mode::WholeRun and Mode::Zoomed.
     static constexpr VirtualTime MinSpan = VirtualTime::ofMs(1'000);
 
     Mode mode() const { return m_mode; }

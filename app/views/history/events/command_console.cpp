@@ -89,7 +89,7 @@ CommandConsole::CommandConsole(const TraceIndex& index, CommandSink& sink, LiveS
     column->addWidget(m_log);
     column->addLayout(row);
     column->addWidget(m_response);
-    connect(&m_live, &LiveStatus::lineAppended, this, [this] {
+    connect(&m_live, &LiveStatus::consoleLineAppended, this, [this] {
         if (!m_flushTimer.isActive()) m_flushTimer.start();
     });
     connect(&m_live, &LiveStatus::commandFinished, this, [this](const QString&, bool ok, const QString& text) {
@@ -103,7 +103,7 @@ void CommandConsole::makeLog() {
     m_log->setAccessibleName(tr("Command log"));
     m_log->setReadOnly(true);
     m_log->setUndoRedoEnabled(false);
-    m_log->setMaximumBlockCount(static_cast<int>(LiveStatus::MaxLines));
+    m_log->setMaximumBlockCount(static_cast<int>(LiveStatus::MaxConsoleLines));
     m_log->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
     m_log->setFixedHeight(QFontMetrics(m_log->font()).lineSpacing() * LinesShown);
     m_log->setPlaceholderText(tr("Every command, typed or clicked, is logged here with its response."));
@@ -191,12 +191,12 @@ void CommandConsole::showResponse(const QString& response) {
     m_response->show();
 }
 
-/// Returns the state of each node at the cursor, one line per node.
+/// Returns the state of each node at the displayed time, one line per node.
 QString CommandConsole::statusText() const {
     QStringList out;
     for (const auto& [id, node] : m_index.nodes()) {
-        out << QString::fromStdString(
-            trace::formatNodeStatus(id, node.zab.role, node.zab.epoch, node.lastLoggedZxid, node.serving, node.frozen));
+        out << QString::fromStdString(trace::formatNodeStatus(id, node.zab.role, node.zab.epoch, node.lastLoggedZxid,
+                                                              node.isServing, node.isFrozen));
     }
     return out.join(u'\n');
 }

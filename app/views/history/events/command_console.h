@@ -54,7 +54,8 @@ private:
     const TraceIndex& m_index;
     CommandSink& m_sink;
     LiveStatus& m_live;
-    const RequestTracker* m_requests = nullptr;  ///< If null, only client names that were typed are completed.
+    /// Provides client names for tab completion. If null, only names that the user has typed are completed.
+    const RequestTracker* m_requests = nullptr;
     QLineEdit* m_line;
     QPointer<QWidget> m_previousFocus;  ///< The widget that had focus before focusInput().
     QLabel* m_response;

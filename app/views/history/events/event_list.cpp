@@ -97,7 +97,7 @@ EventList::EventList(const RecordStore& records, EventLogModel& model, ViewState
     connect(m_filter, &QLineEdit::returnPressed, this, &EventList::applyFilter);
     connect(delay, &QTimer::timeout, this, &EventList::applyFilter);
     connect(m_all, &QCheckBox::toggled, this, [this](bool all) {
-        m_model.setShowAll(all);
+        m_model.setShowAllRecords(all);
         applyFilter();
     });
     m_fit.setSingleShot(true);
@@ -196,7 +196,9 @@ void EventList::fitRows() {
         m_fitted.insert(row);
         const QString text = m_model.index(row, EventLogModel::Description).data().toString();
         const int textHeight = m_view->fontMetrics().boundingRect(textRect, Qt::TextWordWrap, text).height();
-        const bool isLong = textHeight * 10 > line * 17;  // A line of Chinese is taller than a line of English.
+        // Treat text taller than 1.7 lines as multiline. The margin is needed because Chinese lines are taller than
+        // English lines.
+        const bool isLong = textHeight * 10 > line * 17;
         const int height = isLong ? std::min(textHeight, textRect.height()) + EventRowPadding : one;
         if (rows.sectionSize(row) == height) return false;
         rows.resizeSection(row, height);

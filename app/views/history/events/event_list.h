@@ -1,5 +1,6 @@
-// A filterable list of event descriptions, newest last. It follows new events until the user selects one or scrolls up.
-// Pressing Enter or double-clicking moves the cursor to the event. Visible rows grow to fit their text.
+// A filterable list of event descriptions, newest last. The list scrolls to new events until the user selects an event
+// or scrolls up. Pressing Enter or double-clicking moves the time cursor to the event. Visible rows grow to fit their
+// text.
 #pragma once
 
 #include <QSet>

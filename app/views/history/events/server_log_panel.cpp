@@ -147,8 +147,8 @@ void ServerLogPanel::appendLine(const QString& line) {
     QScrollBar* bar = m_view->verticalScrollBar();
     const bool atEnd = bar->value() == bar->maximum();
     QTextCharFormat format;
-    if (line.contains(u" ERROR "_s)) format.setForeground(m_theme.bad);
-    if (line.contains(u" WARN "_s)) format.setForeground(m_theme.leading);
+    if (line.contains(u" ERROR "_s)) format.setForeground(m_theme.statusError);
+    if (line.contains(u" WARN "_s)) format.setForeground(m_theme.leaderNode);
     QTextCursor end(m_view->document());
     end.movePosition(QTextCursor::End);
     if (!m_view->document()->isEmpty()) end.insertBlock();

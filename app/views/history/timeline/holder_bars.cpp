@@ -21,25 +21,25 @@ QString holderLabel(const QString& holder, Zxid token) {
     return HolderBars::tr("held by %1, token %2", "the argument is a lock client").arg(holder, toQString(token));
 }
 
-/// Adds the bars of the simulator's built-in clients. If two believe that they hold the lock, the one with the older
-/// token is stale.
-void addBuiltInClientBars(std::vector<LockHolderBar>& out, const BandIndex& band, const TraceIndex& index) {
+/// Adds the bars of the simulator's built-in clients. If two clients believe that they hold the lock, the client with
+/// the older fencing token is marked as stale.
+void addBuiltInClientBars(std::vector<LockHolderBar>& out, const TimeBandIndex& band, const TraceIndex& index) {
     const VirtualTime end = index.liveState().now();
     const std::vector<LockHolderSpan>& holderSpans = band.holderSpans();
     for (auto each = holderSpans.begin(); each != holderSpans.end(); ++each) {
         const QString holder = toQString(index.tables().text(each->client));
         const auto next = std::next(each);
-        out.push_back({holder, holderLabel(holder, each->token), each->token,
-                       band.positionOf(each->from, end, each->startSeq),
-                       each->endSeq == 0 ? band.length() : band.positionOf(each->until, end, each->endSeq),
-                       next != holderSpans.end() && next->from < each->until});
+        out.push_back({holder, holderLabel(holder, each->fencingToken), each->fencingToken,
+                       band.positionOf(each->startTime, end, each->startSeq),
+                       each->endSeq == 0 ? band.totalWidth() : band.positionOf(each->endTime, end, each->endSeq),
+                       next != holderSpans.end() && next->startTime < each->endTime});
     }
 }
 
-void addExternalClientBars(std::vector<LockHolderBar>& out, const std::string& path, const BandIndex& band,
+void addExternalClientBars(std::vector<LockHolderBar>& out, const std::string& path, const TimeBandIndex& band,
                            const TraceIndex& index, const ClientInfo& clients) {
     const VirtualTime end = index.liveState().now();
-    const auto positionOf = [&](VirtualTime at) { return at >= end ? band.length() : band.positionOf(at, end); };
+    const auto positionOf = [&](VirtualTime at) { return at >= end ? band.totalWidth() : band.positionOf(at, end); };
     const std::vector<LockHold>& holds = clients.locks.lockHolds();
     const std::size_t limit = out.size() + MaxExternalBars;
     for (auto each = holds.rbegin(); each != holds.rend() && out.size() < limit; ++each) {
@@ -47,7 +47,7 @@ void addExternalClientBars(std::vector<LockHolderBar>& out, const std::string& p
         const QString holder = lockHolderName(*each, clients.requests);
         out.push_back({holder, holderLabel(holder, each->token), each->token, positionOf(each->acquiredAt),
                        positionOf(each->deletedAt)});
-        if (!each->isLostToSessionExpiry) continue;
+        if (!each->endedBySessionExpiry) continue;
         const VirtualTime over =
             std::min(assumedHeldUntil(*each, clients), each->deletedAt + ExpiryTracker::ReconnectTimeout);
         if (over <= each->deletedAt) continue;
@@ -65,7 +65,7 @@ void assignLanes(std::vector<LockHolderBar>& bars) {
     for (LockHolderBar& bar : bars) {
         const auto isTaken = [&](int lane) {
             const LockHolderBar* other = last.at(static_cast<std::size_t>(lane));
-            return other && other->token != bar.token && other->right > bar.left;
+            return other && other->fencingToken != bar.fencingToken && other->right > bar.left;
         };
         const int lane = before ? before->lane : 0;
         bar.lane = isTaken(lane) ? 1 - lane : lane;
@@ -75,13 +75,13 @@ void assignLanes(std::vector<LockHolderBar>& bars) {
 
 }  // namespace
 
-std::vector<LockHolderBar> lockHolderBarsOf(const std::string& path, const BandIndex& band, const TraceIndex& index,
+std::vector<LockHolderBar> lockHolderBarsOf(const std::string& path, const TimeBandIndex& band, const TraceIndex& index,
                                             const ClientInfo& clients) {
     std::vector<LockHolderBar> out;
     const trace::RecipeChanged* own = index.liveState().recipes().recipeConfig(command::Recipe::Lock);
     if (own && index.tables().text(own->path) == path) addBuiltInClientBars(out, band, index);
     addExternalClientBars(out, path, band, index, clients);
-    std::ranges::stable_sort(out, {}, &LockHolderBar::token);
+    std::ranges::stable_sort(out, {}, &LockHolderBar::fencingToken);
     assignLanes(out);
     return out;
 }

@@ -7,15 +7,15 @@
 #include <vector>
 
 #include "app/model/clients/client_info.h"
-#include "app/views/history/timeline/band_index.h"
+#include "app/views/history/timeline/time_band_index.h"
 
 namespace qs::app {
 
 struct LockHolderBar {
-    QString holder;
+    QString holderName;
     QString label;
-    Zxid token;
-    double left = 0;  ///< Start position, as returned by BandIndex::positionOf().
+    Zxid fencingToken;
+    double left = 0;  ///< Start position, as returned by TimeBandIndex::positionOf().
     double right = 0;
     bool isStale = false;  ///< True if the client has lost the lock but believes that it still holds it.
     int lane = 0;          ///< The row of the bar: 0 or 1.
@@ -23,7 +23,7 @@ struct LockHolderBar {
 
 /// Returns the bars for the lock at `path`, sorted by fencing token. Only the most recent bars of external clients are
 /// included.
-std::vector<LockHolderBar> lockHolderBarsOf(const std::string& path, const BandIndex& band, const TraceIndex& index,
+std::vector<LockHolderBar> lockHolderBarsOf(const std::string& path, const TimeBandIndex& band, const TraceIndex& index,
                                             const ClientInfo& clients);
 
 }  // namespace qs::app

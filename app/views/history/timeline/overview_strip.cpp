@@ -29,7 +29,7 @@ void OverviewStrip::setTheme(const Theme& theme) {
 
 void OverviewStrip::goTo(double x) {
     const TimeAxis& axis = m_view.axis();
-    m_view.scrollToPixel(x / width() * axis.length() - axis.width() / 2);
+    m_view.scrollToPixel(x / width() * axis.totalWidth() - axis.width() / 2);
 }
 
 void OverviewStrip::paintEvent(QPaintEvent*) {
@@ -37,7 +37,7 @@ void OverviewStrip::paintEvent(QPaintEvent*) {
     p.fillRect(rect(), m_theme.background);
     const TimelineIndex& timeline = m_view.timelineIndex();
     const TimeAxis& axis = m_view.axis();
-    const double perPixel = axis.length() / std::max(1, width());
+    const double perPixel = axis.totalWidth() / std::max(1, width());
     std::uint64_t before = 1;
     for (int x = 0; x < width(); x += ColumnWidth) {
         const std::uint64_t after = axis.firstSeqAt((x + ColumnWidth) * perPixel);
@@ -54,9 +54,10 @@ void OverviewStrip::paintEvent(QPaintEvent*) {
         before = after;
         if (all == 0) continue;
         const int bar = std::min(height() - 4, 2 + static_cast<int>(2.2 * std::log2(1.0 + all)));
-        p.fillRect(QRect(x, height() - 2 - bar, ColumnWidth - 1, bar), faults > 0 ? m_theme.bad : m_theme.down);
+        p.fillRect(QRect(x, height() - 2 - bar, ColumnWidth - 1, bar),
+                   faults > 0 ? m_theme.statusError : m_theme.downNode);
     }
-    const double left = axis.left() / perPixel;
+    const double left = axis.scrollPosition() / perPixel;
     const double shown = std::max(4.0, axis.width() / perPixel);
     QColor window = m_theme.accent;
     window.setAlpha(40);
@@ -65,7 +66,7 @@ void OverviewStrip::paintEvent(QPaintEvent*) {
     p.drawRect(QRectF(left, 0.5, std::min(shown, width() - left) - 1, height() - 1));
     if (m_index.isLive()) return;
     const double cursor = axis.pixelOf(m_index.now()) / perPixel;
-    p.setPen(QPen(m_theme.bad, 1.6));
+    p.setPen(QPen(m_theme.statusError, 1.6));
     p.drawLine(QPointF(cursor, 0), QPointF(cursor, height()));
 }
 

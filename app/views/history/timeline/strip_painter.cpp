@@ -11,8 +11,9 @@ namespace qs::app {
 
 namespace {
 
-constexpr double DensePerPixel = 1.2;  ///< A strip with more records per pixel than this is dense.
-constexpr double MinColumnWidth = 2;   ///< Minimum column width in a dense strip, in pixels.
+/// A strip with more records per pixel than this is drawn as a histogram instead of as individual records.
+constexpr double DensePerPixel = 1.2;
+constexpr double MinColumnWidth = 2;   ///< Minimum width of a histogram column, in pixels.
 constexpr double MessageWidth = 1;     ///< Line width in pixels. Qt paints thicker lines slowly.
 constexpr double MinArrowLength = 14;  ///< Minimum length in pixels for a line to get an arrowhead.
 constexpr double MinSpanWidth = 0.6;   ///< State spans narrower than this many pixels are merged.
@@ -20,20 +21,20 @@ constexpr double MinSpanWidth = 0.6;   ///< State spans narrower than this many 
 QColor colorOf(FaultKind kind, const Theme& t) {
     switch (kind) {
         case FaultKind::Frozen:
-            return t.frozen;
+            return t.frozenNode;
         case FaultKind::Dead:
-            return t.down;
+            return t.downNode;
         case FaultKind::Cut:
         case FaultKind::Disk:
-            return t.bad;
+            return t.statusError;
         case FaultKind::Hold:
         case FaultKind::Delay:
         case FaultKind::Clog:
         case FaultKind::Slow:
         case FaultKind::Clock:
-            return t.looking;
+            return t.lookingNode;
     }
-    return t.bad;
+    return t.statusError;
 }
 
 /// Returns the line style of a fault, so that link faults are distinguishable without color.
@@ -115,7 +116,8 @@ void StripPainter::paintFault(QPainter& p, const FaultSpan& fault, double left, 
         p.fillRect(QRectF(from, y - half, std::max(1.0, to - from), 2 * half), withAlpha(color, 34));
         return;
     }
-    // A link fault is a line below the sender's state strip. The receiver determines which of five offsets is used.
+    // A link fault is drawn as a line below the sender's lane. The receiver's ID selects one of five vertical offsets,
+    // so that the lines of different links rarely overlap.
     const double level = y + LaneLayout::StripHalfHeight + 4 + 3.0 * ((fault.to.value - 1) % 5);
     p.setPen(QPen(color, 2, styleOf(fault.kind), Qt::FlatCap));
     p.drawLine(QPointF(from, level), QPointF(std::max(to, from + 1), level));
@@ -126,14 +128,14 @@ void StripPainter::paintFault(QPainter& p, const FaultSpan& fault, double left, 
 // --- States --------------------------------------------------------------------------------------------------------
 
 void StripPainter::paintStateSpan(QPainter& p, const StateSpan& span, QRectF strip) const {
-    if (!span.alive) {
-        p.setPen(QPen(m_theme.down, 1, Qt::DotLine));
+    if (!span.isAlive) {
+        p.setPen(QPen(m_theme.downNode, 1, Qt::DotLine));
         p.drawLine(QPointF(strip.left(), strip.center().y()), QPointF(strip.right(), strip.center().y()));
         return;
     }
-    const QColor color = span.frozen ? m_theme.frozen : app::colorOf(span.role, m_theme);
-    p.fillRect(strip, withAlpha(color, span.serving || span.role == trace::Role::Looking ? 210 : 110));
-    if (span.frozen) p.fillRect(strip, QBrush(m_theme.surface, Qt::BDiagPattern));
+    const QColor color = span.isFrozen ? m_theme.frozenNode : app::colorOf(span.role, m_theme);
+    p.fillRect(strip, withAlpha(color, span.isServing || span.role == trace::Role::Looking ? 210 : 110));
+    if (span.isFrozen) p.fillRect(strip, QBrush(m_theme.surface, Qt::BDiagPattern));
 }
 
 void StripPainter::paintStates(QPainter& p, double left, double right) const {
@@ -142,7 +144,7 @@ void StripPainter::paintStates(QPainter& p, double left, double right) const {
         if (lane.kind != TimelineLane::Kind::Node) continue;
         const double y = yOf(lane.node);
         const auto& all = m_index.stateSpans(lane.node);
-        const auto pixel = [&](const StateSpan& s) { return m_axis.pixelOf(s.from, s.seq); };
+        const auto pixel = [&](const StateSpan& s) { return m_axis.pixelOf(s.startTime, s.seq); };
         auto it = std::partition_point(all.begin(), all.end(), [&](const StateSpan& s) { return pixel(s) <= left; });
         if (it != all.begin()) --it;
         while (it != all.end() && pixel(*it) < end) {
@@ -191,7 +193,7 @@ std::vector<MessageLine> StripPainter::messagesIn(double left, double right) con
     if (first > records.size() && m_index.inFlightMessages().empty()) return out;
     const auto addIfVisible = [&](std::uint64_t seq) {
         const auto* sent = trace::as<trace::MessageSent>(records.at(seq));
-        if (!sent || !m_state.isShown(sent->kind)) return;
+        if (!sent || !m_state.isMessageKindShown(sent->kind)) return;
         const std::uint64_t end = m_index.messageEndSeq(seq);
         if (end != 0 && end < first) return;
         out.push_back(lineOf(seq));
@@ -199,7 +201,7 @@ std::vector<MessageLine> StripPainter::messagesIn(double left, double right) con
     const std::uint64_t from = std::min(first, records.size());
     for (const std::uint32_t seq : m_index.inFlightAtChunkOf(from))
         addIfVisible(seq);
-    const std::uint64_t chunk = from / TimelineIndex::ChunkSize * TimelineIndex::ChunkSize;
+    const std::uint64_t chunk = from / TimelineIndex::RecordsPerChunk * TimelineIndex::RecordsPerChunk;
     for (std::uint64_t seq = std::max<std::uint64_t>(chunk, 1); seq < after; ++seq)
         addIfVisible(seq);
     return out;
@@ -207,12 +209,12 @@ std::vector<MessageLine> StripPainter::messagesIn(double left, double right) con
 
 void StripPainter::paintMessage(QPainter& p, const MessageLine& message) const {
     const auto& sent = std::get<trace::MessageSent>(m_index.records().at(message.sentSeq).event);
-    const QColor color = app::colorOf(messageShapeOf(sent.kind), m_theme);
+    const QColor color = app::colorOf(messageCategoryOf(sent.kind), m_theme);
     p.setPen(QPen(color, MessageWidth, message.hasEnded && !message.isDropped ? Qt::SolidLine : Qt::DashLine));
     p.drawLine(message.line);
     if (message.isDropped) {
         const QPointF c = message.line.p2();
-        p.setPen(QPen(m_theme.bad, 1.6));
+        p.setPen(QPen(m_theme.statusError, 1.6));
         p.drawLine(c + QPointF(-3, -3), c + QPointF(3, 3));
         p.drawLine(c + QPointF(-3, 3), c + QPointF(3, -3));
     } else if (message.hasEnded && message.line.length() >= MinArrowLength) {
@@ -226,14 +228,14 @@ void StripPainter::paintActiveFaultsAndMessages(QPainter& p, double left, double
     if (isDense(left, right)) return;
     for (const std::uint32_t seq : m_index.inFlightMessages()) {
         const auto& sent = std::get<trace::MessageSent>(m_index.records().at(seq).event);
-        if (m_state.isShown(sent.kind) && pixelOf(seq) <= right) paintMessage(p, lineOf(seq));
+        if (m_state.isMessageKindShown(sent.kind) && pixelOf(seq) <= right) paintMessage(p, lineOf(seq));
     }
 }
 
-/// Paints a dense strip as columns. In each lane, a column is a stack with one bar per record category. A bar's height
-/// is logarithmic in its record count.
+/// Paints a histogram for a strip that has too many records to draw individually. Each column stacks one bar per record
+/// category in each lane. A bar's height is logarithmic in its record count.
 void StripPainter::paintDensity(QPainter& p, double left, double right) const {
-    const std::array<QColor, 4> colors{m_theme.ack, m_theme.commit, m_theme.request, m_theme.bad};
+    const std::array<QColor, 4> colors{m_theme.ack, m_theme.commit, m_theme.request, m_theme.statusError};
     const double half = m_layout.laneSpacing / 2 - 3;
     p.setRenderHint(QPainter::Antialiasing, false);
     const double end = std::min(right, endPixel());
@@ -241,7 +243,7 @@ void StripPainter::paintDensity(QPainter& p, double left, double right) const {
     // Counts are available only per block of records, so a column must cover at least one block on average.
     const auto records = static_cast<double>(std::max<std::uint64_t>(1, m_axis.firstSeqAt(right) - first));
     const double width =
-        std::max(MinColumnWidth, (right - left) * static_cast<double>(TimelineIndex::BlockSize) / records);
+        std::max(MinColumnWidth, (right - left) * static_cast<double>(TimelineIndex::RecordsPerBlock) / records);
     std::array<std::vector<QRect>, static_cast<std::size_t>(RecordCategory::Count)> bars;
     std::vector<CategoryCounts> before;
     for (std::size_t lane = 0; lane < m_index.lanes().size(); ++lane)
@@ -295,7 +297,7 @@ void StripPainter::paintEvent(QPainter& p, const trace::Record& r) const {
         put(m_theme.commit);
         p.drawPolygon(diamond(at, 6));
     } else if (trace::as<trace::EpochEstablished>(r)) {
-        put(m_theme.leading);
+        put(m_theme.leaderNode);
         p.drawPolygon(diamond(at, 8));
     } else if (trace::as<trace::VoteChanged>(r)) {
         put(m_theme.vote);
@@ -304,7 +306,7 @@ void StripPainter::paintEvent(QPainter& p, const trace::Record& r) const {
         p.setPen(QPen(m_theme.text, 1.4));
         p.drawLine(at + QPointF(0, -LaneLayout::StripHalfHeight), at + QPointF(0, LaneLayout::StripHalfHeight));
     } else if (trace::as<trace::NodeKilled>(r)) {
-        p.setPen(QPen(m_theme.bad, 2.4));
+        p.setPen(QPen(m_theme.statusError, 2.4));
         p.drawLine(at + QPointF(-5, -5), at + QPointF(5, 5));
         p.drawLine(at + QPointF(-5, 5), at + QPointF(5, -5));
     } else if (const auto* command = trace::as<trace::CommandIssued>(r)) {

@@ -1,5 +1,6 @@
-// Paints one vertical strip of the sequence diagram with everything that can no longer change: states, events, and
-// finished messages and faults. The caller caches the strips, so scrolling paints only new ones.
+// Paints one vertical strip of the sequence diagram. A strip contains only content that can no longer change: node
+// states, events, and messages and faults that have ended. The caller caches the strips, so scrolling paints only new
+// ones.
 #pragma once
 
 #include <QFont>
@@ -37,12 +38,12 @@ public:
     std::vector<MessageLine> messagesIn(double left, double right) const;
     MessageLine lineOf(std::uint64_t sent) const;
     void paintMessage(QPainter& p, const MessageLine& message) const;
-    /// Paints what may still change: active faults and in-flight messages.
+    /// Paints active faults and in-flight messages, which cannot be cached because they still change.
     void paintActiveFaultsAndMessages(QPainter& p, double left, double right) const;
 
     double pixelOf(std::uint64_t seq) const { return m_axis.pixelOf(m_index.records().at(seq)); }
     /// Returns the x coordinate of the latest time.
-    double endPixel() const { return m_axis.length(); }
+    double endPixel() const { return m_axis.totalWidth(); }
     double yOf(NodeId node) const { return m_layout.laneCenters[node ? m_index.laneOf(node) : 0]; }
 
 private:

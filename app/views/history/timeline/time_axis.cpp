@@ -10,7 +10,7 @@ double TimeAxis::units() const {
     return static_cast<double>(std::max<std::int64_t>(m_end.us, 1));
 }
 
-double TimeAxis::length() const {
+double TimeAxis::totalWidth() const {
     return units() * m_scale;
 }
 
@@ -68,7 +68,7 @@ void TimeAxis::zoom(double factor, double x) {
 }
 
 void TimeAxis::scrollTo(double left) {
-    m_left = std::clamp(left, 0.0, std::max(0.0, length() + EndMargin - m_width));
+    m_left = std::clamp(left, 0.0, std::max(0.0, totalWidth() + EndMargin - m_width));
 }
 
 void TimeAxis::zoomToFit() {

@@ -29,9 +29,9 @@ public:
     /// Pixels per microsecond (AxisMode::Time) or per record (AxisMode::Events).
     double scale() const { return m_scale; }
     /// Returns the position of the view's left edge, in pixels from the start of the run.
-    double left() const { return m_left; }
+    double scrollPosition() const { return m_left; }
     /// Width of the whole run in pixels.
-    double length() const;
+    double totalWidth() const;
 
     /// Returns the x coordinate of a record with this time and sequence number.
     double pixelOf(VirtualTime at, std::uint64_t seq) const;
@@ -48,8 +48,8 @@ public:
     void scrollTo(double left);
     /// Scales the whole run to the width of the view.
     void zoomToFit();
-    bool isAtEnd() const { return m_left >= length() + EndMargin - m_width - 1; }
-    void scrollToEnd() { scrollTo(length() + EndMargin - m_width); }
+    bool isAtEnd() const { return m_left >= totalWidth() + EndMargin - m_width - 1; }
+    void scrollToEnd() { scrollTo(totalWidth() + EndMargin - m_width); }
 
 private:
     double minScale() const;
@@ -59,7 +59,7 @@ private:
     const RecordStore* m_records;
     AxisMode m_mode = AxisMode::Time;
     double m_width = 1;
-    double m_scale = 0.001;  ///< See scale(). Initially one pixel per millisecond.
+    double m_scale = 0.001;  ///< The zoom level, as returned by scale(). Initially one pixel per millisecond.
     double m_left = 0;
     VirtualTime m_end;
 };

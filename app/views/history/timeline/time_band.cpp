@@ -7,13 +7,13 @@
 
 #include "app/model/store/text.h"
 #include "app/ui/style/fonts.h"
-#include "app/views/history/timeline/band_painter.h"
+#include "app/views/history/timeline/time_band_painter.h"
 
 namespace qs::app {
 
 namespace {
 
-constexpr double EndMargin = 30;  ///< Margin to the right of the live position.
+constexpr double EndMargin = 30;  ///< Margin to the right of the current time, in pixels.
 
 }  // namespace
 
@@ -29,7 +29,7 @@ TimeBand::TimeBand(const TraceIndex& index, ViewState& state, QWidget* parent)
     setAccessibleDescription(tr("Shows leaders, commits and faults. Use the arrow keys to move between marks."));
     connect(&index, &TraceIndex::updated, this, &TimeBand::readRecords);
     connect(&index, &TraceIndex::cursorChanged, this, &TimeBand::ensureCursorVisible);
-    // The selected lock may have changed.
+    // Repaint when the selection changes, because a different lock may now be selected.
     connect(&state, &ViewState::selectionChanged, this, qOverload<>(&QWidget::update));
 }
 
@@ -42,35 +42,39 @@ std::vector<LockHolderBar> TimeBand::holderBars() const {
                           : std::vector<LockHolderBar>();
 }
 
-/// A short run starts at the left edge. A longer run shows its newest part, unless the user has scrolled back.
-BandGeometry TimeBand::bandGeometry() const {
-    return {m_band, size(), std::max(0.0, m_band.length() + EndMargin - m_scrollOffset - width() / fontScale()), end()};
+/// Returns the current geometry. A run that fits in the widget starts at the left edge. A longer run shows its newest
+/// part, unless the user has scrolled back.
+TimeBandGeometry TimeBand::bandGeometry() const {
+    return {m_band, size(), std::max(0.0, m_band.totalWidth() + EndMargin - m_scrollOffset - width() / fontScale()),
+            end()};
 }
 
 void TimeBand::paintEvent(QPaintEvent*) {
     QPainter p(this);
     const Theme theme = themeOf(palette());
-    BandPainter(m_index, bandGeometry(), text(), theme, palette().color(backgroundRole())).paint(p, holderBars());
+    TimeBandPainter(m_index, bandGeometry(), text(), theme, palette().color(backgroundRole())).paint(p, holderBars());
     if (!m_showsFocus) return;
     p.setPen(QPen(theme.accent, 2));
     p.setBrush(Qt::NoBrush);
     p.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 6, 6);
 }
 
-/// Does not scroll the band while history is displayed. A hidden band catches up in showEvent().
+/// Reads new trace records. The band does not scroll while an earlier time is displayed. A hidden band skips the
+/// records and reads them in showEvent().
 void TimeBand::readRecords() {
     if (!isVisible()) return;
-    const double before = m_band.length();
-    // The bars of external clients start and end between events, so their positions shift as time passes. Repainting
-    // once per second is enough.
+    const double before = m_band.totalWidth();
+    // The lock bars of external clients start and end between events, so their positions shift as time passes.
+    // Repainting them once per second is enough.
     const bool hasExternalHolders =
         m_showsHolders && !m_state.selectedLock().empty() && !m_clients->locks.lockHolds().empty() &&
         !m_index.liveState().recipes().clientOf(m_clients->locks.lockHolds().back().session);
     std::size_t stamp = m_clients ? m_clients->requests.renameCount() : 0;
-    if (hasExternalHolders) stamp += m_clients->expiries.noticeCount() + static_cast<std::size_t>(end().ms() / 1000);
+    if (hasExternalHolders)
+        stamp += m_clients->expiryTracker.noticeCount() + static_cast<std::size_t>(end().ms() / 1000);
     if (std::exchange(m_stamp, stamp) != stamp) update();
     if (!m_band.readNewRecords()) return;
-    if (!m_index.isLive()) m_scrollOffset += m_band.length() - before;
+    if (!m_index.isLive()) m_scrollOffset += m_band.totalWidth() - before;
     update();
 }
 
@@ -95,19 +99,20 @@ void TimeBand::ensureCursorVisible() {
     if (!isVisible()) return;
     readRecords();
     if (m_index.isLive()) {
-        m_band.unpin();
+        m_band.unpinPositions();
         return scrollTo(0);
     }
-    m_band.pin(end());
+    m_band.pinPositions(end());
     const double position = m_band.positionOf(m_index.now(), end(), m_index.shownState().seq());
     const double viewWidth = width() / fontScale();
     const double margin = std::min(60.0, viewWidth / 4);
-    const double x = bandGeometry().toView(position) / fontScale();
-    if (x < margin || x > viewWidth - EndMargin / 2) scrollTo(m_band.length() + EndMargin - position - viewWidth / 2);
+    const double x = bandGeometry().toWidgetX(position) / fontScale();
+    if (x < margin || x > viewWidth - EndMargin / 2)
+        scrollTo(m_band.totalWidth() + EndMargin - position - viewWidth / 2);
 }
 
 void TimeBand::scrollTo(double scrollOffset) {
-    const double maxOffset = std::max(0.0, m_band.length() + EndMargin - width() / fontScale());
+    const double maxOffset = std::max(0.0, m_band.totalWidth() + EndMargin - width() / fontScale());
     const double wanted = std::clamp(scrollOffset, 0.0, maxOffset);
     if (wanted == m_scrollOffset) return;
     m_scrollOffset = wanted;
@@ -116,16 +121,16 @@ void TimeBand::scrollTo(double scrollOffset) {
 
 // --- Input ---------------------------------------------------------------------------------------------------------
 
-void TimeBand::seekToEvent(const BandEvent& bandEvent) {
+void TimeBand::seekToEvent(const TimeBandEvent& bandEvent) {
     m_state.selectRecord(bandEvent.lastSeq);
-    m_state.setCursor(Cursor{bandEvent.until, bandEvent.lastSeq});
+    m_state.setCursor(Cursor{bandEvent.endTime, bandEvent.lastSeq});
 }
 
 void TimeBand::seek(double x) {
     m_cursorBeforeClick = m_state.cursor();
-    const BandGeometry geometry = bandGeometry();
+    const TimeBandGeometry geometry = bandGeometry();
     const VirtualTime time = m_band.timeAt(geometry.toPosition(x), end());
-    if (const BandEvent* mark = geometry.markAt(x)) {
+    if (const TimeBandEvent* mark = geometry.markAt(x)) {
         seekToEvent(*mark);
     } else if (time >= end()) {
         m_state.setCursor({});
@@ -134,7 +139,7 @@ void TimeBand::seek(double x) {
     }
 }
 
-/// Undoes the seek caused by the first click.
+/// Undoes the seek caused by the first click of the double-click.
 void TimeBand::mouseDoubleClickEvent(QMouseEvent* event) {
     if (event->button() != Qt::LeftButton) return;
     m_state.setCursor(m_cursorBeforeClick);
@@ -147,11 +152,12 @@ void TimeBand::wheelEvent(QWheelEvent* event) {
     event->accept();
 }
 
-/// Seeks to the next mark, or to the previous one if `marks` is -1. Going past the last mark returns to live mode.
+/// Seeks to the next event mark, or to the previous one if `marks` is -1. Seeking past the last mark returns to the
+/// current time.
 void TimeBand::seekByMarks(int marks) {
     const auto& events = m_band.events();
     const std::uint64_t shown = m_index.shownState().seq();
-    const auto isNext = [&](const BandEvent& bandEvent) {
+    const auto isNext = [&](const TimeBandEvent& bandEvent) {
         return bandEvent.isMark() &&
                (marks > 0 ? bandEvent.lastSeq > shown
                           : bandEvent.lastSeq < shown || (m_index.isLive() && bandEvent.lastSeq == shown));
@@ -185,14 +191,15 @@ void TimeBand::keyPressEvent(QKeyEvent* event) {
 }
 
 QString TimeBand::toolTipAt(QPointF point) const {
-    const BandGeometry geometry = bandGeometry();
-    if (const BandEvent* mark = geometry.markAt(point.x()); mark && point.y() < geometry.barRowRect().top())
-        return tr("%1 at %2").arg(labelOf(*mark), toQString(mark->at));
+    const TimeBandGeometry geometry = bandGeometry();
+    if (const TimeBandEvent* mark = geometry.markAt(point.x()); mark && point.y() < geometry.barRowRect().top())
+        return tr("%1 at %2").arg(labelOf(*mark), toQString(mark->startTime));
     if (!holderBars().empty())
         return tr("Clients that believed they held the lock. Where two bars overlap, one client was wrong.");
     const LeaderSpan* span = geometry.leaderSpanAt(point);
     if (!span) return {};
-    return tr("%1, since %2").arg(text().spanLabel(*span), toQString(m_band.events()[span->startEventIndex].at)) +
+    return tr("%1, since %2")
+               .arg(text().spanLabel(*span), toQString(m_band.events()[span->startEventIndex].startTime)) +
            u'\n' + tr("Click to go to this time. Double-click to open the sequence diagram.");
 }
 

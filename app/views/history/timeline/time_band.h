@@ -9,9 +9,9 @@
 #include "app/model/history/trace_index.h"
 #include "app/model/store/view_state.h"
 #include "app/ui/widgets/time_strip.h"
-#include "app/views/history/timeline/band_geometry.h"
-#include "app/views/history/timeline/band_text.h"
 #include "app/views/history/timeline/holder_bars.h"
+#include "app/views/history/timeline/time_band_geometry.h"
+#include "app/views/history/timeline/time_band_labels.h"
 
 namespace qs::app {
 
@@ -20,19 +20,19 @@ class TimeBand : public TimeStrip {
 public:
     TimeBand(const TraceIndex& index, ViewState& state, QWidget* parent = nullptr);
 
-    const BandIndex& bandIndex() const { return m_band; }
-    /// Enables labeling clients with their current names. `clients` must outlive the band.
+    const TimeBandIndex& bandIndex() const { return m_band; }
+    /// Labels clients with their current names from `clients`, which must outlive this widget.
     void setClients(const ClientInfo& clients) { m_clients = &clients; }
     /// Shows the holders of the selected lock instead of the leaders. Call setClients() first.
     void setShowLockHolders(bool on);
     /// Returns the label of a mark.
-    QString labelOf(const BandEvent& bandEvent, bool isBrief = false) const {
+    QString labelOf(const TimeBandEvent& bandEvent, bool isBrief = false) const {
         return text().markLabel(bandEvent, isBrief);
     }
     /// Returns the lock holder bars, sorted by fencing token. Empty if none are shown.
     std::vector<LockHolderBar> holderBars() const;
     /// Returns the x coordinate of `time`, which may be outside the widget.
-    double pixelOf(VirtualTime time) const { return bandGeometry().toView(m_band.positionOf(time, end())); }
+    double pixelOf(VirtualTime time) const { return bandGeometry().toWidgetX(m_band.positionOf(time, end())); }
 
 signals:
     void diagramRequested();
@@ -49,22 +49,25 @@ protected:
     void focusOutEvent(QFocusEvent* event) override;
 
 private:
-    BandGeometry bandGeometry() const;
-    BandText text() const { return {m_index, m_clients}; }
+    TimeBandGeometry bandGeometry() const;
+    TimeBandLabels text() const { return {m_index, m_clients}; }
     VirtualTime end() const { return m_index.liveState().now(); }
     void readRecords();
     void ensureCursorVisible();
     void scrollTo(double scrollOffset);
-    void seekToEvent(const BandEvent& bandEvent);
+    void seekToEvent(const TimeBandEvent& bandEvent);
     void seekByMarks(int marks);
 
     const TraceIndex& m_index;
     ViewState& m_state;
-    BandIndex m_band;
-    double m_scrollOffset = 0;  ///< Distance from the live position to the right edge of the view, in band units.
-    const ClientInfo* m_clients = nullptr;  ///< May be null.
+    TimeBandIndex m_band;
+    /// Distance from the current time to the right edge of the view, in unscaled pixels.
+    double m_scrollOffset = 0;
+    const ClientInfo* m_clients = nullptr;  ///< Provides the names of clients. May be null.
     bool m_showsHolders = false;
-    std::size_t m_stamp = 0;    ///< Changes whenever client names or external clients' bars need a repaint.
+    /// A value that changes when a client name or an external client's lock bar changes. Used to detect the need for a
+    /// repaint.
+    std::size_t m_stamp = 0;
     bool m_showsFocus = false;  ///< True if the band received focus from the keyboard rather than the mouse.
     std::optional<Cursor> m_cursorBeforeClick;
 };

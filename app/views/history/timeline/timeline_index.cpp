@@ -68,7 +68,7 @@ TimelineIndex::TimelineIndex(const RecordStore& records, const IntervalIndex& in
 std::size_t TimelineIndex::addLane(const TimelineLane& lane) {
     m_lanes.push_back(lane);
     m_totals.emplace_back();
-    m_totals.back().firstBlock = static_cast<std::size_t>(m_read / BlockSize);
+    m_totals.back().firstBlock = static_cast<std::size_t>(m_read / RecordsPerBlock);
     return m_lanes.size() - 1;
 }
 
@@ -77,7 +77,8 @@ std::uint64_t TimelineIndex::readNewRecords() {
     m_end.resize(m_records.size() + 1);
     while (m_read < m_records.size())
         apply(m_records.at(m_read + 1));
-    // In a local cluster, a session is named shortly after it opens.
+    // Merge lanes that turn out to belong to the same program. In a local cluster, a session's program becomes known
+    // only after the session has opened.
     for (std::size_t lane = 0; lane < m_lanes.size(); ++lane)
         if (const std::size_t earlier = laneOfProgram(m_lanes[lane].session); earlier < lane)
             mergeLanes(lane--, earlier);
@@ -100,8 +101,8 @@ void TimelineIndex::apply(const trace::Record& r) {
     }
     countRecord(r);
     m_read = r.seq;
-    if ((m_read + 1) % ChunkSize == 0) m_inFlightAtChunk.push_back(m_inFlight);
-    if (m_read % BlockSize != 0) return;
+    if ((m_read + 1) % RecordsPerChunk == 0) m_inFlightAtChunk.push_back(m_inFlight);
+    if (m_read % RecordsPerBlock != 0) return;
     for (Totals& totals : m_totals)
         totals.atBlock.push_back(totals.now);
 }
@@ -166,7 +167,7 @@ void TimelineIndex::countRecord(const trace::Record& r) {
 
 CategoryCounts TimelineIndex::categoryCountsBefore(std::size_t lane, std::uint64_t seq) const {
     const Totals& totals = m_totals.at(lane);
-    const std::uint64_t block = seq == 0 ? 0 : (seq - 1) / BlockSize;
+    const std::uint64_t block = seq == 0 ? 0 : (seq - 1) / RecordsPerBlock;
     if (block <= totals.firstBlock || totals.atBlock.empty()) return {};
     return totals.atBlock[std::min<std::size_t>(block - totals.firstBlock, totals.atBlock.size()) - 1];
 }

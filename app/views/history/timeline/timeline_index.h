@@ -21,7 +21,8 @@ struct TimelineLane {
     enum class Kind { Ensemble, Node, Client };
     Kind kind = Kind::Ensemble;
     NodeId node;
-    SessionId session;  ///< The client's latest session. Unset for the overflow lane.
+    /// The client's latest session. Unset for the shared lane that holds all clients beyond the lane limit.
+    SessionId session;
 };
 
 using StateSpan = NodeSpan;
@@ -41,13 +42,13 @@ public:
     /// Starting with the next readNewRecords(), all sessions of a program share one lane.
     void setProgramLookup(ProgramLookup programOf) { m_programOf = std::move(programOf); }
 
-    /// Reads the records appended since the last call. Returns the lowest sequence number that needs repainting. This
-    /// is the first new record, or an earlier message or fault that has now ended.
+    /// Reads the records appended since the last call. Returns the lowest sequence number that needs repainting, which
+    /// belongs to the first new record or to an earlier message or fault that has now ended.
     std::uint64_t readNewRecords();
 
     const RecordStore& records() const { return m_records; }
-    /// Returns the ensemble lane, the replica lanes, and the client lanes in order of arrival. If there are too many
-    /// clients, the last lane holds the overflow.
+    /// Returns the ensemble lane, the replica lanes, and the client lanes in order of arrival. Clients beyond the lane
+    /// limit share the last lane.
     const std::vector<TimelineLane>& lanes() const { return m_lanes; }
     std::size_t laneOf(NodeId node) const { return m_laneOfNode.at(node); }
     /// Returns the lane of the record's client session, or 0 if there is none or it is not known yet.
@@ -60,20 +61,20 @@ public:
     std::uint64_t messageEndSeq(std::uint64_t sent) const { return sent < m_end.size() ? m_end[sent] : 0; }
     /// Returns the sorted sequence numbers of the MessageSent records of all messages now in flight.
     const std::vector<std::uint32_t>& inFlightMessages() const { return m_inFlight; }
-    /// Returns the sorted sequence numbers of the messages in flight at the start of the chunk that contains `seq`. Any
-    /// message in flight at `seq` is one of these or was sent later in that chunk. If the chunk has not been read yet,
-    /// uses the latest chunk.
+    /// Returns the sorted sequence numbers of the messages that were in flight at the start of the chunk of records
+    /// that contains `seq`. Any other message in flight at `seq` was sent later in that chunk. If the chunk has not
+    /// been read yet, uses the latest chunk.
     const std::vector<std::uint32_t>& inFlightAtChunkOf(std::uint64_t seq) const {
-        return m_inFlightAtChunk[std::min<std::uint64_t>(seq / ChunkSize, m_inFlightAtChunk.size() - 1)];
+        return m_inFlightAtChunk[std::min<std::uint64_t>(seq / RecordsPerChunk, m_inFlightAtChunk.size() - 1)];
     }
     /// Returns the lane's record count per category before `seq`, which is rounded down to a block boundary.
     CategoryCounts categoryCountsBefore(std::size_t lane, std::uint64_t seq) const;
 
-    static constexpr std::uint64_t ChunkSize = 4096;  ///< Records per chunk in inFlightAtChunkOf().
-    static constexpr std::uint64_t BlockSize = 64;    ///< Records per block in categoryCountsBefore().
+    static constexpr std::uint64_t RecordsPerChunk = 4096;  ///< Records per chunk in inFlightAtChunkOf().
+    static constexpr std::uint64_t RecordsPerBlock = 64;    ///< Records per block in categoryCountsBefore().
 
 private:
-    /// Running totals of a lane, and their values at the end of each block.
+    /// A lane's cumulative record counts per category, with a snapshot at the end of each block of records.
     struct Totals {
         CategoryCounts now{};
         std::size_t firstBlock = 0;  ///< The block in which the lane was created, which corresponds to atBlock[0].
@@ -98,10 +99,12 @@ private:
     std::map<SessionId, std::size_t> m_laneOfSession;
     std::map<ConnectionId, SessionId> m_sessions;
     std::deque<std::uint32_t>
-        m_end;  ///< Backs messageEndSeq(). Indexed by the sequence number of the MessageSent record.
+        /// The sequence number of the record that received or dropped each message, indexed by the sequence number of
+        /// its MessageSent record.
+        m_end;
     std::vector<std::uint32_t> m_inFlight;
     std::vector<std::vector<std::uint32_t>> m_inFlightAtChunk;
-    std::vector<Totals> m_totals;  ///< Indexed by lane.
+    std::vector<Totals> m_totals;  ///< The cumulative record counts of each lane.
 };
 
 }  // namespace qs::app

@@ -48,16 +48,17 @@ void TimelineView::paintEvent(QPaintEvent*) {
     p.fillRect(viewport()->rect(), m_theme.surface);
     const int scrolled = verticalScrollBar()->value();
     p.setClipRect(QRectF(m_headerWidth, 0, viewport()->width() - m_headerWidth, viewport()->height()));
-    p.setPen(QPen(m_theme.grid, 1));
+    p.setPen(QPen(m_theme.gridLine, 1));
     for (const double y : m_layout.laneCenters)
         p.drawLine(QPointF(m_headerWidth, y - scrolled), QPointF(viewport()->width(), y - scrolled));
-    const double right = m_axis.left() + m_axis.width();
-    for (int i = static_cast<int>(m_axis.left() / StripWidth); static_cast<double>(i) * StripWidth < right; ++i)
+    const double right = m_axis.scrollPosition() + m_axis.width();
+    for (int i = static_cast<int>(m_axis.scrollPosition() / StripWidth); static_cast<double>(i) * StripWidth < right;
+         ++i)
         p.drawPixmap(QPointF(toView(static_cast<double>(i) * StripWidth), -scrolled), strip(i));
     p.save();
     p.setRenderHint(QPainter::Antialiasing);
     p.translate(toView(0), -scrolled);
-    painter().paintActiveFaultsAndMessages(p, m_axis.left(), right);
+    painter().paintActiveFaultsAndMessages(p, m_axis.scrollPosition(), right);
     paintSelection(p);
     p.restore();
     paintLabels(p);
@@ -71,12 +72,12 @@ void TimelineView::paintRuler(QPainter& p) const {
     p.fillRect(QRectF(m_headerWidth, 0, m_axis.width(), LaneLayout::RulerHeight), m_theme.background);
     p.setFont(font());
     const double step = niceStep(TickPixels / m_axis.scale());
-    const double right = m_axis.left() + m_axis.width();
+    const double right = m_axis.scrollPosition() + m_axis.width();
     const bool byTime = m_axis.mode() == AxisMode::Time;
-    for (double unit = std::floor(m_axis.left() / m_axis.scale() / step) * step; unit * m_axis.scale() < right;
-         unit += step) {
+    for (double unit = std::floor(m_axis.scrollPosition() / m_axis.scale() / step) * step;
+         unit * m_axis.scale() < right; unit += step) {
         const double pixel = unit * m_axis.scale();
-        if (pixel > m_axis.length()) break;
+        if (pixel > m_axis.totalWidth()) break;
         const double x = toView(pixel);
         p.setPen(m_theme.border);
         p.drawLine(QPointF(x, LaneLayout::RulerHeight - 5), QPointF(x, LaneLayout::RulerHeight));
@@ -132,14 +133,14 @@ void TimelineView::paintLabels(QPainter& p) const {
     const QFontMetricsF metrics(small);
     p.setFont(small);
     const auto labelOf = [](const StateSpan& s) {
-        return s.frozen ? tr("frozen")
-                        : tr("%1 · epoch %2").arg(fromLatin1(trace::toString(s.role))).arg(s.epoch.value);
+        return s.isFrozen ? tr("frozen")
+                          : tr("%1 · epoch %2").arg(fromLatin1(trace::toString(s.role))).arg(s.epoch.value);
     };
     // Measuring text is slow, and most spans are too narrow for a label. Skip them using a cached lower bound on the
     // label width.
     std::map<std::pair<trace::Role, bool>, double> minWidths;
     const auto minWidth = [&](const StateSpan& s) {
-        const auto [it, fresh] = minWidths.try_emplace({s.role, s.frozen});
+        const auto [it, fresh] = minWidths.try_emplace({s.role, s.isFrozen});
         if (fresh) {
             StateSpan shortest = s;
             shortest.epoch = Epoch{1};
@@ -147,19 +148,19 @@ void TimelineView::paintLabels(QPainter& p) const {
         }
         return it->second;
     };
-    const double left = m_axis.left();
+    const double left = m_axis.scrollPosition();
     const double right = left + m_axis.width();
     int drawn = 0;
     for (const TimelineLane& lane : m_timeline.lanes()) {
         if (lane.kind != TimelineLane::Kind::Node) continue;
         const auto& all = m_timeline.stateSpans(lane.node);
-        const auto pixel = [&](const StateSpan& s) { return m_axis.pixelOf(s.from, s.seq); };
+        const auto pixel = [&](const StateSpan& s) { return m_axis.pixelOf(s.startTime, s.seq); };
         auto it = std::partition_point(all.begin(), all.end(), [&](const StateSpan& s) { return pixel(s) <= left; });
         if (it != all.begin()) --it;
         for (; it != all.end() && pixel(*it) < right && drawn < MaxLabels; ++it) {
-            if (!it->alive) continue;
+            if (!it->isAlive) continue;
             const double from = std::max(left, pixel(*it)) + 3;
-            const double to = std::next(it) == all.end() ? std::min(right, m_axis.length()) : pixel(*std::next(it));
+            const double to = std::next(it) == all.end() ? std::min(right, m_axis.totalWidth()) : pixel(*std::next(it));
             if (minWidth(*it) > to - from - 3) continue;
             const QString text = labelOf(*it);
             const double width = metrics.horizontalAdvance(text);
@@ -170,7 +171,7 @@ void TimelineView::paintLabels(QPainter& p) const {
             const QRectF box(toView(from) - 2, y - LaneLayout::StripHalfHeight - 2 - metrics.height(), width + 4,
                              metrics.height());
             p.fillRect(box, chip);
-            p.setPen(it->frozen ? m_theme.frozen : colorOf(it->role, m_theme));
+            p.setPen(it->isFrozen ? m_theme.frozenNode : colorOf(it->role, m_theme));
             p.drawText(box, Qt::AlignCenter, text);
             ++drawn;
         }
@@ -199,8 +200,8 @@ void TimelineView::paintSelection(QPainter& p) const {
 }
 
 void TimelineView::paintCursor(QPainter& p) const {
-    const double x = toView(m_index.isLive() ? m_axis.length() : m_axis.pixelOf(m_index.now()));
-    const QColor color = m_index.isLive() ? m_theme.mutedText : m_theme.bad;
+    const double x = toView(m_index.isLive() ? m_axis.totalWidth() : m_axis.pixelOf(m_index.now()));
+    const QColor color = m_index.isLive() ? m_theme.mutedText : m_theme.statusError;
     p.setPen(QPen(color, m_index.isLive() ? 1 : 1.6));
     p.drawLine(QPointF(x, 0), QPointF(x, viewport()->height()));
     p.setPen(Qt::NoPen);
@@ -266,7 +267,7 @@ void TimelineView::contextMenuEvent(QContextMenuEvent* event) {
         if (sent || received) {
             const MessageKind kind = sent ? sent->kind : received->kind;
             menu.addAction(tr("Hide %1 messages").arg(fromLatin1(toString(kind))), this,
-                           [this, kind] { m_state.setShown(kind, false); });
+                           [this, kind] { m_state.setMessageKindShown(kind, false); });
         }
         menu.addSeparator();
     }

@@ -105,10 +105,10 @@ QMenu* TimelinePanel::makeMessagesMenu() {
         const auto kind = static_cast<MessageKind>(i);
         QAction* action = menu->addAction(fromLatin1(toString(kind)));
         action->setCheckable(true);
-        action->setChecked(m_state.isShown(kind));
-        connect(action, &QAction::toggled, this, [this, kind](bool on) { m_state.setShown(kind, on); });
-        connect(&m_state, &ViewState::filterChanged, action,
-                [this, kind, action] { action->setChecked(m_state.isShown(kind)); });
+        action->setChecked(m_state.isMessageKindShown(kind));
+        connect(action, &QAction::toggled, this, [this, kind](bool on) { m_state.setMessageKindShown(kind, on); });
+        connect(&m_state, &ViewState::messageFilterChanged, action,
+                [this, kind, action] { action->setChecked(m_state.isMessageKindShown(kind)); });
     }
     return menu;
 }

@@ -34,17 +34,18 @@ TimelineView::TimelineView(const TraceIndex& index, ViewState& state, QWidget* p
     viewport()->setMouseTracking(true);
     connect(&index, &TraceIndex::updated, this, &TimelineView::onUpdated);
     connect(&state, &ViewState::cursorChanged, this, [this] {
-        if (!m_state.cursor()) setFollowing(true);  // Going live also scrolls to the latest time.
+        // Returning to the current time also scrolls the diagram to its end.
+        if (!m_state.cursor()) setFollowing(true);
     });
     connect(&index, &TraceIndex::cursorChanged, viewport(), qOverload<>(&QWidget::update));
     connect(&state, &ViewState::selectionChanged, this, [this] {
         const quint64 selected = m_state.selectedRecord();
-        // False if a node or znode was selected instead.
+        // False if the selected record is unchanged, as when the user selects a node or a znode.
         const bool another = std::exchange(m_revealed, selected) != selected;
         if (another && selected != 0 && m_index.records().contains(selected)) scrollToRecord(selected);
         viewport()->update();
     });
-    connect(&state, &ViewState::filterChanged, this, &TimelineView::invalidateStrips);
+    connect(&state, &ViewState::messageFilterChanged, this, &TimelineView::invalidateStrips);
     loadNewRecords();
     relayout();
 }
@@ -69,7 +70,7 @@ void TimelineView::onUpdated() {
 }
 
 void TimelineView::loadNewRecords() {
-    const double oldEnd = m_axis.length();
+    const double oldEnd = m_axis.totalWidth();
     const std::size_t lanes = m_timeline.lanes().size();
     const std::uint64_t from = m_timeline.readNewRecords();
     m_axis.setEndTime(m_index.liveState().now());
@@ -85,7 +86,8 @@ void TimelineView::invalidateStrips() {
     viewport()->update();
 }
 
-/// Invalidates the cached strips from `pixel` onward. Symbols extend up to 10 pixels to the left of their position.
+/// Invalidates the cached strips from `pixel` onward. Includes a 10-pixel margin, because symbols extend to the left of
+/// their position.
 void TimelineView::invalidateStripsFrom(double pixel) {
     const int first = static_cast<int>(std::floor((pixel - 10) / StripWidth));
     m_strips.removeIf([&](const auto& each) { return each.key() >= first; });
@@ -169,8 +171,8 @@ void TimelineView::scrollToPixel(double left) {
 void TimelineView::scrollToRecord(quint64 seq) {
     const double pixel = painter().pixelOf(seq);
     const double margin = std::min(60.0, m_axis.width() / 4);
-    if (pixel < m_axis.left() + margin || pixel > m_axis.left() + m_axis.width() - margin) {
-        if (pixel >= m_axis.length() - margin) return setFollowing(true);
+    if (pixel < m_axis.scrollPosition() + margin || pixel > m_axis.scrollPosition() + m_axis.width() - margin) {
+        if (pixel >= m_axis.totalWidth() - margin) return setFollowing(true);
         scrollToPixel(pixel - m_axis.width() / 2);
     }
 }
@@ -179,8 +181,8 @@ void TimelineView::scrollToRecord(quint64 seq) {
 
 bool TimelineView::isDrawn(quint64 seq) const {
     const trace::Record& r = m_index.records().at(seq);
-    if (const auto* sent = trace::as<trace::MessageSent>(r)) return m_state.isShown(sent->kind);
-    if (const auto* received = trace::as<trace::MessageReceived>(r)) return m_state.isShown(received->kind);
+    if (const auto* sent = trace::as<trace::MessageSent>(r)) return m_state.isMessageKindShown(sent->kind);
+    if (const auto* received = trace::as<trace::MessageReceived>(r)) return m_state.isMessageKindShown(received->kind);
     return !trace::as<trace::TimerSet>(r) && !trace::as<trace::TimerFired>(r);
 }
 
@@ -203,7 +205,8 @@ void TimelineView::selectNeighbor(int step) {
     const RecordStore& records = m_index.records();
     if (records.size() == 0) return;
     const quint64 selected = m_state.selectedRecord();
-    if (!records.contains(selected)) return select(std::max<quint64>(1, m_axis.firstSeqAt(m_axis.left()) - 1));
+    if (!records.contains(selected))
+        return select(std::max<quint64>(1, m_axis.firstSeqAt(m_axis.scrollPosition()) - 1));
     const NodeId node = records.at(selected).node;
     for (quint64 seq = selected + static_cast<quint64>(step); records.contains(seq);
          seq += static_cast<quint64>(step)) {
@@ -246,7 +249,7 @@ quint64 TimelineView::recordAt(QPointF point) const {
         const std::size_t lane = m_timeline.laneOf(r);
         double distance = std::hypot(m_axis.pixelOf(r) - at.x(), y - at.y());
         if (lane != 0) distance = std::min(distance, std::abs(m_layout.laneCenters[lane] - at.y()) + 2);
-        // Prefer other events over messages at the same position.
+        // If a message and another event are at the same position, prefer the other event.
         consider(seq,
                  trace::as<trace::MessageSent>(r) || trace::as<trace::MessageReceived>(r) ? distance + 2 : distance);
     }
@@ -330,7 +333,7 @@ void TimelineView::wheelEvent(QWheelEvent* event) {
     } else if ((event->modifiers() & Qt::ShiftModifier) && verticalScrollBar()->maximum() > 0) {
         verticalScrollBar()->setValue(verticalScrollBar()->value() - steps.y() / 2);
     } else {
-        scrollToPixel(m_axis.left() - (steps.x() != 0 ? steps.x() : steps.y()));
+        scrollToPixel(m_axis.scrollPosition() - (steps.x() != 0 ? steps.x() : steps.y()));
     }
     event->accept();
 }
@@ -363,9 +366,9 @@ void TimelineView::keyPressEvent(QKeyEvent* event) {
         case Qt::Key_End:
             return setFollowing(true);
         case Qt::Key_PageUp:
-            return scrollToPixel(m_axis.left() - m_axis.width());
+            return scrollToPixel(m_axis.scrollPosition() - m_axis.width());
         case Qt::Key_PageDown:
-            return scrollToPixel(m_axis.left() + m_axis.width());
+            return scrollToPixel(m_axis.scrollPosition() + m_axis.width());
         case Qt::Key_Return:
         case Qt::Key_Enter:
             if (!m_index.records().contains(selected)) return;

@@ -87,8 +87,8 @@ private:
     void axisMoved();
     StripPainter painter() const { return {m_timeline, m_state, m_axis, m_layout, m_theme}; }
     const QPixmap& strip(int number);
-    double toRun(double x) const { return x - m_headerWidth + m_axis.left(); }
-    double toView(double pixel) const { return pixel - m_axis.left() + m_headerWidth; }
+    double toRun(double x) const { return x - m_headerWidth + m_axis.scrollPosition(); }
+    double toView(double pixel) const { return pixel - m_axis.scrollPosition() + m_headerWidth; }
     void moveCursor(double x);
     void select(quint64 seq);
     bool isDrawn(quint64 seq) const;
@@ -103,7 +103,8 @@ private:
 
     const TraceIndex& m_index;
     ViewState& m_state;
-    const ClientInfo* m_clients = nullptr;  ///< If null, clients are labeled with numbers.
+    /// Provides the names of clients. If null, clients are labeled with numbers.
+    const ClientInfo* m_clients = nullptr;
     TimelineIndex m_timeline;
     TimeAxis m_axis;
     LaneLayout m_layout;
@@ -111,7 +112,7 @@ private:
     Theme m_theme = lightTheme();
     QHash<int, QPixmap> m_strips;
     bool m_follow = true;
-    quint64 m_revealed = 0;  ///< The most recently selected record.
+    quint64 m_revealed = 0;  ///< Sequence number of the most recently selected record.
     bool m_scrubbing = false;
     /// The position under the mouse while panning, in pixels from the start of the run. Negative when not panning.
     double m_panFrom = -1;

@@ -48,7 +48,7 @@ void BallotGrid::showEvent(QShowEvent* event) {
     refresh();
 }
 
-/// Scrolls to each new ballot as it starts.
+/// Reloads the table and scrolls to any ballot that has just started.
 void BallotGrid::refresh() {
     const int before = m_table.columnCount();
     m_table.refresh();

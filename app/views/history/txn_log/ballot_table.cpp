@@ -72,13 +72,13 @@ IndexedPaxosValue BallotTable::valueOf(const Column& column) const {
 
 QVariant BallotTable::valueIcon(const Column& column) const {
     const int side = scaled(14);
-    QPixmap out(2 * side, 2 * side);  // Stays sharp at 200% scaling.
+    QPixmap out(2 * side, 2 * side);  // Render at twice the size, so that the pixmap stays sharp at 200% scaling.
     out.setDevicePixelRatio(2);
     out.fill(Qt::transparent);
     QPainter p(&out);
     p.setRenderHint(QPainter::Antialiasing);
     const int number = valueOf(column).index;
-    paintValueMark(p, number, QPointF(side, side) / 2, side * 0.36, valueColor(number, m_theme));
+    paintValueMarker(p, number, QPointF(side, side) / 2, side * 0.36, valueColor(number, m_theme));
     return out;
 }
 

@@ -4,7 +4,7 @@
 #include <QPainter>
 #include <algorithm>
 
-#include "app/views/history/txn_log/grid_text.h"
+#include "app/views/history/txn_log/log_grid_text.h"
 
 namespace qs::app {
 
@@ -47,7 +47,7 @@ void paintBar(QPainter& p, EntryStatus mark, QRectF box, const Theme& theme) {
     const QColor color = colorOf(mark.stage, theme);
     const qreal height = box.height() * barHeightOf(mark.stage);
     const QRectF bar(box.x(), box.bottom() - height, box.width(), height);
-    if (mark.durable) {
+    if (mark.isDurable) {
         p.fillRect(bar, color);
         return;
     }
@@ -70,9 +70,9 @@ QColor colorOf(EntryStage step, const Theme& theme) {
         case EntryStage::Applied:
             return theme.commit;
         case EntryStage::Removed:
-            return theme.bad;
+            return theme.statusError;
     }
-    return theme.grid;
+    return theme.gridLine;
 }
 
 void CellGlyphs::reset(const Theme& theme, const QFont& font, qreal devicePixelRatio, QSize cell) {
@@ -87,12 +87,12 @@ int CellGlyphs::labeledCellWidth(const QFont& font) {
     const QFontMetrics metrics(font);
     int widest = 0;
     for (const EntryStage step : AllSteps)
-        widest = std::max(widest, metrics.horizontalAdvance(GridText::stageName(step)));
+        widest = std::max(widest, metrics.horizontalAdvance(LogGridText::stageName(step)));
     return widest + ShapeSize + 4 * Margin + 10;
 }
 
 const QPixmap& CellGlyphs::glyph(EntryStatus mark) {
-    const int key = static_cast<int>(mark.stage) * 2 + (mark.durable ? 1 : 0);
+    const int key = static_cast<int>(mark.stage) * 2 + (mark.isDurable ? 1 : 0);
     auto it = m_cache.find(key);
     if (it == m_cache.end()) it = m_cache.insert(key, draw(mark));
     return *it;
@@ -105,7 +105,7 @@ const QPixmap& CellGlyphs::glyph(EntryStatus mark) {
 void CellGlyphs::paintShape(QPainter& p, EntryStatus mark, QRectF box, const Theme& theme) {
     const QColor color = colorOf(mark.stage, theme);
     QPen rim(color, 1.5);
-    if (!mark.durable) rim.setDashPattern({2, 1.6});
+    if (!mark.isDurable) rim.setDashPattern({2, 1.6});
     const QRectF square = box.adjusted(1, 1, -1, -1);
     const auto outline = [&](const QBrush& fill) {
         p.setPen(rim);
@@ -123,7 +123,7 @@ void CellGlyphs::paintShape(QPainter& p, EntryStatus mark, QRectF box, const The
             outline(Qt::NoBrush);
             break;
         case EntryStage::Acked:
-            outline(mark.durable ? QBrush(color) : QBrush(Qt::NoBrush));
+            outline(mark.isDurable ? QBrush(color) : QBrush(Qt::NoBrush));
             break;
         case EntryStage::Committed: {
             const QPointF c = box.center();
@@ -135,9 +135,9 @@ void CellGlyphs::paintShape(QPainter& p, EntryStatus mark, QRectF box, const The
         }
         case EntryStage::Applied:
             p.setPen(rim);
-            p.setBrush(mark.durable ? QBrush(color) : QBrush(Qt::NoBrush));
+            p.setBrush(mark.isDurable ? QBrush(color) : QBrush(Qt::NoBrush));
             p.drawEllipse(box.adjusted(0.5, 0.5, -0.5, -0.5));
-            paintCheckmark(p, square, mark.durable ? theme.surface : color);
+            paintCheckmark(p, square, mark.isDurable ? theme.surface : color);
             break;
         case EntryStage::Removed:
             p.setPen(QPen(color, 1.8));
@@ -171,9 +171,9 @@ QPixmap CellGlyphs::draw(EntryStatus mark) const {
     paintShape(p, mark, shape, m_theme);
     if (!showLabel) return pixmap;
     p.setFont(m_font);
-    p.setPen(mark.stage == EntryStage::Removed ? m_theme.bad : m_theme.text);
+    p.setPen(mark.stage == EntryStage::Removed ? m_theme.statusError : m_theme.text);
     p.drawText(chip.adjusted(ShapeSize + 12, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter,
-               GridText::stageName(mark.stage));
+               LogGridText::stageName(mark.stage));
     return pixmap;
 }
 

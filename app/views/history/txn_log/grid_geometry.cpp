@@ -5,7 +5,7 @@
 namespace qs::app {
 
 QRect GridGeometry::bodyRect() const {
-    return {metrics.gutterWidth, metrics.headerHeight, std::max(0, viewport.width() - metrics.gutterWidth),
+    return {metrics.rowHeaderWidth, metrics.headerHeight, std::max(0, viewport.width() - metrics.rowHeaderWidth),
             std::max(0, viewport.height() - metrics.headerHeight - metrics.footerHeight)};
 }
 
@@ -18,7 +18,7 @@ int GridGeometry::maxScrollY() const {
 }
 
 QRect GridGeometry::cellRect(GridCell cell) const {
-    return {metrics.gutterWidth + static_cast<int>(cell.column) * metrics.cellWidth - scrollX,
+    return {metrics.rowHeaderWidth + static_cast<int>(cell.column) * metrics.cellWidth - scrollX,
             metrics.headerHeight + static_cast<int>(cell.row) * metrics.rowHeight - scrollY, metrics.cellWidth,
             metrics.rowHeight};
 }
@@ -26,7 +26,7 @@ QRect GridGeometry::cellRect(GridCell cell) const {
 std::optional<GridCell> GridGeometry::cellAt(QPoint point) const {
     if (!bodyRect().contains(point)) return std::nullopt;
     const GridCell cell{static_cast<std::size_t>((point.y() - metrics.headerHeight + scrollY) / metrics.rowHeight),
-                        static_cast<std::size_t>((point.x() - metrics.gutterWidth + scrollX) / metrics.cellWidth)};
+                        static_cast<std::size_t>((point.x() - metrics.rowHeaderWidth + scrollX) / metrics.cellWidth)};
     if (cell.row >= rowCount || cell.column >= columnCount) return std::nullopt;
     return cell;
 }
@@ -56,7 +56,7 @@ QPoint GridGeometry::scrollPositionFor(GridCell cell) const {
 }
 
 int scrollAfterZoom(const GridGeometry& before, int cellWidth, int x) {
-    const qint64 inside = x - before.metrics.gutterWidth;
+    const qint64 inside = x - before.metrics.rowHeaderWidth;
     const qint64 at = (before.scrollX + inside) * cellWidth / before.metrics.cellWidth;
     return static_cast<int>(std::max<qint64>(0, at - inside));
 }

@@ -5,7 +5,7 @@
 #include "app/model/store/text.h"
 #include "app/model/text/role_text.h"
 #include "app/views/common/message_style.h"
-#include "app/views/history/txn_log/grid_text.h"
+#include "app/views/history/txn_log/log_grid_text.h"
 
 namespace qs::app {
 
@@ -13,7 +13,8 @@ namespace {
 
 constexpr int BandHeight = 3;  ///< Height of the band below the zxids that marks committed transactions.
 constexpr int EpochGap = 4;    ///< Padding on both sides of an epoch heading.
-/// Opacity of session creation transactions, which the user did not explicitly request.
+/// Opacity of the transactions that create sessions. These transactions are dimmed because the user did not explicitly
+/// request them.
 constexpr qreal DimmedOpacity = 0.3;
 
 }  // namespace
@@ -36,7 +37,7 @@ void GridPainter::paintRows(QPainter& p) const {
         const QRect cell = m_grid.cellRect({0, column});
         p.fillRect(QRect(cell.x(), 0, cell.width(), body.y() + body.height()), m_theme.raisedSurface);
     }
-    p.setPen(m_theme.grid);
+    p.setPen(m_theme.gridLine);
     for (std::size_t row = 0; row <= m_grid.rowCount; ++row) {
         const int y = m_grid.cellRect({row, 0}).y();
         if (y >= body.y()) p.drawLine(body.x(), y, m_grid.viewport.width(), y);
@@ -74,7 +75,7 @@ void GridPainter::paintEpochs(QPainter& p) const {
         p.setPen(m_theme.border);
         if (head.rect.x() > m_grid.bodyRect().x())
             p.drawLine(head.rect.x(), 0, head.rect.x(), m_grid.bodyRect().y() + m_grid.bodyRect().height());
-        p.setPen(head.existsAtCursor ? m_theme.text : m_theme.down);
+        p.setPen(head.existsAtCursor ? m_theme.text : m_theme.downNode);
         p.drawText(head.rect.x() + EpochGap, metrics.ascent() + 3, head.label);
     }
 }
@@ -99,7 +100,7 @@ void GridPainter::paintColumnHeaders(QPainter& p) const {
             const int width = metrics.horizontalAdvance(counter);
             const int left = std::max(cell.center().x() - width / 2, m_grid.bodyRect().x());
             if (left >= counterFree) {
-                p.setPen(!known ? m_theme.down : isDimmed(txn) ? m_theme.mutedText : m_theme.text);
+                p.setPen(!known ? m_theme.downNode : isDimmed(txn) ? m_theme.mutedText : m_theme.text);
                 p.drawText(left, lineHeight + metrics.ascent() + 2, counter);
                 counterFree = left + width + 8;
             }
@@ -138,7 +139,7 @@ void GridPainter::paintCurrentCell(QPainter& p, GridCell current, bool hasFocus)
     p.setRenderHint(QPainter::Antialiasing, false);
 }
 
-void GridPainter::paintGutter(QPainter& p, NodeId selected) const {
+void GridPainter::paintRowHeaders(QPainter& p, NodeId selected) const {
     const QRect body = m_grid.bodyRect();
     p.setClipRect(QRect(0, body.y(), body.x(), body.height()));
     QFont bold = m_font;
@@ -152,8 +153,8 @@ void GridPainter::paintGutter(QPainter& p, NodeId selected) const {
         p.setPen(m_theme.text);
         p.drawText(box.adjusted(10, 0, 0, 0), Qt::AlignVCenter, QString::number(node.id.value));
         p.setFont(m_font);
-        const trace::Role role = node.alive ? node.zab.role : trace::Role::Down;
-        p.setPen(node.frozen ? m_theme.frozen : colorOf(role, m_theme));
+        const trace::Role role = node.isAlive ? node.zab.role : trace::Role::Down;
+        p.setPen(node.isFrozen ? m_theme.frozenNode : colorOf(role, m_theme));
         p.drawText(box.adjusted(10 + p.fontMetrics().horizontalAdvance(QStringLiteral("63 ")), 0, 0, 0),
                    Qt::AlignVCenter | Qt::TextDontClip, roleText(node));
     }
@@ -181,7 +182,7 @@ void GridPainter::paintLegend(QPainter& p, const std::vector<QRect>& items) cons
     const QRect foot(0, m_grid.viewport.height() - m_grid.metrics.footerHeight, m_grid.viewport.width(),
                      m_grid.metrics.footerHeight);
     p.fillRect(foot, m_theme.surface);
-    p.setPen(m_theme.grid);
+    p.setPen(m_theme.gridLine);
     p.drawLine(foot.topLeft(), foot.topRight());
     p.setRenderHint(QPainter::Antialiasing);
     for (std::size_t i = 0; i < items.size(); ++i) {
@@ -191,7 +192,7 @@ void GridPainter::paintLegend(QPainter& p, const std::vector<QRect>& items) cons
         CellGlyphs::paintShape(p, mark, QRectF(item.x(), item.center().y() - 6, 13, 13), m_theme);
         p.setPen(m_theme.mutedText);
         p.drawText(item.adjusted(LegendShapeWidth, 0, 0, 0), Qt::AlignVCenter | Qt::TextDontClip,
-                   GridText::stageName(step));
+                   LogGridText::stageName(step));
     }
 }
 

@@ -14,8 +14,10 @@ namespace qs::app {
 struct EpochHeader {
     Epoch epoch;
     QRect rect;
-    QString label;  ///< "epoch 2", "2" or empty, whichever fits. The last heading may extend past its columns.
-    bool existsAtCursor = false;  ///< Whether the first visible transaction existed at the displayed time.
+    /// The heading text, such as "epoch 2". Shortened to "2" or left empty if space is tight. The last heading may
+    /// extend past its columns.
+    QString label;
+    bool existsAtCursor = false;  ///< Whether the epoch's first visible transaction existed at the displayed time.
 };
 
 class GridPainter {
@@ -32,9 +34,10 @@ public:
     void paintColumns(QPainter& p, CellGlyphs& glyphs) const;
     /// Frames the current cell and shades its column.
     void paintCurrentCell(QPainter& p, GridCell current, bool hasFocus) const;
-    /// Paints the row headers.
-    void paintGutter(QPainter& p, NodeId selected) const;
-    /// `items` holds the legend rectangle of each stage, starting with Logged, relative to the footer.
+    /// Paints the ID and role of each replica to the left of its row.
+    void paintRowHeaders(QPainter& p, NodeId selected) const;
+    /// Paints the legend of transaction stages. `items` holds the rectangle of each stage, starting with
+    /// EntryStage::Logged, relative to the footer.
     void paintLegend(QPainter& p, const std::vector<QRect>& items) const;
 
 private:

@@ -21,8 +21,9 @@ private:
         std::uint32_t branch = 0;
         std::uint32_t depth = 0;
     };
-    std::vector<Position> m_positions{Position{}};  ///< Indexed by TxnRef::index.
-    /// Indexed by TxnRef::index. False for the last transaction of a branch.
+    /// The branch and depth of each transaction, indexed by TxnRef::index.
+    std::vector<Position> m_positions{Position{}};
+    /// Whether another transaction follows each transaction on its branch. Indexed by TxnRef::index.
     std::vector<bool> m_hasSuccessor{false};
     /// For each branch, the transaction from which it forks.
     std::vector<trace::TxnRef> m_forkedAt{trace::TxnRef{}};

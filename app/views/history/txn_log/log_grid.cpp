@@ -14,7 +14,7 @@
 
 #include "app/common/plain_text.h"
 #include "app/model/text/role_text.h"
-#include "app/views/history/txn_log/grid_text.h"
+#include "app/views/history/txn_log/log_grid_text.h"
 
 namespace qs::app {
 
@@ -51,7 +51,8 @@ LogGrid::LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
     connect(&index, &TraceIndex::cursorChanged, this, &LogGrid::onCursorMoved);
     connect(&state, &ViewState::selectionChanged, this, &LogGrid::syncSelection);
     connect(&state, &ViewState::cursorChanged, this, [this] {
-        if (!m_state.cursor()) m_txn = {};  // Going live clears the cell selected in history.
+        // Returning to the current time deselects the cell that was selected at an earlier time.
+        if (!m_state.cursor()) m_txn = {};
     });
     updateMetrics();
     onUpdated();
@@ -67,7 +68,7 @@ void LogGrid::paintEvent(QPaintEvent*) {
     QPainter p(viewport());
     painter.paintColumns(p, m_glyphs);
     if (const auto current = currentCell()) painter.paintCurrentCell(p, *current, hasFocus());
-    painter.paintGutter(p, m_state.selectedNode());
+    painter.paintRowHeaders(p, m_state.selectedNode());
     painter.paintLegend(p, m_legend);
     if (!m_logIndex.columns().empty()) return;
     p.setPen(m_theme.mutedText);
@@ -93,9 +94,10 @@ void LogGrid::updateMetrics() {
     m_metrics.cellWidth = width != 0 ? width : CellGlyphs::labeledCellWidth(font());
     m_metrics.rowHeight = metrics.height() + 10;
     m_metrics.headerHeight = 2 * metrics.height() + 10;
-    m_metrics.gutterWidth = 0;
+    m_metrics.rowHeaderWidth = 0;
     for (const QString& role : allRoleLabels())
-        m_metrics.gutterWidth = std::max(m_metrics.gutterWidth, roundedWidth(metrics, QStringLiteral("63  ") + role));
+        m_metrics.rowHeaderWidth =
+            std::max(m_metrics.rowHeaderWidth, roundedWidth(metrics, QStringLiteral("63  ") + role));
     m_glyphs.reset(m_theme, font(), devicePixelRatioF(), {m_metrics.cellWidth, m_metrics.rowHeight});
     updateLegendLayout();
     updateScrollBars();
@@ -108,7 +110,7 @@ QSize LogGrid::minimumSizeHint() const {
     const int rows = 3 * m_metrics.rowHeight;
     const int height =
         m_metrics.headerHeight + rows + m_metrics.footerHeight + horizontalScrollBar()->sizeHint().height();
-    return {m_metrics.gutterWidth + rows, height};
+    return {m_metrics.rowHeaderWidth + rows, height};
 }
 
 /// Arranges the legend in equal-width columns, using as few rows as the view width allows.
@@ -119,7 +121,7 @@ void LogGrid::updateLegendLayout() {
     int widest = 0;
     for (int i = 0; i < Steps; ++i) {
         const auto step = static_cast<EntryStage>(i + static_cast<int>(EntryStage::Logged));
-        widest = std::max(widest, metrics.horizontalAdvance(GridText::stageName(step)));
+        widest = std::max(widest, metrics.horizontalAdvance(LogGridText::stageName(step)));
     }
     const int pitch = GridPainter::LegendShapeWidth + widest + LegendGap;
     const int inLine = std::clamp((viewport()->width() - 2 * LegendMargin + LegendGap) / pitch, 1, Steps);
@@ -216,7 +218,7 @@ std::optional<GridCell> LogGrid::currentCell() const {
     return GridCell{m_row, *column};
 }
 
-std::uint64_t LogGrid::recordOf(GridCell cell) const {
+std::uint64_t LogGrid::recordSeqOf(GridCell cell) const {
     const EntryHistory f = m_logIndex.entryHistory(shownSeq(), cell.row, txnAt(cell.column));
     const std::uint64_t own = std::max({f.loggedSeq, f.durableSeq, f.ackedSeq, f.appliedSeq, f.removedSeq});
     return f.appliedSeq > f.removedSeq || f.removedSeq == 0 ? own : f.removedSeq;
@@ -230,7 +232,7 @@ void LogGrid::setCurrent(GridCell cell) {
     const QPoint scroll = gridGeometry().scrollPositionFor(cell);
     horizontalScrollBar()->setValue(scroll.x());
     verticalScrollBar()->setValue(scroll.y());
-    setAccessibleDescription(GridText(m_logIndex, m_index.records()).toolTip(shownSeq(), m_row, m_txn));
+    setAccessibleDescription(LogGridText(m_logIndex, m_index.records()).toolTip(shownSeq(), m_row, m_txn));
     viewport()->update();
 }
 
@@ -255,7 +257,7 @@ void LogGrid::selectCurrent() {
     const auto cell = currentCell();
     if (!cell) return;
     m_state.selectNode(m_logIndex.replicas()[cell->row]);
-    if (const std::uint64_t seq = recordOf(*cell)) m_state.selectRecord(seq);
+    if (const std::uint64_t seq = recordSeqOf(*cell)) m_state.selectRecord(seq);
 }
 
 void LogGrid::goTo(std::uint64_t seq) {
@@ -273,7 +275,7 @@ void LogGrid::mousePressEvent(QMouseEvent* event) {
 
 void LogGrid::mouseDoubleClickEvent(QMouseEvent* event) {
     const auto cell = gridGeometry().cellAt(event->position().toPoint());
-    if (cell) goTo(recordOf(*cell));
+    if (cell) goTo(recordSeqOf(*cell));
 }
 
 /// The vertical wheel scrolls horizontally if all rows fit in the view.
@@ -316,7 +318,7 @@ void LogGrid::keyPressEvent(QKeyEvent* event) {
             return zoomBy(-1, middle);
         case Qt::Key_Return:
         case Qt::Key_Enter:
-            if (const auto cell = currentCell()) goTo(recordOf(*cell));
+            if (const auto cell = currentCell()) goTo(recordSeqOf(*cell));
             return;
         default:
             QAbstractScrollArea::keyPressEvent(event);
@@ -324,9 +326,9 @@ void LogGrid::keyPressEvent(QKeyEvent* event) {
 }
 
 void LogGrid::fillMenu(QMenu& menu, GridCell cell) {
-    const GridText gridText(m_logIndex, m_index.records());
+    const LogGridText gridText(m_logIndex, m_index.records());
     menu.addSection(toButtonText(gridText.title(txnAt(cell.column))));
-    for (const GridText::Line& line : gridText.history(shownSeq(), cell.row, txnAt(cell.column)))
+    for (const LogGridText::HistoryLine& line : gridText.history(shownSeq(), cell.row, txnAt(cell.column)))
         menu.addAction(tr("Go to: %1").arg(line.text), this, [this, seq = line.seq] { goTo(seq); });
     menu.addSeparator();
     QAction* newest = menu.addAction(tr("Follow latest"), QKeySequence(Qt::Key_End), this, &LogGrid::followLatest);
@@ -350,7 +352,7 @@ bool LogGrid::viewportEvent(QEvent* event) {
     const auto* help = static_cast<QHelpEvent*>(event);
     const GridGeometry grid = gridGeometry();
     if (const auto cell = grid.cellAt(help->pos())) {
-        const GridText gridText(m_logIndex, m_index.records());
+        const LogGridText gridText(m_logIndex, m_index.records());
         QToolTip::showText(help->globalPos(), gridText.toolTip(shownSeq(), cell->row, txnAt(cell->column)), viewport(),
                            grid.cellRect(*cell));
     } else {

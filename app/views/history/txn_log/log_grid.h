@@ -63,9 +63,10 @@ private:
     void selectCurrent();
     void goTo(std::uint64_t seq);
     void fillMenu(QMenu& menu, GridCell cell);
-    /// Returns the sequence number of the last record up to the cursor that changed the cell's transaction on its
-    /// replica, or 0 if there is none. The commit is excluded because it is not specific to one replica.
-    std::uint64_t recordOf(GridCell cell) const;
+    /// Returns the sequence number of the last record, up to the displayed time, that changed the state of the cell's
+    /// transaction on the cell's replica. Returns 0 if there is none. Commit records are ignored because they are not
+    /// specific to one replica.
+    std::uint64_t recordSeqOf(GridCell cell) const;
     trace::TxnRef txnAt(std::size_t column) const { return m_logIndex.columns()[column]; }
     std::uint64_t shownSeq() const { return m_index.shownState().seq(); }
     GridPainter gridPainter() const { return {m_index, m_logIndex, gridGeometry(), m_theme, font()}; }

@@ -100,29 +100,30 @@ TxnRef TxnLogIndex::proposalOf(NodeId leader, Zxid zxid) const {
 }
 
 TxnRef TxnLogIndex::transactionOf(const trace::Record& r) const {
-    return std::visit(
-        overload{
-            [](const trace::TxnLogged& e) { return e.txn; },
-            [](const trace::Persisted& e) { return e.txn; },
-            [](const trace::Proposed& e) { return e.txn; },
-            [](const trace::Committed& e) { return e.txn; },
-            [](const trace::Applied& e) { return e.txn; },
-            // This event and the next three refer to a whole history, not to a single transaction.
-            [](const trace::SnapshotStarted&) { return TxnRef{}; },
-            [](const trace::TreeReset&) { return TxnRef{}; },
-            [](const trace::ServingStarted&) { return TxnRef{}; },
-            [](const trace::ServingStopped&) { return TxnRef{}; },
-            [&](const trace::ProposalAcked& e) { return proposalOf(r.node, e.zxid); },
-            [](const trace::InFamily<trace::ZabEvents> auto&) { return TxnRef{}; },
-            [](const trace::InFamily<trace::PaxosEvents> auto&) { return TxnRef{}; },
-            [](const trace::InFamily<trace::RecipeEvents> auto&) { return TxnRef{}; },
-            [](const trace::InFamily<trace::StoreEvents> auto&) { return TxnRef{}; },  // Store versions are not logged.
-            [](const trace::ClientLinkChanged&) { return TxnRef{}; },
-            [](const trace::MessageSent& e) { return e.txn(); },
-            [](const trace::InFamily<trace::DriverEvents> auto&) { return TxnRef{}; },
-            [](const trace::InFamily<trace::ClientEvents> auto&) { return TxnRef{}; },
-        },
-        r.event);
+    return std::visit(overload{
+                          [](const trace::TxnLogged& e) { return e.txn; },
+                          [](const trace::Persisted& e) { return e.txn; },
+                          [](const trace::Proposed& e) { return e.txn; },
+                          [](const trace::Committed& e) { return e.txn; },
+                          [](const trace::Applied& e) { return e.txn; },
+                          // SnapshotStarted, TreeReset, ServingStarted and ServingStopped refer to a whole history, not
+                          // to a single transaction.
+                          [](const trace::SnapshotStarted&) { return TxnRef{}; },
+                          [](const trace::TreeReset&) { return TxnRef{}; },
+                          [](const trace::ServingStarted&) { return TxnRef{}; },
+                          [](const trace::ServingStopped&) { return TxnRef{}; },
+                          [&](const trace::ProposalAcked& e) { return proposalOf(r.node, e.zxid); },
+                          [](const trace::InFamily<trace::ZabEvents> auto&) { return TxnRef{}; },
+                          [](const trace::InFamily<trace::PaxosEvents> auto&) { return TxnRef{}; },
+                          [](const trace::InFamily<trace::RecipeEvents> auto&) { return TxnRef{}; },
+                          // Versions in the key-value store are not transaction log entries.
+                          [](const trace::InFamily<trace::StoreEvents> auto&) { return TxnRef{}; },
+                          [](const trace::ClientLinkChanged&) { return TxnRef{}; },
+                          [](const trace::MessageSent& e) { return e.txn(); },
+                          [](const trace::InFamily<trace::DriverEvents> auto&) { return TxnRef{}; },
+                          [](const trace::InFamily<trace::ClientEvents> auto&) { return TxnRef{}; },
+                      },
+                      r.event);
 }
 
 // --- Applying records ---
@@ -158,7 +159,8 @@ void TxnLogIndex::applyToDisk(Replica& row, const trace::Record& r) {
     } else if (trace::as<trace::DiskRead>(r)) {
         row.isRecovering = true;
     } else if (trace::as<trace::TreeReset>(r) && row.isRecovering) {
-        // All transactions on disk have now been reported. Any other logged transaction was lost.
+        // The restarted server has now reported every transaction on its disk. Any other transaction that it had logged
+        // was lost.
         row.isRecovering = false;
         loseUnsynced(row, seq);
     }

@@ -1,7 +1,8 @@
 // Tracks the state of every transaction on every replica throughout a run. The index stores the sequence number of each
-// change, so past states need no replay. Truncations and snapshots remove only durable transactions. Because a disk
-// executes operations in order, transactions logged after a truncation was issued are not yet durable when it
-// completes.
+// change, so past states need no replay.
+//
+// Truncations and snapshots remove only durable transactions. A disk executes operations in order, so a transaction
+// that is logged after a truncation is issued cannot become durable before the truncation completes.
 #pragma once
 
 #include <map>
@@ -30,7 +31,7 @@ enum class EntryStage : std::uint8_t {
 
 struct EntryStatus {
     EntryStage stage = EntryStage::Absent;
-    bool durable = false;
+    bool isDurable = false;
     bool operator==(const EntryStatus&) const = default;
 };
 
@@ -40,7 +41,7 @@ struct EntryHistory {
     std::uint64_t loggedSeq = 0;
     std::uint64_t durableSeq = 0;
     std::uint64_t ackedSeq = 0;
-    std::uint64_t committedSeq = 0;  ///< The commit by any leader.
+    std::uint64_t committedSeq = 0;  ///< Sequence number of the record in which a leader committed the transaction.
     std::uint64_t appliedSeq = 0;
     std::uint64_t removedSeq = 0;
 };
@@ -52,7 +53,7 @@ public:
     /// Reads new records for at most a few milliseconds. Returns true if it has caught up.
     bool readNewRecords();
 
-    /// The rows: voters, then observers.
+    /// Returns the replicas in row order: voters first, then observers.
     const std::vector<NodeId>& replicas() const { return m_replicas; }
     /// The columns: every transaction that has been in any log, sorted by zxid. Ties are ordered by first appearance in
     /// the trace.
@@ -66,7 +67,7 @@ public:
     /// Returns the transaction that the record refers to, or 0 if there is none.
     trace::TxnRef transactionOf(const trace::Record& record) const;
 
-    /// The state after record `seq`, precomputed for repeated calls to entryStatus().
+    /// The state of the replicas after a given record, precomputed for repeated calls to entryStatus().
     struct CursorState {
         std::uint64_t seq = 0;
         std::vector<trace::TxnRef> lastApplied;  ///< The last applied transaction of each row.
@@ -97,7 +98,9 @@ private:
         std::vector<Lifetime> lifetimes;  ///< The latest lifetime of each transaction, indexed by TxnRef::index.
         std::map<trace::TxnRef, std::vector<Lifetime>> earlier;  ///< Previous lifetimes, oldest first.
         std::vector<trace::TxnRef> unsynced;                     ///< Transactions that are logged but not durable.
-        std::vector<Position> tree;                              ///< The last applied transaction as of each `seq`.
+        /// The history of the replica's data tree. Each entry pairs a record's sequence number with the last
+        /// transaction applied as of that record.
+        std::vector<Position> tree;
         /// Indices into `tree` at which the applied history jumps, as after a snapshot or a crash.
         std::vector<std::size_t> jumps;
         bool isRecovering = false;  ///< True while a starting server reports the transactions on its disk.

@@ -28,8 +28,8 @@ namespace {
 constexpr int SchemeColumn = 0;
 constexpr int IdColumn = 1;
 constexpr int FirstPerm = 2;
-constexpr std::array Perms{tree::Perm::Create, tree::Perm::Delete, tree::Perm::Read, tree::Perm::Write,
-                           tree::Perm::Admin};
+constexpr std::array Perms{tree::AclPermission::Create, tree::AclPermission::Delete, tree::AclPermission::Read,
+                           tree::AclPermission::Write, tree::AclPermission::Admin};
 
 /// Returns true if a digest identity has the form "user:HASH" with a Base64 hash, rather than a plain password.
 bool isHashed(const std::string& id) {
@@ -37,7 +37,7 @@ bool isHashed(const std::string& id) {
     if (colon == std::string::npos) return false;
     const auto hash = QByteArray::fromStdString(id.substr(colon + 1));
     const auto bytes = QByteArray::fromBase64Encoding(hash, QByteArray::AbortOnBase64DecodingErrors);
-    constexpr std::array Lengths{20, 32, 64};  // SHA-1, SHA-256, SHA-512
+    constexpr std::array Lengths{20, 32, 64};  // The digest lengths in bytes of SHA-1, SHA-256 and SHA-512.
     return bytes && std::ranges::find(Lengths, bytes.decoded.size()) != Lengths.end();
 }
 
@@ -46,7 +46,7 @@ bool hasValidIdentity(const tree::Acl& entry) {
     return entry.scheme == "digest" ? isHashed(entry.id) : entry.scheme == "auth" || !entry.id.empty();
 }
 
-bool grants(const tree::Acl& entry, tree::Perm perm) {
+bool grants(const tree::Acl& entry, tree::AclPermission perm) {
     return (entry.perms & static_cast<std::int32_t>(perm)) != 0;
 }
 
@@ -133,7 +133,7 @@ QWidget* AclDialog::makePresets() {
     auto* remove = button(tr("&Remove entry"), u"aclRemove"_s, {});
     row->addStretch(1);
     connect(add, &QPushButton::clicked, this, [this] {
-        addEntry({static_cast<std::int32_t>(tree::Perm::Read), "ip", ""});
+        addEntry({static_cast<std::int32_t>(tree::AclPermission::Read), "ip", ""});
         m_table->editItem(m_table->item(m_table->currentRow(), IdColumn));
     });
     connect(remove, &QPushButton::clicked, this, &AclDialog::removeSelected);
@@ -163,7 +163,7 @@ QWidget* AclDialog::makeIdentity() {
     add->setToolTip(tr("The ACL stores a hash of the password"));
     auto* signIn = named(new QPushButton(tr("S&ign in"), bar), u"aclSignIn"_s);
     signIn->setToolTip(
-        tr("Send your requests as this user: %1").arg(GuiClient::requestText(authRequest("USER:PASSWORD"))));
+        tr("Send your requests as this user: %1").arg(GuiClient::requestPreviewText(authRequest("USER:PASSWORD"))));
     hbox(bar, NoMargins, {label, m_user, second, m_password, add, signIn});
     const auto refresh = [this, add, signIn] {
         add->setEnabled(hasCredentials());
@@ -202,16 +202,17 @@ void AclDialog::showUsers() {
     m_signOut->setEnabled(!m_identities.isEmpty());
 }
 
-/// The servers expand the auth scheme to every identity of the session, including any with a mistyped password. If a
-/// user has signed in with several passwords, list only each user's latest identity instead.
+/// Returns an ACL that grants access only to the signed-in users. The servers expand the auth scheme to every identity
+/// of the session, including any with a mistyped password. If a user has signed in with several passwords, the ACL
+/// therefore lists each user's latest identity explicitly.
 std::vector<tree::Acl> AclDialog::creatorOnlyAcl() const {
     const QStringList users = userNamesOf(m_identities);
-    if (users.size() == m_identities.size()) return {{tree::AllPerms, "auth", ""}};
+    if (users.size() == m_identities.size()) return {{tree::AllPermissions, "auth", ""}};
     std::vector<tree::Acl> out;
     for (const QString& user : users) {
         const auto last = std::find_if(m_identities.rbegin(), m_identities.rend(),
                                        [&user](const QString& identity) { return identity.startsWith(user + u':'); });
-        out.push_back({tree::AllPerms, "digest", last->toStdString()});
+        out.push_back({tree::AllPermissions, "digest", last->toStdString()});
     }
     return out;
 }
@@ -234,8 +235,8 @@ std::string AclDialog::typedCredentials() const {
     return (m_user->text() + u':' + m_password->text()).toStdString();
 }
 
-/// A server accepts any password and only checks its hash against ACLs later, so the feedback here is derived from the
-/// ACL.
+/// Signs in and reports whether the password matches the ACL. The dialog checks this itself, because a server accepts
+/// any password at sign-in and compares its hash with ACLs only on later requests.
 void AclDialog::signIn() {
     const std::string user = m_user->text().toStdString();
     const std::string typed = typedCredentials();
@@ -260,7 +261,7 @@ void AclDialog::signIn() {
     }
 }
 
-/// If the user already has an entry, updates the password and keeps the permissions.
+/// Adds the entered user to the ACL. If the user already has an entry, updates the password and keeps the permissions.
 void AclDialog::addUser() {
     const std::string id = tree::digestIdentity(typedCredentials());
     const std::string begin = m_user->text().toStdString() + ":";
@@ -268,7 +269,7 @@ void AclDialog::addUser() {
     const auto known = std::ranges::find_if(
         all, [&begin](const tree::Acl& entry) { return entry.scheme == "digest" && entry.id.starts_with(begin); });
     if (known == all.end()) {
-        addEntry({tree::AllPerms, "digest", id});
+        addEntry({tree::AllPermissions, "digest", id});
     } else {
         m_table->item(static_cast<int>(known - all.begin()), IdColumn)->setText(QString::fromStdString(id));
     }
@@ -331,7 +332,7 @@ bool AclDialog::locksOut() const {
     return std::ranges::none_of(entries(), [this](const tree::Acl& entry) {
         const bool isMine = entry.scheme == "world" || entry.scheme == "auth" ||
                             (entry.scheme == "digest" && m_identities.contains(QString::fromStdString(entry.id)));
-        return isMine && (grants(entry, tree::Perm::Read) || grants(entry, tree::Perm::Admin));
+        return isMine && (grants(entry, tree::AclPermission::Read) || grants(entry, tree::AclPermission::Admin));
     });
 }
 
@@ -349,7 +350,7 @@ QString AclDialog::hintText() const {
         return tr(
             "\u26a0 You entered several passwords for one user, and the auth scheme accepts all of them. Click \"Only "
             "me\" to use only the last password.");
-    if (std::ranges::none_of(all, [](const tree::Acl& entry) { return grants(entry, tree::Perm::Admin); }))
+    if (std::ranges::none_of(all, [](const tree::Acl& entry) { return grants(entry, tree::AclPermission::Admin); }))
         return tr("\u26a0 No entry has Admin permission, so nobody will be able to change this ACL.");
     if (world != all.end() && std::ranges::any_of(all, addsNothing))
         return tr(
@@ -438,7 +439,7 @@ void AclDialog::validate() {
     const bool good = !all.empty() && parsed && *parsed == all;
     const bool isComplete = std::ranges::all_of(all, hasValidIdentity) && m_password->text().isEmpty();
     m_save->setEnabled(good && isComplete && (text != m_originalAcl || isRecursive()));
-    m_save->setToolTip(good && isComplete ? GuiClient::requestText(request()) : QString());
+    m_save->setToolTip(good && isComplete ? GuiClient::requestPreviewText(request()) : QString());
     if (m_table->rowCount() == 0) {
         m_hint->setText(tr("An ACL needs at least one entry."));
     } else if (!good) {

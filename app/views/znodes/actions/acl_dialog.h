@@ -6,7 +6,7 @@
 #include <QStringList>
 #include <string>
 
-#include "app/views/znodes/actions/pending_dialogs.h"
+#include "app/views/znodes/actions/pending_dialog_tracker.h"
 
 class QCheckBox;
 class QLabel;
@@ -30,7 +30,7 @@ public:
     /// Returns the edited ACL in canonical text form (see tree/acl_text.h).
     std::string acl() const;
     command::ClientRequest request() const override;
-    /// Also shows the znode's current ACL and uses its version for the next request.
+    /// Shows the failure and the znode's current ACL. The next request uses the current ACL version.
     void showFailure(const QString& reason, bool isOutcomeKnown, const tree::Znode* current) override;
     /// Returns an error if `current` is not the znode whose ACL was read, or an empty string otherwise. The servers
     /// compare only the ACL version, which a recreated znode may share.

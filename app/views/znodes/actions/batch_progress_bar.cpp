@@ -48,7 +48,8 @@ void BatchProgressBar::showResult(const QString& message) {
 
 void BatchProgressBar::refresh() {
     setVisible(m_batch.isRunning() || m_messageTimer.isActive());
-    // A wrapped label could push the bar and the Stop button out of a short panel.
+    // Disable word wrap during a batch, because a wrapped label could push the progress bar and the Stop button out of
+    // a short panel.
     m_label->setWordWrap(!m_batch.isRunning());
     m_bar->setVisible(m_batch.isRunning());
     m_stop->setVisible(m_batch.isRunning());

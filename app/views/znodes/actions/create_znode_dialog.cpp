@@ -135,7 +135,7 @@ void CreateZnodeDialog::validate() {
     m_ttl->setEnabled(mode() == CreateMode::Ttl || mode() == CreateMode::TtlSequential);
     const QString error = validationError();
     m_create->setEnabled(error.isEmpty());
-    const QString command = error.isEmpty() ? GuiClient::requestText(request()) : QString();
+    const QString command = error.isEmpty() ? GuiClient::requestPreviewText(request()) : QString();
     m_create->setToolTip(command);
     if (!error.isEmpty()) {
         m_hint->setText(error);

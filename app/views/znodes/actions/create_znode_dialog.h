@@ -6,7 +6,7 @@
 #include <string>
 
 #include "app/model/clients/gui_client.h"
-#include "app/views/znodes/actions/pending_dialogs.h"
+#include "app/views/znodes/actions/pending_dialog_tracker.h"
 
 class QCheckBox;
 class QComboBox;
@@ -49,7 +49,8 @@ private:
     QLineEdit* m_acl;
     QLabel* m_hint;
     QPushButton* m_create = nullptr;
-    QPushButton* m_later;  ///< Hides a reopened dialog without discarding its input.
+    /// The button that hides the dialog without discarding its input after a request has failed.
+    QPushButton* m_later;
 };
 
 }  // namespace qs::app

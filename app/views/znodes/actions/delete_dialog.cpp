@@ -55,9 +55,10 @@ DeleteDialog::DeleteDialog(const QStringList& paths, const WritePlan& plan, QWid
     }
     auto* buttons = makeDialogButtons(this);
     m_delete = named(buttons->addButton(tr("&Delete"), QDialogButtonBox::AcceptRole), u"deleteConfirm"_s);
-    m_delete->setToolTip(GuiClient::requestText(plan.requests.front()));
+    m_delete->setToolTip(GuiClient::requestPreviewText(plan.requests.front()));
     m_delete->setAutoDefault(false);
-    // When a count must be typed, Enter triggers Delete, and does nothing until the count is correct.
+    // If the user must type the znode count to confirm, Enter triggers Delete instead of Cancel. Delete is disabled
+    // until the count is correct.
     buttons->button(QDialogButtonBox::Cancel)->setAutoDefault(!m_typed);
     (m_typed ? m_delete : buttons->button(QDialogButtonBox::Cancel))->setDefault(true);
     column->addStretch(1);

@@ -67,7 +67,7 @@ void ImportDialog::replan() {
     const auto ephemerals = m_ephemerals->isChecked() ? EphemeralPolicy::MakePersistent : EphemeralPolicy::Skip;
     const ImportPolicy policy{m_overwrite->isChecked(), ephemerals};
     if (validationError().isEmpty()) {
-        m_plan.submit(m_file->znodes.size() > LargeSubtreeSize,
+        m_plan.submit(m_file->znodes.size() > LargeSubtreeZnodeCount,
                       [file = m_file, to = targetPath(), tree = m_tree, policy] {
                           return planCreation(file->znodes, to, tree, policy);
                       });

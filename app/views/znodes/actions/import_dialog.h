@@ -24,7 +24,7 @@ public:
 
     std::string targetPath() const;
     /// Call only after the dialog has been accepted.
-    WritePlan takePlan() { return m_plan.take(); }
+    WritePlan takePlan() { return m_plan.takeResult(); }
 
 private:
     void replan();

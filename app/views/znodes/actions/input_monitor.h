@@ -13,7 +13,7 @@ public:
     void startMonitoring();
     /// Returns true if the user has not typed anywhere or clicked in the panel since startMonitoring(). Shortcuts are
     /// ignored, so that the user can resume the run. Returns false before the first startMonitoring().
-    bool isIdle() const { return m_isIdle; }
+    bool isUserIdle() const { return m_isIdle; }
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

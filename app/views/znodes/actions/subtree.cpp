@@ -15,7 +15,7 @@ using command::MultiOperation;
 
 namespace {
 
-/// Limits of one multi, well below ZooKeeper's packet limit of 1 MiB.
+/// Size limits for one multi request. They keep the request well below ZooKeeper's packet limit of 1 MiB.
 constexpr std::size_t MaxMultiOps = 500;
 constexpr std::size_t MaxMultiBytes = 500'000;
 
@@ -38,7 +38,8 @@ MultiOperation part(ClientVerb verb, const std::string& path, const std::string&
     return out;
 }
 
-/// Packs consecutive parts into multis. Requests that cannot be part of a multi are sent between them, in order.
+/// Packs consecutive operations into multi requests. An operation that is not allowed in a multi is sent as a separate
+/// request, in its original order.
 class Planner {
 public:
     void add(MultiOperation p) {
@@ -106,7 +107,7 @@ bool isReservedPath(const std::string& path) {
 }
 
 bool isLargeSubtree(const tree::Tree& tree, const std::string& path) {
-    return static_cast<std::size_t>(tree.descendantCount(path)) > LargeSubtreeSize;
+    return static_cast<std::size_t>(tree.descendantCount(path)) > LargeSubtreeZnodeCount;
 }
 
 std::vector<SubtreeZnode> subtreeOf(const tree::Tree& tree, const std::string& path) {
@@ -123,7 +124,7 @@ WritePlan planCreation(const std::vector<SubtreeZnode>& znodes, const std::strin
         const std::string path = resolvePath(target, znode.path);
         const tree::Znode* existing = tree.find(path);
         const bool ephemeral = znode.kind == tree::ZnodeKind::Ephemeral;
-        if (existing && policy.overwrite && *existing->data != *znode.data) {
+        if (existing && policy.overwriteExisting && *existing->data != *znode.data) {
             planner.add(part(ClientVerb::Set, path, std::string(*znode.data), existing->version));
             ++plan.updateCount;
         } else if (existing || (ephemeral && policy.ephemeralPolicy == EphemeralPolicy::Skip)) {

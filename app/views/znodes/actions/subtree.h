@@ -25,9 +25,9 @@ struct SubtreeZnode {
     std::int32_t version = 0;
 };
 
-/// Copying or planning more znodes than this would block the UI.
-inline constexpr std::size_t LargeSubtreeSize = 5'000;
-/// Returns true if the znode has more than LargeSubtreeSize descendants. Does not iterate over its children.
+/// Subtrees with more znodes than this are processed in the background, because copying them would block the UI.
+inline constexpr std::size_t LargeSubtreeZnodeCount = 5'000;
+/// Returns true if the znode has more than LargeSubtreeZnodeCount descendants. Does not iterate over its children.
 bool isLargeSubtree(const tree::Tree& tree, const std::string& path);
 
 /// Returns the znode at `path` and its descendants, parents first, or nothing if the znode does not exist. Excludes
@@ -36,7 +36,7 @@ std::vector<SubtreeZnode> subtreeOf(const tree::Tree& tree, const std::string& p
 
 enum class EphemeralPolicy { Skip, MakePersistent };
 struct ImportPolicy {
-    bool overwrite = false;  ///< Whether to replace the data of existing znodes.
+    bool overwriteExisting = false;  ///< Whether to replace the data of existing znodes.
     EphemeralPolicy ephemeralPolicy = EphemeralPolicy::Skip;
 };
 struct WritePlan {

@@ -162,7 +162,8 @@ Result<SubtreeFile> parseSubtree(const QByteArray& bytes) {
     if (!znodes) return znodes.error();
     out.znodes = std::move(znodes).value();
     if (out.znodes.empty()) return Error{"znodes", "expected at least one znode"};
-    // The file stores the root path once, but an import repeats it in the request for every znode.
+    // Limits the total size of all copies of the root path. The file stores the path once, but an import repeats it in
+    // the request for every znode.
     constexpr std::size_t MaxRootMiB = 64;
     if (out.rootPath.size() * out.znodes.size() > MaxRootMiB << 20U)
         return Error{"root", "the expanded paths exceed the limit of " + std::to_string(MaxRootMiB) + " MiB"};

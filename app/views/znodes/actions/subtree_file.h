@@ -16,8 +16,8 @@ struct SubtreeFile {
 };
 
 QByteArray serializeSubtree(const SubtreeFile& file);
-/// On failure, the error location is "line N" for malformed JSON, "line 1" for an unsupported format or version, and
-/// otherwise the invalid field, such as "root" or "znodes[3]".
+/// Parses an exported subtree. On failure, the error location is "line N" for malformed JSON and "line 1" for an
+/// unsupported format or version. For other errors, the location is the invalid field, such as "root" or "znodes[3]".
 Result<SubtreeFile> parseSubtree(const QByteArray& bytes);
 
 }  // namespace qs::app

@@ -9,7 +9,7 @@
 namespace qs::app {
 
 QString rejectionReason(const command::ClientRequest& request, tree::ErrorCode error) {
-    // The GUI always sends the version that it last read.
+    // BadVersion implies a concurrent write, because the GUI always sends the version that it last read.
     if (error == tree::ErrorCode::BadVersion) return WriteBatch::tr("another client has modified the znode");
     if (request.verb != command::ClientVerb::Create || error != tree::ErrorCode::NoNode) return errorReasonText(error);
     const std::string parent(tree::parentPath(request.path));
@@ -23,7 +23,8 @@ WriteBatch::WriteBatch(GuiClient& client, QObject* parent)
 
 void WriteBatch::start(const QString& title, std::vector<command::ClientRequest> requests) {
     if (isRunning() || requests.empty()) return;
-    m_title = abbreviated(title, MaxNameLength + 20);  // Leaves space for the verb.
+    // The extra 20 characters allow for the verb that precedes the path.
+    m_title = abbreviated(title, MaxNameLength + 20);
     m_requests = std::move(requests);
     sendNext();
 }

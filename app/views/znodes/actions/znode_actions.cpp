@@ -14,9 +14,9 @@
 #include "app/views/znodes/actions/acl_dialog.h"
 #include "app/views/znodes/actions/create_znode_dialog.h"
 #include "app/views/znodes/actions/delete_dialog.h"
+#include "app/views/znodes/actions/duplicate_or_move_dialog.h"
 #include "app/views/znodes/actions/import_dialog.h"
 #include "app/views/znodes/actions/subtree_file.h"
-#include "app/views/znodes/actions/target_dialog.h"
 #include "app/views/znodes/editor/data_format.h"
 #include "app/views/znodes/editor/run_with_progress.h"
 #include "engine/base/io/read_file.h"
@@ -30,7 +30,8 @@ namespace {
 /// Maximum file size for importFrom(), which reads the whole file into memory.
 constexpr std::size_t MaxFileBytes = std::size_t{256} * 1024 * 1024;
 const QString SubtreeMime = u"application/x-quorumscope-znodes"_s;
-constexpr qsizetype LargeFileBytes = qsizetype{256} * 1024;  ///< Reading a larger file would block the UI.
+/// Larger files are processed in the background to avoid blocking the UI.
+constexpr qsizetype LargeFileBytes = qsizetype{256} * 1024;
 
 /// Returns the contents of an export file and the number of znodes in it.
 std::pair<QByteArray, int> exportOf(const tree::Tree& tree, const std::string& path) {
@@ -50,8 +51,8 @@ ZnodeActions::ZnodeActions(GuiClient& client, const RequestTracker& requests, Wr
       m_window(window),
       m_dialogs(*window) {
     makeActions();
-    connect(&m_dialogs, &PendingDialogs::submitted, this, &ZnodeActions::send);
-    connect(&m_dialogs, &PendingDialogs::succeeded, this, &ZnodeActions::finishAcl);
+    connect(&m_dialogs, &PendingDialogTracker::submitted, this, &ZnodeActions::send);
+    connect(&m_dialogs, &PendingDialogTracker::succeeded, this, &ZnodeActions::finishAcl);
     connect(&m_batch, &WriteBatch::changed, this, &ZnodeActions::refresh);
     refresh();
 }
@@ -113,11 +114,11 @@ void ZnodeActions::makeWatchMenu() {
     for (const auto kind : {DataWatch, ExistsWatch, ChildWatch, Persistent, PersistentRecursive}) {
         QAction* one = m_watchMenu.addAction(u"&%1  %2"_s.arg(++number).arg(watchTypeText(kind)), this,
                                              [this, kind] { emit watchRequested(kind); });
-        one->setToolTip(GuiClient::requestText(watchRequest("PATH", kind)));
+        one->setToolTip(GuiClient::requestPreviewText(watchRequest("PATH", kind)));
     }
     m_watchMenu.addSeparator();
     QAction* stop = m_watchMenu.addAction(tr("&Stop watching"), this, [this] { emit unwatchRequested(); });
-    stop->setToolTip(GuiClient::requestText(unwatchRequest("PATH")));
+    stop->setToolTip(GuiClient::requestPreviewText(unwatchRequest("PATH")));
     m_all.append(m_watchMenu.menuAction());
 }
 
@@ -161,20 +162,21 @@ void ZnodeActions::refresh() {
     const std::string path = m_path.empty() ? "PATH" : m_path;
     const std::string child = childPath(path, "NAME");
     const std::int32_t version = node ? node->version : -1;
-    updateWriteAction(
-        m_create, isUserZnode && node->kind != tree::ZnodeKind::Ephemeral,
-        tr("New child (Ctrl+N): %1").arg(GuiClient::requestText(createRequest(child, "DATA", CreateMode::Persistent))));
+    updateWriteAction(m_create, isUserZnode && node->kind != tree::ZnodeKind::Ephemeral,
+                      tr("New child (Ctrl+N): %1")
+                          .arg(GuiClient::requestPreviewText(createRequest(child, "DATA", CreateMode::Persistent))));
     updateWriteAction(m_save, m_savable,
-                      tr("Save (Ctrl+S): %1").arg(GuiClient::requestText(setRequest(path, "DATA", version))));
+                      tr("Save (Ctrl+S): %1").arg(GuiClient::requestPreviewText(setRequest(path, "DATA", version))));
     updateWriteAction(m_duplicate, notRoot, tr("client you: multi create …"));
     updateWriteAction(m_move, notRoot, tr("client you: multi create …; delete …"));
     updateWriteAction(m_import, exists, tr("client you: multi create …"));
     updateWriteAction(m_pasteTree, isUserZnode, tr("Paste znodes copied from this or another ensemble"));
     updateWriteAction(m_fromFile, exists, tr("Load the file into the editor for review before saving"));
-    updateWriteAction(m_acl, exists, GuiClient::requestText(setAclRequest(path, "ACL", node ? node->aversion : -1)));
+    updateWriteAction(m_acl, exists,
+                      GuiClient::requestPreviewText(setAclRequest(path, "ACL", node ? node->aversion : -1)));
     updateWriteAction(m_watchMenu.menuAction(), exists, tr("Set a watch to be notified of changes"));
     updateWriteAction(m_delete, canDelete(),
-                      tr("Delete (Del): %1").arg(GuiClient::requestText(deleteRequest(path, version))));
+                      tr("Delete (Del): %1").arg(GuiClient::requestPreviewText(deleteRequest(path, version))));
     m_copyPath->setEnabled(hasSelection());
     m_history->setEnabled(hasSelection());
     for (QAction* action : m_readActions)
@@ -209,8 +211,9 @@ void ZnodeActions::deleteSelected() {
     if (!canDelete()) return;
     const QStringList paths = selectedPaths();
     const auto isLarge = [this](const std::string& path) { return isLargeSubtree(m_tree(), path); };
-    auto plan = runWithProgress(m_window, m_paths.size() > LargeSubtreeSize || std::ranges::any_of(m_paths, isLarge),
-                                [tree = m_tree(), all = m_paths] { return planDeletion(tree, all); });
+    auto plan =
+        runWithProgress(m_window, m_paths.size() > LargeSubtreeZnodeCount || std::ranges::any_of(m_paths, isLarge),
+                        [tree = m_tree(), all = m_paths] { return planDeletion(tree, all); });
     if (!plan) return;
     DeleteDialog dialog(paths, *plan, m_window);
     if (dialog.exec() != QDialog::Accepted) return destroyAsync(std::move(plan));
@@ -218,14 +221,14 @@ void ZnodeActions::deleteSelected() {
 }
 
 void ZnodeActions::duplicate() {
-    TargetDialog dialog(TargetDialog::Purpose::Duplicate, m_path, m_tree(), m_window);
+    DuplicateOrMoveDialog dialog(DuplicateOrMoveDialog::Operation::Duplicate, m_path, m_tree(), m_window);
     if (dialog.exec() != QDialog::Accepted) return;
     emit aboutToCreate(dialog.targetPath());
     m_batch.start(tr("Duplicating %1").arg(QString::fromStdString(m_path)), dialog.takePlan().requests);
 }
 
 void ZnodeActions::move() {
-    TargetDialog dialog(TargetDialog::Purpose::Move, m_path, m_tree(), m_window);
+    DuplicateOrMoveDialog dialog(DuplicateOrMoveDialog::Operation::Move, m_path, m_tree(), m_window);
     if (dialog.exec() != QDialog::Accepted) return;
     emit aboutToCreate(dialog.targetPath());
     connect(
@@ -286,7 +289,7 @@ void ZnodeActions::finishAcl(const RequestDialog& dialog) {
 }
 
 void ZnodeActions::applyRecursiveAcl() {
-    auto [path, requests] = m_recursiveAcl.take();
+    auto [path, requests] = m_recursiveAcl.takeResult();
     const QString title = tr("Setting ACLs under %1").arg(QString::fromStdString(path));
     if (m_batch.isRunning())
         return emit statusMessage(

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "app/model/clients/gui_client.h"
-#include "app/views/znodes/actions/pending_dialogs.h"
+#include "app/views/znodes/actions/pending_dialog_tracker.h"
 #include "app/views/znodes/actions/subtree_file.h"
 #include "app/views/znodes/actions/write_batch.h"
 #include "app/views/znodes/editor/latest_async_result.h"
@@ -33,7 +33,7 @@ public:
     void setSelection(const std::string& path, std::vector<std::string> all);
     void setSaveEnabled(bool savable);
     /// Returns the create and ACL dialogs that are waiting for a response or for the user.
-    PendingDialogs& pendingDialogs() { return m_dialogs; }
+    PendingDialogTracker& pendingDialogs() { return m_dialogs; }
     /// Takes over the dialogs and signed-in identities of an instance that is about to be deleted.
     void takeStateFrom(ZnodeActions& other);
     /// Disables writes and uses `reason` as the explanation. An empty string enables writes.
@@ -62,7 +62,7 @@ signals:
     void subtreeMoved(const std::string& from, const std::string& to);
     /// Emitted with the contents of a file that the user chose as the selected znode's data.
     void dataImported(const std::string& bytes);
-    /// A message for the status line.
+    /// Emitted with a message to show in the status line.
     void statusMessage(const QString& message);
 
 private:
@@ -102,13 +102,15 @@ private:
     WriteBatch& m_batch;
     std::function<const tree::Tree&()> m_tree;
     QWidget* m_window;
-    PendingDialogs m_dialogs;
+    PendingDialogTracker m_dialogs;
     /// A path and the requests that apply its ACL to its descendants.
     LatestAsyncResult<std::pair<std::string, std::vector<command::ClientRequest>>> m_recursiveAcl{
         [this] { applyRecursiveAcl(); }};
     /// The identities of the client named by m_signedIn, as maintained by addIdentity().
     QStringList m_identities;
-    std::string m_signedIn;  ///< The name of the GUI's client. Its identities last only as long as its session.
+    /// The name of the GUI client that signed in. The identities in m_identities are valid only for that client's
+    /// session.
+    std::string m_signedIn;
     std::string m_path;
     std::vector<std::string> m_paths;
     bool m_savable = false;

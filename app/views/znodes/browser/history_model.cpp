@@ -36,7 +36,7 @@ public:
             removed(path, true);
     }
     void operator()(const tree::MultiTxn& t) {
-        if (t.failed()) return;
+        if (t.hasFailed()) return;
         for (const tree::TxnPart& part : t.parts)
             std::visit(*this, part);
     }
@@ -155,11 +155,11 @@ QString HistoryModel::describe(const ZnodeChange& change) const {
         case ZnodeChange::Kind::AclSet:
             return tr("ACL set, version %1").arg(change.version);
         case ZnodeChange::Kind::Deleted:
-            return change.sessionEnded ? tr("deleted (session ended)") : tr("deleted");
+            return change.isSessionCleanup ? tr("deleted (session ended)") : tr("deleted");
         case ZnodeChange::Kind::ChildCreated:
             return tr("child %1 created").arg(QString::fromStdString(change.childName));
         case ZnodeChange::Kind::ChildDeleted:
-            return change.sessionEnded
+            return change.isSessionCleanup
                        ? tr("child %1 deleted (session ended)").arg(QString::fromStdString(change.childName))
                        : tr("child %1 deleted").arg(QString::fromStdString(change.childName));
     }

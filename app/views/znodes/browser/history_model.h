@@ -16,10 +16,10 @@ namespace qs::app {
 struct ZnodeChange {
     enum class Kind { Created, DataSet, AclSet, Deleted, ChildCreated, ChildDeleted };
     Kind kind = Kind::Created;
-    tree::Data data;            ///< The data written, for Created and DataSet.
-    std::string childName;      ///< The child's name, for ChildCreated and ChildDeleted.
-    std::int32_t version = 0;   ///< The new version, for DataSet and AclSet.
-    bool sessionEnded = false;  ///< True if an ephemeral znode was deleted because its session ended.
+    tree::Data data;                ///< The data written, for Created and DataSet.
+    std::string childName;          ///< The child's name, for ChildCreated and ChildDeleted.
+    std::int32_t version = 0;       ///< The new version, for DataSet and AclSet.
+    bool isSessionCleanup = false;  ///< True if an ephemeral znode was deleted because its session ended.
 };
 /// Returns the transaction's effects on the znode at `path`, in order. Empty if the znode is not affected.
 std::vector<ZnodeChange> changesOf(const tree::Txn& txn, const std::string& path);
@@ -66,10 +66,12 @@ private:
     const trace::Tables& m_tables;
     std::function<QString(SessionId)> m_names;
     std::string m_path;
-    trace::TxnRef m_head;  ///< The latest transaction covered once the scan completes.
-    trace::TxnRef m_end;   ///< The scan stops here, because existing rows cover the rest. 0 for a full scan.
-    trace::TxnRef m_at;    ///< The next transaction to scan.
-    int m_insertAt = 0;    ///< The row at which the next change is inserted.
+    trace::TxnRef m_head;  ///< The newest transaction that the rows will cover once the scan completes.
+    /// The transaction at which the backward scan stops, because existing rows cover all earlier changes. 0 for a full
+    /// scan.
+    trace::TxnRef m_end;
+    trace::TxnRef m_at;  ///< The next transaction to scan.
+    int m_insertAt = 0;  ///< The row at which the next change is inserted.
     bool m_includeChildren = false;
     std::vector<Row> m_rows;
     QTimer m_timer;

@@ -36,8 +36,9 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientInfo& clients, Vie
       m_editButton(named(new QPushButton(tr("&Edit"), this), u"historyTake"_s)),
       m_goToButton(named(new QPushButton(tr("G&o to write"), this), u"historyGo"_s)) {
     m_model->setSessionNameLookup([this](SessionId session) {
-        return isGuiClient(m_clients.requests.builtInClientOf(session)) ? tr("you")
-                                                                        : shortSessionName(session, m_clients.requests);
+        return isGuiClient(m_clients.requests.builtInClientNameOf(session))
+                   ? tr("you")
+                   : shortSessionName(session, m_clients.requests);
     });
     m_view->setAccessibleName(tr("Znode history"));
     m_view->setModel(m_model);

@@ -27,7 +27,8 @@ ReplicaBar::ReplicaBar(const TraceIndex& index, QWidget* parent)
     m_other->setToolTip(tr("Node to compare with the one above"));
     for (QComboBox* box : {m_replica, m_other})
         box->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    m_other->setMinimumWidth(fontMetrics().averageCharWidth() * 8);  // A long count must not widen the panel.
+    // Set a small minimum width, so that a long difference count cannot widen the panel.
+    m_other->setMinimumWidth(fontMetrics().averageCharWidth() * 8);
     m_previous->setAccessibleName(tr("Previous difference"));
     m_next->setAccessibleName(tr("Next difference"));
     m_topRow->setSpacing(8);
@@ -42,7 +43,7 @@ ReplicaBar::ReplicaBar(const TraceIndex& index, QWidget* parent)
 }
 
 QString ReplicaBar::replicaLabel(const NodeState& node) const {
-    switch (node.alive ? node.zab.role : trace::Role::Down) {
+    switch (node.isAlive ? node.zab.role : trace::Role::Down) {
         case trace::Role::Down:
             break;
         case trace::Role::Looking:

@@ -29,7 +29,7 @@ public:
     /// `found` is the number of differences, or nullopt if it is not known yet. `current` is the 1-based index of the
     /// selected difference, or 0 if none is selected.
     void setDifferenceCounter(std::optional<int> found, int current);
-    /// Opens the list of replicas to compare with. That combo box is hidden while comparison is off.
+    /// Opens the combo box for choosing the replica to compare with. The combo box is hidden while comparison is off.
     void openComparison();
     /// Adds a widget next to the replica selector.
     void addTrailingWidget(QWidget* widget) { m_topRow->addWidget(widget, 1); }

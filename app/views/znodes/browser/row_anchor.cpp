@@ -12,8 +12,8 @@ class RowAnchor : public QObject {
 public:
     explicit RowAnchor(QTreeView& view) : QObject(&view), m_view(view) {}
 
-    /// Anchors to the current row if it is visible, or else to the first visible row. Runs once per event loop
-    /// iteration.
+    /// Records the position of the current row if that row is visible, or else of the first visible row. Runs at most
+    /// once per event loop iteration.
     void capture() {
         if (m_scrolled > 0) return;
         m_scrolled = m_view.verticalScrollBar()->value();
@@ -48,7 +48,8 @@ void setModelWithRowAnchor(QTreeView& view, QAbstractItemModel& model) {
     auto* anchor = new RowAnchor(view);
     QObject::connect(&model, &QAbstractItemModel::rowsAboutToBeInserted, anchor, &RowAnchor::capture);
     QObject::connect(&model, &QAbstractItemModel::rowsAboutToBeRemoved, anchor, &RowAnchor::capture);
-    // Must come last, because the view discards its row positions when it is notified of a change.
+    // Set the model after connecting the anchor, so that the anchor is notified of changes first. The view discards its
+    // row positions when it is notified.
     view.setModel(&model);
 }
 

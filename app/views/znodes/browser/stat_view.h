@@ -20,8 +20,8 @@ class StatView : public StableScrollArea {
     Q_OBJECT
 public:
     explicit StatView(QWidget* parent = nullptr);
-    /// `znode` is the znode at `path`, or null if nothing is selected or it has been deleted. `owner` is passed to
-    /// statLines().
+    /// Shows the stat of `znode`, which is the znode at `path`. `znode` is null if nothing is selected or the znode has
+    /// been deleted. `owner` describes the owner of an ephemeral znode.
     void setZnode(const std::string& path, const tree::Znode* znode, const QString& owner = {});
 
 signals:

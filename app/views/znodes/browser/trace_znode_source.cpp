@@ -31,10 +31,11 @@ std::vector<Child> childrenFrom(const tree::Tree& tree, const std::string& path,
     std::vector<Child> out;
     const std::string prefix = childPath(path, {});
     tree.forEachFrom(prefix + from, [&](std::string_view child, const tree::Znode& znode) {
-        if (child == path) return true;  // The root sorts before its own children.
+        // Skip the root, which is the only znode that can appear in the range of its own children.
+        if (child == path) return true;
         if (!child.starts_with(prefix) || child.find('/', prefix.size()) != std::string_view::npos) return false;
         out.push_back({child.substr(prefix.size()), &znode});
-        return out.size() <= ZnodeSource::PageSize;
+        return out.size() <= ZnodeSource::MaxEntriesPerPage;
     });
     return out;
 }
@@ -62,7 +63,7 @@ private:
         if (m_isStopped) return;
         if (!isPaused) return emit finished({});
         QTimer::singleShot(0, this, &SnapshotWalk::step);
-        emit progressed();
+        emit progressChanged();
     }
 
     const tree::Tree m_tree;
@@ -92,14 +93,15 @@ void TraceZnodeSource::setTrees(const tree::Tree& tree, const std::optional<tree
 
 bool TraceZnodeSource::reportChanges(const tree::Tree& before, const tree::Tree& now) {
     std::vector<std::string> paths;
-    // Limits the traversal. Trees from different replicas share no structure, so every znode would be visited.
+    // Count the visited znodes to limit the traversal. Trees from different replicas share no structure, so comparing
+    // them would visit every znode.
     std::size_t seen = 0;
     now.forEachDifference(before, [&](std::string_view path, const tree::Znode* was, const tree::Znode* is) {
         if (!was || !is || was->mzxid != is->mzxid || was->childCount != is->childCount) paths.emplace_back(path);
-        return ++seen <= PageSize;
+        return ++seen <= MaxEntriesPerPage;
     });
-    emit entriesChanged(paths, seen <= PageSize);
-    return seen <= PageSize;
+    emit entriesChanged(paths, seen <= MaxEntriesPerPage);
+    return seen <= MaxEntriesPerPage;
 }
 
 void TraceZnodeSource::clear() {
@@ -142,7 +144,7 @@ std::optional<ZnodeSource::Page> TraceZnodeSource::children(const std::string& p
     while (a != here.end() || b != there.end()) {
         const int order = a == here.end() ? 1 : b == there.end() ? -1 : a->name.compare(b->name);
         const std::string_view name = order <= 0 ? a->name : b->name;
-        if (page.entries.size() == PageSize) return Page{std::move(page.entries), std::string(name)};
+        if (page.entries.size() == MaxEntriesPerPage) return Page{std::move(page.entries), std::string(name)};
         const tree::Znode* left = order <= 0 ? a++->znode : nullptr;
         const tree::Znode* right = order >= 0 ? b++->znode : nullptr;
         page.entries.push_back(combinedEntry(name, left, right));
@@ -171,7 +173,7 @@ QVariant TraceZnodeSource::nameData(const std::string& path, int role) const {
                            role == Qt::AccessibleDescriptionRole;
     if (!isHandled) return {};
     const tree::Znode* znode = find(path);
-    const bool isProtected = znode && !tree::permits(znode->acl, tree::Perm::Read, {});
+    const bool isProtected = znode && !tree::permits(znode->acl, tree::AclPermission::Read, {});
     if (role == Qt::DecorationRole) return isProtected ? QVariant(lineIcon(Icon::Lock)) : QVariant();
     const QString name = QString::fromUtf8(role == Qt::DisplayRole ? znodeName(path) : std::string_view(path));
     if (role == Qt::DisplayRole) return znode ? nameWithKind(name, znode->kind) : name;
@@ -194,7 +196,8 @@ QString TraceZnodeSource::markText(const std::string& path) const {
             break;
     }
     const int below = m_comparison.diff().differenceCountBelow(path);
-    constexpr int Many = 1000;  // The column is too narrow for both a long number and the word.
+    // Counts this large are shown without a label, because the column is too narrow for both.
+    constexpr int Many = 1000;
     if (below >= Many) return QStringLiteral("\u2193 %1").arg(below);
     return below > 0 ? tr("\u2193 %n below", nullptr, below) : QString();
 }
@@ -202,13 +205,13 @@ QString TraceZnodeSource::markText(const std::string& path) const {
 QColor TraceZnodeSource::markColor(const std::string& path) const {
     switch (m_comparison.diff().kindOf(path)) {
         case DifferenceKind::OnlyLeft:
-            return m_theme.good;
+            return m_theme.statusOk;
         case DifferenceKind::OnlyRight:
-            return m_theme.bad;
+            return m_theme.statusError;
         case DifferenceKind::None:
             return m_theme.mutedText;
         default:
-            return m_theme.leading;
+            return m_theme.leaderNode;
     }
 }
 

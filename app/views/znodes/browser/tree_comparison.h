@@ -23,7 +23,8 @@ public:
     void clear();
     /// Returns true if a comparison has completed since clear().
     bool hasResult() const { return m_diff.result().has_value(); }
-    /// Empty unless hasResult() is true. May contain paths that no longer exist in the latest trees.
+    /// Returns the latest differences, which are empty unless hasResult() is true. The result may contain paths that no
+    /// longer exist in the latest trees.
     const TreeDiff& diff() const;
 
 signals:

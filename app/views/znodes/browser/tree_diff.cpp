@@ -54,7 +54,7 @@ DifferenceKind TreeDiff::kindOf(std::string_view path) const {
     return at != m_all.end() && at->path == path ? at->kind : DifferenceKind::None;
 }
 
-/// In row order, a znode's descendants immediately follow it.
+/// Relies on the sort order, in which a znode's descendants immediately follow the znode.
 int TreeDiff::differenceCountBelow(std::string_view path) const {
     const std::string start = path == "/" ? "/" : std::string(path) + "/";
     const auto first = lowerBound(path) + (kindOf(path) == DifferenceKind::None ? 0 : 1);

@@ -20,16 +20,16 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int NameWidth = 175;        ///< Pixels, when the data column is visible.
-constexpr int MarkWidth = 96;         ///< Pixels.
+constexpr int NameWidth = 175;        ///< Width of the name column in pixels while the data column is visible.
+constexpr int MarkWidth = 96;         ///< Width of the Difference column in pixels.
 constexpr int MinWidthForData = 320;  ///< Minimum unscaled page width for showing the data column.
-constexpr int MinWidth = 220;         ///< Pixels. Fits names four levels deep.
-constexpr int MinRows = 3;            ///< Including the header.
+constexpr int MinWidth = 220;         ///< Minimum page width in pixels, which fits names nested four levels deep.
+constexpr int MinRows = 3;            ///< Minimum number of visible rows, including the header.
 
 /// Maximum number of rows selected by one action. Qt iterates over all selected cells on every layout change.
 constexpr int MaxSelectedRows = 1000;
 
-/// All rows must have the same height.
+/// A tree view that limits how many rows can be selected at once. All rows must have the same height.
 class LimitedSelectionView : public QTreeView {
 public:
     explicit LimitedSelectionView(std::function<void()> onLimitExceeded)
@@ -110,7 +110,8 @@ void TreePage::resizeEvent(QResizeEvent* event) {
     if (wasVisible) m_view->scrollTo(m_view->currentIndex());
 }
 
-/// Names take priority when space is tight, because the selected znode's data is also shown below the tree.
+/// Sizes the columns. The name column takes priority when space is tight, because the selected znode's data is also
+/// shown below the tree.
 void TreePage::fitColumns() {
     const bool comparing = source().isComparing();
     const bool hasData = width() >= scaled(MinWidthForData) * (comparing ? 2 : 1);
@@ -222,7 +223,7 @@ void TreePage::showFilterCount() {
     if (!m_find->isVisible() || m_find->mode() != FindBar::Mode::Filter) return;
     const tree::Znode* folder = source().find(m_folder);
     const int all = folder ? folder->childCount : 0;
-    m_find->setStatus(tr("%1 of %n child(ren)", nullptr, all).arg(m_model->filteredCount()), false);
+    m_find->setStatus(tr("%1 of %n child(ren)", nullptr, all).arg(m_model->filteredChildCount()), false);
 }
 
 void TreePage::closeFind() {

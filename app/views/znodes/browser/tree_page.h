@@ -43,7 +43,7 @@ signals:
     void currentPathChanged();
     /// Emitted when the user presses Enter in the tree or double-clicks a row.
     void activated();
-    /// A message for the status line.
+    /// Emitted with a message to show in the status line.
     void statusMessage(const QString& message);
 
 protected:

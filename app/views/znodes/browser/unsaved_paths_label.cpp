@@ -12,7 +12,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QString MoreLink = u"more"_s;  ///< Cannot be mistaken for a path, which starts with a slash.
+/// The target of the link to the remaining paths. It cannot be mistaken for a znode path, because paths start with a
+/// slash.
+const QString MoreLink = u"more"_s;
 
 }  // namespace
 

@@ -12,7 +12,7 @@ std::vector<std::string> unionOfPaths(std::vector<std::string> first, const std:
 /// Formats up to five paths as "/a, /b", followed by the number of remaining paths.
 QString formatPathList(const std::vector<std::string>& paths);
 
-/// Always a single line, because a wrapping label would force the panel to its full preferred height.
+/// The label never wraps, because a wrapping label would force the panel to its full preferred height.
 class UnsavedPathsLabel : public QLabel {
     Q_OBJECT
 public:

@@ -99,8 +99,9 @@ void WatchView::refreshButtons() {
     const auto kind = static_cast<tree::WatchKind>(m_kind->currentData().toInt());
     m_addButton->setEnabled(possible);
     m_removeButton->setEnabled(possible);
-    m_addButton->setToolTip(m_readOnly.isEmpty() ? GuiClient::requestText(watchRequest(path, kind)) : m_readOnly);
-    m_removeButton->setToolTip(m_readOnly.isEmpty() ? GuiClient::requestText(unwatchRequest(path)) : m_readOnly);
+    m_addButton->setToolTip(m_readOnly.isEmpty() ? GuiClient::requestPreviewText(watchRequest(path, kind))
+                                                 : m_readOnly);
+    m_removeButton->setToolTip(m_readOnly.isEmpty() ? GuiClient::requestPreviewText(unwatchRequest(path)) : m_readOnly);
 }
 
 }  // namespace qs::app

@@ -83,7 +83,7 @@ void ZnodeBrowser::onQueryChanged() {
     if (!m_find->isVisible() || m_find->mode() == FindBar::Mode::Filter) return;
     if (!m_model->source().isRemote()) return m_find->text().trimmed().isEmpty() ? showTree() : startSearch();
     m_isQueryStarted = false;
-    m_search->cancel();  // The results remain until the next search starts.
+    m_search->cancel();  // Stop the search, but keep its results until the next search starts.
     showSearchState();
 }
 

@@ -54,7 +54,8 @@ private:
 
     std::string m_searchRoot = "/";
     QString m_searchRootLabel;
-    bool m_isQueryStarted = false;  ///< The results belong to the query that is in the search bar.
+    /// True if a search has been started for the query that is currently in the search bar.
+    bool m_isQueryStarted = false;
 };
 
 }  // namespace qs::app

@@ -40,9 +40,10 @@ constexpr int DataTab = 0;
 constexpr int HistoryTab = 2;
 constexpr int MinDetailsLines = 4;  ///< Minimum height of the details, in lines of text.
 constexpr int RefreshMs = 120;
-constexpr int HiddenRefreshMs = 1000;  ///< A hidden panel's menu actions still need a current tree.
-/// Ratio of the pause after a refresh to the duration of that refresh. Keeps a znode with many children from blocking
-/// the UI.
+/// The refresh interval while the panel is hidden. Its menu actions still need an up-to-date tree.
+constexpr int HiddenRefreshMs = 1000;
+/// After each refresh, the panel waits this many times as long as the refresh took. The delay keeps a znode with many
+/// children from blocking the UI.
 constexpr int BackoffFactor = 8;
 /// If the panel is wider than this many average characters, the details appear beside the tree instead of below it.
 constexpr int WideInCharacters = 90;
@@ -143,7 +144,8 @@ QWidget* ZnodePanel::makeTree() {
 QTabWidget* ZnodePanel::makeDetails() {
     m_details = named(new QTabWidget(this), u"znodeDetails"_s);
     m_details->setDocumentMode(true);
-    m_details->setUsesScrollButtons(false);  // The panel is never narrower than its tabs.
+    // Scroll buttons are unnecessary, because the panel is never narrower than its tabs.
+    m_details->setUsesScrollButtons(false);
     m_details->addTab(m_editor, tr("&Data"));
     m_details->addTab(m_stat, tr("St&at"));
     addDetailsPage(m_history, tr("Histor&y"));
@@ -243,7 +245,7 @@ void ZnodePanel::connectDetails() {
         m_pendingPath = path;
         m_input.startMonitoring();
     });
-    connect(&m_actions->pendingDialogs(), &PendingDialogs::pathsChanged, this, &ZnodePanel::showUnsaved);
+    connect(&m_actions->pendingDialogs(), &PendingDialogTracker::pathsChanged, this, &ZnodePanel::showUnsaved);
     connect(m_actions, &ZnodeActions::statusMessage, this, &ZnodePanel::statusMessage);
     connect(m_editor, &ZnodeEditor::statusMessage, this, &ZnodePanel::statusMessage);
     connect(m_actions, &ZnodeActions::subtreeMoved, m_editor, &ZnodeEditor::moveDrafts);
@@ -267,7 +269,8 @@ void ZnodePanel::connectDetails() {
     });
 }
 
-/// Connects the menu actions that navigate to the panel regardless of where the focus is.
+/// Connects the menu actions that bring the user to this panel. These actions work regardless of which widget has
+/// focus.
 void ZnodePanel::connectNavigationActions() {
     for (const auto signal : {&ZnodeActions::historyRequested, &ZnodeActions::goToPathRequested,
                               &ZnodeActions::searchRequested, &ZnodeActions::comparisonRequested}) {
@@ -372,7 +375,7 @@ void ZnodePanel::refreshNow() {
     showPosition();
     syncSelection();
     showSelectedZnode();
-    if (!m_input.isIdle()) m_pendingPath.clear();
+    if (!m_input.isUserIdle()) m_pendingPath.clear();
     if (!m_pendingPath.empty() && m_tree->source().tree().find(m_pendingPath))
         revealZnode(std::exchange(m_pendingPath, {}));
     const auto rest = static_cast<int>(cost.elapsed()) * BackoffFactor;
@@ -383,7 +386,7 @@ void ZnodePanel::refreshNow() {
 /// keeps the previous tree. If there is no previous tree, shows an explanation.
 void ZnodePanel::refreshTrees() {
     const NodeId wanted = m_replicas->selectedReplica();
-    if (!wanted || !m_index.node(wanted).alive) {
+    if (!wanted || !m_index.node(wanted).isAlive) {
         if (m_shown) return;
         m_tree->clear(wanted ? tr("Node %1 has crashed. Restart it or select another node.").arg(toQString(wanted))
                              : tr("No leader yet. Znodes will appear here once a leader is serving."));
@@ -412,14 +415,15 @@ void ZnodePanel::showPosition() {
     QString position;
     if (!wanted) {
         position = tr("No leader. Showing the last state of node %1.").arg(toQString(m_shown));
-    } else if (!m_index.node(wanted).alive) {
+    } else if (!m_index.node(wanted).isAlive) {
         position = tr("Node %1 has crashed. Showing its last state.").arg(toQString(m_shown));
     } else {
-        const Zxid at = m_index.node(wanted).applied;
+        const Zxid at = m_index.node(wanted).lastAppliedZxid;
         position = at == Zxid{} ? tr("No writes yet.") : tr("As of zxid %1.").arg(toText(at));
     }
     if (!m_readOnly.isEmpty()) position = tr("%1 %2").arg(position, m_readOnly);
-    m_position->setText(m_shown ? position : m_readOnly);  // Without a tree, the placeholder explains why.
+    // If no tree is shown, the tree's placeholder already explains why, so show only the read-only notice.
+    m_position->setText(m_shown ? position : m_readOnly);
     showDifferences();
 }
 
@@ -464,7 +468,7 @@ void ZnodePanel::compareData() {
     const NodeId other = m_replicas->comparedReplica();
     const DifferenceKind kind = m_tree->source().comparison().diff().kindOf(path);
     if (!other || kind == DifferenceKind::None) return;
-    const auto side = [&](NodeId node, const tree::Znode* znode) -> TitledValue {
+    const auto side = [&](NodeId node, const tree::Znode* znode) -> TitledZnodeData {
         if (!znode) return {tr("Node %1: znode does not exist").arg(toQString(node)), {}};
         const bool isOfData = kind != DifferenceKind::Acl && kind != DifferenceKind::Stat;
         return {tr("Node %1: version %2").arg(toQString(node)).arg(znode->version),
@@ -521,7 +525,7 @@ void ZnodePanel::setPaused(bool paused) {
 }
 
 void ZnodePanel::handleCommandResult(const QString& command, bool ok, const QString& text) {
-    if (ok) return;  // The outcome will appear in the trace.
+    if (ok) return;  // The outcome of an accepted command arrives later through the trace.
     const auto parsed = command::parse(command.toStdString());
     const auto* request = parsed ? std::get_if<command::ClientRequest>(&*parsed) : nullptr;
     if (!request || !isGuiClient(request->client)) return;
@@ -548,13 +552,14 @@ void ZnodePanel::onResponse(const RequestOutcome& response) {
     if (reason.isEmpty()) return;
     if (path == m_pendingPath) m_pendingPath.clear();
     if (inBatch) return;  // The batch reports its own result.
-    // Ignore responses to earlier GUI instances, which are replayed after reattaching to a cluster.
+    // Ignore responses until this GUI has sent a request. Reattaching to a cluster replays the responses to earlier GUI
+    // instances.
     if (!m_client.hasSentRequest()) return;
     if (isSave) {
         const QString format = refused ? tr("%1 was not saved: %2.") : tr("%1 may not have been saved: %2.");
         return emit statusMessage(format.arg(QString::fromStdString(path), reason));
     }
-    const QString what = GuiClient::requestText(response.request).left(120).section(u": "_s, 1);
+    const QString what = GuiClient::requestPreviewText(response.request).left(120).section(u": "_s, 1);
     emit statusMessage(refused ? tr("%1 failed: %2").arg(what, reason)
                                : tr("The outcome of %1 is unknown: %2").arg(what, reason));
 }
@@ -565,7 +570,7 @@ void ZnodePanel::reportFiredWatches(std::size_t firstNew) {
     if (!m_client.hasSentRequest()) return;
     const std::vector<WatchEvent>& fired = m_clients.sessions.watchEvents();
     for (std::size_t i = firstNew; i < fired.size(); ++i) {
-        if (!isGuiClient(m_clients.requests.builtInClientOf(fired[i].session))) continue;
+        if (!isGuiClient(m_clients.requests.builtInClientNameOf(fired[i].session))) continue;
         emit statusMessage(
             tr("Watch fired: %1 on %2.")
                 .arg(toQString(tree::toString(fired[i].type)), toQString(m_index.tables().text(fired[i].path))));

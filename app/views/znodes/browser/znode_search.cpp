@@ -35,7 +35,7 @@ void ZnodeSearch::start(const std::string& root, const QString& text, bool inDat
     m_state = State::Running;
     m_walk = m_source.startWalk(root, inData, this);
     connect(m_walk, &ZnodeWalk::znodeVisited, this, &ZnodeSearch::visit);
-    connect(m_walk, &ZnodeWalk::progressed, this, &ZnodeSearch::report);
+    connect(m_walk, &ZnodeWalk::progressChanged, this, &ZnodeSearch::report);
     connect(m_walk, &ZnodeWalk::finished, this, [this](const QString& problem) {
         m_problem = problem;
         finish(problem.isEmpty() ? State::Done : State::Stopped);
@@ -77,7 +77,8 @@ bool ZnodeSearch::matches(const QString& path, std::string_view bytes) const {
     const std::string_view data = decompressed ? std::string_view(*decompressed) : bytes;
     bool matchesThisZnode = false;  // True if a term matches this znode and not just an ancestor.
     for (const Word& word : m_words) {
-        // A match in this suffix of the path overlaps the name or ends at the slash before it.
+        // Search only the end of the path, so that any match overlaps the znode's own name or ends at the slash before
+        // the name.
         const QStringView end = QStringView(path).right(nameSize + word.text.size());
         const bool matches =
             end.contains(word.text, Qt::CaseInsensitive) || (m_inData && containsIgnoringCase(data, word.bytes));

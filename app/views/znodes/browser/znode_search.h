@@ -49,7 +49,7 @@ private:
     enum class State { None, Running, Stopped, Done };
     struct Word {
         QString text;
-        std::string bytes;  ///< UTF-8, with ASCII letters in lowercase.
+        std::string bytes;  ///< The search term in UTF-8, with ASCII letters in lowercase.
     };
     struct Hit {
         QString path;

@@ -26,7 +26,7 @@ public:
 signals:
     void znodeVisited(const std::string& path, const qs::tree::Znode& znode);
     /// Emitted periodically, at a rate that is suitable for updating a view.
-    void progressed();
+    void progressChanged();
     /// `problem` is an error message, or an empty string if the walk is complete.
     void finished(const QString& problem);
 
@@ -39,15 +39,15 @@ class ZnodeSource : public QObject {
     Q_OBJECT
 public:
     /// The maximum number of entries in a page.
-    static constexpr std::size_t PageSize = 5'000;
-    /// The child count of a znode whose children are fetched asynchronously.
-    static constexpr std::int32_t UnknownCount = -1;
+    static constexpr std::size_t MaxEntriesPerPage = 5'000;
+    /// The child count reported for a znode whose children have not been fetched yet.
+    static constexpr std::int32_t UnknownChildCount = -1;
 
     /// The data that the tree model stores for a znode. A row is repainted when its entry changes.
     struct Entry {
         std::string name;  ///< The last component of the path, or "/" for the root.
         Zxid mzxid = {};
-        std::int32_t childCount = UnknownCount;
+        std::int32_t childCount = UnknownChildCount;
     };
     struct Page {
         std::vector<Entry> entries;                ///< Sorted by name.
@@ -56,7 +56,8 @@ public:
 
     using QObject::QObject;
 
-    /// Returns true if reading puts load on servers. Such a source is searched only on request.
+    /// Returns true if reading from this source sends requests to servers. To limit their load, a remote source is
+    /// searched only when the user asks.
     virtual bool isRemote() const = 0;
     /// Returns the entry for `path`, or nullopt if the znode is not known to exist.
     virtual std::optional<Entry> entry(const std::string& path) const = 0;
@@ -75,10 +76,10 @@ signals:
     /// Emitted when the entries at `paths` have been added, removed or changed. The paths are in tree order. If
     /// `isComplete` is false, any other entry may have changed too.
     void entriesChanged(const std::vector<std::string>& paths, bool isComplete);
-    /// A new list of the children of `path` is available from children().
+    /// Emitted when a new list of the children of `path` is available from children().
     void childrenFetched(const std::string& path);
     void fetchFailed(const std::string& path);
-    /// The result of data() may have changed for any cell.
+    /// Emitted when the result of data() may have changed for any cell.
     void appearanceChanged();
 };
 

@@ -15,8 +15,8 @@ namespace {
 /// layout. Beyond this limit, rows are replaced in bulk.
 constexpr std::size_t MaxRuns = 200;
 
-/// An insertion or removal shifts all later rows. To account for that cost, it counts as one extra run for every
-/// RowsPerRun siblings.
+/// Inserting or removing rows shifts all later rows. To account for that cost, the operation counts once more toward
+/// MaxRuns for every RowsPerRun siblings.
 constexpr std::size_t RowsPerRun = 60'000;
 
 }  // namespace
@@ -48,7 +48,8 @@ struct ZnodeTreeModel::Splice {
     std::size_t at = 0;
     std::size_t removed = 0;
     std::vector<Entry> added;
-    std::size_t runs = 0;  ///< The cost of all changes so far, to be compared with MaxRuns.
+    /// The estimated cost of the changes so far, in row-range operations. Compared with MaxRuns.
+    std::size_t runs = 0;
 };
 
 ZnodeTreeModel::ZnodeTreeModel(ZnodeSource& source, QObject* parent)
@@ -60,7 +61,8 @@ ZnodeTreeModel::ZnodeTreeModel(ZnodeSource& source, QObject* parent)
     connect(&m_nextPage, &QTimer::timeout, this, &ZnodeTreeModel::continuePasses);
     connect(&source, &ZnodeSource::entriesChanged, this, &ZnodeTreeModel::applyChanges);
     connect(&source, &ZnodeSource::childrenFetched, this, [this](const std::string& path) {
-        // A bulk update can replace a loaded row with an unloaded one, whose children the source still watches.
+        // The source may report children for a row that is no longer loaded, because a bulk update can replace a loaded
+        // row with an unloaded one.
         if (Item* folder = findItem(path)) merge(*folder, path);
     });
     connect(&source, &ZnodeSource::fetchFailed, this, [this](const std::string& path) {
@@ -85,7 +87,7 @@ void ZnodeTreeModel::setFilter(const std::string& folder, const QString& text) {
     relayoutIfNeeded();
 }
 
-int ZnodeTreeModel::filteredCount() const {
+int ZnodeTreeModel::filteredChildCount() const {
     const Item* item = findItem(m_filterFolder);
     return item ? static_cast<int>(item->children.size()) : 0;
 }
@@ -144,7 +146,8 @@ void ZnodeTreeModel::flush(Splice& splice) {
 void ZnodeTreeModel::merge(Item& folder, const std::string& path) {
     const auto pass = m_passes.find(path);
     if (pass == m_passes.end()) return mergePage(folder, path, {});
-    // Let the current pass finish. If every change restarted it, it might never reach the last page.
+    // Finish loading the remaining pages before starting over. If every change restarted the load, the last page might
+    // never be reached.
     pass->second.isStale = true;
     m_nextPage.start();
 }
@@ -162,7 +165,7 @@ void ZnodeTreeModel::mergePage(Item& folder, const std::string& path, const std:
     const std::size_t tail = page->nextPageStart ? folder.children.size() - folder.rowOf(*page->nextPageStart) : 0;
     mergeRows(folder, page->entries, folder.rowOf(from), tail);
     if (isLoadingPages()) m_nextPage.start();
-    if (!page->nextPageStart && folder.childCount == ZnodeSource::UnknownCount) finishFetch(folder, path);
+    if (!page->nextPageStart && folder.childCount == ZnodeSource::UnknownChildCount) finishFetch(folder, path);
 }
 
 void ZnodeTreeModel::mergeRows(Item& folder, std::span<Entry> entries, std::size_t at, std::size_t tail) {
@@ -192,12 +195,14 @@ void ZnodeTreeModel::mergeRows(Item& folder, std::span<Entry> entries, std::size
             Item& item = *rows[at++];
             update(item, entries.front());
             entries = entries.subspan(1);
-            // An asynchronous source signals changes separately for each folder.
+            // An asynchronous source reports an unknown (negative) child count and signals changes to each znode's
+            // children separately. Such znodes are skipped here.
             const bool mayDiffer = item.childCount > 0 || (item.childCount == 0 && !item.children.empty());
             if (item.state == LoadState::Loaded && mayDiffer) merge(item, item.path());
         }
-        // In a large folder, a few runs cost as much as replacing the whole page.
-        if (count > 0) runs += 1 + rows.size() / ZnodeSource::PageSize;
+        // Weight each row-range operation by the number of siblings. In a large znode, a few operations cost as much as
+        // replacing the whole page.
+        if (count > 0) runs += 1 + rows.size() / ZnodeSource::MaxEntriesPerPage;
     }
 }
 
@@ -240,7 +245,7 @@ void ZnodeTreeModel::removeRun(Item& folder, std::size_t at, std::size_t count) 
     beginRemoveRows(indexOf(folder), static_cast<int>(at), static_cast<int>(at + count) - 1);
     const auto first = folder.children.begin() + static_cast<std::ptrdiff_t>(at);
     const auto last = first + static_cast<std::ptrdiff_t>(count);
-    if (count > ZnodeSource::PageSize)
+    if (count > ZnodeSource::MaxEntriesPerPage)
         destroyAsync(Items(std::make_move_iterator(first), std::make_move_iterator(last)));
     folder.children.erase(first, last);
     endRemoveRows();
@@ -268,8 +273,10 @@ void ZnodeTreeModel::update(Item& item, const Entry& entry) {
         item.state = LoadState::Loaded;
         m_needsLayout = true;
     }
-    if (item.parent->children.size() > ZnodeSource::PageSize) {
-        m_needsLayout = true;  // For each dataChanged(), the view would search all of its rows.
+    if (item.parent->children.size() > ZnodeSource::MaxEntriesPerPage) {
+        // Request one relayout instead of emitting dataChanged(), which makes the view search all of its rows each
+        // time.
+        m_needsLayout = true;
     } else {
         const QModelIndex row = indexOf(item);
         emit dataChanged(row, row.siblingAtColumn(m_columnCount - 1));
@@ -335,7 +342,8 @@ QModelIndex ZnodeTreeModel::index(int row, int column, const QModelIndex& parent
     // A view requests every row during a layout, so avoid the virtual calls in hasIndex().
     const Items& rows = itemOf(parent)->children;
     if (row < 0 || row >= std::ssize(rows) || column < 0 || column >= m_columnCount || parent.column() > 0) return {};
-    // The layout then calls hasChildren() for each row. Without a prefetch, cache misses take half of its time.
+    // Prefetch upcoming rows, because the view's layout calls hasChildren() on each row in turn. Without prefetching,
+    // cache misses take half of the layout time.
     constexpr int Ahead = 16;
     if (row + Ahead < std::ssize(rows)) __builtin_prefetch(rows[static_cast<std::size_t>(row) + Ahead].get());
     return createIndex(row, column, rows[static_cast<std::size_t>(row)].get());

@@ -24,9 +24,10 @@ public:
 
     /// Hides the children of `folder` whose names do not contain `text`, ignoring case. An empty `text` shows all.
     void setFilter(const std::string& folder, const QString& text);
-    /// Returns the number of children of the filtered folder that pass the filter.
-    int filteredCount() const;
-    /// Returns true while pages of a large folder are pending. The rows of those pages are missing or stale.
+    /// Returns the number of children that match the filter set by setFilter().
+    int filteredChildCount() const;
+    /// Returns true while the children of a large znode are still being loaded page by page. Rows on the remaining
+    /// pages are missing or stale.
     bool isLoadingPages() const { return !m_passes.empty(); }
 
     /// Returns the path of a row, or an empty string for an invalid index.
@@ -58,10 +59,11 @@ private:
     enum class LoadState { Unloaded, Fetching, Loaded };
     struct Item;
     struct Splice;
-    /// An unfinished pass over the pages of a large folder.
+    /// The progress of loading a large znode's children, one page at a time.
     struct Pass {
-        std::string next;      ///< The first name of the next page.
-        bool isStale = false;  ///< The source changed during the pass, so another pass must follow.
+        std::string next;  ///< The first name of the next page.
+        /// True if the source changed while the pages were loading, so that they must all be loaded again.
+        bool isStale = false;
     };
     using Items = std::vector<std::unique_ptr<Item>>;
 
@@ -71,11 +73,12 @@ private:
     bool passesFilter(std::string_view folder, const std::string& name) const;
 
     void applyChanges(const std::vector<std::string>& paths, bool isComplete);
-    /// Adds an insertion or removal to `splice`. Flushes the splice first if the row is not adjacent to it.
+    /// Adds the row insertion or removal for `path` to `splice`, a pending batch of adjacent row changes. If the row is
+    /// not adjacent to the batch, applies the batch first.
     void applyChange(const std::string& path, Splice& splice);
     void flush(Splice& splice);
 
-    /// Starts a pass that makes the children of `folder` match the source.
+    /// Starts updating the children of `folder` to match the source, one page at a time.
     void merge(Item& folder, const std::string& path);
     void mergePage(Item& folder, const std::string& path, const std::string& from);
     /// Makes the rows from `at` onward match `entries`. Leaves the last `tail` rows unchanged.
@@ -97,7 +100,8 @@ private:
     std::string m_filterFolder;
     QString m_filterText;
     bool m_needsLayout = false;
-    std::map<std::string, Pass> m_passes;  ///< Keyed by the path of the folder.
+    /// The page-by-page loads in progress, keyed by the path of the parent znode.
+    std::map<std::string, Pass> m_passes;
     QTimer m_nextPage;
 };
 

@@ -32,11 +32,11 @@ std::string withoutCarriageReturns(const std::string& bytes) {
 /// the ending of the line above.
 QString withLineEndingsOf(const QString& text, const std::string& before) {
     const QString oldText = QString::fromStdString(before);
-    const TextLines old = linesOf(oldText);
+    const TextLines old = splitIntoLines(oldText);
     TextLines bare = old;
     for (QStringView& line : bare)
         if (line.endsWith(u'\r')) line.chop(1);
-    const TextLines lines = linesOf(text);
+    const TextLines lines = splitIntoLines(text);
     const std::vector<int> origins = originalLineIndices(lines, bare);
     std::vector<bool> isThere(static_cast<std::size_t>(old.size()), false);
     for (const int origin : origins)
@@ -44,7 +44,7 @@ QString withLineEndingsOf(const QString& text, const std::string& before) {
     QString out;
     out.reserve(text.size() + lines.size());
     bool isDos = old.first().endsWith(u'\r');
-    qsizetype next = 0;  // The old line that corresponds to the next new line.
+    qsizetype next = 0;  // Index of the original line that corresponds to the next line of the edited text.
     for (qsizetype i = 0; i < lines.size(); ++i) {
         const int origin = origins[static_cast<std::size_t>(i)];
         if (origin >= 0) next = origin;
@@ -87,7 +87,7 @@ std::optional<SyntaxError> xmlSyntaxError(const QString& text) {
                        reader.errorString()};
 }
 
-/// Checks only the start of long data, because the XML reader is slow.
+/// Returns true if the data looks like XML. Only the start of long data is checked, because the XML reader is slow.
 bool isXml(const std::string& bytes) {
     constexpr std::size_t SampleBytes = std::size_t{32} * 1024;
     const QString head = QString::fromStdString(std::string(utf8Prefix(bytes, SampleBytes)));
@@ -117,12 +117,12 @@ QString dataPreviewText(const tree::Data& data) {
     return contentPreview(isEditableText(head) ? tree::Data(withoutCarriageReturns(head)) : data);
 }
 
-bool isOneLine(const std::string& bytes) {
+bool isSingleLine(const std::string& bytes) {
     return !QByteArrayView(bytes).trimmed().contains('\n');
 }
 
 bool isSingleLineJson(const std::string& bytes) {
-    return isOneLine(bytes) && detectFormat(bytes) == DataFormat::Json;
+    return isSingleLine(bytes) && detectFormat(bytes) == DataFormat::Json;
 }
 
 DataFormat detectFormat(const std::string& bytes) {
@@ -175,7 +175,8 @@ QString formattedXml(const QString& text) {
     QXmlStreamWriter writer(&out);
     writer.setAutoFormatting(true);
     writer.setAutoFormattingIndent(2);
-    // Indentation grows with the square of the depth, and a DTD can add default attributes to every element.
+    // Limit the output size. Indentation grows quadratically with nesting depth, and a DTD can add default attributes
+    // to every element.
     const qsizetype maxSize = 8 * text.size() + 65536;
     while (!reader.atEnd()) {
         if (out.size() > maxSize) return text;

@@ -34,7 +34,7 @@ bool isEditableText(const std::string& bytes);
 /// Accepts CRLF line endings.
 QString dataPreviewText(const tree::Data& data);
 /// Returns true if the bytes form a single line, ignoring leading and trailing whitespace.
-bool isOneLine(const std::string& bytes);
+bool isSingleLine(const std::string& bytes);
 /// Returns true if the bytes are single-line JSON, which can be pretty-printed.
 bool isSingleLineJson(const std::string& bytes);
 /// Returns the most suitable format for the bytes.

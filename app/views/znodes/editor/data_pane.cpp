@@ -24,7 +24,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int MinLines = 3;  ///< The minimum height of the text.
+constexpr int MinLines = 3;  ///< Minimum height of the editor, in lines of text.
 
 /// Returns the maximum size of the data in a setData request for `path`.
 std::size_t maxDataSize(const std::string& path) {
@@ -40,7 +40,7 @@ DataPane::DataPane(QWidget* button, QWidget* notice, QWidget* parent)
       m_pretty(makeToolButton(u"znodePretty"_s, tr("Pretty"),
                               tr("Show one value or element per line. Unedited parts are saved unchanged."), this)),
       m_stack(new QStackedWidget(this)),
-      m_text(named(new DataEdit(m_stack), u"znodeData"_s)),
+      m_text(named(new ZnodeDataEdit(m_stack), u"znodeData"_s)),
       m_prettyText(named(new LongLineEdit(m_stack), u"znodePrettyData"_s)),
       m_problem(named(wrappingLabel(this), u"znodeProblem"_s)) {
     m_formatBox->setAccessibleName(tr("Data format"));
@@ -133,12 +133,13 @@ void DataPane::selectSearchTerms() {
     if (!m_readOnlyFormat || !m_isDecompressing) selectNextMatch(currentEditor(), std::exchange(m_searchTerms, {}), 0);
 }
 
-/// Returns the view for the `wanted` format, or for the most suitable format. Binary data is always shown as hex.
+/// Returns the display options for the `wanted` format, or for the most suitable format if none is given. Binary data
+/// is always shown as hex.
 DataDisplayOptions DataPane::viewFor(const std::string& bytes, std::optional<DataFormat> wanted) const {
     const DataFormat best = wanted == DataFormat::Hex ? DataFormat::Hex : detectFormat(bytes);
     if (best == DataFormat::Hex) return {DataFormat::Hex};
     const DataFormat format = wanted.value_or(best);
-    return {format, format == DataFormat::Json && best == format && m_prettyJson && isOneLine(bytes)};
+    return {format, format == DataFormat::Json && best == format && m_prettyJson && isSingleLine(bytes)};
 }
 
 bool DataPane::showReadOnlyFormat(const std::string& bytes, int choice) {
@@ -147,7 +148,7 @@ bool DataPane::showReadOnlyFormat(const std::string& bytes, int choice) {
                                               ? ReadOnlyFormat::Plain
                                               : static_cast<ReadOnlyFormat>(choice - FirstReadOnlyFormat);
     const bool isLong = readOnlyFormat == ReadOnlyFormat::Decompressed &&
-                        decompressedSize(bytes) > std::size_t{LongLineEdit::LargeTextThreshold};
+                        decompressedSize(bytes) > std::size_t{LongLineEdit::LargeTextMinLength};
     const std::optional<QString> text = isLong ? QString() : formatReadOnly(bytes, readOnlyFormat);
     if (!text) return false;
     m_isDecompressing = isLong;
@@ -170,7 +171,7 @@ void DataPane::showDecompressed() {
     selectSearchTerms();
 }
 
-/// The setting applies to all znodes that have the current format.
+/// Turns pretty-printing on or off for all znodes that are shown in the current format.
 void DataPane::changePretty(bool on) {
     if (m_text->displayOptions().format == DataFormat::Xml) {
         m_prettyXml = on;
@@ -217,14 +218,15 @@ void DataPane::showPretty() {
     const bool isXml = !m_readOnlyFormat && m_text->displayOptions().format == DataFormat::Xml && m_pretty->isChecked();
     const bool pretty = isXml && !m_text->prettyXml().isEmpty();
     if (pretty && m_prettyText->text() != m_text->prettyXml()) m_prettyText->setText(m_text->prettyXml());
-    const bool isTable = m_readOnlyFormat == ReadOnlyFormat::HexDump;  // Wrapping would misalign its columns.
+    // A hex dump must not wrap, because wrapping would misalign its columns.
+    const bool isTable = m_readOnlyFormat == ReadOnlyFormat::HexDump;
     m_prettyText->setLineWrapMode(isTable ? LongLineEdit::NoWrap : LongLineEdit::WidgetWidth);
     m_stack->setCurrentWidget(pretty || m_readOnlyFormat || m_previewed ? m_prettyText : m_text);
 }
 
 /// Shows a syntax error or explains why the text is read-only.
 void DataPane::showProblem() {
-    if (!m_text->areBytesUpToDate()) return;  // DataEdit::validated() triggers another refresh.
+    if (!m_text->areBytesUpToDate()) return;  // ZnodeDataEdit::validated() triggers another refresh.
     const auto problem = !m_readOnlyFormat && m_text->isValidated() ? m_text->syntaxError() : std::nullopt;
     m_pretty->setEnabled(!problem);
     QString message;

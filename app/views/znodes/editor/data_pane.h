@@ -7,8 +7,8 @@
 #include <optional>
 #include <string>
 
-#include "app/views/znodes/editor/data_edit.h"
 #include "app/views/znodes/editor/read_only_format.h"
+#include "app/views/znodes/editor/znode_data_edit.h"
 
 class QComboBox;
 class QLabel;
@@ -25,7 +25,7 @@ public:
     /// Places `button` beside the format selector and `notice` above the text, and takes ownership of both.
     DataPane(QWidget* button, QWidget* notice, QWidget* parent = nullptr);
 
-    DataEdit& editor() const { return *m_text; }
+    ZnodeDataEdit& editor() const { return *m_text; }
     /// Returns true if the data is too large for a write request to the current path.
     bool exceedsSizeLimit() const;
 
@@ -53,12 +53,12 @@ public:
     void takeFormatsFrom(DataPane& other) { m_formats = std::move(other.m_formats); }
 
 signals:
-    /// The format changed, so the owner must call refresh().
+    /// Emitted when the display format changes. The owner must then call refresh().
     void formatChanged();
     void formatRejected(const QString& reason);
-    /// Requests the full data in place of the preview.
+    /// Emitted to request the full data in place of the preview.
     void fullDataRequested();
-    /// The user pressed a printable key, even if the text is read-only.
+    /// Emitted when the user presses a printable key, even if the text is read-only.
     void characterTyped();
 
 protected:
@@ -100,7 +100,7 @@ private:
     QToolButton* m_pretty;
     FindBar* m_find = nullptr;  ///< Created on first use.
     QStackedWidget* m_stack;
-    DataEdit* m_text;
+    ZnodeDataEdit* m_text;
     LongLineEdit* m_prettyText;  ///< Shows previews, pretty-printed XML and read-only formats.
     QLabel* m_problem;
 };

@@ -21,7 +21,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Uses both a background color and bold text, so that marks do not rely on color alone.
+/// Returns the format for highlighting a difference. The format adds bold text to the background color, so that it does
+/// not rely on color alone.
 QTextCharFormat markFormat(const QPalette& palette, bool isStrong) {
     QTextCharFormat format;
     QColor tint = palette.color(QPalette::Highlight);
@@ -52,7 +53,7 @@ DiffView::DiffView(const std::vector<const std::string*>& values, DataDisplayOpt
     for (const std::string* value : values) {
         if (!isEditableText(*value)) m_view = {DataFormat::Hex};
         m_view.isPrettyPrinted = m_view.isPrettyPrinted && isSingleLineJson(*value);
-        m_isLong = m_isLong || value->size() > LongLineEdit::LargeTextThreshold;
+        m_isLong = m_isLong || value->size() > LongLineEdit::LargeTextMinLength;
     }
     m_splitter->setChildrenCollapsible(false);
     addNavigationAction(tr("\u25b2 Previous"), u"previousDifference"_s, {Qt::SHIFT | Qt::Key_F8, Qt::ALT | Qt::Key_Up},
@@ -88,7 +89,8 @@ LongLineEdit* DiffView::addPane(const QString& title, const QString& name) {
     edit->setReadOnly(true);
     edit->setTabChangesFocus(true);
     edit->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
-    // Wrap long text. Otherwise, Qt would have to lay out and paint a whole chunk for each visible row.
+    // Disable wrapping only for short text. For long unwrapped lines, Qt would have to lay out and paint a whole chunk
+    // for each visible row.
     if (!m_isLong) edit->setLineWrapMode(LongLineEdit::NoWrap);
     label->setBuddy(edit);
     vbox(box, NoMargins, {label, {edit, 1}});
@@ -149,21 +151,22 @@ void DiffView::recompare(const LongLineEdit* edited) {
     addMarkingSteps();
 }
 
-/// Do not call this from a step. The new steps would run after later steps that expect the marks to exist.
+/// Queues the loading steps that highlight the differences. Must not be called from a loading step, because the new
+/// steps would run after already queued steps that need the highlights.
 void DiffView::addMarkingSteps() {
     for (std::size_t i = 0; i < m_panes.size(); ++i)
         enqueueLoadingStep([this, i] { findMarks(i); });
 }
 
-/// The base must be read before any other pane.
+/// Reads a pane's text for comparison. The base pane, which the others are compared with, must be read first.
 void DiffView::read(std::size_t pane) {
     Pane& own = m_panes[pane];
     own.text = own.edit->text();
-    own.lines = linesOf(own.text);
+    own.lines = splitIntoLines(own.text);
     m_origins[pane] = originalLineIndices(own.lines, m_panes[m_base].lines);
 }
 
-/// Keeps the current difference at the same position in the base.
+/// Recomputes the differences. The current difference stays at the same position in the base text.
 void DiffView::findDifferences() {
     const int line = m_differences.empty() ? 0 : m_differences[m_current][m_base].begin;
     m_differences = differencesOf(m_origins);
@@ -173,14 +176,15 @@ void DiffView::findDifferences() {
     showCount();
 }
 
-/// Marks the lines that are not in the base. In the base itself, marks all lines of each difference.
+/// Highlights the pane's lines that are not in the base text. In the base pane itself, highlights all lines of each
+/// difference.
 void DiffView::findMarks(std::size_t pane) {
     Pane& own = m_panes[pane];
     const std::vector<int> starts = own.edit->lineStarts();
     own.marks.clear();
     for (std::size_t i = 0; i < m_differences.size(); ++i) {
         const LineRange run = m_differences[i][pane];
-        // The user may have deleted lines since the pane was read.
+        // Clamp the range, because the user may have deleted lines since the pane was last compared.
         const std::size_t end = std::min(static_cast<std::size_t>(run.end), starts.size() - 1);
         for (auto line = static_cast<std::size_t>(run.begin); line < end; ++line) {
             if (pane != m_base && m_origins[pane][line] >= 0) continue;
@@ -197,7 +201,7 @@ DiffView::Span DiffView::visibleSpanOf(const LongLineEdit& edit) {
     return {edit.cursorForPosition({}).block().position(), last.position() + last.length()};
 }
 
-/// Passes only the visible marks to the editor, because the editor lays out the text of every mark.
+/// Passes only the visible highlights to the editor, because the editor lays out the text of every highlight.
 void DiffView::showMarks(Pane& pane) const {
     QTextDocument* document = pane.edit->document();
     pane.visibleSpan = visibleSpanOf(*pane.edit);
@@ -225,7 +229,8 @@ void DiffView::stepDifference(int offset) {
     }
 }
 
-/// Returns the 0-based column at which the current difference starts in its first line, which may be the whole value.
+/// Returns the 0-based column at which the current difference starts. The column matters because the whole value may be
+/// on one line.
 int DiffView::firstColumn() const {
     const TextDifference& difference = m_differences[m_current];
     std::optional<qsizetype> first;
@@ -249,7 +254,7 @@ void DiffView::showCount() {
         action->setEnabled(!m_differences.empty());
 }
 
-void showDiffDialog(const QString& path, const TitledValue& before, const TitledValue& now, QWidget* parent) {
+void showDiffDialog(const QString& path, const TitledZnodeData& before, const TitledZnodeData& now, QWidget* parent) {
     auto* dialog = new QDialog(parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(DiffView::tr("Compare %1").arg(abbreviated(path)));

@@ -23,7 +23,8 @@ class LongLineEdit;
 class DiffView : public QWidget {
     Q_DECLARE_TR_FUNCTIONS(DiffView)
 public:
-    /// `values` is the data to be shown. The `wanted` view is used if it suits all values.
+    /// `values` holds the versions of the data to show. The `wanted` display options are used if they suit every
+    /// version.
     DiffView(const std::vector<const std::string*>& values, DataDisplayOptions wanted, QWidget* parent);
 
     DataDisplayOptions displayOptions() const { return m_view; }
@@ -50,14 +51,14 @@ private:
     };
     struct Mark {
         Span span;
-        std::size_t difference = 0;  ///< Index of the difference that contains the mark.
+        std::size_t difference = 0;  ///< Index of the difference that contains this highlighted range.
     };
     struct Pane {
         LongLineEdit* edit = nullptr;
         QString text = {};             ///< The text as of the last comparison.
         TextLines lines = {};          ///< The lines of `text`.
-        std::vector<Mark> marks = {};  ///< Sorted by position.
-        Span visibleSpan = {};         ///< The range whose marks are displayed.
+        std::vector<Mark> marks = {};  ///< The pane's highlighted ranges, sorted by position.
+        Span visibleSpan = {};         ///< The part of the document in which highlights are currently applied.
     };
 
     void addNavigationAction(const QString& text, const QString& name, const QList<QKeySequence>& keys, int offset);
@@ -89,11 +90,11 @@ private:
 };
 
 /// A version of a znode's data, with a title that identifies it.
-struct TitledValue {
+struct TitledZnodeData {
     QString title;
     std::string bytes;
 };
 /// Opens a dialog that shows earlier data next to the znode's current data.
-void showDiffDialog(const QString& path, const TitledValue& before, const TitledValue& now, QWidget* parent);
+void showDiffDialog(const QString& path, const TitledZnodeData& before, const TitledZnodeData& now, QWidget* parent);
 
 }  // namespace qs::app

@@ -35,7 +35,7 @@ public:
 signals:
     void mergeRequested();
     void createRequested();
-    /// `consequence` is a sentence for the confirmation dialog.
+    /// Emitted when the user asks to discard the edits. `consequence` is a sentence for the confirmation dialog.
     void discardRequested(const QString& consequence);
 
 private:

@@ -14,7 +14,7 @@ namespace qs::app {
 class FindBar : public QWidget {
     Q_OBJECT
 public:
-    /// A Subtree search puts load on the servers, so it does not start as the user types.
+    /// Mode::Subtree sends requests to the servers, so that search does not start automatically as the user types.
     enum class Mode { Filter, Search, Subtree, Value };
 
     explicit FindBar(QWidget* parent = nullptr);

@@ -38,7 +38,7 @@ public:
     /// Returns the whitespace before the token.
     std::string_view gap() const { return {m_text.data() + m_gap, m_begin - m_gap}; }
     std::size_t offset() const { return m_begin; }
-    /// Offset of gap().
+    /// Returns the byte offset of the whitespace before the token.
     std::size_t gapOffset() const { return m_gap; }
 
     void step() {
@@ -150,9 +150,10 @@ public:
             if (auto& gap = m_gaps[indexOf(last, tokenizer.kind())]; !gap) gap = tokenizer.gap();
         }
     }
-    /// `last` is the kind of the previous token.
+    /// Returns the whitespace to insert before the current token. `last` is the kind of the previous token.
     std::string_view before(const JsonTokenizer& tokenizer, JsonKind last) const {
-        // In invalid JSON, two adjacent values would otherwise merge.
+        // Keep the whitespace between two adjacent values, which can occur in invalid JSON. Otherwise, the values would
+        // merge into one token.
         if (last == JsonKind::Value && tokenizer.kind() == JsonKind::Value) return tokenizer.gap();
         return m_gaps[indexOf(last, tokenizer.kind())].value_or(std::string_view());
     }
@@ -178,7 +179,7 @@ std::optional<QJsonParseError> findJsonError(std::string_view text) {
 std::string formattedJson(std::string_view text) {
     using enum JsonKind;
     constexpr std::size_t MaxIndentLevels = 16;  // Without a limit, deep nesting multiplies the size by up to 1,000.
-    // Prefilled with spaces, so that they can be skipped instead of written.
+    // Prefill the output with spaces, so that indenting only needs to advance the write position.
     std::string out(2 * text.size(), ' ');
     std::size_t at = 0;
     std::size_t depth = 0;
@@ -235,7 +236,7 @@ std::string restoreJsonWhitespace(std::string_view text, std::string_view before
         out += changed.token();
         last = changed.kind();
     }
-    // In invalid JSON, two adjacent values would otherwise merge.
+    // Invalid JSON can contain two adjacent values, which would merge into one token without whitespace between them.
     const bool wouldJoin = last == JsonKind::Value && changed.kind() == last;
     if (wouldJoin && JsonTokenizer(before.substr(oldTail)).gap().empty()) out += changed.gap();
     return out += before.substr(oldTail);

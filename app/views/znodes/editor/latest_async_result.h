@@ -39,8 +39,8 @@ public:
     /// Returns true if a newer result is pending.
     bool isBusy() const { return m_isWanted || m_pending; }
     const std::optional<Value>& result() const { return m_result; }
-    /// A result must be available.
-    Value take() { return *std::exchange(m_result, std::nullopt); }
+    /// Moves the result out of this object. A result must be available.
+    Value takeResult() { return *std::exchange(m_result, std::nullopt); }
 
 private:
     void startPending() {
@@ -65,9 +65,9 @@ private:
     std::function<void()> m_changed;
     std::optional<Value> m_result;
     std::function<Value()> m_pending;  ///< The task to run after m_work finishes, or null.
-    /// Holds a pointer through which the result is moved out. QFuture::takeResult() cannot be used, because it resets
-    /// the future and the promise would then finish it again. The pointer is untyped so that all value types share one
-    /// instantiation of QFuture.
+    /// Watches the running task, which returns a pointer through which its result is moved out. QFuture::takeResult()
+    /// cannot be used, because it resets the future, and the promise would then finish the future a second time. The
+    /// pointer is untyped so that all value types share one instantiation of QFuture.
     QFutureWatcher<std::shared_ptr<void>> m_work;
     bool m_isWorking = false;
     bool m_isWanted = false;  ///< True if m_work is running and clear() has not been called since it started.

@@ -110,7 +110,8 @@ std::string MergeDialog::bytes() const {
     return fromDisplayText(m_mine->text(), m_panes->displayOptions(), m_sides.mine).value_or(m_sides.mine);
 }
 
-/// There is no default button, so that Enter cannot overwrite a change that the user has not reviewed.
+/// Makes Enter click only the focused button. The dialog has no default button, so a stray Enter cannot overwrite a
+/// change that the user has not reviewed.
 void MergeDialog::keyPressEvent(QKeyEvent* event) {
     if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter) return QDialog::keyPressEvent(event);
     if (auto* button = qobject_cast<QAbstractButton*>(focusWidget())) button->click();

@@ -35,7 +35,8 @@ public:
     Choice choice() const { return m_choice; }
     /// Returns the data to save. choice() must be SaveMerged or Overwrite.
     std::string bytes() const;
-    /// Warns that "theirs" is out of date, so nothing will be saved. `reason` is a full sentence.
+    /// Warns that the other client's version is out of date, so the merge result will not be saved. `reason` is a full
+    /// sentence.
     void showOutdatedWarning(const QString& reason);
     /// Closes the dialog, after confirmation if the user has edited the merged text.
     void reject() override;

@@ -19,8 +19,10 @@ namespace {
 
 constexpr std::size_t MaxHexDumpBytes = std::size_t{64} * 1024;
 constexpr std::size_t MaxDecompressedBytes =
-    std::size_t{2} * 1024 * 1024;  ///< A small file can decompress to a thousand times its size.
-/// RFC 1952: the two magic bytes and the only compression method.
+    /// Limits the decompressed size, because a small file can expand to a thousand times its size.
+    std::size_t{2} * 1024 * 1024;
+/// The start of a gzip header (RFC 1952): two magic bytes, followed by the code for deflate, the only compression
+/// method.
 constexpr std::string_view GzipMagic("\x1f\x8b\x08", 3);
 
 struct ReadOnlyFormatText {
@@ -40,7 +42,7 @@ std::uint64_t numberOf(const std::string& bytes, bool bigEndian) {
 }
 
 QString hexDump(const std::string& bytes) {
-    constexpr std::size_t BytesPerLine = 8;  // Fits in a narrow panel.
+    constexpr std::size_t BytesPerLine = 8;  // Eight bytes per line fit in a narrow panel.
     constexpr int OffsetDigits = 5;
     QString out;
     const auto addHex = [&out](std::size_t number, int digits) {
@@ -65,7 +67,8 @@ QString hexDump(const std::string& bytes) {
            ReadOnlyFormatText::tr("… %n more byte(s)", nullptr, static_cast<int>(bytes.size() - MaxHexDumpBytes));
 }
 
-/// Returns true for text that need not be UTF-8: printable Latin-1 characters that are mostly ASCII.
+/// Returns true if the bytes look like text in a single-byte encoding: printable Latin-1 characters that are mostly
+/// ASCII.
 bool isPlain(const std::string& bytes) {
     std::size_t ascii = 0;
     for (const char c : bytes) {
@@ -106,8 +109,8 @@ QString formatContent(const std::string& bytes) {
 /// Formats the number as a Unix timestamp in milliseconds or seconds if it falls between the years 2000 and 2100.
 QString timeOf(std::int64_t number) {
     constexpr std::int64_t Second = 1000;
-    constexpr std::int64_t Earliest = 946'684'800 * Second;  // 2000
-    constexpr std::int64_t Latest = 4'102'444'800 * Second;  // 2100
+    constexpr std::int64_t Earliest = 946'684'800 * Second;  // The start of the year 2000 (UTC).
+    constexpr std::int64_t Latest = 4'102'444'800 * Second;  // The start of the year 2100 (UTC).
     if (number >= Earliest && number < Latest)
         return ReadOnlyFormatText::tr("Unix time (ms): %1").arg(timestampText(number, false));
     if (number >= Earliest / Second && number < Latest / Second)

@@ -19,7 +19,7 @@ auto runWithProgress(QWidget* parent, bool isSlow, Work work) -> std::optional<d
     LatestAsyncResult<decltype(work())> task([&progress] { progress.accept(); });
     task.submit(true, std::move(work));
     if (progress.exec() != QDialog::Accepted) return std::nullopt;
-    return task.take();
+    return task.takeResult();
 }
 
 }  // namespace qs::app

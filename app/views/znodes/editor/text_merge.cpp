@@ -17,7 +17,8 @@ constexpr int MaxComparisons = 1'000'000;
 /// number of changed lines in the shorter text, so a long paste is cheap. See Wu, Manber, Myers and Miller, "An O(NP)
 /// Sequence Comparison Algorithm" (1990). Here, x is a line of `a` and k = x - y.
 void matchBetween(std::span<const QStringView> a, std::span<const QStringView> b, std::span<int> out, int offset) {
-    /// Matching lines [begin, end) of `a` on diagonal k. `before` is the index of the previous snake.
+    /// A run of matching lines (a "snake" in the diff algorithm): lines [begin, end) of `a` on diagonal k. `before` is
+    /// the index of the previous snake.
     struct Snake {
         int k = 0;
         int begin = -1;
@@ -69,7 +70,8 @@ struct Change {
     bool addsLines() const { return std::ssize(replacement) > baseRange.end - baseRange.begin; }
 };
 
-/// A range that is replaced by the same number of lines counts as one change per line.
+/// Appends the changes that `side` made to `base`. If a range is replaced by the same number of lines, each line counts
+/// as a separate change.
 void addChanges(std::vector<Change>& out, const TextLines& base, const TextLines& side, bool isMine) {
     for (const TextDifference& difference :
          differencesOf({originalLineIndices(base, base), originalLineIndices(side, base)})) {
@@ -127,7 +129,7 @@ void appendSide(QString& text, const TextLines& base, const ChangeGroup& group, 
 
 }  // namespace
 
-TextLines linesOf(const QString& text) {
+TextLines splitIntoLines(const QString& text) {
     TextLines out;
     for (const QStringView line : QStringTokenizer(text, u'\n'))
         out.append(line);
@@ -182,9 +184,9 @@ std::vector<TextDifference> differencesOf(const std::vector<std::vector<int>>& o
 }
 
 MergeResult mergeLines(const QString& base, const QString& mine, const QString& theirs) {
-    const TextLines b = linesOf(base);
-    const TextLines m = linesOf(mine);
-    const TextLines t = linesOf(theirs);
+    const TextLines b = splitIntoLines(base);
+    const TextLines m = splitIntoLines(mine);
+    const TextLines t = splitIntoLines(theirs);
     std::vector<Change> changes;
     addChanges(changes, b, m, true);
     addChanges(changes, b, t, false);
@@ -220,8 +222,8 @@ MergeResult mergeJsonLines(const QString& base, const QString& mine, const QStri
     MergeResult result = mergeLines(bare(base), bare(mine), bare(theirs));
     const QString merged = std::exchange(result.text, {});
     const auto isAmong = [](QChar c, QStringView all) { return all.contains(c); };
-    qsizetype valueEnd = -1;  // The position in the result after the last line that ended a value.
-    for (const QStringView line : linesOf(merged)) {
+    qsizetype valueEnd = -1;  // The offset in the merged text just past the last line that ended a JSON value.
+    for (const QStringView line : splitIntoLines(merged)) {
         const QStringView tokens = line.trimmed();
         if (!tokens.isEmpty() && valueEnd >= 0 && !isAmong(tokens.front(), u"}]")) result.text.insert(valueEnd, u',');
         result.text.append(line);

@@ -13,7 +13,7 @@ namespace qs::app {
 
 using TextLines = QList<QStringView>;
 /// Splits `text` into lines, which are views into `text`.
-TextLines linesOf(const QString& text);
+TextLines splitIntoLines(const QString& text);
 
 struct MergeResult {
     QString text;               ///< The merged text. Conflicts are resolved in favor of `mine`.

@@ -28,7 +28,7 @@ public:
         Saved,                  ///< The znode now matches the user's modified text.
         MatchesUnmodifiedText,  ///< The znode matches the user's text, which was not modified.
         EarlierTextSaved,       ///< The znode contains the text that was sent, but the user has edited it since.
-        SameAsBase,             ///< The znode still has the data that the text is based on.
+        SameAsBase,             ///< The znode still has the data from which the user started editing.
         /// After a conflict or a deletion, the znode again has the data that the text is based on.
         ConflictResolved,
         Outdated,  ///< The znode has different data and the text is unmodified. The caller must reload.
@@ -59,19 +59,20 @@ public:
     /// Applies a new version of the znode. Requires a base.
     UpdateResult update(const tree::Znode& znode, const EditedBytes& text);
     void markDeleted();
-    /// Changes the base to the version with which the text was merged.
+    /// Makes `theirs`, the version with which the user's text was merged, the base for the next save.
     void rebase(const tree::Znode& theirs);
     /// Changes the path and cancels all saves, because the servers reject writes to the old path.
     void moveTo(std::string path);
 
     void beginSave(std::string bytes) { m_inFlight = std::move(bytes); }
-    /// Queues a save until the one in flight completes, because the expected version of the next write depends on that
-    /// result.
+    /// Queues a save until the save in flight completes. The next write must wait because its expected version depends
+    /// on the outcome of the current write.
     void queueSave(std::string bytes) { m_queued = std::move(bytes); }
     bool hasQueuedSave() const { return m_queued.has_value(); }
     /// Replaces the save in flight with the queued save.
     void beginQueuedSave();
-    /// Updates the base as if the save in flight had committed, without waiting for the new version of the znode.
+    /// Advances the base version as if the save in flight had committed, without waiting to observe the new version of
+    /// the znode.
     void assumeCommitted();
     void cancelSaves();
     /// Returns the write for the save in flight. Requires a base and a save in flight.

@@ -27,12 +27,12 @@ ZnodeEditor::ZnodeEditor(QWidget* parent)
     vbox(this, {0, 4, 0, 0}, {m_empty, {m_pane, 1}});
 
     connect(m_save, &QPushButton::clicked, this, &ZnodeEditor::save);
-    connect(&m_text, &DataEdit::changed, this, [this] {
+    connect(&m_text, &ZnodeDataEdit::changed, this, [this] {
         const EditorNotice::Kind kind = m_notice->kind();
         if (kind == EditorNotice::Kind::Saved || kind == EditorNotice::Kind::SyntaxWarning) m_notice->clear();
         onTextChecked();
     });
-    connect(&m_text, &DataEdit::validated, this, &ZnodeEditor::onTextChecked);
+    connect(&m_text, &ZnodeDataEdit::validated, this, &ZnodeEditor::onTextChecked);
     connect(&m_isMalformed, &QFutureWatcherBase::finished, this, &ZnodeEditor::releaseHeldSave);
     connect(m_notice, &EditorNotice::mergeRequested, this, &ZnodeEditor::openMerge);
     connect(m_notice, &EditorNotice::createRequested, this, &ZnodeEditor::recreate);
@@ -181,8 +181,8 @@ void ZnodeEditor::loadPreviewed() {
 
 // --- State ---------------------------------------------------------------------------------------------------------
 
-/// Replaces the text only if it is unmodified. Otherwise, the text and cursor are preserved, because the user may be
-/// typing.
+/// Applies a new version of the znode. The text is replaced only if it is unmodified. Otherwise, the text and the
+/// cursor are preserved, because the user may be typing.
 void ZnodeEditor::applyUpdate(const tree::Znode& znode) {
     if (m_document.isLatest(znode)) return;
     using enum ZnodeDocument::UpdateResult;
@@ -247,7 +247,8 @@ void ZnodeEditor::onTextChecked() {
 
 void ZnodeEditor::refreshState() {
     const bool isOpen = m_document.isOpen();
-    const bool hasText = isOpen || isDirtyOrFocused();  // The text outlives a deleted znode.
+    // The user's text remains visible even if the znode has been deleted.
+    const bool hasText = isOpen || isDirtyOrFocused();
     m_text.setReadOnly(!hasText || m_isHistorical || !m_readOnly.isEmpty());
     m_text.setEnabled(hasText);
     m_pane->refresh(isOpen);
@@ -255,7 +256,7 @@ void ZnodeEditor::refreshState() {
     m_notice->setActionsEnabled(isOpen && m_readOnly.isEmpty() && (!m_text.areBytesUpToDate() || m_text.bytes()),
                                 isOpen);
     const QString command =
-        isOpen ? GuiClient::requestText(setRequest(path(), "DATA", m_document.baseZnode()->version)) : QString();
+        isOpen ? GuiClient::requestPreviewText(setRequest(path(), "DATA", m_document.baseZnode()->version)) : QString();
     m_save->setToolTip(!m_readOnly.isEmpty() ? m_readOnly
                        : isOpen              ? tr("Save (Ctrl+S): %1").arg(command)
                                              : tr("Save (Ctrl+S)"));
@@ -322,7 +323,8 @@ void ZnodeEditor::save() {
 
 bool ZnodeEditor::confirmSyntax() {
     if (!m_text.syntaxError()) return true;
-    // The second click of a double-click does not confirm, because the user has not read the warning yet.
+    // Saving again confirms the syntax warning. The second click of a double-click is ignored, because the user has not
+    // read the warning yet.
     if (m_notice->kind() == EditorNotice::Kind::SyntaxWarning)
         return m_notice->ageMs() >= QApplication::doubleClickInterval();
     m_notice->showSyntaxWarning(m_document.latestZnode() ? Offer::None : Offer::Create);

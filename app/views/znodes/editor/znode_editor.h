@@ -26,7 +26,8 @@ public:
 
     /// Shows `znode`, the current state of `path`, or null if the znode is deleted. Never discards unsaved text.
     void setZnode(const std::string& path, const tree::Znode* znode);
-    /// Records the ACL of a znode for createRequested(). setZnode() calls this if its znode has an ACL.
+    /// Remembers a znode's ACL, so that the znode can be recreated with the same ACL if it is deleted. setZnode() calls
+    /// this automatically when the ACL is available.
     void recordAcl(const std::string& path, const tree::AclList& acl);
     /// Shows the unsaved text of a znode that cannot currently be read. `path` must be in unsavedPaths().
     void showUnsavedText(const std::string& path);
@@ -49,13 +50,15 @@ public:
     void setSearchTerms(const QStringList& terms) { m_pane->setSearchTerms(terms); }
 
     const std::string& path() const { return m_document.path(); }
-    /// Returns true if the text differs from its base. Long text counts as dirty until it has been compared.
+    /// Returns true if the text differs from the data that was loaded. Long text counts as dirty until the background
+    /// comparison finishes.
     bool isDirty() const;
     /// Returns true if the text is dirty or has focus.
     bool isDirtyOrFocused() const { return isDirty() || (m_document.baseZnode() && m_text.hasFocus()); }
     /// Returns the paths whose text is not known to be saved. The shown path is included if isDirty().
     std::vector<std::string> unsavedPaths() const;
-    /// Like unsavedPaths(), but compares long text first.
+    /// Like unsavedPaths(), but first compares any long text with the loaded data, so that unchanged text is not
+    /// reported.
     std::vector<std::string> exactUnsavedPaths() const;
     bool canEdit() const { return m_document.isOpen() && !m_isHistorical && m_readOnly.isEmpty(); }
     bool canSave() const;
@@ -68,11 +71,12 @@ public slots:
     void editBytesWithConfirmation(const std::string& bytes);
 
 signals:
-    /// `version` and `czxid` identify the znode that the text is based on.
+    /// Emitted to request a conditional write of `bytes`. `version` and `czxid` identify the znode version that the
+    /// user edited.
     void saveRequested(const std::string& path, const std::string& bytes, std::int32_t version, qs::Zxid czxid);
     /// Requests that a deleted znode be recreated. `acl` is its last known ACL, or empty for the open ACL.
     void createRequested(const std::string& path, const std::string& bytes, const std::string& acl);
-    /// A status message about a znode that is no longer shown.
+    /// Emitted with a status message about a znode that is no longer shown.
     void statusMessage(const QString& message);
     void stateChanged();
 
@@ -87,7 +91,8 @@ private:
     /// Discards the shown text and reloads the current path, with its stored text if there is any.
     void reload();
     void load(const tree::Znode& znode);
-    /// Previews a large value if the user is browsing. Returns false if the value must be loaded.
+    /// Shows only a preview of a large value while the user is moving between znodes. Returns false if the full value
+    /// must be loaded instead.
     bool tryPreview(const tree::Znode& znode);
     void loadPreviewed();
     void applyUpdate(const tree::Znode& znode);
@@ -98,8 +103,8 @@ private:
 
     /// Returns true if the text is well formed, or if the user has been warned. Otherwise shows the warning.
     bool confirmSyntax();
-    /// Waits for the syntax check of the held save. Sends the save if the text is well formed, and cancels it
-    /// otherwise.
+    /// Completes a save that was deferred for a background syntax check. Waits for the check, and then sends the save
+    /// if the text is well formed or cancels it otherwise.
     void releaseHeldSave();
     void send(const ZnodeDocument::SaveRequest& save);
     void recreate();
@@ -108,20 +113,21 @@ private:
     void confirmDiscard(const QString& consequence, const std::function<void()>& onConfirmed);
 
     ZnodeDocument m_document;
-    std::map<std::string, ZnodeDocument> m_drafts;  ///< Suspended documents that are not known to be saved, by path.
+    /// The documents of other znodes whose edits are not known to be saved, keyed by path.
+    std::map<std::string, ZnodeDocument> m_drafts;
     /// The last known ACL of each znode that has been shown. Znodes with the open ACL are omitted.
     std::map<std::string, tree::AclList> m_acls;
     /// A save that is treated as in flight but is not sent until its syntax check (m_isMalformed) finishes.
     std::optional<ZnodeDocument::SaveRequest> m_held;
     QFutureWatcher<bool> m_isMalformed;
-    bool m_isHistorical = false;  ///< See setHistoricalZnode().
+    bool m_isHistorical = false;  ///< True if the editor shows a read-only state from an earlier time.
     QString m_readOnly;
 
     QLabel* m_empty;
     QPushButton* m_save;
     EditorNotice* m_notice;
     DataPane* m_pane;
-    DataEdit& m_text;
+    ZnodeDataEdit& m_text;
 };
 
 }  // namespace qs::app

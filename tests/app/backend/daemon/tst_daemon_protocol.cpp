@@ -24,7 +24,7 @@ Text errorsForAllServers() {
 const std::vector<daemon_protocol::Message>& examples() {
     static const std::vector<daemon_protocol::Message> all{
         daemon_protocol::Hello{},
-        daemon_protocol::Trace{VirtualTime::ofMs(1234), QByteArray("\0QS\n", 4)},
+        daemon_protocol::TraceChunk{VirtualTime::ofMs(1234), QByteArray("\0QS\n", 4)},
         daemon_protocol::Response{false, errorsForAllServers()},
         daemon_protocol::EndpointsUpdate{{{NodeId{1}, 2181}, {NodeId{2}, 0}}},
         daemon_protocol::LeaderUpdate{NodeId{3}},
@@ -34,7 +34,7 @@ const std::vector<daemon_protocol::Message>& examples() {
         daemon_protocol::TraceUnavailable{makeText<Phrase::JoinedErrors>("too much", makeText<Phrase::Paused>())},
         daemon_protocol::ClusterFailed{"it ends"},
         daemon_protocol::Request{QStringLiteral("kill leader")},
-        daemon_protocol::Shutdown{},
+        daemon_protocol::ShutdownRequest{},
     };
     return all;
 }
@@ -72,7 +72,7 @@ private slots:
 
     void rejectsMalformedMessage_data() {
         QTest::addColumn<QByteArray>("bytes");
-        QByteArray longer = daemon_protocol::encode(daemon_protocol::Shutdown{});
+        QByteArray longer = daemon_protocol::encode(daemon_protocol::ShutdownRequest{});
         longer[3] = 2;
         longer += '\0';
         QByteArray many = daemon_protocol::encode(daemon_protocol::EndpointsUpdate{});

@@ -90,7 +90,7 @@ private slots:
     void initTestCase() {
         QVERIFY(m_directory.isValid() && m_runtime.isValid());
         qputenv("XDG_RUNTIME_DIR", m_runtime.path().toLocal8Bit());
-        m_options.servers = ManagedServers{3, 0, 2181, m_directory.path(), {}};
+        m_options.servers = ManagedClusterOptions{3, 0, 2181, m_directory.path(), {}};
         m_options.detach = true;
     }
     void init() {
@@ -124,7 +124,7 @@ private slots:
         QLocalServer silent;
         QVERIFY(silent.listen(daemonSocketPath(m_directory.path())));
         DaemonClient client(m_options);
-        QSignalSpy logged(&client.backend, &Backend::logged);
+        QSignalSpy logged(&client.backend, &Backend::messageLogged);
         QSignalSpy failed(&client.backend, &Backend::failed);
         QVERIFY(logged.wait(10'000));
         QVERIFY(english(logged.first().first()).contains(QStringLiteral("is not responding")));
@@ -286,7 +286,7 @@ private slots:
         m_server.reset();
         startDaemon(20'000);
         DaemonClient client(m_options);
-        QSignalSpy logged(&client.backend, &Backend::logged);
+        QSignalSpy logged(&client.backend, &Backend::messageLogged);
         QSignalSpy status(&client.backend, &Backend::statusReported);
         feedRecords(1);
         QTRY_COMPARE(client.records.size(), std::size_t{1});
@@ -294,7 +294,7 @@ private slots:
         QTRY_COMPARE(logged.size(), 1);
         QVERIFY(english(logged.at(0).at(0)).contains(QStringLiteral("is not shown")));
         DaemonClient late(m_options);
-        QSignalSpy loggedLate(&late.backend, &Backend::logged);
+        QSignalSpy loggedLate(&late.backend, &Backend::messageLogged);
         QTRY_COMPARE(loggedLate.size(), 1);
         feedRecords(1);
         client.backend.reportStatus();
@@ -326,7 +326,7 @@ private slots:
     void rejectsDifferentMembership() {
         feedRecords(1);
         LocalBackendOptions other = m_options;
-        std::get<ManagedServers>(other.servers).voters = 5;
+        std::get<ManagedClusterOptions>(other.servers).voters = 5;
         DaemonClient client(other);
         QSignalSpy refused(&client.backend, &Backend::failed);
         QTRY_COMPARE(refused.size(), 1);

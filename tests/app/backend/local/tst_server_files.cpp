@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-ServerPlan plan(int voters, int observers) {
+ServerFilesConfig plan(int voters, int observers) {
     return {Membership::ofSize(voters, observers),
             TimeLimits{},
             {{2181, 2200, 2201}, {2182, 2202, 2203}, {2183, 2204, 2205}, {2184, 2206, 2207}},
@@ -82,7 +82,7 @@ private slots:
 
     void extraConfigOverridesDefaults() {
         const QTemporaryDir home;
-        ServerPlan withLines = plan(3, 0);
+        ServerFilesConfig withLines = plan(3, 0);
         withLines.extraConfig = u"tickTime=200\n# mine\nsnapCount=77"_s;
         {
             const auto files = ServerFiles::open(home.path(), withLines);

@@ -94,11 +94,11 @@ private slots:
             response = received;
             error = why;
         };
-        sendFourLetterWord(at, loadTls(files, {}).tls, "srvr", MaxListingBytes, this, take);
+        sendFourLetterWord(at, loadTls(files, {}).tls, "srvr", MaxListingResponseBytes, this, take);
         QTRY_VERIFY_WITH_TIMEOUT(!error.isEmpty(), WaitTimeoutMs);
         QVERIFY2(error.contains(u"host name"_s), qPrintable(error));
         files.verifyHostname = false;
-        sendFourLetterWord(at, loadTls(files, {}).tls, "srvr", MaxListingBytes, this, take);
+        sendFourLetterWord(at, loadTls(files, {}).tls, "srvr", MaxListingResponseBytes, this, take);
         QTRY_COMPARE_WITH_TIMEOUT(response, QByteArray("received srvr"), WaitTimeoutMs);
     }
 

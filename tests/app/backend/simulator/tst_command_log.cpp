@@ -37,8 +37,8 @@ struct LiveRun {
 
 sim::SimulatorConfig testConfig() {
     sim::SimulatorConfig config;
-    config.voters = 5;
-    config.observers = 1;
+    config.voterCount = 5;
+    config.observerCount = 1;
     config.seed = 77;
     return config;
 }
@@ -55,11 +55,11 @@ void verifyReplay(LiveRun& live) {
     const scenario::Scenario saved = read(text);
     QCOMPARE(QString::fromStdString(scenario::format(read(scenario::format(saved)))),
              QString::fromStdString(scenario::format(saved)));
-    scenario::Runner runner(saved);
+    scenario::ScenarioRunner runner(saved);
     runner.run();
     QVERIFY2(!runner.failure(), (runner.failure() ? runner.failure()->message() + "\n" + text : "").c_str());
     QCOMPARE(runner.simulator().now().us, live.run.simulator().now().us);
-    QCOMPARE(runner.simulator().eventsHandled(), live.run.simulator().eventsHandled());
+    QCOMPARE(runner.simulator().handledEventCount(), live.run.simulator().handledEventCount());
     trace::StreamHash hash(runner.simulator().ensembleSettings());
     hash.add(runner.takeBatch());
     QCOMPARE(hash.value(), live.hash());
@@ -180,12 +180,12 @@ private slots:
                               "wait 5s\n"
                               "restart A\n"
                               "wait 2s\n"))};
-        QVERIFY(live.run.playing());
+        QVERIFY(live.run.isPlayingScenario());
         for (int i = 0; i < 300; ++i)
             live.run.step();
         live.executeAsUser("client y at 2");
         live.pass(20'000);
-        QVERIFY(!live.run.playing());
+        QVERIFY(!live.run.isPlayingScenario());
         live.collect();
         const auto& narrations = live.all.narrations;
         QCOMPARE(narrations.size(), std::size_t{1});
@@ -199,13 +199,13 @@ private slots:
     void reportsFailedExpectationAndKeepsRunning() {
         LiveRun live{SimulatorRun(read("at 2s kill 1\nexpect role 1 leading within 1s\nkill 2\n"))};
         live.pass(10'000);
-        QVERIFY(!live.run.playing());
+        QVERIFY(!live.run.isPlayingScenario());
         live.collect();
         const auto& narrations = live.all.narrations;
         QCOMPARE(narrations.size(), std::size_t{1});
         QVERIFY2(narrations[0].message.text.find("saved.scenario:2") != std::string::npos,
                  narrations[0].message.text.c_str());
-        QVERIFY(live.run.simulator().alive(NodeId{2}));
+        QVERIFY(live.run.simulator().isAlive(NodeId{2}));
         QCOMPARE(live.run.simulator().now().ms(), 10'000);
     }
 

@@ -98,7 +98,7 @@ private slots:
         c.onReplicaBytes("imok", false, Start, {});
         c.onReplicaBytes("", true, Start, {});
         QVERIFY(c.takeOutput() == "imok");
-        QVERIFY(c.finished());
+        QVERIFY(c.isFinished());
         QVERIFY(!c.isAbortiveClose());
         QVERIFY(!c.hasCommands());  // no CloseClientConnection: the replica has closed the connection already
     }
@@ -140,7 +140,7 @@ private slots:
         c.takeCommands();
         c.onReplicaBytes(connectResponse(0, 0), true, Start, {});
         QVERIFY(c.takeOutput() == connectResponse(0, 0));
-        QVERIFY(c.finished());
+        QVERIFY(c.isFinished());
         QVERIFY(c.closeReason().empty());
     }
 
@@ -214,10 +214,10 @@ private slots:
     void closesAfterSessionTimeout() {
         ExternalConnection c = established();
         c.tick(Start + TimeoutMs, {});
-        QVERIFY(!c.finished());
+        QVERIFY(!c.isFinished());
         c.takeCommands();
         c.tick(Start + TimeoutMs + 1, {});
-        QVERIFY(c.finished());
+        QVERIFY(c.isFinished());
         QVERIFY(c.isAbortiveClose());
         QVERIFY(forwarded(c) == "<close>");
         QVERIFY(c.closeReason().english.find("no data received") != std::string::npos);
@@ -229,7 +229,7 @@ private slots:
             c.onClientBytes(Ping, now);
             c.tick(now, {});
         }
-        QVERIFY(!c.finished());
+        QVERIFY(!c.isFinished());
     }
 
     void doesNotTimeOutWhileWaitingForSession() {
@@ -240,14 +240,14 @@ private slots:
         c.tick(later, {});
         c.onReplicaBytes(connectResponse(TimeoutMs, 1), false, later, {});
         c.tick(later + 1, {});
-        QVERIFY(!c.finished());
+        QVERIFY(!c.isFinished());
     }
 
     void gatewayStallDoesNotCountTowardTimeout() {
         ExternalConnection c = established();
         c.extendTimeout(10 * TimeoutMs);
         c.tick(Start + 10 * TimeoutMs, {});
-        QVERIFY(!c.finished());
+        QVERIFY(!c.isFinished());
     }
 
     void disconnectSendsClose() {
@@ -284,7 +284,7 @@ private slots:
         QFETCH(QByteArray, bytes);
         ExternalConnection c(Id, Node, Start);
         c.onClientBytes({bytes.constData(), static_cast<std::size_t>(bytes.size())}, Start);
-        QVERIFY(c.finished());
+        QVERIFY(c.isFinished());
         QVERIFY(c.isAbortiveClose());
         QVERIFY(!c.hasCommands());
         QVERIFY(!c.closeReason().empty());
@@ -300,7 +300,7 @@ private slots:
         QFETCH(int, length);
         ExternalConnection c = established();
         c.onClientBytes(request(1) + int32(length) + std::string(7, 'x'), Start);
-        QVERIFY(c.finished());
+        QVERIFY(c.isFinished());
         QVERIFY(forwarded(c) == request(1) + "<close>");
     }
 
@@ -308,7 +308,7 @@ private slots:
         ExternalConnection c = established();
         const std::string longest = frame(int32(1) + int32(1) + std::string(codec::MaxRequestFrameBytes - 8, 'x'));
         c.onClientBytes(longest, Start);
-        QVERIFY(!c.finished());
+        QVERIFY(!c.isFinished());
         QVERIFY(forwarded(c) == longest);
     }
 
@@ -316,9 +316,9 @@ private slots:
         ExternalConnection c(Id, Node, Start);
         c.onClientBytes(ConnectRequest.substr(0, 20), Start + 9000);
         c.tick(Start + ExternalConnection::HandshakeTimeoutMs, {});
-        QVERIFY(!c.finished());
+        QVERIFY(!c.isFinished());
         c.tick(Start + ExternalConnection::HandshakeTimeoutMs + 1, {});
-        QVERIFY(c.finished());
+        QVERIFY(c.isFinished());
         QVERIFY(!c.hasCommands());
     }
 
@@ -340,7 +340,7 @@ private slots:
         c.onClientBytes(sent, Start);
         QVERIFY(forwarded(c) == expected);
         c.tick(Start + 10 * TimeoutMs, {});
-        QVERIFY(!c.finished());  // the client is throttled, so it does not time out
+        QVERIFY(!c.isFinished());  // the client is throttled, so it does not time out
         c.onReplicaBytes(reply(1, 1), false, Start, {});
         QVERIFY(forwarded(c) == request(Limit + 1));
     }
@@ -391,7 +391,7 @@ private slots:
         ExternalConnection c = established();
         c.onClientBytes(request(1), Start);
         c.abort({});
-        QVERIFY(c.finished());
+        QVERIFY(c.isFinished());
         QVERIFY(c.isAbortiveClose());
         QVERIFY(!c.hasCommands());
         QVERIFY(c.nextPingAt().isNever());

@@ -38,9 +38,9 @@ private slots:
         const quint16 first = listening(gateway);
         QVERIFY(first != 0);
         QCOMPARE(announced.size(), 1);
-        const QList<Endpoint> expected = {{NodeId{1}, first},
-                                          {NodeId{2}, static_cast<quint16>(first + 1)},
-                                          {NodeId{3}, static_cast<quint16>(first + 2)}};
+        const QList<ReplicaEndpoint> expected = {{NodeId{1}, first},
+                                                 {NodeId{2}, static_cast<quint16>(first + 1)},
+                                                 {NodeId{3}, static_cast<quint16>(first + 2)}};
         QVERIFY(gateway.endpoints() == expected);
     }
 
@@ -72,7 +72,7 @@ private slots:
         }
         QVERIFY(other.listen(QHostAddress(QHostAddress::LocalHost), static_cast<quint16>(first + 1)));
         Gateway gateway(Replicas);
-        const PortBlock block = gateway.listen(first, static_cast<BusyPortPolicy>(whenBusy));
+        const PortBlockResult block = gateway.listen(first, static_cast<BusyPortPolicy>(whenBusy));
         QCOMPARE(block.busyPort, static_cast<quint16>(first + 1));
         QVERIFY(block.nextFreePort >= first + 2);
         QCOMPARE(block.firstPort,
@@ -83,7 +83,7 @@ private slots:
     void rejectsRangeBeyondLastPort() {
         QVERIFY(portRangeError(MaxPort - 2, 3).empty());
         SimulatorBackendOptions options;
-        options.config.voters = 9;
+        options.config.voterCount = 9;
         options.clientPort = MaxPort - 4;
         for (const BusyPortPolicy whenBusy : {BusyPortPolicy::Fail, BusyPortPolicy::NextBlock}) {
             options.busyPortPolicy = whenBusy;
@@ -91,7 +91,7 @@ private slots:
             QStringList messages;
             const auto collect = [&messages](const Text& text) { messages << QString::fromStdString(text.english); };
             connect(&ensemble, &Backend::startFailed, this, collect);
-            connect(&ensemble, &Backend::logged, this, collect);
+            connect(&ensemble, &Backend::messageLogged, this, collect);
             QSignalSpy announced(&ensemble, &Backend::endpointsChanged);
             ensemble.start();
             QVERIFY(announced.isEmpty());
@@ -161,7 +161,7 @@ private slots:
 
     void garbageClosesOnlySendersConnection() {
         Gateway gateway(Replicas);
-        QSignalSpy logged(&gateway, &Gateway::logged);
+        QSignalSpy logged(&gateway, &Gateway::messageLogged);
         const quint16 port = listening(gateway);
         QTcpSocket good;
         connectTo(good, port);
@@ -186,7 +186,7 @@ private slots:
             connectTo(*sockets.back(), port);
         }
         QTRY_COMPARE(gateway.clients().size(), Gateway::MaxClientsPerReplica);
-        QSignalSpy logged(&gateway, &Gateway::logged);
+        QSignalSpy logged(&gateway, &Gateway::messageLogged);
         QTcpSocket oneTooMany;
         oneTooMany.connectToHost(QHostAddress(QHostAddress::LocalHost), port);
         QTRY_COMPARE(logged.size(), 1);

@@ -50,7 +50,7 @@ class TstSavedRuns : public QObject {
         if (const auto problem = writeScenario(file, saved)) return QString::fromStdString(problem->message());
         const auto opened = readScenario(file);
         if (!opened) return QString::fromStdString(opened.error().message()) + u'\n' + saved;
-        scenario::Runner runner(*opened);
+        scenario::ScenarioRunner runner(*opened);
         runner.run();
         if (runner.failure()) return QString::fromStdString(runner.failure()->message()) + u'\n' + saved;
         const QString played = digest(runner.takeBatch(), runner.simulator().ensembleSettings());
@@ -110,7 +110,7 @@ private slots:
             QString difference = replayDifference(live.random.run, trace);
             QVERIFY2(difference.isEmpty(), qPrintable(u"QS_RUN_SEED=%1 QS_RUNS=1: %2"_s.arg(seed).arg(difference)));
             SimulatorRun again(*readScenario(m_directory.filePath(u"run.scenario"_s)));
-            while (again.playing())
+            while (again.isPlayingScenario())
                 again.step();
             difference = replayDifference(again, trace);
             QVERIFY2(difference.isEmpty(),

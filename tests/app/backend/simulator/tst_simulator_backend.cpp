@@ -24,13 +24,13 @@ constexpr int WaitTimeoutMs = 20'000;
 SimulatorBackendOptions quick() {
     SimulatorBackendOptions options;
     options.clientPort = 0;
-    options.speed = app::Speed{false, false, 20.0};
+    options.speed = app::SpeedSettings{false, false, 20.0};
     return options;
 }
 
 SimulatorBackendOptions paused() {
     SimulatorBackendOptions options = quick();
-    options.speed = app::Speed{true, true, 1.0};
+    options.speed = app::SpeedSettings{true, true, 1.0};
     return options;
 }
 
@@ -55,11 +55,12 @@ public:
         connect(backend, &Backend::leaderChanged, this, [this](NodeId now) { leader = now; });
         connect(backend, &Backend::speedChanged, this,
                 [this](double, const Text& why) { speeds.append(english(why)); });
-        connect(backend, &Backend::endpointsChanged, this, [this](const QList<Endpoint>& now) { endpoints = now; });
+        connect(backend, &Backend::endpointsChanged, this,
+                [this](const QList<ReplicaEndpoint>& now) { endpoints = now; });
         connect(backend, &Backend::clientsChanged, this, [this](const QList<ExternalClient>& now) { clients = now; });
         connect(backend, &Backend::failed, this, [this](const Text& text) { failures.append(english(text)); });
         connect(backend, &Backend::startFailed, this, [this](const Text& text) { busy.append(english(text)); });
-        connect(backend, &Backend::logged, this, [this](const Text& line) { log.append(english(line)); });
+        connect(backend, &Backend::messageLogged, this, [this](const Text& line) { log.append(english(line)); });
         connect(backend, &Backend::statusReported, this, [this](const QString& text) { statuses.append(text); });
         connect(backend, &Backend::goalReached, this, [this](quint64 record) { goals.append(record); });
         connect(backend, &Backend::runScenarioReady, this, [this](const QString& text) { runs.append(text); });
@@ -132,7 +133,7 @@ public:
     QList<double> rates;
     QList<bool> waits;
     LessonPosition lesson;
-    QList<Endpoint> endpoints;
+    QList<ReplicaEndpoint> endpoints;
     QList<ExternalClient> clients;
     NodeId leader;
 };
@@ -190,7 +191,7 @@ private slots:
         QCOMPARE(consumer.batches.size(), std::size_t{1});
         QCOMPARE(consumer.upTo().us, std::int64_t{0});
         QTRY_COMPARE_WITH_TIMEOUT(consumer.speeds, QStringList{QStringLiteral("paused")}, WaitTimeoutMs);
-        consumer.handle.call(&TimeControl::setSpeed, app::Speed{false, false, 2.0});
+        consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{false, false, 2.0});
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.speeds.last(), QStringLiteral("2x"), WaitTimeoutMs);
     }
@@ -202,10 +203,10 @@ private slots:
         connect(&consumer.handle.backend(), &Backend::batchReady, &consumer, [&](const trace::BatchPtr& batch) {
             const bool crash = std::ranges::any_of(
                 batch->records, [](const auto& record) { return trace::as<trace::NodeKilled>(record) != nullptr; });
-            if (crash) consumer.handle.call(&TimeControl::setSpeed, app::Speed{true, false, 20.0});
+            if (crash) consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{true, false, 20.0});
             if (!batch->records.empty()) consumer.handle.call(&TimeControl::resumeAfter, batch->records.back().seq);
         });
-        consumer.handle.call(&TimeControl::setSpeed, app::Speed{false, false, 20.0, false, true});
+        consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{false, false, 20.0, false, true});
         const VirtualTime before = consumer.upTo();
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() - before > VirtualTime::ofMs(2000), WaitTimeoutMs);  // time advances
         consumer.executeAsUser("kill leader");
@@ -221,7 +222,7 @@ private slots:
 
     void automaticSpeedReportsReason() {
         SimulatorBackendOptions options = quick();
-        options.speed = app::Speed{};
+        options.speed = app::SpeedSettings{};
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.speeds.contains(QStringLiteral("slow motion: messages in flight")),
                                  WaitTimeoutMs);
@@ -257,7 +258,7 @@ private slots:
 
     void stepMessageReportsNoMessagesInFlight() {
         Consumer consumer(paused());
-        RunGoal settled;
+        StopCondition settled;
         settled.time = VirtualTime::ofMs(10'000);
         consumer.handle.call(&TimeControl::runUntil, settled);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
@@ -287,7 +288,7 @@ private slots:
         QVERIFY2(parsed.ok(), parsed.ok() ? "" : parsed.error().message().c_str());
         options.scenario = *parsed;
         Consumer consumer(options);
-        RunGoal later;
+        StopCondition later;
         later.time = VirtualTime::ofMs(45'000);
         if (scenario.contains("30s")) later.time = VirtualTime::ofMs(10'000);
         consumer.handle.call(&TimeControl::runUntil, later);
@@ -309,11 +310,11 @@ private slots:
     void manualDeliveryDoesNotAdvanceTime() {
         SimulatorBackendOptions options = paused();
         Consumer consumer(options);
-        RunGoal settled;
+        StopCondition settled;
         settled.time = VirtualTime::ofMs(10'000);
         consumer.handle.call(&TimeControl::runUntil, settled);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
-        consumer.handle.call(&TimeControl::setSpeed, app::Speed{true, true, 1.0, true});
+        consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{true, true, 1.0, true});
         consumer.executeAsUser("client x at all");
         consumer.executeAsUser("client x: create /x");
         int delivered = 0;
@@ -331,7 +332,7 @@ private slots:
         QVERIFY2(consumer.log.last().startsWith(QStringLiteral("x #1: ok")), qPrintable(consumer.log.last()));
         QCOMPARE(consumer.upTo().us, settled.time.us);
         const NodeId leader = consumer.leader;
-        consumer.handle.call(&TimeControl::setSpeed, app::Speed{false, false, 20.0});
+        consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{false, false, 20.0});
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > settled.time + VirtualTime::ofMs(20'000), WaitTimeoutMs);
         QCOMPARE(consumer.leader.value, leader.value);
         QCOMPARE(consumer.count<trace::EpochEstablished>(), 1);
@@ -343,7 +344,7 @@ private slots:
         options.clientPort = 24440;
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
-        consumer.handle.call(&TimeControl::setSpeed, app::Speed{false, false, 0.01});
+        consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{false, false, 0.01});
         QTcpSocket socket;
         socket.connectToHost(QHostAddress(QHostAddress::LocalHost), consumer.endpoints[0].port);
         socket.write(
@@ -356,7 +357,7 @@ private slots:
                                 "00000000000000000000000000000000"
                                 "00"));
         QTRY_COMPARE_WITH_TIMEOUT(consumer.waits, QList<bool>{true}, WaitTimeoutMs);
-        consumer.handle.call(&TimeControl::setSpeed, app::Speed{false, false, 1});
+        consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{false, false, 1});
         QTRY_COMPARE_WITH_TIMEOUT(consumer.waits, (QList<bool>{true, false}), WaitTimeoutMs);
     }
 
@@ -364,7 +365,7 @@ private slots:
     void idleEnsembleSendsFewBatches() {
         Consumer consumer(quick());
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
-        consumer.handle.call(&TimeControl::setSpeed, app::Speed{});
+        consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{});
         QTRY_COMPARE_WITH_TIMEOUT(consumer.speeds.last(), QStringLiteral("1x"), WaitTimeoutMs);
         const VirtualTime quiet = consumer.upTo() + VirtualTime::ofMs(300);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > quiet, WaitTimeoutMs);
@@ -409,7 +410,7 @@ private slots:
         QVERIFY(consumer.log.last().startsWith(QStringLiteral("paused: 1 external connection is waiting")));
         QTest::qWait(100);
         QCOMPARE(socket.bytesAvailable(), 0);
-        consumer.handle.call(&TimeControl::setSpeed, app::Speed{});
+        consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{});
         QTRY_COMPARE_WITH_TIMEOUT(socket.bytesAvailable(), qint64{4}, WaitTimeoutMs);
         QCOMPARE(socket.readAll(), QByteArray("imok"));
     }
@@ -464,7 +465,7 @@ private slots:
 
     void failedCheckStopsOnlyThisBackendAndWritesReport() {
         SimulatorBackendOptions impossible = quick();
-        impossible.config.voters = 12;  // the engine supports at most 9
+        impossible.config.voterCount = 12;  // the engine supports at most 9
         impossible.config.seed = 4711;
         Consumer healthy(quick());
         Consumer consumer(impossible);
@@ -485,8 +486,8 @@ private slots:
 
     void runsUntilAnEventAndNoFurther() {
         Consumer consumer(paused());
-        RunGoal goal;
-        goal.kind = RunGoal::Kind::Event;
+        StopCondition goal;
+        goal.kind = StopCondition::Kind::Event;
         goal.eventTypeIndex = trace::Event(trace::EpochEstablished{}).index();
         consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
@@ -511,7 +512,7 @@ private slots:
 
     void runsUntilTimeCommitAndRoleChange() {
         Consumer consumer(paused());
-        RunGoal goal;
+        StopCondition goal;
         goal.time = VirtualTime::ofMs(40'123);
         consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
@@ -521,13 +522,13 @@ private slots:
         QCOMPARE(consumer.upTo().us, std::int64_t{40'123'000});
         consumer.executeAsUser("client x at all");
         consumer.executeAsUser("client x: create /x");
-        goal.kind = RunGoal::Kind::Committed;
+        goal.kind = StopCondition::Kind::Committed;
         goal.zxid = Zxid::of(Epoch{1}, 2);
         consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 3, WaitTimeoutMs);
         QVERIFY(consumer.goals.last() != 0);
         consumer.executeAsUser("kill leader");
-        goal.kind = RunGoal::Kind::RoleChange;
+        goal.kind = StopCondition::Kind::RoleChange;
         consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 4, WaitTimeoutMs);
         QVERIFY(consumer.goals.last() > consumer.goals.at(2));
@@ -536,7 +537,7 @@ private slots:
     void phaseChangeIsNotRoleChange() {
         const auto meets = [](trace::Role role, trace::Phase phase) {
             const trace::RoleChanged changed{role, phase, NodeId{1}, Epoch{1}, {}};
-            return RunGoal{RunGoal::Kind::RoleChange}.isMetBy({1, {}, 0, NodeId{1}, trace::Event{changed}});
+            return StopCondition{StopCondition::Kind::RoleChange}.isMetBy({1, {}, 0, NodeId{1}, trace::Event{changed}});
         };
         QVERIFY(meets(trace::Role::Looking, trace::Phase::Election));
         QVERIFY(meets(trace::Role::Following, trace::Phase::Discovery));
@@ -552,8 +553,8 @@ private slots:
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
         for (int i = 1; i <= 20; ++i) {
-            RunGoal goal = nextEventGoal<trace::ClientConnected>();
-            goal.fullSpeed = false;
+            StopCondition goal = stopAtNextEvent<trace::ClientConnected>();
+            goal.runAtFullSpeed = false;
             consumer.handle.call(&TimeControl::runUntil, goal);
             QTcpSocket socket;
             socket.connectToHost(QHostAddress(QHostAddress::LocalHost), consumer.endpoints[0].port);
@@ -566,7 +567,7 @@ private slots:
     void pausesImmediatelyForGoalInPast() {
         Consumer consumer(quick());
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime::ofMs(10), WaitTimeoutMs);
-        RunGoal goal;
+        StopCondition goal;
         goal.time = VirtualTime::ofMs(1);
         consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
@@ -575,12 +576,12 @@ private slots:
 
     void speedChangeCancelsGoal() {
         Consumer consumer(paused());
-        RunGoal goal;
-        goal.kind = RunGoal::Kind::Violation;  // this run has no violations
-        goal.fullSpeed = false;
+        StopCondition goal;
+        goal.kind = StopCondition::Kind::Violation;  // this run has no violations
+        goal.runAtFullSpeed = false;
         consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime{}, WaitTimeoutMs);
-        consumer.handle.call(&TimeControl::setSpeed, app::Speed{true, true, 1.0});
+        consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{true, true, 1.0});
         QTRY_COMPARE_WITH_TIMEOUT(consumer.speeds.last(), QStringLiteral("paused"), WaitTimeoutMs);
         const VirtualTime stoppedAt = consumer.upTo();
         QTest::qWait(150);
@@ -649,7 +650,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(live.responses.size(), 4, WaitTimeoutMs);
         const VirtualTime then = live.upTo();
         QTRY_VERIFY_WITH_TIMEOUT(live.upTo() > then + VirtualTime::ofMs(3000), WaitTimeoutMs);
-        live.handle.call(&TimeControl::setSpeed, app::Speed{true, true, 1.0});
+        live.handle.call(&TimeControl::setSpeed, app::SpeedSettings{true, true, 1.0});
         live.handle.call(&RunRecorder::setRecording, true);
         live.executeAsUser("hold all<->all");
         live.handle.call(&TimeControl::stepEvent);
@@ -665,7 +666,7 @@ private slots:
         const auto saved = scenario::parse(live.runs[0].toStdString(), "saved");
         QVERIFY2(saved.ok(), saved.ok() ? "" : saved.error().message().c_str());
         QCOMPARE(saved->name.text, std::string("saved \"here\""));
-        scenario::Runner runner(*saved);
+        scenario::ScenarioRunner runner(*saved);
         runner.run();
         QVERIFY(!runner.failure());
         trace::StreamHash played(runner.simulator().ensembleSettings());
@@ -692,7 +693,7 @@ private slots:
         options.clientPort = 21'390;
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime{}, WaitTimeoutMs);
-        QVERIFY(std::ranges::none_of(consumer.endpoints, [](const Endpoint& each) { return each.port != 0; }));
+        QVERIFY(std::ranges::none_of(consumer.endpoints, [](const ReplicaEndpoint& each) { return each.port != 0; }));
         QVERIFY2(consumer.log.isEmpty(), qPrintable(consumer.log.join(u'\n')));
     }
 
@@ -761,7 +762,7 @@ private slots:
     /// skips the wait.
     void showsCaptionLongEnoughToRead() {
         SimulatorBackendOptions options = quick();
-        options.speed = app::Speed{};
+        options.speed = app::SpeedSettings{};
         std::string text;
         for (const char* const words : {"A", "B", "C", "D", "E", "F", "G"})
             text += std::string("say ") + words + "\n";
@@ -782,12 +783,12 @@ private slots:
         consumer.executeAsUser("client ada at 1");
         QVERIFY(reaches(3));
         since.start();
-        consumer.handle.call(&TimeControl::setSpeed, app::Speed{true, true, 1.0});
-        consumer.handle.call(&TimeControl::setSpeed, app::Speed{});
+        consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{true, true, 1.0});
+        consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{});
         QVERIFY(reaches(4));
         QVERIFY(reaches(5));
         QVERIFY(since.elapsed() >= readingMs);
-        consumer.handle.call(&TimeControl::setSpeed, app::Speed{true, true, 1.0});
+        consumer.handle.call(&TimeControl::setSpeed, app::SpeedSettings{true, true, 1.0});
         consumer.handle.call(&TimeControl::stepEvent);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.narrations.size(), 7, WaitTimeoutMs);
     }

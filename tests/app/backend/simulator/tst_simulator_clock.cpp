@@ -20,13 +20,13 @@ constexpr sim::SimulatorActivity Election{sim::SimulatorActivity::Kind::Electing
 
 SimulatorClock slowMotionClock() {
     SimulatorClock clock;
-    clock.setSpeed(app::Speed{});
+    clock.setSpeed(app::SpeedSettings{});
     return clock;
 }
 
 sim::Simulator settled(int voters) {
     sim::SimulatorConfig config;
-    config.voters = voters;
+    config.voterCount = voters;
     sim::Simulator simulator(config);
     simulator.runUntil(VirtualTime::ofMs(5000));
     return simulator;
@@ -50,7 +50,7 @@ class SimulatorClockTest : public QObject {
 private slots:
     void runsAtFixedSpeed() {
         SimulatorClock clock;
-        clock.setSpeed(app::Speed{false, false, 2.5});
+        clock.setSpeed(app::SpeedSettings{false, false, 2.5});
         clock.addBudget(4000);
         for (const sim::SimulatorActivity& activity : {Nothing, Write, Election}) {
             clock.updateSpeed(activity, {});
@@ -82,7 +82,7 @@ private slots:
         execute(simulator, "client you at all");  // the session opens during the first write
         for (int i = 0; i < 5; ++i) {
             execute(simulator, i == 0 ? "client you: create /hello a" : "client you: set /hello b");
-            const double seconds = secondsUntil(simulator, [&] { return simulator.pendingClientRequests() == 0; });
+            const double seconds = secondsUntil(simulator, [&] { return simulator.pendingClientRequestCount() == 0; });
             QVERIFY2(seconds >= 4 && seconds <= 6, qPrintable(QString::number(seconds)));
             simulator.runUntil(simulator.now() + VirtualTime::ofMs(300));
         }
@@ -114,7 +114,7 @@ private slots:
         execute(simulator, "delay leader->all 500ms");
         execute(simulator, "client x at leader");
         execute(simulator, "client x: create /a");
-        const double seconds = secondsUntil(simulator, [&] { return simulator.pendingClientRequests() == 0; });
+        const double seconds = secondsUntil(simulator, [&] { return simulator.pendingClientRequestCount() == 0; });
         QVERIFY2(seconds < 40, qPrintable(QString::number(seconds)));
         SimulatorClock clock = slowMotionClock();
         clock.updateSpeed(Write, {});
@@ -157,7 +157,7 @@ private slots:
         clock.observe({&commit, 1});
         clock.addBudget(8000);
         QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{0});
-        clock.setSpeed(app::Speed{false, false, 1.0});
+        clock.setSpeed(app::SpeedSettings{false, false, 1.0});
         clock.observe({&commit, 1});
         clock.addBudget(8000);
         QCOMPARE(clock.budgetEndTime({}).us, std::int64_t{8000});
@@ -219,7 +219,7 @@ private slots:
         clock.updateSpeed(Nothing, {});
         QCOMPARE(clock.speedReport(16'000).reason.english, std::string("slow motion: messages in flight"));
         QCOMPARE(clock.speedReport(SimulatorClock::IdleDelayUs).reason.english, std::string("1x"));
-        clock.setSpeed(app::Speed{true, true, 1.0});
+        clock.setSpeed(app::SpeedSettings{true, true, 1.0});
         QCOMPARE(clock.speedReport(0).reason.english, std::string("paused"));
         QCOMPARE(clock.speedReport(0).speed, 0.0);
     }

@@ -50,9 +50,9 @@ private slots:
         b.ensemble.responds = false;
         b.ensemble.run("client ada: create /a x");
         b.run("client bob: create /b x");
-        QCOMPARE(b.tracker.builtInClientOf(b.ensemble.sessionOf("ada")), std::string("ada"));
-        QCOMPARE(b.tracker.builtInClientOf(b.ensemble.sessionOf("bob")), std::string("bob"));
-        QCOMPARE(b.tracker.builtInClientOf(SessionId{99}), std::string());
+        QCOMPARE(b.tracker.builtInClientNameOf(b.ensemble.sessionOf("ada")), std::string("ada"));
+        QCOMPARE(b.tracker.builtInClientNameOf(b.ensemble.sessionOf("bob")), std::string("bob"));
+        QCOMPARE(b.tracker.builtInClientNameOf(SessionId{99}), std::string());
     }
 
     /// An idle client also has a name, so views never have to show its session ID instead.
@@ -70,9 +70,9 @@ private slots:
         open(2, 0x71);
         open(4, 0x72);
         open(6, 0x73);
-        QCOMPARE(b.tracker.builtInClientOf(SessionId{0x71}), std::string("carl"));
-        QCOMPARE(b.tracker.builtInClientOf(SessionId{0x72}), std::string("ben"));
-        QCOMPARE(b.tracker.builtInClientOf(SessionId{0x73}), std::string());
+        QCOMPARE(b.tracker.builtInClientNameOf(SessionId{0x71}), std::string("carl"));
+        QCOMPARE(b.tracker.builtInClientNameOf(SessionId{0x72}), std::string("ben"));
+        QCOMPARE(b.tracker.builtInClientNameOf(SessionId{0x73}), std::string());
     }
 
     void distinguishesIdenticalConcurrentRequests() {
@@ -82,8 +82,8 @@ private slots:
              {"client bob at 1", "client ada at 1", "client bob: create /a x", "client ada: create /a x"})
             b.ensemble.run(text);
         b.ensemble.flush();
-        QCOMPARE(b.tracker.builtInClientOf(b.ensemble.sessionOf("ada")), std::string("ada"));
-        QCOMPARE(b.tracker.builtInClientOf(b.ensemble.sessionOf("bob")), std::string("bob"));
+        QCOMPARE(b.tracker.builtInClientNameOf(b.ensemble.sessionOf("ada")), std::string("ada"));
+        QCOMPARE(b.tracker.builtInClientNameOf(b.ensemble.sessionOf("bob")), std::string("bob"));
     }
 
     /// Client ada opens a second session while a request of the first one is still pending.
@@ -98,10 +98,10 @@ private slots:
         b.ensemble.record(b.ensemble.Leader, trace::ClientConnected{connection, false});
         b.ensemble.record(b.ensemble.Leader, trace::SessionOpened{connection, session, 4000, false});
         b.ensemble.flush();
-        QCOMPARE(b.tracker.builtInClientOf(session), std::string("ada-2"));
+        QCOMPARE(b.tracker.builtInClientNameOf(session), std::string("ada-2"));
         b.ensemble.record(b.ensemble.Leader, trace::ClientCall{connection, session, 1, 4, b.ensemble.text("/a")});
         b.ensemble.flush();
-        QCOMPARE(b.tracker.builtInClientOf(session), std::string("ada-2"));
+        QCOMPARE(b.tracker.builtInClientNameOf(session), std::string("ada-2"));
     }
 
     /// A leaderless store has no global history. A client reads what its node has on disk, including all siblings.

@@ -24,7 +24,7 @@ Zxid zxid(std::uint32_t counter) {
     return Zxid::of(Epoch{1}, counter);
 }
 
-std::vector<ActivityBucket> everything(const Activity& activity) {
+std::vector<ActivityBucket> everything(const ActivityHistory& activity) {
     return activity.bucketsBetween({}, activity.end(), BucketWidth, All);
 }
 
@@ -32,7 +32,7 @@ struct Fixture {
     TraceIndex index{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
     test::Batches b;
 
-    const Activity& activity() {
+    const ActivityHistory& activity() {
         index.append(b.take());
         return index.activity();
     }
@@ -127,10 +127,10 @@ private slots:
         f.b.add(ms(2000), 3, trace::TreeReset{{5}, zxid(5)});
         f.upTo(ms(3000));
         const auto buckets = everything(f.activity());
-        QCOMPARE(buckets.back().nodes[0].lag, 0);
-        QCOMPARE(buckets.back().nodes[1].lag, 3);
-        QCOMPARE(buckets.back().nodes[2].lag, 0);
-        QCOMPARE(buckets[6].nodes[2].lag, 5);  // a bucket stores the maximum lag in its interval
+        QCOMPARE(buckets.back().nodes[0].lagTxnCount, 0);
+        QCOMPARE(buckets.back().nodes[1].lagTxnCount, 3);
+        QCOMPARE(buckets.back().nodes[2].lagTxnCount, 0);
+        QCOMPARE(buckets[6].nodes[2].lagTxnCount, 5);  // a bucket stores the maximum lag in its interval
     }
 
     void nodeAtUncommittedTxnHasNoLag() {
@@ -140,7 +140,7 @@ private slots:
         f.b.add(ms(0), 1, trace::Committed{first, zxid(1), 6});
         f.b.add(ms(0), 2, trace::TreeReset{second, zxid(2)});
         f.upTo(ms(600));
-        QCOMPARE(everything(f.activity()).back().nodes[1].lag, 0);
+        QCOMPARE(everything(f.activity()).back().nodes[1].lagTxnCount, 0);
     }
 
     void inFlightMessagesAndOpenProposalsAreGauges() {
@@ -154,11 +154,11 @@ private slots:
         f.b.add(ms(900), 1, trace::NodeKilled{1});
         f.upTo(ms(1500));
         const auto buckets = everything(f.activity());
-        QCOMPARE(buckets[0].nodes[1].inFlightCount, 2);
-        QCOMPARE(buckets[1].nodes[1].inFlightCount, 2);
-        QCOMPARE(buckets.back().nodes[1].inFlightCount, 0);
-        QCOMPARE(buckets[1].outstandingProposals, 1);
-        QCOMPARE(buckets.back().outstandingProposals, 0);
+        QCOMPARE(buckets[0].nodes[1].inFlightMessageCount, 2);
+        QCOMPARE(buckets[1].nodes[1].inFlightMessageCount, 2);
+        QCOMPARE(buckets.back().nodes[1].inFlightMessageCount, 0);
+        QCOMPARE(buckets[1].outstandingProposalCount, 1);
+        QCOMPARE(buckets.back().outstandingProposalCount, 0);
     }
 
     void longRunStaysBoundedAndKeepsTotals() {
@@ -168,9 +168,9 @@ private slots:
             const auto txn = f.b.create(zxid(i), "/n");
             f.b.add(ms(i * 1000), 1, trace::Committed{txn, zxid(i), 6});
         }
-        const Activity& activity = f.activity();
+        const ActivityHistory& activity = f.activity();
         const auto buckets = everything(activity);
-        QVERIFY(buckets.size() <= Activity::MaxOldBuckets + Activity::MaxRecentBuckets);
+        QVERIFY(buckets.size() <= ActivityHistory::MaxOldBuckets + ActivityHistory::MaxRecentBuckets);
         std::int64_t committed = 0;
         VirtualTime reached;
         for (const ActivityBucket& bucket : buckets) {
@@ -191,7 +191,7 @@ private slots:
     void slidingWindowKeepsBucketBoundaries() {
         Fixture f;
         f.upTo(ms(100'000));
-        const Activity& activity = f.activity();
+        const ActivityHistory& activity = f.activity();
         const auto first = activity.bucketsBetween(ms(10'100), ms(70'100), ms(1000), 300);
         const auto second = activity.bucketsBetween(ms(10'900), ms(70'900), ms(1000), 300);
         QCOMPARE(first.front().begin.us, ms(10'000).us);
@@ -212,7 +212,7 @@ private slots:
         f.b.add(ms(2000), 0, trace::LinkChanged{NodeId{1}, NodeId{2}, trace::LinkState::Up});
         f.b.add(ms(2100), 3, trace::NodeStarted{2});
         f.upTo(ms(3000));
-        const Activity& d = f.activity();
+        const ActivityHistory& d = f.activity();
         const auto faults = d.faults().bandsBetween({}, ms(3000));
         const auto spanOf = [&](FaultKind kind) {
             const auto it =

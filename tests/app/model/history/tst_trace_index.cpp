@@ -9,7 +9,7 @@
 #include "app/model/run/live_command_sink.h"
 #include "app/model/run/run.h"
 #include "app/model/state/role_timers.h"
-#include "app/model/text/status_sentence.h"
+#include "app/model/text/write_availability_text.h"
 #include "tests/support/batches.h"
 #include "tests/support/sliced_work.h"
 #include "tests/support/small_ensemble.h"
@@ -25,7 +25,7 @@ const auto Z1 = Zxid::of(Epoch{1}, 1);
 const auto Z2 = Zxid::of(Epoch{1}, 2);
 
 QString sentence(const TraceIndex& index) {
-    return statusSentence(index.shownState(), index.membership());
+    return writeAvailabilityText(index.shownState(), index.membership());
 }
 
 /// Returns a run of many small batches with messages, commits, cut links, restarts and tree resets.
@@ -225,7 +225,7 @@ private slots:
         for (const trace::Batch& batch : longRun(3))
             index.append(batch);
         LiveCommandSink sink(target, index);
-        QSignalSpy refused(&sink, &LiveCommandSink::rejected);
+        QSignalSpy refused(&sink, &LiveCommandSink::commandRejected);
         index.seekToRecord(5);
         sink.submit(command::HealAll{});
         QCOMPARE(target.received, 0);
@@ -271,7 +271,7 @@ private slots:
         model.readNewRecords();
         test::finishSlicedWork();
         QCOMPARE(model.rowCount(), 1);
-        model.setShowAll(true);
+        model.setShowAllRecords(true);
         test::finishSlicedWork();
         QCOMPARE(model.rowCount(), 2);
         model.setFilter(QStringLiteral("CRASHED"));
@@ -336,7 +336,7 @@ private slots:
         model.setFilter({});
         test::finishSlicedWork();
         QCOMPARE(model.rowCount(), 6);
-        model.setShowAll(true);
+        model.setShowAllRecords(true);
         test::finishSlicedWork();
         QCOMPARE(model.rowCount(), 27);
     }
@@ -363,7 +363,7 @@ private slots:
         QCOMPARE(model.rowCount(), 2);
         change(false, trace::LinkState::Cut);
         QCOMPARE(model.rowCount(), 6);
-        model.setShowAll(true);
+        model.setShowAllRecords(true);
         test::finishSlicedWork();
         QCOMPARE(model.rowCount(), 15);
     }
@@ -374,7 +374,7 @@ private slots:
         RecordStore records;
         EventLogModel model(records);
         QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
-        model.setShowAll(true);
+        model.setShowAllRecords(true);
         test::Batches b;
         constexpr int Many = 200'000;
         for (int i = 0; i < Many; ++i)

@@ -76,7 +76,7 @@ struct Fixture {
         ensemble.record(test::SmallEnsemble::Leader,
                         trace::ClientCall{connection, session, 1, opcode, ensemble.text(path)});
     }
-    QString lossSummary() { return describeLoss(lockState().recentLosses.at(0)); }
+    QString lossSummary() { return describeLostLock(lockState().recentLosses.at(0)); }
     LockState lockState() {
         ensemble.flush();
         return lockStateOf("/lock", ensemble.index, clients);
@@ -107,8 +107,8 @@ private slots:
         QVERIFY(lock.isLockQueue);
         QCOMPARE(Fixture::holders(lock), QStringList{u"ada"_s});
         QCOMPARE(lock.queue[1].clientLabel, u"bob"_s);
-        QCOMPARE(lock.queue[1].watchedEntry, std::optional<std::size_t>(0));
-        QCOMPARE(lock.queue[2].watchedEntry, std::optional<std::size_t>(1));
+        QCOMPARE(lock.queue[1].watchedEntryIndex, std::optional<std::size_t>(0));
+        QCOMPARE(lock.queue[2].watchedEntryIndex, std::optional<std::size_t>(1));
         QCOMPARE(lock.wakeupCount, 1);
         QCOMPARE(lock.queue[0].timeoutMs, 4000);
         QVERIFY(lock.queue[0].token == b.ensemble.tree().find("/lock/ffe__lock__0000000000")->czxid);
@@ -176,8 +176,8 @@ private slots:
         b.watch("a", "/lock/0__lock__0000000000");
         b.watch("a", "/lock/1__lock__0000000001");
         const LockState lock = b.lockState();
-        QCOMPARE(lock.queue[1].watchedEntry, std::optional<std::size_t>(0));
-        QCOMPARE(lock.queue[2].watchedEntry, std::optional<std::size_t>(1));
+        QCOMPARE(lock.queue[1].watchedEntryIndex, std::optional<std::size_t>(0));
+        QCOMPARE(lock.queue[2].watchedEntryIndex, std::optional<std::size_t>(1));
         QCOMPARE(lock.wakeupCount, 1);
     }
 
@@ -215,7 +215,7 @@ private slots:
             b.join("a", "x__lock__" + QString::number(i).rightJustified(10, u'0').toStdString());
         const LockState lock = b.lockState();
         QCOMPARE(lock.queueLength, std::size_t{250});
-        QCOMPARE(lock.queue.size(), LockState::MaxEntries);
+        QCOMPARE(lock.queue.size(), LockState::MaxQueueEntries);
     }
 
     /// A waiter whose session expires has not lost the lock.
@@ -243,14 +243,14 @@ private slots:
         const QString notNotified =
             u"The client's session expired at 3.0 s. It has not been notified and may still be "
             u"working. Meanwhile, b acquired the lock."_s;
-        QCOMPARE(describeLoss(b.lockState().recentLosses.at(0)), notNotified);
+        QCOMPARE(describeLostLock(b.lockState().recentLosses.at(0)), notNotified);
         b.ensemble.pass(12'000);
         b.notifyExpired();
-        QCOMPARE(describeLoss(b.lockState().recentLosses.at(0)),
+        QCOMPARE(describeLostLock(b.lockState().recentLosses.at(0)),
                  u"The client's session expired at 3.0 s. It was notified at 15.0 s and must stop on "
                  u"its own. It may have kept working for 12.0 s after b acquired the lock."_s);
         b.ensemble.index.seekToTime(VirtualTime::ofMs(9000));
-        QCOMPARE(describeLoss(b.lockState().recentLosses.at(0)), notNotified);
+        QCOMPARE(describeLostLock(b.lockState().recentLosses.at(0)), notNotified);
     }
 
     void expiredHolderMayWorkUntilShownOtherwise_data() {
@@ -299,9 +299,9 @@ private slots:
         b.notifyExpired();  // only b can have reconnected
         b.notifyExpired();  // b's second attempt
         const LockState lock = b.lockState();
-        QVERIFY(lock.recentLosses.at(0).notice.kind == ExpiryNotice::Kind::Notified);
-        QVERIFY(b.clients.expiries.rejectedSession(b.ensemble.index.records().size()) == next);
-        QVERIFY(describeLoss(lock.recentLosses.at(1)).contains(u"probably exited"_s));
+        QVERIFY(lock.recentLosses.at(0).expiryNotice.kind == ExpiryNotice::Kind::Notified);
+        QVERIFY(b.clients.expiryTracker.rejectedSession(b.ensemble.index.records().size()) == next);
+        QVERIFY(describeLostLock(lock.recentLosses.at(1)).contains(u"probably exited"_s));
     }
 
     void waiterThatExitedHasNotLostLock() {
@@ -318,7 +318,7 @@ private slots:
         const LockState lock = b.lockState();
         QCOMPARE(lock.recentLosses.size(), std::size_t{1});
         QCOMPARE(lock.recentLosses[0].clientLabel, u"a"_s);
-        QVERIFY(lock.recentLosses[0].nextHolder.isEmpty());
+        QVERIFY(lock.recentLosses[0].nextHolderName.isEmpty());
     }
 
     /// Client libraries close a connection on which they receive nothing.
@@ -348,7 +348,7 @@ private slots:
         }
         const auto notices = [&b] {
             const LockState lock = b.lockState();
-            return std::pair(lock.recentLosses.at(1).notice.kind, lock.recentLosses.at(0).notice.kind);
+            return std::pair(lock.recentLosses.at(1).expiryNotice.kind, lock.recentLosses.at(0).expiryNotice.kind);
         };
         QVERIFY(b.lockState().isLockQueue && b.lockState().queue.empty());
         QVERIFY(notices() == std::pair(None, None));

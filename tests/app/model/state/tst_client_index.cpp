@@ -16,7 +16,7 @@ constexpr ConnectionId Connection{1};
 constexpr SessionId Session{7};
 
 struct Fixture {
-    explicit Fixture(ClientIndex::History history = ClientIndex::History::Keep) : index(tables, history) {}
+    explicit Fixture(ClientIndex::HistoryPolicy history = ClientIndex::HistoryPolicy::Keep) : index(tables, history) {}
 
     void apply(const trace::Event& event) {
         now = now + VirtualTime::ofMs(1);
@@ -80,7 +80,7 @@ private slots:
     }
 
     void discardsWatchesAndClosedConnections() {
-        Fixture f(ClientIndex::History::Discard);
+        Fixture f(ClientIndex::HistoryPolicy::Discard);
         f.open(Connection);
         f.open(ConnectionId{2});
         f.apply(trace::WatchSet{Connection, Session, WatchKind::DataWatch, f.text("/a")});
@@ -91,7 +91,7 @@ private slots:
         f.apply(trace::ClientDisconnected{Connection, Session, {}});
         QVERIFY(!f.index.connection(Connection));
         f.apply(trace::SessionExpired{Session});
-        QVERIFY(f.index.connection(ConnectionId{2})->hasExpired);
+        QVERIFY(f.index.connection(ConnectionId{2})->hasSessionExpired);
         QVERIFY(f.index.expiredSessions().empty());
         f.apply(trace::NodeKilled{});
         QVERIFY(!f.index.connection(ConnectionId{2}));

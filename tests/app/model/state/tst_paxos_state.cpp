@@ -5,7 +5,7 @@
 #include "app/model/history/caption_causes.h"
 #include "app/model/text/caption_text.h"
 #include "app/model/text/paxos_text.h"
-#include "engine/simulation/scenario/runner.h"
+#include "engine/simulation/scenario/scenario_runner.h"
 
 namespace tst_paxos_state {
 
@@ -54,12 +54,13 @@ struct PlayedScenario {
         for (const Caption& caption : index.captions().captions()) {
             const auto* proposed = trace::as<trace::ValueProposed>(caption.record);
             if (!proposed || !proposed->reporter) continue;
-            return index.records().at(std::max<std::uint64_t>(1, causeOf(caption, index.captions(), index.records())));
+            return index.records().at(
+                std::max<std::uint64_t>(1, causeSeqOf(caption, index.captions(), index.records())));
         }
         return index.records().at(1);
     }
 
-    scenario::Runner runner;
+    scenario::ScenarioRunner runner;
     TraceIndex index;
 };
 
@@ -170,7 +171,7 @@ private slots:
         QVERIFY(learned != log.captions().end());
         QStringList titles;
         for (const Caption* caption = &*learned; caption;) {
-            const std::uint64_t cause = causeOf(*caption, log, run.index.records());
+            const std::uint64_t cause = causeSeqOf(*caption, log, run.index.records());
             if (cause == 0 || trace::as<trace::CommandIssued>(run.index.records().at(cause))) break;
             caption = log.captionAt(cause);
             titles << captionText(*caption, run.index, {}).title;
@@ -195,7 +196,7 @@ private slots:
         QVERIFY2(learned != log.captions().end(), qPrintable(run.captions().join(u'\n')));
         QStringList titles;
         for (const Caption* caption = &*learned; caption && titles.size() < 3;) {
-            const std::uint64_t cause = causeOf(*caption, log, run.index.records());
+            const std::uint64_t cause = causeSeqOf(*caption, log, run.index.records());
             caption = log.captionAt(cause);
             if (caption) titles << captionText(*caption, run.index, {}).title;
         }
@@ -281,11 +282,11 @@ private slots:
     void promiseTakesEffectBeforeItIsDurable() {
         PlayedScenario run("disk A1 hold\npropose P2 tea\nwait 100ms");
         const PaxosNodeState& acceptor = run.index.shownState().paxos().node(NodeId{3});
-        QVERIFY(!acceptor.promised);
-        QVERIFY(acceptor.minBallot() == Ballot::of(1, NodeId{2}));
+        QVERIFY(!acceptor.promisedBallot);
+        QVERIFY(acceptor.minAcceptableBallot() == Ballot::of(1, NodeId{2}));
         PlayedScenario done("disk A1 hold\npropose P2 tea\nwait 100ms\ndisk A1 ok\nwait 100ms");
         QVERIFY(!done.index.shownState().paxos().node(NodeId{3}).pendingPromise);
-        QVERIFY(done.index.shownState().paxos().node(NodeId{3}).promised);
+        QVERIFY(done.index.shownState().paxos().node(NodeId{3}).promisedBallot);
     }
 
     void wipedDiskIsEmptyImmediately() {

@@ -1,8 +1,8 @@
-// Tests HistoryPositions. Its positions match a step-by-step count in both branches of a history, and its memory use is
-// bounded.
+// Tests HistoryPositionCache. Its positions match a step-by-step count in both branches of a history, and its memory
+// use is bounded.
 #include <QTest>
 
-#include "app/model/store/history_positions.h"
+#include "app/model/store/history_position_cache.h"
 
 namespace tst_history_positions {
 
@@ -37,36 +37,36 @@ class TstHistoryPositions : public QObject {
 private slots:
     void emptyHistoryHasPositionZero() {
         const Histories h(3, 1, 1);
-        HistoryPositions positions;
-        QCOMPARE(positions.positionOf({}, {}, h.tables).count, std::int64_t{0});
-        QCOMPARE(positions.positionOf({}, {{2}, 2}, h.tables).count, std::int64_t{0});
+        HistoryPositionCache positions;
+        QCOMPARE(positions.positionOf({}, {}, h.tables).txnCount, std::int64_t{0});
+        QCOMPARE(positions.positionOf({}, {{2}, 2}, h.tables).txnCount, std::int64_t{0});
     }
 
     void positionsMatchStepByStepCount() {
-        constexpr std::uint32_t Length = 3 * HistoryPositions::MaxCacheSize;
+        constexpr std::uint32_t Length = 3 * HistoryPositionCache::MaxCacheSize;
         const Histories h(Length, 100, 500);
-        HistoryPositions positions;
+        HistoryPositionCache positions;
         HistoryPosition near;
         for (std::uint32_t i = 1; i <= Length; ++i) {
             near = positions.positionOf({i}, near, h.tables);
-            QCOMPARE(near.count, std::int64_t{i});
+            QCOMPARE(near.txnCount, std::int64_t{i});
         }
         // `near` may also come after the transaction, or be in another branch.
         for (const std::uint32_t i : {1u, 77u, 5000u, Length - 1}) {
-            QCOMPARE(positions.positionOf({i}, near, h.tables).count, std::int64_t{i});
+            QCOMPARE(positions.positionOf({i}, near, h.tables).txnCount, std::int64_t{i});
         }
-        QCOMPARE(positions.positionOf(h.otherEnd, near, h.tables).count, std::int64_t{600});
+        QCOMPARE(positions.positionOf(h.otherEnd, near, h.tables).txnCount, std::int64_t{600});
     }
 
     void cacheSizeIsBounded() {
-        constexpr std::uint32_t Length = 10 * HistoryPositions::MaxCacheSize;
+        constexpr std::uint32_t Length = 10 * HistoryPositionCache::MaxCacheSize;
         const Histories h(Length, 1, 1);
-        HistoryPositions positions;
+        HistoryPositionCache positions;
         HistoryPosition near;
         for (std::uint32_t i = 1; i <= Length; ++i)
             near = positions.positionOf({i}, near, h.tables);
-        QVERIFY(positions.cacheSize() <= HistoryPositions::MaxCacheSize);
-        QVERIFY(positions.cacheSize() >= HistoryPositions::MaxCacheSize / 2);
+        QVERIFY(positions.cacheSize() <= HistoryPositionCache::MaxCacheSize);
+        QVERIFY(positions.cacheSize() >= HistoryPositionCache::MaxCacheSize / 2);
     }
 };
 

@@ -192,14 +192,14 @@ private slots:
         f.at = ms(12'000);
         // Nodes 1 and 2 have the first two of the four transactions; only the old leader has the others.
         f.add(2, trace::EpochEstablished{Epoch{2}, txns[1], set({1, 2}).bits()});
-        QCOMPARE(f.captions().back().uncommittedCount, 1);
-        QCOMPARE(f.captions().back().droppedCount, 2);
+        QCOMPARE(f.captions().back().uncommittedProposalCount, 1);
+        QCOMPARE(f.captions().back().droppedProposalCount, 2);
         QVERIFY(f.last().explanation.contains(u"This commits 1 pending write(s)"_s));
         QVERIFY(f.last().explanation.contains(u"2 pending write(s) not in the leader's log"_s));
         // The caption of the next epoch does not count these proposals again.
         f.at = ms(14'000);
         f.add(2, trace::EpochEstablished{Epoch{3}, txns[1], set({1, 2}).bits()});
-        QCOMPARE(f.captions().back().uncommittedCount + f.captions().back().droppedCount, 0);
+        QCOMPARE(f.captions().back().uncommittedProposalCount + f.captions().back().droppedProposalCount, 0);
     }
 
     void disconnectLeavesPendingWritesUnknown() {
@@ -213,7 +213,7 @@ private slots:
         QCOMPARE(f.captions().size(), before);
         f.add(1, trace::ClientDisconnected{ConnectionId{1}, {}, {}});
         QCOMPARE(f.kind(), CaptionKind::ResponsesLost);
-        QCOMPARE(f.captions().back().pendingWrites, 1);
+        QCOMPARE(f.captions().back().pendingWriteCount, 1);
         QVERIFY(f.last().explanation.contains(u"Read the znode to check the outcome"_s));
         QVERIFY(!f.last().summary.contains(u"failed"_s));
     }
@@ -222,7 +222,7 @@ private slots:
         Fixture f;
         f.add(1, trace::ClientCall{ConnectionId{1}, {}, 1, 1, {}});
         f.add(1, trace::NodeKilled{1});
-        QCOMPARE(f.captions().back().pendingWrites, 1);
+        QCOMPARE(f.captions().back().pendingWriteCount, 1);
         QVERIFY(f.last().summary.contains(u"the outcome is unknown"_s));
     }
 
@@ -441,7 +441,7 @@ private slots:
             f.add(node, trace::RequestAbandoned{f.addText("ada"), 1, outcome}, command);
             f.at = f.at + ms(5000);
             const Caption caption = f.captions().back();
-            return causeOf(caption, f.index.captions(), f.index.records());
+            return causeSeqOf(caption, f.index.captions(), f.index.records());
         };
         QCOMPARE(refuse(1, trace::AbandonReason::NoLeader), std::uint64_t{0});
         const std::uint64_t killed = f.add(2, trace::NodeKilled{});
@@ -597,7 +597,7 @@ private slots:
         QCOMPARE(f.last().summary, u"This deleted 1 ephemeral znode(s): /lock."_s);
         QCOMPARE(f.last().explanation, why);
         for (const Caption& caption : f.captions())
-            if (caption.isExpired) QCOMPARE(causeOf(caption, f.index.captions(), f.index.records()), cause);
+            if (caption.isSessionExpired) QCOMPARE(causeSeqOf(caption, f.index.captions(), f.index.records()), cause);
     }
 
     /// If the user expires a session, the caption names the command and links to it.
@@ -610,11 +610,11 @@ private slots:
         const std::uint64_t commandSeq = f.add(0, trace::CommandIssued{trace::CommandSource::User, commandRef});
         const std::uint64_t expired = f.add(3, trace::SessionExpired{session}, commandSeq);
         QCOMPARE(f.last().title, u"A command expired 0x77's session"_s);
-        QCOMPARE(causeOf(f.captions().back(), f.index.captions(), f.index.records()), commandSeq);
+        QCOMPARE(causeSeqOf(f.captions().back(), f.index.captions(), f.index.records()), commandSeq);
         const auto txn = f.txn(tree::CloseSessionTxn{{"/lock"}}, Z1);
         f.add(3, trace::Committed{txn, Z1, set({2, 3}).bits()});
         QCOMPARE(f.last().explanation, u"A command forced the session to expire."_s);
-        QCOMPARE(causeOf(f.captions().back(), f.index.captions(), f.index.records()), expired);
+        QCOMPARE(causeSeqOf(f.captions().back(), f.index.captions(), f.index.records()), expired);
     }
 
     void watchEventCarriesNoData() {

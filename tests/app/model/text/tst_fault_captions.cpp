@@ -4,7 +4,7 @@
 
 #include "app/model/history/trace_index.h"
 #include "app/model/text/caption_text.h"
-#include "app/model/text/status_sentence.h"
+#include "app/model/text/write_availability_text.h"
 #include "engine/simulation/simulator/simulator.h"
 
 namespace tst_fault_captions {
@@ -39,7 +39,7 @@ struct Fixture {
         return captions.empty() ? CaptionText() : captionText(captions.back(), index, requests);
     }
     QString title(const char* command) { return execute(command).title; }
-    QString status() const { return statusSentence(index.shownState(), index.membership()); }
+    QString status() const { return writeAvailabilityText(index.shownState(), index.membership()); }
 };
 
 }  // namespace

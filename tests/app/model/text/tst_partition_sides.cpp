@@ -123,7 +123,7 @@ private slots:
         index.append(b.take());
         QStringList titles;
         for (const PartitionSide& side : partitionSides(index.shownState(), membership))
-            titles << sideTitle(side, membership);
+            titles << partitionSideTitle(side, membership);
         QTEST(titles, "titles");
     }
 
@@ -158,7 +158,7 @@ private slots:
         index.append(b.take());
         QStringList titles;
         for (const PartitionSide& side : partitionSides(index.shownState(), index.membership()))
-            titles << sideTitle(side, index.membership());
+            titles << partitionSideTitle(side, index.membership());
         QCOMPARE(titles, QStringList({u"2 of 5: no quorum"_s, u"2 of 5: no quorum"_s, u"0 of 5: no quorum"_s}));
     }
 
@@ -200,7 +200,8 @@ private slots:
             if (!word.startsWith(u'>')) b.add({}, 0, trace::LinkChanged{id(other), id(one), trace::LinkState::Cut});
         }
         index.append(b.take());
-        const Connectivity reach = connectivityOf(index.shownState(), index.membership()).value_or(Connectivity());
+        const ConnectivitySummary reach =
+            connectivitySummaryOf(index.shownState(), index.membership()).value_or(ConnectivitySummary());
         QTEST(reach.title, "title");
         QTEST(reach.quorumSummary, "whoLeads");
     }

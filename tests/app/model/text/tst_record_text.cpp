@@ -8,7 +8,7 @@
 #include "app/model/store/txn_text.h"
 #include "app/model/text/record_text.h"
 #include "engine/base/phrases.h"
-#include "engine/simulation/scenario/runner.h"
+#include "engine/simulation/scenario/scenario_runner.h"
 #include "engine/trace/record/event_type_set.h"
 #include "engine/trace/text/describe.h"
 #include "engine/trace/text/transcript.h"
@@ -420,7 +420,7 @@ private slots:
         const auto parsed = scenario::parse(source.readAll().toStdString(), file.toStdString());
         QVERIFY2(parsed, parsed ? "" : parsed.error().message().c_str());
         for (const scenario::Scenario& branch : scenario::expandBranches(*parsed)) {
-            scenario::Runner runner(branch);
+            scenario::ScenarioRunner runner(branch);
             runner.run();
             const trace::Batch batch = runner.takeBatch();
             trace::Tables tables;

@@ -54,7 +54,7 @@ private slots:
             for (int x = 0; x < image.width(); ++x)
                 lightest = std::max(lightest, qGray(image.pixel(x, y)));
         QVERIFY(lightest > qGray(theme.raisedSurface.rgb()));  // there is text
-        QVERIFY2(lightest <= qGray(theme.down.rgb()) + 4, qPrintable(QString::number(lightest)));
+        QVERIFY2(lightest <= qGray(theme.downNode.rgb()) + 4, qPrintable(QString::number(lightest)));
     }
 
     /// The icon of the selected menu item has the same color as its text.
@@ -179,8 +179,8 @@ private slots:
     /// Text needs a contrast ratio of 4.5:1 on every background it appears on. Meaningful lines need 3:1.
     void textAndLinesHaveEnoughContrast() {
         for (const Theme& t : {lightTheme(), darkTheme()}) {
-            for (const QColor& foreground :
-                 {t.text, t.mutedText, t.leading, t.following, t.looking, t.down, t.frozen, t.good, t.bad})
+            for (const QColor& foreground : {t.text, t.mutedText, t.leaderNode, t.followerNode, t.lookingNode,
+                                             t.downNode, t.frozenNode, t.statusOk, t.statusError})
                 for (const QColor& background :
                      {t.background, t.surface, t.raisedSurface, t.selectionBackground, t.quorumSideBackground,
                       t.electingSideBackground, t.noQuorumSideBackground})
@@ -188,7 +188,7 @@ private slots:
                              qPrintable(QStringLiteral("%1 on %2: %3")
                                             .arg(foreground.name(), background.name())
                                             .arg(contrast(foreground, background))));
-            QVERIFY(contrast(t.link, t.surface) >= 3);
+            QVERIFY(contrast(t.linkStroke, t.surface) >= 3);
         }
     }
 };

@@ -12,7 +12,7 @@
 #include <QTextBlock>
 #include <QTreeWidget>
 
-#include "app/views/clients/connection_panel.h"
+#include "app/views/clients/external_client_panel.h"
 
 namespace tst_connection_panel {
 
@@ -23,7 +23,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 struct Fixture {
-    ConnectionPanel panel{u"127.0.0.1"_s};
+    ExternalClientPanel panel{u"127.0.0.1"_s};
     QPlainTextEdit* connect = panel.findChild<QPlainTextEdit*>(u"connectString"_s);
     QPlainTextEdit* line = panel.findChild<QPlainTextEdit*>(u"clientLine"_s);
     QPushButton* copy = panel.findChild<QPushButton*>(u"connectStringCopy"_s);
@@ -64,7 +64,7 @@ private slots:
     }
 
     void usesListenAddressInConnectString() {
-        ConnectionPanel panel(u"192.168.1.7"_s);
+        ExternalClientPanel panel(u"192.168.1.7"_s);
         panel.setEndpoints({{NodeId{1}, 2181}});
         QCOMPARE(panel.findChild<QPlainTextEdit*>(u"connectString"_s)->toPlainText(), u"192.168.1.7:2181"_s);
     }

@@ -58,29 +58,29 @@ public:
     QString faults() const {
         QStringList out;
         for (const auto& [id, n] : index.nodes()) {
-            const bool off = !n.alive && noPower.contains(id) && noPower.at(id);
+            const bool off = !n.isAlive && noPower.contains(id) && noPower.at(id);
             out << u"%1: alive %2 %3, frozen %4, slow %5, ahead %6, drift %7"_s.arg(id.value)
-                           .arg(n.alive)
+                           .arg(n.isAlive)
                            .arg(off)
-                           .arg(n.frozen)
+                           .arg(n.isFrozen)
                            .arg(n.processingDelay.us)
                            .arg(n.clockOffset.us)
                            .arg(n.clockRatePerMille) +
-                       (n.timersHeld ? u" timers"_s : QString());
-            for (const trace::DiskChanged& fault : n.disk.toEvents())
+                       (n.hasManualTimers ? u" timers"_s : QString());
+            for (const trace::DiskChanged& fault : n.diskFaults.toEvents())
                 out.last() += u", disk %1 %2"_s.arg(static_cast<int>(fault.state)).arg(fault.factor);
         }
         const auto link = [&out](const char* what, NodeId from, NodeId to, std::int64_t more) {
             out << u"%1 %2->%3 %4"_s.arg(QLatin1String(what)).arg(from.value).arg(to.value).arg(more);
         };
-        for (const auto& [from, to] : index.cuts())
+        for (const auto& [from, to] : index.cutLinks())
             link("cut", from, to, 0);
-        for (const auto& [pair, delay] : index.delays())
+        for (const auto& [pair, delay] : index.linkDelays())
             link(delay.distribution == trace::LatencyDistribution::None ? "delay" : "random delay", pair.first,
                  pair.second, delay.by.us);
-        for (const auto& [pair, until] : index.clogs())
+        for (const auto& [pair, until] : index.linkStalls())
             if (until > index.now()) link("clog", pair.first, pair.second, until.us);
-        for (const trace::HoldChanged& hold : index.holds())
+        for (const trace::HoldChanged& hold : index.messageHolds())
             link(hold.anyKind ? "hold" : "hold a kind", hold.from, hold.to, static_cast<std::int64_t>(hold.path.index));
         for (const auto& [name, fault] : index.liveState().clientFaults())
             out << u"client %1: cut off from %2, %3 later"_s.arg(QString::fromStdString(name))
@@ -143,9 +143,9 @@ command::Command randomFault(Rng& rng) {
                                                "delay client ada 30ms",
                                                "delay client ada 70ms",
                                                "delay client ada ok"};
-    const auto node = [&rng](std::uint64_t from) { return QString::number(from + rng.below(2)); };
-    QString text = QLatin1String(Patterns[rng.below(std::size(Patterns))]);
-    text.replace(u"{l}"_s, node(1) + (rng.chance(1, 2) ? u"->"_s : u"<->"_s) + u"3"_s);
+    const auto node = [&rng](std::uint64_t from) { return QString::number(from + rng.uniformBelow(2)); };
+    QString text = QLatin1String(Patterns[rng.uniformBelow(std::size(Patterns))]);
+    text.replace(u"{l}"_s, node(1) + (rng.withProbability(1, 2) ? u"->"_s : u"<->"_s) + u"3"_s);
     text.replace(u"{n}"_s, node(2));
     return command::parse(text.toStdString()).value();
 }
@@ -173,15 +173,15 @@ private slots:
         Fixture b;
         const NodeId leader = b.simulator.leader();
         b.submitAsUser("kill leader");
-        QVERIFY(!b.simulator.alive(leader));
+        QVERIFY(!b.simulator.isAlive(leader));
         QCOMPARE(b.history.undoText(), u"kill leader"_s);
         b.runFor(5000);  // meanwhile another node becomes the leader
         b.undo();
-        QVERIFY(b.simulator.alive(leader));
+        QVERIFY(b.simulator.isAlive(leader));
         QVERIFY(!b.history.canUndo());
         QCOMPARE(b.history.redoText(), u"kill leader"_s);
         b.redo();
-        QVERIFY(!b.simulator.alive(leader));
+        QVERIFY(!b.simulator.isAlive(leader));
         QVERIFY(b.history.canUndo() && !b.history.canRedo());
     }
 
@@ -193,16 +193,17 @@ private slots:
         b.submitAsUser("delay 2->3 70ms exp");
         b.submitAsUser("hold timers 3");
         b.submitAsUser("heal all");
-        QVERIFY(!b.simulator.isLinkCut(NodeId{1}, NodeId{2}) && b.index.holds().empty());
+        QVERIFY(!b.simulator.isLinkCut(NodeId{1}, NodeId{2}) && b.index.messageHolds().empty());
         b.undo();
         for (const auto& [from, to] : {std::pair{1, 2}, {2, 1}, {3, 1}})
             QVERIFY(
                 b.simulator.isLinkCut(NodeId{static_cast<std::uint8_t>(from)}, NodeId{static_cast<std::uint8_t>(to)}));
         QVERIFY(!b.simulator.isLinkCut(NodeId{1}, NodeId{3}));
-        QCOMPARE(b.index.holds().size(), std::size_t{1});
-        QCOMPARE(b.index.delays().at({NodeId{2}, NodeId{3}}).by.ms(), 70);
-        QVERIFY(b.index.delays().at({NodeId{2}, NodeId{3}}).distribution == trace::LatencyDistribution::Exponential);
-        QVERIFY(b.index.node(NodeId{3}).timersHeld);
+        QCOMPARE(b.index.messageHolds().size(), std::size_t{1});
+        QCOMPARE(b.index.linkDelays().at({NodeId{2}, NodeId{3}}).by.ms(), 70);
+        QVERIFY(b.index.linkDelays().at({NodeId{2}, NodeId{3}}).distribution ==
+                trace::LatencyDistribution::Exponential);
+        QVERIFY(b.index.node(NodeId{3}).hasManualTimers);
     }
 
     void undoRestoresPreviousValues() {
@@ -213,7 +214,7 @@ private slots:
         b.submitAsUser("drift 1 1100");
         b.submitAsUser("disk 3 slow 4");
         b.submitAsUser("disk 3 full");
-        const auto disk = [&b] { return b.index.node(NodeId{3}).disk; };
+        const auto disk = [&b] { return b.index.node(NodeId{3}).diskFaults; };
         QVERIFY(disk().has(trace::DiskState::Full) && disk().slowdownFactor() == 4);
         b.undo();
         QVERIFY(!disk().has(trace::DiskState::Full) && disk().slowdownFactor() == 4);
@@ -239,7 +240,7 @@ private slots:
         b.history.submitAll({command::parse("cut 1<->2").value(), command::parse("freeze 3").value()});
         b.observe();
         b.undo();
-        QVERIFY(!b.simulator.isLinkCut(NodeId{1}, NodeId{2}) && !b.simulator.frozen(NodeId{3}));
+        QVERIFY(!b.simulator.isLinkCut(NodeId{1}, NodeId{2}) && !b.simulator.isFrozen(NodeId{3}));
         QVERIFY(!b.history.canUndo());
         QCOMPARE(b.lines.mid(2), (QStringList{u"thaw 3"_s, u"heal 1<->2"_s}));
     }
@@ -262,7 +263,7 @@ private slots:
             Fixture b;
             QStringList states{b.faults()};
             for (int click = 0; click < 30; ++click) {
-                std::vector<command::Command> commands(1 + rng.below(2));
+                std::vector<command::Command> commands(1 + rng.uniformBelow(2));
                 std::ranges::generate(commands, [&rng] { return randomFault(rng); });
                 b.history.submitAll(commands);
                 b.observe();
@@ -311,7 +312,7 @@ private slots:
         b.submitAsUser("kill client x");
         b.undo();
         QCOMPARE(b.lines.last(), u"thaw 2"_s);
-        QVERIFY(!b.simulator.frozen(NodeId{2}) && !b.history.canUndo());
+        QVERIFY(!b.simulator.isFrozen(NodeId{2}) && !b.history.canUndo());
     }
 
     /// A full or failing disk crashes the process on its next write. Another fault may be injected before then.
@@ -328,14 +329,15 @@ private slots:
         b.submitAsUser("client a at 1");
         b.submitAsUser("client a: create /a");
         b.runFor(3000);
-        QVERIFY(!b.simulator.alive(NodeId{2}));
+        QVERIFY(!b.simulator.isAlive(NodeId{2}));
         b.undo();
         QCOMPARE(b.lines.last(), u"delay 1->2 ok"_s);
         b.undo();
         QCOMPARE(b.lines.mid(b.lines.size() - 2), (QStringList{u"disk 2 ok"_s, u"restart 2"_s}));
-        QVERIFY(b.simulator.alive(NodeId{2}) && !b.index.node(NodeId{2}).disk.hasAnyFault() && !b.history.canUndo());
+        QVERIFY(b.simulator.isAlive(NodeId{2}) && !b.index.node(NodeId{2}).diskFaults.hasAnyFault() &&
+                !b.history.canUndo());
         b.redo();
-        QVERIFY(!b.simulator.alive(NodeId{2}) && b.index.node(NodeId{2}).disk.hasAnyFault());
+        QVERIFY(!b.simulator.isAlive(NodeId{2}) && b.index.node(NodeId{2}).diskFaults.hasAnyFault());
     }
 
     /// Renaming a client is not a fault. The client's faults carry over to its new name.
@@ -397,7 +399,7 @@ private slots:
         b.submitAsUser("freeze 3");
         b.submitAsUser("kill 3");
         b.undo();
-        QVERIFY(b.simulator.alive(NodeId{3}) && b.simulator.frozen(NodeId{3}));
+        QVERIFY(b.simulator.isAlive(NodeId{3}) && b.simulator.isFrozen(NodeId{3}));
     }
 
     /// Undo restores a clog with its remaining duration. A clog that has expired is no longer an entry.
@@ -409,10 +411,10 @@ private slots:
         b.submitAsUser("heal all");
         b.runFor(4000);
         b.undo();
-        QCOMPARE((b.index.clogs().at({NodeId{1}, NodeId{3}}) - b.simulator.now()).ms() / 100, 30);
+        QCOMPARE((b.index.linkStalls().at({NodeId{1}, NodeId{3}}) - b.simulator.now()).ms() / 100, 30);
         b.runFor(4000);
         b.undo();
-        QVERIFY(!b.simulator.frozen(NodeId{2}));
+        QVERIFY(!b.simulator.isFrozen(NodeId{2}));
     }
 
     void diskCrashIsSeparateEntry() {
@@ -423,7 +425,7 @@ private slots:
         QCOMPARE(b.history.undoText(), u"disk 3 crash 900"_s);
         b.undo();
         QCOMPARE(b.lines.mid(3), (QStringList{u"disk 3 ok"_s, u"disk 3 slow 4"_s}));
-        QVERIFY(b.simulator.frozen(NodeId{2}) && b.index.node(NodeId{3}).disk.slowdownFactor() == 4);
+        QVERIFY(b.simulator.isFrozen(NodeId{2}) && b.index.node(NodeId{3}).diskFaults.slowdownFactor() == 4);
         b.redo();
         QCOMPARE(b.lines.last(), u"disk 3 crash 900"_s);
     }
@@ -434,9 +436,9 @@ private slots:
         b.submitAsUser("client a at all");
         b.submitAsUser("client a: create /a");
         b.runFor(3000);
-        QVERIFY(!b.simulator.alive(NodeId{3}));
+        QVERIFY(!b.simulator.isAlive(NodeId{3}));
         b.undo();
-        QVERIFY(b.simulator.alive(NodeId{3}) && !b.history.canUndo());
+        QVERIFY(b.simulator.isAlive(NodeId{3}) && !b.history.canUndo());
     }
 
     void newCommandClearsRedoStack() {

@@ -115,7 +115,7 @@ private slots:
             const auto faults = activeFaults(b.index);
             QCOMPARE(faults.size(), 1);
             b.submit(faults.first().recoveryCommand);
-            QVERIFY(b.index.cuts().empty());
+            QVERIFY(b.index.cutLinks().empty());
         }
         for (const char* more : {"cut 1<->2", "cut 2->3"}) {
             SimulatorFixture ring(5);
@@ -126,7 +126,7 @@ private slots:
             QCOMPARE(faults.size(), 1);
             QCOMPARE(faults.first().label, u"Ring: each node can reach only its two neighbors (1 more link(s) cut)"_s);
             ring.submit(faults.first().recoveryCommand);
-            QVERIFY(ring.index.cuts().empty());
+            QVERIFY(ring.index.cutLinks().empty());
         }
         SimulatorFixture b(5);
         b.executeCommand("cut 1,4<->3,5");
@@ -160,12 +160,12 @@ private slots:
     void armedTriggerHasItsOwnRow() {
         Fixture b;
         const QSignalSpy disarmed(&b.panel, &ActiveFaultList::disarmRequested);
-        b.panel.setArmedTrigger(u"The leader will crash on its next ACK."_s);
+        b.panel.setArmedTriggerText(u"The leader will crash on its next ACK."_s);
         auto* row = b.panel.findChild<QWidget*>(u"trap"_s);
         QVERIFY(row->isVisible() && !b.none->isVisible());
         QTest::mouseClick(row->findChild<QPushButton*>(), Qt::LeftButton);
         QCOMPARE(disarmed.size(), 1);
-        b.panel.setArmedTrigger({});
+        b.panel.setArmedTriggerText({});
         QVERIFY(!row->isVisible() && b.none->isVisible());
     }
 

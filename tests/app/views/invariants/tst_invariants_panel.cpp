@@ -50,7 +50,7 @@ private slots:
 
     void violationShowsMessageAndJumpsToFirstRecord() {
         Fixture b;
-        QSignalSpy jumps(&b.panel, &InvariantsPanel::jumpRequested);
+        QSignalSpy jumps(&b.panel, &InvariantsPanel::jumpToRecordRequested);
         b.panel.setCheckerStatuses({status(500, 20, 2)});
         b.panel.addViolations({{"Z-03", 41, "2 delivered 1:5 twice"}, {"Z-03", 99, "a later one"}});
         QCOMPARE(b.stateText(), u"violated"_s);

@@ -9,7 +9,7 @@
 #include <QTreeView>
 #include <algorithm>
 
-#include "app/views/messages/node_inbox.h"
+#include "app/views/messages/node_inbox_panel.h"
 #include "tests/support/simulator_fixture.h"
 
 namespace tst_inbox_panel {
@@ -32,7 +32,7 @@ QModelIndexList rowsOf(const InboxModel& model, const QModelIndex& parent) {
 
 struct Fixture : SimulatorFixture {
     LiveStatus live;
-    NodeInbox panel{index, view, *this, live};
+    NodeInboxPanel panel{index, view, *this, live};
     QTreeView* tree = panel.findChild<QTreeView*>(u"inbox"_s);
     QCheckBox* manualDelivery = panel.findChild<QCheckBox*>(u"inboxByHand"_s);
     QCheckBox* allowOutOfModel = panel.findChild<QCheckBox*>(u"inboxOutside"_s);
@@ -162,7 +162,7 @@ private slots:
         const std::uint64_t sent = first->sentSeq;
         QVERIFY(b.button(u"inboxDeliver"_s)->isEnabled());
         QVERIFY(b.button(u"inboxDeliver"_s)->toolTip().startsWith(u"deliver PING "_s));
-        const InboxItem* behind = b.select(InboxItem::State::BehindHeld);
+        const InboxItem* behind = b.select(InboxItem::State::QueuedBehindHeld);
         QVERIFY(behind);
         QVERIFY(!b.button(u"inboxDeliver"_s)->isEnabled());
         QVERIFY(b.button(u"inboxDeliver"_s)->toolTip().contains(u"Connections are FIFO"_s));
@@ -190,7 +190,7 @@ private slots:
         QVERIFY(b.button(u"inboxHold"_s)->toolTip().contains(u"zxid=1:"_s));
         QTest::mouseClick(b.button(u"inboxHold"_s), Qt::LeftButton);
         b.pass(500);
-        QVERIFY(b.index.inFlightMessages().at(sent).held);
+        QVERIFY(b.index.inFlightMessages().at(sent).isBlocked);
         b.select([&](const InboxItem& each) { return each.sentSeq == sent; });
         QCOMPARE(b.view.selectedRecord(), quint64{sent});
         QTest::mouseClick(b.button(u"inboxRelease"_s), Qt::LeftButton);
@@ -306,7 +306,7 @@ private slots:
         const auto isPing = [](const InboxItem& item) {
             return !item.isTimer() && item.message.kind == MessageKind::Ping;
         };
-        QVERIFY(!b.view.isShown(MessageKind::Ping));
+        QVERIFY(!b.view.isMessageKindShown(MessageKind::Ping));
         const auto inFlight = [&b] {
             const auto& flights = b.index.inFlightMessages();
             return std::any_of(flights.begin(), flights.end(),
@@ -315,9 +315,9 @@ private slots:
         while (!inFlight())
             b.simulator.step(), b.observe();
         QVERIFY(!b.select(isPing));
-        b.view.setShown(MessageKind::Ping, true);
+        b.view.setMessageKindShown(MessageKind::Ping, true);
         QVERIFY(b.select(isPing));
-        b.view.setShown(MessageKind::Ping, false);
+        b.view.setMessageKindShown(MessageKind::Ping, false);
         b.executeCommand("hold PING all->all");
         QVERIFY(b.select(isPing));
     }

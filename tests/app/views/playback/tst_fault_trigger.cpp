@@ -23,11 +23,12 @@ struct Fixture {
     PlaybackController playback{bench.index, bench.view, live, window};
     FaultTrigger trigger{playback, bench, bench.index, live};
     QSignalSpy notices{&live, &LiveStatus::noticePosted};
-    std::optional<RunGoal> goal;
+    std::optional<StopCondition> goal;
     std::uint64_t metAt = 0;
 
     explicit Fixture(int voters = 3) : bench(voters) {
-        QObject::connect(&playback, &PlaybackController::goalRequested, [this](const RunGoal& g) { goal = g; });
+        QObject::connect(&playback, &PlaybackController::runUntilRequested,
+                         [this](const StopCondition& g) { goal = g; });
         QObject::connect(&playback, &PlaybackController::speedRequested, [this] { goal.reset(); });
     }
 
@@ -78,9 +79,9 @@ private slots:
         const trace::Record* kill = s.commandAfter(s.metAt);
         QVERIFY(kill);
         QVERIFY(kill->at == records.at(s.metAt).at);
-        QVERIFY(!s.bench.simulator.alive(leader));
+        QVERIFY(!s.bench.simulator.isAlive(leader));
         QVERIFY(!s.trigger.isArmed());
-        QVERIFY(s.live.armedTrigger().isEmpty());
+        QVERIFY(s.live.armedTriggerText().isEmpty());
         QVERIFY2(!s.playback.speedSetting().paused, "the run must resume automatically");
     }
 
@@ -94,7 +95,7 @@ private slots:
         QVERIFY(s.bench.rejections.isEmpty());
         QCOMPARE(int(s.leader().value), 2);
         QVERIFY(s.bench.index.liveState().node(NodeId{3}).zab.role == trace::Role::Following);
-        QVERIFY(s.bench.index.liveState().holds().empty());
+        QVERIFY(s.bench.index.liveState().messageHolds().empty());
     }
 
     void bestCandidateHasMostRecentLog() {
@@ -116,17 +117,17 @@ private slots:
     void armedTriggerCanBeDisarmed() {
         Fixture s;
         s.trigger.killLeaderAtNextAck();
-        QVERIFY(!s.live.armedTrigger().isEmpty());
-        emit s.live.disarmRequested();
-        QVERIFY(s.live.armedTrigger().isEmpty() && !s.trigger.isArmed());
+        QVERIFY(!s.live.armedTriggerText().isEmpty());
+        emit s.live.disarmTriggerRequested();
+        QVERIFY(s.live.armedTriggerText().isEmpty() && !s.trigger.isArmed());
         QVERIFY(!s.goal);
         s.bench.executeCommand("client ada at all");
         s.bench.executeCommand("client ada: create /x \"1\"");
         s.runFor(2000);
         QVERIFY(s.leader());
         s.trigger.holdBestCandidateVotes();
-        emit s.live.disarmRequested();
-        QVERIFY(s.bench.index.liveState().holds().empty());
+        emit s.live.disarmTriggerRequested();
+        QVERIFY(s.bench.index.liveState().messageHolds().empty());
     }
 
     void triggerSurvivesPause() {
@@ -166,8 +167,8 @@ private slots:
     void unrelatedGoalEndsInPause() {
         Fixture s;
         s.trigger.killLeaderAtNextAck();
-        RunGoal other;
-        other.kind = RunGoal::Kind::RoleChange;
+        StopCondition other;
+        other.kind = StopCondition::Kind::RoleChange;
         s.playback.runUntil(other);
         s.bench.executeCommand("kill leader");
         s.runFor(5000);

@@ -9,9 +9,9 @@
 #include <functional>
 
 #include "app/model/text/caption_text.h"
-#include "app/views/playback/narrator.h"
+#include "app/views/playback/caption_controller.h"
 #include "engine/base/phrases.h"
-#include "engine/simulation/scenario/runner.h"
+#include "engine/simulation/scenario/scenario_runner.h"
 #include "engine/simulation/simulator/simulator.h"
 #include "tests/support/batches.h"
 #include "tests/support/recording_sink.h"
@@ -48,22 +48,22 @@ bool all(NodeSet nodes, const ClusterState& state, const std::function<bool(cons
 /// Returns true if caption `c` matches `p`, the cluster state immediately after the caption's record.
 bool holds(const Caption& c, const ClusterState& p, const Membership& membership) {
     const NodeState* node = c.node ? &p.node(c.node) : nullptr;
-    const auto cut = [&](const Link& link) { return p.cuts().contains(link); };
+    const auto cut = [&](const Link& link) { return p.cutLinks().contains(link); };
     switch (c.kind) {
         case CaptionKind::ElectionStarted:
-            return all(c.nodes, p, [](const NodeState& n) { return n.alive && n.zab.role == trace::Role::Looking; });
+            return all(c.nodes, p, [](const NodeState& n) { return n.isAlive && n.zab.role == trace::Role::Looking; });
         case CaptionKind::VotesChanged:
             return all(c.nodes, p, [&](const NodeState& n) { return n.zab.vote.leader == c.otherNode; });
         case CaptionKind::LeaderElected:
-            return node->zab.role == trace::Role::Leading && !node->serving;
+            return node->zab.role == trace::Role::Leading && !node->isServing;
         case CaptionKind::EpochEstablished:
             return c.hasQuorum == membership.isQuorum(c.nodes) && node->zab.role == trace::Role::Leading;
         case CaptionKind::LearnersJoined:
-            return all(c.nodes, p, [&](const NodeState& n) { return n.serving && n.zab.leader == c.otherNode; });
+            return all(c.nodes, p, [&](const NodeState& n) { return n.isServing && n.zab.leader == c.otherNode; });
         case CaptionKind::FirstProposal:
         case CaptionKind::ProposalWithoutQuorum: {
             const ProposalState* proposal = proposalOf(std::get<trace::Proposed>(c.record.event).txn, p);
-            const bool linked = membership.isQuorum(reachableVoters(c.node, p, p.cuts()));
+            const bool linked = membership.isQuorum(reachableVoters(c.node, p, p.cutLinks()));
             return proposal && !proposal->isCommitted && linked == (c.kind == CaptionKind::FirstProposal);
         }
         case CaptionKind::Committed:
@@ -74,19 +74,19 @@ bool holds(const Caption& c, const ClusterState& p, const Membership& membership
         case CaptionKind::SessionExpired:
             return node->zab.role == trace::Role::Leading;
         case CaptionKind::Killed:
-            return !node->alive;
+            return !node->isAlive;
         case CaptionKind::Restarted:
-            return node->alive && !node->serving;
+            return node->isAlive && !node->isServing;
         case CaptionKind::Frozen:
-            return node->frozen;
+            return node->isFrozen;
         case CaptionKind::Thawed:
-            return !node->frozen;
+            return !node->isFrozen;
         case CaptionKind::LinksCut:
             return std::all_of(c.links.begin(), c.links.end(), cut);
         case CaptionKind::LinksHealed:
-            return std::none_of(c.links.begin(), c.links.end(), cut) && c.hasQuorum == p.cuts().empty();
+            return std::none_of(c.links.begin(), c.links.end(), cut) && c.hasQuorum == p.cutLinks().empty();
         case CaptionKind::DiskFault:
-            return node->disk.hasAnyFault();
+            return node->diskFaults.hasAnyFault();
         default:
             return true;
     }
@@ -129,7 +129,7 @@ struct Fixture {
     RecordingSink sink;
     LiveStatus live;
     test::Batches b;
-    std::unique_ptr<Narrator> narrator;
+    std::unique_ptr<CaptionController> narrator;
 
     Fixture() {
         for (int node = 1; node <= 3; ++node)
@@ -138,7 +138,7 @@ struct Fixture {
         b.add(VirtualTime::ofMs(11'000), 1, trace::NodeStarted{2});
         b.add(VirtualTime::ofMs(20'000), 2, trace::TimerFired{});
         run.append(b.take());
-        narrator = std::make_unique<Narrator>(ViewContext{run, sink, live});
+        narrator = std::make_unique<CaptionController>(ViewContext{run, sink, live});
         QObject::connect(&run.viewState, &ViewState::cursorChanged, &run.index, [this] {
             if (run.viewState.cursor()) {
                 run.index.seekToRecord(run.viewState.cursor()->recordSeq);
@@ -148,7 +148,7 @@ struct Fixture {
         });
     }
     QString captionText() const {
-        const Narrator::CaptionParts& text = narrator->captionText();
+        const CaptionController::CaptionParts& text = narrator->captionText();
         return text.title + u' ' + text.description + u' ' + text.explanation;
     }
 };
@@ -176,7 +176,7 @@ private slots:
         if (parsed->config.protocol == Protocol::Eventual) QSKIP("the GUI does not play AP store scenarios");
         static const QRegularExpression Unfilled(u"%[0-9n]"_s);
         for (const scenario::Scenario& branch : scenario::expandBranches(*parsed)) {
-            scenario::Runner runner(branch);
+            scenario::ScenarioRunner runner(branch);
             runner.run();
             TraceIndex index(runner.simulator().ensembleSettings());
             index.append(runner.takeBatch());
@@ -212,7 +212,7 @@ private slots:
         b.narrator->backAction()->trigger();
         QVERIFY(b.captionText().contains(u"crashed"_s));
         QVERIFY(!b.run.index.isLive());
-        QVERIFY(!b.run.index.node(NodeId{1}).alive);
+        QVERIFY(!b.run.index.node(NodeId{1}).isAlive);
         QCOMPARE(b.run.viewState.selectedRecord(), quint64(4));
         QVERIFY(!b.narrator->backAction()->isEnabled());
         b.narrator->forwardAction()->trigger();
@@ -288,20 +288,20 @@ private slots:
         b.run.append(b.b.take());
         waitForRefresh();
         QVERIFY(b.captionText().contains(u"frozen"_s));
-        b.live.setSpeedSetting(app::Speed{true, false, 1});
+        b.live.setSpeedSetting(app::SpeedSettings{true, false, 1});
         waitForRefresh();
         QVERIFY2(b.captionText().contains(u"crashed"_s), qPrintable(b.captionText()));
     }
 
     /// These three sentences take more than three seconds to read. The explanation counts only if it has changed.
     void longerCaptionGetsMoreReadingTime() {
-        const Narrator::CaptionParts forced{
+        const CaptionController::CaptionParts forced{
             u"P2 must propose tea."_s, u"A2 accepted it in ballot 1.1 and reported it in its promise."_s,
             u"P2 cannot rule out that it is already chosen, so it drops its own value, coffee."_s};
-        const int whole = Narrator::readingTimeMs(forced, {});
+        const int whole = CaptionController::readingTimeMs(forced, {});
         QVERIFY2(whole > 5000 && whole < 8000, qPrintable(QString::number(whole)));
-        QVERIFY(Narrator::readingTimeMs(forced, forced) < whole - 2000);
-        QVERIFY(Narrator::readingTimeMs({u"Chosen."_s, {}, {}}, forced) < 1500);
+        QVERIFY(CaptionController::readingTimeMs(forced, forced) < whole - 2000);
+        QVERIFY(CaptionController::readingTimeMs({u"Chosen."_s, {}, {}}, forced) < 1500);
     }
 
     /// Adopting a reported value is the key step in Paxos, so no earlier caption may delay it.
@@ -312,7 +312,7 @@ private slots:
         Run run(simulator.ensembleSettings());
         RecordingSink sink;
         LiveStatus live;
-        const Narrator narrator(ViewContext{run, sink, live});
+        const CaptionController narrator(ViewContext{run, sink, live});
         const auto isAdoption = [](const trace::Record& r) {
             const auto* proposed = trace::as<trace::ValueProposed>(r);
             return proposed && proposed->reporter;
@@ -353,7 +353,7 @@ private slots:
         trace::Batch batch = simulator.takeBatch();
         batch.violations.push_back({"P-06", 1, "P2 proposes coffee"});
         run.append(batch);
-        const Narrator narrator(ViewContext{run, sink, live});
+        const CaptionController narrator(ViewContext{run, sink, live});
         const QString why = narrator.captionText().explanation;
         QVERIFY2(why.startsWith(u"Safety violated: "_s) && why.endsWith(u'.'), qPrintable(why));
     }
@@ -379,7 +379,7 @@ private slots:
         };
         Fixture b;
         QCOMPARE(noticed(b), u"No messages are in flight."_s);
-        b.live.setSpeedSetting(app::Speed{true, false, 1});
+        b.live.setSpeedSetting(app::SpeedSettings{true, false, 1});
         QVERIFY(b.narrator->notice().isEmpty());
         noticed(b);
         QWidget window;
@@ -387,11 +387,11 @@ private slots:
         QVERIFY(b.narrator->notice().isEmpty());
         noticed(b);
         QTest::qWait(600);
-        b.live.reportResult(u"kill leader"_s, true, u"killed 3"_s);
+        b.live.reportCommandResult(u"kill leader"_s, true, u"killed 3"_s);
         QVERIFY(b.narrator->notice().isEmpty());
         // If one of two commands submitted together is rejected, the other one's success must not hide the notice.
         noticed(b);
-        b.live.reportResult(u"heal all"_s, true, u"healed"_s);
+        b.live.reportCommandResult(u"heal all"_s, true, u"healed"_s);
         QVERIFY(!b.narrator->notice().isEmpty());
     }
 
@@ -406,16 +406,16 @@ private slots:
         b.b.add(VirtualTime::ofMs(23'000), 2, trace::Committed{txn, zxid, 0}, proposed);
         b.run.append(b.b.take());
         b.narrator->refreshNow();
-        QVERIFY2(b.narrator->explainAction()->isEnabled(), qPrintable(b.captionText()));
-        b.narrator->explainAction()->trigger();
+        QVERIFY2(b.narrator->goToCauseAction()->isEnabled(), qPrintable(b.captionText()));
+        b.narrator->goToCauseAction()->trigger();
         QCOMPARE(b.run.viewState.selectedRecord(), quint64{proposed});
-        QVERIFY(!b.narrator->explainAction()->isEnabled());
+        QVERIFY(!b.narrator->goToCauseAction()->isEnabled());
     }
 
     /// Every causal chain in a partition ends at the command that caused it, or at node startup.
     void everyPartitionEventTracesBackToCommand() {
         sim::SimulatorConfig config;
-        config.voters = 7;
+        config.voterCount = 7;
         sim::Simulator simulator(config);
         Run run(simulator.ensembleSettings());
         RecordingSink sink;
@@ -433,7 +433,7 @@ private slots:
         execute("heal all");
         runFor(10'000);
         run.append(simulator.takeBatch());
-        Narrator narrator(ViewContext{run, sink, live});
+        CaptionController narrator(ViewContext{run, sink, live});
         QObject::connect(&run.viewState, &ViewState::cursorChanged, &run.index, [&run] {
             if (run.viewState.cursor()) run.index.seekToRecord(run.viewState.cursor()->recordSeq);
         });
@@ -443,8 +443,8 @@ private slots:
             run.viewState.setCursor(Cursor{caption.record.at, caption.record.seq});
             const QString event = narrator.captionText().title;
             quint64 at = caption.record.seq;
-            while (narrator.explainAction()->isEnabled()) {
-                narrator.explainAction()->trigger();
+            while (narrator.goToCauseAction()->isEnabled()) {
+                narrator.goToCauseAction()->trigger();
                 QVERIFY2(run.viewState.selectedRecord() < at, qPrintable(event));
                 at = run.viewState.selectedRecord();
             }
@@ -507,14 +507,14 @@ private slots:
         }
         simulator.runUntil(simulator.now() + VirtualTime::ofMs(60));
         run.append(simulator.takeBatch());
-        Narrator narrator(ViewContext{run, sink, live});
+        CaptionController narrator(ViewContext{run, sink, live});
         QTEST(narrator.captionText().title, "title");
         QObject::connect(&run.viewState, &ViewState::cursorChanged, &run.index, [&run] {
             if (run.viewState.cursor()) run.index.seekToRecord(run.viewState.cursor()->recordSeq);
         });
-        while (narrator.explainAction()->isEnabled())
-            narrator.explainAction()->trigger();
-        const Narrator::CaptionParts& text = narrator.captionText();
+        while (narrator.goToCauseAction()->isEnabled())
+            narrator.goToCauseAction()->trigger();
+        const CaptionController::CaptionParts& text = narrator.captionText();
         QTEST(QStringList({text.title, text.description, text.explanation}).join(u' '), "cause");
     }
 

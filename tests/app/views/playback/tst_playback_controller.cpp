@@ -35,7 +35,7 @@ struct Fixture {
     PlaybackController& playback = *new PlaybackController(index, state, live, window);
     TimeControls& row = *new TimeControls(index, live, playback, &window);
     QSignalSpy speeds{&playback, &PlaybackController::speedRequested};
-    QSignalSpy goals{&playback, &PlaybackController::goalRequested};
+    QSignalSpy goals{&playback, &PlaybackController::runUntilRequested};
     QPushButton* pause = row.findChild<QPushButton*>(u"timePause"_s);
     QPushButton* step = row.findChild<QPushButton*>(u"timeStep"_s);
     QLabel* shown = row.findChild<QLabel*>(u"timeShown"_s);
@@ -69,9 +69,9 @@ private slots:
         QVERIFY(b.pause->isVisible() && !b.pause->isEnabled() && !b.step->isEnabled());
         QCOMPARE(b.pause->geometry(), place);
         b.playback.setPaused(true);
-        b.playback.changeSpeed(1);
+        b.playback.stepSpeed(1);
         b.playback.step();
-        b.playback.runUntil(RunGoal{RunGoal::Kind::RoleChange});
+        b.playback.runUntil(StopCondition{StopCondition::Kind::RoleChange});
         QVERIFY(!b.playback.speedSetting().paused);
         QVERIFY(b.speeds.isEmpty() && b.goals.isEmpty());
     }
@@ -88,7 +88,7 @@ private slots:
         b.click(b.pause);
         QVERIFY(!b.playback.speedSetting().paused);
         QCOMPARE(b.speeds.size(), 2);
-        QCOMPARE(b.speeds.first().first().value<app::Speed>(), (app::Speed{true, true, 1.0}));
+        QCOMPARE(b.speeds.first().first().value<app::SpeedSettings>(), (app::SpeedSettings{true, true, 1.0}));
     }
 
     void stepPausesFirst() {
@@ -138,11 +138,11 @@ private slots:
         QCOMPARE(b.speed->text(), u"slow motion"_s);
         b.selectSpeed(u"&Fast (10x)"_s);
         QCOMPARE(b.speed->text(), u"10x"_s);
-        QCOMPARE(b.speeds.last().first().value<app::Speed>(), (app::Speed{false, false, 10.0}));
+        QCOMPARE(b.speeds.last().first().value<app::SpeedSettings>(), (app::SpeedSettings{false, false, 10.0}));
         b.selectSpeed(u"&Real time"_s);
         QCOMPARE(b.speed->text(), u"real time"_s);
         b.selectSpeed(u"Slow &motion while messages are in flight"_s);
-        QVERIFY(b.playback.speedSetting().automatic);
+        QVERIFY(b.playback.speedSetting().autoSlowMotion);
         QCOMPARE(b.speeds.size(), 3);
     }
 
@@ -196,7 +196,7 @@ private slots:
         playback.setPaused(false);
         bench.pass(10);
         QVERIFY(!playback.speedSetting().paused);
-        playback.runUntil(RunGoal{});
+        playback.runUntil(StopCondition{});
         bench.executeCommand("thaw 2");
         QVERIFY(!playback.speedSetting().paused);  // a caption does not interrupt a run to a goal
     }
@@ -374,26 +374,26 @@ private slots:
         b.live.setExternalClientWaiting(true);
         QCOMPARE(b.speed->text(), u"use real time"_s);  // the label shows the action, not the current speed
         b.click(b.speed);
-        QCOMPARE(b.playback.speedSetting(), (app::Speed{false, false, 1.0}));
+        QCOMPARE(b.playback.speedSetting(), (app::SpeedSettings{false, false, 1.0}));
         b.live.setExternalClientWaiting(false);
         QVERIFY(b.speed->menu());
     }
 
     void speedFollows125SeriesAndClamps() {
         Fixture b;
-        b.playback.changeSpeed(1);
+        b.playback.stepSpeed(1);
         QCOMPARE(b.playback.speedSetting().factor, 2.0);
         for (const auto& [direction, wanted] : {std::pair(1, 5.0), std::pair(-1, 2.0)}) {
             b.live.setSpeedSetting({false, false, 3.0});
-            b.playback.changeSpeed(direction);
+            b.playback.stepSpeed(direction);
             QCOMPARE(b.playback.speedSetting().factor, wanted);
         }
         for (int i = 0; i < 50; ++i)
-            b.playback.changeSpeed(-1);
+            b.playback.stepSpeed(-1);
         QCOMPARE(b.playback.speedSetting().factor, 0.01);
         QCOMPARE(b.speed->text(), u"1/100x"_s);
         for (int i = 0; i < 50; ++i)
-            b.playback.changeSpeed(1);
+            b.playback.stepSpeed(1);
         QCOMPARE(b.playback.speedSetting().factor, 1000.0);
     }
 
@@ -405,10 +405,10 @@ private slots:
             if (!action->isSeparator() && action != menu->actions().last()) action->trigger();
         QVERIFY(!b.playback.speedSetting().paused);
         QCOMPARE(b.goals.size(), 9);
-        const auto goal = [&](int i) { return b.goals.at(i).first().value<RunGoal>(); };
+        const auto goal = [&](int i) { return b.goals.at(i).first().value<StopCondition>(); };
         QVERIFY(goal(0).isMetBy({1, {}, 0, NodeId{1}, trace::EpochEstablished{}}));
         QVERIFY(!goal(0).isMetBy({1, {}, 0, NodeId{1}, trace::Committed{}}));
-        QCOMPARE(goal(5).kind, RunGoal::Kind::Violation);
+        QCOMPARE(goal(5).kind, StopCondition::Kind::Violation);
         QCOMPARE(goal(7).time.ms(), 10'000);
         b.playback.handleGoalReached();
         QVERIFY(b.playback.speedSetting().paused);
@@ -436,10 +436,10 @@ private slots:
         });
         b.window.findChild<QMenu*>(u"transportUntilMenu"_s)->actions().last()->trigger();
         QCOMPARE(b.goals.size(), 1);
-        const auto goal = b.goals.first().first().value<RunGoal>();
-        QVERIFY(goal.kind == RunGoal::Kind::Committed);
+        const auto goal = b.goals.first().first().value<StopCondition>();
+        QVERIFY(goal.kind == StopCondition::Kind::Committed);
         QVERIFY(goal.zxid == Zxid::of(Epoch{2}, 7));
-        QVERIFY(goal.fullSpeed);
+        QVERIFY(goal.runAtFullSpeed);
     }
 
     void startsAndSavesRecording() {

@@ -82,7 +82,7 @@ private slots:
     /// The next write creates the znode, because the rejected write did not.
     void withdrawsRejectedWrite() {
         WriterFixture b(5);
-        const NodeId node = b.simulator.selectNodes(command::parseSelection("minority").value()).front();
+        const NodeId node = b.simulator.selectNodes(command::parseNodeSelection("minority").value()).front();
         b.executeCommand("cut minority<->majority");
         b.pass(3000);
         b.writer.writeNextValueToNode(node);

@@ -32,7 +32,7 @@ std::vector<ClientCard> cardsOf(std::vector<PlacedClient> clients, NodeId select
 }
 
 /// Returns the bounding boxes of the nodes.
-std::vector<QRectF> boxesOf(const Layout& layout) {
+std::vector<QRectF> boxesOf(const TopologyLayout& layout) {
     std::vector<QRectF> out;
     for (const auto& [id, center] : layout.nodeCenters) {
         const qreal r = layout.nodeRadius;
@@ -51,9 +51,9 @@ private slots:
     void showsCardForFaultyLink() {
         PlacedClient quiet{NodeId{4}, "ada", ConnectionId{2}};
         QVERIFY(cardsOf({quiet}).empty());
-        quiet.link = ClientLinkState::Cut;
+        quiet.linkState = ClientLinkState::Cut;
         QCOMPARE(cardsOf({quiet}).at(0).title, u"client ada, cut off from node 4"_s);
-        quiet.link = ClientLinkState::Delayed;
+        quiet.linkState = ClientLinkState::Delayed;
         QCOMPARE(cardsOf({quiet}).at(0).title, u"client ada, on node 4, delayed"_s);
     }
 
@@ -61,15 +61,15 @@ private slots:
         QTest::addColumn<int>("what");
         QTest::addColumn<QString>("text");
         QTest::addColumn<int>("sign");
-        const auto row = [](int what, const QString& text, ResponseStatus sign) {
+        const auto row = [](int what, const QString& text, CardResponseStatus sign) {
             QTest::addRow("%s", qPrintable(text)) << what << text << static_cast<int>(sign);
         };
-        row(0, u"committed"_s, ResponseStatus::Success);
-        row(1, u"pending"_s, ResponseStatus::Pending);
-        row(2, u"outcome unknown"_s, ResponseStatus::Unknown);
-        row(3, u"refused: no quorum"_s, ResponseStatus::Failure);
-        row(4, u"refused: node unreachable"_s, ResponseStatus::Failure);
-        row(5, u"read \"a\": 2 write(s) behind"_s, ResponseStatus::Success);
+        row(0, u"committed"_s, CardResponseStatus::Success);
+        row(1, u"pending"_s, CardResponseStatus::Pending);
+        row(2, u"outcome unknown"_s, CardResponseStatus::Unknown);
+        row(3, u"refused: no quorum"_s, CardResponseStatus::Failure);
+        row(4, u"refused: node unreachable"_s, CardResponseStatus::Failure);
+        row(5, u"read \"a\": 2 write(s) behind"_s, CardResponseStatus::Success);
     }
     void describesResponses() {
         QFETCH(int, what);
@@ -128,7 +128,7 @@ private slots:
         ada.sessionLostAt = VirtualTime::ofMs(8000);
         const ClientCard card = cardsOf({ada}).at(0);
         QCOMPARE(card.responseText, u"committed; session lost"_s);
-        QCOMPARE(static_cast<int>(card.status), static_cast<int>(ResponseStatus::Failure));
+        QCOMPARE(static_cast<int>(card.status), static_cast<int>(CardResponseStatus::Failure));
         ada.connectedSince = VirtualTime::ofMs(11'000);
         QVERIFY(cardsOf({ada}).empty());
     }
@@ -163,7 +163,7 @@ private slots:
             for (const NodeId id : membership.voters.nodes())
                 sides[id.value * 2 > voters ? 0 : 1].insert(id);
         }
-        const Layout layout = computeLayout(membership, sides, size);
+        const TopologyLayout layout = computeLayout(membership, sides, size);
         std::vector<ClientCard> cards;
         for (const NodeId id : {NodeId{1}, NodeId{2}}) {
             ClientCard card;
@@ -171,7 +171,7 @@ private slots:
             cards.push_back(card);
         }
         const std::vector<QRectF> taken = boxesOf(layout);
-        CardPositions places;
+        ClientCardPositions places;
         placeCards(places, cards, layout, QRectF({}, size), taken);
         QCOMPARE(places.size(), cards.size());
         for (const auto& [node, place] : places) {
@@ -181,7 +181,7 @@ private slots:
             QVERIFY(QRectF({}, size).contains(place));
         }
         QVERIFY(!places.at(NodeId{1}).intersects(places.at(NodeId{2})));
-        const CardPositions before = places;
+        const ClientCardPositions before = places;
         cards.erase(cards.begin());
         placeCards(places, cards, layout, QRectF({}, size), taken);
         QCOMPARE(places.size(), std::size_t{1});
@@ -191,7 +191,7 @@ private slots:
     /// Only a narrow card fits next to node 1, while a wide one would fit at the right edge of the scene.
     void prefersNarrowCardNearbyToWideCardFarAway() {
         const QSizeF size(1200, 700);
-        const Layout layout = computeLayout(Membership::ofSize(3, 0), {}, size);
+        const TopologyLayout layout = computeLayout(Membership::ofSize(3, 0), {}, size);
         const QPointF node = layout.nodeCenters.at(NodeId{1});
         const QRectF gap(node.x() - 100, node.y() - 200, 205, 115);
         const qreal wall = 800;
@@ -201,7 +201,7 @@ private slots:
                                         {gap.right(), gap.top(), wall - gap.right(), gap.height()}};
         ClientCard card;
         card.node = NodeId{1};
-        CardPositions places;
+        ClientCardPositions places;
         placeCards(places, {card}, layout, QRectF({}, size), taken);
         QVERIFY(gap.contains(places.at(NodeId{1})));
     }

@@ -36,7 +36,7 @@ private slots:
         QFETCH(int, voters);
         QFETCH(int, observers);
         QFETCH(QSizeF, size);
-        const Layout layout = computeLayout(Membership::ofSize(voters, observers), {}, size);
+        const TopologyLayout layout = computeLayout(Membership::ofSize(voters, observers), {}, size);
         QCOMPARE(static_cast<int>(layout.nodeCenters.size()), voters + observers);
         const QRectF area(QPointF(0, 0), size);
         for (const auto& [id, c] : layout.nodeCenters) {
@@ -51,7 +51,7 @@ private slots:
     /// A link that passes through a third node would appear to be connected to it.
     void observerLinksAvoidVoters() {
         for (const int voters : {3, 4, 5}) {
-            const Layout layout = computeLayout(Membership::ofSize(voters, 2), {}, QSizeF(1364, 600));
+            const TopologyLayout layout = computeLayout(Membership::ofSize(voters, 2), {}, QSizeF(1364, 600));
             const auto at = [&layout](int node) {
                 return layout.nodeCenters.at(NodeId{static_cast<std::uint8_t>(node)});
             };
@@ -65,7 +65,7 @@ private slots:
     /// Three or four voters are ordered from left to right. More voters are ordered clockwise from the top.
     void nodesAreOrderedById() {
         const auto at = [](int voters, int node) {
-            const Layout layout = computeLayout(Membership::ofSize(voters, 0), {}, QSizeF(1280, 600));
+            const TopologyLayout layout = computeLayout(Membership::ofSize(voters, 0), {}, QSizeF(1280, 600));
             return layout.nodeCenters.at(NodeId{static_cast<std::uint8_t>(node)});
         };
         QVERIFY(at(3, 1).x() < at(3, 2).x() && at(3, 2).x() < at(3, 3).x());
@@ -103,12 +103,12 @@ private slots:
         std::vector<NodeSet> sets;
         for (const quint64 bits : sides)
             sets.emplace_back(bits);
-        const Layout layout = computeLayout(membership, sets, size);
+        const TopologyLayout layout = computeLayout(membership, sets, size);
         QCOMPARE(layout.nodeCenters.size(), static_cast<std::size_t>(membership.allMembers().size()));
         const qreal r = layout.nodeRadius;
-        for (const SideRegion& side : layout.sides) {
+        for (const PartitionSideRegion& side : layout.sides) {
             QVERIFY(QRectF({}, size).contains(side.box));
-            for (const SideRegion& other : layout.sides)
+            for (const PartitionSideRegion& other : layout.sides)
                 QVERIFY(&other == &side || !other.box.intersects(side.box));
             for (const NodeId node : side.nodes.nodes()) {
                 const QPointF c = layout.nodeCenters.at(node);
@@ -120,20 +120,20 @@ private slots:
     }
 
     void cameraMappingRoundTrips() {
-        const Camera camera = Camera{}.zoomed(2, {100, 50}).zoomed(1.5, {300, 200});
+        const Camera camera = Camera{}.zoomedBy(2, {100, 50}).zoomedBy(1.5, {300, 200});
         QVERIFY(distance(camera.toScene(camera.toView({70, 80})), {70, 80}) < 0.001);
-        QCOMPARE(Camera{}.zoomed(100, {0, 0}).scale, Camera::MaxScale);
+        QCOMPARE(Camera{}.zoomedBy(100, {0, 0}).scale, Camera::MaxScale);
     }
 
     void oppositeLinksDoNotOverlap() {
-        const Layout layout = computeLayout(Membership::ofSize(3, 0), {}, QSizeF(900, 600));
+        const TopologyLayout layout = computeLayout(Membership::ofSize(3, 0), {}, QSizeF(900, 600));
         const QLineF there = linkLine(layout, {NodeId{1}, NodeId{2}});
         const QLineF back = linkLine(layout, {NodeId{2}, NodeId{1}});
         QVERIFY(distance(there.center(), back.center()) > 8);
     }
 
     void hitTestsFindNodesAndLinks() {
-        const Layout layout = computeLayout(Membership::ofSize(5, 0), {}, QSizeF(900, 600));
+        const TopologyLayout layout = computeLayout(Membership::ofSize(5, 0), {}, QSizeF(900, 600));
         for (const auto& [id, c] : layout.nodeCenters)
             QCOMPARE(nodeAt(layout, c).value().value, id.value);
         QVERIFY(!nodeAt(layout, QPointF(1, 1)));

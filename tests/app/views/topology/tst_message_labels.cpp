@@ -21,10 +21,10 @@ namespace {
 /// A simulator and its message layer, painted into an image of a given size.
 struct Fixture {
     SimulatorFixture simulator;
-    Layout layout;
+    TopologyLayout layout;
     MessageLayer flights{simulator.index, simulator.view};
     QImage image;
-    Scene scene;
+    TopologyScene scene;
     std::vector<QRectF> taken;
 
     Fixture(int voters, QSize size)
@@ -33,7 +33,7 @@ struct Fixture {
           image(size, QImage::Format_ARGB32_Premultiplied) {
         flights.reset(lightTheme(), uiFont(FontSize::Table), 1, 1);
     }
-    const std::vector<LabelPlacer::Label>& labels() {
+    const std::vector<LabelPlacer::PlacedLabel>& labels() {
         scene = buildScene(simulator.index, simulator.view, {});
         taken = occupiedBoxes(scene, layout);
         QPainter p(&image);
@@ -45,7 +45,7 @@ struct Fixture {
         std::set<DirectedLink> out;
         for (const auto& [sent, flight] : simulator.index.inFlightMessages()) {
             const bool hasLabel =
-                messageShapeOf(flight.message.kind) != MessageShape::Vote && !messageLabel(flight).isEmpty();
+                messageCategoryOf(flight.message.kind) != MessageCategory::Vote && !messageLabel(flight).isEmpty();
             if (hasLabel && scene.visibleLinks.isMessageVisible(flight, simulator.view))
                 out.insert({flight.from, flight.message.to});
         }
@@ -80,13 +80,13 @@ private slots:
             const bool isWrite = commandText[0] == 'c';
             for (int ms = 0; ms < 400; ++ms) {
                 bench.simulator.pass(1);
-                const std::vector<LabelPlacer::Label>& labels = bench.labels();
+                const std::vector<LabelPlacer::PlacedLabel>& labels = bench.labels();
                 std::map<DirectedLink, QRectF> now;
-                for (const LabelPlacer::Label& label : labels) {
-                    QVERIFY(!coversNode(bench.layout, label.box));
+                for (const LabelPlacer::PlacedLabel& label : labels) {
+                    QVERIFY(!overlapsAnyNode(bench.layout, label.box));
                     const auto covers = [&](const QRectF& box) { return box.intersects(label.box); };
                     QVERIFY(std::ranges::none_of(bench.taken, covers));
-                    QVERIFY(std::ranges::count_if(labels, covers, &LabelPlacer::Label::box) == 1);
+                    QVERIFY(std::ranges::count_if(labels, covers, &LabelPlacer::PlacedLabel::box) == 1);
                     const auto last = before.find(label.link);
                     moved += isWrite && last != before.end() && last->second.size() == label.box.size() &&
                              last->second != label.box;

@@ -8,7 +8,7 @@
 #include "app/model/run/manual_delivery.h"
 #include "app/model/text/paxos_text.h"
 #include "app/ui/style/fonts.h"
-#include "app/views/topology/message_cards.h"
+#include "app/views/topology/message_card_layer.h"
 #include "app/views/topology/paxos_layout.h"
 #include "app/views/topology/paxos_painter.h"
 #include "app/views/topology/scene_painter.h"
@@ -30,7 +30,7 @@ sim::SimulatorConfig paxos(const PaxosRules& rules = PaxosRules::withSeparateRol
     return out;
 }
 
-QRectF boxOf(const Layout& layout, NodeId node) {
+QRectF boxOf(const TopologyLayout& layout, NodeId node) {
     const QPointF c = layout.nodeCenters.at(node);
     const auto size = layout.nodeBoxSizes.find(node);
     const QSizeF half =
@@ -54,7 +54,7 @@ private slots:
         for (int count = 1; count <= 9; ++count) {
             for (const PaxosRules& rules :
                  {PaxosRules::withSeparateRoles(count, count, count), PaxosRules::withCombinedRoles(count)}) {
-                const Layout layout = computePaxosLayout(rules, size, 1);
+                const TopologyLayout layout = computePaxosLayout(rules, size, 1);
                 const QRectF available(0, layout.headlineArea.bottom(), size.width(),
                                        layout.tallyArea.top() - layout.headlineArea.bottom());
                 const std::vector<NodeId> nodes = rules.allNodes().nodes();
@@ -72,13 +72,13 @@ private slots:
         SimulatorFixture bench(paxos());
         bench.executeCommand("propose P1 tea");
         bench.executeCommand("propose P2 coffee");
-        const Layout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
-        MessageCards cards(bench.index, bench.view);
+        const TopologyLayout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
+        MessageCardLayer cards(bench.index, bench.view);
         std::size_t maxCards = 0;
         for (int i = 0; i < 200; ++i) {
             bench.pass(1);
-            cards.placeAll(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
-                           MessageCards::Motion::Moving);
+            cards.placeMessageCards(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
+                                    MessageCardLayer::MotionMode::Moving);
             maxCards = std::max(maxCards, cards.cards().size());
             for (std::size_t a = 0; a < cards.cards().size(); ++a) {
                 for (std::size_t b = 0; b < a; ++b)
@@ -106,18 +106,18 @@ private slots:
         bench.executeCommand("propose P1 tea");
         bench.executeCommand("propose P2 coffee");
         bench.pass(20);
-        const Layout layout = computePaxosLayout(bench.index.settings().paxosRules, size, 1);
-        const Scene scene = buildScene(bench.index, bench.view, {});
+        const TopologyLayout layout = computePaxosLayout(bench.index.settings().paxosRules, size, 1);
+        const TopologyScene scene = buildScene(bench.index, bench.view, {});
         QPixmap sheet(size.toSize());
         QPainter painter(&sheet);
-        const std::vector<QRectF> taken = paintPaxos(painter, scene, layout, lightTheme());
+        const std::vector<QRectF> taken = paintPaxosScene(painter, scene, layout, lightTheme());
         // The nodes, and two lines below each proposer and the learner.
         QCOMPARE(taken.size(), scene.nodes.size() + 6);
-        MessageCards cards(bench.index, bench.view);
-        cards.placeAll(scene, layout, bench.index.now(), MessageCards::Motion::Paused, 0, taken);
-        QCOMPARE(int(cards.cards().size()) + cards.omittedCount(), 2 * acceptors);
-        QVERIFY(cards.omittedCount() <= (acceptors > 5 ? 2 : 0));
-        for (const MessageCards::Card& card : cards.cards()) {
+        MessageCardLayer cards(bench.index, bench.view);
+        cards.placeMessageCards(scene, layout, bench.index.now(), MessageCardLayer::MotionMode::Paused, 0, taken);
+        QCOMPARE(int(cards.cards().size()) + cards.omittedMessageCount(), 2 * acceptors);
+        QVERIFY(cards.omittedMessageCount() <= (acceptors > 5 ? 2 : 0));
+        for (const MessageCardLayer::PlacedCard& card : cards.cards()) {
             QVERIFY(card.box.top() > layout.headlineArea.bottom() && card.box.bottom() < layout.tallyArea.top());
             for (const QRectF& box : taken)
                 QVERIFY2(!card.box.intersects(box), qPrintable(card.text));
@@ -129,7 +129,7 @@ private slots:
         SimulatorFixture bench(paxos());
         bench.executeCommand("hold all->all");
         bench.executeCommand("cut P2->L1");
-        const Layout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
+        const TopologyLayout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
         const std::vector<QRectF> marks = linkFaultBoxes(buildScene(bench.index, bench.view, {}), layout);
         QVERIFY(marks.size() >= 11);
         for (const QRectF& mark : marks)
@@ -164,12 +164,12 @@ private slots:
         bench.executeCommand("propose P2 coffee");
         bench.pass(2000);
         QVERIFY(bench.index.inFlightMessages().size() > 12);
-        const Layout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
-        MessageCards cards(bench.index, bench.view);
-        cards.placeAll(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
-                       MessageCards::Motion::Moving);
+        const TopologyLayout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
+        MessageCardLayer cards(bench.index, bench.view);
+        cards.placeMessageCards(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
+                                MessageCardLayer::MotionMode::Moving);
         QCOMPARE(cards.cards().size(), std::size_t{6});  // one PREPARE from each proposer to each acceptor
-        for (const MessageCards::Card& card : cards.cards()) {
+        for (const MessageCardLayer::PlacedCard& card : cards.cards()) {
             QVERIFY(card.messageCount > 1);
             const InFlightMessage& flight = bench.index.inFlightMessages().at(card.sentSeq);
             const QLineF line = linkLine(layout, {flight.from, flight.message.to});
@@ -187,12 +187,12 @@ private slots:
         bench.executeCommand("propose P2 coffee");
         bench.pass(2000);
         const std::uint64_t last = bench.index.inFlightMessages().rbegin()->first;
-        const Layout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
-        MessageCards cards(bench.index, bench.view);
-        cards.placeAll(buildScene(bench.index, bench.view, {}), layout, bench.index.now(), MessageCards::Motion::Paused,
-                       last);
+        const TopologyLayout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
+        MessageCardLayer cards(bench.index, bench.view);
+        cards.placeMessageCards(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
+                                MessageCardLayer::MotionMode::Paused, last);
         bool isThere = false;
-        for (const MessageCards::Card& card : cards.cards()) {
+        for (const MessageCardLayer::PlacedCard& card : cards.cards()) {
             const InFlightMessage& flight = bench.index.inFlightMessages().at(card.sentSeq);
             const QPointF direction = layout.nodeCenters.at(flight.message.to) - layout.nodeCenters.at(flight.from);
             QCOMPARE(std::cos(card.directionAngle) > 0, direction.x() > 0);
@@ -220,12 +220,12 @@ private slots:
         bench.executeCommand("propose P2 coffee");
         bench.pass(100);
         bench.executeCommand("propose P1 tea");
-        const Layout layout = computePaxosLayout(bench.index.settings().paxosRules, size, 1);
-        const Scene scene = buildScene(bench.index, bench.view, {});
-        MessageCards cards(bench.index, bench.view);
-        cards.placeAll(scene, layout, bench.index.now(), MessageCards::Motion::Paused);
+        const TopologyLayout layout = computePaxosLayout(bench.index.settings().paxosRules, size, 1);
+        const TopologyScene scene = buildScene(bench.index, bench.view, {});
+        MessageCardLayer cards(bench.index, bench.view);
+        cards.placeMessageCards(scene, layout, bench.index.now(), MessageCardLayer::MotionMode::Paused);
         int named = 0;
-        for (const MessageCards::Card& card : cards.cards()) {
+        for (const MessageCardLayer::PlacedCard& card : cards.cards()) {
             const InFlightMessage& flight = bench.index.inFlightMessages().at(card.sentSeq);
             const QString route = nodeDisplayName(flight.from, bench.index.tables()) + u"→"_s +
                                   nodeDisplayName(flight.message.to, bench.index.tables());
@@ -261,12 +261,12 @@ private slots:
         const auto forced = std::ranges::find_if(captions, isForced);
         QVERIFY(forced != captions.end());
         bench.index.seekToRecord(forced->record.seq);
-        const Layout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
-        MessageCards cards(bench.index, bench.view);
+        const TopologyLayout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
+        MessageCardLayer cards(bench.index, bench.view);
         const auto promiseOf = [&](NodeId acceptor) {
-            cards.placeAll(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
-                           MessageCards::Motion::Paused);
-            return std::ranges::count_if(cards.cards(), [&](const MessageCards::Card& card) {
+            cards.placeMessageCards(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
+                                    MessageCardLayer::MotionMode::Paused);
+            return std::ranges::count_if(cards.cards(), [&](const MessageCardLayer::PlacedCard& card) {
                 const trace::Record& r = bench.index.records().at(card.sentSeq);
                 const auto& sent = std::get<trace::MessageSent>(r.event);
                 return r.node == acceptor && sent.kind == MessageKind::Promise && sent.ballot()->value.index != 0;
@@ -274,7 +274,7 @@ private slots:
         };
         const NodeId reporter = trace::as<trace::ValueProposed>(forced->record)->reporter;
         QVERIFY(!bench.index.inFlightMessages().contains(
-            messagesOf(*forced, bench.index.records(), forced->record.seq).front()));
+            paxosMessageSeqsOf(*forced, bench.index.records(), forced->record.seq).front()));
         QCOMPARE(promiseOf(reporter), 1);
         bench.index.goLive();
         QCOMPARE(promiseOf(reporter), 0);
@@ -287,7 +287,7 @@ private slots:
         bench.pass(3000);
         bench.executeCommand("propose P2 coffee");
         bench.pass(3000);
-        const Layout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
+        const TopologyLayout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
         int captionCount = 0;
         for (const Caption& each : bench.index.captions().captions()) {
             const bool isBegun = trace::as<trace::BallotStarted>(each.record) != nullptr;
@@ -295,13 +295,13 @@ private slots:
             ++captionCount;
             bench.index.seekToRecord(bench.index.captions().cursorFor(each).recordSeq);
             QCOMPARE(bench.index.captions().captionAt(bench.index.shownState().seq())->record.seq, each.record.seq);
-            const auto described = messagesOf(each, bench.index.records(), bench.index.shownState().seq());
+            const auto described = paxosMessageSeqsOf(each, bench.index.records(), bench.index.shownState().seq());
             QCOMPARE(static_cast<int>(described.size()), isBegun ? 3 : each.nodes.size());
-            MessageCards cards(bench.index, bench.view);
-            cards.placeAll(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
-                           MessageCards::Motion::Paused);
+            MessageCardLayer cards(bench.index, bench.view);
+            cards.placeMessageCards(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
+                                    MessageCardLayer::MotionMode::Paused);
             for (const std::uint64_t sent : described)
-                QVERIFY(std::ranges::count(cards.cards(), sent, &MessageCards::Card::sentSeq) == 1);
+                QVERIFY(std::ranges::count(cards.cards(), sent, &MessageCardLayer::PlacedCard::sentSeq) == 1);
         }
         QCOMPARE(captionCount, 4);
     }
@@ -319,11 +319,11 @@ private slots:
             --command;
         bench.index.seekToRecord(command);
         const Caption* before = bench.index.captions().captionAt(command);
-        QVERIFY(before && !messagesOf(*before, bench.index.records(), command).empty());
-        const Layout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
-        MessageCards cards(bench.index, bench.view);
-        cards.placeAll(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
-                       MessageCards::Motion::Paused);
+        QVERIFY(before && !paxosMessageSeqsOf(*before, bench.index.records(), command).empty());
+        const TopologyLayout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(1204, 456), 1);
+        MessageCardLayer cards(bench.index, bench.view);
+        cards.placeMessageCards(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
+                                MessageCardLayer::MotionMode::Paused);
         QCOMPARE(std::ranges::count_if(cards.cards(), [&](const auto& card) { return cards.isHighlighted(card); }), 0);
     }
 
@@ -333,11 +333,11 @@ private slots:
         bench.executeCommand("propose P1 tea");
         bench.executeCommand("propose P2 coffee");
         bench.pass(100);
-        const Layout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(844, 456), 1);
-        MessageCards cards(bench.index, bench.view);
+        const TopologyLayout layout = computePaxosLayout(bench.index.settings().paxosRules, QSizeF(844, 456), 1);
+        MessageCardLayer cards(bench.index, bench.view);
         const auto place = [&] {
-            cards.placeAll(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
-                           MessageCards::Motion::Paused);
+            cards.placeMessageCards(buildScene(bench.index, bench.view, {}), layout, bench.index.now(),
+                                    MessageCardLayer::MotionMode::Paused);
             return cards.cards();
         };
         auto before = place();
@@ -347,22 +347,23 @@ private slots:
             bench.submit(command::Drop{deliverCommand(first.from, first.message, first.sentSeq).messages});
             const auto after = place();
             QCOMPARE(after.size(), before.size() - 1);
-            for (const MessageCards::Card& card : after)
-                QCOMPARE(card.box, std::ranges::find(before, card.sentSeq, &MessageCards::Card::sentSeq)->box);
+            for (const MessageCardLayer::PlacedCard& card : after)
+                QCOMPARE(card.box,
+                         std::ranges::find(before, card.sentSeq, &MessageCardLayer::PlacedCard::sentSeq)->box);
             before = after;
         }
     }
 
     void newestBallotAlwaysHasTally() {
         const auto titles = [](const std::vector<bool>& chosen, std::size_t capacity) {
-            std::vector<TallyItem> tallies;
+            std::vector<BallotTallyItem> tallies;
             for (const bool isChosen : chosen) {
                 tallies.emplace_back();
                 tallies.back().title = QString::number(tallies.size());
                 tallies.back().isChosen = isChosen;
             }
             QString out;
-            for (const TallyItem& tally : selectTallies(capacity, tallies))
+            for (const BallotTallyItem& tally : selectTallies(capacity, tallies))
                 out += tally.title;
             return out;
         };
@@ -418,9 +419,9 @@ private slots:
 
     void linksConnectDifferentRoles() {
         SimulatorFixture bench(paxos());
-        SceneFocus focus;
+        SceneInteractionState focus;
         focus.hoveredItem = {NodeId{1}, {}};
-        const Scene scene = buildScene(bench.index, bench.view, focus);
+        const TopologyScene scene = buildScene(bench.index, bench.view, focus);
         QStringList links;
         for (const LinkItem& link : scene.links)
             links << nodeDisplayName(link.from, bench.index.tables()) + nodeDisplayName(link.to, bench.index.tables());

@@ -38,7 +38,7 @@ private slots:
         for (const QString& commandText : commands.split(u';', Qt::SkipEmptyParts))
             bench.executeCommand(qPrintable(commandText));
         bench.pass(commands.startsWith(u"kill"_s) ? 40 : 10'000);
-        SceneFocus focus;
+        SceneInteractionState focus;
         focus.hoveredItem = {NodeId::fromByte(static_cast<std::uint8_t>(hovered)), {}};
         QStringList links;
         for (const LinkItem& link : buildScene(bench.index, bench.view, focus).links) {
@@ -71,7 +71,7 @@ private slots:
             std::size_t pies = 0;
             for (int i = 0; i < millis; ++i) {
                 bench.pass(1);
-                const Scene scene = buildScene(bench.index, bench.view, {});
+                const TopologyScene scene = buildScene(bench.index, bench.view, {});
                 pies = std::max(pies, scene.proposals.size());
                 for (const auto& [sent, flight] : bench.index.inFlightMessages())
                     if (scene.visibleLinks.isMessageVisible(flight, bench.view)) seen.insert(flight.message.kind);
@@ -119,8 +119,8 @@ private slots:
         for (const char* fault : {"hold PROPOSAL 3->1,2", "hold ACK 1,2->3", "hold COMMIT 3->1,2", "cut 1<->2",
                                   "hold ACK 1->2", "delay 1->2 20ms"})
             bench.executeCommand(fault);
-        const Scene scene = buildScene(bench.index, bench.view, {});
-        const Layout layout = computeLayout(bench.index.membership(), {}, QSizeF(1364, 600));
+        const TopologyScene scene = buildScene(bench.index, bench.view, {});
+        const TopologyLayout layout = computeLayout(bench.index.membership(), {}, QSizeF(1364, 600));
         const std::vector<QRectF> boxes = linkFaultBoxes(scene, layout);
         QCOMPARE(boxes.size(), std::size_t{8});
         for (std::size_t i = 0; i < boxes.size(); ++i)
@@ -152,10 +152,10 @@ private slots:
             bench.executeCommand(fault);
         bench.executeCommand("client ada: create /a");
         bench.pass(100);
-        const Scene scene = buildScene(bench.index, bench.view, {});
+        const TopologyScene scene = buildScene(bench.index, bench.view, {});
         QCOMPARE(scene.proposals.size(), std::size_t{1});
         for (const QSizeF size : {QSizeF(1204, 456), QSizeF(1364, 600)}) {
-            const Layout layout = computeLayout(bench.index.membership(), {}, size);
+            const TopologyLayout layout = computeLayout(bench.index.membership(), {}, size);
             for (const QRectF& label : linkFaultBoxes(scene, layout))
                 QVERIFY(!label.intersects(proposalPieBoxes(layout, scene.proposals).front()));
         }
@@ -164,7 +164,7 @@ private slots:
     /// Students read the pie chart as a map of the ensemble.
     void slicesPointAtTheirVoters() {
         for (const int voters : {3, 5}) {
-            const Layout layout = computeLayout(Membership::ofSize(voters, 0), {}, QSizeF(1204, 456));
+            const TopologyLayout layout = computeLayout(Membership::ofSize(voters, 0), {}, QSizeF(1204, 456));
             for (int leader = 1; leader <= voters; ++leader) {
                 ProposalItem pie;
                 pie.leader = NodeId{static_cast<std::uint16_t>(leader)};
@@ -191,7 +191,7 @@ private slots:
         const auto fits = [](const QString& text, qreal width) {
             return QFontMetricsF(uiFont(FontSize::Table, true)).horizontalAdvance(text) <= width;
         };
-        const Layout layout = computeLayout(Membership::ofSize(3, 0), {}, QSizeF(1204, 456));
+        const TopologyLayout layout = computeLayout(Membership::ofSize(3, 0), {}, QSizeF(1204, 456));
         std::vector<ProposalItem> pies;
         QStringList titles;
         for (const char* zxid : {"1:4294967291", "1:4294967292", "1:4294967293"}) {
@@ -234,7 +234,7 @@ private slots:
         QCOMPARE(buildScene(bench.index, bench.view, {}).proposals.size(), std::size_t{1});
         bench.executeCommand("cut leader<->all");
         bench.pass(20);
-        const Scene cut = buildScene(bench.index, bench.view, {});
+        const TopologyScene cut = buildScene(bench.index, bench.view, {});
         QCOMPARE(cut.sides.size(), std::size_t{2});
         QCOMPARE(cut.proposals.size(), std::size_t{0});
     }
@@ -324,7 +324,7 @@ private slots:
         const int moving = textPixels();
         canvas.setPaused(true);
         const int paused = textPixels();
-        bench.view.setShown(MessageKind::Notification, false);
+        bench.view.setMessageKindShown(MessageKind::Notification, false);
         const int without = textPixels();
         QCOMPARE(moving, without);
         QVERIFY(paused > without);
@@ -338,7 +338,7 @@ private slots:
             int waiting = 0;
             for (int i = 0; i < 500; ++i) {
                 bench.pass(20);
-                const VisibleLinks visibleLinks = buildScene(bench.index, bench.view, {}).visibleLinks;
+                const MessageVisibilityFilter visibleLinks = buildScene(bench.index, bench.view, {}).visibleLinks;
                 for (const auto& [sent, flight] : bench.index.inFlightMessages()) {
                     if (!bench.index.isLinkCut(flight.from, flight.message.to)) continue;
                     if (flight.message.kind != MessageKind::Notification) continue;

@@ -57,7 +57,7 @@ struct Fixture {
     ViewState state;
     Recorder sink;
     TopologyCanvas canvas{index, state, sink};
-    Layout layout;
+    TopologyLayout layout;
     test::Batches batches;
 
     Fixture() {
@@ -269,7 +269,7 @@ private slots:
                       trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, NodeId{3}, Epoch{1}, {}});
         f.batches.add(VirtualTime::ofMs(5), 3, trace::Proposed{f.batches.create(zxid, "/a"), zxid});
         f.flush();
-        const Scene scene = buildScene(f.index, f.state, {});
+        const TopologyScene scene = buildScene(f.index, f.state, {});
         QCOMPARE(scene.proposals.size(), 1U);
         const QRect pies = proposalPieBoxes(f.layout, scene.proposals).front().toAlignedRect();
         f.send(3, 1, trace::MessageKind::Proposal, 10, 30);
@@ -301,7 +301,7 @@ private slots:
         const QPoint at = f.canvas.pointOnLink({NodeId{1}, NodeId{2}}, 0.5).toPoint();
         QCOMPARE(f.canvas.grab().toImage(), nothing);
         QVERIFY(!f.canvas.toolTipFor(at).contains(u"PING"_s));
-        f.state.setShown(MessageKind::Ping, true);
+        f.state.setMessageKindShown(MessageKind::Ping, true);
         QVERIFY(f.canvas.grab().toImage() != nothing);
         QVERIFY(f.canvas.toolTipFor(at).contains(u"PING"_s));
     }
@@ -385,7 +385,7 @@ private slots:
         count.take();
         QCOMPARE(paintsIn(300), 0);
         bench.executeCommand("cut 5<->all");
-        const Layout split =
+        const TopologyLayout split =
             computeLayout(bench.index.membership(), {NodeSet(0b1011110), NodeSet(0b100000)}, canvas.size());
         QTRY_COMPARE(canvas.nodePosition(NodeId{5}), split.nodeCenters.at(NodeId{5}));
         bench.pass(20'000);
@@ -405,7 +405,7 @@ private slots:
         QVERIFY(QTest::qWaitForWindowExposed(&canvas));
         canvas.grab();
         const QPointF whole = canvas.nodePosition(NodeId{5});
-        const Layout split =
+        const TopologyLayout split =
             computeLayout(bench.index.membership(), {NodeSet(0b1110), NodeSet(0b110000)}, canvas.size());
         const QPointF there = split.nodeCenters.at(NodeId{5});
         bench.executeCommand("cut 1,2,3<->4,5");

@@ -90,13 +90,13 @@ struct Fixture {
 QString formatMetrics(const compare::Availability& available, compare::ConsistencyLevel consistency,
                       const compare::StaleReadStats& stale, std::size_t atRisk, const compare::LostWriteCounts& lost,
                       const compare::LatencySummary& writes, const compare::LatencySummary& reads) {
-    return u"%1 of %2, %3, %4 stale by %5, %6 at risk, %7 lost, %8 writes in %9, "_s.arg(available.overall.succeeded)
+    return u"%1 of %2, %3, %4 stale by %5, %6 at risk, %7 lost, %8 writes in %9, "_s.arg(available.overall.successCount)
                .arg(available.overall.eligibleRequestCount)
                .arg(QLatin1String(toString(consistency).data()))
                .arg(stale.count)
                .arg(stale.maxStaleness.us)
                .arg(atRisk)
-               .arg(lost.count())
+               .arg(lost.totalCount())
                .arg(writes.count)
                .arg(writes.median.us) +
            u"%1 reads in %2"_s.arg(reads.count).arg(reads.p99.us);
@@ -122,16 +122,16 @@ private slots:
         QVERIFY(std::ranges::any_of(labels, [](const QLabel* label) {
             return label->isVisible() && label->text() == u"Partitions are inevitable. You choose the trade-off."_s;
         }));
-        const VirtualTime since = b.page.displayedState()->activePartition()->since;
+        const VirtualTime since = b.page.displayedState()->activePartition()->startTime;
         QVERIFY(b.waitUntil(since + VirtualTime::ofMs(6000)));
         const ComparisonStatePtr last = b.page.displayedState();
-        compare::Plan plan = b.page.comparisonThread().plan();
+        compare::ComparisonPlan plan = b.page.comparisonThread().plan();
         plan.script.push_back({since, "cut 1,2<->3,4,5"});
         compare::Comparison headless(plan);
         headless.runUntil(last->now);
         for (std::size_t i = 0; i < last->systems.size(); ++i) {
-            const compare::System& system = headless.systems()[i];
-            const compare::History& history = system.history();
+            const compare::ComparedSystem& system = headless.systems()[i];
+            const compare::OperationHistory& history = system.history();
             const SystemMetrics& shown = last->systems[i].metrics;
             QVERIFY(system.rejections().empty());
             QCOMPARE(
@@ -149,8 +149,8 @@ private slots:
         QCOMPARE(metricRowsOf(store, *last).front().value, u"100%"_s);
         QCOMPARE(zab.metrics.atRiskWriteCount, std::size_t{0});
         QVERIFY(store.metrics.atRiskWriteCount > 0);
-        QCOMPARE(availabilityText(zab.availability.back(), 5), u"3 of 5 nodes available"_s);
-        QCOMPARE(availabilityText(store.availability.back(), 5), u"all nodes respond"_s);
+        QCOMPARE(availabilityText(zab.availabilityHistory.back(), 5), u"3 of 5 nodes available"_s);
+        QCOMPARE(availabilityText(store.availabilityHistory.back(), 5), u"all nodes respond"_s);
         QVERIFY(!zab.lastReadValues.at(0)->isEmpty() && zab.lastReadValues.at(1)->isEmpty());
         QVERIFY(!store.lastReadValues.at(0)->isEmpty() && !store.lastReadValues.at(1)->isEmpty());
     }
@@ -224,7 +224,7 @@ private slots:
         QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->isViewingHistory(); }, TimeoutMs));
         QCOMPARE(b.page.findChild<CaptionBar*>()->caption().description, asSentence(event));
         b.press("compareExplore");
-        const auto& last = std::get<scenario::Delay>(b.explored->steps.back().action);
+        const auto& last = std::get<scenario::DelayStep>(b.explored->steps.back().action);
         QVERIFY(last.isAbsolute && last.time == b.page.displayedState()->now);
         const VirtualTime newest = b.page.displayedState()->liveTime;
         QVERIFY(b.page.displayedState()->now < newest);
@@ -249,8 +249,8 @@ private slots:
     /// not with a read on the majority side.
     void counterexampleEndsWithStaleRead() {
         SharedComparison shared;
-        compare::Plan plan = shared.session().thread.plan();
-        plan.systems[0].config.readOnly = true;
+        compare::ComparisonPlan plan = shared.session().thread.plan();
+        plan.systems[0].config.isReadOnlyModeEnabled = true;
         IndexedRun run(plan);
         run.runFor(VirtualTime::ofMs(4000));
         run.execute({{{}, "cut 4,5<->1,2,3"}});
@@ -268,7 +268,7 @@ private slots:
 
     void cutLinkTextMentionsNoLeaderForStore() {
         SharedComparison shared;
-        compare::Plan plan = shared.session().thread.plan();
+        compare::ComparisonPlan plan = shared.session().thread.plan();
         const auto textFor = [&plan](std::size_t system) {
             IndexedRun run(plan);
             run.execute({{{}, "cut 1<->5"}});
@@ -297,14 +297,14 @@ private slots:
         b.runTo(5000);
         b.press("compareCut");
         QVERIFY(b.waitForPartition(true));
-        const VirtualTime since = b.page.displayedState()->activePartition()->since;
+        const VirtualTime since = b.page.displayedState()->activePartition()->startTime;
         const std::unique_ptr<QWidget> next(b.makePage());
         b.widget->hide();
         next->show();
         const auto& page = static_cast<ComparePage&>(*next);
         QVERIFY(
             QTest::qWaitFor([&] { return page.displayedState() && page.displayedState()->now > since; }, TimeoutMs));
-        QVERIFY(page.displayedState()->activePartition()->since == since);
+        QVERIFY(page.displayedState()->activePartition()->startTime == since);
         QCOMPARE(page.findChild<QAbstractButton*>(u"compareStart"_s)->text(), u"Start over"_s);
     }
 
@@ -362,7 +362,7 @@ private slots:
     /// An isolated node stores writes that it cannot acknowledge, so they can win when the partition heals.
     void unacknowledgedWriteCanWin() {
         SharedComparison shared;
-        compare::Plan plan = shared.session().thread.plan();
+        compare::ComparisonPlan plan = shared.session().thread.plan();
         plan.systems[1].config.eventualSettings.rules = {2, 2};
         // No request is pending when the partition heals.
         plan.workload.stopTime = plan.workload.startTime + VirtualTime::ofMs(7000);
@@ -516,16 +516,16 @@ private slots:
             const ComparisonStatePtr state = run.buildState();
             QVERIFY2(latestCapConclusion(*state).startsWith(u"CAP, partition 3 | 2 with nodes 1 and 5 down: ZAB"_s),
                      qPrintable(latestCapConclusion(*state)));
-            QCOMPARE(availabilityText(state->systems[0].availability.back(), 5), u"no node responds"_s);
-            QCOMPARE(availabilityText(state->systems[1].availability.back(), 5), u"all running nodes respond"_s);
+            QCOMPARE(availabilityText(state->systems[0].availabilityHistory.back(), 5), u"no node responds"_s);
+            QCOMPARE(availabilityText(state->systems[1].availabilityHistory.back(), 5), u"all running nodes respond"_s);
             CompareTimeline timeline;
             timeline.resize(1000, 90);
             timeline.showComparison(state);
             const QImage image = timeline.grab().toImage();
             const Theme theme = themeOf(timeline.palette());
             const int x = image.width() * 2 / 5;  // late in the partition
-            QCOMPARE(image.pixelColor(x, image.height() * 36 / 90).rgb(), theme.badSoft.rgb());
-            QCOMPARE(image.pixelColor(x, image.height() * 66 / 90).rgb(), theme.goodSoft.rgb());
+            QCOMPARE(image.pixelColor(x, image.height() * 36 / 90).rgb(), theme.errorTint.rgb());
+            QCOMPARE(image.pixelColor(x, image.height() * 66 / 90).rgb(), theme.okTint.rgb());
         }
     }
 
@@ -545,7 +545,7 @@ private slots:
 
     void earlierLossesAreNotAttributedToLastPartition() {
         SharedComparison shared;
-        compare::Plan plan = shared.session().thread.plan();
+        compare::ComparisonPlan plan = shared.session().thread.plan();
         plan.workload.stopTime =
             plan.workload.startTime + VirtualTime::ofMs(15'000);  // no writes during the third partition
         IndexedRun run(plan);
@@ -576,7 +576,7 @@ private slots:
 
     void sparseWorkloadReportsOnlyWhatWasMeasured() {
         SharedComparison shared;
-        compare::Plan plan = shared.session().thread.plan();
+        compare::ComparisonPlan plan = shared.session().thread.plan();
         plan.workload.requestsPerSecond = 1;
         plan.workload.readPercent = 0;
         IndexedRun run(plan);
@@ -585,9 +585,9 @@ private slots:
         const ComparisonStatePtr state = run.buildState();
         const SystemState& store = state->systems[1];
         QVERIFY(metricRowsOf(store, *state).back().details.endsWith(u"no successful reads"_s));
-        QCOMPARE(availabilityText(store.availability.back(), 5), u"all running nodes respond"_s);
-        QCOMPARE(shortAvailabilityText(store.availability.back(), 5), u"4 of 5"_s);
-        QCOMPARE(store.availability.size(), std::size_t{1});
+        QCOMPARE(availabilityText(store.availabilityHistory.back(), 5), u"all running nodes respond"_s);
+        QCOMPARE(shortAvailabilityText(store.availabilityHistory.back(), 5), u"4 of 5"_s);
+        QCOMPARE(store.availabilityHistory.size(), std::size_t{1});
     }
 
     void conclusionMatchesRun_data() {
@@ -613,7 +613,7 @@ private slots:
         QFETCH(bool, isOtherPair);
         QFETCH(QString, expected);
         SharedComparison shared;
-        compare::Plan plan = shared.session().thread.plan();
+        compare::ComparisonPlan plan = shared.session().thread.plan();
         plan.systems[0].syncsBeforeReads = plan.systems[1].config.eventualSettings.rules.keepsSiblings = isOtherPair;
         IndexedRun run(plan);
         run.runFor(VirtualTime::ofMs(4000));
@@ -669,7 +669,7 @@ private slots:
 
     void showsSiblingsInFull() {
         SharedComparison shared;
-        compare::Plan plan = shared.session().thread.plan();
+        compare::ComparisonPlan plan = shared.session().thread.plan();
         plan.systems[1].config.eventualSettings.rules.keepsSiblings = true;
         IndexedRun run(plan);
         run.execute({{{}, "cut 1,2<->3,4,5"}});
@@ -686,7 +686,7 @@ private slots:
     /// Values read before the partition are hidden, because they would make the sides appear to have diverged.
     void sideShowsOnlyReadsSincePartition() {
         SharedComparison shared;
-        compare::Plan plan = shared.session().thread.plan();
+        compare::ComparisonPlan plan = shared.session().thread.plan();
         plan.systems[0].syncsBeforeReads = true;
         plan.systems[1].config.eventualSettings.rules = {2, 2};
         IndexedRun run(plan);
@@ -741,7 +741,7 @@ private slots:
         QCOMPARE(name->text(), u"ZAB with sync"_s);
         const ComparisonState& after = *b.page.displayedState();
         QVERIFY(after.now == before->now && after.activePartition() &&
-                after.activePartition()->since == before->activePartition()->since);
+                after.activePartition()->startTime == before->activePartition()->startTime);
         QVERIFY(after.systems[0].metrics.readLatency.median > before->systems[0].metrics.readLatency.median);
         QVERIFY(metricRowsOf(after.systems[1], after) == metricRowsOf(before->systems[1], *before));
         b.press("compareStart");
@@ -786,7 +786,7 @@ private slots:
     }
 
     void availabilitySpansDescribeFailingNodes() {
-        compare::History history;
+        compare::OperationHistory history;
         const auto addOperation = [&history](int ms, int node, bool isWrite, bool isDone) {
             compare::Operation op;
             op.node = NodeId{static_cast<std::uint16_t>(node)};

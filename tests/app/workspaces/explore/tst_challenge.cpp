@@ -7,8 +7,8 @@
 #include <QTest>
 
 #include "app/model/run/manual_delivery.h"
-#include "app/views/messages/paxos_inbox.h"
-#include "app/workspaces/explore/challenge_box.h"
+#include "app/views/messages/paxos_inbox_panel.h"
+#include "app/workspaces/explore/challenge_panel.h"
 #include "engine/simulation/simulator/simulator.h"
 
 namespace tst_challenge {
@@ -25,7 +25,7 @@ struct Fixture : CommandSink {
     Run run{lab.ensembleSettings()};
     LiveStatus live;
     ViewContext context{run, *this, live};
-    ChallengeBox box;
+    ChallengePanel box;
     int moves = 0;  ///< number of commands submitted
 
     explicit Fixture(const Challenge& challenge, int best = 0)
@@ -37,7 +37,7 @@ struct Fixture : CommandSink {
         out.protocol = Protocol::Paxos;
         if (variant == ProtocolVariant::HalfQuorum) out.paxosSettings.rules = PaxosRules::withSeparateRoles(2, 4, 1);
         out.variant = out.paxosSettings.rules.variant = variant;
-        out.paxosSettings.backoff = Backoff::None;
+        out.paxosSettings.backoff = BackoffPolicy::None;
         return out;
     }
     void submit(const command::Command& command) override {
@@ -147,7 +147,7 @@ private slots:
 
     void newSearchCancelsPreviousOne() {
         const PaxosRules rules = rulesOf(ProtocolVariant::VolatilePromises);
-        Solver search;
+        ChallengeSolver search;
         search.solve(explorer::PaxosCoach(rules));
         search.cancel();
         QTest::qWait(20);
@@ -207,20 +207,21 @@ private slots:
 
     void deliversAndDropsWithOneClick() {
         Fixture fixture(breakChallenge());
-        PaxosInbox inbox(fixture.context);
+        PaxosInboxPanel inbox(fixture.context);
         inbox.resize(360, 500);
         inbox.show();
         fixture.play({"propose P1 tea"});
-        auto& list = *inbox.findChild<MessageList*>();
+        auto& list = *inbox.findChild<PaxosMessageList*>();
         QCOMPARE(list.inboxModel().messageCount(), 3);
         QVERIFY(!inbox.grab().isNull());
-        const auto click = [&](int row, QRect MessageList::ButtonRects::*button) {
+        const auto click = [&](int row, QRect PaxosMessageList::ButtonRects::*button) {
             const QRect rect = list.visualRect(list.model()->index(row, 0));
-            QTest::mouseClick(list.viewport(), Qt::LeftButton, {}, (MessageList::buttonRects(rect).*button).center());
+            QTest::mouseClick(list.viewport(), Qt::LeftButton, {},
+                              (PaxosMessageList::buttonRects(rect).*button).center());
         };
-        click(0, &MessageList::ButtonRects::deliverButton);
+        click(0, &PaxosMessageList::ButtonRects::deliverButton);
         QCOMPARE(list.inboxModel().data(list.inboxModel().index(2, 0)).toString(), u"PROMISE 1.1: nothing, A1 to P1"_s);
-        click(0, &MessageList::ButtonRects::dropButton);
+        click(0, &PaxosMessageList::ButtonRects::dropButton);
         QCOMPARE(list.inboxModel().messageCount(), 2);
     }
 
@@ -229,13 +230,13 @@ private slots:
     void sixMessagesAreVisibleDuringChallenge() {
         constexpr int PanelHeight = 416;
         Fixture fixture(breakChallenge(ProtocolVariant::IgnoreAccepted));
-        PaxosInbox inbox(fixture.context);
-        auto* box = new ChallengeBox(fixture.context, breakChallenge(ProtocolVariant::IgnoreAccepted), 0);
+        PaxosInboxPanel inbox(fixture.context);
+        auto* box = new ChallengePanel(fixture.context, breakChallenge(ProtocolVariant::IgnoreAccepted), 0);
         inbox.addFooter(box);
         inbox.resize(360, PanelHeight);
         inbox.show();
         fixture.play({"propose P1 tea", "propose P2 coffee", "PREPARE P1->A1", "PREPARE P2->A2"});
-        auto& list = *inbox.findChild<MessageList*>();
+        auto& list = *inbox.findChild<PaxosMessageList*>();
         const auto rowsInView = [&] {
             int out = 0;
             for (int row = 0; row < list.model()->rowCount(); ++row)
@@ -256,15 +257,15 @@ private slots:
     /// A double-click delivers the last message but does not fire the timer that moves into its row.
     void aSecondClickFiresNoTimer() {
         Fixture fixture(breakChallenge());
-        PaxosInbox inbox(fixture.context);
+        PaxosInboxPanel inbox(fixture.context);
         inbox.resize(360, 700);
         inbox.show();
         fixture.play({"propose P1 tea", "PREPARE P1->A1", "PREPARE P1->A2", "PROMISE A1->P1", "PREPARE P1->A3"});
-        auto& list = *inbox.findChild<MessageList*>();
+        auto& list = *inbox.findChild<PaxosMessageList*>();
         const auto click = [&](int row) {
             const QRect rect = list.visualRect(list.model()->index(row, 0));
             QTest::mouseClick(list.viewport(), Qt::LeftButton, {},
-                              MessageList::buttonRects(rect).deliverButton.center());
+                              PaxosMessageList::buttonRects(rect).deliverButton.center());
         };
         const int last = list.inboxModel().messageCount() - 1;
         click(last);
@@ -281,11 +282,11 @@ private slots:
     /// The hint shrinks the list, but the message that it refers to stays visible.
     void theSelectedMessageStaysInView() {
         Fixture fixture(breakChallenge());
-        PaxosInbox inbox(fixture.context);
+        PaxosInboxPanel inbox(fixture.context);
         inbox.resize(360, 700);
         inbox.show();
         fixture.play({"propose P1 tea", "propose P2 coffee"});
-        auto& list = *inbox.findChild<MessageList*>();
+        auto& list = *inbox.findChild<PaxosMessageList*>();
         const int last = list.inboxModel().messageCount() - 1;
         fixture.run.viewState.selectRecord(list.inboxModel().itemAt(list.model()->index(last, 0))->sentSeq);
         inbox.resize(360, 200);
@@ -313,7 +314,7 @@ private slots:
         Challenge stall;
         stall.kind = Challenge::Kind::PreventProgress;
         Fixture fixture(stall, 5);
-        QSignalSpy best(&fixture.box, &ChallengeBox::bestScoreChanged);
+        QSignalSpy best(&fixture.box, &ChallengePanel::bestScoreChanged);
         fixture.play(TeaIsChosen);
         // 2 PREPARE, 2 PROMISE and 2 ACCEPT. Retransmissions that are never delivered do not count.
         QCOMPARE(fixture.text(u"challengeState"_s),
@@ -330,7 +331,7 @@ private slots:
         Challenge stall;
         stall.kind = Challenge::Kind::PreventProgress;
         Fixture helped(stall);
-        QSignalSpy best(&helped.box, &ChallengeBox::bestScoreChanged);
+        QSignalSpy best(&helped.box, &ChallengePanel::bestScoreChanged);
         helped.button(u"challengeHelp"_s).click();
         helped.play(TeaIsChosen);
         QVERIFY(helped.text(u"challengeState"_s).endsWith(u"No new record because you used hints."_s));

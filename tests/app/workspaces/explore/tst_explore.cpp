@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "app/model/run/live_command_sink.h"
-#include "app/views/topology/scene.h"
+#include "app/views/topology/topology_scene.h"
 #include "app/workspaces/explore/zab_button_row.h"
 #include "tests/support/slow_motion_player.h"
 #include "tests/support/writer_fixture.h"
@@ -21,8 +21,8 @@ namespace {
 struct Fixture : WriterFixture {
     using WriterFixture::WriterFixture;
 
-    Scene scene(bool isPaused = false) const {
-        SceneFocus focus;
+    TopologyScene scene(bool isPaused = false) const {
+        SceneInteractionState focus;
         focus.isPaused = isPaused;
         return buildScene(run.index, run.viewState, focus, run.clients.requests);
     }
@@ -33,7 +33,9 @@ struct Fixture : WriterFixture {
             out << card.title + u": "_s + card.responseText;
         return out;
     }
-    NodeId minorityNode() const { return simulator.selectNodes(command::parseSelection("minority").value()).front(); }
+    NodeId minorityNode() const {
+        return simulator.selectNodes(command::parseNodeSelection("minority").value()).front();
+    }
 };
 
 }  // namespace
@@ -123,7 +125,7 @@ private slots:
         b.writer.writeNextValue();
         std::map<QString, qint64> since;  // wall-clock time at which each text first appeared
         const auto observe = [&] {
-            const Scene scene = b.scene();
+            const TopologyScene scene = b.scene();
             if (!scene.proposals.empty())
                 since.emplace(scene.proposals.back().title + u", "_s + scene.proposals.back().ackCountText,
                               play.wallUs);
@@ -143,7 +145,7 @@ private slots:
         QStringList counters;
         for (int i = 0; i < 2000; ++i) {
             b.pass(1);
-            const Scene scene = b.scene();
+            const TopologyScene scene = b.scene();
             if (scene.proposals.empty()) continue;
             const ProposalItem& pie = scene.proposals.back();
             const auto acks = std::ranges::count_if(pie.slices, &VoterPieSlice::isAcknowledged);

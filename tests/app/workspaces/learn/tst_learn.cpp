@@ -10,7 +10,7 @@
 #include "app/workspaces/learn/lesson_list.h"
 #include "app/workspaces/learn/lesson_panel.h"
 #include "app/workspaces/learn/lesson_progress.h"
-#include "app/workspaces/learn/task_hint.h"
+#include "app/workspaces/learn/task_hint_overlay.h"
 #include "app/workspaces/learn/worksheet.h"
 #include "tests/support/temporary_settings.h"
 
@@ -171,11 +171,13 @@ private slots:
 
     /// The hint uses the labels of the node's context menu.
     void hintNamesNodeAndMenuItem() {
-        const auto hintText = [](const std::vector<std::string>& task) { return hintFor(task, trace::Tables()).text; };
+        const auto hintText = [](const std::vector<std::string>& task) {
+            return hintForTask(task, trace::Tables()).text;
+        };
         QCOMPARE(hintText({"cut 3<->1,2,3"}), u"Right-click, then Isolate"_s);
         QCOMPARE(hintText({"client amy at 1", "client amy: create /hello a"}), u"Right-click, then Write here"_s);
-        QVERIFY(hintFor({"client amy at 1", "client amy: create /hello a"}, {}).node == NodeId{1});
-        QVERIFY(hintFor({"kill 2"}, {}).node == NodeId{2});
+        QVERIFY(hintForTask({"client amy at 1", "client amy: create /hello a"}, {}).node == NodeId{1});
+        QVERIFY(hintForTask({"kill 2"}, {}).node == NodeId{2});
         QCOMPARE(hintText({"heal all"}), QString());
     }
 

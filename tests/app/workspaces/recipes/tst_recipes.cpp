@@ -121,8 +121,8 @@ private slots:
         // Started automatically while the run was unmodified.
         QCOMPARE(b.started, QStringList{u"recipe lock /lock"_s});
         const RecipeScene offered = b.after(0);
-        QVERIFY2(offered.showsStartButton && offered.placeholder.contains(u"/services"_s),
-                 qPrintable(offered.placeholder));
+        QVERIFY2(offered.showsStartButton && offered.placeholderText.contains(u"/services"_s),
+                 qPrintable(offered.placeholderText));
         b.page.activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&b.page));
         b.page.findChild<QWidget*>(u"recipeBegin"_s)->setFocus();
@@ -235,7 +235,7 @@ private slots:
         b.executeCommand("cut client zoe");
         const RecipeCard cut = b.after(1000).cards.at(0);
         QCOMPARE(cut.stateText, u"holder, isolated"_s);
-        QVERIFY(cut.isExpiring && cut.timeoutFraction.value() < 1);
+        QVERIFY(cut.isExpiring && cut.remainingTimeoutFraction.value() < 1);
         const RecipeScene& lost = b.after(20'000);
         QCOMPARE(lost.path, u"/jobs"_s);
         QCOMPARE(lost.cards.at(0).style, RecipeCard::Style::Stale);
@@ -248,7 +248,7 @@ private slots:
     void connectedClientHasNoSessionBar() {
         RecipeCard card;
         card.setSessionState({SessionLifetime::State::Renewed, VirtualTime::ofMs(6000), false, true}, 6000);
-        QVERIFY(!card.timeoutFraction);
+        QVERIFY(!card.remainingTimeoutFraction);
         QCOMPARE(card.sessionText, u"session timeout 6 s"_s);
     }
 
@@ -453,8 +453,8 @@ private slots:
         Fixture b;
         b.live.setSpeedSetting({true});
         b.press("lockAdd");
-        QVERIFY2(b.after(0).placeholder.contains(u"4 client(s) still connecting"_s),
-                 qPrintable(b.after(0).placeholder));
+        QVERIFY2(b.after(0).placeholderText.contains(u"4 client(s) still connecting"_s),
+                 qPrintable(b.after(0).placeholderText));
         b.press("recipeGoOn");
         QCOMPARE(b.resumed, 1);
         b.live.setSpeedSetting({});
@@ -470,10 +470,10 @@ private slots:
         b.executeCommand("recipe lock /lock clients=2");
         b.executeCommand("client zoe at 1");
         b.after(2000);
-        QVERIFY(!b.after(0).isWarning);
+        QVERIFY(!b.after(0).isSubtitleWarning);
         b.executeCommand("client zoe: create -e -s /lock/_c_1-lock- zoe");
         const RecipeScene& scene = b.after(500);
-        QVERIFY(scene.isWarning && scene.subtitle.contains(u"are not mutually exclusive"_s));
+        QVERIFY(scene.isSubtitleWarning && scene.subtitle.contains(u"are not mutually exclusive"_s));
         QCOMPARE(Fixture::cards(scene).last(), u"zoe: holds the lock"_s);
     }
 

@@ -20,8 +20,8 @@
 #include "app/views/znodes/actions/delete_dialog.h"
 #include "app/views/znodes/browser/znode_browser.h"
 #include "app/views/znodes/editor/znode_editor.h"
-#include "app/workspaces/remote/attach_window.h"
 #include "app/workspaces/remote/connect_dialog.h"
+#include "app/workspaces/remote/remote_ensemble_window.h"
 #include "app/workspaces/remote/session_table.h"
 #include "app/workspaces/remote/subtree_walk.h"
 #include "tests/support/attach_driver.h"
@@ -39,7 +39,7 @@ namespace {
 SimulatorBackendOptions simulatorOptions() {
     SimulatorBackendOptions out;
     out.clientPort = 21'700;
-    out.speed = Speed{false, false, 5.0};
+    out.speed = SpeedSettings{false, false, 5.0};
     return out;
 }
 
@@ -53,7 +53,7 @@ private slots:
         m_simulator = std::make_unique<BackendHandle>(std::make_unique<SimulatorBackend>(simulatorOptions()));
         connect(&m_simulator->backend(), &Backend::batchReady, this, [this] { m_simulator->backend().acknowledge(); });
         connect(&m_simulator->backend(), &Backend::endpointsChanged, this,
-                [this](const QList<Endpoint>& now) { m_endpoints = now; });
+                [this](const QList<ReplicaEndpoint>& now) { m_endpoints = now; });
         m_simulator->start();
         execute("client ada at 1,2,3");
         execute("client ada: create /app \"one\"");
@@ -62,7 +62,7 @@ private slots:
         execute("client ada: setacl /secret digest:bob:x:cdrwa");
         QTRY_VERIFY_WITH_TIMEOUT(m_endpoints.size() == 3 && m_endpoints[0].port != 0, WaitTimeoutMs);
         QStringList addresses;
-        for (const Endpoint& each : std::as_const(m_endpoints))
+        for (const ReplicaEndpoint& each : std::as_const(m_endpoints))
             addresses << u"127.0.0.1:%1"_s.arg(each.port);
         open(SavedConnection{addresses.join(u',')});
         QTRY_VERIFY_WITH_TIMEOUT(childNamesOf("/").contains(u"secret"_s), WaitTimeoutMs);
@@ -245,9 +245,9 @@ private slots:
         QTcpServer server;
         QVERIFY(server.listen(QHostAddress::LocalHost));
         connect(&server, &QTcpServer::newConnection, this,
-                [&server] { server.nextPendingConnection()->write(QByteArray(16 * MaxStatusBytes, '\n')); });
+                [&server] { server.nextPendingConnection()->write(QByteArray(16 * MaxSrvrResponseBytes, '\n')); });
         std::optional<QString> result;
-        sendFourLetterWord({u"127.0.0.1"_s, server.serverPort()}, {}, "srvr", MaxStatusBytes, &server,
+        sendFourLetterWord({u"127.0.0.1"_s, server.serverPort()}, {}, "srvr", MaxSrvrResponseBytes, &server,
                            [&result](const QByteArray& response, const QString& problem) {
                                result = QString::fromLatin1(response) + problem;
                            });
@@ -363,7 +363,7 @@ private slots:
     void loadsEnsembleThatStartsLate() {
         SimulatorBackendOptions options = simulatorOptions();
         options.clientPort = 21'720;
-        AttachWindow window(SavedConnection{u"127.0.0.1:21720"_s});
+        RemoteEnsembleWindow window(SavedConnection{u"127.0.0.1:21720"_s});
         window.setAttribute(Qt::WA_DeleteOnClose, false);
         window.show();
         const QAbstractItemModel& tree = *window.findChild<QTreeView*>(u"attachTree"_s)->model();
@@ -526,7 +526,7 @@ private:
 
     test::TemporarySettings m_settings;
     std::unique_ptr<BackendHandle> m_simulator;
-    QList<Endpoint> m_endpoints;
+    QList<ReplicaEndpoint> m_endpoints;
 };
 
 QTEST_MAIN(TstAttachWindow)

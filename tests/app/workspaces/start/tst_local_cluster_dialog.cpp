@@ -40,7 +40,7 @@ private slots:
         QVERIFY(find<QLabel>(u"localSays"_s)->text().startsWith(u"A new cluster"_s));
         QTest::mouseClick(find<QPushButton>(u"localStart"_s), Qt::LeftButton);
         QCOMPARE(m_dialog->result(), static_cast<int>(QDialog::Accepted));
-        const auto chosen = std::get<ManagedServers>(m_dialog->options().servers);
+        const auto chosen = std::get<ManagedClusterOptions>(m_dialog->options().servers);
         QCOMPARE(chosen.voters, 5);
         QCOMPARE(chosen.observers, 1);
         QCOMPARE(chosen.clientPort, quint16{3000});
@@ -150,7 +150,8 @@ private slots:
         QTest::keyClick(line, Qt::Key_Return);
         QVERIFY(m_dialog->isVisible());
         QTRY_COMPARE(m_dialog->result(), static_cast<int>(QDialog::Accepted));
-        QCOMPARE(std::get<ManagedServers>(m_dialog->options().servers).directory, m_home->filePath(u"another"_s));
+        QCOMPARE(std::get<ManagedClusterOptions>(m_dialog->options().servers).directory,
+                 m_home->filePath(u"another"_s));
     }
 
     void enterRejectsInvalidFolder() {
@@ -218,7 +219,7 @@ private slots:
 
 private:
     void build(const CurrentRunResources& closing) {
-        ManagedServers initial;
+        ManagedClusterOptions initial;
         initial.directory = m_home->filePath(u"new"_s);
         initial.clientPort = m_firstPort;
         m_dialog = std::make_unique<LocalClusterDialog>(initial, false, closing);

@@ -14,7 +14,7 @@
 #include <QTest>
 #include <QToolButton>
 
-#include "app/workspaces/start/duration_box.h"
+#include "app/workspaces/start/duration_spin_box.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
 #include "engine/simulation/scenario/ensemble_line.h"
 
@@ -35,7 +35,7 @@ private slots:
 
     void votersFieldHasInitialFocus() {
         QTest::keyClicks(m_dialog->focusWidget(), u"7"_s);
-        QCOMPARE(m_dialog->options().simulatorConfig.voters, 7);
+        QCOMPARE(m_dialog->options().simulatorConfig.voterCount, 7);
     }
 
     void previewsMatchFields() {
@@ -120,7 +120,7 @@ private slots:
         const sim::SimulatorConfig chosen = m_dialog->options().simulatorConfig;
         QCOMPARE(m_dialog->options().clientPort, quint16(2181));
         const auto read = scenario::parseEnsembleLine(line().toStdString());
-        QVERIFY(read.ok() && read->eventualSettings == chosen.eventualSettings && read->voters == 5);
+        QVERIFY(read.ok() && read->eventualSettings == chosen.eventualSettings && read->voterCount == 5);
         QVERIFY(chosen.eventualSettings.antiEntropyInterval == VirtualTime::ofMs(300) &&
                 !chosen.eventualSettings.hintedHandoff);
         QVERIFY((chosen.eventualSettings.rules == StoreRules{2, 3, true}));
@@ -212,7 +212,7 @@ private slots:
     }
 
     void durationBoxStepsFromTypedValue() {
-        auto* box = field<DurationBox>(u"newLatency"_s);
+        auto* box = field<DurationSpinBox>(u"newLatency"_s);
         for (const auto& [key, want] : {std::pair(Qt::Key_Up, u"20ms"_s),
                                         {Qt::Key_Up, u"50ms"_s},
                                         {Qt::Key_Down, u"20ms"_s},
@@ -227,8 +227,8 @@ private slots:
         QTest::keyClick(box, Qt::Key_Down);
         QCOMPARE(box->text(), u"1us"_s);
         type(u"newFinalizeWait"_s, u"50s"_s);
-        QTest::keyClick(field<DurationBox>(u"newFinalizeWait"_s), Qt::Key_Up);
-        QCOMPARE(field<DurationBox>(u"newFinalizeWait"_s)->text(), u"60s"_s);
+        QTest::keyClick(field<DurationSpinBox>(u"newFinalizeWait"_s), Qt::Key_Up);
+        QCOMPARE(field<DurationSpinBox>(u"newFinalizeWait"_s)->text(), u"60s"_s);
     }
 
     void copiesPreviews() {
@@ -253,8 +253,8 @@ private slots:
         QSettings settings(folder.filePath(u"some.ini"_s), QSettings::IniFormat);
         QCOMPARE(scenarioEnsembleLine(loadEnsembleOptions(settings)), scenarioEnsembleLine({}));
         EnsembleOptions wanted;
-        wanted.simulatorConfig.voters = 7;
-        wanted.simulatorConfig.tick = VirtualTime::ofMs(50);
+        wanted.simulatorConfig.voterCount = 7;
+        wanted.simulatorConfig.tickTime = VirtualTime::ofMs(50);
         wanted.simulatorConfig.weights[NodeId{2}] = 3;
         wanted.clientPort = 0;
         wanted.startsPaused = true;
@@ -271,7 +271,7 @@ private slots:
         saveEnsembleOptions(settings, paxos);
         QVERIFY(loadEnsembleOptions(settings).clientPort != 0);
         settings.setValue(u"newEnsemble/line"_s, u"ensemble zab replicas=99"_s);  // invalid, so it is ignored
-        QCOMPARE(loadEnsembleOptions(settings).simulatorConfig.voters, 3);
+        QCOMPARE(loadEnsembleOptions(settings).simulatorConfig.voterCount, 3);
     }
 
     /// Every field has an accessible name and is reachable with the Tab key.

@@ -23,7 +23,7 @@ private slots:
 
     void roundTripsSimulatorProfile() {
         EnsembleOptions ensemble;
-        ensemble.simulatorConfig.voters = 5;
+        ensemble.simulatorConfig.voterCount = 5;
         ensemble.simulatorConfig.weights = {{NodeId{2}, 3}};
         ensemble.clientPort = 0;
         ensemble.startsPaused = true;
@@ -38,15 +38,15 @@ private slots:
     }
 
     void roundTripsLocalClusterProfile() {
-        const ManagedServers own{5, 1, 4000, m_home->filePath(u"e"_s), u"tickTime=100\n# mine"_s};
+        const ManagedClusterOptions own{5, 1, 4000, m_home->filePath(u"e"_s), u"tickTime=100\n# mine"_s};
         ProfileStore().save(u"b"_s, LocalBackendOptions{own});
         const auto read = ProfileStore().load(u"b"_s);
         QVERIFY(read.ok());
-        QVERIFY(std::get<ManagedServers>(std::get<LocalBackendOptions>(*read).servers) == own);
+        QVERIFY(std::get<ManagedClusterOptions>(std::get<LocalBackendOptions>(*read).servers) == own);
     }
 
     void rejectsInvalidProfile() {
-        ProfileStore().save(u"none"_s, LocalBackendOptions{ManagedServers{0, 0, 4000, u"/e"_s, {}}});
+        ProfileStore().save(u"none"_s, LocalBackendOptions{ManagedClusterOptions{0, 0, 4000, u"/e"_s, {}}});
         QVERIFY(!ProfileStore().load(u"none"_s).ok());
     }
 
@@ -70,13 +70,13 @@ private slots:
     void replacesAndRemovesProfiles() {
         EnsembleOptions ensemble;
         for (const int voters : {5, 7}) {
-            ensemble.simulatorConfig.voters = voters;
+            ensemble.simulatorConfig.voterCount = voters;
             ProfileStore().save(u"b"_s, ensemble);
         }
         ProfileStore().save(u"A"_s, ensemble);
         QCOMPARE(ProfileStore().names(), (QStringList{u"A"_s, u"b"_s}));
-        QCOMPARE(std::get<EnsembleOptions>(*ProfileStore().load(u"b"_s)).simulatorConfig.voters, 7);
-        ProfileStore().save(u"b"_s, LocalBackendOptions{ManagedServers{}});
+        QCOMPARE(std::get<EnsembleOptions>(*ProfileStore().load(u"b"_s)).simulatorConfig.voterCount, 7);
+        ProfileStore().save(u"b"_s, LocalBackendOptions{ManagedClusterOptions{}});
         QVERIFY(std::holds_alternative<LocalBackendOptions>(*ProfileStore().load(u"b"_s)));
         ProfileStore().remove(u"b"_s);
         QCOMPARE(ProfileStore().names(), QStringList{u"A"_s});
@@ -88,9 +88,9 @@ private slots:
     /// findServerSet() reads the exported files and finds the members and settings of the ensemble.
     void exportsSimulatorConfig() {
         EnsembleOptions ensemble;
-        ensemble.simulatorConfig.voters = 5;
-        ensemble.simulatorConfig.observers = 1;
-        ensemble.simulatorConfig.tick = VirtualTime::ofMs(200);
+        ensemble.simulatorConfig.voterCount = 5;
+        ensemble.simulatorConfig.observerCount = 1;
+        ensemble.simulatorConfig.tickTime = VirtualTime::ofMs(200);
         ensemble.simulatorConfig.initLimit = 7;
         ensemble.simulatorConfig.snapCount = 123;
         ensemble.simulatorConfig.groups = {NodeSet(0b0110), NodeSet(0b111000)};
@@ -127,7 +127,7 @@ private slots:
     void exportRejectsNonEmptyFolderAndHighPorts() {
         const QString folder = m_home->filePath(u"full"_s);
         QVERIFY(QDir().mkpath(folder + u"/mine"_s));
-        const auto written = exportServerConfigs(folder, LocalBackendOptions{ManagedServers{}});
+        const auto written = exportServerConfigs(folder, LocalBackendOptions{ManagedClusterOptions{}});
         QVERIFY(!written.ok());
         QCOMPARE(QString::fromStdString(written.error().message()), folder + u": the folder is not empty"_s);
         EnsembleOptions ensemble;

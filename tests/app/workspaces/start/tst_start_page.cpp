@@ -9,7 +9,7 @@
 
 #include "app/ui/widgets/entry_list.h"
 #include "app/ui/widgets/page_button.h"
-#include "app/workspaces/start/entry_model.h"
+#include "app/workspaces/start/start_entry_model.h"
 #include "app/workspaces/start/start_page.h"
 
 namespace tst_start_page {
@@ -111,7 +111,7 @@ private slots:
         auto* line = m_page->findChild<QLineEdit*>();
         line->setText(u"disk"_s);
         QCOMPARE(shown().last(), u"Can a write get lost?"_s);
-        QCOMPARE(row(2).data(EntryModel::NoteRole).toString(), u"A wiped disk"_s);
+        QCOMPARE(row(2).data(StartEntryModel::NoteRole).toString(), u"A wiped disk"_s);
         line->setText(u"fsy"_s);
         QCOMPARE(shown(), QStringList{u"Can a write get lost?"_s});
         line->setText(u"lost disk"_s);
@@ -134,12 +134,12 @@ private slots:
         const auto note = [&](const QString& what) { return [&requests, what] { requests << what; }; };
         connect(m_page.get(), &StartPage::ensembleRequested, this,
                 [&](int voters) { requests << QString::number(voters); });
-        connect(m_page.get(), &StartPage::paxosRequested, this, note(u"paxos"_s));
+        connect(m_page.get(), &StartPage::paxosEnsembleRequested, this, note(u"paxos"_s));
         connect(m_page.get(), &StartPage::customEnsembleRequested, this, note(u"ensemble"_s));
         connect(m_page.get(), &StartPage::comparisonRequested, this, note(u"compare"_s));
         connect(m_page.get(), &StartPage::localClusterRequested, this, note(u"servers"_s));
         connect(m_page.get(), &StartPage::customClusterRequested, this, note(u"other servers"_s));
-        connect(m_page.get(), &StartPage::openRequested, this, note(u"open"_s));
+        connect(m_page.get(), &StartPage::openFileRequested, this, note(u"open"_s));
         connect(m_page.get(), &StartPage::fileSelected, this, [&](const QString& path) { requests << path; });
         // Starting from the list, Tab reaches every button, and Enter activates it.
         QTest::keyClick(m_list, Qt::Key_Tab);
@@ -191,7 +191,7 @@ private slots:
     }
 
 private:
-    void show(const StartContent& content) {
+    void show(const StartPageContent& content) {
         m_page = std::make_unique<StartPage>(content);
         m_page->resize(1024, 568);
         m_page->show();

@@ -1,7 +1,7 @@
 // Tests parsing of the znode names that lock recipes create: which znodes are in the lock queue, and at what position.
 #include <QTest>
 
-#include "engine/client/recipes/contender.h"
+#include "engine/client/recipes/lock_contender.h"
 
 namespace tst_contender {
 
@@ -15,8 +15,8 @@ private slots:
         QTest::addColumn<QString>("name");
         QTest::addColumn<qint64>("number");
         QTest::addColumn<int>("kind");
-        using enum Contender::Kind;
-        const auto row = [](const char* name, qint64 number, Contender::Kind kind) {
+        using enum LockContender::Kind;
+        const auto row = [](const char* name, qint64 number, LockContender::Kind kind) {
             QTest::newRow(name) << QString(name) << number << static_cast<int>(kind);
         };
         row("ada__lock__0000000017", 17, Writer);
@@ -46,7 +46,7 @@ private slots:
     }
 
     void detectsClientLibrary() {
-        using enum Contender::Library;
+        using enum LockContender::Library;
         QVERIFY(parseContender("6dbd__rlock__0000000004")->library == Kazoo);
         QVERIFY(parseContender("_c_6dbd-lock-0000000005")->library == Curator);
         QVERIFY(parseContender("_c_6dbd-__WRIT__0000000007")->library == Curator);

@@ -1,7 +1,7 @@
 // Tests that a publisher eventually writes its latest value, even if responses are lost.
 #include <QTest>
 
-#include "engine/client/recipes/publisher.h"
+#include "engine/client/recipes/config_publisher.h"
 
 namespace tst_publisher {
 
@@ -12,7 +12,7 @@ namespace {
 
 /// A publisher whose requests are completed in order.
 struct Fixture {
-    Publisher publisher{"ada", "/config"};
+    ConfigPublisher publisher{"ada", "/config"};
     Actions actions;
     std::uint64_t completed = 0;
 

@@ -27,7 +27,7 @@ inline std::string joined(const std::vector<std::string>& list) {
     return out;
 }
 
-inline std::string describe(const codec::ClientFrame& frame) {
+inline std::string describe(const codec::DecodedRequest& frame) {
     using codec::pathOf;
     const std::string at = " " + std::string(pathOf(frame.request));
     const std::string what = std::visit(
@@ -164,7 +164,7 @@ private:
                                       return "event " + std::string(tree::toString(e.type)) + " " + e.path;
                                   },
                                   [](const client::SessionEstablished& e) {
-                                      return "session " + toString(e.session) + (e.resumed ? " resumed" : " new") +
+                                      return "session " + toString(e.session) + (e.isResumed ? " resumed" : " new") +
                                              " at " + toString(e.server) + " timeout " + std::to_string(e.timeoutMs);
                                   },
                                   [](const client::SessionExpired&) { return std::string("expired"); },

@@ -168,7 +168,7 @@ private slots:
         s.timerAt(100);
         s.connected();
         STEP(s.expired(), "expired; response 1 SessionExpired 0:0; close");
-        QVERIFY(s.machine().closed());
+        QVERIFY(s.machine().isClosed());
         STEP(s.submit(get("/b")), "response 2 SessionExpired 0:0");
         STEP(s.timerAt(5000), "");
         STEP(s.disconnected(), "");
@@ -182,7 +182,7 @@ private slots:
         STEP(s.submit(CloseRequest), "send #1 closeSession");
         STEP(s.submit(get("/late")), "response 2 SessionExpired 0:0");
         STEP(s.replied(1, 9, Opcode::CloseSession), "response 1 ok 0:9; close");
-        QVERIFY(s.machine().closed());
+        QVERIFY(s.machine().isClosed());
         QCOMPARE(s.machine().pendingCount(), 0);
         STEP(s.disconnected(), "");
         STEP(s.submit(get("/later")), "response 3 SessionExpired 0:0");
@@ -194,7 +194,7 @@ private slots:
         s.submit(get("/a"));
         s.submit(CloseRequest);
         STEP(s.disconnected(), "response 1 connection loss; response 2 connection loss");
-        QVERIFY(s.machine().closed());
+        QVERIFY(s.machine().isClosed());
     }
 
     void sendsQueuedCloseAfterReconnect() {
@@ -215,7 +215,7 @@ private slots:
         s.timerAt(100);
         s.connected();
         STEP(s.expired(), "expired; response 1 SessionExpired 0:0; close");
-        QVERIFY(s.machine().closed());
+        QVERIFY(s.machine().isClosed());
     }
 
     // --- Watches

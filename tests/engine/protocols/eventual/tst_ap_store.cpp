@@ -176,9 +176,9 @@ class TestStore : public QObject {
     }
     static codec::Request anyRequest(Rng& rng, int number) {
         static constexpr const char* Paths[] = {"/a", "/b", "/c"};
-        const std::string path = Paths[rng.below(3)];
+        const std::string path = Paths[rng.uniformBelow(3)];
         if (number % 3 == 0) return codec::GetDataRequest{path, false};
-        switch (rng.below(4)) {
+        switch (rng.uniformBelow(4)) {
             case 0:
                 return tree::DeleteRequest{path};
             case 1:
@@ -290,16 +290,16 @@ private slots:
             config.rules = {servers, servers, siblings};
             Ensemble ensemble(config);
             for (int i = 0; i < 300; ++i) {
-                ensemble.advance(VirtualTime::ofMs(rng.between(0, 2)));
-                const NodeId node{static_cast<std::uint16_t>(rng.between(1, Servers))};
+                ensemble.advance(VirtualTime::ofMs(rng.uniformBetween(0, 2)));
+                const NodeId node{static_cast<std::uint16_t>(rng.uniformBetween(1, Servers))};
                 const std::size_t flights = ensemble.inFlight();
-                const std::uint64_t what = rng.below(20);
+                const std::uint64_t what = rng.uniformBelow(20);
                 if (what == 0) ensemble.start(node);
-                if (what == 1) ensemble.advance(VirtualTime::ofMs(rng.between(1, 400)));
+                if (what == 1) ensemble.advance(VirtualTime::ofMs(rng.uniformBetween(1, 400)));
                 if (what >= 2 && what < 6) ensemble.sendRequest(node, anyRequest(rng, i));
                 if (what >= 6 && what < 10) ensemble.sync(node);
                 if (what >= 10 && flights > 0) {
-                    const auto which = static_cast<std::size_t>(rng.below(flights));
+                    const auto which = static_cast<std::size_t>(rng.uniformBelow(flights));
                     what < 13 ? ensemble.drop(which) : ensemble.deliver(which, what == 13);
                 }
             }

@@ -42,10 +42,10 @@ class TestVersions : public QObject {
     /// Uses few paths and timestamps, so that versions conflict.
     static tree::TxnPtr anyVersion(Rng& rng, std::uint32_t counter) {
         static constexpr const char* Paths[] = {"/a", "/b", "/b/x", "/b/x/y", "/c"};
-        const std::string path = Paths[rng.below(5)];
-        const std::int64_t ms = rng.between(1, 4);
-        const Timestamp stamp = at(ms, counter, static_cast<std::uint16_t>(rng.between(1, 3)));
-        return rng.chance(1, 3) ? erase(stamp, path) : set(stamp, path, std::to_string(counter));
+        const std::string path = Paths[rng.uniformBelow(5)];
+        const std::int64_t ms = rng.uniformBetween(1, 4);
+        const Timestamp stamp = at(ms, counter, static_cast<std::uint16_t>(rng.uniformBetween(1, 3)));
+        return rng.withProbability(1, 3) ? erase(stamp, path) : set(stamp, path, std::to_string(counter));
     }
 
 private slots:
@@ -84,7 +84,7 @@ private slots:
             for (const tree::TxnPtr& v : versions)
                 one.merge(v);
             for (std::size_t i = versions.size(); i-- > 1;)
-                std::swap(versions[i], versions[rng.below(i + 1)]);
+                std::swap(versions[i], versions[rng.uniformBelow(i + 1)]);
             Versions other;
             for (int twice = 0; twice < 2; ++twice)
                 for (const tree::TxnPtr& v : versions)
@@ -139,9 +139,9 @@ private slots:
             };
             std::array<eventual::VersionVector, Servers> read;
             for (std::uint32_t i = 1; i <= 8; ++i) {
-                const auto server = static_cast<std::size_t>(rng.below(Servers));
-                const auto other = static_cast<std::size_t>(rng.below(Servers));
-                if (at[server] && rng.chance(1, 2)) read[server] = at[server]->versionVector;
+                const auto server = static_cast<std::size_t>(rng.uniformBelow(Servers));
+                const auto other = static_cast<std::size_t>(rng.uniformBelow(Servers));
+                if (at[server] && rng.withProbability(1, 2)) read[server] = at[server]->versionVector;
                 const Timestamp stamp{i, i, NodeId{static_cast<std::uint16_t>(server + 1)}};
                 at[server] = eventual::applyClientWrite(at[server] ? &*at[server] : nullptr,
                                                         set(stamp, "/a", std::to_string(i)), read[server]);

@@ -31,9 +31,9 @@ public:
             if (word == "round") words >> disk.round;
             if (word == "promised") disk.promisedBallot = readBallot(words);
             if (word == "accepted") disk.acceptedProposal = readProposal(words);
-            if (word == "faulty") disk.isAcceptedCorrupt = true;
+            if (word == "faulty") disk.isAcceptedProposalCorrupt = true;
             if (word == "again") again = true;
-            if (word == "at-once") config.backoff = Backoff::None;
+            if (word == "at-once") config.backoff = BackoffPolicy::None;
         }
         config.rules = m_rules;
         m_journal.setPaxosRoles(m_rules);
@@ -116,7 +116,7 @@ private:
                 [](const Promise& m) {
                     return "PROMISE " + toString(m.ballot) +
                            (m.acceptedProposal ? " accepted " + textOf(*m.acceptedProposal) : "") +
-                           (m.isAcceptedCorrupt ? " faulty" : "");
+                           (m.isAcceptedProposalCorrupt ? " faulty" : "");
                 },
                 [](const Reject& m) {
                     return "REJECT " + toString(m.ballot) + " promised " + toString(m.promisedBallot);
@@ -124,7 +124,7 @@ private:
                 [](const Accept& m) { return "ACCEPT " + textOf(m.proposal); },
                 [](const Accepted& m) { return "ACCEPTED" + (m.proposal ? " " + textOf(*m.proposal) : ""); },
                 [](const Chosen& m) { return "CHOSEN " + textOf(m.proposal) + (m.isResponse ? " answer" : ""); },
-                [](const Ask& m) { return std::string(m.requestsNewBallot ? "ASK for-a-ballot" : "ASK"); },
+                [](const Ask& m) { return std::string(m.isNewBallotRequested ? "ASK for-a-ballot" : "ASK"); },
             },
             message);
     }

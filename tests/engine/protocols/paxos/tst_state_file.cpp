@@ -23,7 +23,7 @@ private slots:
     void roundTrips() {
         PaxosDurableState faulty = state();
         faulty.acceptedProposal.reset();
-        faulty.isAcceptedCorrupt = true;
+        faulty.isAcceptedProposalCorrupt = true;
         PaxosDurableState longest = state();
         longest.acceptedProposal->value = std::string(MaxValueBytes, 'x');
         for (const PaxosDurableState& each : {PaxosDurableState{}, state(), faulty, longest}) {
@@ -32,7 +32,7 @@ private slots:
             QCOMPARE(read->round, each.round);
             QVERIFY(read->promisedBallot == each.promisedBallot);
             QVERIFY(read->acceptedProposal == each.acceptedProposal);
-            QCOMPARE(read->isAcceptedCorrupt, each.isAcceptedCorrupt);
+            QCOMPARE(read->isAcceptedProposalCorrupt, each.isAcceptedProposalCorrupt);
             QVERIFY(read->chosenProposal == each.chosenProposal);
         }
     }
@@ -48,7 +48,7 @@ private slots:
             QCOMPARE(read.ok(), sector != 0);
             if (!read.ok()) continue;
             QVERIFY(read->promisedBallot == state().promisedBallot);
-            QCOMPARE(read->isAcceptedCorrupt, sector == 1);
+            QCOMPARE(read->isAcceptedProposalCorrupt, sector == 1);
             QCOMPARE(read->acceptedProposal.has_value(), sector != 1);
             QCOMPARE(read->chosenProposal.has_value(), sector != 2);
         }

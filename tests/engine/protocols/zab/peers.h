@@ -12,7 +12,7 @@
 #include "engine/base/rng.h"
 #include "engine/protocols/common/outbox.h"
 #include "engine/protocols/zab/peer.h"
-#include "engine/server/process/startup_wait.h"
+#include "engine/server/process/startup_election_wait.h"
 
 namespace qs::zab {
 
@@ -45,7 +45,8 @@ struct Faults {
     /// This server loses its leader as soon as it starts serving. If set, all servers use the backoff and tick of real
     /// server processes.
     NodeId flapping{};
-    /// A vote sent to a server that is down yields Unreachable, subject to host::StartupWait as in a real server.
+    /// A vote sent to a server that is down yields Unreachable, subject to host::StartupElectionWait as in a real
+    /// server.
     bool reportsUnreachable = false;
 };
 
@@ -136,7 +137,7 @@ private:
         std::unique_ptr<Peer> peer;
         std::uint32_t incarnation = 0;
         VirtualTime startedAt;
-        host::StartupWait startupWait;
+        host::StartupElectionWait startupWait;
         std::deque<Persist> pendingWrites;
         bool writing = false;
         machine::Outbox<PeerMessage> outbox;
@@ -156,7 +157,7 @@ private:
     void schedule(VirtualTime delay, std::function<void()> what) {
         m_events.emplace(std::pair{m_now.us + delay.us, ++m_seq}, std::move(what));
     }
-    VirtualTime randomDelay(std::int64_t maxMs) { return VirtualTime{m_rng.between(100, maxMs * 1000)}; }
+    VirtualTime randomDelay(std::int64_t maxMs) { return VirtualTime{m_rng.uniformBetween(100, maxMs * 1000)}; }
     void runUntil(VirtualTime end) {
         while (!m_events.empty() && m_events.begin()->first.first <= end.us && m_problem.empty()) {
             auto event = m_events.extract(m_events.begin());
@@ -172,14 +173,14 @@ private:
         c.ensemble = m.savedConfig;
         c.membership = m.savedConfig->membership;
         c.reconfigEnabled = true;
-        c.newEnsembleId = m_faultPhase && m_faults.mixed && m_rng.chance(3, 8) ? 0 : ++m_lastId;
+        c.newEnsembleId = m_faultPhase && m_faults.mixed && m_rng.withProbability(3, 8) ? 0 : ++m_lastId;
         c.commitLogCount = 1'000'000;  // the whole history stays in memory
-        c.tick = VirtualTime::ofMs(100);
+        c.tickTime = VirtualTime::ofMs(100);
         c.initLimit = 40;
         c.maxNotificationInterval = VirtualTime::ofMs(1000);
         if (m_faults.flapping.value != 0) {
-            c.tick = VirtualTime::ofMs(2000);
-            c.electionBackoff = true;
+            c.tickTime = VirtualTime::ofMs(2000);
+            c.electionBackoffEnabled = true;
         }
         ++m.incarnation;
         m.startedAt = m_now;
@@ -192,7 +193,7 @@ private:
     void crash(Machine& m) {
         m.peer.reset();
         ++m.incarnation;
-        for (std::uint64_t n = m_rng.below(m.pendingWrites.size() + 1); n > 0; --n) {
+        for (std::uint64_t n = m_rng.uniformBelow(m.pendingWrites.size() + 1); n > 0; --n) {
             apply(m, m.pendingWrites.front());
             m.pendingWrites.pop_front();
         }
@@ -247,7 +248,7 @@ private:
                            [&](RestartReplica&) { fail("unexpected restart with a different history"); },
                            // The configuration files may miss a change, because safety must depend only on the logs.
                            [&](EnsembleChanged& e) {
-                               if (m_rng.chance(2, 3)) m.savedConfig = e.activeEnsemble;
+                               if (m_rng.withProbability(2, 3)) m.savedConfig = e.activeEnsemble;
                            },
                            [&](PacketForReplica& e) {
                                if (std::holds_alternative<Ping>(e.packet) && !m.peer->leading())
@@ -378,7 +379,7 @@ private:
         txn.session = SessionId{++m_session};
         txn.zxid = leader.nextZxid();
         txn.body = tree::CreateSessionTxn{1000};
-        if (m_reconfigures && m_rng.chance(1, 6) && !m->peer->core().proposedEnsemble()) {
+        if (m_reconfigures && m_rng.withProbability(1, 6) && !m->peer->core().proposedEnsemble()) {
             if (const EnsemblePtr next = randomConfig(*m, txn.zxid)) {
                 txn.body = tree::ReconfigTxn{tree::Data(next->text)};
             }
@@ -391,9 +392,9 @@ private:
         NodeSet voters;
         NodeSet observers;
         for (std::uint8_t id = 1; id <= Servers; ++id) {
-            if (m_rng.chance(3, 5)) {
+            if (m_rng.withProbability(3, 5)) {
                 voters.insert(NodeId{id});
-            } else if (m_rng.chance(1, 2)) {
+            } else if (m_rng.withProbability(1, 2)) {
                 observers.insert(NodeId{id});
             }
         }
@@ -406,13 +407,13 @@ private:
     void injectFault() {
         if (!m_faultPhase) return;
         schedule(randomDelay(m_faults.maxIntervalMs), [this] { injectFault(); });
-        Machine& m = m_machines.at(NodeId{static_cast<std::uint8_t>(m_rng.between(1, Servers))});
-        const NodeId other{static_cast<std::uint8_t>(m_rng.between(1, Servers))};
-        if (m_rng.chance(1, 3)) {
+        Machine& m = m_machines.at(NodeId{static_cast<std::uint8_t>(m_rng.uniformBetween(1, Servers))});
+        const NodeId other{static_cast<std::uint8_t>(m_rng.uniformBetween(1, Servers))};
+        if (m_rng.withProbability(1, 3)) {
             m_cut.clear();
         } else if (!m.peer) {
             start(m);
-        } else if (m_rng.chance(1, 2)) {
+        } else if (m_rng.withProbability(1, 2)) {
             crash(m);
         } else if (other != m.id) {
             m_cut.insert(std::minmax(m.id, other));
@@ -423,7 +424,7 @@ private:
 
     /// Randomly crashes a server that is saving an ensemble ID, to interrupt the agreement.
     void maybeCrashSoon(Machine& m) {
-        if (!m_faultPhase || !m_faults.mixed || !m_rng.chance(2, 3)) return;
+        if (!m_faultPhase || !m_faults.mixed || !m_rng.withProbability(2, 3)) return;
         schedule(randomDelay(30), [this, &m] {
             if (m.peer && m_faultPhase) crash(m);
         });

@@ -57,7 +57,7 @@ private slots:
         QVERIFY(f.winner() == NodeId{2});
     }
 
-    /// See Leader::successor().
+    /// See Leader::successorVote().
     void votesForTheSuccessorOfAFailedLeader() {
         Fixture f;
         f.election = Election{1};

@@ -193,8 +193,8 @@ private slots:
         f.from(F2, AckEpoch{Zxid::of(Epoch{1}, second), Epoch{1}});
         QCOMPARE(!f.leader.failureReason(), leads);
         QCOMPARE(f.sent<NewLeader>(F2), leads ? 1 : 0);
-        QCOMPARE(f.leader.successor().has_value(), !leads);
-        if (!leads) QVERIFY(f.leader.successor()->zxid == Zxid::of(Epoch{1}, 2));
+        QCOMPARE(f.leader.successorVote().has_value(), !leads);
+        if (!leads) QVERIFY(f.leader.successorVote()->zxid == Zxid::of(Epoch{1}, 2));
     }
 
     void commitsOnAQuorumOnly() {

@@ -179,7 +179,7 @@ private slots:
         for (int i = 0; i < 30 && !sameEpoch; ++i)
             write(own + 1);
         QVERIFY(!f.learner.failureReason());  // the learner leaves only once
-        QCOMPARE(f.core.historyMatch.hasDiverged(), !sameEpoch);
+        QCOMPARE(f.core.historyMatchTracker.hasDiverged(), !sameEpoch);
     }
 
     /// A leader sent a snapshot up to 1:5 and crashed before serving. The next leader has a quorum but only has 1:3.

@@ -30,7 +30,8 @@ struct Messages {
             if (!message) problem = QString::fromStdString(message.error().message());
             if (!message || !*message) return;
             if (const auto* status = std::get_if<Status>(&**message)) statuses.push_back(*status);
-            if (const auto* d = std::get_if<ChannelReader::CommandsDone>(&**message)) done.push_back(d->commandCount);
+            if (const auto* d = std::get_if<ChannelReader::CommandsCompleted>(&**message))
+                done.push_back(d->commandCount);
             if (const auto* s = std::get_if<ChannelReader::TraceSections>(&**message)) sections.push_back(s->bytes);
         }
     }

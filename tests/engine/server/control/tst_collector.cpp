@@ -2,7 +2,7 @@
 // connection IDs, disk content that is already known, and messages lost when a process exits.
 #include <QTest>
 
-#include "engine/server/control/collector.h"
+#include "engine/server/control/trace_collector.h"
 #include "engine/trace/stream/stream_writer.h"
 #include "engine/zookeeper/tree/placeholder_txn.h"
 #include "tests/support/process_trace.h"
@@ -37,13 +37,13 @@ public:
     }
     void starts(std::int64_t ms) { emits(ms, Event{trace::NodeStarted{}}); }
     void opens(std::int64_t ms, NodeId peer, LinkName link, Channel channel = Channel::Quorum) {
-        emits(ms, Event{trace::ConnectionOpened{peer, channel, link.packed}});
+        emits(ms, Event{trace::ConnectionOpened{peer, channel, link.packedValue}});
     }
     std::uint64_t sends(std::int64_t ms, NodeId to, LinkName link, trace::MessageKind kind) {
         trace::MessageSent event{};
         event.to = to;
         event.kind = kind;
-        event.connection = link.packed;
+        event.connection = link.packedValue;
         event.expectedAt = at(ms);
         return emits(ms, Event{event});
     }
@@ -57,7 +57,7 @@ public:
     }
     void receives(std::int64_t ms, NodeId from, LinkName link, std::uint32_t number, trace::MessageKind kind,
                   Channel channel = Channel::Quorum) {
-        emits(ms, Event{trace::MessageReceived{WireMessageId{link, number}.packed(), from, kind, channel}});
+        emits(ms, Event{trace::MessageReceived{WireMessageId{link, number}.packedValue(), from, kind, channel}});
     }
     /// Reports a disk with transactions 1 to `count`, of which the first `begin` are in a snapshot. If `begin` is 0,
     /// there is no snapshot.
@@ -94,7 +94,7 @@ void Process::recovers(std::int64_t ms, std::uint32_t begin, std::uint32_t count
     emits(ms, Event{trace::TreeReset{last, Zxid::of(Epoch{1}, count)}}, 1);
 }
 
-void submit(Collector& collector, NodeId server, Process& process) {
+void submit(TraceCollector& collector, NodeId server, Process& process) {
     QCOMPARE(feed(collector, server, process.bytes()), QString());
 }
 
@@ -114,7 +114,7 @@ class TstCollector : public QObject {
 private slots:
     /// The collector gets the receiver's trace before the sender's. The merged trace must still have the send first.
     void ordersReceiveAfterSend() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         collector.takeRecords(at(0));
         const std::uint64_t command =
             collector.addEvent(at(0), {}, {Event{trace::CommandIssued{}}, nullptr, "restart 1"});
@@ -145,7 +145,7 @@ private slots:
     }
 
     void waitsForSenderTrace() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         Process one(One);
         Process two(Two);
         one.starts(1);
@@ -170,7 +170,7 @@ private slots:
 
     /// A vote that is waiting for a connection is lost when its process exits.
     void dropsUnsentMessagesOfDeadProcess() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         Process one(One);
         one.starts(1);
         one.votes(2, Two, true);
@@ -185,7 +185,7 @@ private slots:
     /// A process may still write after it is asked to exit. Its exit follows its last record and precedes its effects
     /// on other processes.
     void ordersExitAfterLastRecord() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         Process one(One);
         Process two(Two);
         one.starts(1);
@@ -202,7 +202,7 @@ private slots:
 
     /// Messages in flight on a cut link are held and arrive after the link heals.
     void cutHoldsInFlightMessages() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         Process one(One);
         one.starts(1);
         one.opens(2, Two, Link);
@@ -230,7 +230,7 @@ private slots:
 
     /// The collector stops waiting for a sender after a timeout, or when its process exits.
     void givesUpOnSilentSender() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         Process one(One);
         Process two(Two);
         one.starts(1);
@@ -255,7 +255,7 @@ private slots:
     /// The collector gives up on a silent sender after many calls to takeRecords(). It counts only the calls in which a
     /// record is waiting for that sender.
     void idleTimeDoesNotCountAgainstSender() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         Process one(One);
         Process two(Two);
         one.starts(1);
@@ -277,7 +277,7 @@ private slots:
     /// A process has started but has not reported yet. The collector holds back later records from other processes,
     /// because they may depend on its records.
     void waitsForStartingProcess() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         Process one(One);
         one.starts(1);
         submit(collector, One, one);
@@ -298,7 +298,7 @@ private slots:
                  (QStringList{u"2 NodeStarted"_qs, u"1 MessageSent"_qs, u"2 MessageReceived"_qs}));
     }
     void givesUpOnStartingProcess() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         Process one(One);
         one.starts(1);
         submit(collector, One, one);
@@ -312,7 +312,7 @@ private slots:
         QVERIFY(polls > 100);
     }
     void doesNotWaitForFailedStart() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         Process one(One);
         one.starts(1);
         submit(collector, One, one);
@@ -327,7 +327,7 @@ private slots:
     /// The sender switches to a new election connection first. Votes on the old one may arrive until the receiver also
     /// switches.
     void deliversVotesOnOldConnection() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         Process one(One);
         Process two(Two);
         const LinkName before = LinkName::of(Two, 41'000);
@@ -363,7 +363,7 @@ private slots:
     }
     /// The receiver switches to a new election connection first. Votes sent on the old one after that are lost.
     void dropsVotesOnAbandonedConnection() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         Process one(One);
         Process two(Two);
         const LinkName before = LinkName::of(Two, 41'000);
@@ -388,7 +388,7 @@ private slots:
     }
     /// The receiver never accepts the first connection, so the vote on it is lost.
     void dropsVotesOnUnacceptedConnection() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         Process one(One);
         Process two(Two);
         const LinkName refused = LinkName::of(One, 41'000);
@@ -407,7 +407,7 @@ private slots:
     }
 
     void dropsInFlightMessagesOfDeadProcess() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         Process one(One);
         Process two(Two);
         one.starts(1);
@@ -423,7 +423,7 @@ private slots:
         collector.takeRecords(at(6));
         const std::uint64_t kill = collector.addEvent(at(7), {}, {Event{trace::CommandIssued{}}, nullptr, "kill 1"});
         collector.onProcessExited(at(8), One, kill);
-        two.emits(9, Event{trace::ConnectionClosed{One, Channel::Quorum, Link.packed}});
+        two.emits(9, Event{trace::ConnectionClosed{One, Channel::Quorum, Link.packedValue}});
         submit(collector, Two, two);
         const trace::Batch batch = collector.takeRecords(at(50));
         QCOMPARE(names(batch), (QStringList{u"0 CommandIssued"_qs, u"1 NodeKilled"_qs, u"1 ConnectionClosed"_qs,
@@ -440,11 +440,11 @@ private slots:
     /// Connections are identified by port, and ports can be reused. The merged trace gives each connection a distinct
     /// number.
     void reusedPortIsNewConnection() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         Process one(One);
         one.starts(1);
         one.opens(2, Two, Link);
-        one.emits(3, Event{trace::ConnectionClosed{Two, Channel::Quorum, Link.packed}});
+        one.emits(3, Event{trace::ConnectionClosed{Two, Channel::Quorum, Link.packedValue}});
         one.opens(4, Two, Link);
         submit(collector, One, one);
         const trace::Batch batch = collector.takeRecords(at(50));
@@ -455,7 +455,7 @@ private slots:
     }
 
     void tracksQueuedVotes() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         Process one(One);
         Process two(Two);
         const LinkName votes = LinkName::of(Two, 41'000);
@@ -484,7 +484,7 @@ private slots:
 
     /// A restarted process reports its disk again. The merged trace omits what it already contains.
     void omitsKnownDiskContent() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         Process before(One);
         before.starts(1);
         before.recovers(1, 0, 3);
@@ -505,7 +505,7 @@ private slots:
     }
 
     void reportsDataLossAfterWipe() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         Process before(One);
         before.starts(1);
         before.recovers(1, 0, 3);
@@ -522,7 +522,7 @@ private slots:
 
     /// The ensemble predates the trace, so the first transaction in the trace carries the tree at that point.
     void includesTreeOfPreexistingEnsemble() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         Process one(One);
         one.starts(1);
         one.recovers(1, 2, 3);
@@ -536,7 +536,7 @@ private slots:
 
     /// Server 1 has the first two transactions only in a snapshot. Server 2 reports later and has them in its log.
     void fillsHistoryFromAnotherServer() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         collector.onProcessStarting(at(0), One, 0);
         collector.onProcessStarting(at(0), Two, 0);
         Process one(One);
@@ -557,7 +557,7 @@ private slots:
 
     /// The merged trace starts after a timeout even if a process never reports its disk.
     void startsTraceWithoutSilentProcess() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         collector.onProcessStarting(at(0), One, 0);
         collector.onProcessStarting(at(0), Two, 0);
         Process one(One);
@@ -571,7 +571,7 @@ private slots:
 
     /// The ensemble stops before the merged trace has started. The records received so far must not be lost.
     void keepsRecordsOnEarlyShutdown() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         collector.onProcessStarting(at(0), One, 0);
         collector.onProcessStarting(at(0), Two, 0);
         Process one(One);
@@ -582,7 +582,7 @@ private slots:
     }
 
     void distinguishesClientsOfDifferentServers() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         for (const NodeId server : {One, Two}) {
             Process process(server);
             process.starts(1);
@@ -602,7 +602,7 @@ private slots:
 
     /// The collector identifies internal clients by server and port. Only a client's latest connection counts.
     void recognizesInternalClients() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         Process process(One);
         process.starts(1);
         for (std::uint16_t port = 4000; port <= 4002; ++port)
@@ -621,7 +621,7 @@ private slots:
     /// The cause of an internal client's request is the latest preceding command to that client. External clients have
     /// no such cause.
     void commandsCauseInternalClientRequests() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         Process process(One);
         process.starts(1);
         collector.registerClient("bob", One, 4000);
@@ -650,7 +650,7 @@ private slots:
     /// A recipe client's requests and state changes are caused by the last thing it received, starting with the
     /// command.
     void responsesAndEventsCauseRecipeSteps() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         Process process(One);
         process.starts(1);
         const std::uint64_t command = collector.addEvent(at(2), {}, {Event{trace::CommandIssued{}}, nullptr, "recipe"});
@@ -680,7 +680,7 @@ private slots:
 
     /// A command causes the expiry that it requests, but not an expiry triggered by a timer.
     void commandsCauseRequestedExpiries() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         Process process(One);
         process.starts(1);
         const SessionId requested{7};
@@ -702,7 +702,7 @@ private slots:
     }
 
     void rejectsOrSkipsInvalidInput() {
-        Collector collector(Origin);
+        TraceCollector collector(Origin);
         QVERIFY(collector.feed(One, "R"));
         Process one(One);
         one.starts(1);

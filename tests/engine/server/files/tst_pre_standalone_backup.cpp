@@ -55,25 +55,25 @@ private slots:
     /// Epochs 1 to 3 belong to the ensemble. The standalone server starts epochs 4 and 5.
     void remembersHistoryBeforeStandaloneMode() {
         const PreStandaloneBackup backup = make();
-        QVERIFY(!backup.readHistoryEnd(disk(3, 3)).value());
+        QVERIFY(!backup.loadHistoryEnd(disk(3, 3)).value());
         QVERIFY(backup.create(disk(3, 3)).empty());
-        QVERIFY(!backup.readHistoryEnd(disk(3, 3)).value());  // nothing was written in standalone mode
+        QVERIFY(!backup.loadHistoryEnd(disk(3, 3)).value());  // nothing was written in standalone mode
         put(m_logs / "version-2" / "log.400000001", "alone");
         put(m_data / "version-2" / "snapshot.400000001", "alone");
         QVERIFY(backup.create(disk(4, 4)).empty());
         zab::DurableState found = disk(5, 5);
-        found.preStandaloneHistoryEnd = backup.readHistoryEnd(found).value();
+        found.preStandaloneHistoryEnd = backup.loadHistoryEnd(found).value();
         QCOMPARE(found.preStandaloneHistoryEnd->currentEpoch.value, 3U);
         QVERIFY(found.preStandaloneHistoryEnd->lastZxid == Zxid::of(Epoch{3}, 1));
         QVERIFY(backup.joinEnsemble(found).empty());
-        QVERIFY(backup.readHistoryEnd(found).value());
+        QVERIFY(backup.loadHistoryEnd(found).value());
         QVERIFY(fs::exists(m_data / "version-2" / "ensemble" / "snapshot.0"));
         putEpochs("6");  // it has led the ensemble
-        QVERIFY(!backup.readHistoryEnd(disk(6, 6)).value());
+        QVERIFY(!backup.loadHistoryEnd(disk(6, 6)).value());
         QVERIFY(backup.joinEnsemble(disk(6, 6)).empty());
         QVERIFY(!fs::exists(m_data / "version-2" / "ensemble"));
         QVERIFY(backup.create(disk(6, 6)).empty());
-        QCOMPARE(backup.readHistoryEnd(disk(7, 7)).value()->currentEpoch.value, 6U);
+        QCOMPARE(backup.loadHistoryEnd(disk(7, 7)).value()->currentEpoch.value, 6U);
     }
 
     void ignoresBackupAfterApacheRejoinedEnsemble_data() {
@@ -92,9 +92,9 @@ private slots:
         QFETCH(const QString, text);
         const PreStandaloneBackup backup = make();
         QVERIFY(backup.create(disk(3, 3)).empty());
-        QVERIFY(backup.readHistoryEnd(disk(4, 4)).value());
+        QVERIFY(backup.loadHistoryEnd(disk(4, 4)).value());
         put((file.startsWith("log") ? m_logs : m_data) / "version-2" / file.toStdString(), text.toStdString());
-        QVERIFY(!backup.readHistoryEnd(disk(4, 4)).value());
+        QVERIFY(!backup.loadHistoryEnd(disk(4, 4)).value());
     }
 
     /// A standalone Apache ZooKeeper server writes no epoch files.
@@ -102,14 +102,14 @@ private slots:
         for (const char* name : {"acceptedEpoch", "currentEpoch"})
             fs::remove(m_data / "version-2" / name);
         const PreStandaloneBackup backup = make();
-        QVERIFY(!backup.readHistoryEnd(disk(0, 0)).value());
+        QVERIFY(!backup.loadHistoryEnd(disk(0, 0)).value());
         QVERIFY(backup.create(disk(1, 1)).empty());
         zab::DurableState found = disk(1, 1);
-        found.preStandaloneHistoryEnd = backup.readHistoryEnd(found).value();
+        found.preStandaloneHistoryEnd = backup.loadHistoryEnd(found).value();
         QVERIFY(found.preStandaloneHistoryEnd && *found.preStandaloneHistoryEnd == zab::HistoryEnd{});
         QVERIFY(backup.joinEnsemble(found).empty());
         put(m_data / "version-2" / "acceptedEpoch", "2");  // it has tried to lead
-        QVERIFY(backup.readHistoryEnd(disk(2, 1)).value());
+        QVERIFY(backup.loadHistoryEnd(disk(2, 1)).value());
         QCOMPARE(backup.restore(), std::string());
         QVERIFY(fs::is_empty(m_data / "version-2"));
         QCOMPARE(readFileOrEmpty(m_data / "version-2.alone" / "snapshot.0"), std::string("member"));
@@ -140,7 +140,7 @@ private slots:
         QVERIFY(!fs::exists(m_logs / "version-2" / "log.2"));
         QCOMPARE(readFileOrEmpty(m_data / "version-2.alone" / "snapshot.0"), std::string("alone"));
         QCOMPARE(readFileOrEmpty(m_logs / "version-2.alone" / "log.2"), std::string("alone"));
-        QVERIFY(!backup.readHistoryEnd(disk(3, 3)).value());
+        QVERIFY(!backup.loadHistoryEnd(disk(3, 3)).value());
         QCOMPARE(backup.finishRestore(), std::string());
         QCOMPARE(readFileOrEmpty(m_data / "version-2" / "snapshot.0"), std::string("member"));
     }

@@ -71,7 +71,7 @@ private:
     SocketTransport m_transport;
     config::ZooConfig m_config;
     wire::SenderInfo m_speaker;
-    Members m_members;
+    PeerAddressBook m_members;
     LinkFaults m_faults;
 };
 

@@ -250,7 +250,7 @@ private slots:
     /// A cut holds data in both directions, as well as end of stream.
     void cutIsSilent() {
         Pair pair;
-        pair.stream->setCut(true);
+        pair.stream->setLinkCut(true);
         pair.sendFromPeer("a");
         pair.stream->write("b");
         pair.stream->flush();
@@ -265,7 +265,7 @@ private slots:
         pair.loop.run_for(50ms);
         pair.other.read_some(asio::buffer(buffer), error);
         QVERIFY(error == asio::error::would_block);
-        pair.stream->setCut(false);
+        pair.stream->setLinkCut(false);
         QCOMPARE(pair.readAtPeer(1), std::string("b"));
     }
 

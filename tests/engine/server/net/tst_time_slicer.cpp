@@ -32,7 +32,7 @@ struct Held {
                   {[this] { return runDeferredWork(); }, [this] { return passPacket(); }},
                   [this] { return now; }}) {
         slicer.holdInput(true);
-        slicer.setUrgent(true);
+        slicer.setUrgentMode(true);
         slicer.schedule();
         loop.run();
     }
@@ -41,11 +41,11 @@ struct Held {
         now += 1ms;
         maxInARow = std::max(maxInARow, ++inARow);
         slicer.holdInput(--tasksLeft > 0);
-        slicer.setUrgent(tasksLeft > 0);
+        slicer.setUrgentMode(tasksLeft > 0);
         return tasksLeft > 0;
     }
     bool passPacket() {
-        if (!waited && slicer.acceptsInput()) waited = now.time_since_epoch();
+        if (!waited && slicer.canProcessInput()) waited = now.time_since_epoch();
         return !waited;
     }
 };

@@ -29,7 +29,7 @@ DataDirectory opened(const QTemporaryDir& folder, bool forceSync) {
 storage::RecoveryResult recovered(DataDirectory& directory) {
     auto found = storage::recover(directory, storage::HistoryLimit{});
     if (!found) qFatal("%s", found.error().message().c_str());
-    for (const storage::Step& step : found->repairs)
+    for (const storage::FileStep& step : found->repairSteps)
         if (const std::string problem = directory.execute(step.op); !problem.empty()) qFatal("%s", problem.c_str());
     return std::move(found).value();
 }

@@ -41,14 +41,14 @@ private slots:
         write(folder, "logs/version-2/log.1", 300);
         write(folder, "logs/version-2/log.2", 4);
         const node::ProcessEnvironment both = collectEnvironment(config, nullptr);
-        QCOMPARE(both.dataBytes, std::uint64_t{70});
-        QCOMPARE(both.logBytes, std::uint64_t{304});
+        QCOMPARE(both.dataDirBytes, std::uint64_t{70});
+        QCOMPARE(both.logDirBytes, std::uint64_t{304});
         QCOMPARE(*both.dataDir, path + "/data/version-2");
         QCOMPARE(*both.dataLogDir, path + "/logs/version-2");
         config.dataLogDir.clear();
         const node::ProcessEnvironment one = collectEnvironment(config, nullptr);
-        QCOMPARE(one.dataBytes, std::uint64_t{70});
-        QCOMPARE(one.logBytes, std::uint64_t{70});
+        QCOMPARE(one.dataDirBytes, std::uint64_t{70});
+        QCOMPARE(one.logDirBytes, std::uint64_t{70});
         QCOMPARE(*one.dataLogDir, path + "/data/version-2");
     }
 
@@ -59,7 +59,7 @@ private slots:
         QCOMPARE(*ensemble.clientPort, std::uint16_t{23});
         QCOMPARE(*ensemble.quorumPort, std::uint16_t{21});
         QCOMPARE(*ensemble.electionPort, std::uint16_t{22});
-        QCOMPARE(ensemble.dataBytes, std::uint64_t{0});
+        QCOMPARE(ensemble.dataDirBytes, std::uint64_t{0});
         const node::ProcessEnvironment standalone = collectEnvironment(parsed(common + "clientPort=2181\n"), nullptr);
         QCOMPARE(*standalone.clientPort, std::uint16_t{2181});
         QVERIFY(!standalone.quorumPort && !standalone.electionPort);
@@ -72,7 +72,7 @@ private slots:
         QVERIFY(file.open(QIODevice::ReadOnly));
         const node::ProcessEnvironment after = collectEnvironment(config, nullptr);
         QCOMPARE(*after.openDescriptorCount, *before + 1);
-        QVERIFY(*after.maxDescriptors > *after.openDescriptorCount);
+        QVERIFY(*after.maxDescriptorCount > *after.openDescriptorCount);
     }
 };
 

@@ -2,8 +2,8 @@
 // driver reported, and must not lose or repeat anything when a new stream starts.
 #include <QTest>
 
-#include "engine/server/control/collector.h"
-#include "engine/server/process/recorder.h"
+#include "engine/server/control/trace_collector.h"
+#include "engine/server/process/trace_recorder.h"
 #include "tests/support/process_trace.h"
 
 namespace tst_recorder {
@@ -18,7 +18,7 @@ constexpr NodeId Self{1};
 constexpr NodeId Peer{2};
 
 /// Feeds the collector with everything that the recorder has written since the last call.
-void pass(Recorder& recorder, control::Collector& collector) {
+void pass(TraceRecorder& recorder, control::TraceCollector& collector) {
     QCOMPARE(feed(collector, Self, recorder.takeSections()), QString());
 }
 
@@ -35,9 +35,10 @@ private slots:
     /// The merged trace does not depend on the number of streams, except that causes in an earlier stream are missing.
     void streamRolloverPreservesTrace() {
         QFETCH(int, longest);
-        Recorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)}, static_cast<std::size_t>(longest));
-        control::Collector collector({});
-        recorder.onRecovered(storage::recover(storage::Files{}).value());
+        TraceRecorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)},
+                               static_cast<std::size_t>(longest));
+        control::TraceCollector collector({});
+        recorder.onRecovered(storage::recover(storage::FileContentMap{}).value());
         pass(recorder, collector);
         recorder.updateClock();
         recorder.onTimerSet({TimerKind::LeaderTimeout, VirtualTime::ofMs(10)});
@@ -87,9 +88,9 @@ private slots:
         QFETCH(std::uint32_t, committed);
         constexpr std::size_t Size = 512 * 1024;
         constexpr std::uint32_t Count = 60;
-        Recorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)}, 10 * Size);
-        control::Collector collector({});
-        recorder.onRecovered(storage::recover(storage::Files{}).value());
+        TraceRecorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)}, 10 * Size);
+        control::TraceCollector collector({});
+        recorder.onRecovered(storage::recover(storage::FileContentMap{}).value());
         std::size_t totalBytes = 0;
         const auto persist = [&](std::uint64_t id, const zab::DurableOp& op) {
             recorder.updateClock();
@@ -114,9 +115,9 @@ private slots:
 
     /// Later records refer to a queued vote by its seq in the stream, so no new stream starts until the vote is sent.
     void queuedVoteDefersRollover() {
-        Recorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)}, 1);
-        control::Collector collector({});
-        recorder.onRecovered(storage::recover(storage::Files{}).value());
+        TraceRecorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)}, 1);
+        control::TraceCollector collector({});
+        recorder.onRecovered(storage::recover(storage::FileContentMap{}).value());
         recorder.updateClock();
         const std::uint64_t vote = recorder.onVoteSent(Peer, {}, true);
         pass(recorder, collector);
@@ -133,9 +134,9 @@ private slots:
 
     /// A client's request is the cause of the work done for it. Requests that arrive together do not cause each other.
     void requestCausesItsEffects() {
-        Recorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)});
-        control::Collector collector({});
-        recorder.onRecovered(storage::recover(storage::Files{}).value());
+        TraceRecorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)});
+        control::TraceCollector collector({});
+        recorder.onRecovered(storage::recover(storage::FileContentMap{}).value());
         recorder.updateClock();
         for (int xid = 1; xid <= 2; ++xid) {
             recorder.onEventEmitted({trace::ClientCall{ConnectionId{7}, SessionId{7}, xid, 5, {}}});
@@ -153,9 +154,9 @@ private slots:
 
     /// All chunks of a snapshot count as one message, because they are delivered as one.
     void snapshotsAreSentOnce() {
-        Recorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)});
-        control::Collector collector({});
-        recorder.onRecovered(storage::recover(storage::Files{}).value());
+        TraceRecorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)});
+        control::TraceCollector collector({});
+        recorder.onRecovered(storage::recover(storage::FileContentMap{}).value());
         recorder.updateClock();
         recorder.onConnectionOpened(Peer, 5, control::LinkName::of(Peer, 40'000));
         for (std::uint32_t piece = 1; piece <= 3; ++piece)

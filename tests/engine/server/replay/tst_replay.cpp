@@ -60,7 +60,7 @@ private:
         out.config.zab.membership = Membership::ofSize(1, 0);
         out.config.zab.finalizeWait = {};
         out.config.traceLevel = trace::TraceLevel::Off;
-        out.config.standalone = true;
+        out.config.isStandalone = true;
         return out;
     }
     /// Immediately completes each persist and fires each timer that has no delay.
@@ -102,7 +102,7 @@ private slots:
         const auto outcome = replay::replay(server.log);
         QVERIFY2(outcome.ok(), outcome.ok() ? "" : outcome.error().message().c_str());
         QVERIFY2(!outcome->divergence, outcome->divergence.value_or("").c_str());
-        QCOMPARE(outcome->matchedSteps, server.steps);
+        QCOMPARE(outcome->matchedStepCount, server.steps);
         QVERIFY(outcome->serverId == NodeId{1});
         QCOMPARE(outcome->endTime.ms(), static_cast<std::int64_t>(server.steps));
     }
@@ -113,7 +113,7 @@ private slots:
         server.serve();
         const auto outcome = replay::replay(std::string_view(server.log).substr(0, server.log.size() - 3));
         QVERIFY(outcome.ok() && !outcome->divergence);
-        QCOMPARE(outcome->matchedSteps, server.steps - 1);
+        QCOMPARE(outcome->matchedStepCount, server.steps - 1);
     }
 
     void reportsDivergence() {
@@ -126,7 +126,7 @@ private slots:
         QVERIFY2(
             outcome->divergence->find(" bytes on client connection 5, the replica now persists ") != std::string::npos,
             outcome->divergence->c_str());
-        QVERIFY(outcome->matchedSteps < server.steps);
+        QVERIFY(outcome->matchedStepCount < server.steps);
     }
 
     void reportsCorruption() {

@@ -28,7 +28,7 @@ inline ReplicaConfig memberOf(int voters, int observers = 0) {
 
 inline ReplicaConfig standalone() {
     ReplicaConfig config = memberOf(1);
-    config.standalone = true;
+    config.isStandalone = true;
     return config;
 }
 
@@ -135,7 +135,7 @@ private:
                            },
                            [&](const ClientClose& e) { m_closed.insert(e.connection); },
                            [&](const EnvironmentRequest& e) {
-                               m_sent[e.connection] += m_replica.formatAdminResponse(e.word, environment);
+                               m_sent[e.connection] += m_replica.formatAdminResponse(e.adminCommand, environment);
                            },
                            [](const auto&) {},
                        },

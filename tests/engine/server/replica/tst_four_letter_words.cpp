@@ -336,11 +336,11 @@ private slots:
         server.environment.maxClientConnections = 60;
         server.environment.dataDir = "/d/version-2";
         server.environment.dataLogDir = "/l/version-2";
-        server.environment.dataBytes = 7;
-        server.environment.logBytes = 8;
-        server.environment.properties = {{"host.name", "h"}, {"os.name", "Linux"}};
+        server.environment.dataDirBytes = 7;
+        server.environment.logDirBytes = 8;
+        server.environment.environmentProperties = {{"host.name", "h"}, {"os.name", "Linux"}};
         server.environment.openDescriptorCount = 12;
-        server.environment.maxDescriptors = 1024;
+        server.environment.maxDescriptorCount = 1024;
         server.environment.logSyncTimes.emplace().add(7);
         server.environment.connectionsRefused = 3;
         SAME(server.word("conf"),

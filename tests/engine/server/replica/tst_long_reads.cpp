@@ -207,7 +207,7 @@ private slots:
         for (const ConnectionId id : {second, server.reader})
             server.feed(ClientClosed{id});
         QVERIFY(!server.replica().hasDeferredWork());
-        QCOMPARE(server.replica().outstandingCount(), std::size_t{0});
+        QCOMPARE(server.replica().outstandingRequestCount(), std::size_t{0});
     }
 
     void manyEventsBehindALongReadHoldBackCommits() {
@@ -248,7 +248,7 @@ private slots:
         server.sendRequest(server.reader, 3, tree::SetDataRequest{"/", {}});
         server.feed(ClientSlice{server.reader});
         server.holdDisk(false);
-        QCOMPARE(server.replica().outstandingCount() == 0, grows);
+        QCOMPARE(server.replica().outstandingRequestCount() == 0, grows);
         server.finish(server.reader);
         QCOMPARE(codec::decodeReplyHeader(server.last(server.reader))->xid, 3);
     }
@@ -267,7 +267,7 @@ private slots:
         server.sendRequest(server.reader, 2, watchedList);
         while (server.replica().awaitsDeferredWork(server.reader))
             server.feed(ClientSlice{});
-        QVERIFY(server.replica().outstandingCount() >= 18);
+        QVERIFY(server.replica().outstandingRequestCount() >= 18);
     }
 
     void tracedReadIsNotTimeSliced() {
@@ -291,11 +291,11 @@ private slots:
             const auto child = create("/p/n", tree::CreateMode::PersistentSequential);
             int lists = 0;
             for (int i = 0; i < 300; ++i) {
-                const ConnectionId who = clients[random.below(clients.size())];
-                const std::uint64_t what = random.below(20);
+                const ConnectionId who = clients[random.uniformBelow(clients.size())];
+                const std::uint64_t what = random.uniformBelow(20);
                 if (what == 0) server.sendRequest(who, 2, codec::GetChildrenRequest{"/p"}), ++lists;
                 if (what == 1) server.sendRequest(who, 1, child);
-                if (what == 2) server.write(tree::MultiRequest{{random.below(30), child}});
+                if (what == 2) server.write(tree::MultiRequest{{random.uniformBelow(30), child}});
                 if (what > 2) server.feed(ClientSlice{what < 10 ? who : ConnectionId{}});
             }
             for (std::size_t i = 0; i < 100; ++i)  // a commit hides the yieldedConnections() of the previous step

@@ -47,7 +47,7 @@ private slots:
         for (int i = 0; i < 40; ++i)
             server.sendRequest(client, -4,
                                codec::AuthRequest{0, "digest", tree::Data("somebody" + std::to_string(i) + ":secret")});
-        const tree::AclList mine = tree::makeAcl({{tree::AllPerms, "auth", ""}});
+        const tree::AclList mine = tree::makeAcl({{tree::AllPermissions, "auth", ""}});
         server.sendRequest(client, 1, creates(0, 2000, 8, mine, 0));
         QVERIFY2(maxSizeOf(server.logged()) <= MaxTxnBytes, qPrintable(QString::number(maxSizeOf(server.logged()))));
         const auto* refused = std::get_if<tree::ErrorTxn>(&server.logged().back()->body);

@@ -129,7 +129,7 @@ private slots:
         server.write(server.writer, changes(400));
         const std::size_t before = server.events();
         server.read(reader, codec::GetDataRequest{"/0"});
-        QCOMPARE(server.replica().outstandingCount(), std::size_t{0});
+        QCOMPARE(server.replica().outstandingRequestCount(), std::size_t{0});
         QVERIFY(server.events() - before <= 400);
     }
 
@@ -173,7 +173,7 @@ private slots:
         QVERIFY(server.events() <= Budget / frame + watchers.size());
         server.drainDeferredWork();
         QCOMPARE(server.events(), 400 * watchers.size());
-        QCOMPARE(server.replica().outstandingCount(), std::size_t{0});
+        QCOMPARE(server.replica().outstandingRequestCount(), std::size_t{0});
     }
 
     void eventsDoNotCountAsReadsBeforeAWrite() {
@@ -187,7 +187,7 @@ private slots:
         server.holdDisk(false);
         server.serve(id);
         QVERIFY(!server.closed(id));
-        QCOMPARE(server.replica().outstandingCount(), std::size_t{0});
+        QCOMPARE(server.replica().outstandingRequestCount(), std::size_t{0});
     }
 
     void limitsRecursiveWatchDepth() {
@@ -222,10 +222,10 @@ private:
         Rng random(seed);
         Watched server(budget);
         std::vector<ConnectionId> clients{server.watcher("/0"), server.watcher("/1"), server.watcher("/2")};
-        const auto path = [&] { return "/" + std::to_string(random.below(4)); };
+        const auto path = [&] { return "/" + std::to_string(random.uniformBelow(4)); };
         for (int i = 0; i < 100; ++i) {
-            const ConnectionId who = clients[random.below(clients.size())];
-            const std::uint64_t what = random.below(40);
+            const ConnectionId who = clients[random.uniformBelow(clients.size())];
+            const std::uint64_t what = random.uniformBelow(40);
             if (what == 0) clients.push_back(server.watcher(path()));
             if (server.closed(who)) continue;
             server.serve(who);
@@ -238,7 +238,7 @@ private:
             if (what < 30) continue;
             const auto ephemeral = static_cast<std::int32_t>(tree::CreateMode::EphemeralSequential);
             tree::MultiRequest multi;
-            for (std::uint64_t parts = random.below(40); parts > 0; --parts) {
+            for (std::uint64_t parts = random.uniformBelow(40); parts > 0; --parts) {
                 multi.parts.emplace_back(tree::SetDataRequest{path(), {}});
                 multi.parts.emplace_back(tree::CreateRequest{"/e", {}, *tree::openAcl(), ephemeral});
             }

@@ -90,7 +90,7 @@ private slots:
         QVERIFY(ensemble.session(third) == session);
         QCOMPARE(ensemble.responses(third), Responses{"1 0 /third"});
         QVERIFY(!ensemble.at(First).tree().find("/second"));
-        QCOMPARE(ensemble.at(First).outstandingCount(), std::size_t{0});
+        QCOMPARE(ensemble.at(First).outstandingRequestCount(), std::size_t{0});
     }
 
     /// The session reconnects twice to a server with a slow link and then moves on. The second REVALIDATE makes that

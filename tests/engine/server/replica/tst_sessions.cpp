@@ -105,7 +105,7 @@ private slots:
         const auto authenticated = server.traced<trace::Authenticated>();
         QCOMPARE(authenticated.size(), std::size_t{2});
         QCOMPARE(authenticated[0].identity, tree::identityHash("digest", tree::digestIdentity("ann:secret")));
-        QCOMPARE(authenticated[1].identity, tree::identityHash(tree::SuperScheme, ""));
+        QCOMPARE(authenticated[1].identity, tree::identityHash(tree::SuperuserScheme, ""));
     }
 
     void skipAclMakesEveryClientSuperuser() {
@@ -116,7 +116,7 @@ private slots:
         const auto authenticated = server.traced<trace::Authenticated>();
         QCOMPARE(authenticated.size(), std::size_t{1});
         QVERIFY(authenticated[0].connection == client);
-        QCOMPARE(authenticated[0].identity, tree::identityHash(tree::SuperScheme, ""));
+        QCOMPARE(authenticated[0].identity, tree::identityHash(tree::SuperuserScheme, ""));
     }
 };
 

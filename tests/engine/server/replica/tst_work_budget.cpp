@@ -203,7 +203,7 @@ private slots:
             t.server.holdDisk(true);
             t.sendRequest(10, write);
             const Replica& replica = t.server.replica();
-            QCOMPARE(replica.outstandingCount(), std::size_t{1});
+            QCOMPARE(replica.outstandingRequestCount(), std::size_t{1});
             QVERIFY(replica.outstandingBytes() > Budget);
             t.drainDeferredWork();
             t.server.holdDisk(false);
@@ -229,7 +229,7 @@ private slots:
         t.sendRequest(1, codec::ExistsRequest{std::string(100'000, '/')});
         t.runSlice(t.greedy);
         QCOMPARE(t.responseCount(t.greedy), std::size_t{1});
-        QCOMPARE(t.server.replica().outstandingCount(), std::size_t{9 + 1});
+        QCOMPARE(t.server.replica().outstandingRequestCount(), std::size_t{9 + 1});
         QVERIFY(!t.server.replica().hasDeferredWork() && t.server.replica().awaitsDeferredWork(backlog.back()));
         t.server.feed(ClientClosed{backlog[20]});
         const std::size_t first = t.server.logged().size();
@@ -302,7 +302,7 @@ private slots:
         QVERIFY(t.drainDeferredWork() >= 1 + 2 * 3);
         t.server.holdDisk(false);
         const tree::Tree& tree = t.server.replica().tree();
-        QCOMPARE(tree.quotaUsage("/").count, static_cast<std::int64_t>(tree.size()));
+        QCOMPARE(tree.quotaUsage("/").znodeCount, static_cast<std::int64_t>(tree.size()));
     }
 
     void observerTimeSlicesLongTransaction() {
@@ -365,19 +365,20 @@ private slots:
         for (std::uint64_t seed = 1; seed <= 100; ++seed) {
             Rng random(seed);
             Ensemble e(3, 1024, 1);
-            const auto anyNode = [&] { return NodeId{static_cast<std::uint8_t>(1 + random.below(4))}; };
+            const auto anyNode = [&] { return NodeId{static_cast<std::uint8_t>(1 + random.uniformBelow(4))}; };
             std::vector<ConnectionId> clients{e.client(e.leader())};
             for (std::int32_t xid = 1; xid <= 150; ++xid) {
-                const ConnectionId who = clients[random.below(clients.size())];
-                const std::uint64_t what = random.below(20);
+                const ConnectionId who = clients[random.uniformBelow(clients.size())];
+                const std::uint64_t what = random.uniformBelow(20);
                 if (what < 2) clients.push_back(e.client(anyNode(), what == 0 ? SessionId{} : e.session(who)));
                 if (what == 2) e.sendRequest(who, xid, tree::CloseSessionRequest{});
                 if (what == 3) e.sendRequest(who, xid, codec::SyncRequest{"/"});
                 if (what == 4) e.hold(NodeId{1}, e.leader()), e.hold(NodeId{2}, e.leader());
                 if (what == 5 || what == 6) e.release();
-                if (what == 7 && random.chance(1, 3))
-                    e.release(), e.breakLink(random.chance(1, 2) ? NodeId{1} : NodeId{4});
-                if (what >= 8 && what < 12) e.sendRequest(who, xid, sequentials(random.below(20), random.chance(1, 2)));
+                if (what == 7 && random.withProbability(1, 3))
+                    e.release(), e.breakLink(random.withProbability(1, 2) ? NodeId{1} : NodeId{4});
+                if (what >= 8 && what < 12)
+                    e.sendRequest(who, xid, sequentials(random.uniformBelow(20), random.withProbability(1, 2)));
                 if (what >= 12) e.runDeferredWork(anyNode());
             }
             e.release();
@@ -394,7 +395,7 @@ private slots:
             }
             for (const NodeId node : {NodeId{1}, NodeId{2}, NodeId{3}, NodeId{4}}) {
                 QCOMPARE(e.at(node).tree().digest(), plain.digest());
-                QCOMPARE(e.at(node).outstandingCount(), std::size_t{0});
+                QCOMPARE(e.at(node).outstandingRequestCount(), std::size_t{0});
             }
         }
     }
@@ -558,7 +559,7 @@ private slots:
         e.breakLink(NodeId{1});
         while (e.runDeferredWork(e.leader())) {
         }
-        QCOMPARE(e.at(e.leader()).outstandingCount(), std::size_t{0});
+        QCOMPARE(e.at(e.leader()).outstandingRequestCount(), std::size_t{0});
         QVERIFY(!e.at(e.leader()).tree().find("/late"));
     }
 

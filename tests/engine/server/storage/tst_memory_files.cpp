@@ -19,8 +19,8 @@ std::uint64_t survivals(const MemoryFiles& files, const std::string& name) {
     for (std::uint64_t seed = 1; seed <= Seeds; ++seed) {
         MemoryFiles after = files;
         Rng rng(seed);
-        after.losePower(rng);
-        out += after.read().contains(name);
+        after.simulatePowerFailure(rng);
+        out += after.readAllFiles().contains(name);
     }
     return out;
 }
@@ -38,8 +38,8 @@ private slots:
         files.execute(Create{"new"});
         files.execute(Remove{"old"});
         files.execute(Create{"gone"});
-        files.loseFile("gone");
-        QVERIFY(!files.read().contains("gone"));
+        files.simulateFileLoss("gone");
+        QVERIFY(!files.readAllFiles().contains("gone"));
         QCOMPARE(survivals(files, "gone"), std::uint64_t{0});
         for (const char* name : {"new", "old"}) {
             const std::uint64_t count = survivals(files, name);
@@ -61,8 +61,8 @@ private slots:
         for (std::uint64_t seed = 1; seed <= 10 * Seeds; ++seed) {
             MemoryFiles after = files;
             Rng rng(seed);
-            after.losePower(rng);
-            std::string log = after.read().at("log");
+            after.simulatePowerFailure(rng);
+            std::string log = after.readAllFiles().at("log");
             QVERIFY(log.starts_with(std::string(Before, 'a')));
             log.resize(4 * Sector);
             std::string sectors;
@@ -81,8 +81,8 @@ private slots:
         files.execute(Create{"log.new"});
         files.execute(SyncDirectory{});
         files.execute(Rename{"log.new", "log"});
-        files.loseFile("log");
-        QVERIFY(files.read().empty());
+        files.simulateFileLoss("log");
+        QVERIFY(files.readAllFiles().empty());
         QCOMPARE(survivals(files, "log"), std::uint64_t{0});
         QCOMPARE(survivals(files, "log.new"), std::uint64_t{0});
     }

@@ -62,15 +62,15 @@ std::string gzipped(const std::string& file) {
     return out;
 }
 
-storage::Files afterRepairs(const storage::Files& files, const storage::Steps& repairs) {
+storage::FileContentMap afterRepairs(const storage::FileContentMap& files, const storage::FileSteps& repairs) {
     storage::MemoryFiles disk;
     for (const auto& [name, bytes] : files) {
         disk.execute(storage::Create{name});
         disk.execute(storage::Append{name, bytes});
     }
-    for (const storage::Step& step : repairs)
+    for (const storage::FileStep& step : repairs)
         disk.execute(step.op);
-    return disk.read();
+    return disk.readAllFiles();
 }
 
 /// Generates random disk operations as a peer might, and records the state after each.
@@ -104,24 +104,24 @@ private:
     zab::DurableOp generate() {
         const DurableState& now = states.back();
         const Zxid last = now.history.lastZxid();
-        const std::uint64_t dice = m_rng.below(20);
+        const std::uint64_t dice = m_rng.uniformBelow(20);
         if (now.acceptedEpoch.value == 0 || dice == 0)
             return zab::SaveAcceptedEpoch{Epoch{now.acceptedEpoch.value + 1}};
         if (dice == 1 && now.currentEpoch < now.acceptedEpoch) return zab::SaveCurrentEpoch{now.acceptedEpoch};
         if (dice <= 3 && last > m_floor) {
-            const std::uint64_t back = m_rng.below(4);
+            const std::uint64_t back = m_rng.uniformBelow(4);
             return zab::TruncateLog{std::max(m_floor, Zxid{last.value > back ? last.value - back : 0})};
         }
         if (dice == 4) return zab::SaveSnapshot{installed(now)};
         if (dice == 5) {
-            const std::uint64_t value = ~m_rng.below(1000);
+            const std::uint64_t value = ~m_rng.uniformBelow(1000);
             return zab::SaveEnsembleId{{value, now.acceptedEpoch, value % 2 == 0}};
         }
         return zab::AppendTxn{txnAfter(last, now.acceptedEpoch, replayed(now))};
     }
     zab::SnapshotPtr installed(const DurableState& now) {
         zab::Snapshot snapshot{replayed(now), now.history.lastTxn()};
-        for (std::uint64_t n = m_rng.below(4); n > 0; --n) {
+        for (std::uint64_t n = m_rng.uniformBelow(4); n > 0; --n) {
             const auto txn = txnAfter(snapshot.zxid(), now.acceptedEpoch, snapshot.tree);
             snapshot.tree.apply(*txn);
             snapshot.lastTxn = txn;
@@ -132,23 +132,23 @@ private:
     tree::TxnPtr txnAfter(Zxid last, Epoch epoch, tree::Tree tree) {
         tree::Txn txn;
         txn.session = SessionId{7};
-        txn.cxid = static_cast<std::int32_t>(m_rng.below(1000));
+        txn.cxid = static_cast<std::int32_t>(m_rng.uniformBelow(1000));
         txn.zxid = last.epoch() == epoch ? Zxid{last.value + 1} : Zxid::of(epoch, 1);
-        txn.timeMs = 1767225600000 + static_cast<std::int64_t>(m_rng.below(100000));
+        txn.timeMs = 1767225600000 + static_cast<std::int64_t>(m_rng.uniformBelow(100000));
         txn.body = generate(tree);
         tree.apply(txn);
         if (!std::holds_alternative<tree::ErrorTxn>(txn.body)) txn.treeDigest = tree.digest();
         return std::make_shared<const tree::Txn>(txn);
     }
     tree::TxnBody generate(const tree::Tree& tree) {
-        const std::string path = "/n" + std::to_string(m_rng.below(8));
-        const tree::Data data = tree::Data(std::string(m_rng.below(40), 'x'));
+        const std::string path = "/n" + std::to_string(m_rng.uniformBelow(8));
+        const tree::Data data = tree::Data(std::string(m_rng.uniformBelow(40), 'x'));
         const tree::Znode* znode = tree.find(path);
-        switch (m_rng.below(6)) {
+        switch (m_rng.uniformBelow(6)) {
             case 0:
                 return tree::ErrorTxn{tree::ErrorCode::NoNode};
             case 1:
-                return tree::CreateSessionTxn{static_cast<std::int32_t>(m_rng.between(1000, 9000))};
+                return tree::CreateSessionTxn{static_cast<std::int32_t>(m_rng.uniformBetween(1000, 9000))};
             case 2:
                 if (!znode) break;
                 return tree::DeleteTxn{path};
@@ -159,7 +159,7 @@ private:
         if (znode) return tree::ErrorTxn{tree::ErrorCode::NodeExists};
         tree::CreateTxn create{path, data, tree::openAcl(), tree::ZnodeKind::Persistent, 0, 0};
         create.parentCversion = tree.find("/")->cversion + 1;
-        if (m_rng.chance(1, 3)) create.kind = tree::ZnodeKind::Ephemeral;
+        if (m_rng.withProbability(1, 3)) create.kind = tree::ZnodeKind::Ephemeral;
         return create;
     }
 
@@ -176,9 +176,9 @@ public:
     void dieAfter(std::uint64_t operations) { m_left = operations; }
     bool dead() const { return m_left == 0; }
     /// Executes the steps until the machine crashes. Returns the highest ID reported as durable, or 0 if there is none.
-    std::uint64_t execute(const storage::Steps& steps) {
+    std::uint64_t execute(const storage::FileSteps& steps) {
         std::uint64_t durable = 0;
-        for (const storage::Step& step : steps) {
+        for (const storage::FileStep& step : steps) {
             if (dead()) break;
             --m_left;
             m_files.execute(step.op);
@@ -186,8 +186,8 @@ public:
         }
         return durable;
     }
-    void losePower() { m_files.losePower(m_rng); }
-    storage::Files read() const { return m_files.read(); }
+    void losePower() { m_files.simulatePowerFailure(m_rng); }
+    storage::FileContentMap read() const { return m_files.readAllFiles(); }
 
 private:
     storage::MemoryFiles m_files;
@@ -201,7 +201,7 @@ constexpr std::size_t Sector = 512;  ///< bytes that a disk writes atomically
 /// An in-memory directory that records how its files are read.
 class RecordingDirectory : public storage::DirectoryReader {
 public:
-    explicit RecordingDirectory(storage::Files files) : m_files(std::move(files)) {}
+    explicit RecordingDirectory(storage::FileContentMap files) : m_files(std::move(files)) {}
     Result<std::vector<std::string>> fileNames() const override {
         std::vector<std::string> out;
         for (const auto& [name, bytes] : m_files)
@@ -221,7 +221,7 @@ public:
     mutable std::size_t largest = 0;  ///< size of the largest read in bytes
 
 private:
-    storage::Files m_files;
+    storage::FileContentMap m_files;
 };
 
 }  // namespace
@@ -246,10 +246,10 @@ private slots:
                 auto found = start(peer, machine, durable, seed);
                 if (!found) return;
                 peer.restart(found->state);
-                machine.dieAfter(1 + peer.rng().below(60));
+                machine.dieAfter(1 + peer.rng().uniformBelow(60));
                 durable = runUntilCrash(peer, machine, found->store);
                 ++crashes;
-                if (peer.rng().chance(1, 2)) machine.losePower();
+                if (peer.rng().withProbability(1, 2)) machine.losePower();
             }
         }
         QCOMPARE(crashes, static_cast<int>(Seeds) * 6);
@@ -277,7 +277,7 @@ private slots:
         QFETCH(const std::string, missing);
         QFETCH(const std::string, next);
         QFETCH(const bool, apache);
-        storage::Files files = directoryWithRuns({{{1, 1}, {1, 2}}, {{2, 1}, {2, 2}}, {{3, 1}, {3, 2}}});
+        storage::FileContentMap files = directoryWithRuns({{{1, 1}, {1, 2}}, {{2, 1}, {2, 2}}, {{3, 1}, {3, 2}}});
         if (apache) files = asApache(std::move(files));
         QVERIFY(storage::recover(files).ok());
         files.erase(missing);
@@ -287,7 +287,7 @@ private slots:
     }
 
     void fallsBackToOlderSnapshotAndLogs() {
-        storage::Files files = directoryWithRuns({{{1, 1}, {1, 2}, {1, 3}}, {{2, 1}}});
+        storage::FileContentMap files = directoryWithRuns({{{1, 1}, {1, 2}, {1, 3}}, {{2, 1}}});
         const auto all = storage::recover(files);
         QVERIFY(all.ok());
         const std::string snapshot = snapshotOf(all->state, 3);
@@ -299,27 +299,27 @@ private slots:
             QVERIFY2(found.ok(), found ? "" : found.error().message().c_str());
             QCOMPARE(summary(found->state), summary(all->state));
             QVERIFY(found->snapshotError && found->snapshotError->message().starts_with("snapshot.100000003, byte "));
-            QVERIFY(!afterRepairs(files, found->repairs).contains("snapshot.100000003"));
+            QVERIFY(!afterRepairs(files, found->repairSteps).contains("snapshot.100000003"));
         }
     }
 
     /// Recovery fails if the logs may lack something that the corrupt snapshot contained.
     void rejectsCorruptSnapshotIfLogsAreIncomplete() {
-        const auto isRejected = [](const storage::Files& files, const std::string& snapshot) {
+        const auto isRejected = [](const storage::FileContentMap& files, const std::string& snapshot) {
             const auto found = storage::recover(files);
             return !found && found.error().message().starts_with(snapshot + ", byte ");
         };
-        storage::Files files = asApache(directoryWithRuns({{{1, 1}, {1, 2}}, {{2, 1}, {2, 2}}, {{3, 1}}}));
+        storage::FileContentMap files = asApache(directoryWithRuns({{{1, 1}, {1, 2}}, {{2, 1}, {2, 2}}, {{3, 1}}}));
         const auto all = storage::recover(files);
         QVERIFY(all.ok());
         files["snapshot.200000002"] = snapshotOf(all->state, 4).substr(0, 50);
         QVERIFY(storage::recover(files).ok());
-        storage::Files gap = withoutDigests(files);
+        storage::FileContentMap gap = withoutDigests(files);
         gap.erase("log.200000001");
         QVERIFY(isRejected(gap, "snapshot.200000002"));
         gap.erase("snapshot.200000002");  // without it, the missing log is undetectable
         QVERIFY(storage::recover(gap).ok());
-        storage::Files shorter = files;
+        storage::FileContentMap shorter = files;
         shorter.erase("log.300000001");
         QVERIFY(storage::recover(shorter).ok());
         shorter["snapshot.200000003"] = "ZKSN";
@@ -330,7 +330,7 @@ private slots:
 
     /// ZooKeeper can be configured to compress its snapshots.
     void readsGzipSnapshot() {
-        storage::Files files = directoryWithRuns({{{1, 1}, {1, 2}, {1, 3}}, {{2, 1}}});
+        storage::FileContentMap files = directoryWithRuns({{{1, 1}, {1, 2}, {1, 3}}, {{2, 1}}});
         const auto all = storage::recover(files);
         QVERIFY(all.ok());
         const std::string snapshot = snapshotOf(all->state, 3);
@@ -339,7 +339,7 @@ private slots:
         const auto found = storage::recover(files);
         QVERIFY2(found.ok(), found ? "" : found.error().message().c_str());
         QCOMPARE(summary(found->state), summary(all->state));
-        storage::Files later = afterRepairs(files, found->repairs);
+        storage::FileContentMap later = afterRepairs(files, found->repairSteps);
         QVERIFY(later["snapshot.100000003"] == snapshot);
         QVERIFY(later["snapshot.100000003.gz"] == packed);
         for (const std::size_t size : {std::size_t{0}, std::size_t{20}, packed.size() / 2, packed.size() - 1}) {
@@ -350,10 +350,10 @@ private slots:
     }
 
     void reportsUnsupportedCompression() {
-        storage::Files files = directoryWithLog({1, 2, 3});
+        storage::FileContentMap files = directoryWithLog({1, 2, 3});
         files["snapshot.100000002.snappy"] = "";
         QVERIFY(storage::recover(files)->snapshotError);
-        QVERIFY(afterRepairs(files, storage::recover(files)->repairs).contains("snapshot.100000002.snappy"));
+        QVERIFY(afterRepairs(files, storage::recover(files)->repairSteps).contains("snapshot.100000002.snappy"));
         for (const char* missing : {"snapshot.0", "log.100000001"}) {
             files.erase(missing);
             const auto found = storage::recover(files);
@@ -364,20 +364,20 @@ private slots:
     }
 
     void recoversFromLogsWithoutSnapshot() {
-        const auto read = [](const storage::Files& files) {
+        const auto read = [](const storage::FileContentMap& files) {
             return storage::recover(RecordingDirectory(files), storage::HistoryLimit{}, tree::Tree(),
-                                    storage::LogsWithoutSnapshot::Accept);
+                                    storage::MissingSnapshotPolicy::Accept);
         };
-        storage::Files files = directoryWithRuns({{{1, 1}, {1, 2}}, {{2, 1}}});
+        storage::FileContentMap files = directoryWithRuns({{{1, 1}, {1, 2}}, {{2, 1}}});
         const auto all = storage::recover(files);
         files.erase("snapshot.0");
         QCOMPARE(storage::recover(files).error().message(),
                  std::string("log.100000001: found a transaction log but no snapshot"));
-        for (const storage::Files& each : {files, withoutDigests(files)}) {
+        for (const storage::FileContentMap& each : {files, withoutDigests(files)}) {
             const auto found = read(each);
             QVERIFY2(found.ok(), found ? "" : found.error().message().c_str());
             QCOMPARE(replayed(found->state).digest(), replayed(all->state).digest());
-            QVERIFY(storage::recover(afterRepairs(each, found->repairs)).ok());
+            QVERIFY(storage::recover(afterRepairs(each, found->repairSteps)).ok());
         }
         files.erase("log.100000001");
         QVERIFY(!read(files).ok());
@@ -395,8 +395,8 @@ private slots:
     /// An Apache ZooKeeper leader consumes a zxid for a multi that it cannot parse, and proposes nothing.
     void skippedZxidIsNotAGap() {
         QFETCH(const std::vector<std::vector<Position>>, lives);
-        const storage::Files files = directoryWithRuns(lives);
-        for (const storage::Files& each : {files, asApache(files)}) {
+        const storage::FileContentMap files = directoryWithRuns(lives);
+        for (const storage::FileContentMap& each : {files, asApache(files)}) {
             const auto found = storage::recover(each);
             QVERIFY2(found.ok(), found ? "" : found.error().message().c_str());
             QCOMPARE(found->txnsSinceSnapshot, lives.front().size() + (lives.size() > 1 ? lives.back().size() : 0));
@@ -405,7 +405,7 @@ private slots:
 
     /// The third record is removed cleanly. The digests of the later records reveal that it existed.
     void detectsRemovedRecord() {
-        storage::Files files = directoryWithRuns({{{1, 1}, {1, 2}, {1, 3}, {1, 4}, {1, 5}}});
+        storage::FileContentMap files = directoryWithRuns({{{1, 1}, {1, 2}, {1, 3}, {1, 4}, {1, 5}}});
         std::string& log = files.at("log.100000001");
         const std::size_t record = (log.size() - codec::LogHeaderBytes) / 5;
         log.erase(codec::LogHeaderBytes + 2 * record, record);
@@ -423,14 +423,14 @@ private slots:
     /// corrupt, it must not be mistaken for a torn one.
     void repairsTornRecordInOlderLog() {
         QFETCH(const Position, next);
-        storage::Files files = asApache(directoryWithRuns({{{1, 1}, {1, 2}}, {next}}));
+        storage::FileContentMap files = asApache(directoryWithRuns({{{1, 1}, {1, 2}}, {next}}));
         std::string& log = files.at("log.100000001");
         const std::string whole = log;
         log += log.substr(codec::LogHeaderBytes, 40) + std::string(100, '\0');
         const auto found = storage::recover(files);
         QVERIFY2(found.ok(), found ? "" : found.error().message().c_str());
         QCOMPARE(found->txnsSinceSnapshot, std::size_t{3});
-        const storage::Files repaired = afterRepairs(files, found->repairs);
+        const storage::FileContentMap repaired = afterRepairs(files, found->repairSteps);
         QVERIFY(repaired.at("log.100000001") == whole);
         log = whole;
         log[log.size() - 20] = 'x';
@@ -472,7 +472,7 @@ private slots:
         const Written all = directoryWithWrites({3, 40});
         const std::size_t lastRecord = (all.ends[1] - all.ends[0]) / 40 + 1;
         for (std::size_t at = all.ends[0]; at < all.ends[1] - lastRecord; ++at) {
-            storage::Files corrupt = all.files;
+            storage::FileContentMap corrupt = all.files;
             char& byte = corrupt.at("log.100000001")[at];
             byte = static_cast<char>(byte ^ 4);
             QVERIFY2(!storage::recover(corrupt).ok(), qPrintable(QString("byte %1 changed").arg(at)));
@@ -480,7 +480,7 @@ private slots:
     }
 
     void foldsUnretainedTransactionsIntoTree() {
-        const storage::Files files = directoryWithLog({1, 2, 3, 4, 5, 6, 7, 8, 9});
+        const storage::FileContentMap files = directoryWithLog({1, 2, 3, 4, 5, 6, 7, 8, 9});
         const auto all = storage::recover(files);
         const auto some = storage::recover(RecordingDirectory(files), storage::HistoryLimit{2});
         QVERIFY(all.ok() && some.ok());
@@ -498,7 +498,7 @@ private slots:
         constexpr std::uint32_t Many = 5000;
         std::vector<std::uint32_t> counters(Many);
         std::iota(counters.begin(), counters.end(), 1);
-        const storage::Files files = directoryWithLog(counters);
+        const storage::FileContentMap files = directoryWithLog(counters);
         const RecordingDirectory folder(files);
         const auto found = storage::recover(folder, storage::HistoryLimit{});
         QVERIFY(found.ok());
@@ -519,7 +519,7 @@ private slots:
 
     /// Inspecting a member's disk in standalone mode changes none of its files as long as the client writes nothing.
     void standaloneServerPreservesMemberFiles() {
-        const storage::Files before = directoryWithRuns({{{1, 1}, {1, 2}}});
+        const storage::FileContentMap before = directoryWithRuns({{{1, 1}, {1, 2}}});
         storage::MemoryFiles disk;
         for (const auto& [name, bytes] : before) {
             disk.execute(storage::Create{name});
@@ -531,8 +531,8 @@ private slots:
         std::uint64_t id = 0;
         const auto submit = [&](const zab::DurableOp& op) {
             const zab::Persist persist{++id, op};
-            const storage::Steps steps = found.store.write({&persist, 1});
-            for (const storage::Step& step : steps)
+            const storage::FileSteps steps = found.store.write({&persist, 1});
+            for (const storage::FileStep& step : steps)
                 disk.execute(step.op);
             QCOMPARE(steps.back().durablePersistId, id);
         };
@@ -549,11 +549,11 @@ private slots:
         append(1, tree::CreateSessionTxn{4000});
         append(2, tree::ErrorTxn{tree::ErrorCode::NoNode});
         QVERIFY(found.store.snapshotAndRollLog({tree, nullptr}).empty());
-        storage::Files after = disk.read();
+        storage::FileContentMap after = disk.readAllFiles();
         QCOMPARE(after.extract("aloneEpoch").mapped(), std::string("2"));
         QVERIFY(after == before);
         append(3, tree::SetDataTxn{"/1:1", nullptr, 1});
-        after = disk.read();
+        after = disk.readAllFiles();
         QCOMPARE(after.at("acceptedEpoch"), before.at("acceptedEpoch"));
         QVERIFY(!after.contains("currentEpoch"));
         const auto again = storage::recover(after);
@@ -565,7 +565,7 @@ private slots:
     }
 
     void rejectsTwoOperationsInProgress() {
-        storage::Files files = directoryWithLog({1, 2, 3});
+        storage::FileContentMap files = directoryWithLog({1, 2, 3});
         files["truncate.100000002"] = "";
         QVERIFY(storage::recover(files).ok());
         files["truncate.100000001"] = "";
@@ -580,7 +580,7 @@ private slots:
     /// The zxid in the log's name is lower than that of its first record. Truncating to the zxid in the name leaves no
     /// records, so recovery removes the file. Found by the fuzz target fuzz_disk.
     void truncationMayRemoveWholeLog() {
-        storage::Files files = directoryWithLog({2, 3});
+        storage::FileContentMap files = directoryWithLog({2, 3});
         auto log = files.extract("log.100000002");
         log.key() = "log.100000001";
         files.insert(std::move(log));
@@ -588,7 +588,7 @@ private slots:
         const auto found = storage::recover(files);
         QVERIFY(found.ok());
         QVERIFY(found->state.history.lastZxid() == Zxid{});
-        const storage::Files repaired = afterRepairs(files, found->repairs);
+        const storage::FileContentMap repaired = afterRepairs(files, found->repairSteps);
         QVERIFY(!repaired.contains("log.100000001"));
         const auto again = storage::recover(repaired);
         QVERIFY(again.ok() && !again->hadUnfinishedOperation);
@@ -596,11 +596,11 @@ private slots:
     }
 
     void reportsCorruptionBeforeLastRecord() {
-        const storage::Files files = directoryWithLog({1, 2, 3});
+        const storage::FileContentMap files = directoryWithLog({1, 2, 3});
         const std::string& log = files.at("log.100000001");
         QCOMPARE(log.size(), codec::LogHeaderBytes + 3 * 49);
         for (std::size_t byte = 0; byte < log.size() - 49; ++byte) {
-            storage::Files broken = files;
+            storage::FileContentMap broken = files;
             broken["log.100000001"][byte] = static_cast<char>(log[byte] ^ 1);
             const auto found = storage::recover(broken);
             QVERIFY2(!found.ok(), qPrintable(QString("corruption at byte %1 was not detected").arg(byte)));
@@ -612,11 +612,11 @@ private:
     static constexpr std::uint64_t Seeds = 400;
 
     /// Returns the files of a store that has logged transactions of epoch 1 with these counters.
-    static storage::Files directoryWithLog(const std::vector<std::uint32_t>& counters) {
+    static storage::FileContentMap directoryWithLog(const std::vector<std::uint32_t>& counters) {
         Machine machine(Rng(1));
         machine.dieAfter(Never);
         storage::RecoveryResult found = storage::recover({}).value();
-        machine.execute(found.repairs);
+        machine.execute(found.repairSteps);
         const auto submit = [&](const zab::DurableOp& op) {
             const zab::Persist persist{1, op};
             machine.execute(found.store.write({&persist, 1}));
@@ -637,13 +637,13 @@ private:
     };
     /// Returns the files of a server that has logged a create at each of these positions. The server restarts for each
     /// list, so each list gets its own log file.
-    static storage::Files directoryWithRuns(const std::vector<std::vector<Position>>& lives) {
+    static storage::FileContentMap directoryWithRuns(const std::vector<std::vector<Position>>& lives) {
         Machine machine(Rng(1));
         machine.dieAfter(Never);
         tree::Tree tree;
         for (const std::vector<Position>& run : lives) {
             storage::RecoveryResult found = storage::recover(machine.read()).value();
-            machine.execute(found.repairs);
+            machine.execute(found.repairSteps);
             std::vector<zab::Persist> persists{{1, zab::SaveAcceptedEpoch{Epoch{run.front().epoch}}}};
             for (const Position& at : run)
                 persists.push_back({1, zab::AppendTxn{created(tree, Zxid::of(Epoch{at.epoch}, at.counter))}});
@@ -653,7 +653,7 @@ private:
         return machine.read();
     }
     struct Written {
-        storage::Files files;
+        storage::FileContentMap files;
         std::vector<std::size_t> ends;  ///< log offset after each write
 
         /// Returns the number of sectors from `begin` to the end of the log.
@@ -662,8 +662,8 @@ private:
         }
         /// Returns the files as if some log sectors between two offsets had never been written. Bit n of `lost` selects
         /// the nth sector from `begin`.
-        storage::Files without(std::uint32_t lost, std::size_t begin, std::size_t end) const {
-            storage::Files out = files;
+        storage::FileContentMap without(std::uint32_t lost, std::size_t begin, std::size_t end) const {
+            storage::FileContentMap out = files;
             std::string& log = out.at("log.100000001");
             for (std::size_t at = begin; at < end; at = at / Sector * Sector + Sector, lost >>= 1) {
                 const std::size_t next = std::min(at / Sector * Sector + Sector, end);
@@ -677,7 +677,7 @@ private:
         Machine machine(Rng(1));
         machine.dieAfter(Never);
         storage::RecoveryResult found = storage::recover({}).value();
-        machine.execute(found.repairs);
+        machine.execute(found.repairSteps);
         const zab::Persist epoch{1, zab::SaveAcceptedEpoch{Epoch{1}}};
         machine.execute(found.store.write({&epoch, 1}));
         tree::Tree tree;
@@ -703,14 +703,14 @@ private:
         return std::make_shared<const tree::Txn>(txn);
     }
     /// Converts the logs to Apache ZooKeeper's format, whose headers do not name the previous transaction.
-    static storage::Files asApache(storage::Files files) {
+    static storage::FileContentMap asApache(storage::FileContentMap files) {
         for (auto& [name, bytes] : files)
             if (name.starts_with("log.")) bytes.replace(0, codec::LogHeaderBytes, codec::encodeLogHeader());
         return files;
     }
 
     /// Converts the logs to the format before ZooKeeper 3.6, whose transactions also have no digests.
-    static storage::Files withoutDigests(storage::Files files) {
+    static storage::FileContentMap withoutDigests(storage::FileContentMap files) {
         for (auto& [name, bytes] : files) {
             if (!name.starts_with("log.")) continue;
             const codec::LogContent content = codec::readLog(bytes, false).value();
@@ -750,10 +750,10 @@ private:
                              __FILE__, __LINE__);
                 return std::nullopt;
             }
-            const bool cutShort = attempt < 3 && rng.chance(1, 2);
-            machine.dieAfter(cutShort ? 1 + rng.below(found->repairs.size()) : Never);
-            machine.execute(found->repairs);
-            if (rng.chance(1, 2)) machine.losePower();
+            const bool cutShort = attempt < 3 && rng.withProbability(1, 2);
+            machine.dieAfter(cutShort ? 1 + rng.uniformBelow(found->repairSteps.size()) : Never);
+            machine.execute(found->repairSteps);
+            if (rng.withProbability(1, 2)) machine.losePower();
             if (cutShort) continue;
             const auto again = storage::recover(machine.read());
             if (!again.ok() || summary(again->state) != summary(found->state)) {
@@ -773,10 +773,10 @@ private:
         std::uint64_t durable = 0;
         while (!machine.dead()) {
             std::vector<zab::Persist> batch;
-            for (std::uint64_t n = 1 + peer.rng().below(5); n > 0; --n)
+            for (std::uint64_t n = 1 + peer.rng().uniformBelow(5); n > 0; --n)
                 batch.push_back(peer.next());
             durable = std::max(durable, machine.execute(store.write(batch)));
-            if (!machine.dead() && peer.rng().chance(1, 4))
+            if (!machine.dead() && peer.rng().withProbability(1, 4))
                 machine.execute(store.snapshotAndRollLog(peer.snapshotNow()));
         }
         return durable;

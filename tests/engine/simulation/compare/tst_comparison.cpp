@@ -5,7 +5,7 @@
 
 #include "engine/simulation/compare/anomaly.h"
 #include "engine/simulation/compare/comparison.h"
-#include "engine/simulation/scenario/runner.h"
+#include "engine/simulation/scenario/scenario_runner.h"
 #include "engine/trace/stream/stream_writer.h"
 
 namespace tst_comparison {
@@ -16,7 +16,7 @@ using namespace qs::compare;
 constexpr VirtualTime CutAt = VirtualTime::ofMs(8000);
 constexpr VirtualTime HealedAt = VirtualTime::ofMs(20000);
 
-Plan loadPlan(const char* name) {
+ComparisonPlan loadPlan(const char* name) {
     QFile file(QStringLiteral(QS_SOURCE_DIR "/resources/comparisons/%1.comparison").arg(name));
     if (!file.open(QIODevice::ReadOnly)) qFatal("%s cannot be read", qPrintable(file.fileName()));
     const auto plan = parsePlan(file.readAll().toStdString(), name);
@@ -43,17 +43,17 @@ class TestComparison : public QObject {
     Q_OBJECT
 
     std::optional<Comparison> m_comparison;
-    const System& zab() const { return m_comparison->systems()[0]; }
-    const System& store() const { return m_comparison->systems()[1]; }
+    const ComparedSystem& zab() const { return m_comparison->systems()[0]; }
+    const ComparedSystem& store() const { return m_comparison->systems()[1]; }
 
 private slots:
     void initTestCase() {
-        const Plan plan = loadPlan("one_partition_two_outcomes");
+        const ComparisonPlan plan = loadPlan("one_partition_two_outcomes");
         QVERIFY(plan.systems[0].config.protocol == Protocol::Zab &&
                 plan.systems[1].config.protocol == Protocol::Eventual);
         m_comparison.emplace(plan);
         m_comparison->runUntil(plan.endTime);
-        for (const System& system : m_comparison->systems()) {
+        for (const ComparedSystem& system : m_comparison->systems()) {
             QVERIFY(system.rejections().empty());
             for (const trace::CheckerStatus& check : system.checkerStatuses())
                 QVERIFY2(check.violationCount == 0, check.id.data());
@@ -75,12 +75,12 @@ private slots:
             QVERIFY(op.outcome == OperationOutcome::Ok);
         const Availability all =
             availabilityOf(store().history(), m_comparison->plan().workload.deadline, {}, HealedAt);
-        QCOMPARE(all.overall.succeeded, all.overall.eligibleRequestCount);
+        QCOMPARE(all.overall.successCount, all.overall.eligibleRequestCount);
         QVERIFY(all.overall.eligibleRequestCount > 1000);
     }
 
     void zabLosesNoAcknowledgedWrite() {
-        QCOMPARE(countLostWrites(zab().history(), zab().lineage(), zab().partitions()).count(), 0U);
+        QCOMPARE(countLostWrites(zab().history(), zab().lineage(), zab().partitions()).totalCount(), 0U);
         QCOMPARE(zab().atRiskWriteCount(), 0U);
     }
 
@@ -91,7 +91,7 @@ private slots:
         QVERIFY(store().atRiskWriteCount() > 0);
         QCOMPARE(lost.lostAcrossPartition, store().atRiskWriteCount());
         QCOMPARE(lost.lostWithoutOverwrite, 0U);
-        QVERIFY(store().simulator().converged());
+        QVERIFY(store().simulator().hasConverged());
     }
 
     /// Derives the number of lost writes from client reads alone. After the load ends, every register is read on every
@@ -103,7 +103,7 @@ private slots:
     }
     void lostWritesMatchClientObservations() {
         QFETCH(QString, cut);
-        Plan plan = loadPlan("one_partition_two_outcomes");
+        ComparisonPlan plan = loadPlan("one_partition_two_outcomes");
         plan.systems.erase(plan.systems.begin());
         plan.script.clear();
         for (const QString& command : cut.split("; "))
@@ -127,7 +127,7 @@ private slots:
         readAll(after);
         Comparison comparison(plan);
         comparison.runUntil(VirtualTime::ofMs(31000));
-        const System& system = comparison.systems().front();
+        const ComparedSystem& system = comparison.systems().front();
         QVERIFY(system.rejections().empty());
         WriteSet seen;
         for (const Operation& op : system.history())
@@ -152,7 +152,7 @@ private slots:
         QFETCH(QString, script);
         QFETCH(int, sinceMs);
         const Comparison comparison = runComparison(script, {}, "rate=4/s until=7500ms");
-        const System& system = comparison.systems()[0];
+        const ComparedSystem& system = comparison.systems()[0];
         const auto expected = std::ranges::count_if(system.history(), [&](const Operation& op) {
             return op.isWrite && op.outcome == OperationOutcome::Ok && op.completedAt.ms() > sinceMs;
         });
@@ -164,7 +164,7 @@ private slots:
         const Comparison comparison =
             runComparison("at 4s skew 1 20s\ncut 1<->2,3,4,5\nat 4150ms kill 1\nat 12s restart 1\nheal all", {},
                           "rate=10/s keys=1 until=10s");
-        const System& system = comparison.systems()[1];
+        const ComparedSystem& system = comparison.systems()[1];
         const LostWriteCounts lost = countLostWrites(system.history(), system.lineage(), system.partitions());
         QVERIFY(lost.lostAcrossPartition > 50);
         QCOMPARE(system.atRiskWriteCount(), lost.lostAcrossPartition);
@@ -172,7 +172,7 @@ private slots:
 
     void readOfMissingRegisterIsStale() {
         const Comparison comparison = runComparison("at 8s kill all\ndisk all wipe\nrestart all");
-        const History& history = comparison.systems()[1].history();
+        const OperationHistory& history = comparison.systems()[1].history();
         const std::vector<VirtualTime> ages = readStaleness(history);
         int empty = 0;
         for (std::size_t i = 0; i < history.size(); ++i) {
@@ -231,7 +231,7 @@ private slots:
     }
 
     void eachSystemMatchesItsStandaloneScenario() {
-        for (System& system : m_comparison->systems()) {
+        for (ComparedSystem& system : m_comparison->systems()) {
             std::string together;
             trace::StreamWriter(together, system.simulator().ensembleSettings()).write(system.takeBatch());
             const scenario::ScenarioOutcome alone = scenario::run(system.toScenario());
@@ -254,13 +254,13 @@ private slots:
     void planRoundTripsThroughText() {
         Comparison comparison(loadPlan("interactive"));
         comparison.runUntil(VirtualTime::ofMs(5000));
-        comparison.add({VirtualTime::ofMs(5000), "cut 1,2<->3,4,5"});
-        comparison.add({VirtualTime::ofMs(7000), "heal all"});
-        comparison.add({VirtualTime::ofMs(9000), "kill 1"});
+        comparison.addCommand({VirtualTime::ofMs(5000), "cut 1,2<->3,4,5"});
+        comparison.addCommand({VirtualTime::ofMs(7000), "heal all"});
+        comparison.addCommand({VirtualTime::ofMs(9000), "kill 1"});
         comparison.runUntil(VirtualTime::ofMs(8000));
         comparison.dropFutureCommands();
         comparison.runUntil(VirtualTime::ofMs(9990));  // between two requests
-        Plan plan = comparison.plan();
+        ComparisonPlan plan = comparison.plan();
         QCOMPARE(plan.script.size(), std::size_t{2});
         plan.endTime = comparison.now();
         const auto read = parsePlan(format(plan), "f");
@@ -282,7 +282,7 @@ private slots:
 
     /// Two distant servers out of five do not slow down the others. With a third distant server, every write is slow.
     void writeLatencyDependsOnDistanceToQuorum() {
-        Plan plan = loadPlan("tradeoffs_without_faults");
+        ComparisonPlan plan = loadPlan("tradeoffs_without_faults");
         plan.script = {{VirtualTime::ofMs(4000), "delay 1,2<->3,4,5 90ms"},
                        {VirtualTime::ofMs(8000), "delay 3<->4,5 90ms"}};
         Comparison comparison(plan);
@@ -305,15 +305,15 @@ private slots:
     /// A sync before each read makes the read wait for the leader. No read is stale, every read takes longer, and the
     /// minority side serves no reads once the partition begins.
     void syncPreventsStaleReads() {
-        Plan plan = loadPlan("one_partition_two_outcomes");
+        ComparisonPlan plan = loadPlan("one_partition_two_outcomes");
         plan.systems[1] = plan.systems[0];
         plan.systems[1].syncsBeforeReads = true;
         const auto read = parsePlan(format(plan), "f");
         QVERIFY(read.ok() && !read->systems[0].syncsBeforeReads && read->systems[1].syncsBeforeReads);
         Comparison comparison(*read);
         comparison.runUntil(read->endTime);
-        const System& plain = comparison.systems()[0];
-        System& synced = comparison.systems()[1];
+        const ComparedSystem& plain = comparison.systems()[0];
+        ComparedSystem& synced = comparison.systems()[1];
         QVERIFY(synced.rejections().empty());
         QVERIFY(countStaleReads(plain.history()).count > 0);
         QCOMPARE(countStaleReads(synced.history()).count, 0U);
@@ -337,13 +337,13 @@ private slots:
 
     /// Servers on the minority side become read-only and reject existing sessions, so their readers open new sessions.
     void readOnlyServerServesReads() {
-        Plan plan = loadPlan("one_partition_two_outcomes");
+        ComparisonPlan plan = loadPlan("one_partition_two_outcomes");
         plan.systems[1] = plan.systems[0];
-        plan.systems[1].config.readOnly = true;
+        plan.systems[1].config.isReadOnlyModeEnabled = true;
         plan.workload.stopTime = VirtualTime::never();
         Comparison comparison(plan);
         comparison.runUntil(plan.endTime);
-        System& system = comparison.systems()[1];
+        ComparedSystem& system = comparison.systems()[1];
         QVERIFY2(!system.firstViolation(),
                  system.firstViolation() ? system.firstViolation()->text.english.c_str() : "");
         QVERIFY(system.rejections().empty());
@@ -359,7 +359,7 @@ private slots:
         }
         QVERIFY(reads > 100);
         QVERIFY(countStaleReads(system.history()).count > countStaleReads(comparison.systems()[0].history()).count);
-        QCOMPARE(countLostWrites(system.history(), system.lineage(), system.partitions()).count(), 0U);
+        QCOMPARE(countLostWrites(system.history(), system.lineage(), system.partitions()).totalCount(), 0U);
         std::string together;
         trace::StreamWriter(together, system.simulator().ensembleSettings()).write(system.takeBatch());
         QVERIFY(scenario::run(system.toScenario()).trace == together);
@@ -368,13 +368,13 @@ private slots:
     /// A leader that has lost its quorum exposes uncommitted writes once it becomes read-only. These are newer than
     /// anything its clients have seen, so reads remain monotonic.
     void uncommittedReadDoesNotViolateMonotonicity() {
-        Plan plan = loadPlan("one_partition_two_outcomes");
-        plan.systems[0].config.readOnly = true;
+        ComparisonPlan plan = loadPlan("one_partition_two_outcomes");
+        plan.systems[0].config.isReadOnlyModeEnabled = true;
         plan.workload.stopTime = VirtualTime::never();
         plan.script = {{CutAt, "cut 1,2<->3,4,5"}, {CutAt, "cut 3,4<->5"}};
         Comparison comparison(plan);
         comparison.runUntil(HealedAt);
-        const System& system = comparison.systems()[0];
+        const ComparedSystem& system = comparison.systems()[0];
         QVERIFY(std::ranges::any_of(system.history(), [&](const Operation& op) {
             return !op.isWrite && op.outcome == OperationOutcome::Ok &&
                    !system.lineage().find(registerPath(op.key), op.value);
@@ -386,13 +386,13 @@ private slots:
     /// A partitioned leader that becomes read-only exposes its last, unacknowledged writes. They become stale as the
     /// majority side accepts new writes.
     void unacknowledgedValueBecomesStale() {
-        Plan plan = loadPlan("one_partition_two_outcomes");
-        plan.systems[0].config.readOnly = true;
+        ComparisonPlan plan = loadPlan("one_partition_two_outcomes");
+        plan.systems[0].config.isReadOnlyModeEnabled = true;
         plan.workload.stopTime = VirtualTime::never();
         plan.script = {{CutAt, "cut 4,5<->1,2,3"}};
         Comparison comparison(plan);
         comparison.runUntil(HealedAt);
-        const System& system = comparison.systems()[0];
+        const ComparedSystem& system = comparison.systems()[0];
         const std::vector<VirtualTime> ages = readStaleness(system.history());
         int reads = 0;
         int old = 0;
@@ -410,9 +410,9 @@ private slots:
 
     /// Clients keep their sessions during a brief election, as they do without read-only mode.
     void electionKeepsSessionsInReadOnlyMode() {
-        Plan plan = loadPlan("one_partition_two_outcomes");
+        ComparisonPlan plan = loadPlan("one_partition_two_outcomes");
         plan.systems[1] = plan.systems[0];
-        plan.systems[1].config.readOnly = true;
+        plan.systems[1].config.isReadOnlyModeEnabled = true;
         plan.workload.stopTime = VirtualTime::never();
         plan.script = {{CutAt, "kill leader"}, {CutAt + VirtualTime::ofMs(3000), "restart all"}};
         Comparison comparison(plan);
@@ -431,14 +431,14 @@ private slots:
 
     /// With r=2 and w=2, both sides of a 3 | 2 partition serve requests, but an isolated server does not.
     void quorumOfTwoServesBothSidesButNotIsolatedNode() {
-        Plan plan = loadPlan("one_partition_two_outcomes");
+        ComparisonPlan plan = loadPlan("one_partition_two_outcomes");
         plan.systems[1].config.eventualSettings.rules = {2, 2};
         plan.script = {{VirtualTime::ofMs(5000), "cut 1,2<->3,4,5"}, {VirtualTime::ofMs(9000), "cut 1<->2"}};
         const auto read = parsePlan(format(plan), "f");
         QVERIFY(read.ok());
         Comparison comparison(*read);
         comparison.runUntil(VirtualTime::ofMs(8900));
-        const System& system = comparison.systems()[1];
+        const ComparedSystem& system = comparison.systems()[1];
         QVERIFY(system.atRiskWriteCount() > 0);
         comparison.runUntil(VirtualTime::ofMs(14000));
         QVERIFY(!system.firstViolation());
@@ -457,23 +457,23 @@ private slots:
     /// Clients that read before writing lose no writes in a partition. They see the values from both sides and replace
     /// them.
     void siblingsPreventLostWrites() {
-        Plan plan = loadPlan("one_partition_two_outcomes");
+        ComparisonPlan plan = loadPlan("one_partition_two_outcomes");
         plan.systems[1].config.eventualSettings.rules.keepsSiblings = true;
         const auto read = parsePlan(format(plan), "f");
         QVERIFY(read.ok());
         Comparison comparison(*read);
         comparison.runUntil(read->endTime);
-        System& system = comparison.systems()[1];
+        ComparedSystem& system = comparison.systems()[1];
         QVERIFY2(!system.firstViolation(),
                  system.firstViolation() ? system.firstViolation()->text.english.c_str() : "");
         QVERIFY(system.rejections().empty());
         const Availability all = availabilityOf(system.history(), read->workload.deadline, {}, HealedAt);
-        QCOMPARE(all.overall.succeeded, all.overall.eligibleRequestCount);
+        QCOMPARE(all.overall.successCount, all.overall.eligibleRequestCount);
         QCOMPARE(system.atRiskWriteCount(), 0U);
-        QCOMPARE(countLostWrites(system.history(), system.lineage(), system.partitions()).count(), 0U);
+        QCOMPARE(countLostWrites(system.history(), system.lineage(), system.partitions()).totalCount(), 0U);
         QVERIFY(system.lineage().mergeCount() > 0);
         QVERIFY(std::ranges::any_of(system.history(), [](const Operation& op) { return !op.siblings.empty(); }));
-        QVERIFY(system.simulator().converged());
+        QVERIFY(system.simulator().hasConverged());
         std::string together;
         trace::StreamWriter(together, system.simulator().ensembleSettings()).write(system.takeBatch());
         QVERIFY(scenario::run(system.toScenario()).trace == together);

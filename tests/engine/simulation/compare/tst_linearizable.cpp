@@ -26,7 +26,7 @@ Operation op(bool isWrite, const std::string& value, std::int64_t invoked, std::
 
 /// Returns whether the operations have an order that respects real time and in which each read returns the latest
 /// write. A write with an unknown outcome may be omitted, or may take effect long after it ended.
-bool searchFrom(const History& history, std::uint32_t done, const std::string& value) {
+bool searchFrom(const OperationHistory& history, std::uint32_t done, const std::string& value) {
     const auto has = [&](std::size_t i) { return (done >> i & 1U) != 0; };
     const auto endOf = [&](const Operation& o) {
         return o.outcome == OperationOutcome::Ok ? o.completedAt : VirtualTime::never();
@@ -49,16 +49,16 @@ bool searchFrom(const History& history, std::uint32_t done, const std::string& v
 class TestLinearizable : public QObject {
     Q_OBJECT
 
-    static History randomHistory(Rng& rng) {
-        History out;
-        const auto writes = static_cast<int>(rng.between(1, 4));
-        const auto reads = static_cast<int>(rng.between(1, 4));
+    static OperationHistory randomHistory(Rng& rng) {
+        OperationHistory out;
+        const auto writes = static_cast<int>(rng.uniformBetween(1, 4));
+        const auto reads = static_cast<int>(rng.uniformBetween(1, 4));
         for (int i = 1; i <= writes + reads; ++i) {
             const bool isWrite = i <= writes;
-            const std::int64_t invoked = rng.between(0, 12);
-            const std::int64_t ended = invoked + rng.between(0, 6);
-            const std::string value = std::to_string(isWrite ? i : static_cast<int>(rng.between(0, writes)));
-            const bool isUnknown = isWrite && rng.chance(1, 5);
+            const std::int64_t invoked = rng.uniformBetween(0, 12);
+            const std::int64_t ended = invoked + rng.uniformBetween(0, 6);
+            const std::string value = std::to_string(isWrite ? i : static_cast<int>(rng.uniformBetween(0, writes)));
+            const bool isUnknown = isWrite && rng.withProbability(1, 5);
             out.push_back(
                 op(isWrite, value, invoked, ended, isUnknown ? OperationOutcome::Unknown : OperationOutcome::Ok));
         }
@@ -72,8 +72,8 @@ private slots:
         int yes = 0;
         constexpr int Runs = 100'000;
         for (int run = 0; run < Runs; ++run) {
-            const History history = randomHistory(rng);
-            const bool found = searchFrom(history, 0, InitialValue);
+            const OperationHistory history = randomHistory(rng);
+            const bool found = searchFrom(history, 0, InitialRegisterValue);
             yes += found ? 1 : 0;
             if (found) QCOMPARE(countStaleReads(history).count, 0U);
             if (found == !findContradiction(history)) continue;
@@ -94,8 +94,8 @@ private slots:
         Rng rng(12);
         int broken = 0;
         for (int run = 0; run < 20'000; ++run) {
-            const History history = randomHistory(rng);
-            const History anomaly = findLinearizabilityAnomaly(history);
+            const OperationHistory history = randomHistory(rng);
+            const OperationHistory anomaly = findLinearizabilityAnomaly(history);
             QCOMPARE(anomaly.empty(), !findContradiction(history));
             if (anomaly.empty()) continue;
             ++broken;
@@ -107,8 +107,8 @@ private slots:
     }
 
     void anomalyShowsStaleReadAfterMissedWrite() {
-        const History history{op(true, "1", 0, 2),  op(false, "1", 3, 4),   op(true, "2", 5, 7),
-                              op(false, "2", 8, 9), op(false, "1", 10, 11), op(false, "2", 12, 13)};
+        const OperationHistory history{op(true, "1", 0, 2),  op(false, "1", 3, 4),   op(true, "2", 5, 7),
+                                       op(false, "2", 8, 9), op(false, "1", 10, 11), op(false, "2", 12, 13)};
         QStringList shown;
         for (const Operation& o : findLinearizabilityAnomaly(history))
             shown << QString::fromStdString((o.isWrite ? "write " : "read ") + o.value);
@@ -118,12 +118,12 @@ private slots:
     /// A partitioned leader exposes its last, unacknowledged write while the majority side continues. The
     /// counterexample must end with that stale read, not with a correct one.
     void unacknowledgedValueBecomesStale() {
-        const History history{op(true, "1", 0, 5, OperationOutcome::Unknown),
-                              op(true, "2", 5, 7),
-                              op(false, "1", 8, 9),
-                              op(false, "2", 10, 11),
-                              op(true, "3", 12, 13),
-                              op(false, "1", 15, 16)};
+        const OperationHistory history{op(true, "1", 0, 5, OperationOutcome::Unknown),
+                                       op(true, "2", 5, 7),
+                                       op(false, "1", 8, 9),
+                                       op(false, "2", 10, 11),
+                                       op(true, "3", 12, 13),
+                                       op(false, "1", 15, 16)};
         const StaleReadStats old = countStaleReads(history);
         QCOMPARE(old.count, 1U);
         QCOMPARE(old.maxStaleness.us, 2);
@@ -134,9 +134,9 @@ private slots:
     }
 
     void canceledWriteMustNotBeVisible() {
-        const History seen{op(true, "1", 0, 5, OperationOutcome::Withdrawn), op(false, "1", 6, 7)};
+        const OperationHistory seen{op(true, "1", 0, 5, OperationOutcome::Withdrawn), op(false, "1", 6, 7)};
         QVERIFY(findContradiction(seen));
-        const History unseen{op(true, "1", 0, 5, OperationOutcome::Withdrawn), op(false, "0", 6, 7)};
+        const OperationHistory unseen{op(true, "1", 0, 5, OperationOutcome::Withdrawn), op(false, "0", 6, 7)};
         QVERIFY(!findContradiction(unseen));
     }
 };

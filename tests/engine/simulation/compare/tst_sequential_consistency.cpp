@@ -19,7 +19,7 @@ using Client = std::pair<NodeId, bool>;
 using Values = std::map<std::uint32_t, std::string>;
 
 /// Returns whether the remaining operations have a valid order that respects each client's program order.
-bool searchFrom(const std::map<Client, History>& clients, const std::map<Client, std::size_t>& done,
+bool searchFrom(const std::map<Client, OperationHistory>& clients, const std::map<Client, std::size_t>& done,
                 const Values& values) {
     bool allDone = true;
     for (const auto& [client, operations] : clients) {
@@ -28,7 +28,7 @@ bool searchFrom(const std::map<Client, History>& clients, const std::map<Client,
         allDone = false;
         const Operation& next = operations[index];
         const auto value = values.find(next.key);
-        if (!next.isWrite && next.value != (value == values.end() ? InitialValue : value->second)) continue;
+        if (!next.isWrite && next.value != (value == values.end() ? InitialRegisterValue : value->second)) continue;
         auto doneNext = done;
         ++doneNext[client];
         Values valuesNext = values;
@@ -38,8 +38,8 @@ bool searchFrom(const std::map<Client, History>& clients, const std::map<Client,
     return allDone;
 }
 
-bool isSequential(const History& history) {
-    std::map<Client, History> clients;
+bool isSequential(const OperationHistory& history) {
+    std::map<Client, OperationHistory> clients;
     std::map<Client, std::size_t> done;
     for (const Operation& op : history) {
         clients[{op.node, op.isWrite}].push_back(op);
@@ -49,7 +49,7 @@ bool isSequential(const History& history) {
 }
 
 /// Returns the lineage of a store in which greater values are later writes.
-Lineage lineageOf(const History& history) {
+WriteLineage lineageOf(const OperationHistory& history) {
     trace::Batch batch;
     const auto keep = [&batch](std::uint32_t key, const std::string& value) {
         const auto number = static_cast<std::uint32_t>(batch.txns.size() + 1);
@@ -61,18 +61,18 @@ Lineage lineageOf(const History& history) {
         batch.records.push_back({number, {}, 0, NodeId{1}, trace::VersionStored{trace::TxnRef{number}, {}}});
     };
     for (const std::uint32_t key : {0U, 1U})
-        keep(key, InitialValue);
+        keep(key, InitialRegisterValue);
     for (const Operation& op : history)
         if (op.isWrite) keep(op.key, op.value);
     trace::Tables tables;
     tables.append({}, batch.txns);
-    Lineage out;
+    WriteLineage out;
     out.observe(batch, tables);
     return out;
 }
 
 /// Returns whether any client sees the value of a register decrease.
-bool goesBack(const History& history) {
+bool goesBack(const OperationHistory& history) {
     for (auto later = history.begin(); later != history.end(); ++later)
         for (auto op = history.begin(); op != later; ++op)
             if (op->node == later->node && op->isWrite == later->isWrite && op->key == later->key &&
@@ -82,8 +82,8 @@ bool goesBack(const History& history) {
 }
 
 /// The operations must not overlap, so that real time allows only one order.
-bool isLinearizable(const History& history) {
-    Values values{{0, InitialValue}, {1, InitialValue}};
+bool isLinearizable(const OperationHistory& history) {
+    Values values{{0, InitialRegisterValue}, {1, InitialRegisterValue}};
     for (const Operation& op : history) {
         if (op.isWrite) values[op.key] = op.value;
         if (values[op.key] != op.value) return false;
@@ -95,20 +95,20 @@ class TestSequentialConsistency : public QObject {
     Q_OBJECT
 
     /// Returns a random history of two writers and two readers on two registers. All writes succeed.
-    static History randomHistory(Rng& rng) {
-        History out;
-        const std::int64_t writes = rng.between(2, 4);
+    static OperationHistory randomHistory(Rng& rng) {
+        OperationHistory out;
+        const std::int64_t writes = rng.uniformBetween(2, 4);
         for (std::int64_t i = 1; i <= writes + 6; ++i) {
             Operation op;
             op.isWrite = i <= writes;
-            op.node = NodeId{static_cast<std::uint16_t>(rng.between(1, 2))};
-            op.key = static_cast<std::uint32_t>(rng.below(2));
+            op.node = NodeId{static_cast<std::uint16_t>(rng.uniformBetween(1, 2))};
+            op.key = static_cast<std::uint32_t>(rng.uniformBelow(2));
             op.value = std::to_string(i);
             op.outcome = OperationOutcome::Ok;
             if (!op.isWrite) {  // reads the initial value or that of a random write
-                const auto shown = static_cast<std::size_t>(rng.between(0, writes));
+                const auto shown = static_cast<std::size_t>(rng.uniformBetween(0, writes));
                 if (shown > 0) op.key = out[shown - 1].key;
-                op.value = shown > 0 ? out[shown - 1].value : InitialValue;
+                op.value = shown > 0 ? out[shown - 1].value : InitialRegisterValue;
             }
             out.push_back(op);
         }
@@ -121,7 +121,7 @@ private slots:
         int inexplicable = 0;
         int denied = 0;
         for (int run = 0; run < Runs; ++run) {
-            const History history = randomHistory(rng);
+            const OperationHistory history = randomHistory(rng);
             const bool isDenied = violatesSequentialConsistency(history);
             const bool isExplained = isSequential(history);
             QVERIFY(!(isDenied && isExplained));
@@ -138,9 +138,9 @@ private slots:
         Rng rng(6);
         std::map<ConsistencyLevel, int> verdicts;
         for (int run = 0; run < Runs; ++run) {
-            History history = randomHistory(rng);
+            OperationHistory history = randomHistory(rng);
             for (Operation& op : history)
-                op.invokedAt = VirtualTime{rng.between(0, 1000)};
+                op.invokedAt = VirtualTime{rng.uniformBetween(0, 1000)};
             std::ranges::stable_sort(history, {}, &Operation::invokedAt);
             VirtualTime now;
             for (Operation& op : history)

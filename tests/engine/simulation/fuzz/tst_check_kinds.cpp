@@ -4,7 +4,7 @@
 
 #include "engine/invariants/committed_tree.h"
 #include "engine/simulation/fuzz/fuzz_campaign.h"
-#include "engine/simulation/scenario/runner.h"
+#include "engine/simulation/scenario/scenario_runner.h"
 
 namespace tst_check_kinds {
 
@@ -25,7 +25,7 @@ private slots:
         QFETCH(quint64, seed);
         const auto parsed = scenario::parse(campaign::fuzzWithSeed({seed, replicas}).reproducingScenario, "seed");
         QVERIFY(parsed.ok());
-        scenario::Runner runner(*parsed);
+        scenario::ScenarioRunner runner(*parsed);
         runner.run();
         const trace::Batch batch = runner.takeBatch();
         QVERIFY(batch.records.size() > 1000);

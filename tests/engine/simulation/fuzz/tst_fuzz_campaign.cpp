@@ -6,7 +6,7 @@
 #include "engine/simulation/cli/report.h"
 #include "engine/simulation/cli/trace_json.h"
 #include "engine/simulation/fuzz/fuzz_campaign.h"
-#include "engine/simulation/scenario/runner.h"
+#include "engine/simulation/scenario/scenario_runner.h"
 
 namespace tst_fuzz_campaign {
 
@@ -20,7 +20,7 @@ private slots:
         const SeedResult a = fuzzWithSeed({7, 3});
         const SeedResult b = fuzzWithSeed({7, 3});
         QCOMPARE(a.reproducingScenario, b.reproducingScenario);
-        QCOMPARE(a.totals.records, b.totals.records);
+        QCOMPARE(a.totals.traceRecordCount, b.totals.traceRecordCount);
         QVERIFY(fuzzWithSeed({8, 3}).reproducingScenario != a.reproducingScenario);
     }
 
@@ -28,7 +28,7 @@ private slots:
         const FuzzResult both = runFuzzCampaign({11, 12, 3, {}});
         const FuzzResult first = runFuzzCampaign({11, 11, 3, {}});
         const FuzzResult second = runFuzzCampaign({12, 12, 3, {}});
-        QCOMPARE(both.totals.records, first.totals.records + second.totals.records);
+        QCOMPARE(both.totals.traceRecordCount, first.totals.traceRecordCount + second.totals.traceRecordCount);
         QCOMPARE(both.totals.committedOperations, first.totals.committedOperations + second.totals.committedOperations);
     }
 
@@ -55,7 +55,7 @@ private slots:
     }
 
     void flagsNondeterministicTrace() {
-        MetaChecks meta;
+        FuzzerSelfChecks meta;
         QVERIFY(!meta.checkDeterminism(7, 7));
         QVERIFY(meta.checkDeterminism(7, 8));
         QCOMPARE(meta.statuses()[0].id, std::string("M-01"));
@@ -71,9 +71,9 @@ private slots:
             "f");
         QVERIFY2(failing.ok(), failing.ok() ? "" : failing.error().message().c_str());
         scenario::Scenario less = *failing;
-        std::vector<scenario::Step>& steps = less.steps.detach();
+        std::vector<scenario::ScenarioStep>& steps = less.steps.detach();
         steps.erase(steps.end() - 4);  // the step `disk 1 wipe`
-        MetaChecks meta;
+        FuzzerSelfChecks meta;
         QVERIFY(!meta.checkShrinking(*failing, *failing, "Z-08"));
         QVERIFY(meta.checkShrinking(*failing, less, "Z-08"));
         QVERIFY(!meta.checkShrinking(less, less, "Z-08"));  // the run to be shrunk does not violate Z-08
@@ -84,8 +84,8 @@ private slots:
 
     void ignoresShrinkOfAssertionFailure() {
         scenario::Scenario broken;
-        broken.config.voters = 0;
-        MetaChecks meta;
+        broken.config.voterCount = 0;
+        FuzzerSelfChecks meta;
         QVERIFY(!meta.checkShrinking(broken, broken, "internal"));
         QCOMPARE(meta.statuses()[1].exercisedCount, std::uint64_t{0});
     }
@@ -103,11 +103,11 @@ private slots:
         const SeedResult r = fuzzWithSeed({static_cast<std::uint64_t>(seed), replicas});
         const auto parsed = scenario::parse(r.reproducingScenario, "seed");
         QVERIFY2(parsed.ok(), parsed.ok() ? "" : parsed.error().message().c_str());
-        scenario::Runner runner(*parsed);
+        scenario::ScenarioRunner runner(*parsed);
         runner.runUntil(r.totals.simulatedTime);
         runner.run();
         QVERIFY2(!runner.failure(), runner.failure() ? runner.failure()->message().c_str() : "");
-        QCOMPARE(runner.takeBatch().records.size(), r.totals.records);
+        QCOMPARE(runner.takeBatch().records.size(), r.totals.traceRecordCount);
     }
 
     void seedProducesEnoughActivity() {
@@ -116,7 +116,7 @@ private slots:
         QVERIFY(!r.hasTooLittleActivity());
         QVERIFY(r.totals.acknowledgedOperations >= 50);
         QVERIFY(r.totals.leaderChanges >= 1);
-        QVERIFY(r.totals.faults > 0);
+        QVERIFY(r.totals.faultCommandCount > 0);
     }
 
     /// With this seed, the leader survives the whole fault phase, so the campaign must force a leader change.
@@ -141,12 +141,12 @@ private slots:
         SeedResult r;
         QVERIFY(r.hasTooLittleActivity());
         r.totals.acknowledgedOperations = 50;
-        r.totals.epochs = 2;
+        r.totals.epochChanges = 2;
         r.totals.leaderChanges = 1;
         QVERIFY(!r.hasTooLittleActivity());
         r.totals.leaderChanges = 0;
         QVERIFY(r.hasTooLittleActivity());
-        r.replicas = 2;
+        r.replicaCount = 2;
         QVERIFY(!r.hasTooLittleActivity());
         r.totals.acknowledgedOperations = 49;
         QVERIFY(r.hasTooLittleActivity());
@@ -164,7 +164,7 @@ private slots:
     void reportIncludesSeedAndReplayCommand() {
         FuzzResult r;
         r.seedCount = 3;
-        r.invalidSeeds = {2};
+        r.lowActivitySeeds = {2};
         SeedResult f;
         f.seed = 3;
         f.violatedCheckId = "Z-03";
@@ -189,7 +189,7 @@ private slots:
             "expect response x ok\n",
             "f");
         QVERIFY(s.ok());
-        scenario::Runner runner(*s);
+        scenario::ScenarioRunner runner(*s);
         runner.run();
         const trace::Batch batch = runner.takeBatch();
         const QByteArray text = QByteArray::fromStdString(toJsonLines(batch, runner.simulator().tables()));

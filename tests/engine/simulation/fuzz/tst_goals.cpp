@@ -2,7 +2,7 @@
 // handwritten, and some narrowly miss a goal.
 #include <QTest>
 
-#include "engine/simulation/fuzz/goals.h"
+#include "engine/simulation/fuzz/goal_tracker.h"
 #include "tests/engine/invariants/history.h"
 
 namespace tst_goals {
@@ -48,10 +48,10 @@ class TestGoals : public QObject {
 
 private slots:
     void goalsAreNumberedConsecutively() {
-        QCOMPARE(goals().size(), std::size_t{45});
-        for (std::size_t i = 0; i < goals().size(); ++i)
-            QCOMPARE(goals()[i].number, static_cast<int>(i) + 1);
-        QCOMPARE(idOf(goals()[6]), std::string("W-07"));
+        QCOMPARE(allCoverageGoals().size(), std::size_t{45});
+        for (std::size_t i = 0; i < allCoverageGoals().size(); ++i)
+            QCOMPARE(allCoverageGoals()[i].number, static_cast<int>(i) + 1);
+        QCOMPARE(idOf(allCoverageGoals()[6]), std::string("W-07"));
     }
 
     void detectsOnlyCompleteThreeTwoPartition() {

@@ -1,11 +1,11 @@
-// Tests that OutOfModelFaults injects faults outside the fault model (verification.md 3) only when the ensemble can
-// survive them, and that the generated malformed requests are varied.
+// Tests that DiskCorruptionInjector injects faults outside the fault model (verification.md 3) only when the ensemble
+// can survive them, and that the generated malformed requests are varied.
 #include <QTest>
 
 #include <set>
 
+#include "engine/simulation/fuzz/disk_corruption_injector.h"
 #include "engine/simulation/fuzz/malformed_requests.h"
-#include "engine/simulation/fuzz/out_of_model_faults.h"
 #include "tests/engine/invariants/history.h"
 
 namespace tst_out_of_model_faults {
@@ -38,11 +38,11 @@ History ensemble(int onThree, std::uint32_t epochOfThree = 1) {
     return h;
 }
 
-/// Returns all commands that OutOfModelFaults generates after the trace `h`, for the seeds 0 to `draws` - 1.
+/// Returns all commands that DiskCorruptionInjector generates after the trace `h`, for the seeds 0 to `draws` - 1.
 std::vector<std::string> drawn(const History& h, int draws) {
     std::vector<std::string> out;
     for (int seed = 0; seed < draws; ++seed) {
-        OutOfModelFaults faults(Membership::ofSize(3, 0));
+        DiskCorruptionInjector faults(Membership::ofSize(3, 0));
         for (const trace::Record& r : h.records())
             faults.observe(r, h.tables());
         Rng rng(static_cast<std::uint64_t>(seed));
@@ -85,7 +85,7 @@ private slots:
     void targetsAtMostOneReplicaPerRun() {
         const History h = ensemble(4);
         for (std::uint64_t seed = 0; seed < 200; ++seed) {
-            OutOfModelFaults faults(Membership::ofSize(3, 0));
+            DiskCorruptionInjector faults(Membership::ofSize(3, 0));
             for (const trace::Record& r : h.records())
                 faults.observe(r, h.tables());
             Rng rng(seed);

@@ -42,17 +42,17 @@ public:
         } else if (e.kind == Sync) {
             feed(e.node, FinishSync{});
         } else if (e.kind == Fire) {
-            if (e.timer == TimerKind::Notification) ++m_used.resends;
-            if (isTimeout(e.timer)) ++m_used.timeouts;
+            if (e.timer == TimerKind::Notification) ++m_used.resendCount;
+            if (isTimeout(e.timer)) ++m_used.timeoutCount;
             feed(e.node, FireTimer{e.timer});
         } else if (e.kind == Propose) {
-            feed(e.node, ProposeTxn{++m_used.transactions});
+            feed(e.node, ProposeTxn{++m_used.txnCount});
         } else if (e.kind == Reset) {
-            ++m_used.resets;
+            ++m_used.resetCount;
             feed(e.node, BreakConnection{e.peer});
             feed(e.peer, BreakConnection{e.node});
         } else if (e.kind == Kill) {
-            ++m_used.crashes;
+            ++m_used.crashCount;
             std::erase_if(m_votes, [&](const auto& v) { return v.first.second == e.node; });
             feed(e.node, KillProcess{});
         } else {
@@ -69,23 +69,23 @@ public:
         for (const auto& [link, queue] : m_queues)
             if (!queue.empty()) out.push_back({DeliverPacket, link.first, link.second});
         for (const auto& [id, node] : m_nodes) {
-            if (!node.alive()) out.push_back({Restart, id, {}});
-            if (!node.alive()) continue;
-            if (node.syncing()) out.push_back({Sync, id, {}});
-            if (m_used.crashes < bounds.crashes) out.push_back({Kill, id, {}});
-            if (node.canPropose() && m_used.transactions < bounds.transactions) out.push_back({Propose, id, {}});
+            if (!node.isAlive()) out.push_back({Restart, id, {}});
+            if (!node.isAlive()) continue;
+            if (node.isSyncing()) out.push_back({Sync, id, {}});
+            if (m_used.crashCount < bounds.crashCount) out.push_back({Kill, id, {}});
+            if (node.canPropose() && m_used.txnCount < bounds.txnCount) out.push_back({Propose, id, {}});
             for (int t = 0; t <= static_cast<int>(TimerKind::ContainerTick); ++t) {
                 const auto timer = static_cast<TimerKind>(t);
                 const bool allowed = timer == TimerKind::Notification
-                                         ? m_used.resends < bounds.resends
-                                         : !isTimeout(timer) || m_used.timeouts < bounds.timeouts;
+                                         ? m_used.resendCount < bounds.resendCount
+                                         : !isTimeout(timer) || m_used.timeoutCount < bounds.timeoutCount;
                 if (node.hasTimer(timer) && allowed) out.push_back({Fire, id, {}, timer});
             }
         }
-        if (m_used.resets >= bounds.resets) return out;
+        if (m_used.resetCount >= bounds.resetCount) return out;
         for (const auto& [a, first] : m_nodes)
             for (const auto& [b, second] : m_nodes)
-                if (a < b && first.alive() &&
+                if (a < b && first.isAlive() &&
                     (first.connectedPeers().contains(b) || second.connectedPeers().contains(a)))
                     out.push_back({Reset, a, b});
         return out;
@@ -96,7 +96,7 @@ public:
     Encoding encode() const {
         StateEncoding out;
         for (const auto& [id, node] : m_nodes)
-            node.appendState(out);
+            node.encodeState(out);
         for (const auto& [link, vote] : m_votes) {
             addLink(link, out);
             zab::appendState(zab::PeerMessage{vote}, out);
@@ -110,9 +110,9 @@ public:
                 if (message) zab::appendState(*message, out);
             }
         }
-        m_ghost.appendState(out);
+        m_ghost.encodeState(out);
         for (const std::uint8_t n :
-             {m_used.crashes, m_used.resets, m_used.transactions, m_used.timeouts, m_used.resends})
+             {m_used.crashCount, m_used.resetCount, m_used.txnCount, m_used.timeoutCount, m_used.resendCount})
             out.add(n);
         return out.words();
     }
@@ -127,7 +127,7 @@ public:
         };
         for (const auto& [id, node] : m_nodes) {
             StateEncoding part;
-            node.appendState(part);
+            node.encodeState(part);
             add(part);
         }
         for (const auto& [from, sender] : m_nodes) {
@@ -145,11 +145,11 @@ public:
             }
         }
         StateEncoding ghost;
-        m_ghost.appendState(ghost);
+        m_ghost.encodeState(ghost);
         add(ghost);
-        out.add(std::uint64_t{m_used.crashes} | std::uint64_t{m_used.resets} << 8U |
-                std::uint64_t{m_used.transactions} << 16U | std::uint64_t{m_used.timeouts} << 24U |
-                std::uint64_t{m_used.resends} << 32U);
+        out.add(std::uint64_t{m_used.crashCount} | std::uint64_t{m_used.resetCount} << 8U |
+                std::uint64_t{m_used.txnCount} << 16U | std::uint64_t{m_used.timeoutCount} << 24U |
+                std::uint64_t{m_used.resendCount} << 32U);
         out.add(m_broken);
         return fingerprintOf(out);
     }
@@ -211,7 +211,7 @@ private:
     void take(NodeId from, const SentMessage& sent) {
         const ModelNode& receiver = m_nodes.at(sent.to);
         if (const auto* vote = std::get_if<zab::Notification>(&sent.message)) {
-            if (receiver.alive()) m_votes[{from, sent.to}] = *vote;
+            if (receiver.isAlive()) m_votes[{from, sent.to}] = *vote;
         } else if (receiver.connectedPeers().contains(from)) {
             m_queues[{from, sent.to}].push_back(sent.message);
         }

@@ -32,15 +32,17 @@ public:
     /// Makes a random move that a user could make.
     void makeRandomMove(Rng& rng) {
         static constexpr const char* Values[] = {"tea", "coffee", "cocoa"};
-        const std::string proposer = "P" + std::to_string(rng.between(1, 2));
+        const std::string proposer = "P" + std::to_string(rng.uniformBetween(1, 2));
         const std::string acceptor =
-            "A" + std::to_string(rng.between(1, m_simulator.config().paxosSettings.rules.acceptors.size()));
-        if (rng.chance(1, 12)) execute("propose " + proposer + " " + Values[rng.below(3)]);
-        if (rng.chance(1, 40))
-            execute((rng.chance(1, 2) ? "kill " : "restart ") + (rng.chance(1, 2) ? proposer : acceptor));
+            "A" + std::to_string(rng.uniformBetween(1, m_simulator.config().paxosSettings.rules.acceptors.size()));
+        if (rng.withProbability(1, 12)) execute("propose " + proposer + " " + Values[rng.uniformBelow(3)]);
+        if (rng.withProbability(1, 40))
+            execute((rng.withProbability(1, 2) ? "kill " : "restart ") +
+                    (rng.withProbability(1, 2) ? proposer : acceptor));
         if (m_inFlight.empty()) return;
-        const auto message = std::next(m_inFlight.begin(), static_cast<std::ptrdiff_t>(rng.below(m_inFlight.size())));
-        execute((rng.chance(1, 5) ? "drop " : "deliver ") + message->second +
+        const auto message =
+            std::next(m_inFlight.begin(), static_cast<std::ptrdiff_t>(rng.uniformBelow(m_inFlight.size())));
+        execute((rng.withProbability(1, 5) ? "drop " : "deliver ") + message->second +
                 " sent=" + std::to_string(message->first));
     }
     const std::set<std::string>& chosen() const { return m_chosen; }
@@ -53,7 +55,7 @@ private:
         out.paxosSettings.rules =
             PaxosRules::withSeparateRoles(2, acceptors + (variant == ProtocolVariant::HalfQuorum ? 1 : 0), 1);
         out.paxosSettings.rules.variant = variant;
-        out.paxosSettings.backoff = Backoff::None;
+        out.paxosSettings.backoff = BackoffPolicy::None;
         return out;
     }
     void follow() {
@@ -134,7 +136,7 @@ private slots:
                 if (events.empty() || isWon) break;
                 for (const PaxosGame::Event& event : events)
                     QVERIFY(game.minStepsToViolation(game.apply(state, event)) + 1 >= left);
-                state = game.apply(state, events[rng.below(events.size())]);
+                state = game.apply(state, events[rng.uniformBelow(events.size())]);
             }
         }
         QVERIFY(won > 0);

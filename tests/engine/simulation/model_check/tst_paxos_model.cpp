@@ -70,9 +70,9 @@ private slots:
         QFETCH(const int, values);
         PaxosModel model(PaxosRules::withSeparateRoles(ballots, acceptors, 0), static_cast<std::size_t>(values));
         const auto result = Search<PaxosModel>(model, {}).run();
-        QTEST(quint64(result.states), "states");
-        QTEST(quint32(result.depth + 1), "levels");
-        QVERIFY(result.complete);
+        QTEST(quint64(result.stateCount), "states");
+        QTEST(quint32(result.maxDepthReached + 1), "levels");
+        QVERIFY(result.isComplete);
         QVERIFY(!result.violation);
     }
 
@@ -107,7 +107,8 @@ private slots:
         QFETCH(const int, acceptors);
         PaxosModel model(rulesOf(3, acceptors, variant), 2);
         ReachableValues reachable(model);
-        const std::set<paxos::Value> all{std::string(PaxosModel::Values[0]), std::string(PaxosModel::Values[1])};
+        const std::set<paxos::Value> all{std::string(PaxosModel::ProposalValues[0]),
+                                         std::string(PaxosModel::ProposalValues[1])};
         std::map<Fingerprint, PaxosModel::State> seen{{model.fingerprint(model.initial()), model.initial()}};
         std::vector<PaxosModel::State> waiting{model.initial()};
         int decided = 0;

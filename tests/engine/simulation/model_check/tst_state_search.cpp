@@ -14,13 +14,13 @@ private slots:
     void stopsAtDepthAndStateLimits() {
         PaxosModel model(PaxosRules::withSeparateRoles(2, 3, 0), 1);
         const auto shallow = Search<PaxosModel>(model, {3, 1'000'000}).run();
-        QCOMPARE(shallow.depth, 3U);
-        QVERIFY(!shallow.complete);
+        QCOMPARE(shallow.maxDepthReached, 3U);
+        QVERIFY(!shallow.isComplete);
         const auto few = Search<PaxosModel>(model, {100, 50}).run();
-        QVERIFY(few.states > 50 && few.states < 100);
-        QVERIFY(!few.complete);
+        QVERIFY(few.stateCount > 50 && few.stateCount < 100);
+        QVERIFY(!few.isComplete);
         const auto all = Search<PaxosModel>(model, {16, 1'000'000}).run();
-        QCOMPARE(all.states, 1681U);
+        QCOMPARE(all.stateCount, 1681U);
     }
 
     void pathLeadsToViolation() {

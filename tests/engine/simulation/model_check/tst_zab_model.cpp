@@ -5,7 +5,7 @@
 
 #include "engine/base/rng.h"
 #include "engine/simulation/model_check/model_checker.h"
-#include "engine/simulation/scenario/runner.h"
+#include "engine/simulation/scenario/scenario_runner.h"
 #include "tests/engine/simulation/model_check/plain_ensemble.h"
 
 namespace tst_zab_model {
@@ -63,22 +63,22 @@ private:
 };
 
 std::set<Fingerprint> explored(const ModelCheckPlan& plan, const ModelBounds& bounds, CachingMode caching) {
-    ZabModel model(modelConfig(), plan.voters, caching);
-    model.setInitialState(replayEvents(model, plan.events), bounds);
+    ZabModel model(modelConfig(), plan.voterCount, caching);
+    model.setInitialState(replayEvents(model, plan.setupEvents), bounds);
     Search<ZabModel> search(model, {Depth, 10'000'000});
     const auto result = search.run();
-    if (result.violation) qWarning("%s: %s", result.violation->checkId.c_str(), result.violation->text.c_str());
+    if (result.violation) qWarning("%s: %s", result.violation->checkId.c_str(), result.violation->description.c_str());
     return {search.fingerprints().begin(), search.fingerprints().end()};
 }
 
 ModelBounds total(const ModelCheckPlan& plan) {
-    ZabModel model(modelConfig(), plan.voters);
-    ModelBounds out = replayEvents(model, plan.events).eventCounts;
-    out.crashes = static_cast<std::uint8_t>(out.crashes + plan.bounds.crashes);
-    out.resets = static_cast<std::uint8_t>(out.resets + plan.bounds.resets);
-    out.transactions = static_cast<std::uint8_t>(out.transactions + plan.bounds.transactions);
-    out.timeouts = static_cast<std::uint8_t>(out.timeouts + plan.bounds.timeouts);
-    out.resends = static_cast<std::uint8_t>(out.resends + plan.bounds.resends);
+    ZabModel model(modelConfig(), plan.voterCount);
+    ModelBounds out = replayEvents(model, plan.setupEvents).eventCounts;
+    out.crashCount = static_cast<std::uint8_t>(out.crashCount + plan.bounds.crashCount);
+    out.resetCount = static_cast<std::uint8_t>(out.resetCount + plan.bounds.resetCount);
+    out.txnCount = static_cast<std::uint8_t>(out.txnCount + plan.bounds.txnCount);
+    out.timeoutCount = static_cast<std::uint8_t>(out.timeoutCount + plan.bounds.timeoutCount);
+    out.resendCount = static_cast<std::uint8_t>(out.resendCount + plan.bounds.resendCount);
     return out;
 }
 
@@ -95,8 +95,8 @@ std::vector<ModelEvent> randomWalk(ZabModel& model, const ModelBounds& bounds, s
         // Faults are enabled in every state. Without a bias, the walk would use them all before a leader is elected.
         const auto isNotFault = [](const ModelEvent& e) { return e.kind <= ModelEvent::Kind::Sync; };
         const auto end = std::stable_partition(events.begin(), events.end(), isNotFault);
-        if (end != events.begin() && rng.chance(9, 10)) events.erase(end, events.end());
-        out.push_back(events[rng.below(events.size())]);
+        if (end != events.begin() && rng.withProbability(9, 10)) events.erase(end, events.end());
+        out.push_back(events[rng.uniformBelow(events.size())]);
         state = model.apply(state, out.back());
     }
     return out;
@@ -125,8 +125,8 @@ private slots:
         QVERIFY(withCaches == without);
 
         HistoryGraph histories;
-        PlainEnsemble start(p.voters, histories);
-        for (const ModelEvent& event : p.events)
+        PlainEnsemble start(p.voterCount, histories);
+        for (const ModelEvent& event : p.setupEvents)
             start.perform(event);
         DeepeningWalk walk(total(p));
         walk.run(start);
@@ -150,13 +150,13 @@ private slots:
             model.setInitialState(start, {});
             const ZabModel::State end = replayEvents(model, walk);
             const scenario::Scenario schedule = buildReplayScenario(model, walk, "walk");
-            scenario::Runner runner(schedule);
+            scenario::ScenarioRunner runner(schedule);
             runner.run();
             const std::string seedText = "seed " + std::to_string(seed) + ": ";
             QVERIFY2(!runner.failure(), runner.failure() ? (seedText + runner.failure()->message()).c_str() : "");
             QCOMPARE(QString::fromStdString(seedText + runner.simulator().status()),
                      QString::fromStdString(seedText + model.status(end)));
-            QCOMPARE(runner.report().unexpectedViolations, 0U);
+            QCOMPARE(runner.report().unexpectedViolationCount, 0U);
             served += model.status(end).find("serving") != std::string::npos ? 1 : 0;
         }
         QVERIFY(served > 5);
@@ -170,7 +170,7 @@ private slots:
         const scenario::Scenario schedule = buildReplayScenario(model, walk, "a \"walk\"");
         const auto again = planModelCheck(parsed(scenario::format(schedule)));
         QVERIFY2(again.ok(), again.ok() ? "" : again.error().message().c_str());
-        QVERIFY(again->events == walk);
+        QVERIFY(again->setupEvents == walk);
     }
 
     void findsNoViolationInEngine() {
@@ -180,15 +180,15 @@ private slots:
         QVERIFY(e.ok());
         QVERIFY(!e->searchStats.violation);
         QVERIFY(!e->counterexample);
-        QVERIFY(e->searchStats.states > 1000);
-        QCOMPARE(e->searchStats.depth, 10U);
+        QVERIFY(e->searchStats.stateCount > 1000);
+        QCOMPARE(e->searchStats.maxDepthReached, 10U);
     }
 
     void stateSpaceIsFinite() {
         const auto e = modelCheck(parsed("ensemble zab replicas=3\nwait 1ms\n"), {1000, 1'000'000});
         QVERIFY(e.ok());
-        QVERIFY(e->searchStats.complete);
-        QVERIFY(e->searchStats.depth > 20);
+        QVERIFY(e->searchStats.isComplete);
+        QVERIFY(e->searchStats.maxDepthReached > 20);
     }
 
     void rejectsUnsupportedScenario_data() {

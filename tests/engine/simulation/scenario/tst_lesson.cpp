@@ -1,7 +1,7 @@
 // Tests lessons: their syntax, where they wait for the student, and how task completion is detected.
 #include <QTest>
 
-#include "engine/simulation/scenario/runner.h"
+#include "engine/simulation/scenario/scenario_runner.h"
 
 namespace tst_lesson {
 
@@ -23,16 +23,16 @@ QString parseError(const std::string& text) {
     return parsed ? QString() : QString::fromStdString(parsed.error().message());
 }
 
-Runner startLesson(const std::string& text, std::size_t page = 1) {
+ScenarioRunner startLesson(const std::string& text, std::size_t page = 1) {
     const auto parsed = parse(text, "f");
     if (!parsed) qFatal("%s", parsed.error().message().c_str());
-    Runner runner(*parsed);
+    ScenarioRunner runner(*parsed);
     runner.startLesson(page);
     return runner;
 }
 
 /// Executes a command the way the GUI does.
-void execute(Runner& runner, const std::string& text) {
+void execute(ScenarioRunner& runner, const std::string& text) {
     const auto command = command::parse(text);
     const command::Command resolved = resolveSelectors(*command, runner.simulator());
     const auto response = runner.simulator().execute(*command, trace::CommandSource::User);
@@ -92,7 +92,7 @@ private slots:
     }
 
     void waitsForStudent() {
-        Runner r = startLesson(taskOf("  kill L\n"));
+        ScenarioRunner r = startLesson(taskOf("  kill L\n"));
         const VirtualTime askedAt = r.simulator().now();
         QVERIFY(r.lessonPosition().stage == Stage::Question);
         r.runUntil(askedAt + VirtualTime::ofMs(5000));
@@ -105,7 +105,7 @@ private slots:
         QVERIFY(r.lessonPosition().stage == Stage::Task);
         QVERIFY(r.simulator().now() == askedAt);
         r.completeTaskForStudent();
-        QVERIFY(!r.simulator().alive(NodeId{3}));
+        QVERIFY(!r.simulator().isAlive(NodeId{3}));
         r.runUntil(askedAt + VirtualTime::ofMs(5000));
         QVERIFY(r.lessonPosition().stage == Stage::Explanation);
         r.continueLesson();
@@ -144,7 +144,7 @@ private slots:
         QFETCH(QString, task);
         QFETCH(QString, given);
         QFETCH(bool, done);
-        Runner r = startLesson(taskOf(task.toStdString()));
+        ScenarioRunner r = startLesson(taskOf(task.toStdString()));
         r.continueLesson();
         r.step();
         QVERIFY(r.lessonPosition().stage == Stage::Task);
@@ -154,7 +154,7 @@ private slots:
     }
 
     void countsTaskDoneBeforeAnswering() {
-        Runner r = startLesson(taskOf("  client amy at 1\n  client amy: create /hello \"a\"\n"));
+        ScenarioRunner r = startLesson(taskOf("  client amy at 1\n  client amy: create /hello \"a\"\n"));
         execute(r, "client eve at 1");
         execute(r, "client eve: create /hello \"b\"");
         QVERIFY(r.lessonPosition().stage == Stage::Question);
@@ -164,8 +164,8 @@ private slots:
     }
 
     void resolvesLockHolderToClientName() {
-        Runner r = startLesson("expect leader\nrecipe lock /l\nwait 2s\n" + Question +
-                               "task \"T\"\n  kill holder\nexpect leader\nexplain \"E\"\n");
+        ScenarioRunner r = startLesson("expect leader\nrecipe lock /l\nwait 2s\n" + Question +
+                                       "task \"T\"\n  kill holder\nexpect leader\nexplain \"E\"\n");
         const std::string holder = r.simulator().lockHolder();
         QVERIFY(!holder.empty());
         r.continueLesson();
@@ -176,7 +176,7 @@ private slots:
     }
 
     void doTaskPerformsOnlyRemainingCommands() {
-        Runner r = startLesson("ensemble zab replicas=5\n" + taskOf("  kill 1\n  kill 2,3\n"));
+        ScenarioRunner r = startLesson("ensemble zab replicas=5\n" + taskOf("  kill 1\n  kill 2,3\n"));
         r.continueLesson();
         r.step();
         execute(r, "kill 1");
@@ -185,7 +185,7 @@ private slots:
         QVERIFY(r.lessonPosition().taskCommands == std::vector<std::string>{"kill 2"});
         r.completeTaskForStudent();
         QVERIFY(r.lessonPosition().stage == Stage::Playing);
-        QVERIFY(!r.simulator().alive(NodeId{2}));
+        QVERIFY(!r.simulator().isAlive(NodeId{2}));
     }
 
     /// Each row is named after the stage in which the fault is injected.
@@ -197,7 +197,7 @@ private slots:
     }
     void unrelatedFaultFailsLessonImmediately() {
         QFETCH(int, steps);
-        Runner r = startLesson(taskOf("  kill 3\n"));
+        ScenarioRunner r = startLesson(taskOf("  kill 3\n"));
         if (steps > 0) {
             r.continueLesson();
             r.step();
@@ -212,7 +212,7 @@ private slots:
     /// The next page would describe a state that the ensemble is not in. The student can replay that page.
     void faultAfterExplanationFailsNextPage() {
         const std::string next = Question + "expect leader\nexplain \"F\"\nrestart 1\n";
-        Runner r = startLesson(Preamble + Question + "expect leader\nexplain \"E\"\nkill 1\n" + next);
+        ScenarioRunner r = startLesson(Preamble + Question + "expect leader\nexplain \"E\"\nkill 1\n" + next);
         r.continueLesson();
         r.step();
         execute(r, "kill 2");
@@ -222,7 +222,7 @@ private slots:
     }
 
     void ignoresFaultAfterLastExplanation() {
-        Runner r = startLesson(taskOf("  kill 1\n") + "restart 1\n");
+        ScenarioRunner r = startLesson(taskOf("  kill 1\n") + "restart 1\n");
         r.continueLesson();
         r.step();
         r.completeTaskForStudent();
@@ -235,10 +235,10 @@ private slots:
     void limitsTheStepsBeforeAQuestion() {
         const std::string page = Question + "expect leader\nexplain \"E\"\n";
         const std::string limit = "the run exceeds the limit of 200000 trace records for the steps before a question";
-        const Runner first = startLesson("wait 36000s\n" + page);
+        const ScenarioRunner first = startLesson("wait 36000s\n" + page);
         QVERIFY(first.lessonPosition().stage == Stage::Failed);
         QCOMPARE(first.failure()->message(), "f:1: " + limit);
-        Runner second = startLesson(page + "wait 36000s\n" + page);
+        ScenarioRunner second = startLesson(page + "wait 36000s\n" + page);
         second.continueLesson();
         second.runUntil(VirtualTime::ofMs(10000));
         second.continueLesson();
@@ -248,9 +248,9 @@ private slots:
 
     void startsAtAnyPage() {
         const std::string two = taskOf("  kill 1\n") + "restart 1\n" + Question + "expect leader\nexplain \"F\"\n";
-        const Runner r = startLesson(two, 2);
+        const ScenarioRunner r = startLesson(two, 2);
         QVERIFY(r.lessonPosition() == (LessonPosition{2, Stage::Question}));
-        QVERIFY(r.simulator().alive(NodeId{1}));
+        QVERIFY(r.simulator().isAlive(NodeId{1}));
     }
 };
 

@@ -2,7 +2,7 @@
 // leader, and nodes selected by their role at the time of the event.
 #include <QTest>
 
-#include "engine/simulation/scenario/runner.h"
+#include "engine/simulation/scenario/scenario_runner.h"
 #include "engine/trace/stream/stream_reader.h"
 
 namespace tst_scenario_events {
@@ -112,7 +112,7 @@ private slots:
     void livenessIsNotCheckedIfTickIsTooShort() {
         const auto liveness = [](const char* setting) {
             const ScenarioOutcome o = run(*parse(std::string("ensemble zab ") + setting + "\nwait 100s\n", "f"));
-            for (const auto& check : o.checks)
+            for (const auto& check : o.checkerStatuses)
                 if (check.id == "Z-23") return std::pair(check.violationCount, check.exercisedCount);
             return std::pair(std::uint64_t{99}, std::uint64_t{0});
         };

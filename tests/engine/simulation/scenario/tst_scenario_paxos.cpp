@@ -1,7 +1,7 @@
 // Tests Paxos scenarios: failing steps, ballot counts, causes, and quiescence.
 #include <QTest>
 
-#include "engine/simulation/scenario/runner.h"
+#include "engine/simulation/scenario/scenario_runner.h"
 
 namespace tst_scenario_paxos {
 
@@ -44,7 +44,8 @@ private slots:
 
     /// Two proposers without backoff preempt each other until their own nodes learn the chosen value.
     void trafficStopsOnceValueIsLearned() {
-        Runner runner(read("ensemble paxos replicas=5 backoff=none\npropose 1 tea\npropose 2 coffee\nwait 60s\n"));
+        ScenarioRunner runner(
+            read("ensemble paxos replicas=5 backoff=none\npropose 1 tea\npropose 2 coffee\nwait 60s\n"));
         runner.run();
         NodeSet learned;
         VirtualTime last;
@@ -60,7 +61,7 @@ private slots:
 
     /// This includes the deciding vote.
     void eachVoteIsCausedByItsAccept() {
-        Runner runner(read("ensemble paxos\npropose P1 tea\nexpect learned tea on L1\n"));
+        ScenarioRunner runner(read("ensemble paxos\npropose P1 tea\nexpect learned tea on L1\n"));
         runner.run();
         const std::vector<trace::Record> records = runner.takeBatch().records;
         int votes = 0;

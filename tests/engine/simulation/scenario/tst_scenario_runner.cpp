@@ -3,7 +3,7 @@
 #include <QTest>
 
 #include "engine/simulation/scenario/report.h"
-#include "engine/simulation/scenario/runner.h"
+#include "engine/simulation/scenario/scenario_runner.h"
 #include "engine/trace/stream/stream_writer.h"
 
 namespace tst_scenario_runner {
@@ -34,7 +34,7 @@ const char* const Writes =
     "expect converged\n"
     "verify\n";
 
-std::string bytesOf(Runner& runner) {
+std::string bytesOf(ScenarioRunner& runner) {
     std::string out;
     for (const auto& r : runner.takeBatch().records)
         out += std::to_string(r.seq) + "@" + std::to_string(r.at.us) + " ";
@@ -54,7 +54,7 @@ private slots:
         QVERIFY(o.transcript.find("established epoch 2") != std::string::npos);
         // The scenario has no watches and ends no session, so some S checks are not exercised. Neither is Z-15, because
         // no disk loses a transaction.
-        for (const auto& c : o.checks) {
+        for (const auto& c : o.checkerStatuses) {
             const bool removes = c.id == "Z-15";
             if (c.id.starts_with("Z-") && !removes) QVERIFY2(c.exercisedCount > 0, std::string(c.id).c_str());
         }
@@ -71,9 +71,9 @@ private slots:
     }
 
     void timeSlicedRunMatchesSingleRun() {
-        Runner whole(read(Writes));
+        ScenarioRunner whole(read(Writes));
         whole.run();
-        Runner slices(read(Writes));
+        ScenarioRunner slices(read(Writes));
         for (std::int64_t t = 0; !slices.finished(); t += 7)
             slices.runUntil(VirtualTime::ofMs(t));
         const VirtualTime end = slices.simulator().now();
@@ -83,9 +83,9 @@ private slots:
     }
 
     void singleSteppedRunMatchesSingleRun() {
-        Runner whole(read(Writes));
+        ScenarioRunner whole(read(Writes));
         whole.run();
-        Runner events(read(Writes));
+        ScenarioRunner events(read(Writes));
         while (!events.finished()) {
             const auto next = events.nextStepTime();
             QVERIFY(next && *next >= events.simulator().now());
@@ -102,9 +102,9 @@ private slots:
         const char* const narrated =
             "expect leader as A\nsay first\nafter 300ms kill A\nsay second\nsay third\n"
             "expect leader not A\nrestart A\nexpect converged\n";
-        Runner whole(read(narrated));
+        ScenarioRunner whole(read(narrated));
         whole.run();
-        Runner pausing(read(narrated));
+        ScenarioRunner pausing(read(narrated));
         pausing.setPauseOnNarration(true);
         QStringList texts;
         while (!pausing.finished()) {
@@ -133,11 +133,11 @@ private slots:
     }
     void slowDisksAndMessagesViolateNoInvariant() {
         QFETCH(const QString, settings);
-        Runner r(read("ensemble zab " + settings.toStdString() +
-                      "\nwait 1s\nclient a at all\nrepeat 9 client a: create -s /a\nwait 1000s\n"
-                      "client a: create /b\nwait 100s\nkill 1\nwait 1000s\n"));
+        ScenarioRunner r(read("ensemble zab " + settings.toStdString() +
+                              "\nwait 1s\nclient a at all\nrepeat 9 client a: create -s /a\nwait 1000s\n"
+                              "client a: create /b\nwait 100s\nkill 1\nwait 1000s\n"));
         r.run();
-        QVERIFY2(r.report().unexpectedViolations == 0, r.transcript().substr(r.transcript().size() / 2).c_str());
+        QVERIFY2(r.report().unexpectedViolationCount == 0, r.transcript().substr(r.transcript().size() / 2).c_str());
     }
 
     /// Otherwise, an expectation about an unknown client would pass vacuously.
@@ -148,7 +148,7 @@ private slots:
     }
 
     void settleDoesNotDeliverThroughClog() {
-        Runner r(read("expect leader as A\nwait 2s\nclog all<->all 5s\non A sent PING\n  settle\n"));
+        ScenarioRunner r(read("expect leader as A\nwait 2s\nclog all<->all 5s\non A sent PING\n  settle\n"));
         r.run();
         QVERIFY(!r.failure());
         int arrived = 0;
@@ -160,22 +160,22 @@ private slots:
     }
 
     void recordsEventCountAndSourceOfCommands() {
-        Runner r(read("step 100\nby user\nkill 1\nstep\nby scenario\nrestart 1\n"));
+        ScenarioRunner r(read("step 100\nby user\nkill 1\nstep\nby scenario\nrestart 1\n"));
         r.run();
         QVERIFY(!r.failure());
         const auto commands = r.takeCommands();
         QCOMPARE(commands.size(), std::size_t{2});
-        QCOMPARE(commands[0].eventsHandled, std::uint64_t{100});
-        QCOMPARE(commands[1].eventsHandled, std::uint64_t{101});
+        QCOMPARE(commands[0].handledEventCount, std::uint64_t{100});
+        QCOMPARE(commands[1].handledEventCount, std::uint64_t{101});
         QVERIFY(commands[0].source == trace::CommandSource::User);
         QVERIFY(commands[1].source == trace::CommandSource::Scenario);
     }
 
     void simulatorContinuesWithoutScenario() {
-        Runner whole(read(Writes));
+        ScenarioRunner whole(read(Writes));
         whole.run();
         const VirtualTime end = whole.simulator().now() + VirtualTime::ofMs(5000);
-        Runner ended(read(Writes));
+        ScenarioRunner ended(read(Writes));
         ended.run();
         (void)ended.takeBatch();
         auto [simulator, suite] = std::move(ended).release();
@@ -190,7 +190,7 @@ private slots:
     }
 
     void timeAdvancesAfterLastStep() {
-        Runner r(read("expect leader\n"));
+        ScenarioRunner r(read("expect leader\n"));
         r.runUntil(VirtualTime::ofMs(4000));
         QVERIFY(r.finished());
         QCOMPARE(r.simulator().now().ms(), 4000);
@@ -198,7 +198,7 @@ private slots:
     }
 
     void runUntilStopsAtGivenTime() {
-        Runner r(read("at 3s kill leader\nexpect no leader within 10ms\n"));
+        ScenarioRunner r(read("at 3s kill leader\nexpect no leader within 10ms\n"));
         r.runUntil(VirtualTime::ofMs(2999));
         QVERIFY(!r.finished());
         QVERIFY(r.simulator().leader());
@@ -208,11 +208,11 @@ private slots:
 
     void eventsPrecedeStepAtSameInstant() {
         // Runs the same ensemble twice, the second time with a step at the exact time of an event.
-        Runner plain(read("wait 3s\n"));
+        ScenarioRunner plain(read("wait 3s\n"));
         plain.run();
         const auto records = plain.takeBatch().records;
         const auto event = std::find_if(records.begin(), records.end(), [](const auto& r) { return r.at.ms() > 1000; });
-        Runner anchored(read("at " + formatDuration(event->at) + " kill 1\n"));
+        ScenarioRunner anchored(read("at " + formatDuration(event->at) + " kill 1\n"));
         anchored.run();
         const auto more = anchored.takeBatch().records;
         const auto command =
@@ -295,7 +295,7 @@ private slots:
     void reportStartsWithFailure() {
         const auto lines = [](const char* text) {
             const Scenario scenario = read(text);
-            Runner r(scenario);
+            ScenarioRunner r(scenario);
             r.run();
             return QString::fromStdString(toText(scenario, r.report())).split('\n', Qt::SkipEmptyParts);
         };
@@ -310,22 +310,22 @@ private slots:
 
     void reportOmitsPassword() {
         const Scenario scenario = read("client nobody: auth digest u:secret\n");
-        Runner r(scenario);
+        ScenarioRunner r(scenario);
         r.run();
         for (const std::string& text : {toText(scenario, r.report()), toJunitXml({{scenario, r.report()}})})
             QVERIFY2(text.find("auth hashed") != text.npos && text.find("secret") == text.npos, text.c_str());
     }
 
     void traceLimitAlsoAppliesAfterTheLastStep() {
-        Runner r(read("expect leader\n"));
-        r.limitTrace(1000, "for a test");
+        ScenarioRunner r(read("expect leader\n"));
+        r.setTraceLimit(1000, "for a test");
         r.runUntil(VirtualTime::ofMs(3'600'000));
         QCOMPARE(r.exceededLimit().value(), std::string("the run exceeds the limit of 1000 trace records for a test"));
         QVERIFY(r.takeBatch().records.size() < 1100);
     }
 
     void limitsDuplicatesOfDuplicates() {
-        Runner r(read("ensemble paxos\nhold all<->all\npropose 1 x\nwait 50ms\nrepeat 15 duplicate 1->all\n"));
+        ScenarioRunner r(read("ensemble paxos\nhold all<->all\npropose 1 x\nwait 50ms\nrepeat 15 duplicate 1->all\n"));
         r.run();
         QVERIFY(r.failure());
         QVERIFY(r.failure()->message().ends_with("cannot duplicate while more than 10000 messages are in flight"));
@@ -335,7 +335,7 @@ private slots:
         std::string text = "client x at 1\n";
         for (int i = 0; i < 12; ++i)
             text += "repeat 10000 client x: get /\n";
-        Runner r(read(text), Runner::TranscriptMode::Narration);
+        ScenarioRunner r(read(text), ScenarioRunner::TranscriptMode::Narration);
         r.run();
         QVERIFY(r.failure());
         QCOMPARE(r.failure()->text.english, std::string("the run exceeds the limit of 100000 pending requests"));
@@ -346,31 +346,32 @@ private slots:
         for (char name = 'a'; name < 'm'; ++name)
             text += std::string("client ") + name + " at 1\nrepeat 10000 client " + name + ": get /\nkill client " +
                     name + "\n";
-        Runner r(read(text), Runner::TranscriptMode::Narration);
+        ScenarioRunner r(read(text), ScenarioRunner::TranscriptMode::Narration);
         r.run();
         QVERIFY(!r.failure());
     }
 
     void limitsUncheckedResponses() {
-        Runner r(read("expect leader\nclient x at 1\nclient x: create /x " + std::string(1'000'000, 'x') +
-                      "\nwait 1s\nrepeat 400 client x: get /x\nwait 20s\n"),
-                 Runner::TranscriptMode::Narration);
+        ScenarioRunner r(read("expect leader\nclient x at 1\nclient x: create /x " + std::string(1'000'000, 'x') +
+                              "\nwait 1s\nrepeat 400 client x: get /x\nwait 20s\n"),
+                         ScenarioRunner::TranscriptMode::Narration);
         r.run();
         QVERIFY(r.failure());
         QVERIFY(r.failure()->message().ends_with("256 MiB in responses that no step has checked"));
     }
 
     void cancelsInTheMiddleOfARepeat() {
-        Runner r(read("client x at 1\nrepeat 10000 client x: get /\n"));
+        ScenarioRunner r(read("client x at 1\nrepeat 10000 client x: get /\n"));
         int calls = 0;
-        r.cancelWhen([&calls] { return ++calls == 10; });
+        r.setCancelPredicate([&calls] { return ++calls == 10; });
         r.run();
         QCOMPARE(r.failure()->text.english, std::string("canceled"));
         QCOMPARE(r.takeCommands().size(), std::size_t{10});
     }
 
     void onStopsAtTheEvent() {
-        Runner r(read("expect leader as A\nclient x at A\nclient x: create /x 1\non 1 logged path=/x\n  kill 1\n"));
+        ScenarioRunner r(
+            read("expect leader as A\nclient x at A\nclient x: create /x 1\non 1 logged path=/x\n  kill 1\n"));
         r.run();
         QVERIFY(!r.failure());
         const auto records = r.takeBatch().records;

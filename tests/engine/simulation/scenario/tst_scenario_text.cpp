@@ -82,7 +82,7 @@ class TestScenarioText : public QObject {
 private slots:
     void ensembleLineRoundTrips() {
         sim::SimulatorConfig config;
-        config.voters = 5;
+        config.voterCount = 5;
         config.finalizeWait = {};
         config.groups = {NodeSet{}, NodeSet{}};
         for (std::uint8_t n = 1; n <= 5; ++n)
@@ -165,12 +165,12 @@ private slots:
         QCOMPARE(s->name.chinese, std::string("\xe5\x85\xa8\xe9\x83\xa8"));
         QCOMPARE(s->question.text, std::string("Is it all?"));
         QCOMPARE(s->question.chinese, std::string("\xe9\xbd\x90\xe4\xba\x86\xe5\x90\x97"));
-        QCOMPARE(s->config.voters, 5);
-        QCOMPARE(s->config.observers, 1);
+        QCOMPARE(s->config.voterCount, 5);
+        QCOMPARE(s->config.observerCount, 1);
         QCOMPARE(s->config.seed, UINT64_MAX);
         QCOMPARE(s->config.latency.us, 3000);
         QCOMPARE(s->config.fsyncTime.us, 400);
-        QCOMPARE(s->config.tick.us, 2000000);
+        QCOMPARE(s->config.tickTime.us, 2000000);
         QCOMPARE(s->config.initLimit, 7);
         QCOMPARE(s->config.syncLimit, 9);
     }
@@ -179,16 +179,16 @@ private slots:
         const auto s = parse("at 3s kill 2\nafter 5ms heal all\non 1 logged path=/x\n  say \"now\"\nverify\n", "f");
         QVERIFY(s.ok());
         WaitForEvent logged;
-        logged.node = "1";
+        logged.nodeSelector = "1";
         logged.path = "/x";
         logged.timeout = VirtualTime::ofMs(10000);
-        const std::vector<Step> want = {{1, 0, Delay{true, VirtualTime::ofMs(3000)}},
-                                        {1, 0, RunCommand{"kill 2", 1}},
-                                        {2, 0, Delay{false, VirtualTime::ofMs(5)}},
-                                        {2, 0, RunCommand{"heal all", 1}},
-                                        {3, 0, logged},
-                                        {4, 1, ShowCaption{{"now"}}},
-                                        {5, 0, VerifyInvariants{}}};
+        const std::vector<ScenarioStep> want = {{1, 0, DelayStep{true, VirtualTime::ofMs(3000)}},
+                                                {1, 0, RunCommand{"kill 2", 1}},
+                                                {2, 0, DelayStep{false, VirtualTime::ofMs(5)}},
+                                                {2, 0, RunCommand{"heal all", 1}},
+                                                {3, 0, logged},
+                                                {4, 1, ShowCaption{{"now"}}},
+                                                {5, 0, VerifyInvariants{}}};
         QVERIFY(s->steps == want);
         QCOMPARE(s->steps[5].line, 4);
     }
@@ -211,7 +211,7 @@ private slots:
         QVERIFY(first->steps == second->steps);
         QVERIFY(second->name == first->name);
         QVERIFY(second->question == first->question);
-        QVERIFY(second->branches == first->branches);
+        QVERIFY(second->branchNames == first->branchNames);
         QCOMPARE(format(*second), text);
         QVERIFY(text.find("\xe9\x80\x89\xe4\xb8\xbe") != std::string::npos);
     }
@@ -221,7 +221,7 @@ private slots:
         QVERIFY(first.ok());
         const auto second = parse(format(*first), "f");
         QVERIFY(second.ok());
-        QVERIFY(second->branches == first->branches);
+        QVERIFY(second->branchNames == first->branchNames);
         QVERIFY(second->steps == first->steps);
     }
 
@@ -229,11 +229,11 @@ private slots:
         const char* text = "param n=3\nensemble zab replicas=$n\nkill $n\n";
         const auto asWritten = parse(text, "f");
         QVERIFY(asWritten.ok());
-        QCOMPARE(asWritten->config.voters, 3);
+        QCOMPARE(asWritten->config.voterCount, 3);
         const auto set = parse(text, "f", {{"n", "5"}});
         QVERIFY(set.ok());
-        QCOMPARE(set->config.voters, 5);
-        QVERIFY(set->steps.front().action == Action(RunCommand{"kill 5", 1}));
+        QCOMPARE(set->config.voterCount, 5);
+        QVERIFY(set->steps.front().action == StepAction(RunCommand{"kill 5", 1}));
         const auto unknown = parse(text, "f", {{"m", "5"}});
         QVERIFY(!unknown.ok());
         QCOMPARE(QString::fromStdString(unknown.error().message()), QString("f: cannot set unknown parameter \"m\""));
@@ -245,16 +245,16 @@ private slots:
         const auto all = expandBranches(*s);
         QCOMPARE(all.size(), std::size_t{2});
         QCOMPARE(all[0].steps.size(), std::size_t{3});
-        QVERIFY(all[0].steps[1].action == Action(RunCommand{"kill 1", 1}));
-        QVERIFY(all[1].steps[1].action == Action(RunCommand{"kill 2", 1}));
+        QVERIFY(all[0].steps[1].action == StepAction(RunCommand{"kill 1", 1}));
+        QVERIFY(all[1].steps[1].action == StepAction(RunCommand{"kill 2", 1}));
         QVERIFY(std::holds_alternative<VerifyInvariants>(all[1].steps[2].action));
     }
 
     void parsesTranslations() {
         const auto s = parse("scenario X zh_CN Y\nsay a zh_CN b\nsay c\nbranch d zh_CN e\nbranch f\n", "f");
         QVERIFY(s.ok());
-        QVERIFY(s->steps[0].action == Action(ShowCaption{{"a", "b"}}));
-        QVERIFY(s->steps[1].action == Action(ShowCaption{{"c"}}));
+        QVERIFY(s->steps[0].action == StepAction(ShowCaption{{"a", "b"}}));
+        QVERIFY(s->steps[1].action == StepAction(ShowCaption{{"c"}}));
         const auto all = expandBranches(*s);
         QVERIFY(all[0].name == (BilingualText{"X: d", "Y：e"}));
         QVERIFY(all[1].name == (BilingualText{"X: f", "Y：f"}));

@@ -50,7 +50,7 @@ struct Fixture {
     /// Returns the xids of the responses that the external client has received, in order.
     QList<int> receivedXids() {
         codec::FrameReader frames;
-        for (const ClientOutput& each : simulator.takeClientOutput())
+        for (const ExternalClientOutput& each : simulator.takeClientOutput())
             frames.feed(each.bytes);
         QList<int> out;
         while (const auto frame = frames.next())
@@ -150,7 +150,7 @@ private slots:
         b.run({"expire client billing"});
         b.advance(200);
         const auto output = b.simulator.takeClientOutput();
-        QVERIFY(output.size() == 1 && output[0].connection == ConnectionId{3} && output[0].closed);
+        QVERIFY(output.size() == 1 && output[0].connection == ConnectionId{3} && output[0].isConnectionClosed);
         QVERIFY(!b.simulator.clientNameStatus("billing").isExternal);
     }
 

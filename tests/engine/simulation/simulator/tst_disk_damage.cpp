@@ -76,14 +76,14 @@ private slots:
             run(simulator, "disk 2 " + damage.toStdString());
             QCOMPARE(count<trace::DiskDamaged>(simulator), 1);
             const bool started = attempt(simulator, "restart 2").ok();
-            QCOMPARE(started, simulator.alive(NodeId{2}));
+            QCOMPARE(started, simulator.isAlive(NodeId{2}));
             advance(simulator, 8000);
-            if (!simulator.alive(NodeId{2})) {
+            if (!simulator.isAlive(NodeId{2})) {
                 ++refused;
                 QVERIFY(!simulator.canStart(NodeId{2}));
                 continue;
             }
-            QVERIFY(simulator.serving(NodeId{2}));
+            QVERIFY(simulator.isServing(NodeId{2}));
             QVERIFY(simulator.treeOf(NodeId{2})->digest() == simulator.treeOf(simulator.leader())->digest());
         }
         QCOMPARE(refused > 0, everRefused);
@@ -122,7 +122,7 @@ private slots:
         run(simulator, "disk 1 swap 2");
         run(simulator, "restart 1,2");
         advance(simulator, 8000);
-        QVERIFY(simulator.serving(NodeId{1}) && simulator.serving(NodeId{2}));
+        QVERIFY(simulator.isServing(NodeId{1}) && simulator.isServing(NodeId{2}));
     }
 
     void logRollFailsWithoutFileDescriptors() {
@@ -131,11 +131,11 @@ private slots:
         for (int i = 0; i < 20; ++i)
             run(simulator, "client x: create -s /n- 0123456789");
         advance(simulator, 2000);
-        QVERIFY(!simulator.alive(NodeId{2}));
+        QVERIFY(!simulator.isAlive(NodeId{2}));
         run(simulator, "disk 2 ok");
         run(simulator, "restart 2");
         advance(simulator, 8000);
-        QVERIFY(simulator.serving(NodeId{2}));
+        QVERIFY(simulator.isServing(NodeId{2}));
     }
 
     void shortWriteTakesTwoOperations() {
@@ -144,10 +144,10 @@ private slots:
         run(simulator, "disk 2 crash 3");  // two operations for the write, one for the sync
         run(simulator, "client x: create /a 0123456789");
         advance(simulator, 1000);
-        QVERIFY(simulator.alive(NodeId{2}));
+        QVERIFY(simulator.isAlive(NodeId{2}));
         run(simulator, "client x: create /b 0123456789");
         advance(simulator, 1000);
-        QVERIFY(!simulator.alive(NodeId{2}));
+        QVERIFY(!simulator.isAlive(NodeId{2}));
     }
 
     /// The disk splits each write. A crash between the parts leaves a torn record.
@@ -162,7 +162,7 @@ private slots:
                 advance(simulator, 100);  // makes each znode a separate write
             }
             advance(simulator, 1500);
-            QVERIFY(!simulator.alive(NodeId{2}));
+            QVERIFY(!simulator.isAlive(NodeId{2}));
             run(simulator, "disk 2 ok");
             simulator.takeBatch();
             run(simulator, "restart 2");
@@ -171,7 +171,7 @@ private slots:
                 if (read && read->torn) ++torn;
             }
             advance(simulator, 8000);
-            QVERIFY(simulator.serving(NodeId{2}));
+            QVERIFY(simulator.isServing(NodeId{2}));
         }
         QVERIFY(torn > 0);
     }
@@ -196,7 +196,7 @@ private slots:
             }
             QCOMPARE(arrived, messages);
             advance(simulator, 8000);
-            QVERIFY(simulator.serving(follower));
+            QVERIFY(simulator.isServing(follower));
         }
     }
 

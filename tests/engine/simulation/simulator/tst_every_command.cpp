@@ -120,7 +120,7 @@ private slots:
         QFETCH(QString, before);
         QFETCH(QString, words);
         SimulatorConfig config;
-        config.observers = 1;
+        config.observerCount = 1;
         Simulator simulator(config);
         simulator.runUntil(VirtualTime::ofMs(2000));
         QVERIFY(simulator.leader() == NodeId{3} && execute(simulator, "client a at 2").ok());
@@ -193,7 +193,7 @@ private slots:
             for (const char* words : {"disk 1 full", second, "client a at 2", "client a: create /a"})
                 QVERIFY(execute(simulator, words).ok());
             simulator.runUntil(VirtualTime::ofMs(4000));
-            QVERIFY2(!simulator.alive(NodeId{1}), second);
+            QVERIFY2(!simulator.isAlive(NodeId{1}), second);
         }
     }
 

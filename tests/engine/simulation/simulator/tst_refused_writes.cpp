@@ -30,13 +30,13 @@ struct PartitionFixture {
 
     PartitionFixture(std::uint64_t seed, Target at) : simulator(makeConfig(seed)) {
         advance(simulator, 3000);
-        const std::vector<NodeId> minority = simulator.selectNodes(command::parseSelection("minority").value());
+        const std::vector<NodeId> minority = simulator.selectNodes(command::parseNodeSelection("minority").value());
         const bool leads = minority.front() == simulator.leader();
         node = at == Target::MinorityLeader ? simulator.leader() : minority.at(leads ? 1 : 0);
     }
     static SimulatorConfig makeConfig(std::uint64_t seed) {
         SimulatorConfig out;
-        out.voters = 5;
+        out.voterCount = 5;
         out.seed = seed;
         return out;
     }

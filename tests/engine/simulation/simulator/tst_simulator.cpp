@@ -37,8 +37,8 @@ std::string bytes(Simulator& simulator) {
 
 Simulator settled(int voters = 3, int observers = 0) {
     SimulatorConfig c;
-    c.voters = voters;
-    c.observers = observers;
+    c.voterCount = voters;
+    c.observerCount = observers;
     Simulator simulator(c);
     advance(simulator, 3000);
     return simulator;
@@ -69,7 +69,7 @@ private slots:
         QVERIFY(!attempt(simulator, "client billing at 1"));
         QVERIFY(!attempt(simulator, "name conn 52 other"));
         run(simulator, "reset client billing");
-        QVERIFY(simulator.takeClientOutput().at(0).closed);
+        QVERIFY(simulator.takeClientOutput().at(0).isConnectionClosed);
         QVERIFY(!attempt(simulator, "reset client billing"));
         connect(ConnectionId{53});
         run(simulator, "reset client billing");
@@ -94,16 +94,16 @@ private slots:
         request.password = response->password;
         run(simulator, "name conn 51 billing");
         run(simulator, "cut client billing");
-        QVERIFY(simulator.isCutOff(ConnectionId{51}));
+        QVERIFY(simulator.isClientPartitioned(ConnectionId{51}));
         connect(ConnectionId{53}, NodeId{2});
-        QVERIFY(simulator.isCutOff(ConnectionId{53}));
+        QVERIFY(simulator.isClientPartitioned(ConnectionId{53}));
         advance(simulator, 8000);
         connect(ConnectionId{55}, NodeId{3});
         QVERIFY(simulator.takeClientOutput().empty());
         run(simulator, "heal client billing");
         advance(simulator, 500);
         const auto output = simulator.takeClientOutput();
-        const auto last = std::ranges::find(output, ConnectionId{55}, &ClientOutput::connection);
+        const auto last = std::ranges::find(output, ConnectionId{55}, &ExternalClientOutput::connection);
         QVERIFY(last != output.end());
         QCOMPARE(codec::decodeConnectResponse(last->bytes.substr(4))->timeoutMs, 0);  // the session has expired
     }
@@ -160,7 +160,7 @@ private slots:
         Simulator simulator = settled(voters, voters == 3 ? 2 : 0);
         QVERIFY(simulator.leader());
         for (const NodeId n : simulator.membership().allMembers().nodes())
-            QVERIFY(simulator.serving(n));
+            QVERIFY(simulator.isServing(n));
     }
 
     void isDeterministic() {
@@ -229,7 +229,7 @@ private slots:
             run(simulator, "disk all poweroff 1");
             run(simulator, "client x: create /torn 1");
             advance(simulator, 500);
-            QVERIFY(!simulator.alive(NodeId{1}) && !simulator.alive(NodeId{2}) && !simulator.alive(NodeId{3}));
+            QVERIFY(!simulator.isAlive(NodeId{1}) && !simulator.isAlive(NodeId{2}) && !simulator.isAlive(NodeId{3}));
             run(simulator, "restart all");
             advance(simulator, 8000);
             QVERIFY(simulator.leader());
@@ -260,11 +260,11 @@ private slots:
                 QString::fromStdString(response.error().message()).startsWith("2 cannot start from its disk: log.1"));
             run(simulator, "kill 1");
             run(simulator, "restart all");
-            QVERIFY(simulator.alive(NodeId{1}) && !simulator.alive(NodeId{2}));
+            QVERIFY(simulator.isAlive(NodeId{1}) && !simulator.isAlive(NodeId{2}));
             run(simulator, "disk 2 wipe");
             run(simulator, "restart 2");
             advance(simulator, 5000);
-            QVERIFY(simulator.serving(NodeId{2}));
+            QVERIFY(simulator.isServing(NodeId{2}));
             QVERIFY(simulator.treeOf(NodeId{2})->find("/n-0000000009"));
         }
         QVERIFY(refused > 10);
@@ -276,15 +276,15 @@ private slots:
         const NodeId old = simulator.leader();
         run(simulator, "client x at all");
         advance(simulator, 3000);
-        QVERIFY(!simulator.alive(old));
+        QVERIFY(!simulator.isAlive(old));
         QVERIFY(simulator.leader() && simulator.leader() != old);
         run(simulator, "restart " + toString(old));
         advance(simulator, 3000);
-        QVERIFY(!simulator.alive(old));
+        QVERIFY(!simulator.isAlive(old));
         run(simulator, "disk all ok");
         run(simulator, "restart " + toString(old));
         advance(simulator, 3000);
-        QVERIFY(simulator.serving(old));
+        QVERIFY(simulator.isServing(old));
     }
 
     void invalidCommandsChangeNothing() {
@@ -311,10 +311,10 @@ private slots:
         run(simulator, "cut " + l + "<->all");
         advance(simulator, 6000);
         QVERIFY(simulator.leader() && simulator.leader() != leader);
-        QVERIFY(!simulator.serving(leader));
+        QVERIFY(!simulator.isServing(leader));
         run(simulator, "heal all");
         advance(simulator, 3000);
-        QVERIFY(simulator.serving(leader));
+        QVERIFY(simulator.isServing(leader));
     }
 
     void frozenLeaderRejoinsAfterThaw() {
@@ -400,7 +400,7 @@ private slots:
             settle();
         }
         QCOMPARE(delivered, 6);  // two proposals, acks and commits; the session opens automatically
-        QCOMPARE(simulator.pendingClientRequests(), 0);
+        QCOMPARE(simulator.pendingClientRequestCount(), 0);
         QCOMPARE(simulator.now().us, then.us);
         QVERIFY(!simulator.settle());
         advance(simulator, 20'000);
@@ -415,14 +415,14 @@ private slots:
         run(simulator, "disk all hold");
         run(simulator, "client x: create /a");
         advance(simulator, 300);
-        QCOMPARE(simulator.pendingClientRequests(), 1);
+        QCOMPARE(simulator.pendingClientRequestCount(), 1);
         run(simulator, "disk leader sync");  // only the leader's log is durable
         advance(simulator, 300);
         QVERIFY(!attempt(simulator, "disk leader sync"));
-        QCOMPARE(simulator.pendingClientRequests(), 1);
+        QCOMPARE(simulator.pendingClientRequestCount(), 1);
         run(simulator, "disk any followers sync");
         advance(simulator, 100);
-        QCOMPARE(simulator.pendingClientRequests(), 0);
+        QCOMPARE(simulator.pendingClientRequestCount(), 0);
         run(simulator, "disk all ok");  // pending syncs complete automatically
         advance(simulator, 100);
         QVERIFY(!attempt(simulator, "disk any all sync"));
@@ -441,7 +441,7 @@ private slots:
         QVERIFY(simulator.role(follower) == trace::Role::Looking);
         QVERIFY(!attempt(simulator, "fire syncLimit " + node));
         advance(simulator, 2000);
-        QVERIFY(simulator.serving(follower));
+        QVERIFY(simulator.isServing(follower));
         run(simulator, "freeze " + node);
         QVERIFY(!attempt(simulator, "fire syncLimit " + node));
     }
@@ -545,10 +545,10 @@ private slots:
     void eventCountIdentifiesPositionInRun() {
         Simulator a = settled();
         Simulator b(SimulatorConfig{});
-        while (b.eventsHandled() < a.eventsHandled())
+        while (b.handledEventCount() < a.handledEventCount())
             QVERIFY(b.step());
         b.runUntil(a.now());
-        QCOMPARE(b.eventsHandled(), a.eventsHandled());
+        QCOMPARE(b.handledEventCount(), a.handledEventCount());
         QVERIFY(bytes(a) == bytes(b));
     }
 
@@ -628,7 +628,7 @@ private slots:
 
     void slowestSyncDoesNotOverflow() {
         SimulatorConfig config;
-        config.voters = 1;
+        config.voterCount = 1;
         config.fsyncTime = ms(86'400'000'000);
         Simulator simulator(config);
         run(simulator, "disk 1 slow 1000");
@@ -669,9 +669,9 @@ private slots:
         const NodeId follower{leader == NodeId{1} ? std::uint8_t{2} : std::uint8_t{1}};
         run(simulator, "reset " + toString(leader) + "<->" + toString(follower));
         QVERIFY(simulator.role(follower) == trace::Role::Looking);
-        QVERIFY(simulator.serving(leader));
+        QVERIFY(simulator.isServing(leader));
         advance(simulator, 3000);
-        QVERIFY(simulator.serving(follower));
+        QVERIFY(simulator.isServing(follower));
         QVERIFY(simulator.leader() == leader);
     }
 
@@ -686,7 +686,7 @@ private slots:
         advance(simulator, 12000);  // the restarted node may believe it is the leader for up to initLimit
         QVERIFY(simulator.leader());
         for (const NodeId n : simulator.membership().voters.nodes())
-            QVERIFY(simulator.serving(n));
+            QVERIFY(simulator.isServing(n));
     }
 
     void slowNodeHandlesOneEventAtATime() {
@@ -763,7 +763,7 @@ private slots:
         Simulator simulator = settled(5, 1);
         const auto resolve = [&](const std::string& selector) {
             std::string out;
-            for (const NodeId n : simulator.selectNodes(*command::parseSelection(selector)))
+            for (const NodeId n : simulator.selectNodes(*command::parseNodeSelection(selector)))
                 out += toString(n);
             return out;
         };

@@ -36,9 +36,9 @@ std::string sendWord(Simulator& simulator, const std::string& text) {
     run(simulator, "conn 900 close");
     std::string out;
     bool closed = false;
-    for (const ClientOutput& each : simulator.takeClientOutput()) {
+    for (const ExternalClientOutput& each : simulator.takeClientOutput()) {
         out += each.bytes;
-        closed = closed || each.closed;
+        closed = closed || each.isConnectionClosed;
     }
     return closed ? out : "still open";
 }

@@ -17,7 +17,8 @@ void execute(Simulator& simulator, const char* line) {
 
 bool isClosed(Simulator& simulator) {
     const auto outputs = simulator.takeClientOutput();
-    return std::ranges::any_of(outputs, [](const ClientOutput& o) { return o.connection.value == 1 && o.closed; });
+    return std::ranges::any_of(
+        outputs, [](const ExternalClientOutput& o) { return o.connection.value == 1 && o.isConnectionClosed; });
 }
 
 }  // namespace

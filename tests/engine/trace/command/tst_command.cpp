@@ -279,8 +279,8 @@ private slots:
             r.client = "c";
             r.verb = ClientVerb::Set;
             r.path = "/p";
-            for (auto n = rng.below(12); n > 0; --n)
-                r.data += static_cast<char>(rng.below(256));
+            for (auto n = rng.uniformBelow(12); n > 0; --n)
+                r.data += static_cast<char>(rng.uniformBelow(256));
             const Command command = r;
             const auto back = parse(format(command));
             QVERIFY(back.ok());
@@ -296,17 +296,17 @@ private slots:
             ClientRequest r;
             r.client = "c";
             r.verb = ClientVerb::Multi;
-            for (auto parts = rng.between(1, 4); parts > 0; --parts) {
+            for (auto parts = rng.uniformBetween(1, 4); parts > 0; --parts) {
                 MultiOperation p;
-                p.verb = Verbs[rng.below(4)];
+                p.verb = Verbs[rng.uniformBelow(4)];
                 p.path = "/p";
-                for (auto n = rng.below(4); n > 0; --n)
-                    p.path += static_cast<char>(rng.between(33, 126));
+                for (auto n = rng.uniformBelow(4); n > 0; --n)
+                    p.path += static_cast<char>(rng.uniformBetween(33, 126));
                 const bool hasData = p.verb == ClientVerb::Create || p.verb == ClientVerb::Set;
-                for (auto n = hasData ? rng.below(6) : 0; n > 0; --n)
-                    p.data += static_cast<char>(rng.below(256));
-                if (p.verb != ClientVerb::Create) p.version = static_cast<std::int32_t>(rng.between(-1, 3));
-                p.sequential = p.verb == ClientVerb::Create && rng.chance(1, 2);
+                for (auto n = hasData ? rng.uniformBelow(6) : 0; n > 0; --n)
+                    p.data += static_cast<char>(rng.uniformBelow(256));
+                if (p.verb != ClientVerb::Create) p.version = static_cast<std::int32_t>(rng.uniformBetween(-1, 3));
+                p.sequential = p.verb == ClientVerb::Create && rng.withProbability(1, 2);
                 r.parts.push_back(std::move(p));
             }
             const Command command = r;
@@ -328,8 +328,8 @@ private slots:
         Rng rng(12);
         for (int i = 0; i < 20000; ++i) {
             std::string text = i % 2 ? "client " : "cut ";
-            for (auto n = rng.below(20); n > 0; --n)
-                text += static_cast<char>(rng.below(256));
+            for (auto n = rng.uniformBelow(20); n > 0; --n)
+                text += static_cast<char>(rng.uniformBelow(256));
             const auto parsed = parse(text);
             if (!parsed) QVERIFY(!parsed.error().text.empty());
         }

@@ -35,10 +35,10 @@ private slots:
         std::uint32_t epoch = 1;
         std::uint32_t counter = 0;
         for (int i = 0; i < 60'000; ++i) {
-            if (rng.chance(1, 5000)) {
+            if (rng.withProbability(1, 5000)) {
                 ++epoch;
                 counter = 0;
-                for (std::uint64_t discarded = rng.below(4); discarded > 0 && last; --discarded)
+                for (std::uint64_t discarded = rng.uniformBelow(4); discarded > 0 && last; --discarded)
                     last = tables.previous(last);
             }
             held.push_back(txnOf(epoch, ++counter));
@@ -48,8 +48,8 @@ private slots:
             all.emplace_back(held.back()->zxid, last);
             last = ref;
             if (i % 50 != 0) continue;
-            tables.evict();
-            const auto old = static_cast<std::uint32_t>(1 + rng.below(all.size() - 1));
+            tables.evictOldEntries();
+            const auto old = static_cast<std::uint32_t>(1 + rng.uniformBelow(all.size() - 1));
             QVERIFY(tables.zxid({old}) == all[old].first);
             QVERIFY(tables.previous({old}) == all[old].second);
             QVERIFY(tables.find(all[old].first) == TxnRef{old});
@@ -66,13 +66,13 @@ private slots:
         Interner tables;
         for (std::uint32_t i = 1; i < 2 * Interner::MinRetainedTxns; ++i)
             tables.intern(txnOf(1, i), TxnRef{i - 1});
-        tables.evict();
+        tables.evictOldEntries();
         QVERIFY(tables.txn({5}));
         QVERIFY(tables.intern(txnOf(1, 5), {}) == TxnRef{5});
-        tables.evict();
+        tables.evictOldEntries();
         QVERIFY(tables.txn({5}));
-        tables.evict();
-        tables.evict();
+        tables.evictOldEntries();
+        tables.evictOldEntries();
         QVERIFY(!tables.txn({5}));
         QVERIFY(tables.zxid({5}) == Zxid::of(Epoch{1}, 5));
     }
@@ -81,25 +81,25 @@ private slots:
         Interner tables;
         const TextRef first = tables.intern(Text("first"));
         TextRef newest;
-        for (std::size_t i = 0; i < Interner::MaxTexts; ++i)
+        for (std::size_t i = 0; i < Interner::MaxIndexedTexts; ++i)
             newest = tables.intern(Text(std::to_string(i)));
         QCOMPARE(QByteArray(tables.text(first).c_str()), QByteArray("first"));  // existing records may refer to it
-        tables.evict();
+        tables.evictOldEntries();
         QCOMPARE(QByteArray(tables.text(first).c_str()), QByteArray("first"));
         const TextRef again = tables.intern(Text("first"));
         QVERIFY(again != first);
-        tables.evict();
+        tables.evictOldEntries();
         QVERIFY(tables.text(first).empty());
         QCOMPARE(QByteArray(tables.text(again).c_str()), QByteArray("first"));
-        QVERIFY(tables.intern(Text(std::to_string(Interner::MaxTexts - 1))) == newest);
-        QCOMPARE(tables.textCount(), Interner::MaxTexts + 3);
+        QVERIFY(tables.intern(Text(std::to_string(Interner::MaxIndexedTexts - 1))) == newest);
+        QCOMPARE(tables.textCount(), Interner::MaxIndexedTexts + 3);
     }
 
     void neverEvictsPaxosValues() {
         Interner tables;
         tables.setPaxosRoles(PaxosRules::withSeparateRoles(1, 3, 1));
         const TextRef value = tables.intern(Text("tea"));
-        for (std::size_t i = 0; i < 2 * Interner::MaxTexts; ++i)
+        for (std::size_t i = 0; i < 2 * Interner::MaxIndexedTexts; ++i)
             tables.intern(Text(std::to_string(i)));
         QVERIFY(tables.intern(Text("tea")) == value);
     }

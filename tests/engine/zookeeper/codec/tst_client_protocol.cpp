@@ -157,8 +157,8 @@ private slots:
         QVERIFY(decoded<ExistsRequest>("exists with watch").watch);
         QVERIFY(!decoded<GetDataRequest>("getData").watch);
         QVERIFY(decoded<GetChildrenRequest>("getChildren with watch").watch);
-        QVERIFY(!decoded<GetChildrenRequest>("getChildren with watch").withStat);
-        QVERIFY(decoded<GetChildrenRequest>("getChildren2").withStat);
+        QVERIFY(!decoded<GetChildrenRequest>("getChildren with watch").includesStat);
+        QVERIFY(decoded<GetChildrenRequest>("getChildren2").includesStat);
         QCOMPARE(decoded<GetAclRequest>("getACL").path, std::string("/t"));
         QCOMPARE(decoded<SyncRequest>("sync").path, std::string("/t"));
         const auto auth = decoded<AuthRequest>("auth");

@@ -141,9 +141,9 @@ private slots:
     void randomBytes() {
         Rng rng(20260101);
         for (int round = 0; round < 20'000; ++round) {
-            std::string payload(rng.below(96), '\0');
+            std::string payload(rng.uniformBelow(96), '\0');
             for (char& c : payload)
-                c = static_cast<char>(rng.below(256));
+                c = static_cast<char>(rng.uniformBelow(256));
             // An opcode below 256 is more likely to be a known one.
             if (payload.size() >= 8 && round % 2 == 0) payload.replace(4, 3, std::string(3, '\0'));
             readAll(payload);
@@ -155,9 +155,9 @@ private slots:
         int read = 0;
         for (int round = 0; round < 20'000; ++round) {
             const auto& all = captured::exchanges();
-            std::string payload = bytes(all[rng.below(all.size())].request);
-            payload[8 % payload.size() + rng.below(payload.size() - 8 % payload.size())] =
-                static_cast<char>(rng.below(256));
+            std::string payload = bytes(all[rng.uniformBelow(all.size())].request);
+            payload[8 % payload.size() + rng.uniformBelow(payload.size() - 8 % payload.size())] =
+                static_cast<char>(rng.uniformBelow(256));
             const auto frame = decodeRequest(payload).value();
             if (std::holds_alternative<MalformedRequest>(frame.request)) continue;
             if (std::holds_alternative<UnsupportedRequest>(frame.request)) continue;
@@ -176,9 +176,9 @@ private slots:
         for (int round = 0; round < 2'000; ++round) {
             FrameReader reader;
             for (int part = 0; part < 8; ++part) {
-                std::string chunk(rng.below(40), '\0');
+                std::string chunk(rng.uniformBelow(40), '\0');
                 for (char& c : chunk)
-                    c = static_cast<char>(rng.chance(1, 2) ? 0 : rng.below(256));
+                    c = static_cast<char>(rng.withProbability(1, 2) ? 0 : rng.uniformBelow(256));
                 reader.feed(chunk);
                 while (const auto payload = reader.next())
                     readAll(*payload);

@@ -31,7 +31,7 @@ tree::Tree populated() {
         txn.session = SessionId{9};
         txn.zxid = Zxid{(std::uint64_t{1} << 32U) + static_cast<std::uint64_t>(i)};
         txn.timeMs = 1000 + i;
-        const auto acl = tree::makeAcl({{tree::AllPerms, "digest", "u:" + std::to_string(i % 3)}});
+        const auto acl = tree::makeAcl({{tree::AllPermissions, "digest", "u:" + std::to_string(i % 3)}});
         txn.body =
             i == 1 ? tree::TxnBody{tree::CreateSessionTxn{4000}}
                    : tree::TxnBody{tree::CreateTxn{
@@ -135,8 +135,8 @@ private slots:
         for (int round = 0; round < 2000; ++round) {
             std::string changed = stream;
             for (int i = 0; i < 3; ++i)
-                changed[static_cast<std::size_t>(rng.between(0, static_cast<std::int64_t>(changed.size()) - 1))] =
-                    static_cast<char>(rng.between(0, 255));
+                changed[static_cast<std::size_t>(rng.uniformBetween(
+                    0, static_cast<std::int64_t>(changed.size()) - 1))] = static_cast<char>(rng.uniformBetween(0, 255));
             PacketReader reader(MaxPacketBytes);
             if (round % 2 == 0) reader.expectSnapshot({});
             reader.feed(changed);

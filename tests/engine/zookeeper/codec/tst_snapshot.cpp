@@ -52,7 +52,7 @@ History populated() {
     h.create("/zookeeper/quota/a");
     h.create("/zookeeper/quota/a/zookeeper_limits", tree::ZnodeKind::Persistent, "count=5,bytes=-1");
     h.create("/zookeeper/quota/a/zookeeper_stats", tree::ZnodeKind::Persistent, "count=0,bytes=0");
-    h.apply(tree::SetAclTxn{"/a", tree::makeAcl({{tree::AllPerms, "digest", "u:h"}}), 1});
+    h.apply(tree::SetAclTxn{"/a", tree::makeAcl({{tree::AllPermissions, "digest", "u:h"}}), 1});
     h.apply(tree::DeleteTxn{"/box/child"});
     return h;
 }
@@ -79,7 +79,7 @@ private slots:
         QVERIFY(read->findExpired(later).paths == before.tree.findExpired(later).paths);
         QVERIFY((read->findExpired(later).paths == std::vector<std::string>{"/box", "/brief"}));
         QCOMPARE(QString::fromStdString(read->findQuotaRoot("/a/mine")), QString("/a"));
-        QCOMPARE(read->quotaUsage("/a").count, before.tree.quotaUsage("/a").count);
+        QCOMPARE(read->quotaUsage("/a").znodeCount, before.tree.quotaUsage("/a").znodeCount);
     }
 
     /// Apache ZooKeeper writes the znodes in a different order.
@@ -103,7 +103,7 @@ private slots:
     void logSuppliesMissingAcl() {
         History h;
         const tree::CreateTxn creation{
-            "/secret", tree::Data("x"), tree::makeAcl({{tree::AllPerms, "digest", "u:h"}}), {}, 1, 0};
+            "/secret", tree::Data("x"), tree::makeAcl({{tree::AllPermissions, "digest", "u:h"}}), {}, 1, 0};
         h.apply(creation);
         codec::JuteWriter w;
         writeTree(h.tree, w);
@@ -118,7 +118,7 @@ private slots:
         History read;
         read.tree = reader.tree();
         const auto permitted = [&read](const tree::Identities& who) {
-            return tree::permits(read.tree.find("/secret")->acl, tree::Perm::Read, who);
+            return tree::permits(read.tree.find("/secret")->acl, tree::AclPermission::Read, who);
         };
         QVERIFY(!permitted({{"digest", "u:h"}}));
         QVERIFY(!permitted({}));
@@ -188,10 +188,10 @@ private slots:
         codec::TreeWriter pieces(before.tree);
         std::size_t collecting = 0;
         for (codec::JuteWriter w; pieces.writeNextChunk(w); w.take()) {
-            QVERIFY(w.bytes().size() < codec::TreeWriter::ChunkBytes + Long + 1000);
+            QVERIFY(w.bytes().size() < codec::TreeWriter::TargetChunkBytes + Long + 1000);
             if (w.bytes().empty()) ++collecting;
         }
-        QVERIFY(collecting >= Znodes * Long / (2 * codec::TreeWriter::ChunkBytes));
+        QVERIFY(collecting >= Znodes * Long / (2 * codec::TreeWriter::TargetChunkBytes));
         const auto after = codec::decodeSnapshot(codec::encodeSnapshot(before.tree), before.tree.lastZxid());
         before.tree.forEach(
             [&](std::string_view path, const tree::Znode& node) { QVERIFY(*after->find(path)->acl == *node.acl); });
@@ -206,7 +206,7 @@ private slots:
         std::string all;
         std::size_t steps = 1;
         for (codec::JuteWriter w; pieces.writeNextChunk(w); ++steps) {
-            QVERIFY(w.bytes().size() < codec::TreeWriter::ChunkBytes + 1000);
+            QVERIFY(w.bytes().size() < codec::TreeWriter::TargetChunkBytes + 1000);
             all += w.take();
         }
         QVERIFY(steps > 2 * Znodes / codec::TreeWriter::MaxZnodesPerStep);  // all znodes are visited twice
@@ -264,7 +264,7 @@ private slots:
             h->apply(tree::DeleteTxn{"/brief"});
         }
         QCOMPARE(after.tree.digest(), before.tree.digest());
-        QCOMPARE(after.tree.quotaUsage("/a").count, before.tree.quotaUsage("/a").count);
+        QCOMPARE(after.tree.quotaUsage("/a").znodeCount, before.tree.quotaUsage("/a").znodeCount);
         QVERIFY(!after.tree.find("/a/mine"));
     }
 };

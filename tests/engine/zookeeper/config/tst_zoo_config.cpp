@@ -69,9 +69,9 @@ private slots:
             return parseZooConfig("dataDir=/d\nclientPort=1\nDigestAuthenticationProvider.digestAlg=" + name,
                                   "zoo.cfg");
         };
-        QVERIFY(with("SHA1")->passwordHash == PasswordHashAlgorithm::Sha1);
-        QVERIFY(with("SHA-256")->passwordHash == PasswordHashAlgorithm::Sha256);
-        QVERIFY(with("sha512")->passwordHash == PasswordHashAlgorithm::Sha512);
+        QVERIFY(with("SHA1")->passwordHashAlgorithm == PasswordHashAlgorithm::Sha1);
+        QVERIFY(with("SHA-256")->passwordHashAlgorithm == PasswordHashAlgorithm::Sha256);
+        QVERIFY(with("sha512")->passwordHashAlgorithm == PasswordHashAlgorithm::Sha512);
         QVERIFY(!with("MD5"));
     }
 
@@ -240,7 +240,7 @@ private slots:
             "dataDir=/d\ninitLimit=5\nsyncLimit=2\ndynamicConfigFile=/c/zoo.cfg.dynamic.10000000a\n";
         std::string asked;
         std::string members = "server.1=a:1:2:participant;127.0.0.1:2181\nserver.2=b:1:2:observer;2182\n";
-        const FileReader read = [&](const std::string& path) -> Result<std::string> {
+        const ConfigFileReader read = [&](const std::string& path) -> Result<std::string> {
             asked = path;
             return members;
         };
@@ -257,7 +257,7 @@ private slots:
             std::string("/c/zoo.cfg.dynamic.10000000a:2: expected server.N, group.N or weight.N, found \"tickTime\""));
         QCOMPARE(parseZooConfig(text + "server.1=a:1:2\n", "zoo.cfg", read).error().message(),
                  std::string("zoo.cfg:4: dynamicConfigFile cannot be combined with server entries in this file"));
-        const FileReader nothing = [](const std::string& path) -> Result<std::string> {
+        const ConfigFileReader nothing = [](const std::string& path) -> Result<std::string> {
             return Error{path, "cannot be read"};
         };
         QCOMPARE(parseZooConfig(text, "zoo.cfg", nothing).error().message(),

@@ -77,18 +77,18 @@ private slots:
         QFETCH(QString, id);
         QFETCH(int, perms);
         const auto acl = list({{perms, scheme.toStdString(), id.toStdString()}});
-        QTEST(qs::tree::permits(acl, Perm::Read, Local), "anonymous");
-        QTEST(qs::tree::permits(acl, Perm::Read, Alice), "alice");
-        QVERIFY(!qs::tree::permits(acl, Perm::Read, {}) || scheme == "world");
+        QTEST(qs::tree::permits(acl, AclPermission::Read, Local), "anonymous");
+        QTEST(qs::tree::permits(acl, AclPermission::Read, Alice), "alice");
+        QVERIFY(!qs::tree::permits(acl, AclPermission::Read, {}) || scheme == "world");
     }
 
     void superuserBypassesAcl() {
-        const auto closed = list({{AllPerms, "digest", "alice:hash"}});
-        QVERIFY(!qs::tree::permits(closed, Perm::Admin, {{"digest", "super:hash"}}));
-        QVERIFY(qs::tree::permits(closed, Perm::Admin, {{std::string(SuperScheme), ""}}));
+        const auto closed = list({{AllPermissions, "digest", "alice:hash"}});
+        QVERIFY(!qs::tree::permits(closed, AclPermission::Admin, {{"digest", "super:hash"}}));
+        QVERIFY(qs::tree::permits(closed, AclPermission::Admin, {{std::string(SuperuserScheme), ""}}));
     }
 
-    void emptyListIsOpen() { QVERIFY(qs::tree::permits(list({}), Perm::Admin, {})); }
+    void emptyListIsOpen() { QVERIFY(qs::tree::permits(list({}), AclPermission::Admin, {})); }
 
     void authExpandsToCallerIdentities() {
         const auto found = resolved({{1, "world", "anyone"}, {31, "auth", ""}, {31, "auth", "x"}}, Alice);
@@ -148,7 +148,7 @@ private slots:
         const AclList one = list({{31, "digest", "a:hash"}, {31, "digest", "b:hash"}});
         PermissionCache cache;
         for (int i = 0; i < 100; ++i)
-            QVERIFY(!cache.permits(one, Perm::Read, who));
+            QVERIFY(!cache.permits(one, AclPermission::Read, who));
         QCOMPARE(cache.entriesExamined(), one->size());
     }
 
@@ -166,7 +166,7 @@ private slots:
         for (const Acl& entry : entries) {
             const AclList one = list({entry});
             QVERIFY(PermissionCache::isWorthCaching(one, who));
-            QCOMPARE(cache.permits(one, Perm::Read, who), qs::tree::permits(one, Perm::Read, who));
+            QCOMPARE(cache.permits(one, AclPermission::Read, who), qs::tree::permits(one, AclPermission::Read, who));
         }
     }
 
@@ -192,7 +192,8 @@ private slots:
             std::vector<Acl> all = others;
             all.push_back(entry);
             QVERIFY(!list(all)->index.empty());
-            QVERIFY2(qs::tree::permits(list(all), Perm::Read, who) == qs::tree::permits(list({entry}), Perm::Read, who),
+            QVERIFY2(qs::tree::permits(list(all), AclPermission::Read, who) ==
+                         qs::tree::permits(list({entry}), AclPermission::Read, who),
                      entry.id.c_str());
         }
     }
@@ -207,8 +208,9 @@ private slots:
         acl.push_back({4, "ip", "127.9.9.9/8"});
         const AclList one = list(acl);
         QCOMPARE(one->index.size(), std::size_t{4});
-        for (const Perm perm : {Perm::Read, Perm::Write, Perm::Create, Perm::Delete})
-            QCOMPARE(qs::tree::permits(one, perm, Local), perm != Perm::Delete);
+        for (const AclPermission perm :
+             {AclPermission::Read, AclPermission::Write, AclPermission::Create, AclPermission::Delete})
+            QCOMPARE(qs::tree::permits(one, perm, Local), perm != AclPermission::Delete);
     }
 
     void doesNotScanLongList() {
@@ -218,8 +220,8 @@ private slots:
         const AclList one = list(acl);
         PermissionCache cache;
         for (int i = 0; i < 100; ++i) {
-            QVERIFY(!cache.permits(one, Perm::Read, Local));
-            QVERIFY(!cache.permits(one, Perm::Write, Local));
+            QVERIFY(!cache.permits(one, AclPermission::Read, Local));
+            QVERIFY(!cache.permits(one, AclPermission::Write, Local));
         }
         QVERIFY(cache.entriesExamined() < acl.size() / 5);
     }

@@ -205,8 +205,8 @@ private slots:
         Rng rng(1);
         std::vector<std::string> paths{""};
         for (int i = 0; i < 1000; ++i) {
-            const std::string path = paths[rng.below(std::min<std::size_t>(paths.size(), 12))] + "/a" +
-                                     "!/z"[rng.below(3)] + std::to_string(rng.below(100));
+            const std::string path = paths[rng.uniformBelow(std::min<std::size_t>(paths.size(), 12))] + "/a" +
+                                     "!/z"[rng.uniformBelow(3)] + std::to_string(rng.uniformBelow(100));
             if (s.create(std::string(parentPath(path)), CreateMode::Persistent, -1, "x").code == ErrorCode::Ok)
                 paths.emplace_back(parentPath(path));
             if (s.create(path, CreateMode::Persistent, -1, path).code == ErrorCode::Ok) paths.push_back(path);
@@ -228,12 +228,12 @@ private slots:
             QuotaValues real{0, 0};
             s.tree.forEach([&](std::string_view path, const Znode& znode) {
                 if (path != paths[i] && !path.starts_with(paths[i] + "/")) return;
-                ++real.count;
-                real.bytes += znode.data.length();
+                ++real.znodeCount;
+                real.totalDataBytes += znode.data.length();
             });
-            QCOMPARE(s.tree.quotaUsage(paths[i]).count, real.count);
+            QCOMPARE(s.tree.quotaUsage(paths[i]).znodeCount, real.znodeCount);
             // The root's usage includes the stats znodes.
-            if (i > 0) QCOMPARE(s.tree.quotaUsage(paths[i]).bytes, real.bytes);
+            if (i > 0) QCOMPARE(s.tree.quotaUsage(paths[i]).totalDataBytes, real.totalDataBytes);
         }
     }
 
@@ -263,9 +263,9 @@ private slots:
         Rng rng(1);
         std::vector<std::string> paths{""};
         for (int i = 0; i < 300; ++i) {
-            const std::string parent = paths[rng.below(paths.size())];
-            const char letter = "!az"[rng.below(3)];
-            paths.push_back(parent + "/" + std::string(1 + rng.below(60), letter));
+            const std::string parent = paths[rng.uniformBelow(paths.size())];
+            const char letter = "!az"[rng.uniformBelow(3)];
+            paths.push_back(parent + "/" + std::string(1 + rng.uniformBelow(60), letter));
         }
         paths.erase(paths.begin());
         const auto split = [](std::string_view path) { return std::pair(parentPath(path), baseName(path)); };
@@ -292,8 +292,8 @@ private slots:
         Rng rng(1);
         std::vector<std::string> paths{""};
         for (int i = 0; i < 3000; ++i) {
-            const std::string& parent = paths[rng.below(paths.size()) * rng.below(2)];
-            const std::string path = parent + "/" + "!az"[rng.below(3)] + std::to_string(rng.below(300));
+            const std::string& parent = paths[rng.uniformBelow(paths.size()) * rng.uniformBelow(2)];
+            const std::string path = parent + "/" + "!az"[rng.uniformBelow(3)] + std::to_string(rng.uniformBelow(300));
             if (s.create(path).code == ErrorCode::Ok) paths.push_back(path);
         }
         for (const std::string& top : paths) {
@@ -303,8 +303,8 @@ private slots:
             QVERIFY2(s.tree.descendantCount(top) == below, top.c_str());
             Tree::PartialDescendantCount batch;
             do {
-                batch =
-                    s.tree.countDescendants(top, batch.resumePath, [&](std::string_view) { return rng.chance(2, 3); });
+                batch = s.tree.countDescendants(top, batch.resumePath,
+                                                [&](std::string_view) { return rng.withProbability(2, 3); });
                 below -= batch.znodeCount;
             } while (!batch.resumePath.empty());
             QVERIFY2(below == 0, top.c_str());

@@ -33,7 +33,7 @@ private slots:
         QVERIFY(affectsPath(closed, "/e") && affectsPath(closed, "/f") && !affectsPath(closed, "/g"));
     }
     void otherTypesAffectAtMostOnePath() {
-        QVERIFY(affectsPath(create("/a"), "/a") && affectsPath(ReconfigTxn{}, ConfigPath));
+        QVERIFY(affectsPath(create("/a"), "/a") && affectsPath(ReconfigTxn{}, ConfigZnodePath));
         QVERIFY(affectsPath(create("/a"), "/*") && !affectsPath(create("/"), "/*"));
         QVERIFY(pathsOf(CreateSessionTxn{}).empty() && pathsOf(ErrorTxn{}).empty());
     }

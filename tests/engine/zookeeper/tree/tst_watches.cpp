@@ -86,13 +86,13 @@ private slots:
 
     void closedConnectionLeavesNoWatches() {
         Rng random(7);
-        const auto path = [&random] { return "/" + std::to_string(random.below(4)); };
+        const auto path = [&random] { return "/" + std::to_string(random.uniformBelow(4)); };
         WatchTable w;
         for (int step = 0; step < 2000; ++step) {
-            const ConnectionId who{static_cast<std::uint32_t>(random.below(3) + 1)};
-            const std::uint64_t what = random.below(9);
+            const ConnectionId who{static_cast<std::uint32_t>(random.uniformBelow(3) + 1)};
+            const std::uint64_t what = random.uniformBelow(9);
             if (what < 5) w.add(who, static_cast<WatchKind>(what), path());
-            if (what == 5) w.remove(who, path(), static_cast<WatcherType>(random.below(3) + 1));
+            if (what == 5) w.remove(who, path(), static_cast<WatcherType>(random.uniformBelow(3) + 1));
             if (what == 6) w.fire({ChangeKind::Created, path(), openAcl(), openAcl()});
             if (what == 7) w.fire({ChangeKind::Deleted, path(), openAcl(), openAcl()});
             if (what < 8) continue;

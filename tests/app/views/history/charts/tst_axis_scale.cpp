@@ -30,7 +30,7 @@ private slots:
     }
     void ceilingsAreRound() {
         QFETCH(double, value);
-        QTEST(niceCeiling(value), "ceiling");
+        QTEST(roundUpAxisValue(value), "ceiling");
     }
 
     void stepsAreRoundAndLimited_data() {
@@ -48,8 +48,8 @@ private slots:
     void stepsAreRoundAndLimited() {
         QFETCH(double, seconds);
         QFETCH(int, maxSteps);
-        QTEST(niceStep(seconds, maxSteps), "step");
-        QTEST(decimalPlacesFor(niceStep(seconds, maxSteps)), "decimals");
+        QTEST(timeTickInterval(seconds, maxSteps), "step");
+        QTEST(decimalPlacesFor(timeTickInterval(seconds, maxSteps)), "decimals");
     }
 
     void lastMinuteScrollsAndWholeRunGrows() {

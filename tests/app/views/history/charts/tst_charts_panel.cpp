@@ -165,7 +165,7 @@ private slots:
 
     void curvesMatchRecordedActivity() {
         Fixture f;
-        const Activity& activity = f.index.activity();
+        const ActivityHistory& activity = f.index.activity();
         const TimeSpan span{s(0), s(100)};
         const auto throughput = chartContentOf(ChartKind::Throughput, activity, span, s(100)).curves.first().points;
         QVERIFY(throughput.contains(QPointF(61, 1.0)));
@@ -186,7 +186,7 @@ private slots:
         Fixture f;
         const auto content = chartContentOf(ChartKind::Availability, f.index.activity(), {s(0), s(100)}, s(100));
         QCOMPARE(content.lanes.size(), 3);
-        for (const ServiceLane& lane : content.lanes) {
+        for (const AvailabilityLane& lane : content.lanes) {
             double reached = 0;
             for (const auto& stretch : lane.intervals) {
                 QCOMPARE(stretch.from, reached);

@@ -112,11 +112,11 @@ private slots:
     void logsEveryCommandWithItsResponse() {
         Fixture b;
         QVERIFY(!b.log->isVisible());
-        b.live.reportResult(u"cut 1<->2"_s, true, u"cut"_s);
+        b.live.reportCommandResult(u"cut 1<->2"_s, true, u"cut"_s);
         QVERIFY(!b.response->isVisible());
-        b.live.reportResult(u"kill 3"_s, false, u"3 is already down"_s);
+        b.live.reportCommandResult(u"kill 3"_s, false, u"3 is already down"_s);
         QVERIFY(b.response->text().contains(u"3 is already down"_s));
-        b.live.appendLine(u"ann #1: connection loss, outcome unknown"_s);
+        b.live.appendConsoleLine(u"ann #1: connection loss, outcome unknown"_s);
         QTest::mouseClick(b.console.findChild<QToolButton*>(u"consoleMore"_s), Qt::LeftButton);
         QVERIFY(b.log->isVisible());
         QTRY_VERIFY(b.log->toPlainText().contains(u"outcome unknown"_s));
@@ -131,13 +131,13 @@ private slots:
         RecordingSink sink;
         const TraceIndex index{{Membership::ofSize(3, 0)}};
         LiveStatus live;
-        for (std::size_t i = 0; i <= LiveStatus::MaxLines; ++i)
-            live.appendLine(QString::number(i));
+        for (std::size_t i = 0; i <= LiveStatus::MaxConsoleLines; ++i)
+            live.appendConsoleLine(QString::number(i));
         const CommandConsole console(index, sink, live);
         const QStringList lines = console.findChild<QPlainTextEdit*>(u"consoleLog"_s)->toPlainText().split(u'\n');
-        QCOMPARE(lines.size(), static_cast<qsizetype>(LiveStatus::MaxLines));
+        QCOMPARE(lines.size(), static_cast<qsizetype>(LiveStatus::MaxConsoleLines));
         QCOMPARE(lines.first(), u"1"_s);
-        QCOMPARE(lines.last(), QString::number(LiveStatus::MaxLines));
+        QCOMPARE(lines.last(), QString::number(LiveStatus::MaxConsoleLines));
     }
 
     void historyPersistsAcrossInstances() {

@@ -23,7 +23,7 @@ private slots:
         }
         b.executeCommand("cut client zoe");
         b.pass(30'000);
-        BandIndex band(b.run.index.records(), b.run.index.intervals(), b.run.index.membership());
+        TimeBandIndex band(b.run.index.records(), b.run.index.intervals(), b.run.index.membership());
         const auto bars = [&](const std::string& path) {
             band.readNewRecords();
             return lockHolderBarsOf(path, band, b.run.index, b.run.clients);

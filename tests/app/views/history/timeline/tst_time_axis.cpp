@@ -48,9 +48,9 @@ private slots:
         axis.setWidth(800);
         axis.setEndTime(VirtualTime::ofMs(10'000));
         axis.scrollTo(3000);
-        const VirtualTime before = axis.timeAt(axis.left() + 250);
+        const VirtualTime before = axis.timeAt(axis.scrollPosition() + 250);
         axis.zoom(2.5, 250);
-        QVERIFY(std::abs((axis.timeAt(axis.left() + 250) - before).us) <= 1000);
+        QVERIFY(std::abs((axis.timeAt(axis.scrollPosition() + 250) - before).us) <= 1000);
     }
 
     void wholeRunFits() {
@@ -60,11 +60,11 @@ private slots:
         axis.setWidth(800);
         axis.setEndTime(VirtualTime::ofMs(10'000));
         axis.zoomToFit();
-        QVERIFY(axis.length() + TimeAxis::EndMargin <= 800.5);
+        QVERIFY(axis.totalWidth() + TimeAxis::EndMargin <= 800.5);
         axis.zoom(0.01, 0);
-        QVERIFY(axis.length() + TimeAxis::EndMargin >= 799.5);
+        QVERIFY(axis.totalWidth() + TimeAxis::EndMargin >= 799.5);
         axis.scrollTo(1e9);
-        QVERIFY(axis.left() <= 0.5);
+        QVERIFY(axis.scrollPosition() <= 0.5);
     }
 
     void handlesEmptyRun() {

@@ -13,13 +13,13 @@ namespace tst_time_band {
 
 using namespace qs;
 using namespace qs::app;
-using Kind = BandEvent::Kind;
+using Kind = TimeBandEvent::Kind;
 
 namespace {
 
 sim::SimulatorConfig five() {
     sim::SimulatorConfig out;
-    out.voters = 5;
+    out.voterCount = 5;
     return out;
 }
 
@@ -62,9 +62,11 @@ struct Fixture {
         if (!result) qFatal("%s", text.c_str());
         runFor(300);
     }
-    const std::vector<BandEvent>& stops() const { return band.bandIndex().events(); }
-    int count(Kind kind) const { return static_cast<int>(std::ranges::count(stops(), kind, &BandEvent::kind)); }
-    QPoint pointOf(const BandEvent& stop) const { return {static_cast<int>(band.pixelOf(stop.at)), band.height() / 4}; }
+    const std::vector<TimeBandEvent>& stops() const { return band.bandIndex().events(); }
+    int count(Kind kind) const { return static_cast<int>(std::ranges::count(stops(), kind, &TimeBandEvent::kind)); }
+    QPoint pointOf(const TimeBandEvent& stop) const {
+        return {static_cast<int>(band.pixelOf(stop.startTime)), band.height() / 4};
+    }
 };
 
 }  // namespace
@@ -79,7 +81,7 @@ private slots:
         paxos.paxosSettings.rules = PaxosRules::withSeparateRoles(2, 3, 1);
         Fixture b(paxos);
         b.execute("propose P1 tea");
-        const auto chosen = std::ranges::find(b.stops(), Kind::Committed, &BandEvent::kind);
+        const auto chosen = std::ranges::find(b.stops(), Kind::Committed, &TimeBandEvent::kind);
         QVERIFY(chosen != b.stops().end());
         const QPoint at = b.pointOf(*chosen);
         QHelpEvent help(QEvent::ToolTip, at, b.band.mapToGlobal(at));
@@ -126,10 +128,11 @@ private slots:
             b.index.append(b.simulator.takeBatch());
         }
         QCOMPARE(b.count(Kind::Committed), 2);
-        const auto first = std::ranges::find(b.stops(), Kind::Committed, &BandEvent::kind);
+        const auto first = std::ranges::find(b.stops(), Kind::Committed, &TimeBandEvent::kind);
         QVERIFY(std::next(first)->x - first->x > 100);  // each has space for its label
-        const auto newest = std::ranges::find(b.stops().rbegin(), b.stops().rend(), Kind::Committed, &BandEvent::kind);
-        QVERIFY(b.band.bandIndex().length() - newest->x < BandIndex::TailWidth);  // no time has passed since
+        const auto newest =
+            std::ranges::find(b.stops().rbegin(), b.stops().rend(), Kind::Committed, &TimeBandEvent::kind);
+        QVERIFY(b.band.bandIndex().totalWidth() - newest->x < TimeBandIndex::TailWidth);  // no time has passed since
     }
 
     /// The ballots of two proposers overlap, so each gets its own lane. With manual delivery no time passes, but the
@@ -146,12 +149,12 @@ private slots:
         const auto& spans = b.band.bandIndex().leaderSpans();
         QCOMPARE(spans.size(), std::size_t{3});
         QVERIFY(spans[1].lane != spans[2].lane);
-        QVERIFY(spans[1].until.isNever() && spans[2].until.isNever());
-        QVERIFY(b.stops()[spans[1].startEventIndex].at == b.stops()[spans[2].startEventIndex].at);
+        QVERIFY(spans[1].endTime.isNever() && spans[2].endTime.isNever());
+        QVERIFY(b.stops()[spans[1].startEventIndex].startTime == b.stops()[spans[2].startEventIndex].startTime);
         QVERIFY(b.stops()[spans[2].startEventIndex].x - b.stops()[spans[1].startEventIndex].x > 20);
         b.execute("release all");
         b.runFor(3000);
-        QVERIFY(!spans[1].until.isNever());
+        QVERIFY(!spans[1].endTime.isNever());
     }
 
     void showsLeadersAndCommits() {
@@ -170,7 +173,7 @@ private slots:
         QVERIFY(spans.back().epoch > Epoch{1});
         QVERIFY(!spans[spans.size() - 2].leader);
         QVERIFY(spans[spans.size() - 3].leader == first);
-        const auto fault = std::ranges::find(b.stops(), Kind::Fault, &BandEvent::kind);
+        const auto fault = std::ranges::find(b.stops(), Kind::Fault, &TimeBandEvent::kind);
         QVERIFY(fault != b.stops().end() && fault->fault == FaultKind::Dead && fault->nodes.contains(first));
     }
 
@@ -191,8 +194,8 @@ private slots:
             QVERIFY(b.simulator.execute(command::parse(commandText).value(), trace::CommandSource::User).ok());
         b.runFor(10);
         QCOMPARE(b.count(Kind::Fault), 2);
-        const BandEvent& cut = b.stops().back();
-        const BandEvent& crash = b.stops()[b.stops().size() - 2];
+        const TimeBandEvent& cut = b.stops().back();
+        const TimeBandEvent& crash = b.stops()[b.stops().size() - 2];
         QVERIFY(crash.fault == FaultKind::Dead && cut.fault == FaultKind::Cut);
         QCOMPARE(crash.nodes.size(), 1);
         QVERIFY(cut.x - crash.x > 60);
@@ -251,7 +254,7 @@ private slots:
                                  "heal all", "freeze client x", "thaw client x", "kill client x"})
             b.execute(each);
         QStringList marks;
-        for (const BandEvent& stop : b.stops())
+        for (const TimeBandEvent& stop : b.stops())
             if (stop.isMark()) marks << b.band.labelOf(stop);
         QCOMPARE(marks.join(QLatin1String(", ")),
                  QLatin1String("x: connection reset, x delayed, x recovered, x isolated, x recovered, x frozen, x "
@@ -268,7 +271,7 @@ private slots:
         const VirtualTime between = b.simulator.now() - VirtualTime::ofMs(900);  // after the last mark
         b.state.setCursor(Cursor{between, 0});
         const double place = b.band.pixelOf(between);
-        const VirtualTime written = b.stops()[b.stops().size() - 2].at;
+        const VirtualTime written = b.stops()[b.stops().size() - 2].startTime;
         const double mark = b.band.pixelOf(written);
         QVERIFY(mark < place && place < present);
         b.runFor(4000);
@@ -303,8 +306,8 @@ private slots:
         b.runFor(2000);
         QVERIFY2(b.count(Kind::Committed) <= 6, qPrintable(QString::number(b.count(Kind::Committed))));
         int all = 0;
-        for (const BandEvent& stop : b.stops())
-            all += stop.kind == Kind::Committed ? stop.count : 0;
+        for (const TimeBandEvent& stop : b.stops())
+            all += stop.kind == Kind::Committed ? stop.occurrenceCount : 0;
         QCOMPARE(all, 51);
     }
 
@@ -315,18 +318,18 @@ private slots:
         b.runFor(20'000);
         b.execute("client x: set /hello b");
         b.runFor(2000);
-        const BandIndex& band = b.band.bandIndex();
+        const TimeBandIndex& band = b.band.bandIndex();
         const VirtualTime end = b.simulator.now();
         double before = -1;
         for (std::int64_t us = 0; us <= end.us; us += 100'000) {
             const double place = band.positionOf(VirtualTime{us}, end);
-            QVERIFY(place >= before && place <= band.length());
+            QVERIFY(place >= before && place <= band.totalWidth());
             before = place;
             const VirtualTime back = band.timeAt(place, end);
             QVERIFY2(std::abs(back.us - us) <= 50, qPrintable(QString::number(back.us - us)));
         }
         for (std::size_t i = 1; i < b.stops().size(); ++i)
-            QVERIFY(b.stops()[i].x - b.stops()[i - 1].x <= BandIndex::MaxEventSpacing);
+            QVERIFY(b.stops()[i].x - b.stops()[i - 1].x <= TimeBandIndex::MaxEventSpacing);
     }
 
     void clickMovesCursorAndDoubleClickOpensSequenceDiagram() {
@@ -335,7 +338,7 @@ private slots:
         b.execute("client x: create /hello a");
         b.runFor(2000);
         const QSignalSpy lanes(&b.band, &TimeBand::diagramRequested);
-        const BandEvent written = b.stops().back();
+        const TimeBandEvent written = b.stops().back();
         QTest::mouseClick(&b.band, Qt::LeftButton, {}, b.pointOf(written));
         QVERIFY(b.state.cursor());
         QCOMPARE(b.state.cursor()->recordSeq, quint64{written.lastSeq});
@@ -357,7 +360,7 @@ private slots:
         b.execute("client x: set /hello b");
         b.band.setFocus();
         const QSignalSpy lanes(&b.band, &TimeBand::diagramRequested);
-        const std::vector<BandEvent> stops = b.stops();
+        const std::vector<TimeBandEvent> stops = b.stops();
         QTest::keyClick(&b.band, Qt::Key_Left);
         QCOMPARE(b.state.cursor()->recordSeq, quint64{stops.back().lastSeq});
         QTest::keyClick(&b.band, Qt::Key_Left);

@@ -36,13 +36,13 @@ private slots:
         TimelineIndex timeline(records, records.intervals, Membership::ofSize(3, 0));
         test::Batches b;
         const auto held = b.add({}, 1, b.message(2, MessageKind::Ack, {}, VirtualTime::never()));
-        while (b.add({}, 1, trace::NodeFrozen{}) < 3 * TimelineIndex::ChunkSize) {
+        while (b.add({}, 1, trace::NodeFrozen{}) < 3 * TimelineIndex::RecordsPerChunk) {
         }
         b.add({}, 2, trace::MessageReceived{held, NodeId{1}, MessageKind::Ack, {}});
         records.append(b.take());
         timeline.readNewRecords();
         QVERIFY(timeline.inFlightAtChunkOf(5).empty());
-        QCOMPARE(timeline.inFlightAtChunkOf(2 * TimelineIndex::ChunkSize + 7),
+        QCOMPARE(timeline.inFlightAtChunkOf(2 * TimelineIndex::RecordsPerChunk + 7),
                  std::vector<std::uint32_t>{static_cast<std::uint32_t>(held)});
     }
 
@@ -57,7 +57,7 @@ private slots:
         for (std::uint32_t i = 1; i <= Sessions; ++i) {
             b.add({}, 1, trace::SessionOpened{ConnectionId{i}, SessionId{i}, 4000, false});
             while (b.add({}, 1, trace::ClientCall{ConnectionId{i}, SessionId{i}, 1, 4, {}}) %
-                       TimelineIndex::BlockSize !=
+                       TimelineIndex::RecordsPerBlock !=
                    0) {
             }
             records.append(b.take());
@@ -68,7 +68,7 @@ private slots:
         }
         QCOMPARE(timeline.lanes().size(), std::size_t{6});
         QCOMPARE(timeline.categoryCountsBefore(5, records.size() + 1)[static_cast<std::size_t>(RecordCategory::Client)],
-                 static_cast<std::uint32_t>(Sessions / 2 * (TimelineIndex::BlockSize - 1)));
+                 static_cast<std::uint32_t>(Sessions / 2 * (TimelineIndex::RecordsPerBlock - 1)));
     }
 
     void recordsStatesAndFaultsAsIntervals() {
@@ -85,9 +85,9 @@ private slots:
         timeline.readNewRecords();
         const auto& stretches = timeline.stateSpans(NodeId{2});
         QCOMPARE(stretches.size(), std::size_t{6});
-        QVERIFY(stretches[3].frozen);
-        QVERIFY(!stretches[4].frozen);
-        QVERIFY(!stretches[5].alive);
+        QVERIFY(stretches[3].isFrozen);
+        QVERIFY(!stretches[4].isFrozen);
+        QVERIFY(!stretches[5].isAlive);
         QCOMPARE(timeline.faults().size(), std::size_t{3});
         QCOMPARE(timeline.faults()[0].endAt.ms(), 4);
         QCOMPARE(timeline.faults()[1].endSeq, std::uint64_t{0});

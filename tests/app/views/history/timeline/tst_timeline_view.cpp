@@ -102,10 +102,10 @@ private slots:
     }
 
     void hiddenKindsAreNotHit() {
-        m_state->setShown(MessageKind::Proposal, false);
+        m_state->setMessageKindShown(MessageKind::Proposal, false);
         const QPointF middle = (view().pointOf(4) + view().pointOf(5)) / 2;
         QCOMPARE(view().recordAt(middle), quint64{0});
-        m_state->setShown(MessageKind::Proposal, true);
+        m_state->setMessageKindShown(MessageKind::Proposal, true);
         QCOMPARE(view().recordAt(middle), quint64{4});
     }
 
@@ -116,11 +116,11 @@ private slots:
         QVERIFY(view().axis().isAtEnd());
         QTest::keyClick(&view(), Qt::Key_Home);
         QVERIFY(!follow->isChecked());
-        QCOMPARE(view().axis().left(), 0.0);
+        QCOMPARE(view().axis().scrollPosition(), 0.0);
         trace::Batch later;
         later.endTime = VirtualTime::ofMs(4000);
         m_index->append(later);
-        QCOMPARE(view().axis().left(), 0.0);
+        QCOMPARE(view().axis().scrollPosition(), 0.0);
         QTest::keyClick(&view(), Qt::Key_End);
         QVERIFY(follow->isChecked());
         QVERIFY(view().axis().isAtEnd());
@@ -155,8 +155,8 @@ private slots:
         later.endTime = VirtualTime::ofMs(700);
         m_index->append(later);
         m_panel->show();
-        QVERIFY(view().timelineIndex().stateSpans(NodeId{3}).back().alive);
-        QCOMPARE(view().axis().timeAt(view().axis().length()).ms(), 700);
+        QVERIFY(view().timelineIndex().stateSpans(NodeId{3}).back().isAlive);
+        QCOMPARE(view().axis().timeAt(view().axis().totalWidth()).ms(), 700);
     }
 
     /// A hidden view reads no new records, but its event-based axis already covers them. Painting must work in this
@@ -165,14 +165,14 @@ private slots:
         view().setAxisMode(AxisMode::Events);
         m_panel->hide();
         trace::Batch later;
-        for (std::uint64_t seq = 9; seq < 3 * TimelineIndex::ChunkSize; ++seq)
+        for (std::uint64_t seq = 9; seq < 3 * TimelineIndex::RecordsPerChunk; ++seq)
             later.records.push_back({seq, VirtualTime::ofMs(600), 0, NodeId{3}, trace::TimerFired{}});
         later.endTime = VirtualTime::ofMs(700);
         m_index->append(later);
-        m_state->selectRecord(2 * TimelineIndex::ChunkSize);
+        m_state->selectRecord(2 * TimelineIndex::RecordsPerChunk);
         QVERIFY(!m_panel->grab().isNull());
         m_panel->show();
-        QVERIFY(view().timelineIndex().inFlightAtChunkOf(2 * TimelineIndex::ChunkSize).empty());
+        QVERIFY(view().timelineIndex().inFlightAtChunkOf(2 * TimelineIndex::RecordsPerChunk).empty());
     }
 
     /// A cached strip must look the same as a newly painted one.

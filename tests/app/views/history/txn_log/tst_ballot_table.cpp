@@ -4,7 +4,7 @@
 #include <QTest>
 
 #include "app/views/history/txn_log/ballot_table.h"
-#include "engine/simulation/scenario/runner.h"
+#include "engine/simulation/scenario/scenario_runner.h"
 
 namespace tst_ballot_table {
 
@@ -19,7 +19,7 @@ private slots:
         const char* const steps =
             "scenario \"x\"\nensemble paxos backoff=none\nhold P1->A3\npropose P1 tea\nexpect chosen tea\nkill P1\n"
             "hold ACCEPT P2->all\npropose P2 coffee\nwait 100ms\n";
-        scenario::Runner runner(scenario::expandBranches(scenario::parse(steps, "test").value()).front());
+        scenario::ScenarioRunner runner(scenario::expandBranches(scenario::parse(steps, "test").value()).front());
         TraceIndex index(runner.simulator().ensembleSettings());
         BallotTable table(index);
         QAbstractItemModelTester tester(&table);

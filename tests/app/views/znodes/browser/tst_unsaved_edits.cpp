@@ -37,8 +37,8 @@ struct Ensemble : RunFixture {
     void submit(const command::Command& command) override {
         const auto result = simulator.execute(command, trace::CommandSource::User);
         const QString text = QString::fromStdString(command::formatRedacted(command));
-        live.reportResult(text, result.ok(),
-                          QString::fromStdString(result ? result->english : result.error().text.english));
+        live.reportCommandResult(text, result.ok(),
+                                 QString::fromStdString(result ? result->english : result.error().text.english));
     }
     QString disabledReason(const command::Command&) const override {
         return run.index.isLive() ? QString() : u"You are viewing history."_s;
@@ -63,7 +63,7 @@ public:
         for (const auto& [path, data] : Znodes)
             m_ensemble.trySubmit("client other: create " + std::string(path) + " \"" + data + "\"");
         std::string lines;  // long enough to be converted and validated in the background
-        while (lines.size() <= 2 * LongLineEdit::LargeTextThreshold)
+        while (lines.size() <= 2 * LongLineEdit::LargeTextMinLength)
             lines += "line " + std::to_string(lines.size()) + "\\n";
         m_ensemble.trySubmit("client other: set /long \"" + lines + "\"");
         m_ensemble.pass(1000);
@@ -97,7 +97,7 @@ public:
         int all = 0;
         for (const Action& action : Actions)
             all += action.weight;
-        int left = static_cast<int>(m_rng.below(static_cast<std::uint64_t>(all)));
+        int left = static_cast<int>(m_rng.uniformBelow(static_cast<std::uint64_t>(all)));
         const Action* chosen = Actions;
         while (left >= chosen->weight)
             left -= chosen++->weight;
@@ -187,7 +187,7 @@ private:
         return found;
     }
     LongLineEdit* text() const { return find<LongLineEdit>("znodeData"); }
-    std::string anyPath() { return Znodes[m_rng.below(std::size(Znodes))].first; }
+    std::string anyPath() { return Znodes[m_rng.uniformBelow(std::size(Znodes))].first; }
 
     void open() {
         auto next = std::make_unique<ZnodePanel>(m_ensemble.run.index, m_ensemble.run.viewState, m_ensemble.run.clients,
@@ -207,7 +207,7 @@ private:
         m_panel->refreshNow();
         QCoreApplication::processEvents();
     }
-    void wait() { runFor(static_cast<int>(m_rng.below(700))); }
+    void wait() { runFor(static_cast<int>(m_rng.uniformBelow(700))); }
 
     /// Records all data that the ensemble has applied.
     void noteSaved() {
@@ -263,7 +263,7 @@ private:
                                                                 QTextCursor::EndOfBlock};
         const bool isHex = find<QComboBox>("znodeFormat")->currentText() == u"Hex"_s;
         // A line of hex can end within a word.
-        edit->moveCursor(Places[m_rng.below(isHex ? 2 : std::size(Places))]);
+        edit->moveCursor(Places[m_rng.uniformBelow(isHex ? 2 : std::size(Places))]);
         const QString keys =
             isHex ? QString::fromLatin1(QByteArray::fromStdString(word).toHex()) : QString::fromStdString(word);
         m_words.push_back({editor().path(), word});
@@ -285,7 +285,7 @@ private:
         auto* history = find<QTreeView>("znodeHistory");
         tabs->setCurrentIndex(2);
         test::finishSlicedWork();
-        history->setCurrentIndex(history->model()->index(static_cast<int>(m_rng.below(2)), 0));
+        history->setCurrentIndex(history->model()->index(static_cast<int>(m_rng.uniformBelow(2)), 0));
         find<QPushButton>("historyTake")->click();
         tabs->setCurrentIndex(0);
         answerQuestion();
@@ -293,7 +293,7 @@ private:
     void answerQuestion() {
         auto* question = qobject_cast<QMessageBox*>(QApplication::activeModalWidget());
         if (!question) return;
-        const bool agrees = m_rng.chance(1, 3);
+        const bool agrees = m_rng.withProbability(1, 3);
         if (agrees) std::erase_if(m_words, [this](const Word& word) { return isShown(word.path); });
         question->button(agrees ? QMessageBox::Discard : QMessageBox::Cancel)->click();
     }
@@ -305,16 +305,17 @@ private:
     void othersWrite() {
         const std::string path = anyPath();
         const std::string data = " \"theirs " + std::to_string(++m_count) + "\"";
-        m_ensemble.trySubmit("client other: " + std::string(m_rng.chance(1, 2) ? "set " : "create ") + path + data);
+        m_ensemble.trySubmit("client other: " + std::string(m_rng.withProbability(1, 2) ? "set " : "create ") + path +
+                             data);
     }
     void othersDelete() { m_ensemble.trySubmit("client other: delete " + anyPath()); }
     void injectFault() {
         static constexpr const char* Faults[] = {"reset client you",       "kill leader", "restart all",
                                                  "cut leader<->followers", "heal all",    "kill 1",
                                                  "freeze leader",          "thaw all",    "kill all"};
-        m_ensemble.trySubmit(Faults[m_rng.below(std::size(Faults))]);
-        if (m_rng.chance(1, 2)) return;
-        runFor(static_cast<int>(m_rng.below(9000)));
+        m_ensemble.trySubmit(Faults[m_rng.uniformBelow(std::size(Faults))]);
+        if (m_rng.withProbability(1, 2)) return;
+        runFor(static_cast<int>(m_rng.uniformBelow(9000)));
         m_ensemble.trySubmit("restart all");
         m_ensemble.trySubmit("thaw all");
         m_ensemble.trySubmit("heal all");
@@ -323,7 +324,7 @@ private:
     void changeFormat() {
         auto* box = find<QComboBox>("znodeFormat");
         if (box->isEnabled())
-            box->setCurrentIndex(static_cast<int>(m_rng.below(static_cast<std::uint64_t>(box->count()))));
+            box->setCurrentIndex(static_cast<int>(m_rng.uniformBelow(static_cast<std::uint64_t>(box->count()))));
     }
     void changePretty() {
         auto* pretty = find<QToolButton>("znodePretty");
@@ -332,7 +333,7 @@ private:
     void undoAndRedo() {
         const QString before = text()->toPlainText();
         int steps = 0;
-        for (int maxSteps = 1 + static_cast<int>(m_rng.below(5));
+        for (int maxSteps = 1 + static_cast<int>(m_rng.uniformBelow(5));
              steps < maxSteps && text()->document()->isUndoAvailable();)
             ++steps, text()->undo();
         for (; steps > 0; --steps)
@@ -352,7 +353,8 @@ private:
         if (again->isVisible()) return QTest::mouseClick(again, Qt::LeftButton);
         auto* merge = find<QPushButton>("znodeMerge");
         if (!merge->isVisible() || !merge->isEnabled()) return;
-        if (m_rng.chance(1, 2)) return this->merge(m_rng.chance(1, 2) ? "mergeSave" : "mergeOverwrite");
+        if (m_rng.withProbability(1, 2))
+            return this->merge(m_rng.withProbability(1, 2) ? "mergeSave" : "mergeOverwrite");
         QTest::mouseClick(find<QPushButton>("znodeTheirs"), Qt::LeftButton);
         answerQuestion();
     }
@@ -362,7 +364,7 @@ private:
         TraceIndex& index = m_ensemble.run.index;
         if (!index.isLive()) return goLive();
         const std::int64_t now = index.now().us;
-        index.seekToTime(VirtualTime{m_rng.between(now / 2, now)});
+        index.seekToTime(VirtualTime{m_rng.uniformBetween(now / 2, now)});
         m_panel->refreshNow();
     }
     void goLive() {

@@ -813,7 +813,7 @@ private slots:
             d.findChild<QMessageBox*>()->button(QMessageBox::Save)->click();
         });
         QVERIFY(b.last().startsWith(u"client you: setacl /a digest:bob:"_s));
-        b.e.apply(tree::SetAclTxn{"/a", tree::makeAcl({{tree::AllPerms, "digest", "bob:x"}}), 2});
+        b.e.apply(tree::SetAclTxn{"/a", tree::makeAcl({{tree::AllPermissions, "digest", "bob:x"}}), 2});
         b.settle();
         QVERIFY(b.tree->currentIndex().data(Qt::DecorationRole).isValid());
         QCOMPARE(b.tree->currentIndex().data(Qt::ToolTipRole).toString(), u"/a  (protected)"_s);

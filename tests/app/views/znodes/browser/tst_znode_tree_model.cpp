@@ -85,20 +85,20 @@ struct Tester {
 /// Makes a few changes, or occasionally hundreds, to a three-level tree.
 void changeAtRandom(TreeBuilder& builder, Rng& rng) {
     const auto below = [&rng](const std::string& path, unsigned names) {
-        return path + "/" + std::to_string(rng.below(names));
+        return path + "/" + std::to_string(rng.uniformBelow(names));
     };
-    const auto changes = rng.chance(1, 10) ? 300 : rng.below(6);
+    const auto changes = rng.withProbability(1, 10) ? 300 : rng.uniformBelow(6);
     for (std::uint64_t i = 0; i < changes; ++i) {
         std::string path = below("", 3);
-        if (rng.chance(7, 8)) {
+        if (rng.withProbability(7, 8)) {
             path = below(path, 4);
-            if (rng.chance(3, 4)) path = below(path, 40);
+            if (rng.withProbability(3, 4)) path = below(path, 40);
         }
         const auto* there = builder.tree().find(path);
-        if (there && there->childCount == 0 && rng.chance(1, 2)) {
+        if (there && there->childCount == 0 && rng.withProbability(1, 2)) {
             builder.remove(path);
         } else if (there) {
-            builder.set(path, std::to_string(rng.below(1000)), there->version + 1);
+            builder.set(path, std::to_string(rng.uniformBelow(1000)), there->version + 1);
         } else if (builder.tree().find(tree::parentPath(path))) {
             builder.create(path);
         }
@@ -137,7 +137,7 @@ class TstZnodeTreeModel : public QObject {
     static void openSome(ZnodeTreeModel& model, const QModelIndex& parent, Rng& rng) {
         for (int row = 0; row < model.rowCount(parent); ++row) {
             const QModelIndex here = model.index(row, 0, parent);
-            if (rng.chance(1, 20)) model.fetchMore(here);
+            if (rng.withProbability(1, 20)) model.fetchMore(here);
             openSome(model, here, rng);
         }
     }
@@ -384,7 +384,7 @@ private slots:
         source.setReplicaNames(u"1"_s, u"2"_s);
         source.setTrees(here.tree(), there.tree());
         model.fetchMore(model.index(0, 0));
-        QCOMPARE(model.rowCount(model.index(0, 0)), int{ZnodeSource::PageSize});
+        QCOMPARE(model.rowCount(model.index(0, 0)), int{ZnodeSource::MaxEntriesPerPage});
         QVERIFY(!source.comparison().hasResult());
 
         there.remove(path(0));  // while the first pair is being compared
@@ -435,19 +435,19 @@ private slots:
         model.fetchMore(model.index(0, 0));
         model.setFilter("/", u"ap"_s);
         QCOMPARE(names(model, model.index(0, 0)), (QStringList{u"Apricot"_s, u"apple"_s}));
-        QCOMPARE(model.filteredCount(), 2);
+        QCOMPARE(model.filteredChildCount(), 2);
         QVERIFY(model.loadPath("/apple/pie").isValid());
         QVERIFY(!model.loadPath("/banana").isValid());
         builder.create("/grape");
         builder.create("/kiwi");
         source.setTrees(builder.tree());
-        QCOMPARE(model.filteredCount(), 3);
+        QCOMPARE(model.filteredChildCount(), 3);
         model.setFilter({}, {});
         QCOMPARE(model.rowCount(model.index(0, 0)), 6);
     }
 
     void pagesChildrenWhileTheyChange() {
-        constexpr int Part = ZnodeSource::PageSize;
+        constexpr int Part = ZnodeSource::MaxEntriesPerPage;
         TraceZnodeSource source;
         ZnodeTreeModel model(source);
         TreeBuilder builder;

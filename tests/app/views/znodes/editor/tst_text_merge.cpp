@@ -87,9 +87,9 @@ private slots:
         qs::Rng rng(1);
         const QString letters = u"abc"_s;
         const auto anyLines = [&] {
-            TextLines out(static_cast<qsizetype>(rng.below(12)));
+            TextLines out(static_cast<qsizetype>(rng.uniformBelow(12)));
             for (QStringView& line : out)
-                line = QStringView(letters).sliced(static_cast<qsizetype>(rng.below(3)), 1);
+                line = QStringView(letters).sliced(static_cast<qsizetype>(rng.uniformBelow(3)), 1);
             return out;
         };
         for (int round = 0; round < 5000; ++round) {
@@ -115,9 +115,9 @@ private slots:
     void differencesAreRangesBetweenCommonLines() {
         const auto between = [](const QString& base, const QString& text) {
             std::vector<std::pair<LineRange, LineRange>> out;
-            const TextLines lines = linesOf(base);
+            const TextLines lines = splitIntoLines(base);
             for (const TextDifference& difference :
-                 differencesOf({originalLineIndices(lines, lines), originalLineIndices(linesOf(text), lines)}))
+                 differencesOf({originalLineIndices(lines, lines), originalLineIndices(splitIntoLines(text), lines)}))
                 out.emplace_back(difference[0], difference[1]);
             return out;
         };

@@ -1,0 +1,21 @@
+// The options of either the simulator or a local cluster. The active alternative selects the backend.
+#pragma once
+
+#include <memory>
+#include <variant>
+
+#include "app/backend/local/local_backend.h"
+#include "app/backend/simulator/simulator_backend.h"
+
+namespace qs::app {
+
+using AnyBackendOptions = std::variant<SimulatorBackendOptions, LocalBackendOptions>;
+
+std::unique_ptr<Backend> makeBackend(const AnyBackendOptions& kind);
+Capabilities capabilitiesOf(const AnyBackendOptions& kind);
+/// Returns the membership and timeouts that checkers and views need to interpret the backend's trace.
+trace::EnsembleSettings settingsOf(const AnyBackendOptions& kind);
+/// Returns the listen address for clients.
+QHostAddress listenAddressOf(const AnyBackendOptions& kind);
+
+}  // namespace qs::app

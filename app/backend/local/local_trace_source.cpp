@@ -1,0 +1,65 @@
+#include "app/backend/local/local_trace_source.h"
+
+#include <algorithm>
+
+#include "engine/base/phrases.h"
+
+namespace qs::app {
+
+LocalTraceSource::LocalTraceSource(const trace::EnsembleSettings& settings, Sink sink, QObject* parent)
+    : QObject(parent), m_sink(std::move(sink)), m_collector(monotonicNow()), m_suite(settings) {}
+
+std::uint64_t LocalTraceSource::write(NodeId server, const trace::EmittedEvent& event) {
+    return m_collector.addEvent(monotonicNow(), server, event, m_cause);
+}
+
+void LocalTraceSource::onServerStarting(NodeId server) {
+    m_servers[server].unreadable = false;
+    m_collector.onProcessStarting(monotonicNow(), server, m_cause);
+}
+
+void LocalTraceSource::feed(NodeId server, const std::string& sections) {
+    if (m_servers[server].unreadable) return;
+    const auto error = m_collector.feed(server, sections);
+    if (!error) return;
+    m_servers[server].unreadable = true;
+    emit messageLogged(makeText<Phrase::ServerTraceUnreadable>(server, error->message()));
+}
+
+bool LocalTraceSource::isBacklogged(NodeId server) const {
+    constexpr std::size_t MaxWaitingRecords = 100'000;
+    return m_collector.pendingRecordCount(server) >= MaxWaitingRecords;
+}
+
+void LocalTraceSource::publish(VirtualTime upTo) {
+    trace::Batch batch = m_collector.takeRecords(upTo);
+    measureRate(batch.records.size());
+    for (const trace::Record& record : batch.records)
+        trackZxid(record);
+    const bool wasPartial = m_suite.isTracePartial();
+    m_suite.observe(batch, m_collector.tables());
+    if (!wasPartial && m_suite.isTracePartial()) emit messageLogged(makeText<Phrase::NotChecked>());
+    m_sink(std::make_shared<const trace::Batch>(std::move(batch)));
+}
+
+void LocalTraceSource::trackZxid(const trace::Record& record) {
+    Zxid& last = m_servers[record.node].lastZxid;
+    if (const auto* txn = trace::as<trace::TxnLogged>(record)) last = txn->zxid;
+    if (const auto* durable = trace::as<trace::Persisted>(record))
+        last = durable->what == trace::PersistedKind::Truncation ? durable->zxid : std::max(last, durable->zxid);
+    if (trace::as<trace::DiskLost>(record)) last = {};
+}
+
+void LocalTraceSource::measureRate(std::size_t records) {
+    constexpr VirtualTime Interval = VirtualTime::ofMs(500);
+    m_rateRecords += records;
+    const VirtualTime elapsed = monotonicNow() - m_rateSince;
+    if (elapsed < Interval) return;
+    emit rateMeasured(static_cast<double>(m_rateRecords) * 1e6 / static_cast<double>(elapsed.us), 1.0);
+    m_rateSince = monotonicNow();
+    m_rateRecords = 0;
+}
+
+}  // namespace qs::app
+
+#include "moc_local_trace_source.cpp"

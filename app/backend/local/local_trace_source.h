@@ -1,0 +1,65 @@
+// Produces the trace of a local cluster. Merges the servers' records with those of commands and built-in clients,
+// checks the invariants, and publishes the result in batches.
+#pragma once
+
+#include <QObject>
+#include <functional>
+#include <map>
+
+#include "app/backend/net/client_socket.h"
+#include "engine/invariants/checker.h"
+#include "engine/server/control/trace_collector.h"
+
+namespace qs::app {
+
+class LocalTraceSource : public QObject {
+    Q_OBJECT
+public:
+    using Sink = std::function<void(trace::BatchPtr)>;
+    LocalTraceSource(const trace::EnsembleSettings& settings, Sink sink, QObject* parent);
+
+    /// Returns the ID of the record for the command that is being executed, as returned by write(), or 0 between
+    /// commands.
+    std::uint64_t cause() const { return m_cause; }
+    void setCause(std::uint64_t cause) { m_cause = cause; }
+    /// Records an event that no server reports. Returns the ID of the new record, which can be passed to setCause().
+    std::uint64_t write(NodeId server, const trace::EmittedEvent& event);
+    /// Returns the collector that merges the servers' records. Callers use it to attribute client actions to client
+    /// names and commands.
+    control::TraceCollector& collector() { return m_collector; }
+
+    void onServerStarting(NodeId server);
+    void onServerEnded(NodeId server, VirtualTime at) { m_collector.onProcessExited(at, server, m_cause); }
+    /// Adds trace data from the server's control channel.
+    void feed(NodeId server, const std::string& sections);
+    /// Returns true if the server has so many unpublished records that reading its control channel should pause.
+    bool isBacklogged(NodeId server) const;
+    /// The last zxid in the server's history, according to the published records.
+    Zxid lastZxid(NodeId server) { return m_servers[server].lastZxid; }
+
+    /// Passes all records up to the monotonic time `upTo` to the sink.
+    void publish(VirtualTime upTo);
+
+signals:
+    void rateMeasured(double recordsPerSecond, double measuredSpeed);
+    void messageLogged(const qs::Text& line);
+
+private:
+    struct Server {
+        Zxid lastZxid;
+        bool unreadable = false;  ///< The server's trace is malformed, and is ignored until the server restarts.
+    };
+
+    void trackZxid(const trace::Record& record);
+    void measureRate(std::size_t records);
+
+    const Sink m_sink;
+    control::TraceCollector m_collector;
+    check::CheckerSuite m_suite;
+    std::map<NodeId, Server> m_servers;
+    std::uint64_t m_cause = 0;
+    VirtualTime m_rateSince = monotonicNow();
+    std::size_t m_rateRecords = 0;
+};
+
+}  // namespace qs::app

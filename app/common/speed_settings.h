@@ -1,0 +1,23 @@
+// The simulator's speed settings, as a value type that the GUI passes to the backend.
+#pragma once
+
+#include <QMetaType>
+
+namespace qs::app {
+
+/// Local clusters run in real time and ignore these settings.
+struct SpeedSettings {
+    bool paused = false;
+    bool autoSlowMotion = true;  ///< slow motion while messages are in flight, and real time otherwise
+    /// Virtual time per unit of real time; must be positive; ignored if `autoSlowMotion` is set.
+    double factor = 1.0;
+    /// Each message waits for the user to deliver it. Requires `paused`. Virtual time is stopped, so no timer expires.
+    /// Disks, connections and clients complete their work immediately.
+    bool manualDelivery = false;
+    bool pausesAtCaptions = false;  ///< the GUI pauses the run at each new caption
+    bool operator==(const SpeedSettings&) const = default;
+};
+
+}  // namespace qs::app
+
+Q_DECLARE_METATYPE(qs::app::SpeedSettings)

@@ -1,0 +1,26 @@
+#include "app/model/store/data_tree_cache.h"
+
+#include <vector>
+
+namespace qs::app {
+
+tree::Tree DataTreeCache::treeAfter(trace::TxnRef txn, const trace::Tables& tables) {
+    std::vector<trace::TxnRef> after;  // transactions after the keyframe, newest first
+    while (txn && !m_keyframes.contains(txn.index) && !tables.treeAfter(txn)) {
+        after.push_back(txn);
+        txn = tables.previous(txn);
+    }
+    const auto keyframe = m_keyframes.find(txn.index);
+    tree::Tree out = keyframe != m_keyframes.end() ? keyframe->second : txn ? *tables.treeAfter(txn) : m_first;
+    for (auto it = after.rbegin(); it != after.rend(); ++it) {
+        out.apply(*tables.txn(*it));
+        maybeAddKeyframe(*it, out);
+    }
+    return out;
+}
+
+void DataTreeCache::maybeAddKeyframe(trace::TxnRef txn, const tree::Tree& tree) {
+    if (txn.index % KeyframeInterval == 0) m_keyframes.emplace(txn.index, tree);
+}
+
+}  // namespace qs::app

@@ -1,0 +1,101 @@
+#include "app/model/text/write_availability_text.h"
+
+#include <QCoreApplication>
+
+#include "app/model/history/caption.h"
+#include "app/model/store/text.h"
+
+namespace qs::app {
+
+namespace {
+
+class StatusFormatter {
+    Q_DECLARE_TR_FUNCTIONS(StatusSentence)
+public:
+    StatusFormatter(const ClusterState& state, const Membership& membership)
+        : m_state(state), m_membership(membership) {}
+
+    QString text() const {
+        if (m_state.isLeaderless()) return leaderlessStoreText();
+        const NodeId leader = m_state.leader();
+        if (!leader) return noLeaderText();
+        if (m_state.node(leader).isFrozen && !m_membership.isQuorum(m_state.runningVoters())) return noLeaderText();
+        if (m_state.node(leader).isFrozen)
+            return tr("The leader, node %1, is frozen. Writes stall until it is replaced.").arg(leader.value);
+        const NodeSet linked = reachableVoters(leader, m_state, m_state.cutLinks());
+        if (!m_membership.isQuorum(linked) && linked.size() == 1)
+            return tr("The leader, node %1, is isolated. Writes cannot commit.").arg(leader.value);
+        if (!m_membership.isQuorum(linked))
+            return tr("The leader, node %1, can reach only %2. Writes cannot commit.")
+                .arg(toQString(leader), minorityVotersText(linked, m_membership));
+        const NodeSet served = servedBy(leader);
+        if (!m_membership.isQuorum(served))
+            return tr("Node %1 is elected and will accept writes once a quorum syncs.").arg(leader.value);
+        if (served.size() == 1) return tr("Node %1 is the leader and accepts writes.").arg(leader.value);
+        if (served == m_membership.allMembers())
+            return tr("Node %1 is the leader. All %2 nodes accept writes.").arg(leader.value).arg(served.size());
+        return tr("Node %1 is the leader. Nodes %2 accept writes.").arg(toQString(leader), nodeListPhrase(served));
+    }
+
+private:
+    QString leaderlessStoreText() const {
+        const NodeSet running = m_state.runningVoters();
+        if (running.empty()) return tr("Writes are unavailable: no node is running.");
+        const int needed = m_state.storeRules().writeQuorum;
+        if (running.size() < needed) return tr("Writes are unavailable: a write needs %n node(s).", nullptr, needed);
+        if (needed > 1)
+            return tr("Nodes %1 accept writes. Each write needs %2 of them.").arg(nodeListPhrase(running)).arg(needed);
+        if (running.size() == 1) return tr("Node %1 accepts writes on its own.").arg(nodeListPhrase(running));
+        if (running == m_membership.allMembers()) return tr("Every node accepts writes on its own.");
+        return tr("Nodes %1 accept writes on their own.").arg(nodeListPhrase(running));
+    }
+
+    QString noLeaderText() const {
+        const NodeSet running = m_state.runningVoters();
+        bool hasConnectedQuorum = false;  // Whether any running voter can reach a quorum.
+        NodeId elected;                   // the prospective leader, which is not serving yet
+        for (const NodeId id : running.nodes()) {
+            const NodeState& node = m_state.node(id);
+            const bool reaches = m_membership.isQuorum(reachableVoters(id, m_state, m_state.cutLinks()));
+            hasConnectedQuorum = hasConnectedQuorum || reaches;
+            if (reaches && node.zab.role == trace::Role::Leading) elected = id;
+        }
+        if (!m_membership.isQuorum(running))
+            return tr("Writes are unavailable with only %1.").arg(minorityVotersText(running, m_membership));
+        if (elected) return tr("Node %1 is elected and will accept writes once a quorum syncs.").arg(elected.value);
+        if (hasConnectedQuorum) return tr("Writes are unavailable during leader election.");
+        if (!m_membership.weights.empty() || !m_membership.groups.empty())
+            return tr("Writes are unavailable: no quorum can communicate.");
+        return tr("Writes are unavailable: fewer than %1 nodes can communicate.")
+            .arg(m_membership.voters.size() / 2 + 1);
+    }
+
+    /// Returns the serving nodes that follow this leader and can reach it.
+    NodeSet servedBy(NodeId leader) const {
+        NodeSet out;
+        for (const auto& [id, node] : m_state.nodes()) {
+            const bool cut = m_state.cutLinks().contains({id, leader}) || m_state.cutLinks().contains({leader, id});
+            if (node.isAlive && !node.isFrozen && node.isServing && node.zab.leader == leader && !cut) out.insert(id);
+        }
+        return out;
+    }
+
+    const ClusterState& m_state;
+    const Membership& m_membership;
+};
+
+}  // namespace
+
+QString writeAvailabilityText(const ClusterState& state, const Membership& membership) {
+    return StatusFormatter(state, membership).text();
+}
+
+QString minorityVotersText(NodeSet nodes, const Membership& membership) {
+    const int all = membership.voters.size();
+    const int some = nodes.intersect(membership.voters).size();
+    if (!membership.weights.empty() || !membership.groups.empty())
+        return StatusFormatter::tr("%1 of %2 nodes (no quorum)").arg(some).arg(all);
+    return StatusFormatter::tr("%1 of %2 nodes (quorum is %3)").arg(some).arg(all).arg(all / 2 + 1);
+}
+
+}  // namespace qs::app

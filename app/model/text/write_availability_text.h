@@ -1,0 +1,16 @@
+// Returns one sentence that names the leader and the nodes that accept writes.
+#pragma once
+
+#include <QString>
+
+#include "app/model/state/cluster_state.h"
+
+namespace qs::app {
+
+QString writeAvailabilityText(const ClusterState& state, const Membership& membership);
+
+/// Describes a minority of the voters, such as "2 of 5 nodes (quorum is 3)". The quorum size is omitted if weights or
+/// groups are configured.
+QString minorityVotersText(NodeSet nodes, const Membership& membership);
+
+}  // namespace qs::app

@@ -1,0 +1,27 @@
+// A read-only box for a command or code snippet that the user can copy. The text wraps, and the box grows so that
+// nothing is clipped.
+#pragma once
+
+#include <QPlainTextEdit>
+
+class QPushButton;
+
+namespace qs::app {
+
+class CodeSnippetBox : public QPlainTextEdit {
+    Q_OBJECT
+public:
+    explicit CodeSnippetBox(QWidget* parent = nullptr);
+
+    /// Creates a button that copies the text and is disabled while the text is empty. `tip` describes what is copied.
+    /// Set this widget's object name first, because the button's name is derived from it by appending "Copy".
+    QPushButton* makeCopyButton(const QString& tip);
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    void updateHeight();
+};
+
+}  // namespace qs::app

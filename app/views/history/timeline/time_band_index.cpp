@@ -1,0 +1,355 @@
+#include "app/views/history/timeline/time_band_index.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "app/model/state/cluster_state.h"
+#include "engine/trace/command/command.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr double MinGap = 26;  ///< Minimum distance between events at different times. Fits one symbol.
+/// Minimum width reserved for the label of an event mark or of a period without a leader.
+constexpr double LabelWidth = 92;
+constexpr double StepLabelWidth = 124;  ///< Width for the label of a mark that is followed by a manual step.
+/// Commits or faults closer together than this are merged.
+constexpr VirtualTime MergeWindow = VirtualTime::ofMs(25);
+constexpr VirtualTime BurstWindow = VirtualTime::ofMs(1000);  ///< Commits closer together than this form a burst.
+constexpr int MaxConsecutiveCommits = 4;
+
+/// Returns the distance in pixels between two events, given the time `passed` between them.
+double widthOf(VirtualTime passed) {
+    // The time constant of the logarithmic scale, in microseconds. Events this far apart get twice the minimum spacing.
+    constexpr double Unit = 50'000;
+    if (passed.us <= 0) return 0;
+    return std::min(TimeBandIndex::MaxEventSpacing,
+                    MinGap + MinGap * std::log2(1 + static_cast<double>(passed.us) / Unit));
+}
+
+/// Returns the distance from the latest mark at or before the event, capped at StepLabelWidth.
+double sinceMark(const std::vector<TimeBandEvent>& events, std::size_t event) {
+    for (std::size_t i = event + 1; i-- > 0 && events[event].x - events[i].x < StepLabelWidth;)
+        if (events[i].isMark()) return events[event].x - events[i].x;
+    return StepLabelWidth;
+}
+
+/// Returns true if the transaction changes znodes. Session transactions are not shown.
+bool changesZnodes(const tree::TxnBody& body) {
+    const auto* multi = std::get_if<tree::MultiTxn>(&body);
+    if (multi && multi->hasFailed()) return false;
+    return !std::holds_alternative<tree::CreateSessionTxn>(body) &&
+           !std::holds_alternative<tree::CloseSessionTxn>(body) && !std::holds_alternative<tree::ErrorTxn>(body);
+}
+
+}  // namespace
+
+TimeBandIndex::TimeBandIndex(const RecordStore& records, const IntervalIndex& intervals, const Membership& membership)
+    : m_records(records), m_intervals(intervals), m_membership(membership), m_events(1), m_leaderSpans(1) {}
+
+bool TimeBandIndex::readNewRecords() {
+    m_changed = false;
+    while (m_read < m_records.size())
+        apply(m_records.at(++m_read));
+    return m_changed;
+}
+
+void TimeBandIndex::apply(const trace::Record& r) {
+    trackFaults(r);
+    trackClientFault(r);
+    if (r.node && m_membership.allMembers().contains(r.node) && m_intervals.spanAt(r.node, r.seq).seq == r.seq)
+        trackLeader(r);
+    if (trace::as<trace::Committed>(r)) trackCommit(r);
+    if (trace::as<trace::ValueChosen>(r)) add(TimeBandEvent::Kind::Committed, r);
+    trackBallot(r);
+    trackLockHolder(r);
+    const auto* command = trace::as<trace::CommandIssued>(r);
+    if (command && command->source == trace::CommandSource::User) m_command = r.seq;
+    if (trace::as<trace::SessionExpired>(r)) trackSessionExpiry(r);
+    const auto* proposed = trace::as<trace::Proposed>(r);
+    if (proposed && !opensSession(proposed->txn, m_records.tables()) && !reachesQuorum(r.node))
+        add(TimeBandEvent::Kind::NoQuorum, r);
+    const auto* gaveUp = trace::as<trace::RequestAbandoned>(r);
+    if (!gaveUp) return;
+    const std::size_t before = m_events.size();
+    const bool isUnknown = gaveUp->outcome == trace::AbandonReason::OutcomeUnknown;
+    TimeBandEvent& event = add(isUnknown ? TimeBandEvent::Kind::OutcomeUnknown : TimeBandEvent::Kind::Refused, r);
+    if (m_events.size() == before) ++event.occurrenceCount;
+}
+
+/// Adds an event, or merges the record into the last event if the kind and time match.
+///
+/// Consecutive proposals without a quorum and consecutive failed requests are always merged. Nearly simultaneous faults
+/// are merged unless separate commands caused different kinds of fault. Ballots, chosen values and client faults stay
+/// separate if the user stepped manually between them.
+TimeBandEvent& TimeBandIndex::add(TimeBandEvent::Kind kind, const trace::Record& r, FaultKind fault) {
+    m_changed = true;
+    const TimeBandEvent& last = m_events.back();
+    const bool isFault = kind == TimeBandEvent::Kind::Fault || kind == TimeBandEvent::Kind::Recovered;
+    const bool isFailure = kind == TimeBandEvent::Kind::NoQuorum || kind == TimeBandEvent::Kind::Refused ||
+                           kind == TimeBandEvent::Kind::OutcomeUnknown;
+    const bool joins = isFailure || (isFault && r.at - last.endTime < MergeWindow);
+    const bool isOtherFault = isFault && last.kind == kind && last.fault != fault && last.lastSeq < r.cause;
+    const bool isStep = last.startTime == r.at && last.lastSeq < m_command;
+    const bool keepSeparate =
+        isOtherFault || (isStep && (kind == TimeBandEvent::Kind::LeaderChanged ||
+                                    kind == TimeBandEvent::Kind::Committed || kind == TimeBandEvent::Kind::Client));
+    if (last.kind != kind || (last.startTime != r.at && !joins) || keepSeparate) {
+        TimeBandEvent next;
+        next.kind = kind;
+        next.startTime = r.at;
+        next.isManualStep = isStep;
+        next.firstSeq = r.seq;
+        next.x = last.x + distance(m_events.size() - 1, next);
+        m_events.push_back(next);
+    }
+    m_events.back().lastSeq = r.seq;
+    m_events.back().endTime = r.at;
+    m_events.back().fault = fault;
+    return m_events.back();
+}
+
+double TimeBandIndex::distance(std::size_t last, const TimeBandEvent& next) const {
+    const TimeBandEvent& from = m_events[last];
+    const auto later = std::ranges::upper_bound(m_leaderSpans, last, {}, &LeaderSpan::startEventIndex);
+    const bool nobodyLed = from.kind == TimeBandEvent::Kind::LeaderChanged && !std::prev(later)->leader;
+    const bool needsLabel = from.isMark() && next.isMark() && (from.startTime != next.startTime || next.isManualStep);
+    const double minDistance = nobodyLed || needsLabel ? LabelWidth : next.isManualStep ? MinGap : 0;
+    const double stepDistance = next.isManualStep && next.isMark() ? StepLabelWidth - sinceMark(m_events, last) : 0;
+    return std::max({widthOf(next.startTime - from.startTime), minDistance, stepDistance});
+}
+
+/// Returns the distance from the last event to the current time. No time passes during manual stepping, so the distance
+/// is then just enough for the labels.
+double TimeBandIndex::tail() const {
+    constexpr double BallotLabelWidth = 76;
+    const TimeBandEvent& last = m_events.back();
+    if (last.kind == TimeBandEvent::Kind::Pinned) return 0;
+    return last.isManualStep ? std::max(BallotLabelWidth, StepLabelWidth - sinceMark(m_events, m_events.size() - 1))
+                             : TailWidth;
+}
+
+void TimeBandIndex::pinPositions(VirtualTime now) {
+    if (m_pinnedIndex != 0) return;
+    m_pinnedIndex = m_events.size();
+    TimeBandEvent event;
+    event.kind = TimeBandEvent::Kind::Pinned;
+    event.firstSeq = event.lastSeq = m_events.back().lastSeq;
+    event.startTime = event.endTime = std::max(now, m_events.back().endTime);
+    event.x = totalWidth();
+    m_events.push_back(event);
+}
+
+/// Removes the Pinned event and closes the gap between its neighbors.
+void TimeBandIndex::unpinPositions() {
+    const std::size_t index = std::exchange(m_pinnedIndex, 0);
+    if (index == 0) return;
+    const auto next = m_events.erase(m_events.begin() + static_cast<std::ptrdiff_t>(index));
+    if (next == m_events.end()) return;
+    for (LeaderSpan& span : m_leaderSpans)
+        if (span.startEventIndex > index) --span.startEventIndex;
+    const double moved = m_events[index - 1].x + distance(index - 1, *next) - next->x;
+    for (auto event = next; event != m_events.end(); ++event)
+        event->x += moved;
+}
+
+// --- Leaders -------------------------------------------------------------------------------------------------------
+
+/// Tracks the current leader. If there are several, uses the one with the highest epoch. Frozen leaders are ignored.
+void TimeBandIndex::trackLeader(const trace::Record& r) {
+    LeaderSpan now{0, {}, {}};
+    for (const NodeId id : m_membership.allMembers().nodes()) {
+        const NodeSpan& node = m_intervals.spanAt(id, r.seq);
+        const bool leads = node.isServing && !node.isFrozen && node.role == trace::Role::Leading;
+        if (leads && (!now.leader || node.epoch > now.epoch)) now = {0, id, node.epoch};
+    }
+    const LeaderSpan& last = m_leaderSpans.back();
+    if (last.ballot) return;  // A Paxos ensemble has no leader.
+    if (last.leader == now.leader && last.epoch == now.epoch) return;
+    add(TimeBandEvent::Kind::LeaderChanged, r);
+    now.startEventIndex = m_events.size() - 1;
+    m_leaderSpans.push_back(now);
+}
+
+// --- Ballots -------------------------------------------------------------------------------------------------------
+
+/// Tracks Paxos ballots. Two concurrent ballots are drawn in separate rows, and a third ballot replaces the oldest.
+void TimeBandIndex::trackBallot(const trace::Record& r) {
+    constexpr std::size_t Lanes = 2;
+    if (const auto* begun = trace::as<trace::BallotStarted>(r)) {
+        endBallot(r.node, r);
+        if (m_ballots.size() == Lanes)
+            endBallot(std::ranges::min_element(m_ballots, {}, [](const auto& each) { return each.second; })->first, r);
+        const int lane = m_ballots.empty() ? 0 : 1 - m_leaderSpans[m_ballots.begin()->second].lane;
+        add(TimeBandEvent::Kind::LeaderChanged, r);
+        m_ballots[r.node] = m_leaderSpans.size();
+        m_leaderSpans.push_back({m_events.size() - 1, r.node, {}, begun->ballot, {}, lane});
+    } else if (trace::as<trace::BallotAbandoned>(r) || trace::as<trace::ValueLearned>(r)) {
+        endBallot(r.node, r);
+    } else if (const auto* proposed = trace::as<trace::ValueProposed>(r)) {
+        const auto open = m_ballots.find(r.node);
+        if (open == m_ballots.end()) return;
+        m_leaderSpans[open->second].value = proposed->value;
+        m_changed = true;
+    }
+}
+
+void TimeBandIndex::endBallot(NodeId proposer, const trace::Record& r) {
+    const auto open = m_ballots.find(proposer);
+    if (open == m_ballots.end()) return;
+    m_leaderSpans[open->second].endTime = r.at;
+    m_leaderSpans[open->second].endSeq = r.seq;
+    m_ballots.erase(open);
+    m_changed = true;
+}
+
+// --- Locks ---------------------------------------------------------------------------------------------------------
+
+void TimeBandIndex::trackLockHolder(const trace::Record& r) {
+    const auto* changed = trace::as<trace::ClientChanged>(r);
+    if (changed && changed->state == trace::ClientProcessState::Dead) endHolderSpan(changed->client, r);
+    const auto* believed = trace::as<trace::ClientLockChanged>(r);
+    if (!believed || believed->recipe != command::Recipe::Lock) return;
+    endHolderSpan(believed->client, r);
+    if (believed->token == Zxid{}) return;
+    m_holderSpans.push_back({believed->client, believed->token, r.seq, r.at});
+    m_changed = true;
+}
+
+void TimeBandIndex::endHolderSpan(trace::TextRef client, const trace::Record& r) {
+    for (LockHolderSpan& each : m_holderSpans) {
+        if (each.endSeq != 0 || m_records.tables().text(each.client) != m_records.tables().text(client)) continue;
+        each.endSeq = r.seq;
+        each.endTime = r.at;
+        m_changed = true;
+    }
+}
+
+// --- Commits ---
+
+void TimeBandIndex::trackCommit(const trace::Record& r) {
+    const trace::TxnRef txn = std::get<trace::Committed>(r.event).txn;
+    if (!changesZnodes(m_records.tables().txn(txn)->body)) return;
+    TimeBandEvent& last = m_events.back();
+    const VirtualTime since = r.at - last.endTime;
+    const bool follows = last.kind == TimeBandEvent::Kind::Committed && since < BurstWindow;
+    m_consecutiveCommits = follows ? m_consecutiveCommits : 0;
+    const bool joins = follows && (since < MergeWindow || m_consecutiveCommits >= MaxConsecutiveCommits);
+    if (joins) {
+        m_changed = true;
+        ++last.occurrenceCount;
+        last.lastSeq = r.seq;
+        last.endTime = r.at;
+        last.txn = txn;
+        return;
+    }
+    ++m_consecutiveCommits;
+    add(TimeBandEvent::Kind::Committed, r).txn = txn;
+}
+
+void TimeBandIndex::trackSessionExpiry(const trace::Record& r) {
+    const TimeBandEvent& last = m_events.back();
+    const int before =
+        last.kind == TimeBandEvent::Kind::SessionExpired && last.startTime == r.at ? last.occurrenceCount : 0;
+    add(TimeBandEvent::Kind::SessionExpired, r).occurrenceCount = before + 1;
+}
+
+bool TimeBandIndex::reachesQuorum(NodeId leader) const {
+    NodeSet reached;
+    for (const NodeId voter : m_membership.voters.nodes())
+        if (m_intervals.spanAt(voter, m_read).isAlive && canReach(leader, voter) && canReach(voter, leader))
+            reached.insert(voter);
+    return m_membership.isQuorum(reached);
+}
+
+// --- Faults --------------------------------------------------------------------------------------------------------
+
+void TimeBandIndex::trackFaults(const trace::Record& r) {
+    for (const FaultSpan& fault : m_intervals.faultsChangedBy(r.seq)) {
+        if (fault.injectedSeq == 0 || fault.injectedSeq > r.seq) continue;
+        TimeBandEvent& event =
+            add(fault.endSeq == r.seq ? TimeBandEvent::Kind::Recovered : TimeBandEvent::Kind::Fault, r, fault.kind);
+        for (const NodeId node : {fault.from, fault.to})
+            if (node) event.nodes.insert(node);
+        if (fault.kind == FaultKind::Cut) event.sideSizes = sides();
+    }
+}
+
+/// Tracks client faults. A connection reset has no dedicated trace record, so it is detected from the command that
+/// caused it.
+void TimeBandIndex::trackClientFault(const trace::Record& r) {
+    using enum TimeBandEvent::ClientFault;
+    const trace::Tables& tables = m_records.tables();
+    const auto mark = [&](TimeBandEvent::ClientFault fault, const std::string& client) {
+        TimeBandEvent& event = add(TimeBandEvent::Kind::Client, r);
+        event.clientFault = fault;
+        event.client = client;
+    };
+    if (const auto* link = trace::as<trace::ClientLinkChanged>(r)) {
+        const std::string& client = tables.text(link->client);
+        const auto fault = link->cutFrom != 0 ? Cut : link->delay.us != 0 ? Delayed : Recovered;
+        const bool wasFaulty = m_intervals.clientFault(client, r.seq - 1).isActive();
+        if ((fault != Recovered || wasFaulty) && !isCausedByRename(r, m_records)) mark(fault, client);
+    } else if (const auto* changed = trace::as<trace::ClientChanged>(r)) {
+        const bool runs = changed->state == trace::ClientProcessState::Running;
+        mark(runs                                                  ? Recovered
+             : changed->state == trace::ClientProcessState::Frozen ? Frozen
+                                                                   : Dead,
+             tables.text(changed->client));
+    } else if (const auto command = connectionResetOf(r, tables)) {
+        const auto* reset = std::get_if<command::ResetClient>(&*command);
+        mark(ConnectionReset, reset ? reset->client : std::string());
+    }
+}
+
+/// Returns the sizes of the groups of nodes that cannot reach each other in either direction, even indirectly.
+std::vector<int> TimeBandIndex::sides() const {
+    std::vector<NodeId> left = m_membership.allMembers().nodes();
+    std::vector<int> out;
+    while (!left.empty()) {
+        std::vector<NodeId> side{left.back()};
+        left.pop_back();
+        for (std::size_t i = 0; i < side.size(); ++i) {
+            const auto apart = [&, node = side[i]](NodeId other) {
+                return !canReach(node, other) && !canReach(other, node);
+            };
+            const auto reachable = std::partition(left.begin(), left.end(), apart);
+            side.insert(side.end(), reachable, left.end());
+            left.erase(reachable, left.end());
+        }
+        out.push_back(static_cast<int>(side.size()));
+    }
+    std::sort(out.rbegin(), out.rend());
+    return out;
+}
+
+// --- Positions ---
+
+double TimeBandIndex::positionOf(VirtualTime time, VirtualTime end, std::uint64_t seq) const {
+    const auto next = std::partition_point(m_events.begin(), m_events.end(), [time, seq](const TimeBandEvent& event) {
+        return event.startTime < time || (event.startTime == time && event.firstSeq <= seq);
+    });
+    if (next == m_events.begin()) return 0;
+    const TimeBandEvent& last = *std::prev(next);
+    const VirtualTime to = next == m_events.end() ? end : next->startTime;
+    const double gap = next == m_events.end() ? tail() : next->x - last.x;
+    if (to <= last.startTime) return last.x;
+    const double part = static_cast<double>((time - last.startTime).us) / static_cast<double>((to - last.startTime).us);
+    return last.x + gap * std::min(1.0, part);
+}
+
+VirtualTime TimeBandIndex::timeAt(double x, VirtualTime end) const {
+    const auto next = std::partition_point(m_events.begin(), m_events.end(),
+                                           [x](const TimeBandEvent& event) { return event.x <= x; });
+    if (next == m_events.begin()) return {};
+    const TimeBandEvent& last = *std::prev(next);
+    const VirtualTime to = next == m_events.end() ? std::max(end, last.startTime) : next->startTime;
+    const double gap = next == m_events.end() ? tail() : next->x - last.x;
+    const double part = gap > 0 ? std::min(1.0, (x - last.x) / gap) : 1;
+    return last.startTime +
+           VirtualTime{static_cast<std::int64_t>(part * static_cast<double>((to - last.startTime).us))};
+}
+
+}  // namespace qs::app

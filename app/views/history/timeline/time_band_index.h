@@ -1,0 +1,151 @@
+// Indexes a run's leadership changes, committed znode changes and faults for the timeline at the bottom of the window.
+// The index reads each record once, in order, and maps times to pixel positions.
+//
+// The scale is not linear. The distance between two events grows with the time between them, and reaches
+// TimeBandIndex::MaxEventSpacing at about two seconds. While the user views an earlier time, existing positions stay
+// fixed.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "app/model/state/interval_index.h"
+#include "app/model/store/record_store.h"
+#include "engine/base/membership.h"
+
+namespace qs::app {
+
+/// An event on the time band, and its position.
+struct TimeBandEvent {
+    enum class Kind : std::uint8_t {
+        LeaderChanged,   ///< The leader changed, or there is no longer a leader.
+        Committed,       ///< Znode changes were committed, and `txn` is the last of them. In Paxos, a value was chosen.
+        NoQuorum,        ///< A leader made a proposal but cannot reach a quorum.
+        Refused,         ///< Requests were abandoned before any server accepted them.
+        OutcomeUnknown,  ///< Requests got no response, so their outcome is unknown.
+        SessionExpired,  ///< The leader expired one or more sessions.
+        Fault,           ///< A fault of type `fault` started.
+        Recovered,       ///< A fault of type `fault` ended.
+        Client,          ///< A fault affecting `client` started or ended. `clientFault` identifies the fault.
+        /// A placeholder added by pinPositions(). Positions up to this placeholder do not change while the user views
+        /// an earlier time.
+        Pinned,
+    };
+    enum class ClientFault : std::uint8_t { ConnectionReset, Cut, Delayed, Frozen, Dead, Recovered };
+    Kind kind = Kind::LeaderChanged;
+    std::uint64_t firstSeq = 0;  ///< Sequence number of the first record.
+    std::uint64_t lastSeq = 0;   ///< Sequence number of the last record.
+    VirtualTime startTime;       ///< Time of the first record.
+    VirtualTime endTime;         ///< Time of the last record.
+    double x = 0;  ///< The event's position on the timeline, in unscaled pixels from the start of the run.
+    int occurrenceCount = 1;
+    trace::TxnRef txn = {};
+    FaultKind fault{};
+    NodeSet nodes = {};               ///< The faulty nodes, or the endpoints of the faulty links.
+    std::vector<int> sideSizes = {};  ///< For Cut faults, the sizes of the partition's sides, largest first.
+    /// True if the user issued a command since the previous event but no virtual time passed. This happens during
+    /// manual stepping, or when the user injects several faults while paused.
+    bool isManualStep = false;
+    ClientFault clientFault{};
+    /// For Kind::Client, the client's name at the time of the event. Empty if the fault command specified a connection
+    /// instead of a client.
+    std::string client = {};
+    bool isMark() const { return kind != Kind::LeaderChanged && kind != Kind::Pinned; }
+};
+
+/// A period during which the leader, or the absence of a leader, does not change. The period lasts until the next span
+/// starts. In Paxos, a span is the lifetime of a ballot and may overlap other spans.
+struct LeaderSpan {
+    std::size_t startEventIndex = 0;  ///< Index of the event that started the span.
+    NodeId leader;                    ///< Unset if there was no leader. In Paxos, the proposer of `ballot`.
+    Epoch epoch;
+    // The remaining fields apply only to Paxos.
+    Ballot ballot = {};
+    trace::TextRef value = {};                   ///< The proposed value, or 0 if there is none yet.
+    int lane = 0;                                ///< The row of the bar: 0 or 1.
+    VirtualTime endTime = VirtualTime::never();  ///< When the proposer abandoned the ballot or learned the outcome.
+    std::uint64_t endSeq = 0;                    ///< Sequence number of the record that ended the ballot.
+};
+
+/// A period in which a built-in client believed that it held a lock. Spans overlap if a client has lost the lock
+/// without knowing it.
+struct LockHolderSpan {
+    trace::TextRef client;
+    Zxid fencingToken;
+    std::uint64_t startSeq = 0;  ///< Sequence number of the record that started the span.
+    VirtualTime startTime;
+    std::uint64_t endSeq = 0;  ///< Sequence number of the record that ended the span, or 0 if it is still open.
+    VirtualTime endTime = VirtualTime::never();
+};
+
+class TimeBandIndex final : private Projection {
+public:
+    /// Distance in pixels between the last event and the current time, except during manual stepping.
+    static constexpr double TailWidth = 150;
+    static constexpr double MaxEventSpacing = 168;  ///< Maximum distance between two events, in pixels.
+    /// An idle period at least this long is drawn as a break in the bars, labeled with its duration.
+    static constexpr VirtualTime MinIdleTime = VirtualTime::ofMs(4000);
+
+    TimeBandIndex(const RecordStore& records, const IntervalIndex& intervals, const Membership& membership);
+
+    /// Reads the records appended since the last call. Returns true if the index changed.
+    bool readNewRecords();
+    /// Keeps the positions of all times up to `now` fixed until unpinPositions() is called. `now` must be the latest
+    /// time, and readNewRecords() must have read all records.
+    void pinPositions(VirtualTime now);
+    void unpinPositions();
+
+    /// Returns all events in order. The first one is the start of the run.
+    const std::vector<TimeBandEvent>& events() const { return m_events; }
+    const std::vector<LeaderSpan>& leaderSpans() const { return m_leaderSpans; }
+    /// Returns the periods in which clients believed that they held a lock, sorted by start time.
+    const std::vector<LockHolderSpan>& holderSpans() const { return m_holderSpans; }
+    /// Returns the position of `time`. `end` is the latest time. `seq` is the last record before `time`, and
+    /// distinguishes manual steps that share a timestamp.
+    double positionOf(VirtualTime time, VirtualTime end, std::uint64_t seq = UINT64_MAX) const;
+    VirtualTime timeAt(double x, VirtualTime end) const;
+    /// Returns the total width of the timeline in unscaled pixels, which is also the position of the current time.
+    double totalWidth() const { return m_events.back().x + tail(); }
+    /// Returns the idle time between the given event and the next one, which must exist.
+    VirtualTime idleTimeAfter(std::size_t event) const {
+        return m_events[event + 1].startTime - m_events[event].endTime;
+    }
+
+private:
+    void apply(const trace::Record& r) override;
+    void trackLeader(const trace::Record& r);
+    void trackFaults(const trace::Record& r);
+    void trackClientFault(const trace::Record& r);
+    void trackBallot(const trace::Record& r);
+    void trackLockHolder(const trace::Record& r);
+    void endHolderSpan(trace::TextRef client, const trace::Record& r);
+    void endBallot(NodeId proposer, const trace::Record& r);
+    void trackCommit(const trace::Record& r);
+    void trackSessionExpiry(const trace::Record& r);
+    /// Adds an event for record `r`, or merges the record into the last event. `fault` applies only to Fault and
+    /// Recovered events.
+    TimeBandEvent& add(TimeBandEvent::Kind kind, const trace::Record& r, FaultKind fault = {});
+    /// Returns the distance from the event at index `last` to `next`.
+    double distance(std::size_t last, const TimeBandEvent& next) const;
+    double tail() const;
+    bool reachesQuorum(NodeId leader) const;
+    bool canReach(NodeId a, NodeId b) const { return !m_intervals.isCut(a, b, m_read); }
+    std::vector<int> sides() const;
+
+    const RecordStore& m_records;
+    const IntervalIndex& m_intervals;
+    const Membership m_membership;
+    std::uint64_t m_read = 0;  ///< Sequence number of the record that is being applied or was applied last.
+    std::vector<TimeBandEvent> m_events;
+    std::vector<LeaderSpan> m_leaderSpans;
+    std::vector<LockHolderSpan> m_holderSpans;
+    std::size_t m_pinnedIndex = 0;  ///< Index of the Pinned event, or 0 if there is none.
+    /// Maps each proposer with an open ballot to its index in m_leaderSpans.
+    std::map<NodeId, std::size_t> m_ballots;
+    std::uint64_t m_command = 0;   ///< Sequence number of the user's last command.
+    int m_consecutiveCommits = 0;  ///< Number of commit events in the current burst of closely spaced commits.
+    bool m_changed = false;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,130 @@
+#include "app/views/history/timeline/time_band_labels.h"
+
+#include <algorithm>
+
+#include "app/model/store/text.h"
+#include "app/model/store/txn_text.h"
+#include "app/model/text/paxos_text.h"
+
+namespace qs::app {
+
+QString TimeBandLabels::commitLabel(const TimeBandEvent& event) const {
+    constexpr std::size_t MaxDataLength = 12;
+    if (const auto* chosen = trace::as<trace::ValueChosen>(m_index.records().at(event.lastSeq)))
+        return tr("chosen: %1").arg(toQString(m_index.tables().text(chosen->value)));
+    if (event.occurrenceCount > 1) return tr("%n write(s)", nullptr, event.occurrenceCount);
+    const tree::TxnBody& body = m_index.tables().txn(event.txn)->body;
+    const QString path = toQString(tree::pathOf(body));
+    const auto* created = std::get_if<tree::CreateTxn>(&body);
+    const auto* changed = std::get_if<tree::SetDataTxn>(&body);
+    if (std::holds_alternative<tree::DeleteTxn>(body)) return tr("%1 deleted").arg(path);
+    if (path.isEmpty()) return TxnText::describe(body);
+    const std::string_view value = created ? *created->data : changed ? *changed->data : std::string_view();
+    const bool isShort = !value.empty() && value.size() <= MaxDataLength &&
+                         std::ranges::all_of(value, [](char c) { return c > ' ' && c <= '~'; });
+    return isShort ? QStringLiteral("%1 = %2").arg(path, fromLatin1(value)) : path;
+}
+
+QString TimeBandLabels::faultLabel(const TimeBandEvent& event, bool isBrief) const {
+    const bool isPaxos = m_index.settings().protocol == Protocol::Paxos;
+    constexpr int MaxListedNodes = 2;  // A brief label shows a count if there are more nodes than this.
+    const QString numbers = isBrief && event.nodes.size() > MaxListedNodes
+                                ? tr("%n node(s)", nullptr, event.nodes.size())
+                            : isBrief                 ? nodeListText(event.nodes)
+                            : event.nodes.size() == 1 ? tr("node %1").arg(nodeListText(event.nodes))
+                                                      : tr("nodes %1").arg(nodeListText(event.nodes));
+    const QString nodes = isPaxos ? nodesPhrase(event.nodes, m_index.tables()) : numbers;
+    const bool begins = event.kind == TimeBandEvent::Kind::Fault;
+    switch (event.fault) {
+        case FaultKind::Cut: {
+            if (event.sideSizes.size() < 2)
+                return !begins ? tr("healed") : event.nodes.size() > 2 ? tr("links cut") : tr("link cut");
+            QStringList sizes;
+            for (const int size : event.sideSizes)
+                sizes << QString::number(size);
+            return tr("partition %1").arg(sizes.join(QStringLiteral(" | ")));
+        }
+        case FaultKind::Dead:
+            return (begins ? tr("%1 crashed") : tr("%1 restarted")).arg(nodes);
+        case FaultKind::Frozen:
+            return (begins ? tr("%1 frozen") : tr("%1 thawed")).arg(nodes);
+        case FaultKind::Slow:
+            return begins ? tr("%1 slow").arg(nodes) : tr("cleared");
+        case FaultKind::Disk:
+            return begins ? tr("disk fault: %1").arg(nodes) : tr("cleared");
+        case FaultKind::Clock:
+            return begins ? tr("clock skew: %1").arg(nodes) : tr("cleared");
+        case FaultKind::Hold:
+            return begins ? tr("messages held") : tr("released");
+        case FaultKind::Delay:
+        case FaultKind::Clog:
+            return begins ? tr("slow link") : tr("cleared");
+    }
+    return {};
+}
+
+/// Returns the label for a client fault. The brief label is only the client's name, because the icon identifies the
+/// fault.
+QString TimeBandLabels::clientFaultLabel(const TimeBandEvent& event, bool isBrief) const {
+    if (event.client.empty()) return tr("connection reset");
+    QString who =
+        clientListName(m_clients ? m_clients->requests.currentName(event.client, event.lastSeq) : event.client);
+    if (isBrief) return who;
+    switch (event.clientFault) {
+        case TimeBandEvent::ClientFault::ConnectionReset:
+            return tr("%1: connection reset", "a client").arg(who);
+        case TimeBandEvent::ClientFault::Cut:
+            return tr("%1 isolated", "a client").arg(who);
+        case TimeBandEvent::ClientFault::Delayed:
+            return tr("%1 delayed", "a client").arg(who);
+        case TimeBandEvent::ClientFault::Frozen:
+            return tr("%1 frozen").arg(who);
+        case TimeBandEvent::ClientFault::Dead:
+            return tr("%1 crashed").arg(who);
+        case TimeBandEvent::ClientFault::Recovered:
+            return tr("%1 recovered", "a client").arg(who);
+    }
+    return {};
+}
+
+QString TimeBandLabels::expiryLabel(const TimeBandEvent& event, bool isBrief) const {
+    const SessionId session = std::get<trace::SessionExpired>(m_index.records().at(event.lastSeq).event).session;
+    if (event.occurrenceCount > 1 || !m_clients || m_clients->requests.clientNameOf(session).empty())
+        return tr("%n session(s) expired", nullptr, event.occurrenceCount);
+    const QString who = clientListName(session, m_clients->requests);
+    return isBrief ? who : tr("%1: session expired", "a client").arg(who);
+}
+
+QString TimeBandLabels::markLabel(const TimeBandEvent& event, bool isBrief) const {
+    switch (event.kind) {
+        case TimeBandEvent::Kind::Committed:
+            return commitLabel(event);
+        case TimeBandEvent::Kind::NoQuorum:
+            return tr("no quorum");
+        case TimeBandEvent::Kind::Refused:
+            return event.occurrenceCount > 1 ? tr("%n refused", nullptr, event.occurrenceCount) : tr("refused");
+        case TimeBandEvent::Kind::OutcomeUnknown:
+            return tr("no response");
+        case TimeBandEvent::Kind::SessionExpired:
+            return expiryLabel(event, isBrief);
+        case TimeBandEvent::Kind::Client:
+            return clientFaultLabel(event, isBrief);
+        case TimeBandEvent::Kind::Fault:
+        case TimeBandEvent::Kind::Recovered:
+            return faultLabel(event, isBrief);
+        case TimeBandEvent::Kind::LeaderChanged:
+        case TimeBandEvent::Kind::Pinned:
+            break;
+    }
+    return {};
+}
+
+QString TimeBandLabels::spanLabel(const LeaderSpan& span) const {
+    if (m_index.settings().protocol == Protocol::Paxos)
+        return span.ballot ? tr("ballot %1").arg(toQString(span.ballot)) : tr("no ballot yet");
+    if (m_index.liveState().isLeaderless()) return tr("leaderless");
+    return span.leader ? tr("node %1 leads, epoch %2").arg(toQString(span.leader), toQString(span.epoch))
+                       : tr("no leader");
+}
+
+}  // namespace qs::app

@@ -1,0 +1,51 @@
+// Paints one frame of the time band.
+#pragma once
+
+#include "app/ui/style/theme.h"
+#include "app/ui/widgets/time_strip.h"
+#include "app/views/history/timeline/holder_bars.h"
+#include "app/views/history/timeline/time_band_geometry.h"
+#include "app/views/history/timeline/time_band_labels.h"
+
+namespace qs::app {
+
+class TimeBandPainter {
+    Q_DECLARE_TR_FUNCTIONS(TimeBandPainter)
+public:
+    TimeBandPainter(const TraceIndex& index, const TimeBandGeometry& geometry, const TimeBandLabels& text,
+                    const Theme& theme, const QColor& background);
+
+    /// Paints the band. If `holders` is not empty, lock holder bars replace the leader bars, starting at the first
+    /// holder.
+    void paint(QPainter& p, const std::vector<LockHolderBar>& holders) const;
+
+private:
+    /// A gap in the bars that represents an idle period.
+    struct Fold {
+        double left = 0;
+        double right = 0;
+        VirtualTime duration;
+    };
+
+    void paintLeaderSpans(QPainter& p) const;
+    void paintLeaderSpan(QPainter& p, const LeaderSpan& span, const std::vector<QLineF>& pieces) const;
+    void paintBallots(QPainter& p) const;
+    void paintHolders(QPainter& p, const std::vector<LockHolderBar>& bars) const;
+    void paintThinBar(QPainter& p, int lane, double left, double right, const QColor& color, const QColor& fill,
+                      const QStringList& labels) const;
+    void paintThinFolds(QPainter& p) const;
+    void paintFold(QPainter& p, const Fold& fold) const;
+    void paintMarks(QPainter& p) const;
+    void paintSymbol(QPainter& p, const TimeBandEvent& event, double x) const;
+    void paintPlayhead(QPainter& p) const;
+
+    const TraceIndex& m_index;
+    const TimeBandIndex& m_band;
+    const TimeBandGeometry m_geometry;
+    const TimeBandLabels m_text;
+    const Theme m_theme;
+    const QColor m_background;
+    std::vector<Fold> m_folds;  ///< The visible gaps that represent idle periods, from right to left.
+};
+
+}  // namespace qs::app

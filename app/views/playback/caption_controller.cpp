@@ -1,0 +1,309 @@
+#include "app/views/playback/caption_controller.h"
+
+#include <QAction>
+#include <QCoreApplication>
+#include <QKeyEvent>
+#include <algorithm>
+
+#include "app/common/slow_motion.h"
+#include "app/model/clients/client_info.h"
+#include "app/model/history/caption_causes.h"
+#include "app/model/store/command_sink.h"
+#include "app/model/store/text.h"
+#include "app/model/text/caption_text.h"
+#include "app/model/text/paxos_text.h"
+#include "app/ui/style/icons.h"
+#include "engine/trace/command/command.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Minimum interval between caption updates while the ensemble runs. Faster updates would be unreadable.
+constexpr int CaptionRefreshMs = 400;
+/// Base display time of a status message. An additional time per character is added.
+constexpr int MinNoticeMs = 4000;
+constexpr int NoticeMsPerChar = 100;
+/// Base display time of an event caption. An additional time per character is added, which is longer for Chinese.
+constexpr int MinEventMs = 800;
+constexpr int EventMsPerChar = 30;
+constexpr int EventMsPerCjkChar = 90;
+constexpr int MaxEventMs = 8000;
+constexpr int SameActionMs = 500;  ///< Responses to commands that were submitted together arrive within this time.
+
+}  // namespace
+
+CaptionController::CaptionController(const ViewContext& context, QObject* parent)
+    : QObject(parent),
+      m_index(context.run.index),
+      m_requests(context.run.clients.requests),
+      m_state(context.run.viewState),
+      m_live(context.live),
+      m_backAction(makeAction(tr("&Back to previous caption"), tr("Back"), QKeySequence(u"Alt+Left"_s),
+                              &CaptionController::goBack)),
+      m_forwardAction(makeAction(tr("&Forward to next caption"), tr("Forward"), QKeySequence(u"Alt+Right"_s),
+                                 &CaptionController::goForward)),
+      m_whyAction(
+          makeAction(tr("&Why? Go to cause"), tr("Why?"), QKeySequence(u"Ctrl+Left"_s), &CaptionController::goToCause)),
+      m_goToLiveAction(
+          makeAction(tr("&Go to live"), tr("Go to live"), QKeySequence(u"Ctrl+End"_s), &CaptionController::goToLive)),
+      m_wasPaused(context.live.speedSetting().paused) {
+    m_backAction->setIcon(lineIcon(Icon::Back));
+    m_forwardAction->setIcon(lineIcon(Icon::Forward));
+    m_whyAction->setIcon(lineIcon(Icon::Cause));
+    m_backAction->setToolTip(tr("Go to the previous caption (Alt+Left)"));
+    m_goToLiveAction->setToolTip(tr("Return to the live view and follow new events (Ctrl+End)"));
+    m_timer.setSingleShot(true);
+    m_noticeTimer.setSingleShot(true);
+    m_noticeTimer.setTimerType(Qt::PreciseTimer);  // the notice's age is derived from the remaining time
+    connect(&m_timer, &QTimer::timeout, this, &CaptionController::refreshWhenRead);
+    connect(&m_noticeTimer, &QTimer::timeout, this, &CaptionController::refreshNow);
+    connect(&m_index, &TraceIndex::updated, this, &CaptionController::refreshLater);
+    connect(&m_index, &TraceIndex::cursorChanged, this, &CaptionController::refreshNow);
+    connect(&context.live, &LiveStatus::noticePosted, this, &CaptionController::showNotice);
+    connect(&context.live, &LiveStatus::commandFinished, this, &CaptionController::onCommandFinished);
+    connect(&context.live, &LiveStatus::playbackChanged, this, &CaptionController::dismissOnPauseChange);
+    connect(&context.live, &LiveStatus::playbackChanged, this, &CaptionController::refreshForward);
+    connect(&context.live, &LiveStatus::ensembleFailed, this, &CaptionController::refreshNow);
+    connect(&context.live, &LiveStatus::refreshRequested, this, &CaptionController::refreshNow);
+    refreshNow();
+}
+
+QAction* CaptionController::makeAction(const QString& text, const QString& shortText, const QKeySequence& keys,
+                                       void (CaptionController::*handler)()) {
+    auto* action = new QAction(text, this);
+    action->setIconText(shortText);
+    action->setShortcut(keys);
+    connect(action, &QAction::triggered, this, handler);
+    return action;
+}
+
+void CaptionController::refreshLater() {
+    if (m_index.isLive() && !m_timer.isActive()) m_timer.start(CaptionRefreshMs);
+}
+
+/// Counts the explanation only if it differs from the previous one, because consecutive events often share the same
+/// explanation.
+int CaptionController::readingTimeMs(const CaptionParts& newText, const CaptionParts& before) {
+    int out = MinEventMs;
+    for (const QChar character : newText.title + newText.description +
+                                     (newText.explanation == before.explanation ? QString() : newText.explanation))
+        out += character.unicode() > 0x2E80 ? EventMsPerCjkChar : EventMsPerChar;
+    return std::min(out, MaxEventMs);
+}
+
+/// Keeps the current caption on screen long enough to be read, then skips to the newest event. Three kinds of caption
+/// are shown immediately: scenario narration, the result of a user command, and a proposer adopting a value (at which
+/// playback pauses).
+void CaptionController::refreshWhenRead() {
+    const quint64 seq = m_index.shownState().seq();
+    const Caption* caption = m_index.captions().captionAt(seq);
+    const bool isUrgent =
+        m_index.captions().narrationAt(seq) || (caption && slow_motion::isValueAdopted(caption->record));
+    const qint64 left =
+        m_textAge.isValid() && !isUrgent && !m_live.speedSetting().paused ? m_readingTimeMs - m_textAge.elapsed() : 0;
+    if (left > 0) return m_timer.start(static_cast<int>(std::min<qint64>(left, CaptionRefreshMs)));
+    refreshNow();
+}
+
+void CaptionController::refreshNow() {
+    const CaptionLog& log = m_index.captions();
+    const quint64 seq = m_index.shownState().seq();
+    const Caption* caption = log.captionAt(seq);
+    const bool isNewCaption = caption && caption->record.seq != m_noticeCaptionSeq;
+    if (isNewCaption && !m_noticeTimer.isActive()) dismissNotice();
+    m_backAction->setEnabled(log.previousCaptionCursor(seq).has_value());
+    refreshForward();
+    m_goToLiveAction->setEnabled(!m_index.isLive());
+    const bool caused = displayedCause() != 0;
+    m_whyAction->setEnabled(caused);
+    m_whyAction->setToolTip(caused ? tr("Go to the event that caused this one (Ctrl+Left)")
+                                   : tr("No earlier event caused this one."));
+    const CaptionParts newText = currentText();
+    if (newText == m_captionText) return;
+    m_readingTimeMs = readingTimeMs(newText, m_captionText);
+    m_captionText = newText;
+    if (caption || displayedCommand()) {
+        m_textAge.start();
+    } else {
+        m_textAge.invalidate();  // the placeholder text needs no reading time
+    }
+    emit changed();
+}
+
+/// Updates the Forward action. In the live view, this action runs the ensemble until the next caption.
+void CaptionController::refreshForward() {
+    const bool live = m_index.isLive();
+    m_forwardAction->setEnabled(!live || (m_live.capabilities().hasTimeControl && m_live.failureReason().isEmpty()));
+    m_forwardAction->setToolTip(live ? tr("Run until the next caption, then pause (Alt+Right)")
+                                     : tr("Go to the next caption, or go live after the last caption (Alt+Right)"));
+}
+
+CaptionController::CaptionParts CaptionController::currentText() const {
+    const quint64 seq = m_index.shownState().seq();
+    if (m_index.isLive() && !m_live.failureReason().isEmpty())
+        return {tr("The ensemble has stopped."), asSentence(m_live.failureReason()), {}};
+    CaptionParts event = eventText(seq);
+    const QString brief = (event.title + u' ' + event.description).trimmed();
+    if (const trace::Narration* narration = m_index.captions().narrationAt(seq))
+        return {{}, tr("\u201c%1\u201d").arg(translated(narration->message)), brief};
+    return event;
+}
+
+CaptionController::CaptionParts CaptionController::eventText(quint64 seq) const {
+    if (const auto* command = displayedCommand()) return describeCommand(*command);
+    const Caption* caption = m_index.captions().captionAt(seq);
+    if (!caption) return {{}, tr("Nothing has happened yet."), {}};
+    const CaptionText text = app::captionText(*caption, m_index, m_requests);
+    const QString violationText = latestViolationText(seq);
+    // Omit the explanation if the Paxos view already shows the same text as its headline.
+    const bool isHeadline =
+        m_index.settings().protocol == Protocol::Paxos && text.explanation == ensembleStatusText(m_index);
+    const QString why = isHeadline ? QString() : text.explanation;
+    return {tr("%1.", "a title before its sentence").arg(text.title), text.summary,
+            violationText.isEmpty() ? why : violationText};
+}
+
+/// Describes the latest violation up to record `seq`. Returns an empty string if all invariants hold.
+QString CaptionController::latestViolationText(quint64 seq) const {
+    const std::vector<trace::Violation>& all = m_index.violations();
+    const auto newest =
+        std::find_if(all.rbegin(), all.rend(), [seq](const trace::Violation& each) { return each.recordSeq <= seq; });
+    if (newest == all.rend()) return {};
+    // Paxos lessons refer to the invariants as safety rules.
+    const bool isPaxos = m_index.settings().protocol == Protocol::Paxos;
+    return asSentence(
+        (isPaxos ? tr("Safety violated: %1") : tr("Invariant violated: %1")).arg(translated(newest->text)));
+}
+
+/// Describes a command. Commands are the root cause of most events.
+CaptionController::CaptionParts CaptionController::describeCommand(const trace::CommandIssued& command) const {
+    const auto title = [&] {
+        switch (command.source) {
+            case trace::CommandSource::User:
+                return tr("Your command.");
+            case trace::CommandSource::Scenario:
+                return tr("Scenario command.");
+            case trace::CommandSource::ExternalClient:
+                return tr("External client request.");
+            case trace::CommandSource::Campaign:
+                break;
+        }
+        return tr("Fuzzer command.");
+    };
+    const std::string& text = m_index.tables().text(command.text);
+    const QString effect = effectOf(text);
+    const QString brief = elidedCommandText(toQString(text));
+    if (effect.isEmpty()) return {title(), brief, tr("No event in the ensemble caused this command.")};
+    return {title(), effect, tr("Command: %1").arg(brief)};
+}
+
+/// Describes the effect of the command `text`: a client request, or the first event that the command caused. Returns an
+/// empty string if the command caused no event with a caption.
+QString CaptionController::effectOf(const std::string& text) const {
+    const Result<command::Command> parsed = command::parse(text);
+    const auto* request = parsed ? std::get_if<command::ClientRequest>(&*parsed) : nullptr;
+    if (request) return tr("%1 sent this request.").arg(capitalizedClientName(request->client));
+    constexpr int MaxLookahead = 8;  // a command takes effect within a few captions
+    const CaptionLog& log = m_index.captions();
+    const quint64 seq = m_index.shownState().seq();
+    auto each = std::ranges::upper_bound(log.captions(), seq, {}, [](const Caption& c) { return c.record.seq; });
+    for (int i = 0; i < MaxLookahead && each != log.captions().end(); ++i, ++each)
+        if (causeSeqOf(*each, log, m_index.records()) == seq)
+            return asSentence(app::captionText(*each, m_index, m_requests).title);
+    return {};
+}
+
+void CaptionController::showNotice(const QString& notice) {
+    const Caption* caption = m_index.captions().captionAt(m_index.shownState().seq());
+    m_notice = asSentence(notice);
+    m_noticeCaptionSeq = caption ? caption->record.seq : 0;
+    m_noticeTimer.start(MinNoticeMs + NoticeMsPerChar * static_cast<int>(m_notice.size()));
+    QCoreApplication::instance()->installEventFilter(this);
+    emit noticeChanged();
+}
+
+void CaptionController::dismissNotice() {
+    if (m_notice.isEmpty()) return;
+    m_notice.clear();
+    QCoreApplication::instance()->removeEventFilter(this);
+    emit noticeChanged();
+}
+
+/// Dismisses an old status message when a command finishes. A message that has only just appeared is kept, because it
+/// may report that another command in the same batch was rejected.
+void CaptionController::onCommandFinished() {
+    m_textAge.invalidate();
+    dismissStaleNotice();
+}
+
+void CaptionController::dismissStaleNotice() {
+    if (m_noticeTimer.interval() - m_noticeTimer.remainingTime() > SameActionMs) dismissNotice();
+}
+
+/// Dismisses the status message when the user pauses or resumes the run.
+void CaptionController::dismissOnPauseChange() {
+    const bool paused = m_live.speedSetting().paused;
+    if (std::exchange(m_wasPaused, paused) != paused) dismissNotice();
+}
+
+/// Dismisses the notice on Esc. The key event is still delivered to the focused view.
+bool CaptionController::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::KeyPress && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Escape) dismissNotice();
+    return QObject::eventFilter(watched, event);
+}
+
+const trace::CommandIssued* CaptionController::displayedCommand() const {
+    const quint64 seq = m_index.shownState().seq();
+    if (m_index.isLive() || !m_index.records().contains(seq)) return nullptr;
+    return trace::as<trace::CommandIssued>(m_index.records().at(seq));
+}
+
+quint64 CaptionController::displayedCause() const {
+    const Caption* shown = displayedCommand() ? nullptr : m_index.captions().captionAt(m_index.shownState().seq());
+    return shown ? causeSeqOf(*shown, m_index.captions(), m_index.records()) : 0;
+}
+
+/// Moves to `cursor` and selects the event that the caption there describes, rather than the messages sent after the
+/// event.
+void CaptionController::goTo(const Cursor& cursor) {
+    dismissNotice();
+    const Caption* caption = m_index.captions().captionAt(cursor.recordSeq);
+    m_state.selectRecord(caption && caption->lastSeq == cursor.recordSeq ? caption->record.seq : cursor.recordSeq);
+    m_state.setCursor(cursor);
+}
+
+void CaptionController::goBack() {
+    if (const auto cursor = m_index.captions().previousCaptionCursor(m_index.shownState().seq())) goTo(*cursor);
+}
+
+void CaptionController::goForward() {
+    if (m_index.isLive()) {
+        dismissNotice();
+        return emit m_live.nextCaptionRequested();
+    }
+    if (const auto cursor = m_index.captions().nextCaptionCursor(m_index.shownState().seq())) {
+        goTo(*cursor);
+    } else {
+        goToLive();
+    }
+}
+
+void CaptionController::goToCause() {
+    const quint64 cause = displayedCause();
+    if (cause == 0) return;
+    const Caption* caption = m_index.captions().captionAt(cause);
+    const bool hasCaption = caption && caption->record.seq == cause;
+    goTo(hasCaption ? m_index.captions().cursorFor(*caption) : Cursor{m_index.records().at(cause).at, cause});
+}
+
+void CaptionController::goToLive() {
+    dismissNotice();
+    m_state.setCursor({});
+}
+
+}  // namespace qs::app
+
+#include "moc_caption_controller.cpp"

@@ -1,0 +1,99 @@
+// Provides the text of the caption bar: the latest notable event at the displayed time, or the scenario's narration.
+// Its actions navigate to the previous event, the next event, an event's cause and the live state. In the live view,
+// Forward runs to the next event.
+//
+// This class also owns the current notice, a temporary status message. The notice is dismissed by the user's next
+// action, by Esc, or by the next event once a minimum reading time has passed.
+#pragma once
+
+#include <QElapsedTimer>
+#include <QObject>
+#include <QTimer>
+
+#include "app/model/run/view_context.h"
+
+class QAction;
+
+namespace qs::app {
+
+class CaptionController : public QObject {
+    Q_OBJECT
+public:
+    /// The parts of a caption: a short title, a one-sentence description and an explanation. Any of them may be empty.
+    struct CaptionParts {
+        QString title;
+        QString description;
+        QString explanation;
+        bool operator==(const CaptionParts&) const = default;
+    };
+
+    explicit CaptionController(const ViewContext& context, QObject* parent = nullptr);
+
+    /// Returns how long, in milliseconds, `newText` must stay on screen to be read when it replaces `before`.
+    static int readingTimeMs(const CaptionParts& newText, const CaptionParts& before);
+
+    const CaptionParts& captionText() const { return m_captionText; }
+    /// Returns the current notice (a status message that is not tied to an event), or an empty string if there is none.
+    const QString& notice() const { return m_notice; }
+    QAction* backAction() const { return m_backAction; }
+    QAction* forwardAction() const { return m_forwardAction; }
+    QAction* goToCauseAction() const { return m_whyAction; }
+    QAction* goToLiveAction() const { return m_goToLiveAction; }
+    void refreshNow();
+    void dismissNotice();
+    /// Dismisses the status message, unless it has only just appeared and therefore belongs to the user's current
+    /// action.
+    void dismissStaleNotice();
+
+signals:
+    void changed();
+    void noticeChanged();
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    QAction* makeAction(const QString& text, const QString& shortText, const QKeySequence& keys,
+                        void (CaptionController::*handler)());
+    void refreshLater();
+    void refreshWhenRead();
+    void refreshForward();
+    CaptionParts currentText() const;
+    CaptionParts eventText(quint64 seq) const;
+    QString latestViolationText(quint64 seq) const;
+    CaptionParts describeCommand(const trace::CommandIssued& command) const;
+    QString effectOf(const std::string& text) const;
+    /// Returns the command at the history cursor, or null if the cursor is not on a command.
+    const trace::CommandIssued* displayedCommand() const;
+    /// Returns the seq of the record that caused the displayed event, or 0 if there is none.
+    quint64 displayedCause() const;
+    void showNotice(const QString& notice);
+    void onCommandFinished();
+    void dismissOnPauseChange();
+    void goTo(const Cursor& cursor);
+    void goBack();
+    void goForward();
+    void goToCause();
+    void goToLive();
+
+    const TraceIndex& m_index;
+    const RequestTracker& m_requests;
+    ViewState& m_state;
+    LiveStatus& m_live;
+    QAction* m_backAction;
+    QAction* m_forwardAction;
+    QAction* m_whyAction;
+    QAction* m_goToLiveAction;
+    CaptionParts m_captionText;
+    int m_readingTimeMs = 0;  ///< Time needed to read the current text.
+    QElapsedTimer m_textAge;  ///< Time since the text changed. Invalid if the text may be replaced immediately.
+    QString m_notice;
+    /// The sequence number of the caption that was displayed when the current notice appeared.
+    quint64 m_noticeCaptionSeq = 0;
+    /// Measures the notice's minimum display time, during which only the user can dismiss the notice.
+    QTimer m_noticeTimer;
+    bool m_wasPaused;
+    QTimer m_timer;
+};
+
+}  // namespace qs::app

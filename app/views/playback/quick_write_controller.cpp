@@ -1,0 +1,259 @@
+#include "app/views/playback/quick_write_controller.h"
+
+#include <QComboBox>
+#include <QDialog>
+#include <QDialogButtonBox>
+#include <QFormLayout>
+#include <QLineEdit>
+#include <QMenu>
+#include <QPushButton>
+#include <algorithm>
+#include <array>
+
+#include "app/model/store/text.h"
+#include "app/ui/style/icons.h"
+#include "app/views/common/client_actions.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+std::string nextAlphabeticValue(const std::string& value) {
+    const auto isLetter = [](char c) { return c >= 'a' && c <= 'z'; };
+    constexpr std::size_t MaxLength = 4;
+    if (value.empty() || value.size() > MaxLength || !std::all_of(value.begin(), value.end(), isLetter)) return "a";
+    std::string out = value;
+    for (auto c = out.rbegin(); c != out.rend(); ++c) {
+        if (*c != 'z') {
+            ++*c;
+            return out;
+        }
+        *c = 'a';
+    }
+    return "a" + out;
+}
+
+std::string pinnedClientName(NodeId node, int count) {
+    static constexpr std::array Names{"amy",  "ben", "cleo", "dan", "emma", "finn", "gina", "hugo", "iris",
+                                      "jack", "kim", "leo",  "mia", "nick", "olga", "paul", "rosa", "sam"};
+    const std::size_t index = node.value - 1U;
+    std::string out = index < Names.size() ? Names[index] : "at" + toString(node);
+    if (count > 1) out += "-" + std::to_string(count);
+    return out;
+}
+
+QuickWriteController::QuickWriteController(const ViewContext& context, QWidget& window)
+    : QObject(&window), m_context(context), m_window(window), m_client(context.sink, context.run.clients.requests) {
+    connect(&context.run.clients, &ClientInfo::responseReceived, this, &QuickWriteController::handleResponse);
+}
+
+QString QuickWriteController::disabledReason() const {
+    return m_context.sink.disabledReason(command::ClientRequest{});
+}
+
+/// Clears the record of a pending create request if the request failed, so that the next write tries to create the
+/// znode again.
+void QuickWriteController::handleResponse(const RequestOutcome& response) {
+    const bool failed = !response.isOutcomeKnown || response.error != tree::ErrorCode::Ok;
+    if (failed && m_created == std::pair(response.client, response.request.path)) m_created = {};
+}
+
+const tree::Znode* QuickWriteController::find(const std::string& path) const {
+    const ClusterState& state = m_context.run.index.liveState();
+    const NodeState* newest = nullptr;
+    for (const auto& [id, node] : state.nodes())
+        if (!newest || newest->lastAppliedZxid < node.lastAppliedZxid) newest = &node;
+    return newest->tree.find(path);
+}
+
+std::string QuickWriteController::nextValue() const {
+    const tree::Znode* znode = find(DefaultPath);
+    const std::string known = znode && znode->data ? std::string(*znode->data) : std::string();
+    // Continue from the highest value, including one that is not committed yet, so that two quick clicks write
+    // different values. A value outside the sequence "a", "b", ... ranks lowest.
+    const auto rank = [](const std::string& value) {
+        return nextAlphabeticValue(value) == "a" ? std::pair(std::size_t{0}, std::string())
+                                                 : std::pair(value.size(), value);
+    };
+    return nextAlphabeticValue(
+        std::max(known, m_lastValue, [&](const auto& a, const auto& b) { return rank(a) < rank(b); }));
+}
+
+void QuickWriteController::writeNextValue() {
+    writeNextValueToNode({});
+}
+
+NodeId QuickWriteController::defaultWriteNode() const {
+    const RequestTracker& requests = m_context.run.clients.requests;
+    return servingNodeOf(guiClientName(requests), m_context.run.index.liveState(), requests);
+}
+
+void QuickWriteController::writeNextValueToNode(NodeId node) {
+    submitNextValue(WriteRequest{DefaultPath, {}, node});
+}
+
+void QuickWriteController::submitNextValue(WriteRequest params) {
+    params.data = nextValue();
+    write(params);
+    m_lastValue = params.data;
+}
+
+void QuickWriteController::readFromNode(NodeId node) {
+    command::ClientRequest request;
+    request.path = DefaultPath;
+    submitAt(node, std::move(request));
+}
+
+void QuickWriteController::addPinnedClient(NodeId node) {
+    m_context.sink.submit(startCommand(node, newClientAt(node)));
+}
+
+void QuickWriteController::write(const WriteRequest& params) {
+    const std::string client = !params.client.empty() ? params.client
+                               : params.node          ? clientAt(params.node)
+                                                      : guiClientName(m_context.run.clients.requests);
+    const std::pair created(client, params.path);
+    const bool exists = find(params.path) || m_created == created;
+    command::ClientRequest request = exists ? setRequest(params.path, params.data, -1)
+                                            : createRequest(params.path, params.data, CreateMode::Persistent);
+    m_created = created;
+    if (!params.client.empty()) {
+        request.client = params.client;
+        m_context.sink.submit(request);
+    } else if (params.node) {
+        submitAt(params.node, std::move(request));
+    } else {
+        m_client.send(std::move(request));
+    }
+}
+
+// --- Pinned clients ------------------------------------------------------------------------------------------------
+
+void QuickWriteController::submitAt(NodeId node, command::ClientRequest request) {
+    request.client = clientAt(node);
+    if (!m_context.run.clients.requests.hasClientStarted(request.client))
+        m_context.sink.submit(startCommand(node, request.client));
+    m_context.sink.submit(request);
+}
+
+std::string QuickWriteController::clientAt(NodeId node) const {
+    const std::string existing = pinnedClientOf(node, m_context.run.clients.requests);
+    return existing.empty() ? newClientAt(node) : existing;
+}
+
+std::string QuickWriteController::newClientAt(NodeId node) const {
+    int count = 1;
+    while (m_context.run.clients.requests.hasClientStarted(pinnedClientName(node, count)))
+        ++count;
+    return pinnedClientName(node, count);
+}
+
+/// Returns the command that starts a client that connects only to `node`. The client cancels a request if the node has
+/// not accepted it within two ticks. This timeout is long enough for an election to finish.
+command::StartClient QuickWriteController::startCommand(NodeId node, const std::string& client) const {
+    command::StartClient out{client, command::selectNode(node)};
+    out.allowReadOnly = true;
+    out.sendTimeout = VirtualTime{2 * m_context.run.index.settings().timeLimits.tick.us};
+    return out;
+}
+
+void QuickWriteController::fillNodeMenu(QMenu& menu, NodeId node) {
+    const QString reason = disabledReason();
+    const auto add = [&](Icon icon, const QString& text, auto handler) {
+        QAction* action = menu.addAction(lineIcon(icon), text, this, handler);
+        action->setEnabled(reason.isEmpty());
+        action->setToolTip(reason);
+        return action;
+    };
+    const QString path = fromLatin1(DefaultPath);
+    QAction* next = add(Icon::Write, tr("Write here"), [this, node] { writeNextValueToNode(node); });
+    QAction* read = add(Icon::Watch, tr("Read here"), [this, node] { readFromNode(node); });
+    QAction* put = add(Icon::Client, tr("Add a client here"), [this, node] { addPinnedClient(node); });
+    add(Icon::Write, tr("Write custom data here..."), [this, node] { showWriteDialog(node); });
+    if (!reason.isEmpty()) return;
+    next->setToolTip(tr("Write the next value to %1").arg(path));
+    read->setToolTip(tr("Read %1 from this node's local copy").arg(path));
+    put->setToolTip(commandText(startCommand(node, newClientAt(node))));
+}
+
+/// Returns why a built-in client cannot accept requests right now, or an empty string if it can.
+QString QuickWriteController::requestDisabledReason(const std::string& client) const {
+    const auto& clients = m_context.run.index.liveState().recipes().clients();
+    const auto known = clients.find(client);
+    if (known == clients.end()) return {};
+    if (known->second.session)
+        return tr(
+            "This client is running a recipe and does not accept requests. Use the Recipes tab to control the client.");
+    return known->second.state == trace::ClientProcessState::Frozen ? tr("This client is frozen.") : QString();
+}
+
+void QuickWriteController::fillClientMenu(QMenu& menu, const SelectedClient& client) {
+    const QString noRequest = client.externalConnection ? QString() : requestDisabledReason(client.name);
+    const auto add = [&](Icon icon, const QString& text, const QString& tip, const command::Command& needed,
+                         auto handler) {
+        QString reason = m_context.sink.disabledReason(needed);
+        if (reason.isEmpty() && std::holds_alternative<command::ClientRequest>(needed)) reason = noRequest;
+        QAction* action = menu.addAction(lineIcon(icon), text, this, handler);
+        action->setEnabled(reason.isEmpty());
+        action->setToolTip(reason.isEmpty() ? tip : reason);
+    };
+    const auto addCommand = [&](Icon icon, const QString& text, const command::Command& command) {
+        add(icon, text, commandText(command), command, [this, command] { m_context.sink.submit(command); });
+    };
+    if (!client.externalConnection) {
+        command::ClientRequest read;
+        read.client = client.name;
+        read.path = DefaultPath;
+        add(Icon::Write, tr("Write"), tr("Write the next value to %1").arg(fromLatin1(DefaultPath)), read,
+            [this, name = client.name] {
+                submitNextValue(WriteRequest{DefaultPath, {}, {}, name});
+            });
+        addCommand(Icon::Watch, tr("Read"), read);
+        menu.addSeparator();
+    }
+    for (const ClientMenuItem& item :
+         clientMenuItems(client.name, client.externalConnection, m_context.run.index.liveState()))
+        addCommand(item.icon, item.text, item.command);
+    if (client.externalConnection) return;
+    const auto& clients = m_context.run.index.liveState().recipes().clients();
+    const auto known = clients.find(client.name);
+    const bool isFrozen = known != clients.end() && known->second.state == trace::ClientProcessState::Frozen;
+    using enum command::ClientAction::Kind;
+    addCommand(Icon::Freeze, isFrozen ? tr("Thaw") : tr("Freeze"),
+               command::ClientAction{isFrozen ? Thaw : Freeze, client.name});
+    addCommand(Icon::Close, tr("Close session"), closeRequest(client.name));
+}
+
+void QuickWriteController::showWriteDialog(NodeId at) {
+    auto* dialog = new QDialog(&m_window);
+    dialog->setObjectName(u"write"_s);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(tr("Write"));
+    auto* path = new QLineEdit(fromLatin1(DefaultPath), dialog);
+    auto* data = new QLineEdit(QString::fromStdString(nextValue()), dialog);
+    auto* node = new QComboBox(dialog);
+    node->addItem(tr("any node"), 0);
+    for (const auto& [id, view] : m_context.run.index.nodes())
+        node->addItem(tr("node %1").arg(id.value), int{id.toByte()});
+    node->setCurrentIndex(node->findData(int{(at ? at : defaultWriteNode()).toByte()}));
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, dialog);
+    buttons->button(QDialogButtonBox::Ok)->setText(tr("Write"));
+    auto* form = new QFormLayout(dialog);
+    form->addRow(tr("&Path"), path);
+    form->addRow(tr("&Data"), data);
+    form->addRow(tr("&Node"), node);
+    form->addRow(buttons);
+    connect(buttons, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    connect(dialog, &QDialog::accepted, this, [this, path, data, node] {
+        write({path->text().trimmed().toStdString(), data->text().toStdString(),
+               NodeId::fromByte(static_cast<std::uint8_t>(node->currentData().toUInt()))});
+    });
+    dialog->open();
+    data->setFocus();
+    data->selectAll();
+}
+
+}  // namespace qs::app
+
+#include "moc_quick_write_controller.cpp"

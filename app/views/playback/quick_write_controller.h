@@ -1,0 +1,84 @@
+// One-click writes and reads. Writes the next value to /hello through any node or a specific node, or reads /hello from
+// a node. A request to a specific node uses a client that is pinned to that node and does not fail over, even if the
+// node stops serving.
+#pragma once
+
+#include <QObject>
+#include <string>
+#include <utility>
+
+#include "app/model/clients/gui_client.h"
+#include "app/model/clients/placed_clients.h"
+#include "app/model/run/view_context.h"
+
+class QAction;
+class QMenu;
+class QWidget;
+
+namespace qs::app {
+
+/// Returns the next value in the sequence "a", "b", ... "z", "aa". Any other value is followed by "a".
+std::string nextAlphabeticValue(const std::string& value);
+
+/// Returns the name of a client that connects only to `node`. Each node has its own base name. `count` is the client's
+/// 1-based number on that node.
+std::string pinnedClientName(NodeId node, int count);
+
+class QuickWriteController : public QObject {
+    Q_OBJECT
+public:
+    static constexpr const char* DefaultPath = "/hello";
+
+    /// `window` becomes the parent of this object and its dialogs.
+    QuickWriteController(const ViewContext& context, QWidget& window);
+
+    void writeNextValue();
+    /// Returns the node that receives a write by default, or a null ID if any serving node may receive it.
+    NodeId defaultWriteNode() const;
+    /// Writes the next value through `node`.
+    void writeNextValueToNode(NodeId node);
+    /// Reads DefaultPath from `node`.
+    void readFromNode(NodeId node);
+    /// Starts an additional client that connects only to `node`.
+    void addPinnedClient(NodeId node);
+    /// Opens a dialog that asks for the path, data and node, then performs the write. `node` is preselected and
+    /// defaults to defaultWriteNode().
+    void showWriteDialog(NodeId node = {});
+    /// Adds the client actions for `node` to the menu.
+    void fillNodeMenu(QMenu& menu, NodeId node);
+    /// Adds the requests and faults for `client` to the menu.
+    void fillClientMenu(QMenu& menu, const SelectedClient& client);
+    /// Returns why writing is unavailable, or an empty string if it is available.
+    QString disabledReason() const;
+
+private:
+    struct WriteRequest {
+        std::string path;
+        std::string data;
+        NodeId node;              ///< The node that receives the write, or a null ID for any serving node.
+        std::string client = {};  ///< The client to write with. If empty, a client is selected for the node.
+    };
+
+    void write(const WriteRequest& params);
+    /// Writes the next value to DefaultPath, using the node and client in `params`.
+    void submitNextValue(WriteRequest params);
+    /// Submits the request through a client pinned to `node`, starting one if necessary.
+    void submitAt(NodeId node, command::ClientRequest request);
+    std::string clientAt(NodeId node) const;
+    std::string newClientAt(NodeId node) const;
+    command::StartClient startCommand(NodeId node, const std::string& client) const;
+    std::string nextValue() const;
+    QString requestDisabledReason(const std::string& client) const;
+    void handleResponse(const RequestOutcome& response);
+    /// Returns the znode at `path` on the most up-to-date node, or null if it does not exist.
+    const tree::Znode* find(const std::string& path) const;
+
+    const ViewContext m_context;
+    QWidget& m_window;
+    GuiClient m_client;
+    std::string m_lastValue;  ///< The last value written to DefaultPath, or empty if there is none.
+    /// The client and path of the last create, which may not have been applied yet. Empty if the create failed.
+    std::pair<std::string, std::string> m_created;
+};
+
+}  // namespace qs::app

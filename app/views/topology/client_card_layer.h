@@ -1,0 +1,34 @@
+// Positions the client cards of the topology canvas, and finds the card at a point. A card keeps its position until
+// the layout changes or labels need the space. All coordinates are scene coordinates.
+#pragma once
+
+#include "app/views/topology/topology_scene.h"
+
+namespace qs::app {
+
+class ClientCardLayer {
+public:
+    /// Discards all positions.
+    void reset();
+    /// Positions the new cards of `scene` within `area`. If a card does not fit, the client is shown as a symbol beside
+    /// its node instead. `painted` is the scene currently on screen.
+    void placeAll(TopologyScene& scene, const TopologyScene& painted, const TopologyLayout& layout, const QRectF& area,
+                  bool isLeaderless);
+    const ClientCardPositions& positions() const { return m_positions; }
+
+    /// Returns the boxes to repaint so that the screen shows `cards`.
+    std::vector<QRectF> dirtyRects(const std::vector<ClientCard>& cards, const TopologyLayout& layout) const;
+    void setPaintedCards(const std::vector<ClientCard>& cards);
+    /// Returns the painted card at the point, or null.
+    const ClientCard* cardAt(QPointF point) const;
+    /// Returns whether a painted card overlaps the box.
+    bool intersects(const QRectF& box) const;
+
+private:
+    ClientCardPositions m_positions;
+    NodeSet m_attempted;  ///< The nodes that had cards when positions were last computed.
+    std::vector<ClientCard> m_paintedCards;
+    ClientCardPositions m_paintedPositions;
+};
+
+}  // namespace qs::app

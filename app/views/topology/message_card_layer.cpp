@@ -1,0 +1,309 @@
+#include "app/views/topology/message_card_layer.h"
+
+#include <QFontMetricsF>
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "app/model/history/caption_causes.h"
+#include "app/model/text/paxos_text.h"
+#include "app/ui/style/fonts.h"
+#include "app/ui/style/value_mark.h"
+#include "app/views/topology/message_glyphs.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr std::size_t MaxCards = 60;  ///< More cards per frame would be unreadable.
+constexpr qreal FlightCardGap = 3;
+constexpr qreal FlightCardPadding = 9;
+constexpr qreal MarkWidth = 18;
+constexpr qreal ArrowLength = 7;
+/// Offset of a card's text from the center, which leaves space for the direction arrow.
+constexpr qreal ArrowShift = 4;
+
+trace::TextRef valueIn(const InFlightMessage& flight) {
+    const trace::SentBallot* ballot = flight.message.ballot();
+    return ballot ? ballot->value : trace::TextRef{};
+}
+
+QSizeF sizeOf(const QString& text, const InFlightMessage& flight) {
+    const QFontMetricsF metrics(uiFont(FontSize::Small));
+    const qreal mark = valueIn(flight).index == 0 ? 0 : MarkWidth;
+    return {metrics.horizontalAdvance(text) + 2 * FlightCardPadding + mark, metrics.height() + 8};
+}
+
+/// Returns true if the messages are duplicates at nearly the same position, so that their cards would overlap.
+bool isDuplicate(const InFlightMessage& a, const InFlightMessage& b, VirtualTime time) {
+    constexpr qreal Tolerance = 0.02;
+    const trace::SentBallot* one = a.message.ballot();
+    const trace::SentBallot* other = b.message.ballot();
+    return a.from == b.from && a.message.to == b.message.to && a.message.kind == b.message.kind && one && other &&
+           one->ballot == other->ballot && one->other == other->other && one->value == other->value &&
+           a.isBlocked == b.isBlocked && std::abs(a.progressAt(time) - b.progressAt(time)) < Tolerance;
+}
+
+/// Returns the card's center when the message has traveled the fraction `progress` of the link. The card covers neither
+/// end of the line.
+QPointF cardCenter(const QLineF& line, QSizeF size, qreal progress) {
+    const qreal wide = std::abs(line.dx()) > 1 ? (size.width() / 2 + FlightCardGap) / std::abs(line.dx()) : 1;
+    const qreal high = std::abs(line.dy()) > 1 ? (size.height() / 2 + FlightCardGap) / std::abs(line.dy()) : 1;
+    // A steep link has no horizontal space for the card, so use the card's height as the margin.
+    const qreal rim = wide <= 0.5 ? wide : std::min(high, 0.5);
+    // start 20% along the link so that a new card does not cover the text below the sender.
+    constexpr qreal First = 0.2;
+    return line.pointAt(rim + (1 - 2 * rim) * (First + (1 - First) * progress));
+}
+
+QRectF boxAt(const QLineF& line, QSizeF size, qreal progress) {
+    return {cardCenter(line, size, progress) - QPointF(size.width(), size.height()) / 2, size};
+}
+
+/// Returns true if another link passes so close to the card's center that the card could appear to belong to it.
+bool isOnOtherLine(const QRectF& box, const InFlightMessage& flight, const TopologyScene& scene,
+                   const TopologyLayout& layout) {
+    return std::ranges::any_of(scene.links, [&](const LinkItem& link) {
+        const auto isEnd = [&](NodeId node) { return node == link.from || node == link.to; };
+        if (isEnd(flight.from) && isEnd(flight.message.to)) return false;
+        return distanceToSegment(box.center(), lineBetweenNodes(layout, link.from, link.to)) < 0.75 * box.height();
+    });
+}
+
+}  // namespace
+
+/// Returns an already placed card that overlaps the box, or end().
+std::vector<MessageCardLayer::PlacedCard>::const_iterator MessageCardLayer::findOverlapping(const QRectF& box) const {
+    const QRectF rect = box.adjusted(-FlightCardGap, -FlightCardGap + 0.1, FlightCardGap, FlightCardGap - 0.1);
+    return std::ranges::find_if(m_cards, [&](const PlacedCard& card) { return card.box.intersects(rect); });
+}
+
+bool MessageCardLayer::isFree(const QRectF& box) const {
+    return findOverlapping(box) == m_cards.end() &&
+           std::ranges::none_of(m_occupied, [&box](const QRectF& text) { return text.intersects(box); });
+}
+
+/// Returns the free box on the line that is nearest to `progress` and satisfies the optional predicate `accepts`.
+std::optional<QRectF> MessageCardLayer::findFreeBox(const QLineF& line, QSizeF size, qreal progress,
+                                                    const BoxPredicate& accepts) const {
+    constexpr qreal Step = 0.1;
+    for (qreal offset = 0; offset <= 1; offset += Step) {
+        for (const qreal part : {progress + offset, progress - offset}) {
+            if (part < 0 || part > 1) continue;
+            const QRectF box = boxAt(line, size, part);
+            if (isFree(box) && (!accepts || accepts(box))) return box;
+        }
+    }
+    return {};
+}
+
+/// Moves the box left or right so that it covers no text.
+QRectF MessageCardLayer::avoidText(QRectF box) const {
+    for (const QRectF& text : m_occupied) {
+        if (!text.intersects(box)) continue;
+        const bool isRight = box.center().x() > text.center().x();
+        box.moveLeft(isRight ? text.right() + FlightCardGap : text.left() - FlightCardGap - box.width());
+    }
+    return box;
+}
+
+/// Returns the nearest position above or below the box that overlaps no placed card, preferring one that covers no
+/// text. Returns nullopt if there is none between the headline and the tallies.
+std::optional<QRectF> MessageCardLayer::shiftVertically(const QRectF& box, const TopologyLayout& layout) const {
+    const auto moved = [&](bool down) {
+        QRectF out = avoidText(box);
+        for (auto other = findOverlapping(out); other != m_cards.end(); other = findOverlapping(out)) {
+            const qreal top =
+                down ? other->box.bottom() + FlightCardGap : other->box.top() - FlightCardGap - out.height();
+            out = avoidText(QRectF(QPointF(box.left(), top), box.size()));
+        }
+        return out;
+    };
+    const QRectF up = moved(false);
+    const QRectF down = moved(true);
+    const bool fitsAbove = up.top() > layout.headlineArea.bottom();
+    const bool fitsBelow = down.bottom() < layout.tallyArea.top();
+    if (!fitsAbove && !fitsBelow) return {};
+    if (fitsAbove != fitsBelow) return fitsAbove ? up : down;
+    // Prefer the direction in which the shifted card is unobstructed. If both or neither are, use the nearer position.
+    if (isFree(up) != isFree(down)) return isFree(up) ? up : down;
+    return box.top() - up.top() < down.top() - box.top() ? up : down;
+}
+
+/// Positions a card at `progress` along its link. Returns false if the card does not fit. A stationary card also avoids
+/// other links, so it tends to end up near the acceptors, where the links are farthest apart.
+bool MessageCardLayer::positionCard(PlacedCard& card, const InFlightMessage& flight, const TopologyScene& scene,
+                                    const TopologyLayout& layout, qreal progress, bool moves) const {
+    const QLineF line = linkLine(layout, {flight.from, flight.message.to});
+    // Round to a right angle, because a small slanted arrow is hard to read.
+    card.directionAngle = std::round(std::atan2(line.dy(), line.dx()) / M_PI_2) * M_PI_2;
+    const auto isClear = [&](const QRectF& box) { return moves || !isOnOtherLine(box, flight, scene, layout); };
+    const std::optional<QRectF> own = findFreeBox(line, sizeOf(card.text, flight), progress, isClear);
+    card.showsRoute = !own;
+    if (own) {
+        card.box = *own;
+        return true;
+    }
+    const trace::Tables& tables = m_index.tables();
+    card.text = QStringLiteral("%1→%2 %3")
+                    .arg(nodeDisplayName(flight.from, tables), nodeDisplayName(flight.message.to, tables), card.text);
+    const QSizeF size = sizeOf(card.text, flight);
+    // Place a stationary card at the acceptor's end of the link, where the links are farthest apart.
+    const bool isToAcceptor = scene.paxos->rules.acceptors.contains(flight.message.to);
+    const qreal part = moves ? progress : isToAcceptor ? 1 : 0;
+    std::optional<QRectF> wider = findFreeBox(line, size, part);
+    if (!wider) wider = shiftVertically(boxAt(line, size, part), layout);
+    card.box = wider.value_or(QRectF());
+    return wider.has_value();
+}
+
+/// Keeps the card's position from `before` if its message has not moved and the position is still free, so that
+/// delivering one message does not move the other cards. Returns true if the position was kept.
+bool MessageCardLayer::keepPosition(PlacedCard& card, const std::vector<PlacedCard>& before) const {
+    const auto was = std::ranges::find(before, card.sentSeq, &PlacedCard::sentSeq);
+    if (was == before.end() || was->preferredBox.size() != card.preferredBox.size()) return false;
+    if (QLineF(was->preferredBox.center(), card.preferredBox.center()).length() > 1 || !isFree(was->box)) return false;
+    card = *was;
+    return true;
+}
+
+/// When viewing history, collects the messages that the caption describes so that they are highlighted. Those that have
+/// already arrived are drawn at their receivers.
+void MessageCardLayer::updateCaptionMessages() {
+    m_captionMessages.clear();
+    m_arrived.clear();
+    const Caption* caption = m_index.isLive() ? nullptr : m_index.captions().captionAt(m_index.shownState().seq());
+    if (!caption) return;
+    // If the cursor is on a command, the command has not caused any messages yet, so there is nothing to highlight.
+    if (trace::as<trace::CommandIssued>(m_index.records().at(m_index.shownState().seq()))) return;
+    m_captionMessages = paxosMessageSeqsOf(*caption, m_index.records(), m_index.shownState().seq());
+    for (const std::uint64_t sent : m_captionMessages) {
+        if (m_index.inFlightMessages().contains(sent)) continue;
+        const trace::Record& r = m_index.records().at(sent);
+        InFlightMessage& arrived = m_arrived[sent];
+        arrived.sentSeq = sent;
+        arrived.message = std::get<trace::MessageSent>(r.event);
+        arrived.from = r.node;
+        arrived.startFraction = 1;
+    }
+}
+
+bool MessageCardLayer::isHighlighted(const PlacedCard& card) const {
+    return card.sentSeq == m_highlighted || std::ranges::count(m_captionMessages, card.sentSeq) > 0;
+}
+
+const InFlightMessage* MessageCardLayer::findMessage(std::uint64_t sent) const {
+    for (const auto* all : {&m_index.inFlightMessages(), &m_arrived})
+        if (const auto found = all->find(sent); found != all->end()) return &found->second;
+    return nullptr;
+}
+
+void MessageCardLayer::placeMessageCards(const TopologyScene& scene, const TopologyLayout& layout, VirtualTime time,
+                                         MotionMode motion, quint64 highlighted, const std::vector<QRectF>& occupied) {
+    m_highlighted = highlighted;
+    m_occupied = occupied;
+    struct Stack {
+        const InFlightMessage* first;
+        int count;
+    };
+    std::vector<Stack> stacks;
+    updateCaptionMessages();
+    std::vector<const InFlightMessage*> flights;
+    for (const auto* all : {&m_index.inFlightMessages(), &std::as_const(m_arrived)})
+        for (const auto& each : *all)
+            flights.push_back(&each.second);
+    for (const InFlightMessage* each : flights) {
+        const InFlightMessage& flight = *each;
+        if (!scene.visibleLinks.isMessageVisible(flight, m_state)) continue;
+        const auto isSame = [&](const Stack& stack) { return isDuplicate(*stack.first, flight, time); };
+        const auto same = std::ranges::find_if(stacks, isSame);
+        if (same != stacks.end()) {
+            ++same->count;
+            if (flight.sentSeq == highlighted) same->first = &flight;
+        } else if (stacks.size() < MaxCards) {
+            stacks.push_back({&flight, 1});
+        }
+    }
+    // The highlighted message always gets a card.
+    const auto isMarked = [highlighted](const Stack& stack) { return stack.first->sentSeq == highlighted; };
+    std::ranges::stable_partition(stacks, isMarked);
+    const std::vector<PlacedCard> before = std::exchange(m_cards, {});
+    m_omittedMessageCount = 0;
+    m_corner = layout.tallyArea.topRight() - QPointF(12, 12) * layout.scale;
+    const auto progressOf = [&](const InFlightMessage& flight) {
+        return motion != MotionMode::Static ? flight.progressAt(time) : flight.isBlocked ? 0 : 0.5;
+    };
+    const auto moves = [motion](const InFlightMessage& flight) {
+        return motion == MotionMode::Moving && !flight.isBlocked;
+    };
+    std::vector<std::pair<const InFlightMessage*, PlacedCard>> others;
+    for (const auto& [flight, count] : stacks) {
+        const QString label = messageLabel(*flight);
+        PlacedCard card{
+            flight->sentSeq, {},
+            count,           count == 1 ? label : QStringLiteral("%1 ×%2").arg(label, QString::number(count)),
+            false,           0};
+        card.preferredBox = boxAt(linkLine(layout, {flight->from, flight->message.to}), sizeOf(card.text, *flight),
+                                  progressOf(*flight));
+        if (!moves(*flight) && keepPosition(card, before)) {
+            m_cards.push_back(std::move(card));
+        } else {
+            others.emplace_back(flight, std::move(card));
+        }
+    }
+    for (auto& [flight, card] : others) {
+        if (positionCard(card, *flight, scene, layout, progressOf(*flight), moves(*flight))) {
+            m_cards.push_back(std::move(card));
+        } else if (card.sentSeq == highlighted && !m_cards.empty()) {
+            // The highlighted message did not fit among the cards that kept their positions, so place all cards again.
+            m_cards.clear();
+            return placeMessageCards(scene, layout, time, motion, highlighted, occupied);
+        } else {
+            m_omittedMessageCount += card.messageCount;
+        }
+    }
+}
+
+void MessageCardLayer::paint(QPainter& p, const Theme& theme) const {
+    const QFont font = uiFont(FontSize::Small);
+    if (m_omittedMessageCount > 0) {
+        PaxosValueLabel line(theme);
+        line.add(tr("%n more in the Messages panel", nullptr, m_omittedMessageCount), font, theme.mutedText);
+        line.paint(p, m_corner - QPointF(line.width(), 0));
+    }
+    for (const PlacedCard& card : m_cards) {
+        const InFlightMessage* found = findMessage(card.sentSeq);
+        if (!found) continue;
+        const InFlightMessage& flight = *found;
+        const bool isMarked = isHighlighted(card);
+        QPen frame(isMarked ? theme.accent : theme.followerNode, 1.3);
+        if (flight.isBlocked) frame.setDashPattern({3, 2});  // a dashed frame marks a held message
+        p.setPen(frame);
+        p.setBrush(isMarked ? theme.accent : theme.surface);
+        p.drawRoundedRect(card.box, 4, 4);
+        QRectF rect = card.box.adjusted(FlightCardPadding, 0, -FlightCardPadding, 0);
+        if (!card.showsRoute) {
+            const bool goesLeft = std::cos(card.directionAngle) < -0.01;  // the arrow is on the card's leading edge
+            rect.translate(goesLeft ? ArrowShift : -ArrowShift, 0);
+            const qreal x = goesLeft ? rect.left() - ArrowLength : rect.right() + ArrowLength;
+            paintArrowhead(p, {x, rect.center().y()}, card.directionAngle, ArrowLength,
+                           isMarked ? theme.textOnAccent : theme.mutedText);
+        }
+        p.setFont(font);
+        p.setPen(isMarked ? theme.textOnAccent : theme.text);
+        p.drawText(rect, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, card.text);
+        const trace::TextRef value = valueIn(flight);
+        if (value.index == 0) continue;
+        const int number = m_index.shownState().paxos().indexOf(value);
+        const QPointF mark(rect.right() - 4, rect.center().y());
+        paintValueMarker(p, number, mark, 4.6, isMarked ? theme.textOnAccent : valueColor(number, theme));
+    }
+}
+
+const InFlightMessage* MessageCardLayer::messageAt(QPointF scene) const {
+    const auto card = std::find_if(m_cards.rbegin(), m_cards.rend(),
+                                   [scene](const PlacedCard& each) { return each.box.contains(scene); });
+    return card == m_cards.rend() ? nullptr : findMessage(card->sentSeq);
+}
+
+}  // namespace qs::app

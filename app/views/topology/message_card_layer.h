@@ -1,0 +1,88 @@
+// Paints the in-flight messages of a Paxos ensemble as cards on their links. A card shows the message kind, ballot,
+// value marker and a direction arrow. Cards avoid each other and the text below nodes. A card also shows the sender and
+// receiver if its position does not identify the link. Duplicate messages share one card with a count.
+//
+// When viewing history, the messages that the caption describes keep their cards after they arrive.
+#pragma once
+
+#include <QCoreApplication>
+#include <QPainter>
+#include <functional>
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "app/model/history/trace_index.h"
+#include "app/model/store/view_state.h"
+#include "app/ui/style/theme.h"
+#include "app/views/topology/topology_scene.h"
+
+namespace qs::app {
+
+class MessageCardLayer {
+    Q_DECLARE_TR_FUNCTIONS(MessageCardLayer)
+public:
+    struct PlacedCard {
+        std::uint64_t sentSeq;  ///< The sequence number of the MessageSent record of the first message on the card.
+        QRectF box;             ///< In scene coordinates.
+        int messageCount;       ///< Number of messages on the card.
+        QString text;
+        /// True if the text starts with the sender and receiver, as in "P2→A1 PREPARE 1.2". The direction arrow is then
+        /// omitted.
+        bool showsRoute;
+        qreal
+            directionAngle;  ///< Direction of the link in radians, clockwise from the right, rounded to a right angle.
+        QRectF preferredBox = {};  ///< Where the card would be if there were no other cards.
+    };
+    enum class MotionMode {
+        Moving,  ///< Cards move along their links.
+        Paused,  ///< Time is paused, so cards do not move.
+        Static,  ///< Cards have fixed positions. The card of a held message is at its sender.
+    };
+
+    MessageCardLayer(const TraceIndex& index, const ViewState& state) : m_index(index), m_state(state) {}
+
+    /// Positions a card for each message that `scene` shows. `highlighted` is the seq of the highlighted message's
+    /// MessageSent record, or 0. Cards avoid the boxes in `occupied` (scene coordinates) where possible.
+    void placeMessageCards(const TopologyScene& scene, const TopologyLayout& layout, VirtualTime time,
+                           MotionMode motion, quint64 highlighted = 0, const std::vector<QRectF>& occupied = {});
+    /// Paints the placed cards, in scene coordinates.
+    void paint(QPainter& p, const Theme& theme) const;
+    const std::vector<PlacedCard>& cards() const { return m_cards; }
+    /// Returns the number of messages whose cards did not fit. The Messages panel still lists them.
+    int omittedMessageCount() const { return m_omittedMessageCount; }
+    /// Returns true if the card belongs to the highlighted message, or to a message that the caption describes while
+    /// viewing history.
+    bool isHighlighted(const PlacedCard& card) const;
+    /// Returns the message whose card contains the point, or null.
+    const InFlightMessage* messageAt(QPointF scene) const;
+
+private:
+    void updateCaptionMessages();
+    /// Returns the message if it is in flight or still has a card after arriving. Otherwise returns null.
+    const InFlightMessage* findMessage(std::uint64_t sent) const;
+    bool keepPosition(PlacedCard& card, const std::vector<PlacedCard>& before) const;
+    std::vector<PlacedCard>::const_iterator findOverlapping(const QRectF& box) const;
+    bool isFree(const QRectF& box) const;
+    using BoxPredicate = std::function<bool(const QRectF&)>;
+    std::optional<QRectF> findFreeBox(const QLineF& line, QSizeF size, qreal progress,
+                                      const BoxPredicate& accepts = {}) const;
+    QRectF avoidText(QRectF box) const;
+    std::optional<QRectF> shiftVertically(const QRectF& box, const TopologyLayout& layout) const;
+    bool positionCard(PlacedCard& card, const InFlightMessage& flight, const TopologyScene& scene,
+                      const TopologyLayout& layout, qreal progress, bool moves) const;
+
+    const TraceIndex& m_index;
+    const ViewState& m_state;
+    std::vector<PlacedCard> m_cards;
+    std::vector<std::uint64_t> m_captionMessages;  ///< The messages that the caption describes while viewing history.
+    /// The messages that the current caption describes and that have already arrived, keyed by the sequence numbers of
+    /// their MessageSent records.
+    std::map<std::uint64_t, InFlightMessage> m_arrived;
+    std::vector<QRectF> m_occupied;  ///< Boxes that cards avoid where possible.
+    quint64 m_highlighted = 0;
+    int m_omittedMessageCount = 0;
+    QPointF m_corner;  ///< Right end of the text that reports how many messages have no card.
+};
+
+}  // namespace qs::app

@@ -1,0 +1,39 @@
+// The directed links on which the topology view shows messages.
+#pragma once
+
+#include <array>
+
+#include "app/model/history/trace_index.h"
+#include "app/model/store/view_state.h"
+
+namespace qs::app {
+
+/// Decides which messages the topology view shows. The following messages are hidden:
+/// - messages of a kind that the user has filtered out
+/// - messages to stopped nodes or across a partition
+/// - messages that open a session, if heartbeats are hidden and the message is not held
+///
+/// On a cut link that is not part of a partition, all messages except votes are shown as waiting.
+class MessageVisibilityFilter {
+public:
+    MessageVisibilityFilter() = default;
+    /// `isPartitioned` is true if the cut links form a partition.
+    MessageVisibilityFilter(const TraceIndex& index, bool isPartitioned);
+
+    bool isMessageVisible(const InFlightMessage& flight, const ViewState& state) const {
+        const MessageKind kind = flight.message.kind;
+        const auto& links = kind == MessageKind::Notification ? m_open : m_visible;
+        if (flight.message.opensSession && !flight.isBlocked && !state.isMessageKindShown(MessageKind::Ping))
+            return false;
+        return state.isMessageKindShown(kind) && (links[flight.from.value] >> flight.message.to.value & 1U) != 0;
+    }
+    bool operator==(const MessageVisibilityFilter&) const = default;
+
+private:
+    /// A set of directed links. Element i is the bitmask (NodeSet::bits()) of the receivers of node i.
+    using Links = std::array<std::uint64_t, NodeId::MaxTraceableId + 1>;
+    Links m_open{};     ///< Uncut links to running nodes.
+    Links m_visible{};  ///< m_open plus the cut links on which waiting messages are shown.
+};
+
+}  // namespace qs::app

@@ -1,0 +1,49 @@
+#include "app/views/topology/timer_layer.h"
+
+#include "app/views/topology/scene_painter.h"
+#include "app/views/topology/topology_text.h"
+
+namespace qs::app {
+
+QString TimerLayer::partitionAgeText(const TopologyScene& scene, VirtualTime now) const {
+    return scene.sides.empty() ? QString() : TopologyText::formatAge(now - m_index.shownState().lastCutTime());
+}
+
+/// Returns the timer arcs to draw on the node. The selected node shows all its timers. Other nodes show only the timer
+/// that ends an election.
+std::vector<TimerArc> TimerLayer::visibleArcs(const TopologyScene& scene, const NodeState& node,
+                                              VirtualTime now) const {
+    if (scene.paxos) return {};  // For Paxos, only the tooltip lists the timers.
+    std::vector<TimerArc> arcs = timerArcs(node, now);
+    if (node.id != m_state.selectedNode())
+        std::erase_if(arcs, [](const TimerArc& arc) { return arc.kind != TimerKind::FinalizeWait; });
+    return arcs;
+}
+
+void TimerLayer::paint(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, VirtualTime now,
+                       const Theme& theme) {
+    p.setRenderHint(QPainter::Antialiasing);
+    m_paintedAge = partitionAgeText(scene, now);
+    paintPartitionAge(p, m_paintedAge, layout, theme);
+    m_paintedTimers.clear();
+    for (const auto& [id, node] : m_index.nodes()) {
+        const std::vector<TimerArc> arcs = visibleArcs(scene, node, now);
+        if (!arcs.empty()) m_paintedTimers.insert(id);
+        paintTimerArcs(p, arcs, layout.nodeCenters.at(id), layout.nodeRadius, theme);
+    }
+}
+
+std::vector<QRectF> TimerLayer::dirtyRects(const TopologyScene& scene, const TopologyLayout& layout, VirtualTime now,
+                                           bool withTimers) const {
+    std::vector<QRectF> boxes;
+    if (partitionAgeText(scene, now) != m_paintedAge)
+        for (const QRectF& gap : partitionGaps(layout))
+            boxes.push_back(partitionAgeBox(gap, layout.scale));
+    const qreal r = layout.nodeRadius;
+    for (const auto& [id, node] : m_index.nodes())
+        if (withTimers && (m_paintedTimers.contains(id) || !visibleArcs(scene, node, now).empty()))
+            boxes.emplace_back(layout.nodeCenters.at(id) - QPointF(r, r), QSizeF(2 * r, 2 * r));
+    return boxes;
+}
+
+}  // namespace qs::app

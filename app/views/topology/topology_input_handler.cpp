@@ -1,0 +1,209 @@
+#include "app/views/topology/topology_input_handler.h"
+
+#include <QApplication>
+#include <QKeyEvent>
+#include <QMenu>
+#include <QToolTip>
+#include <algorithm>
+#include <utility>
+
+#include "app/views/topology/topology_canvas.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr int PanStep = 40;
+constexpr int TipDurationMs = 10'000;
+constexpr int TipRefreshMs = 250;
+
+}  // namespace
+
+TopologyInputHandler::TopologyInputHandler(TopologyCanvas& canvas, const TraceIndex& index, ViewState& state,
+                                           const TopologyCommands& commands)
+    : m_canvas(canvas),
+      m_index(index),
+      m_state(state),
+      m_commands(commands),
+      m_focused(index.nodes().begin()->first, NodeId{}) {
+    canvas.installEventFilter(this);
+    commands.addShortcuts(canvas, [this] { return m_focused; });
+    connect(&m_tipTimer, &QTimer::timeout, this, &TopologyInputHandler::refreshTip);
+    // When another view selects a node, make that node the target of keyboard commands.
+    connect(&state, &ViewState::selectionChanged, this, [this] {
+        if (const NodeId selected = m_state.selectedNode()) m_focused = {selected, {}};
+        emit changed();
+    });
+}
+
+bool TopologyInputHandler::eventFilter(QObject*, QEvent* event) {
+    if (event->isInputEvent() && !m_canvas.isEnabled()) return false;
+    switch (event->type()) {
+        case QEvent::MouseButtonPress:
+        case QEvent::MouseButtonDblClick:
+            mousePress(*static_cast<QMouseEvent*>(event));
+            return true;
+        case QEvent::MouseMove:
+            mouseMove(static_cast<QMouseEvent*>(event)->position());
+            return true;
+        case QEvent::MouseButtonRelease:
+            m_drag.reset();
+            return true;
+        case QEvent::Leave:
+            setHovered({});
+            return false;
+        case QEvent::Wheel: {
+            auto* wheel = static_cast<QWheelEvent*>(event);
+            m_canvas.zoomBy(wheel->angleDelta().y() / qreal{QWheelEvent::DefaultDeltasPerStep}, wheel->position());
+            wheel->accept();
+            return true;
+        }
+        case QEvent::KeyPress:
+            return keyPress(*static_cast<QKeyEvent*>(event));
+        case QEvent::ContextMenu:
+            openMenu(*static_cast<QContextMenuEvent*>(event));
+            return true;
+        case QEvent::ToolTip: {
+            const auto* help = static_cast<QHelpEvent*>(event);
+            // Empty text hides the tooltip.
+            QToolTip::showText(help->globalPos(), m_canvas.toolTipFor(help->pos()), &m_canvas);
+            return true;
+        }
+        case QEvent::FocusIn: {
+            const Qt::FocusReason reason = static_cast<QFocusEvent*>(event)->reason();
+            if (reason == Qt::TabFocusReason || reason == Qt::BacktabFocusReason) m_isFocusVisible = true;
+            [[fallthrough]];
+        }
+        case QEvent::FocusOut:
+            emit changed();
+            return false;
+        default:
+            return false;
+    }
+}
+
+void TopologyInputHandler::setFocused(DirectedLink item) {
+    m_focused = item;
+    m_state.selectNode(item.second ? NodeId{} : item.first);
+    m_canvas.setAccessibleDescription(m_canvas.toolTipFor(item));
+    emit changed();
+}
+
+void TopologyInputHandler::setHovered(DirectedLink item) {
+    if (std::exchange(m_hovered, item) != item) emit changed();
+}
+
+void TopologyInputHandler::clearSelection() {
+    m_state.selectNode({});
+    m_state.selectRecord(0);
+}
+
+/// Handles a click. Clicking a message or proposal selects its trace record, and clicking a client selects its node.
+void TopologyInputHandler::mousePress(const QMouseEvent& event) {
+    m_canvas.setFocus(Qt::MouseFocusReason);
+    m_isFocusVisible = false;
+    emit changed();
+    const Drag drag{event.position(), m_canvas.camera().offset};
+    if (event.button() == Qt::MiddleButton) {
+        m_drag = drag;
+        return;
+    }
+    const bool isLeft = event.button() == Qt::LeftButton;
+    const TopologyCanvas::HitTestResult hit = m_canvas.hitTest(event.position());
+    if (hit.message) {
+        m_state.selectRecord(hit.message->sentSeq);
+        if (isLeft && event.type() == QEvent::MouseButtonDblClick && m_index.isLive())
+            m_commands.deliverMessage(*hit.message);
+    } else if (hit.proposal) {
+        m_state.selectRecord(m_index.records().proposalSeqOf(hit.proposal->txn));
+    } else if (hit.client) {
+        setFocused({hit.client->node, {}});
+    } else if (const auto item = hit.nodeOrLink()) {
+        setFocused(*item);
+    } else {
+        m_focused.second = {};  // Clear the link focus, or the link would stay highlighted.
+        clearSelection();
+        if (isLeft) m_drag = drag;
+    }
+}
+
+void TopologyInputHandler::mouseMove(QPointF position) {
+    if (!m_drag) return setHovered(m_canvas.hitTest(position).nodeOrLink().value_or(DirectedLink{}));
+    const QPointF offset = position - m_drag->origin;
+    m_drag->moved = m_drag->moved || offset.manhattanLength() >= QApplication::startDragDistance();
+    if (m_drag->moved) m_canvas.setCamera({m_canvas.camera().scale, m_drag->shift + offset});
+}
+
+bool TopologyInputHandler::keyPress(const QKeyEvent& event) {
+    const int key = event.key();
+    // Ignore modifier keys and Tab, which may be meant for another view (for example, Alt+Left).
+    for (const int other :
+         {Qt::Key_Alt, Qt::Key_AltGr, Qt::Key_Control, Qt::Key_Shift, Qt::Key_Meta, Qt::Key_Tab, Qt::Key_Backtab})
+        if (key == other) return false;
+    if (!std::exchange(m_isFocusVisible, true)) emit changed();
+    const QPoint direction((key == Qt::Key_Right) - (key == Qt::Key_Left), (key == Qt::Key_Down) - (key == Qt::Key_Up));
+    if (key == Qt::Key_Return || key == Qt::Key_Enter) {
+        openTip();
+    } else if (key == Qt::Key_Escape) {
+        clearSelection();
+    } else if (direction.isNull()) {
+        return false;
+    } else if (event.modifiers().testFlag(Qt::ShiftModifier)) {
+        m_canvas.setCamera({m_canvas.camera().scale, m_canvas.camera().offset - direction * PanStep});
+    } else {
+        moveFocus(direction);
+    }
+    return true;
+}
+
+void TopologyInputHandler::moveFocus(QPoint direction) {
+    std::vector<NodeId> stops = m_index.membership().allMembers().nodes();
+    const bool isVertical = direction.y() != 0;
+    if (isVertical) {  // Up and Down cycle through the node itself and then each of its links.
+        std::erase(stops, m_focused.first);
+        stops.insert(stops.begin(), NodeId{});
+    }
+    const auto current = std::ranges::find(stops, isVertical ? m_focused.second : m_focused.first) - stops.begin();
+    const NodeId next =
+        stops.begin()[(current + direction.x() + direction.y() + std::ssize(stops)) % std::ssize(stops)];
+    setFocused(isVertical ? DirectedLink{m_focused.first, next} : DirectedLink{next, {}});
+}
+
+/// Opens the tooltip of the focused item. The tooltip stays up to date until it times out.
+void TopologyInputHandler::openTip() {
+    const QPoint position =
+        (m_focused.second ? m_canvas.pointOnLink(m_focused, 0.5) : m_canvas.nodePosition(m_focused.first)).toPoint();
+    m_tip = {position, m_canvas.toolTipFor(position), QDeadlineTimer(TipDurationMs)};
+    QToolTip::showText(m_canvas.mapToGlobal(position), m_tip.text, &m_canvas, {}, TipDurationMs);
+    m_tipTimer.start(TipRefreshMs);
+}
+
+void TopologyInputHandler::refreshTip() {
+    const auto remainingMs = static_cast<int>(m_tip.deadline.remainingTime());
+    const bool isOpen = QToolTip::isVisible() && QToolTip::text() == m_tip.text;
+    if (!isOpen || remainingMs <= 0) return m_tipTimer.stop();
+    m_tip.text = m_canvas.toolTipFor(m_tip.position);
+    QToolTip::showText(m_canvas.mapToGlobal(m_tip.position), m_tip.text, &m_canvas, {}, remainingMs);
+}
+
+void TopologyInputHandler::openMenu(const QContextMenuEvent& event) {
+    const bool byKey = event.reason() == QContextMenuEvent::Keyboard;
+    const auto hit = byKey ? TopologyCanvas::HitTestResult{} : m_canvas.hitTest(event.pos());
+    auto* menu = new QMenu(&m_canvas);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    if (const auto client = m_commands.clientMenuCallback ? m_canvas.clientOf(hit) : std::nullopt) {
+        m_commands.fillClientMenu(*menu, *client);
+    } else if (hit.message && m_index.settings().protocol == Protocol::Paxos) {
+        m_commands.fillMessageMenu(*menu, *hit.message);
+    } else if (const auto item = hit.nodeOrLink(); item || byKey) {
+        if (item) setFocused(*item);
+        m_commands.fillItemMenu(*menu, m_focused);
+    } else {
+        menu->addActions(m_canvas.viewActions());
+    }
+    menu->popup(byKey ? m_canvas.mapToGlobal(m_canvas.nodePosition(m_focused.first).toPoint()) : event.globalPos());
+}
+
+}  // namespace qs::app
+
+#include "moc_topology_input_handler.cpp"

@@ -1,0 +1,80 @@
+// The input controller of the topology canvas. It turns mouse and keyboard events into selection, focus, camera
+// movements, tooltips and context menus.
+#pragma once
+
+#include <QDeadlineTimer>
+#include <QTimer>
+#include <optional>
+
+#include "app/views/topology/topology_commands.h"
+
+class QContextMenuEvent;
+class QKeyEvent;
+class QMouseEvent;
+
+namespace qs::app {
+
+class TopologyCanvas;
+
+/// Tracks the focused and hovered items. An item is stored as a DirectedLink. If the second node ID is null, the item
+/// is the first node.
+class TopologyInputHandler : public QObject {
+    Q_OBJECT
+public:
+    /// Installs the controller as an event filter on the canvas.
+    TopologyInputHandler(TopologyCanvas& canvas, const TraceIndex& index, ViewState& state,
+                         const TopologyCommands& commands);
+
+    /// Returns the item on which keyboard commands act.
+    DirectedLink focusedItem() const { return m_focused; }
+    /// Returns true if the focus was moved with the keyboard and the focus ring must be drawn.
+    bool isFocusVisible() const { return m_isFocusVisible; }
+    /// Returns the item under the mouse. Both ends are null if there is none.
+    DirectedLink hoveredItem() const { return m_hovered; }
+
+signals:
+    /// Emitted when the focus, the hovered item or the selection changes.
+    void changed();
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    struct Drag {
+        QPointF origin;  ///< The mouse position when the button was pressed.
+        QPointF shift;   ///< The camera offset when the button was pressed.
+        bool moved = false;
+    };
+    /// The tooltip that the Enter key opens.
+    struct KeyboardTip {
+        QPoint position;
+        QString text;
+        QDeadlineTimer deadline;
+    };
+
+    void mousePress(const QMouseEvent& event);
+    void mouseMove(QPointF position);
+    /// Returns whether the key was handled.
+    bool keyPress(const QKeyEvent& event);
+    void openMenu(const QContextMenuEvent& event);
+    void setFocused(DirectedLink item);
+    void setHovered(DirectedLink item);
+    void clearSelection();
+    /// Moves the focus among the nodes if `direction` is horizontal, otherwise among the links of the focused node.
+    void moveFocus(QPoint direction);
+    void openTip();
+    void refreshTip();
+
+    TopologyCanvas& m_canvas;
+    const TraceIndex& m_index;
+    ViewState& m_state;
+    const TopologyCommands& m_commands;
+    DirectedLink m_focused;
+    DirectedLink m_hovered;
+    bool m_isFocusVisible = false;
+    std::optional<Drag> m_drag;
+    KeyboardTip m_tip;
+    QTimer m_tipTimer;  ///< Runs while the tooltip opened with the Enter key is visible.
+};
+
+}  // namespace qs::app

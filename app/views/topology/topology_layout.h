@@ -1,0 +1,53 @@
+// Node positions in the topology view. Positions depend only on node IDs and never on roles, so a leader change moves
+// no nodes. All lengths are in device-independent pixels.
+#pragma once
+
+#include <QPointF>
+#include <QRectF>
+#include <map>
+#include <vector>
+
+#include "engine/base/membership.h"
+
+namespace qs::app {
+
+/// The side of a node on which its label appears.
+enum class LabelSide { Right, Left, Below, Above };
+
+/// The region of a group of nodes that can reach each other.
+struct PartitionSideRegion {
+    NodeSet nodes;
+    QRectF box;              ///< The frame drawn around this side of the partition. Null if there is no partition.
+    QPointF proposalAnchor;  ///< The point between the nodes where the leader's proposals are drawn.
+};
+
+struct TopologyLayout {
+    std::map<NodeId, QPointF> nodeCenters;
+    std::map<NodeId, LabelSide> labelSides;
+    /// The partition sides from left to right, or a single region if there is no partition.
+    std::vector<PartitionSideRegion> sides;
+    std::map<NodeId, QSizeF> nodeBoxSizes;  ///< Sizes of the nodes that are drawn as boxes. All other nodes are discs.
+    QRectF headlineArea;                    ///< Area for the Paxos status headline. Null if the view has no headline.
+    QRectF tallyArea;                       ///< Area for the ballot tallies. Null if there are none.
+    qreal nodeRadius = 0;
+    qreal scale = 1;  ///< Font scale relative to the default size.
+
+    const PartitionSideRegion& sideOf(NodeId node) const;
+};
+
+/// Returns the gaps between horizontally adjacent partition sides.
+std::vector<QRectF> partitionGaps(const TopologyLayout& layout);
+
+/// Height of the title above each side of a partition, in pixels at a font scale of 1.
+constexpr qreal PartitionTitleHeight = 56;
+
+/// Computes the layout. Three voters form a triangle, four a diamond, and five or more a ring. Observers form columns
+/// on the right. Each partition side in `sides` gets its own region, which is laid out by the same rules. `sides` is
+/// empty if there is no partition.
+TopologyLayout computeLayout(const Membership& membership, const std::vector<NodeSet>& sides, QSizeF size,
+                             qreal scale = 1);
+
+/// Interpolates between two layouts. `progress` ranges from 0 to 1.
+TopologyLayout interpolateLayouts(const TopologyLayout& from, const TopologyLayout& to, qreal progress);
+
+}  // namespace qs::app

@@ -1,0 +1,196 @@
+#include "app/views/topology/topology_scene.h"
+
+#include <algorithm>
+
+#include "app/model/text/paxos_text.h"
+#include "app/model/text/role_text.h"
+#include "app/views/topology/topology_text.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr std::ptrdiff_t MaxPies = 3;
+
+NodeItem nodeItem(const NodeState& n, const TraceIndex& index) {
+    NodeItem item;
+    item.id = n.id;
+    item.name = nodeDisplayName(n.id, index.tables());
+    item.role = n.zab.role;
+    item.hasStarted = n.hasStarted;
+    item.alive = n.isAlive;
+    item.frozen = n.isFrozen;
+    item.isVoter = n.isVoter;
+    item.roleText = roleText(n, index.shownState().storeRules());
+    item.detailText = TopologyText::nodeDetailText(n);
+    item.faultDescriptions = TopologyText::nodeFaultLabels(n);
+    return item;
+}
+
+/// Returns the voters that can elect a leader: those in a group that is connected and forms a quorum.
+NodeSet electorate(const std::vector<PartitionSide>& sides, const TraceIndex& index) {
+    NodeSet out;
+    for (const PartitionSide& side : sides)
+        if (side.status == SideStatus::Electing) out = out.unite(side.runningVoters);
+    if (!sides.empty()) return out;
+    for (const NodeId voter : index.membership().voters.nodes())
+        if (index.node(voter).isAlive && !index.node(voter).isFrozen) out.insert(voter);
+    return index.membership().isQuorum(out) ? out : NodeSet();
+}
+
+std::vector<LinkFault> faultsOf(DirectedLink link, const TraceIndex& index) {
+    std::vector<LinkFault> out;
+    for (const ActiveHold& h : index.messageHolds())
+        if (DirectedLink{h.from, h.to} == link && !h.isForPresentation)
+            out.push_back({LinkFaultKind::Hold, TopologyText::holdLabel(h, index.tables())});
+    if (const auto it = index.linkDelays().find(link); it != index.linkDelays().end())
+        out.push_back({LinkFaultKind::Delay, TopologyText::delayLabel(it->second)});
+    if (const auto it = index.linkStalls().find(link); it != index.linkStalls().end() && it->second > index.now())
+        out.push_back({LinkFaultKind::Clog, TopologyText::stallLabel(link, it->second - index.now())});
+    return out;
+}
+
+/// Returns true if a scenario holds messages between the two nodes to present them one at a time.
+bool isScenarioHold(NodeId a, NodeId b, const TraceIndex& index) {
+    return std::ranges::any_of(index.messageHolds(), [&](const ActiveHold& h) {
+        return h.isForPresentation && ((h.from == a && h.to == b) || (h.from == b && h.to == a));
+    });
+}
+
+/// Returns true if the link normally carries messages other than heartbeats: proposals from a leader to its followers,
+/// votes between LOOKING nodes, or writes between the servers of an AP store.
+bool exchangeMessages(const NodeState& a, const NodeState& b) {
+    if (!a.isAlive || !b.isAlive || a.isFrozen || b.isFrozen) return false;
+    if (a.zab.role == trace::Role::Looking && b.zab.role == trace::Role::Looking) return true;
+    // The servers of an eventually consistent (AP) store are followers without a leader.
+    if (a.zab.role == trace::Role::Following && !a.zab.leader && !b.zab.leader) return true;
+    return (a.zab.role == trace::Role::Leading && b.zab.leader == a.id) ||
+           (b.zab.role == trace::Role::Leading && a.zab.leader == b.id);
+}
+
+bool touches(DirectedLink item, NodeId a, NodeId b) {
+    if (!item.second) return item.first == a || item.first == b;
+    return item == DirectedLink{a, b} || item == DirectedLink{b, a};
+}
+
+/// Returns the selected link or node. Its links are drawn even if they are inactive.
+DirectedLink selectedItem(const SceneInteractionState& focus, const ViewState& state) {
+    return focus.focusedItem.second || focus.isKeyboardFocus ? focus.focusedItem
+                                                             : DirectedLink{state.selectedNode(), {}};
+}
+
+/// Adds the links to draw: those with messages or faults, and those of the selected or hovered item.
+void addLinks(TopologyScene& s, const TraceIndex& index, const ViewState& state, const SceneInteractionState& focus) {
+    std::array<NodeSet, NodeId::MaxTraceableId + 1> busy;  // for each node, the nodes that exchange messages with it
+    for (const auto& [sent, flight] : index.inFlightMessages()) {
+        if (!s.visibleLinks.isMessageVisible(flight, state)) continue;
+        busy[std::min(flight.from, flight.message.to).value].insert(std::max(flight.from, flight.message.to));
+    }
+    const bool isUnpartitioned = s.sides.empty();
+    const DirectedLink item = selectedItem(focus, state);
+    for (const auto& [a, one] : index.nodes()) {
+        for (const auto& [b, other] : index.nodes()) {
+            if (b <= a || !canCommunicate(a, b, index.settings().paxosRules)) continue;
+            const bool isRequested = touches(focus.hoveredItem, a, b) || touches(item, a, b);
+            const bool crossesPartition = !isUnpartitioned && index.isLinkCut(a, b);
+            if (crossesPartition && !(item.second && touches(item, a, b))) continue;
+            LinkItem link{a, b, false, index.isLinkCut(a, b), index.isLinkCut(b, a), faultsOf({a, b}, index)};
+            for (LinkFault& fault : faultsOf({b, a}, index))
+                link.faults.push_back(std::move(fault));
+            if (isScenarioHold(a, b, index)) link.faults.push_back({LinkFaultKind::Hold, {}, true});
+            // Paxos links cross each other, so there is space only for a fault's icon. The fault's text appears in the
+            // tooltip.
+            if (s.paxos)
+                for (LinkFault& fault : link.faults)
+                    fault.text.clear();
+            link.isActive = !link.isCut() && (exchangeMessages(one, other) || busy[a.value].contains(b));
+            if (link.isActive || !link.faults.empty() || isRequested || link.isCut()) s.links.push_back(link);
+        }
+    }
+}
+
+ProposalItem pieItem(const ProposalState& p, const Membership& membership) {
+    ProposalItem item{p.txn,
+                      p.leader,
+                      QString::fromStdString(toString(p.zxid)),
+                      TopologyText::proposalTitle(p),
+                      TopologyText::ackCountLabel(p, membership),
+                      {},
+                      membership.isQuorum(p.ackedBy),
+                      p.isCommitted};
+    for (const NodeId voter : membership.voters.nodes())
+        if (const std::uint64_t weight = membership.weightOf(voter))
+            item.slices.push_back({weight, p.loggedBy.contains(voter), p.durablyAckedBy().contains(voter), voter});
+    return item;
+}
+
+/// Returns true if the current leader is from a later epoch and its history lacks the transaction. An acknowledged
+/// write can be lost this way only after a fault outside the fault model.
+bool isTransactionLost(Zxid zxid, const TraceIndex& index) {
+    constexpr int MaxLookback = 2000;  // number of transactions to search
+    const NodeId leader = index.shownState().leader();
+    if (!leader || !index.node(leader).isServing || index.node(leader).zab.epoch <= zxid.epoch()) return false;
+    const trace::Tables& tables = index.tables();
+    trace::TxnRef at = index.node(leader).lastAppliedTxn;
+    for (int i = 0; at && tables.zxid(at) > zxid; at = tables.previous(at))
+        if (++i > MaxLookback) return false;
+    return tables.zxid(at) != zxid;
+}
+
+}  // namespace
+
+bool canCommunicate(NodeId a, NodeId b, const PaxosRules& rules) {
+    if (rules.proposers == rules.acceptors) return true;
+    const auto areBoth = [a, b](const NodeSet& role) { return role.contains(a) && role.contains(b); };
+    return !areBoth(rules.proposers) && !areBoth(rules.acceptors) && !areBoth(rules.learners);
+}
+
+TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const SceneInteractionState& focus,
+                         const RequestTracker& requests) {
+    TopologyScene s;
+    const std::vector<PartitionSide> sides = partitionSides(index.shownState(), index.membership());
+    for (const PartitionSide& side : sides) {
+        const QString share = voteShareText(side, index.membership());
+        s.sides.push_back({side.nodes, side.status, partitionSideTitle(side, index.membership()),
+                           share + QLatin1Char('\n') + sideStatusText(side)});
+    }
+    const bool isPaxos = index.settings().protocol == Protocol::Paxos;
+    if (isPaxos) s.paxos = buildPaxosScene(index);
+    if (!isPaxos) s.connectivity = connectivitySummaryOf(index.shownState(), index.membership());
+    s.visibleLinks = MessageVisibilityFilter(index, !s.sides.empty());
+    if (focus.isKeyboardFocus && !focus.focusedItem.second) s.focusedNode = focus.focusedItem.first;
+    if (focus.focusedItem.second) s.focusedLink = focus.focusedItem;
+    const NodeSet voting = electorate(sides, index);
+    for (const auto& [id, node] : index.nodes()) {
+        s.nodes.push_back(nodeItem(node, index));
+        if (voting.contains(id) && node.zab.role == trace::Role::Looking && node.zab.vote.leader)
+            s.nodes.back().detailText = TopologyText::voteLabel(node);
+        s.nodes.back().isSelected = id == state.selectedNode();
+        if (!isPaxos) continue;
+        // Paxos has no ZAB roles, so draw its nodes in the follower style.
+        s.nodes.back().role = trace::Role::Following;
+        s.nodes.back().isVoter = true;
+    }
+    addLinks(s, index, state, focus);
+    std::vector<PlacedClient> clients = clientsAt(index.shownState(), requests);
+    const auto isLost = [&index](Zxid zxid) { return isTransactionLost(zxid, index); };
+    s.cards = extractClientCards(clients, {index.now(), focus.isPaused, isLost, index.shownState().lastCutTime()},
+                                 state.selectedNode());
+    for (const PlacedClient& client : clients) {
+        const auto it = std::ranges::find(s.nodes, client.node, &NodeItem::id);
+        if (it != s.nodes.end()) it->clients.push_back(clientSymbolOf(client));
+    }
+    // Hide committed proposals on a partition side that can no longer commit, because the user could mistake them for
+    // new commits.
+    const auto isMisleading = [&sides](const ProposalState& p) {
+        return p.isCommitted && std::ranges::any_of(sides, [&p](const PartitionSide& side) {
+                   return side.nodes.contains(p.leader) && side.status != SideStatus::HasQuorum;
+               });
+    };
+    const auto& proposals = index.proposals();
+    for (auto p = proposals.rbegin(); p != proposals.rend() && std::ssize(s.proposals) < MaxPies; ++p)
+        if (!isMisleading(*p)) s.proposals.insert(s.proposals.begin(), pieItem(*p, index.membership()));
+    return s;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,122 @@
+// The static part of the topology view: partition sides, links, nodes, faults, proposals and clients. A Scene is a
+// value type, so that scenes can be compared to skip repainting.
+#pragma once
+
+#include <QString>
+#include <algorithm>
+#include <optional>
+#include <vector>
+
+#include "app/model/history/trace_index.h"
+#include "app/model/store/view_state.h"
+#include "app/model/text/partition_sides.h"
+#include "app/views/topology/client_cards.h"
+#include "app/views/topology/geometry.h"
+#include "app/views/topology/message_visibility_filter.h"
+#include "app/views/topology/paxos_scene.h"
+
+namespace qs::app {
+
+struct NodeItem {
+    NodeId id;
+    QString name;  ///< The node's number, or a name such as "A2" if each node has one role.
+    trace::Role role = trace::Role::Down;
+    bool hasStarted = false;  ///< The node has been started at least once.
+    bool alive = false;
+    bool frozen = false;
+    bool isVoter = true;
+    bool isSelected = false;
+    QString roleText;
+    QString detailText;             ///< Second line of the label, such as "epoch 2". May be empty.
+    QStringList faultDescriptions;  ///< Descriptions of the node's disk, slowdown and clock faults.
+    std::vector<ClientSymbol> clients;
+    bool operator==(const NodeItem&) const = default;
+};
+
+enum class LinkFaultKind { Hold, Delay, Clog };
+struct LinkFault {
+    LinkFaultKind kind;
+    QString text;  ///< Describes the direction and effect of the fault, and the remaining time of a stall.
+    /// True if a scenario holds messages on the link to present them one at a time. Drawn as a muted icon.
+    bool isScenarioHold = false;
+    bool operator==(const LinkFault&) const = default;
+};
+/// The line between two nodes. Invariant: from < to.
+struct LinkItem {
+    NodeId from;
+    NodeId to;
+    /// True if the link carries messages or normally would. An inactive link is drawn only if it is faulty, selected or
+    /// hovered.
+    bool isActive = false;
+    bool isCutForward = false;  ///< Cut in the direction `from` to `to`.
+    bool isCutBackward = false;
+    std::vector<LinkFault> faults;
+    bool isCut() const { return isCutForward || isCutBackward; }
+    /// Returns true if the link has a fault other than a cut.
+    bool hasNonCutFault() const {
+        return std::ranges::any_of(faults, [](const LinkFault& fault) { return !fault.isScenarioHold; });
+    }
+    bool operator==(const LinkItem&) const = default;
+};
+
+/// One voter's slice in the pie chart of a proposal.
+struct VoterPieSlice {
+    std::uint64_t weight = 1;
+    bool isLogged = false;
+    bool isAcknowledged = false;  ///< The leader knows that the voter has the proposal on disk.
+    NodeId voter = {};            ///< Null if the slice is not aligned with a node.
+    bool operator==(const VoterPieSlice&) const = default;
+};
+struct ProposalItem {
+    trace::TxnRef txn;
+    NodeId leader;
+    QString zxid;
+    QString title;         ///< The zxid and state, such as "2:1 committed".
+    QString ackCountText;  ///< The ACKs that the leader has received, such as "3 of 5 ACKs".
+    std::vector<VoterPieSlice> slices;
+    bool hasQuorum = false;
+    bool isCommitted = false;
+    bool operator==(const ProposalItem&) const = default;
+};
+
+struct PartitionSideItem {
+    NodeSet nodes;
+    SideStatus status = SideStatus::NoQuorum;
+    QString title;
+    QString twoLineTitle;  ///< The title split over two lines.
+    bool operator==(const PartitionSideItem&) const = default;
+};
+
+struct TopologyScene {
+    std::vector<PartitionSideItem> sides;  ///< The sides of the partition. Empty if there is no partition.
+    /// Describes the network if links are cut but do not form a partition. Otherwise nullopt.
+    std::optional<ConnectivitySummary> connectivity;
+    std::vector<LinkItem> links;
+    std::vector<NodeItem> nodes;
+    std::vector<ProposalItem> proposals;
+    std::vector<ClientCard> cards;
+    std::optional<PaxosScene> paxos;  ///< Set only for Paxos.
+    MessageVisibilityFilter visibleLinks;
+    NodeId focusedNode;  ///< The node that has keyboard focus, or a null ID if no focus ring is shown.
+    std::optional<DirectedLink> focusedLink;  ///< The link focused by keyboard or mouse. Unset if a node has focus.
+    bool operator==(const TopologyScene&) const = default;
+};
+
+/// Returns true if the nodes can exchange messages. In Paxos with separate roles, two nodes with the same role never
+/// communicate.
+bool canCommunicate(NodeId a, NodeId b, const PaxosRules& rules);
+
+/// View state that is not part of the trace: focus, hover and pause.
+struct SceneInteractionState {
+    /// The focused link. If the second node ID is null, the first node has the focus instead.
+    DirectedLink focusedItem;
+    /// True if the item was focused with the keyboard. A node shows a focus ring only in this case.
+    bool isKeyboardFocus = false;
+    DirectedLink hoveredItem;  ///< The link or node under the mouse. Both ends are null if there is none.
+    bool isPaused = false;     ///< Whether virtual time is paused.
+};
+/// Builds the scene at the displayed time. `requests` provides the contents of the client cards.
+TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const SceneInteractionState& focus,
+                         const RequestTracker& requests = {});
+
+}  // namespace qs::app

@@ -1,0 +1,33 @@
+// The bar at the top of the Debug tab. It shows the connect string and the number of connected programs.
+#pragma once
+
+#include <QWidget>
+
+#include "app/model/run/view_context.h"
+
+class QLabel;
+
+namespace qs::app {
+
+class CodeSnippetBox;
+
+class ConnectStringBar : public QWidget {
+    Q_OBJECT
+public:
+    /// `host` is the ensemble's listen address.
+    ConnectStringBar(const ViewContext& context, const QString& host, QWidget* parent = nullptr);
+
+    void refresh();
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    const ViewContext m_context;
+    const QString m_host;
+    QList<ReplicaEndpoint> m_endpoints;  ///< An endpoint's port is 0 if its node has never opened a client port.
+    CodeSnippetBox* m_address;
+    QLabel* m_count;
+};
+
+}  // namespace qs::app

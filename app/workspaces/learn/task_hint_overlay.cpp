@@ -1,0 +1,135 @@
+#include "app/workspaces/learn/task_hint_overlay.h"
+
+#include <QEvent>
+#include <QPainter>
+#include <algorithm>
+
+#include "app/model/store/text.h"
+#include "app/model/text/paxos_text.h"
+#include "app/ui/style/flat_style.h"
+#include "app/ui/style/fonts.h"
+#include "app/views/playback/proposal_controller.h"
+#include "app/views/playback/quick_write_controller.h"
+#include "app/views/topology/topology_canvas.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr int RingRadius = 56;  ///< Radius of the highlight ring. Small enough not to overlap a node's labels.
+constexpr int HintHeight = 36;
+constexpr int LabelGap = 14;  ///< Space between the highlight ring and the hint label.
+constexpr int HintPadding = 14;
+
+/// Returns the text of the node's context menu item that issues the command, or an empty string if there is none.
+QString menuItemFor(const command::Command& command, const trace::Tables& tables) {
+    if (std::holds_alternative<command::Kill>(command)) return TopologyCanvas::tr("Crash");
+    if (std::holds_alternative<command::Restart>(command)) return TopologyCanvas::tr("Restart");
+    if (std::holds_alternative<command::Freeze>(command)) return TopologyCanvas::tr("Freeze");
+    if (std::holds_alternative<command::Thaw>(command)) return TopologyCanvas::tr("Thaw");
+    if (std::holds_alternative<command::Cut>(command)) return TopologyCanvas::tr("Isolate");
+    if (std::holds_alternative<command::Heal>(command)) return TopologyCanvas::tr("Reconnect");
+    if (const auto* request = std::get_if<command::ClientRequest>(&command))
+        return request->verb == command::ClientVerb::Get ? QuickWriteController::tr("Read here")
+                                                         : QuickWriteController::tr("Write here");
+    if (const auto* propose = std::get_if<command::Propose>(&command))
+        return ProposalController::tr("Propose %1 at %2")
+            .arg(toQString(propose->value), nodeDisplayName(propose->nodes.set[0].node, tables));
+    return {};
+}
+
+/// Returns the node whose context menu issues the command. For a request, this is the client's node.
+NodeId nodeFor(const command::Command& command) {
+    const auto first = [](const command::NodeSelection& nodes) {
+        return nodes.set.empty() ? NodeId() : nodes.set[0].node;
+    };
+    return std::visit(
+        [&](const auto& each) {
+            if constexpr (requires { each.nodes.set; }) return first(each.nodes);
+            if constexpr (requires { each.from.set; }) return first(each.from);
+            return NodeId();
+        },
+        command);
+}
+
+}  // namespace
+
+TaskHintContent hintForTask(const std::vector<std::string>& task, const trace::Tables& tables) {
+    TaskHintContent hint;
+    for (const std::string& text : task) {
+        const auto command = command::parse(text);
+        if (!command) continue;
+        if (!hint.node) hint.node = nodeFor(*command);
+        const QString entry = menuItemFor(*command, tables);
+        if (hint.text.isEmpty() && !entry.isEmpty()) hint.text = TaskHintOverlay::tr("Right-click, then %1").arg(entry);
+    }
+    return hint;
+}
+
+TaskHintOverlay::TaskHintOverlay(TopologyCanvas& topologyView) : QWidget(&topologyView), m_topologyView(topologyView) {
+    setObjectName(QStringLiteral("taskHint"));
+    setAttribute(Qt::WA_TransparentForMouseEvents);
+    setFocusPolicy(Qt::NoFocus);
+    resize(topologyView.size());
+    topologyView.installEventFilter(this);
+    hide();
+}
+
+void TaskHintOverlay::setHint(const TaskHintContent& hint) {
+    m_hint = hint;
+    setVisible(hint.node && !hint.text.isEmpty());
+    if (isHidden()) m_topologyView.setOverlayRect({});
+    update();
+}
+
+bool TaskHintOverlay::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::Resize) resize(m_topologyView.size());
+    // Reposition the hint when the topology view repaints, because nodes move during partitions and client cards appear
+    // and disappear.
+    if (event->type() == QEvent::Paint && isVisible() &&
+        (m_topologyView.nodePosition(m_hint.node) != m_paintedCenter || labelRect() != m_paintedLabelRect))
+        update();
+    return QWidget::eventFilter(watched, event);
+}
+
+qreal TaskHintOverlay::ringRadius() const {
+    return std::min<qreal>(scaled(RingRadius), 0.1 * height()) * m_topologyView.camera().scale;
+}
+
+/// Returns the rectangle of the hint label. The label goes above the highlight ring, because many nodes show their
+/// status below it. If the label would cover a client card there, it goes on another side.
+QRect TaskHintOverlay::labelRect() const {
+    const QPointF center = m_topologyView.nodePosition(m_hint.node);
+    const int wide =
+        QFontMetrics(uiFont(FontSize::Body, true)).horizontalAdvance(m_hint.text) + 2 * scaled(HintPadding);
+    const int high = scaled(HintHeight);
+    const qreal offset = ringRadius() + scaled(LabelGap);
+    const qreal left = std::clamp(center.x() - wide / 2.0, 8.0, std::max(8.0, width() - wide - 8.0));
+    const QPointF below(left, center.y() + offset);
+    for (const QPointF& corner : {QPointF(left, center.y() - offset - high), below,
+                                  QPointF(center.x() - offset - wide, center.y() - high / 2.0),
+                                  QPointF(center.x() + offset, center.y() - high / 2.0)}) {
+        const QRect candidate(corner.toPoint(), QSize(wide, high));
+        if (rect().contains(candidate) && !m_topologyView.overlapsClientCard(candidate)) return candidate;
+    }
+    return {below.toPoint(), QSize(wide, high)};
+}
+
+void TaskHintOverlay::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    p.setRenderHint(QPainter::Antialiasing);
+    const Theme theme = themeOf(palette());
+    m_paintedCenter = m_topologyView.nodePosition(m_hint.node);
+    m_paintedLabelRect = labelRect();
+    m_topologyView.setOverlayRect(m_paintedLabelRect);
+    p.setPen(QPen(theme.accent, 2.5));
+    p.drawEllipse(m_paintedCenter, ringRadius(), ringRadius());
+    paintRoundedBox(p, m_paintedLabelRect, theme.accent, theme.accent);
+    p.setFont(uiFont(FontSize::Body, true));
+    p.setPen(theme.textOnAccent);
+    p.drawText(m_paintedLabelRect, Qt::AlignCenter, m_hint.text);
+}
+
+}  // namespace qs::app
+
+#include "moc_task_hint_overlay.cpp"

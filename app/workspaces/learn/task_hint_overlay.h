@@ -1,0 +1,47 @@
+// An overlay on the topology view that highlights the node to act on and names the context menu item to use. It is
+// transparent to mouse events.
+#pragma once
+
+#include <QWidget>
+#include <string>
+#include <vector>
+
+#include "engine/trace/command/command.h"
+#include "engine/trace/record/tables.h"
+
+namespace qs::app {
+
+class TopologyCanvas;
+
+/// The node and context menu item that complete a task.
+struct TaskHintContent {
+    NodeId node;   ///< Null if the task cannot be done from a single node's menu.
+    QString text;  ///< For example, "Right-click, then Crash".
+};
+/// Returns the hint for a lesson task. `task` lists the commands that complete the task, with nodes identified by
+/// number.
+TaskHintContent hintForTask(const std::vector<std::string>& task, const trace::Tables& tables);
+
+class TaskHintOverlay : public QWidget {
+    Q_OBJECT
+public:
+    /// Creates the overlay as a child of `topologyView` that covers the whole view.
+    explicit TaskHintOverlay(TopologyCanvas& topologyView);
+
+    void setHint(const TaskHintContent& hint);
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    qreal ringRadius() const;
+    QRect labelRect() const;
+
+    TopologyCanvas& m_topologyView;
+    TaskHintContent m_hint;
+    QPointF m_paintedCenter;   ///< Center of the highlight ring when it was last painted.
+    QRect m_paintedLabelRect;  ///< Label rectangle when last painted.
+};
+
+}  // namespace qs::app

@@ -1,0 +1,19 @@
+#include "engine/invariants/replica_digest_comparator.h"
+
+namespace qs::check {
+
+ReplicaDigestComparator::Comparison ReplicaDigestComparator::update(const trace::Record& record,
+                                                                    const trace::Tables& tables,
+                                                                    const CommittedTree& tree,
+                                                                    const CommittedTree::CommittedTxn*& step) {
+    if (trace::as<trace::TreeReset>(record) || trace::as<trace::NodeStarted>(record)) m_diverged[record.node] = false;
+    const auto* applied = trace::as<trace::Applied>(record);
+    if (!applied) return Comparison::Skipped;
+    bool& diverged = m_diverged[record.node];
+    step = diverged ? nullptr : tree.findTxn(applied->txn, tables);
+    if (!step) return Comparison::Skipped;
+    diverged = applied->digest != step->treeDigest;
+    return diverged ? Comparison::Diverged : Comparison::Same;
+}
+
+}  // namespace qs::check

@@ -1,0 +1,90 @@
+#include "engine/protocols/zab/persist_tracer.h"
+
+#include <vector>
+
+#include "engine/base/check.h"
+#include "engine/base/overload.h"
+
+namespace qs::zab {
+
+using trace::PersistedKind;
+using trace::TxnRef;
+
+void PersistTracer::recordRecovery(NodeId node, const DurableState& found, bool damaged, trace::Journal& journal) {
+    const tree::TxnPtr& last = found.history.baseSnapshot().lastTxn;
+    const PersistentVector<tree::TxnPtr>& log = found.history.log();
+    trace::RecoveredState seen{{}, {}, found.acceptedEpoch, found.currentEpoch};
+    if (last) {
+        const bool known = static_cast<bool>(journal.tables().find(last->zxid));
+        seen.snapshotTxn = journal.internTxn(
+            last, {}, known ? nullptr : std::make_shared<const tree::Tree>(found.history.baseSnapshot().tree));
+    }
+    TxnRef previous = seen.snapshotTxn;
+    for (std::size_t i = 0; i < log.size(); ++i)
+        seen.logTxns.push_back(previous = journal.internTxn(log[i], previous));
+    m_known.reconcile(node, seen, damaged, journal);
+    m_lastSubmitted = m_known.lastDurableTxn();
+}
+
+void PersistTracer::recordSubmitted(NodeId node, const Persist& persist, trace::Journal& journal) {
+    if (std::holds_alternative<SaveEnsembleId>(persist.op)) return;  // a trace covers a single ensemble
+    trace::Persisted record{};
+    std::visit(overload{
+                   [&](const AppendTxn& op) {
+                       record.what = PersistedKind::Txn;
+                       m_lastSubmitted = journal.internTxn(op.txn, m_lastSubmitted);
+                       journal.write(node, trace::Event{trace::TxnLogged{m_lastSubmitted, op.txn->zxid}});
+                   },
+                   [&](const TruncateLog& op) {
+                       record.what = PersistedKind::Truncation;
+                       while (m_lastSubmitted && journal.tables().zxid(m_lastSubmitted) > op.zxid)
+                           m_lastSubmitted = journal.tables().previous(m_lastSubmitted);
+                   },
+                   [&](const SaveSnapshot& op) {
+                       record.what = PersistedKind::Snapshot;
+                       m_lastSubmitted = op.snapshot->lastTxn ? journal.internTxn(op.snapshot->lastTxn, {}) : TxnRef{};
+                   },
+                   [&](const SaveAcceptedEpoch& op) {
+                       record.what = PersistedKind::AcceptedEpoch;
+                       record.epoch = op.epoch;
+                   },
+                   [&](const SaveCurrentEpoch& op) {
+                       record.what = PersistedKind::CurrentEpoch;
+                       record.epoch = op.epoch;
+                   },
+                   [](const SaveEnsembleId&) {},
+               },
+               persist.op);
+    record.txn = m_lastSubmitted;
+    record.zxid = journal.tables().zxid(m_lastSubmitted);
+    m_waiting.push_back({persist.id, record, journal.cause()});
+}
+
+void PersistTracer::switchJournal(trace::Journal& to, const trace::Tables& from, Zxid committed) {
+    QS_CHECK(isIdle());
+    // A leader that has lost its quorum proposes far fewer transactions than this.
+    constexpr std::size_t MaxCopiedTxns = 4096;
+    constexpr std::size_t MaxCopiedBytes = std::size_t{1} << 20U;
+    std::vector<tree::TxnPtr> end;
+    std::size_t bytes = 0;
+    for (TxnRef at = m_lastSubmitted; at && end.size() < MaxCopiedTxns; at = from.previous(at)) {
+        end.push_back(from.txn(at));
+        bytes += tree::heapSize(end.back()->body);
+        if (bytes > MaxCopiedBytes && end.back()->zxid <= committed) break;
+    }
+    m_lastSubmitted = {};
+    for (auto it = end.rbegin(); it != end.rend(); ++it)
+        m_lastSubmitted = to.internTxn(*it, m_lastSubmitted);
+    m_known = {};
+}
+
+void PersistTracer::recordDurable(NodeId node, std::uint64_t id, trace::Journal& journal) {
+    for (; !m_waiting.empty() && m_waiting.front().id <= id; m_waiting.pop_front()) {
+        const PendingOp& w = m_waiting.front();
+        m_known.apply(w.record);
+        journal.setCause(w.cause);
+        journal.write(node, trace::Event{w.record});
+    }
+}
+
+}  // namespace qs::zab

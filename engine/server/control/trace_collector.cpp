@@ -1,0 +1,564 @@
+#include "engine/server/control/trace_collector.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/trace/record/fields.h"
+#include "engine/trace/stream/stream_writer.h"
+#include "engine/zookeeper/tree/placeholder_txn.h"
+
+namespace qs::control {
+
+using trace::Channel;
+using trace::DropReason;
+using trace::Event;
+using trace::Record;
+
+namespace {
+
+/// Maximum number of takeRecords() calls for which the receipt of a message waits for the sender's record.
+constexpr int MaxSenderWaits = 100;
+/// Maximum number of takeRecords() calls that wait for a process to start or to report its initial disk contents.
+constexpr int MaxStartupWaits = 600;
+/// Transit time assumed for a message whose arrival has not been reported yet.
+constexpr VirtualTime DefaultTransitTime = VirtualTime::ofMs(1);
+constexpr std::size_t BatchSize = 4096;
+
+/// Returns true if another server's log may supply missing details of this transaction, such as its content or its
+/// predecessors. An incomplete entry is added to the shared table only when a record refers to it.
+bool isIncomplete(const trace::TxnEntry& entry) {
+    return entry.treeAfterTxn || tree::isPlaceholder(*entry.txn);
+}
+
+}  // namespace
+
+// --- Input ---------------------------------------------------------------------------------------------------------
+
+std::optional<Error> TraceCollector::feed(NodeId server, const std::string& sections) {
+    if (sections.starts_with(trace::StreamMagic)) {
+        if (const auto before = m_current.find(server); before != m_current.end())
+            m_runs.at(before->second).ended = true;
+        Run& run = m_runs[++m_lastRun];
+        m_current[server] = m_lastRun;
+        m_starting.erase(server);
+        run.node = server;
+        run.pieces = sections;
+        auto reader = trace::StreamReader::open(run.pieces);
+        if (!reader) return reader.error();
+        run.reader = std::move(reader).value();
+        return readInto(run);
+    }
+    const auto current = m_current.find(server);
+    if (current == m_current.end() || !m_runs.at(current->second).reader)
+        return Error{"byte 0", "missing trace header"};
+    Run& run = m_runs.at(current->second);
+    run.pieces = sections;
+    run.awaited = 0;
+    run.reader->continueWith(run.pieces);
+    return readInto(run);
+}
+
+std::optional<Error> TraceCollector::readInto(Run& run) {
+    for (;;) {
+        auto read = run.reader->next(BatchSize);
+        if (!read) {
+            run.reader.reset();
+            return read.error();
+        }
+        for (const Text& text : read->texts)
+            run.texts.push_back(m_journal.internText(text));
+        run.entries.insert(run.entries.end(), read->txns.begin(), read->txns.end());
+        while (!run.entries.empty() && !isIncomplete(run.entries.front()))
+            internNext(run);
+        if (read->records.empty()) return std::nullopt;
+        for (const Record& record : read->records) {
+            run.waiting.push_back(record);
+            if (trace::as<trace::DiskRead>(record)) m_expected.erase(run.node);
+            const auto* e = trace::as<trace::MessageReceived>(record);
+            if (!e) continue;
+            const auto name = WireMessageId::unpack(e->sent);
+            m_arrivals[{Lane{e->channel, name.link, e->from, run.node}, name.messageNumber}] = record.at;
+        }
+    }
+}
+
+std::uint64_t TraceCollector::addEvent(VirtualTime at, NodeId server, const trace::EmittedEvent& what,
+                                       std::uint64_t cause) {
+    return enqueue(at, server, trace::withTexts(what.event, internExternalText(what.text.value_or(Text())), {}), cause);
+}
+
+std::uint64_t TraceCollector::addEvent(VirtualTime at, const trace::Event& event, const std::pair<Text, Text>& texts,
+                                       std::uint64_t cause) {
+    const std::uint64_t out = enqueue(
+        at, {}, trace::withTexts(event, internExternalText(texts.first), internExternalText(texts.second)), cause);
+    if (cause == 0 && m_internalClients.contains(texts.first.english)) m_eventClients[out] = texts.first.english;
+    return out;
+}
+
+trace::TextRef TraceCollector::internExternalText(const Text& text) {
+    std::vector<trace::TextRef>& texts = m_runs.at(ExternalRun).texts;
+    texts.push_back(m_journal.internText(text));
+    return {static_cast<std::uint32_t>(texts.size() - 1)};
+}
+
+std::uint64_t TraceCollector::enqueue(VirtualTime at, NodeId server, const trace::Event& event, std::uint64_t cause) {
+    Record record;
+    record.seq = ++m_lastEventId;
+    record.at = at;
+    record.cause = cause;
+    record.node = server;
+    record.event = event;
+    m_runs.at(ExternalRun).waiting.push_back(record);
+    return record.seq;
+}
+
+void TraceCollector::onProcessStarting(VirtualTime at, NodeId server, std::uint64_t cause) {
+    m_startedBy[server] = cause;
+    m_starting[server] = {at};
+    if (!m_begun) m_expected.insert(server);
+}
+
+void TraceCollector::onProcessExited(VirtualTime at, NodeId server, std::uint64_t cause) {
+    m_expected.erase(server);
+    m_starting.erase(server);
+    const auto current = m_current.find(server);
+    if (current == m_current.end()) return;
+    Run& run = m_runs.at(current->second);
+    run.ended = true;
+    if (!run.waiting.empty()) at = std::max(at, run.waiting.back().at + VirtualTime{1});
+    m_current.erase(current);
+    addEvent(at, server, {Event{trace::NodeKilled{}}}, cause);
+}
+
+// --- Record ordering ---
+
+bool TraceCollector::hasBegun() {
+    if (!m_begun) m_begun = m_expected.empty() || ++m_waited >= MaxStartupWaits;
+    return m_begun;
+}
+
+/// Returns the time up to which records can be written. Later records may depend on processes that have started but not
+/// yet reported.
+VirtualTime TraceCollector::watermark() {
+    VirtualTime out = VirtualTime::never();
+    for (auto& [server, starting] : m_starting)
+        if (++starting.awaited < MaxStartupWaits) out = std::min(out, starting.since);
+    return out;
+}
+
+trace::Batch TraceCollector::takeRecords(VirtualTime upTo) {
+    if (!upTo.isNever()) {
+        if (!hasBegun()) return m_journal.takeBatch();
+        upTo = std::min(upTo, watermark());
+    }
+    while (Run* run = next(upTo))
+        writeNextRecord(*run);
+    std::erase_if(m_runs, [](const auto& run) { return run.second.ended && run.second.waiting.empty(); });
+    if (!upTo.isNever()) m_journal.setTime(std::max(m_journal.now(), upTo - m_origin));
+    return m_journal.takeBatch();
+}
+
+std::size_t TraceCollector::pendingRecordCount(NodeId server) const {
+    std::size_t out = 0;
+    for (const auto& [id, run] : m_runs)
+        if (run.node == server) out += run.waiting.size();
+    return out;
+}
+
+TraceCollector::Run* TraceCollector::next(VirtualTime& upTo) {
+    VirtualTime first = VirtualTime::never();
+    for (const auto& [id, run] : m_runs)
+        if (!run.waiting.empty()) first = std::min(first, run.waiting.front().at);
+    if (first > upTo) return nullptr;
+    Run* tied = nullptr;
+    Run* awaited = nullptr;
+    for (auto& [id, run] : m_runs) {
+        if (run.waiting.empty() || run.waiting.front().at != first) continue;
+        const Blocker blocker = blockerOf(run, run.waiting.front());
+        if (blocker.wait == Wait::No) return &run;
+        if (blocker.wait == Wait::Tie && !tied) tied = &run;
+        if (blocker.wait == Wait::Process) awaited = &m_runs.at(blocker.process);
+    }
+    if (!awaited) return tied;
+    ++awaited->awaited;
+    upTo = first;
+    return nullptr;
+}
+
+/// Returns what `record` is waiting for. A received message waits for its sender's record, which may be fed later.
+TraceCollector::Blocker TraceCollector::blockerOf(const Run& run, const Record& record) const {
+    const auto* e = trace::as<trace::MessageReceived>(record);
+    if (!e) return {};
+    const auto name = WireMessageId::unpack(e->sent);
+    const auto lane = m_messages.find({e->channel, name.link, e->from, run.node});
+    if (lane != m_messages.end() && lane->second.sent >= name.messageNumber) return {};
+    for (const auto& [id, from] : m_runs)
+        if (from.node == e->from && !from.waiting.empty() && from.waiting.front().at <= record.at) return {Wait::Tie};
+    const auto sender = m_current.find(e->from);
+    if (sender == m_current.end()) return {};
+    const Run& from = m_runs.at(sender->second);
+    if (!from.waiting.empty() || from.awaited >= MaxSenderWaits) return {};
+    return {Wait::Process, sender->second};
+}
+
+// --- Output --------------------------------------------------------------------------------------------------------
+
+void TraceCollector::writeNextRecord(Run& run) {
+    Record record = run.waiting.front();
+    run.waiting.pop_front();
+    m_journal.setTime(std::max(m_journal.now(), record.at - m_origin));
+    m_journal.setCause(seqOf(run, record.cause));
+    const auto rename = [&](const char*, auto& field) {
+        using Field = std::remove_reference_t<decltype(field)>;
+        if constexpr (std::is_same_v<Field, trace::TextRef>) field = run.texts.at(field.index);
+        if constexpr (std::is_same_v<Field, trace::TxnRef>) field = mergedTxn(run, field);
+        if constexpr (std::is_same_v<Field, ConnectionId>) {
+            const auto client = m_clients.find({run.node, field});
+            field = client == m_clients.end() ? ConnectionId{} : client->second;
+        }
+    };
+    if (auto* e = std::get_if<trace::ClientConnected>(&record.event)) {
+        m_clients[{run.node, e->connection}] = {++m_lastClient};
+        e->external = !findInternalClient(run.node, e->connection);
+    }
+    const auto* call = std::get_if<trace::ClientCall>(&record.event);
+    if (call && m_journal.cause() == 0) m_journal.setCause(causeOfRequest(run.node, call->connection));
+    if (&run == &m_runs.at(ExternalRun) && m_journal.cause() == 0) m_journal.setCause(causeOfEvent(record.seq));
+    InternalClient* recipient = nullptr;
+    if (const auto* response = trace::as<trace::ClientReturn>(record))
+        recipient = findInternalClient(run.node, response->connection);
+    if (const auto* event = trace::as<trace::WatchFired>(record))
+        recipient = findInternalClient(run.node, event->connection);
+    if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
+        // Only an expiry requested by a command needs its cause set here. A timeout already has its timer as the cause.
+        const auto ordered = m_ending.extract(expired->session);
+        if (ordered && m_journal.cause() == 0) m_journal.setCause(seqOf(m_runs.at(ExternalRun), ordered.mapped()));
+    }
+    trace::visitFields(record.event, rename);
+    run.seqs.push_back(write(run, record));
+    if (recipient) recipient->lastReceivedSeq = run.seqs.back();
+}
+
+TraceCollector::InternalClient* TraceCollector::findInternalClient(NodeId server, ConnectionId connection) {
+    const std::pair from(server, portOf(connection));
+    const auto own =
+        std::ranges::find_if(m_internalClients, [&](const auto& each) { return each.second.from == from; });
+    return own == m_internalClients.end() ? nullptr : &own->second;
+}
+
+/// Returns the cause of a client's next step: its last response or watch event, or a later command. Returns 0 if
+/// neither is known.
+std::uint64_t TraceCollector::causeOfStep(InternalClient& client) const {
+    return std::max(client.lastReceivedSeq, newestOf(client.stepCauses));
+}
+
+/// Returns the sequence number of the newest entry in `commands` that has been written to the trace, or 0 if there is
+/// none. Removes the older entries.
+std::uint64_t TraceCollector::newestOf(std::deque<std::uint64_t>& commands) const {
+    const Run& run = m_runs.at(ExternalRun);
+    while (commands.size() > 1 && seqOf(run, commands[1]) != 0)
+        commands.pop_front();
+    return commands.empty() ? 0 : seqOf(run, commands.front());
+}
+
+std::uint64_t TraceCollector::causeOfEvent(std::uint64_t eventId) {
+    const auto client = m_eventClients.extract(eventId);
+    return client ? causeOfStep(m_internalClients.at(client.mapped())) : 0;
+}
+
+/// If no command has triggered a request, the client is running a recipe, and the cause is its last response or watch
+/// event.
+std::uint64_t TraceCollector::causeOfRequest(NodeId server, ConnectionId connection) {
+    InternalClient* own = findInternalClient(server, connection);
+    if (!own) return 0;
+    return own->requestCauses.empty() ? causeOfStep(*own) : newestOf(own->requestCauses);
+}
+
+std::uint64_t TraceCollector::seqOf(const Run& run, std::uint64_t own) {
+    return own < run.seqs.size() ? run.seqs[own] : 0;
+}
+
+trace::TxnRef TraceCollector::mergedTxn(Run& run, trace::TxnRef txn) {
+    while (run.txns.size() <= txn.index)
+        internNext(run);
+    return run.txns.at(txn.index);
+}
+
+void TraceCollector::internNext(Run& run) {
+    const trace::TxnEntry& entry = run.entries.front();
+    run.txns.push_back(m_journal.internTxn(entry.txn, run.txns.at(entry.previous.index), entry.treeAfterTxn));
+    run.entries.pop_front();
+}
+
+/// Writes a record to the merged trace and returns its sequence number, or 0 if the record is omitted.
+std::uint64_t TraceCollector::write(Run& run, Record record) {
+    if (run.found) {
+        if (const auto* e = trace::as<trace::Persisted>(record)) {
+            trace::RecoveredState& found = *run.found;
+            if (e->what == trace::PersistedKind::AcceptedEpoch) found.acceptedEpoch = e->epoch;
+            if (e->what == trace::PersistedKind::CurrentEpoch) found.currentEpoch = e->epoch;
+            if (e->what == trace::PersistedKind::Snapshot) found.snapshotTxn = e->txn;
+            if (e->what == trace::PersistedKind::Txn) found.logTxns.push_back(e->txn);
+            return 0;
+        }
+        finishDiskReport(run);
+    }
+    const NodeId node = record.node;
+    if (trace::as<trace::NodeStarted>(record)) return onStarted(run.node);
+    if (trace::as<trace::NodeKilled>(record)) return onKilled(node);
+    if (const auto* e = trace::as<trace::ConnectionOpened>(record)) {
+        if (e->channel == Channel::Quorum) return onOpened(node, *e);
+        onVoteLink(node, *e);
+        return 0;
+    }
+    if (const auto* e = trace::as<trace::ConnectionClosed>(record)) return onClosed(node, *e);
+    if (const auto* e = trace::as<trace::LinkChanged>(record)) return onLinkChanged(*e);
+    if (const auto* e = trace::as<trace::MessageSent>(record)) return onSent(node, *e);
+    if (const auto* e = trace::as<trace::MessageReceived>(record)) return onReceived(node, *e);
+    if (auto* e = std::get_if<trace::MessageReleased>(&record.event)) {
+        e->sent = seqOf(run, e->sent);
+        return onReleased(node, *e);
+    }
+    if (auto* e = std::get_if<trace::MessageDropped>(&record.event)) {
+        e->sent = seqOf(run, e->sent);
+        if (e->sent == 0) return 0;
+        m_waitingVotes.erase(e->sent);
+    }
+    if (trace::as<trace::DiskRead>(record)) run.found.emplace();
+    if (trace::as<trace::DiskDamaged>(record)) m_damaged.insert(node);
+    if (const auto* e = trace::as<trace::Persisted>(record)) m_disks[node].apply(*e);
+    if (auto* e = std::get_if<trace::TimerSet>(&record.event)) e->due = e->due - m_origin;
+    return writeEvent(node, record.event);
+}
+
+/// Completes a process's disk report and records anything that the trace did not already contain.
+void TraceCollector::finishDiskReport(Run& run) {
+    const trace::RecoveredState found = *std::exchange(run.found, std::nullopt);
+    const std::uint64_t cause = m_journal.cause();
+    m_disks[run.node].reconcile(run.node, found, m_damaged.erase(run.node) > 0, m_journal);
+    m_journal.setCause(cause);
+}
+
+std::uint64_t TraceCollector::onStarted(NodeId node) {
+    if (m_alive.contains(node)) onKilled(node);  // the previous process's exit was not reported
+    const auto by = m_startedBy.find(node);
+    if (by != m_startedBy.end()) m_journal.setCause(seqOf(m_runs.at(ExternalRun), by->second));
+    m_alive.insert(node);
+    std::erase_if(m_clients, [node](const auto& client) { return client.first.first == node; });
+    return writeEvent(node, Event{trace::NodeStarted{++m_incarnations[node]}});
+}
+
+std::optional<std::pair<NodeId, std::uint16_t>> TraceCollector::clientEndpoint(ConnectionId client) const {
+    const auto isIt = [client](const auto& each) { return each.second == client; };
+    const auto it = std::ranges::find_if(m_clients, isIt);
+    if (it == m_clients.end()) return std::nullopt;
+    return std::pair(it->first.first, portOf(it->first.second));
+}
+
+/// Records that a process was killed. Its connections close, and its inbound messages and queued votes are dropped.
+std::uint64_t TraceCollector::onKilled(NodeId node) {
+    if (m_alive.erase(node) == 0) return 0;
+    const std::uint64_t killed = writeEvent(node, Event{trace::NodeKilled{m_incarnations.at(node)}});
+    m_journal.setCause(killed);
+    std::vector<trace::ConnectionClosed> ends;
+    for (const auto& [key, link] : m_links) {
+        if (!link.open.contains(node)) continue;
+        const NodeId other = *key.second.begin() == node ? *key.second.rbegin() : *key.second.begin();
+        ends.push_back({other, Channel::Quorum, key.first.packedValue});
+    }
+    for (const trace::ConnectionClosed& end : ends)
+        onClosed(node, end);
+    for (const auto& [lane, messages] : m_messages)
+        if (lane.to == node) dropInFlight(lane, DropReason::ReceiverDown);
+    std::erase_if(m_leftBySender, [&](const Lane& lane) { return lane.to == node && (m_messages.erase(lane), true); });
+    for (const auto& [sent, link] : m_waitingVotes)
+        if (link.first == node)
+            writeEvent(node, Event{trace::MessageDropped{sent, DropReason::ConnectionBroken, Channel::Election}});
+    std::erase_if(m_waitingVotes, [node](const auto& vote) { return vote.second.first == node; });
+    return killed;
+}
+
+// --- Connections and messages --------------------------------------------------------------------------------------
+
+std::uint64_t TraceCollector::onOpened(NodeId node, trace::ConnectionOpened e) {
+    const LinkName name{e.connection};
+    const LinkKey key{name, {node, e.peer}};
+    auto it = m_links.find(key);
+    if (it == m_links.end() || it->second.open.contains(node) || it->second.closed.contains(node)) {
+        for (const Lane& lane :
+             {Lane{Channel::Quorum, name, node, e.peer}, Lane{Channel::Quorum, name, e.peer, node}}) {
+            dropInFlight(lane, DropReason::ConnectionBroken);
+            m_messages.erase(lane);
+        }
+        it = m_links.insert_or_assign(key, Link{++m_lastLink, {}, {}, 0}).first;
+    }
+    Link& link = it->second;
+    link.open.insert(node);
+    if (m_journal.cause() == 0) m_journal.setCause(link.lastSeq);
+    return link.lastSeq = writeEvent(node, Event{trace::ConnectionOpened{e.peer, Channel::Quorum, link.number}});
+}
+
+std::uint64_t TraceCollector::onClosed(NodeId node, trace::ConnectionClosed e) {
+    const LinkName name{e.connection};
+    const auto it = m_links.find({name, {node, e.peer}});
+    if (it == m_links.end() || !it->second.open.contains(node)) return 0;
+    Link& link = it->second;
+    if (m_journal.cause() == 0 && !link.closed.empty()) m_journal.setCause(link.lastSeq);
+    const std::uint64_t closed = writeEvent(node, Event{trace::ConnectionClosed{e.peer, Channel::Quorum, link.number}});
+    link.lastSeq = closed;
+    link.open.erase(node);
+    link.closed.insert(node);
+    const Lane in{Channel::Quorum, name, e.peer, node};
+    dropInFlight(in, DropReason::ConnectionBroken);
+    if (!link.open.empty()) return closed;
+    m_messages.erase(in);
+    m_messages.erase({Channel::Quorum, name, node, e.peer});
+    m_links.erase(it);
+    return closed;
+}
+
+std::uint64_t TraceCollector::onSent(NodeId node, trace::MessageSent e) {
+    if (e.expectedAt.isNever()) {
+        const std::uint64_t sent = writeEvent(node, Event{e});
+        m_waitingVotes[sent] = {node, e.to};
+        return sent;
+    }
+    const bool vote = e.channel == Channel::Election;
+    const Lane lane{e.channel, vote ? m_voteLinks[{node, e.to}] : LinkName{e.connection}, node, e.to};
+    const auto link = m_links.find({lane.link, {node, e.to}});
+    e.connection = vote || link == m_links.end() ? 0 : link->second.number;
+    e.expectedAt = expectedArrival(lane);
+    const std::uint64_t sent = writeEvent(node, Event{e});
+    markInFlight(lane, sent);
+    const bool closed =
+        vote ? m_leftByReceiver.contains(lane) : link != m_links.end() && link->second.closed.contains(e.to);
+    dropIfUndeliverable(lane, closed);
+    return sent;
+}
+
+/// Drops the in-flight messages in one direction of a connection if they cannot be delivered. `closed` is true if the
+/// receiver has closed the connection.
+void TraceCollector::dropIfUndeliverable(const Lane& lane, bool closed) {
+    if (closed || !m_alive.contains(lane.to))
+        dropInFlight(lane, closed ? DropReason::ConnectionBroken : DropReason::ReceiverDown);
+}
+
+/// Returns the arrival time of the next message in one direction of a connection, or never() if the link is cut.
+VirtualTime TraceCollector::expectedArrival(const Lane& lane) {
+    if (m_cuts.contains({lane.from, lane.to})) return VirtualTime::never();
+    return arrivalOf(lane, m_messages[lane].sent + 1);
+}
+
+VirtualTime TraceCollector::arrivalOf(const Lane& lane, std::uint32_t number) const {
+    const auto arrival = m_arrivals.find({lane, number});
+    return arrival == m_arrivals.end() ? m_journal.now() + DefaultTransitTime
+                                       : std::max(m_journal.now(), arrival->second - m_origin);
+}
+
+/// Records that one direction of a link was cut or healed. In-flight messages are held until the link is healed.
+std::uint64_t TraceCollector::onLinkChanged(const trace::LinkChanged& e) {
+    const std::uint64_t changed = writeEvent({}, Event{e});
+    const bool cut = e.state == trace::LinkState::Cut;
+    const bool isChange = cut ? m_cuts.insert({e.from, e.to}).second : m_cuts.erase({e.from, e.to}) > 0;
+    if (!isChange) return changed;
+    for (const auto& [lane, messages] : m_messages) {
+        if (lane.from != e.from || lane.to != e.to) continue;
+        for (const auto& [number, sent] : messages.inFlight) {
+            if (cut && m_arrivals.contains({lane, number})) continue;  // the message arrived before the cut
+            if (cut) {
+                writeEvent(e.from, Event{trace::MessageHeld{sent}});
+            } else {
+                writeEvent(e.from, Event{trace::MessageReleased{sent, arrivalOf(lane, number)}});
+            }
+        }
+    }
+    return changed;
+}
+
+void TraceCollector::markInFlight(const Lane& lane, std::uint64_t sent) {
+    Messages& messages = m_messages[lane];
+    messages.inFlight[++messages.sent] = sent;
+}
+
+/// Records that a vote was sent after waiting for a connection.
+std::uint64_t TraceCollector::onReleased(NodeId node, trace::MessageReleased e) {
+    const auto waiting = m_waitingVotes.find(e.sent);
+    if (waiting == m_waitingVotes.end()) return 0;
+    const NodeId to = waiting->second.second;
+    m_waitingVotes.erase(waiting);
+    const Lane lane{Channel::Election, m_voteLinks[{node, to}], node, to};
+    e.expectedAt = expectedArrival(lane);
+    const std::uint64_t released = writeEvent(node, Event{e});
+    markInFlight(lane, e.sent);
+    dropIfUndeliverable(lane, m_leftByReceiver.contains(lane));
+    return released;
+}
+
+std::uint64_t TraceCollector::onReceived(NodeId node, trace::MessageReceived e) {
+    const WireMessageId name = WireMessageId::unpack(e.sent);
+    const Lane lane{e.channel, name.link, e.from, node};
+    m_arrivals.erase({lane, name.messageNumber});
+    const auto messages = m_messages.find(lane);
+    if (messages == m_messages.end()) return 0;
+    const auto sent = messages->second.inFlight.find(name.messageNumber);
+    if (sent == messages->second.inFlight.end()) return 0;
+    e.sent = sent->second;
+    messages->second.inFlight.erase(sent);
+    m_journal.setCause(e.sent);
+    return writeEvent(node, Event{e});
+}
+
+/// Drops the in-flight messages in one direction of a connection, except those whose arrival has been reported.
+void TraceCollector::dropInFlight(const Lane& lane, DropReason reason) {
+    const auto messages = m_messages.find(lane);
+    if (messages == m_messages.end()) return;
+    const std::uint64_t cause = m_journal.cause();
+    for (const auto& [number, sent] : std::exchange(messages->second.inFlight, {})) {
+        if (m_arrivals.contains({lane, number})) {
+            // Keep the message, because the receiver has reported its arrival.
+            messages->second.inFlight.emplace(number, sent);
+            continue;
+        }
+        m_journal.setCause(sent);
+        writeEvent(lane.to, Event{trace::MessageDropped{sent, reason, lane.channel}});
+    }
+    m_journal.setCause(cause);
+}
+
+/// Records that `node` switched to a new election connection. Each server reports its own switch, and votes on the old
+/// connection still arrive until the receiver has switched too.
+void TraceCollector::onVoteLink(NodeId node, const trace::ConnectionOpened& e) {
+    const LinkName link{e.connection};
+    const LinkName before = std::exchange(m_voteLinks[{node, e.peer}], link);
+    const Lane in{Channel::Election, before, e.peer, node};
+    const Lane out{Channel::Election, before, node, e.peer};
+    if (before != LinkName{}) {
+        dropInFlight(in, DropReason::ConnectionBroken);
+        m_leftByReceiver.insert(in);
+        const bool receiverLeft = m_leftByReceiver.erase(out) > 0;
+        const auto there = m_voteLinks.find({e.peer, node});
+        if (receiverLeft || (there != m_voteLinks.end() && there->second == link)) {
+            dropInFlight(out, DropReason::ConnectionBroken);
+            m_messages.erase(out);
+        } else {
+            m_leftBySender.insert(out);
+        }
+    }
+    std::erase_if(m_leftBySender, [&](const Lane& lane) {
+        if (lane.from != e.peer || lane.to != node || lane.link == link) return false;
+        dropInFlight(lane, DropReason::ConnectionBroken);
+        m_messages.erase(lane);
+        m_leftByReceiver.erase(lane);
+        m_leftByReceiver.erase({lane.channel, lane.link, lane.to, lane.from});
+        return true;
+    });
+    // Connection names recur when a port is reused, so an earlier connection may have had the same name.
+    const Lane sending{Channel::Election, link, node, e.peer};
+    dropInFlight(sending, DropReason::ConnectionBroken);
+    m_messages.erase(sending);
+    m_leftBySender.erase(sending);
+    m_leftByReceiver.erase(sending);
+    m_leftByReceiver.erase({Channel::Election, link, e.peer, node});
+}
+
+}  // namespace qs::control

@@ -1,0 +1,211 @@
+// Merges the traces of an ensemble's server processes, along with the commands and faults applied to them, into one
+// trace. Records are ordered by the machine's monotonic clock, except that a message is never received before it is
+// sent. Texts and transactions go into shared tables, and connections, messages and clients are renumbered to be unique
+// across the trace. The collector never reads a clock itself.
+#pragma once
+
+#include <deque>
+#include <limits>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "engine/server/control/link_name.h"
+#include "engine/trace/record/durable_state_tracker.h"
+#include "engine/trace/stream/stream_reader.h"
+
+namespace qs::control {
+
+class TraceCollector {
+public:
+    /// `origin` is the monotonic clock time that becomes time 0 of the trace.
+    explicit TraceCollector(VirtualTime origin) : m_origin(origin) { m_runs[ExternalRun]; }
+
+    /// Adds sections of the trace of `server` (see channel.h). Returns an error with the position if they are
+    /// malformed. After an error, the rest of this process's trace is unreadable.
+    std::optional<Error> feed(NodeId server, const std::string& sections);
+    /// Records a command or fault, which no server process reports. `at` is a monotonic clock time and must not
+    /// decrease between calls. Returns an ID that other calls can pass as `cause`.
+    std::uint64_t addEvent(VirtualTime at, NodeId server, const trace::EmittedEvent& what, std::uint64_t cause = 0);
+    /// Records an event that belongs to no node. `texts` supplies the event's TextRef fields (at most two) in
+    /// declaration order. If `cause` is 0 and the first text names an internal client, that client's last response or
+    /// watch event becomes the cause.
+    std::uint64_t addEvent(VirtualTime at, const trace::Event& event, const std::pair<Text, Text>& texts,
+                           std::uint64_t cause = 0);
+    /// Call this just before starting a server process at monotonic time `at`. Later records are held back until the
+    /// process reports that it is running. The trace begins only after all initial processes have reported their disk
+    /// contents, because one server's log may contain transactions that another has only in a snapshot.
+    void onProcessStarting(VirtualTime at, NodeId server, std::uint64_t cause);
+    /// Registers an internal client (one in the collecting program) that is about to connect to `server` from `port`.
+    /// Replaces any earlier registration for `name`. Unregistered connections are recorded as external clients.
+    void registerClient(const std::string& name, NodeId server, std::uint16_t port) {
+        m_internalClients[name].from = {server, port};
+    }
+    /// Records that a command triggers a step of the recipe client `name`. `cause` is the command's ID from addEvent().
+    void expectRecipeClientStep(const std::string& name, std::uint64_t cause) {
+        m_internalClients[name].stepCauses.push_back(cause);
+    }
+    /// Returns the server and source port of `client`, a connection in the merged trace, or nullopt if it does not
+    /// exist.
+    std::optional<std::pair<NodeId, std::uint16_t>> clientEndpoint(ConnectionId client) const;
+    /// Records that the internal client `name` is about to send a request. `cause` is the ID that addEvent() returned
+    /// for the triggering command. If several requests are pending, all are attributed to the latest command.
+    void expectClientRequest(const std::string& name, std::uint64_t cause) {
+        m_internalClients[name].requestCauses.push_back(cause);
+    }
+    /// Records that a command is expiring a session. `cause` is the command's ID from addEvent().
+    void expectSessionExpiry(SessionId session, std::uint64_t cause) { m_ending[session] = cause; }
+    /// Call this when a server process has exited and all its output has been fed. `at` is the monotonic time of the
+    /// exit. If the process wrote records shortly after `at`, the exit is placed after those records.
+    void onProcessExited(VirtualTime at, NodeId server, std::uint64_t cause);
+
+    /// Removes and returns the records up to monotonic time `upTo`. Stops early at the receipt of a message that the
+    /// sender has not reported yet. An unresponsive process can delay records for at most a few hundred calls. Pass
+    /// never() to end the input and get all remaining records, after calling onProcessExited() for every process.
+    trace::Batch takeRecords(VirtualTime upTo);
+    const trace::Tables& tables() const { return m_journal.tables(); }
+    /// Returns the number of records from `server` that feed() has received and takeRecords() has not returned yet. If
+    /// the count is 0, other servers' records may be waiting for more output from `server`.
+    std::size_t pendingRecordCount(NodeId server) const;
+
+private:
+    /// The records from one run of a server process, or the records added with addEvent().
+    struct Run {
+        NodeId node;
+        std::string pieces;  ///< trace sections that are currently being parsed
+        std::optional<trace::StreamReader> reader;
+        std::vector<trace::TextRef> texts{{}};  ///< maps the process's text indexes to the merged trace
+        std::vector<trace::TxnRef> txns{{}};    ///< maps the process's transaction indexes to the merged trace
+        std::deque<trace::TxnEntry> entries;    ///< transactions that have not been added to `txns` yet
+        std::deque<trace::Record> waiting;
+        /// Maps the process's sequence numbers to those of the merged trace. An omitted record maps to 0.
+        std::vector<std::uint64_t> seqs{0};
+        std::optional<trace::RecoveredState> found;  ///< the process's disk contents, while they are being reported
+        int awaited = 0;  ///< number of takeRecords() calls that have waited for this process since its last output
+        bool ended = false;
+    };
+    using RunId = std::uint32_t;
+    /// run ID for records from addEvent(); greater than that of any process.
+    static constexpr RunId ExternalRun = std::numeric_limits<RunId>::max();
+
+    /// One direction of a connection.
+    struct Lane {
+        trace::Channel channel = trace::Channel::Quorum;
+        LinkName link;
+        NodeId from;
+        NodeId to;
+        auto operator<=>(const Lane&) const = default;
+    };
+    struct Messages {
+        std::uint32_t sent = 0;  ///< number of messages sent so far
+        /// Sequence number of each MessageSent record, by message number.
+        std::map<std::uint32_t, std::uint64_t> inFlight;
+    };
+    struct Link {
+        std::uint32_t number = 0;
+        std::set<NodeId> open;
+        std::set<NodeId> closed;
+        std::uint64_t lastSeq = 0;  ///< sequence number of the last record about this connection
+    };
+    using LinkKey = std::pair<LinkName, std::set<NodeId>>;  ///< a connection's name and the servers at its two ends
+
+    /// Adds a text for an addEvent() record and returns its index.
+    trace::TextRef internExternalText(const Text& text);
+    std::uint64_t enqueue(VirtualTime at, NodeId server, const trace::Event& event, std::uint64_t cause);
+    std::optional<Error> readInto(Run& run);
+    bool hasBegun();
+    VirtualTime watermark();
+    void internNext(Run& run);
+    /// Returns the run that holds the next record to write, or null if there is none. If that record must wait for
+    /// output from a process, lowers `upTo` to the record's time.
+    Run* next(VirtualTime& upTo);
+    /// What a record is waiting for: nothing, another record with the same time, or output from a process.
+    enum class Wait { No, Tie, Process };
+    struct Blocker {
+        Wait wait = Wait::No;
+        RunId process = 0;
+    };
+    Blocker blockerOf(const Run& run, const trace::Record& record) const;
+    void writeNextRecord(Run& run);
+    static std::uint64_t seqOf(const Run& run, std::uint64_t own);
+    /// Returns the sequence number of the latest command that caused a request from this client, or 0 if there is none.
+    std::uint64_t causeOfRequest(NodeId server, ConnectionId connection);
+    struct InternalClient;
+    /// Returns the internal client on this connection, or null if the client is external.
+    InternalClient* findInternalClient(NodeId server, ConnectionId connection);
+    std::uint64_t newestOf(std::deque<std::uint64_t>& commands) const;
+    std::uint64_t causeOfStep(InternalClient& client) const;
+    std::uint64_t causeOfEvent(std::uint64_t eventId);
+    trace::TxnRef mergedTxn(Run& run, trace::TxnRef txn);
+    std::uint64_t write(Run& run, trace::Record record);
+    std::uint64_t onStarted(NodeId node);
+    std::uint64_t onKilled(NodeId node);
+    void finishDiskReport(Run& run);
+    std::uint64_t onOpened(NodeId node, trace::ConnectionOpened e);
+    std::uint64_t onClosed(NodeId node, trace::ConnectionClosed e);
+    std::uint64_t onSent(NodeId node, trace::MessageSent e);
+    std::uint64_t onReleased(NodeId node, trace::MessageReleased e);
+    VirtualTime expectedArrival(const Lane& lane);
+    VirtualTime arrivalOf(const Lane& lane, std::uint32_t number) const;
+    void markInFlight(const Lane& lane, std::uint64_t sent);
+    std::uint64_t onLinkChanged(const trace::LinkChanged& e);
+    std::uint64_t onReceived(NodeId node, trace::MessageReceived e);
+    std::uint64_t writeEvent(NodeId node, const trace::Event& event) { return m_journal.write(node, event); }
+    void dropInFlight(const Lane& lane, trace::DropReason reason);
+    void dropIfUndeliverable(const Lane& lane, bool closed);
+    void onVoteLink(NodeId node, const trace::ConnectionOpened& e);
+
+    const VirtualTime m_origin;
+    trace::Journal m_journal;
+    std::map<RunId, Run> m_runs;
+    RunId m_lastRun = 0;
+    std::map<NodeId, RunId> m_current;
+    bool m_begun = false;
+    std::set<NodeId> m_expected;  ///< servers whose disk contents must be known before the trace begins
+    int m_waited = 0;             ///< number of takeRecords() calls that have waited for the initial disk reports
+    struct Starting {
+        VirtualTime since;
+        int awaited = 0;
+    };
+    std::map<NodeId, Starting> m_starting;  ///< processes that have not yet reported that they are running
+    std::uint64_t m_lastEventId = 0;
+    std::map<NodeId, std::uint64_t> m_startedBy;  ///< ID of the event that caused each server to start
+    std::map<NodeId, std::uint32_t> m_incarnations;
+    std::set<NodeId> m_alive;
+    std::map<NodeId, trace::DurableStateTracker> m_disks;
+    std::set<NodeId> m_damaged;
+    std::map<Lane, Messages> m_messages;
+    std::set<std::pair<NodeId, NodeId>> m_cuts;
+    /// Message arrival times by connection direction and message number. An entry is kept until its arrival record is
+    /// written.
+    std::map<std::pair<Lane, std::uint32_t>, VirtualTime> m_arrivals;
+    std::map<LinkKey, Link> m_links;
+    std::map<std::pair<NodeId, NodeId>, LinkName> m_voteLinks;  ///< election connection, by server and peer
+    /// Election connections replaced by the sender; in-flight votes may still arrive.
+    std::set<Lane> m_leftBySender;
+    std::set<Lane> m_leftByReceiver;  ///< election connections replaced by the receiver; no more votes arrive
+    std::map<std::uint64_t, std::pair<NodeId, NodeId>> m_waitingVotes;  ///< sender and receiver, by seq of MessageSent
+    std::uint32_t m_lastLink = 0;
+    /// Maps a server and its local client connection ID to the ID in the merged trace.
+    std::map<std::pair<NodeId, ConnectionId>, ConnectionId> m_clients;
+    std::uint32_t m_lastClient = 0;
+    struct InternalClient {
+        std::pair<NodeId, std::uint16_t> from;  ///< server and port; see registerClient()
+        /// IDs of the commands passed to expectClientRequest(). Entries older than the client's last request are
+        /// removed.
+        std::deque<std::uint64_t> requestCauses;
+        std::deque<std::uint64_t>
+            /// IDs of the commands passed to expectRecipeClientStep(), except those older than the last step.
+            stepCauses;
+        /// Sequence number of the last response or watch event, or 0 if there is none.
+        std::uint64_t lastReceivedSeq = 0;
+    };
+    std::map<std::string, InternalClient> m_internalClients;
+    std::map<std::uint64_t, std::string> m_eventClients;  ///< the client of each pending event that has no cause
+    /// command ID for each pending session expiry; see expectSessionExpiry()
+    std::map<SessionId, std::uint64_t> m_ending;
+};
+
+}  // namespace qs::control

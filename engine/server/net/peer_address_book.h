@@ -1,0 +1,36 @@
+// The addresses of the servers in the active and proposed configurations.
+#pragma once
+
+#include <map>
+
+#include "engine/zookeeper/config/server_list.h"
+
+namespace qs::host {
+
+class PeerAddressBook {
+public:
+    /// `self` is this server. Its entry is kept even if a later configuration removes it.
+    PeerAddressBook(NodeId self, const config::ServerList& list) : m_self(self), m_servers(list.servers) {}
+
+    void update(const config::ServerList& active, const config::ServerList* proposed) {
+        std::map<NodeId, config::ServerLine> all = active.servers;
+        if (proposed) all.insert(proposed->servers.begin(), proposed->servers.end());
+        if (const auto own = m_servers.find(m_self); own != m_servers.end()) all.insert(*own);
+        m_servers = std::move(all);
+    }
+
+    const std::map<NodeId, config::ServerLine>& servers() const { return m_servers; }
+    /// Returns the entry for `server`, or null if it is in neither configuration.
+    const config::ServerLine* find(NodeId server) const {
+        const auto it = m_servers.find(server);
+        return it == m_servers.end() ? nullptr : &it->second;
+    }
+    /// Returns this server's entry. The server must belong to an ensemble.
+    const config::ServerLine& ownEntry() const { return m_servers.at(m_self); }
+
+private:
+    NodeId m_self;
+    std::map<NodeId, config::ServerLine> m_servers;
+};
+
+}  // namespace qs::host

@@ -1,0 +1,160 @@
+#include "engine/server/process/trace_recorder.h"
+
+#include <chrono>
+
+namespace qs::host {
+
+using trace::Channel;
+using trace::Event;
+
+TraceRecorder::TraceRecorder(NodeId self, const trace::EnsembleSettings& setting, std::size_t maxStreamBytes)
+    : m_self(self), m_setting(setting), m_maxStreamBytes(maxStreamBytes) {
+    m_writer.emplace(m_out, setting);
+    updateClock();
+    m_started = m_journal.write(m_self, Event{trace::NodeStarted{}});
+}
+
+void TraceRecorder::updateClock() {
+    const auto since = std::chrono::steady_clock::now().time_since_epoch();
+    m_journal.setTime(VirtualTime{std::chrono::duration_cast<std::chrono::microseconds>(since).count()});
+    m_journal.setCause(0);
+}
+
+void TraceRecorder::onRecovered(const storage::RecoveryResult& found) {
+    updateClock();
+    m_journal.setCause(m_started);
+    const zab::History& history = found.state.history;
+    m_journal.write(m_self, Event{trace::DiskRead{history.baseSnapshot().zxid(), history.lastZxid(), found.logFileCount,
+                                                  found.hadTornTail, found.hadUnfinishedOperation}});
+    m_persists.recordRecovery(m_self, found.state, false, m_journal);
+}
+
+void TraceRecorder::onReceived(NodeId from, std::uint32_t connection, const zab::PeerMessage& message) {
+    const bool vote = connection == 0;
+    Link& link = vote ? m_voteLinks[from] : m_links[connection];
+    const control::WireMessageId name{link.name, ++link.received};
+    const trace::MessageReceived record{name.packedValue(), from, zab::kindOf(message),
+                                        vote ? Channel::Election : Channel::Quorum};
+    m_journal.setCause(m_journal.write(m_self, Event{record}));
+}
+
+void TraceRecorder::onTimerFired(TimerKind timer) {
+    const auto set = m_timers.find(timer);
+    if (set != m_timers.end()) {
+        m_journal.setCause(set->second);
+        m_timers.erase(set);
+    }
+    m_journal.setCause(m_journal.write(m_self, Event{trace::TimerFired{timer}}));
+}
+
+void TraceRecorder::onConnectionOpened(NodeId peer, std::uint32_t connection, control::LinkName link) {
+    m_links[connection] = {link};
+    m_journal.setCause(
+        m_journal.write(m_self, Event{trace::ConnectionOpened{peer, Channel::Quorum, link.packedValue}}));
+}
+
+void TraceRecorder::onConnectionClosed(NodeId peer, std::uint32_t connection) {
+    const auto it = m_links.find(connection);
+    if (it == m_links.end()) return;
+    const trace::ConnectionClosed record{peer, Channel::Quorum, it->second.name.packedValue};
+    m_links.erase(it);
+    const std::uint64_t seq = m_journal.write(m_self, Event{record});
+    if (m_journal.cause() == 0) m_journal.setCause(seq);
+}
+
+void TraceRecorder::onPersistsDurable(std::uint64_t id) {
+    m_persists.recordDurable(m_self, id, m_journal);
+}
+
+/// Only the first SnapData packet of a snapshot is recorded, because a real connection sends the whole snapshot as one
+/// message.
+void TraceRecorder::onPacketSent(NodeId to, std::uint32_t connection, const zab::QuorumPacket& packet) {
+    const auto link = m_links.find(connection);
+    const auto* piece = std::get_if<zab::SnapData>(&packet);
+    if (link == m_links.end() || (piece && piece->pieceNumber > 1)) return;
+    trace::EmittedEvent described = zab::describe(packet);
+    auto& event = std::get<trace::MessageSent>(described.event);
+    event.to = to;
+    event.connection = link->second.name.packedValue;
+    event.opensSession = zab::opensSession(packet, m_journal.tables());
+    event.expectedAt = m_journal.now();
+    m_journal.write(m_self, described);
+}
+
+void TraceRecorder::onElectionConnected(NodeId peer, control::LinkName link) {
+    m_voteLinks[peer] = {link};
+    m_journal.write(m_self, Event{trace::ConnectionOpened{peer, Channel::Election, link.packedValue}});
+}
+
+std::uint64_t TraceRecorder::onVoteSent(NodeId to, const zab::Notification& vote, bool queued) {
+    trace::EmittedEvent described = zab::describe(vote);
+    auto& event = std::get<trace::MessageSent>(described.event);
+    event.to = to;
+    event.expectedAt = queued ? VirtualTime::never() : m_journal.now();
+    if (queued) ++m_votesWaiting;
+    return m_journal.write(m_self, described);
+}
+
+void TraceRecorder::onVoteReleased(std::uint64_t vote) {
+    --m_votesWaiting;
+    m_journal.write(m_self, Event{trace::MessageReleased{vote, m_journal.now()}});
+}
+
+void TraceRecorder::onVoteDropped(std::uint64_t vote, trace::DropReason reason) {
+    --m_votesWaiting;
+    m_journal.write(m_self, Event{trace::MessageDropped{vote, reason, Channel::Election}});
+}
+
+void TraceRecorder::onPersistSubmitted(const zab::Persist& persist) {
+    m_persists.recordSubmitted(m_self, persist, m_journal);
+}
+
+void TraceRecorder::onTimerSet(const zab::SetTimer& set) {
+    const auto [it, isNew] = m_timers.try_emplace(set.timer);
+    if (isNew) it->second = m_journal.write(m_self, Event{trace::TimerSet{set.timer, m_journal.now() + set.delay}});
+}
+
+void TraceRecorder::onTimerCanceled(TimerKind timer) {
+    m_timers.erase(timer);
+}
+
+void TraceRecorder::onEventEmitted(const trace::EmittedEvent& what) {
+    const bool called = std::holds_alternative<trace::ClientCall>(what.event);
+    // If several client requests arrive together, do not record one request as the cause of the next.
+    if (called && m_journal.cause() == m_lastCall) m_journal.setCause(0);
+    const std::uint64_t seq = m_journal.write(m_self, what, m_persists.lastSubmittedTxn());
+    if (called && m_journal.cause() == 0) m_journal.setCause(m_lastCall = seq);
+}
+
+void TraceRecorder::onSnapshotStarted(Zxid zxid) {
+    m_journal.write(m_self, Event{trace::SnapshotStarted{zxid}});
+}
+
+void TraceRecorder::onFailed(const std::string& reason) {
+    m_journal.write(m_self, Event{trace::DiskFailed{m_journal.internText(reason), false}});
+}
+
+std::string TraceRecorder::takeSections() {
+    m_writer->write(m_journal.takeBatch());
+    m_streamBytes += m_out.size();
+    std::string out = std::exchange(m_out, {});
+    // A new stream cannot refer to records in this one, so wait until no disk write or vote is pending.
+    if (m_streamBytes > m_repeated + m_maxStreamBytes && m_persists.isIdle() && m_votesWaiting == 0) startNewStream();
+    return out;
+}
+
+void TraceRecorder::startNewStream() {
+    trace::Journal next;
+    next.setTime(m_journal.now());
+    m_persists.switchJournal(next, m_journal.tables(), m_committed);
+    m_journal = std::move(next);
+    for (auto& [timer, setBy] : m_timers)
+        setBy = 0;
+    m_started = m_lastCall = 0;
+    m_writer.emplace(m_out, m_setting);
+    m_writer->write(m_journal.takeBatch());
+    m_repeated = m_out.size();
+    m_streamBytes = 0;
+}
+
+}  // namespace qs::host

@@ -1,0 +1,97 @@
+// Writes one server process's trace for its supervisor, including the driver's records and the replica's events. The
+// output format is described in engine/server/control/channel.h.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+
+#include "engine/protocols/zab/persist_tracer.h"
+#include "engine/server/control/link_name.h"
+#include "engine/server/replica/replica.h"
+#include "engine/server/storage/recover.h"
+#include "engine/trace/stream/stream_writer.h"
+
+namespace qs::host {
+
+class TraceRecorder {
+public:
+    /// Records the start of the process. The recorder starts a new trace stream once the current stream exceeds
+    /// `maxStreamBytes` and no disk write or vote is pending. This allows the old stream's transactions to be freed.
+    TraceRecorder(NodeId self, const trace::EnsembleSettings& setting,
+                  std::size_t maxStreamBytes = std::size_t{32} << 20U);
+
+    /// Records what the process found on disk, using one timestamp for all records. Until the next updateClock(), all
+    /// records have the process start as their cause.
+    void onRecovered(const storage::RecoveryResult& found);
+    /// Sets the time of subsequent records to now and clears their cause.
+    void updateClock();
+
+    // The following functions record replica inputs. Each input becomes the cause of the records that follow it. The
+    // exception is onPersistsDurable(), after which records inherit the cause of the operation that became durable.
+    //
+    // For onReceived(), `connection` is 0 if the message is a vote.
+    /// `connection` is 0 for votes.
+    void onReceived(NodeId from, std::uint32_t connection, const zab::PeerMessage& message);
+    void onTimerFired(TimerKind timer);
+    /// Records that a quorum connection to `peer` was opened by either side.
+    void onConnectionOpened(NodeId peer, std::uint32_t connection, control::LinkName link);
+    /// Records that a quorum connection was closed by either side. Keeps the current cause if one is set.
+    void onConnectionClosed(NodeId peer, std::uint32_t connection);
+    void onPersistsDurable(std::uint64_t id);
+
+    // The following functions record replica effects, snapshots and fatal errors.
+    void onPacketSent(NodeId to, std::uint32_t connection, const zab::QuorumPacket& packet);
+    void onPersistSubmitted(const zab::Persist& persist);
+    void onTimerSet(const zab::SetTimer& set);
+    void onTimerCanceled(TimerKind timer);
+    /// Records a trace event from the replica. If the event is a client request and no cause is set, the event becomes
+    /// the cause of subsequent records.
+    void onEventEmitted(const trace::EmittedEvent& what);
+    void onSnapshotStarted(Zxid zxid);
+    void onFailed(const std::string& reason);
+
+    // Election traffic. onVoteSent() returns an ID to pass to onVoteReleased() or onVoteDropped().
+    void onElectionConnected(NodeId peer, control::LinkName link);
+    std::uint64_t onVoteSent(NodeId to, const zab::Notification& vote, bool queued);
+    void onVoteReleased(std::uint64_t vote);
+    void onVoteDropped(std::uint64_t vote, trace::DropReason reason);
+
+    /// Records that no leader will truncate the history below `zxid`, so a new stream need not repeat the earlier
+    /// transactions.
+    void setCommittedZxid(Zxid zxid) { m_committed = zxid; }
+    /// Returns the sections written since the last call, which may be empty.
+    std::string takeSections();
+
+private:
+    struct Link {
+        control::LinkName name;
+        std::uint32_t received = 0;  ///< number of messages received on the connection
+    };
+
+    void startNewStream();
+
+    NodeId m_self;
+    trace::EnsembleSettings m_setting;
+    std::size_t m_maxStreamBytes;
+    std::size_t m_streamBytes = 0;
+    /// Number of bytes at the start of the current trace stream that repeat data from the previous stream. These bytes
+    /// do not count toward m_maxStreamBytes.
+    std::size_t m_repeated = 0;
+    /// Zxid below which no leader will truncate the history.
+    Zxid m_committed;
+    std::size_t m_votesWaiting = 0;
+    std::uint64_t m_lastCall = 0;  ///< sequence number of the last ClientCall used as a cause, or 0
+    std::uint64_t m_started = 0;   ///< sequence number of NodeStarted, or 0 if it is in an earlier stream
+    trace::Journal m_journal;
+    std::string m_out;
+    std::optional<trace::StreamWriter> m_writer;
+    zab::PersistTracer m_persists;
+    /// Maps each running timer to the sequence number of its TimerSet record, or to 0 if that record is in an earlier
+    /// stream.
+    std::map<TimerKind, std::uint64_t> m_timers;
+    std::map<std::uint32_t, Link> m_links;
+    std::map<NodeId, Link> m_voteLinks;
+};
+
+}  // namespace qs::host

@@ -1,0 +1,409 @@
+#include "engine/simulation/scenario/scenario_runner.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include "engine/base/overload.h"
+#include "engine/simulation/simulator/simulator_bounds.h"
+#include "engine/trace/stream/stream_writer.h"
+
+namespace qs::scenario {
+
+namespace {
+
+constexpr std::size_t MaxResponseBytes = std::size_t{16} << 20U;
+
+client::ResponseWithClientName withoutPayload(client::ResponseWithClientName response) {
+    // Swap instead of assigning, so that the large buffers are freed.
+    if (!response.data.empty()) std::string("...").swap(response.data);
+    if (!response.children.empty()) std::vector<std::string>{"..."}.swap(response.children);
+    return response;
+}
+
+}  // namespace
+
+ExecutedCommand makeExecutedCommand(const sim::Simulator& simulator, const command::Command& command,
+                                    trace::CommandSource source) {
+    const auto next = simulator.nextEventAt();
+    return {simulator.now(), simulator.handledEventCount(), next && *next <= simulator.now(), source, command};
+}
+
+ScenarioRunner::ScenarioRunner(Scenario scenario, TranscriptMode transcriptMode)
+    : m_scenario(std::move(scenario)),
+      m_simulator(m_scenario.config),
+      m_suite(m_simulator.ensembleSettings()),
+      m_transcriptMode(transcriptMode) {
+    collectTrace();
+}
+
+ScenarioReport ScenarioRunner::report() const {
+    return {m_next, m_failure, m_suite.statuses(), m_evaluator.unexpectedViolationCount(m_suite.statuses()),
+            m_simulator.now()};
+}
+
+trace::Batch ScenarioRunner::takeBatch() {
+    m_pending.endTime = m_simulator.now();
+    m_pending.checkerStatuses = m_suite.statuses();
+    return std::exchange(m_pending, {});
+}
+
+/// Passes the trace records of the last event or command to the checkers and the step evaluator, and stores them for
+/// takeBatch().
+void ScenarioRunner::collectTrace() {
+    trace::Batch batch = m_simulator.takeBatch();
+    m_suite.observe(batch, m_simulator.tables());
+    m_evaluator.observe(batch.records, m_simulator.tables());
+    auto responses = m_simulator.takeClientResponses();
+    for (const client::ResponseWithClientName& response : responses) {
+        m_responseBytes += client::payloadBytes(response);
+        m_responses.push_back(m_responseBytes > MaxResponseBytes ? withoutPayload(response) : response);
+    }
+    m_evaluator.observe(std::move(responses));
+    if (m_transcriptMode == TranscriptMode::Full) m_transcript.add(batch, m_simulator.tables());
+    if (!batch.records.empty()) m_lastSeq = batch.records.back().seq;
+    const auto move = [](auto& from, auto& to) {
+        to.insert(to.end(), std::make_move_iterator(from.begin()), std::make_move_iterator(from.end()));
+    };
+    move(batch.records, m_pending.records);
+    move(batch.texts, m_pending.texts);
+    move(batch.txns, m_pending.txns);
+    move(batch.violations, m_pending.violations);
+    if (finished()) return;
+    if (m_isCanceled && m_isCanceled()) {
+        m_failure = Error{m_scenario.file, "canceled"};
+    } else if (auto exceeded = exceededLimit()) {
+        fail(std::move(*exceeded));
+    }
+}
+
+std::vector<client::ResponseWithClientName> ScenarioRunner::takeResponses() {
+    m_responseBytes = 0;
+    return std::exchange(m_responses, {});
+}
+
+void ScenarioRunner::setTraceLimit(std::uint64_t records, std::string purpose) {
+    m_traceLimit = {m_lastSeq, records, std::move(purpose)};
+}
+
+std::optional<std::string> ScenarioRunner::exceededLimit() const {
+    const auto message = [](std::uint64_t limit, const std::string& what) {
+        return "the run exceeds the limit of " + std::to_string(limit) + " " + what;
+    };
+    if (m_lastSeq - m_traceLimit.fromSeq > m_traceLimit.records)
+        return message(m_traceLimit.records, "trace records " + m_traceLimit.purpose);
+    if (m_simulator.inFlightMessageCount() > sim::bounds::MaxMessagesInFlight)
+        return message(sim::bounds::MaxMessagesInFlight, "messages in flight");
+    constexpr std::int64_t MaxPendingRequests = 100'000;
+    if (m_evaluator.observer().totalPendingRequestCount() > MaxPendingRequests)
+        return message(MaxPendingRequests, "pending requests");
+    if (m_evaluator.observer().exceedsResponseLimit())
+        return message(RunObserver::MaxResponseBytes >> 20U, "MiB in responses that no step has checked");
+    return std::nullopt;
+}
+
+void ScenarioRunner::stepSimulator() {
+    resolveNodesBefore();
+    m_simulator.step();
+    collectTrace();
+}
+
+void ScenarioRunner::runUntil(VirtualTime until) {
+    for (runSteps(); !finished() && !isPaused(); runSteps())
+        if (!waitForEvent(deadlineOf(m_scenario.steps[m_next].action), until)) break;
+    if (m_failure || isPaused() || until.isNever() || m_simulator.now() >= until) return;
+    while (m_simulator.nextEventAt() && *m_simulator.nextEventAt() <= until) {
+        if (exceededLimit()) return;
+        stepSimulator();
+    }
+    m_simulator.runUntil(until);
+}
+
+void ScenarioRunner::setPauseOnNarration(bool on) {
+    m_pauseOnNarration = on;
+    if (!on) m_unreadNarration.reset();
+}
+
+const BilingualText* ScenarioRunner::unreadNarration() const {
+    return m_unreadNarration ? &std::get<ShowCaption>(m_scenario.steps[*m_unreadNarration].action).text : nullptr;
+}
+
+bool ScenarioRunner::isPaused() const {
+    if (finished()) return false;
+    if (lessonPosition().stage != LessonPosition::Stage::Playing) return true;
+    if (!m_unreadNarration) return false;
+    const StepAction& next = m_scenario.steps[m_next].action;
+    return std::holds_alternative<ShowCaption>(next) || std::holds_alternative<RunCommand>(next);
+}
+
+/// Runs steps until one has to wait.
+void ScenarioRunner::runSteps() {
+    while (!finished() && !isPaused()) {
+        const StepAction& action = m_scenario.steps[m_next].action;
+        if (!m_started) {
+            m_stepStart = m_simulator.now();
+            m_stepStartEvents = m_simulator.handledEventCount();
+        }
+        m_started = true;
+        if (std::visit([this](const auto& s) { return attempt(s); }, action) == Progress::Waiting || m_failure) return;
+        if (m_pauseOnNarration && std::holds_alternative<ShowCaption>(action)) m_unreadNarration = m_next;
+        finishStep();
+    }
+    if (remaining().empty()) m_lesson.waitForStudentAt(LessonPosition::Stage::Finished);
+}
+
+void ScenarioRunner::finishStep() {
+    m_lesson.resume();
+    ++m_next;
+    m_started = false;
+    m_transcript.endStep();
+}
+
+bool ScenarioRunner::step() {
+    if (isPaused()) return false;
+    if (!finished() && !m_started) {
+        runSteps();
+        return true;
+    }
+    if (!finished()) {
+        const bool moved = waitForEvent(deadlineOf(m_scenario.steps[m_next].action), VirtualTime::never());
+        runSteps();
+        return moved;
+    }
+    if (!m_simulator.nextEventAt()) return false;
+    stepSimulator();
+    return true;
+}
+
+std::optional<VirtualTime> ScenarioRunner::nextStepTime() const {
+    if (isPaused()) return std::nullopt;
+    const auto next = m_simulator.nextEventAt();
+    if (finished()) return next;
+    if (!m_started) return m_simulator.now();
+    const VirtualTime deadline = deadlineOf(m_scenario.steps[m_next].action);
+    return next && *next <= deadline ? *next : deadline;
+}
+
+/// Handles the next event. If no event occurs before `deadline`, advances the clock to `deadline` instead; the current
+/// step then fails unless it is a Delay. Returns false without doing anything if the clock would advance past `until`.
+bool ScenarioRunner::waitForEvent(VirtualTime deadline, VirtualTime until) {
+    const auto next = m_simulator.nextEventAt();
+    const bool eventFirst = next && *next <= deadline;
+    if ((eventFirst ? *next : deadline) > until) return false;
+    if (eventFirst) {
+        stepSimulator();
+        return true;
+    }
+    m_simulator.runUntil(deadline);
+    const StepAction& action = m_scenario.steps[m_next].action;
+    if (!std::holds_alternative<DelayStep>(action))
+        fail(m_evaluator.timeoutMessage(action, SimulatorProbe(m_simulator)));
+    return true;
+}
+
+/// Returns the time at which the step times out, or at which a delay ends.
+VirtualTime ScenarioRunner::deadlineOf(const StepAction& action) const {
+    return std::visit(overload{
+                          [this](const DelayStep& s) { return s.isAbsolute ? s.time : m_stepStart + s.time; },
+                          [](const HandleEvents&) { return VirtualTime::never(); },
+                          [&](const auto&) { return m_stepStart + timeoutOf(action); },
+                      },
+                      action);
+}
+
+ScenarioRunner::Progress ScenarioRunner::fail(std::string text) {
+    const ScenarioStep& step = m_scenario.steps[m_next];
+    const std::string location = m_scenario.file.empty() ? "step " + std::to_string(m_next + 1)
+                                                         : m_scenario.file + ":" + std::to_string(step.line);
+    m_failure = Error{location, std::move(text)};
+    m_lesson.onFailure(remaining());
+    m_transcript.endStep();
+    narrate({m_failure->message()});
+    m_transcript.addLine(m_simulator.now(), "FAILED: " + m_failure->text.english);
+    return Progress::Done;
+}
+
+/// Shows the text to the user.
+void ScenarioRunner::narrate(const BilingualText& text) {
+    m_pending.narrations.push_back({m_simulator.now(), m_lastSeq, text});
+    m_commands.push_back(makeExecutedCommand(m_simulator, command::HealAll{}, m_source));
+    m_commands.back().narration = text;
+}
+
+// --- Steps ---------------------------------------------------------------------------------------------------------
+
+ScenarioRunner::Progress ScenarioRunner::attempt(const DelayStep& s) {
+    const VirtualTime due = s.isAbsolute ? s.time : m_stepStart + s.time;
+    if (due > sim::bounds::MaxRunDuration)
+        return fail("a run cannot be longer than " + formatDuration(sim::bounds::MaxRunDuration));
+    if (s.isAbsolute && m_stepStart > due) return fail("at " + formatDuration(due) + " is in the past");
+    // Events that are due at the end of the delay run first, so that replaying the recorded commands produces the same
+    // order.
+    const auto next = m_simulator.nextEventAt();
+    return m_simulator.now() >= due && !(next && *next <= due) ? Progress::Done : Progress::Waiting;
+}
+
+ScenarioRunner::Progress ScenarioRunner::attempt(const RunCommand& s) {
+    for (int i = 0; i < s.repeatCount && execute(s.text); ++i) {
+    }
+    return Progress::Done;
+}
+
+/// Executes a command as it is written in the scenario. Returns false if the run has failed.
+bool ScenarioRunner::execute(const std::string& text) {
+    const auto command = command::parse(text, m_evaluator.bindings());
+    if (!command) fail(text + ": " + command.error().message());
+    if (!command) return false;
+    m_commands.push_back(makeExecutedCommand(m_simulator, *command, m_source));
+    resolveNodesBefore();
+    const command::Command resolved = resolveSelectors(*command, m_simulator);
+    const auto response = m_simulator.execute(*command, m_source);
+    collectTrace();
+    if (!response) {
+        m_commands.pop_back();
+        fail(withoutPassword(text) + ": " + response.error().message());
+        return false;
+    }
+    onCommandExecuted(resolved);
+    return !m_failure;
+}
+
+ScenarioRunner::Progress ScenarioRunner::attempt(const HandleEvents& s) {
+    if (s.eventCount == 0) {
+        resolveNodesBefore();
+        m_commands.push_back(makeExecutedCommand(m_simulator, command::HealAll{}, m_source));
+        m_commands.back().isSettle = true;
+        if (!m_simulator.settle()) m_commands.pop_back();
+        collectTrace();
+        return Progress::Done;
+    }
+    if (m_simulator.handledEventCount() - m_stepStartEvents >= s.eventCount) return Progress::Done;
+    return m_simulator.nextEventAt() ? Progress::Waiting : fail("no events are pending");
+}
+
+ScenarioRunner::Progress ScenarioRunner::attempt(const SetCommandSource& s) {
+    m_source = s.source;
+    return Progress::Done;
+}
+
+ScenarioRunner::Progress ScenarioRunner::attempt(const ShowCaption& s) {
+    narrate(s.text);
+    m_transcript.addLine(m_simulator.now(), "narration: " + s.text.text);
+    return Progress::Done;
+}
+
+template <class S>
+ScenarioRunner::Progress ScenarioRunner::attempt(const S&) {
+    const auto done =
+        m_evaluator.isDone(m_scenario.steps[m_next].action, SimulatorProbe(m_simulator), m_suite.statuses());
+    if (!done) return fail(done.error().text.english);
+    return *done ? Progress::Done : Progress::Waiting;
+}
+
+/// Resolves the nodes of the next `on` step against the current state. Must be called before each event and each
+/// command, because either may change the node roles.
+void ScenarioRunner::resolveNodesBefore() {
+    const WaitForEvent* on = nullptr;
+    for (std::size_t i = m_next; i < m_scenario.steps.size() && !on; ++i) {
+        const StepAction& action = m_scenario.steps[i].action;
+        on = std::get_if<WaitForEvent>(&action);
+        if (i != m_next && !std::holds_alternative<SetCommandSource>(action) &&
+            !std::holds_alternative<ShowCaption>(action))
+            break;
+    }
+    m_evaluator.resolveNodesBeforeEvent(on, SimulatorProbe(m_simulator));
+}
+
+/// Records what later steps need to know about an executed command.
+void ScenarioRunner::onCommandExecuted(const command::Command& done) {
+    if (const auto* request = std::get_if<command::ClientRequest>(&done)) m_evaluator.onRequestSent(request->client);
+    const auto* act = std::get_if<command::ClientAction>(&done);
+    if (act && act->kind == command::ClientAction::Kind::Kill) m_evaluator.onClientKilled(act->client);
+    m_lesson.onCommand(done);
+}
+
+// --- Lessons -------------------------------------------------------------------------------------------------------
+
+ScenarioRunner::Progress ScenarioRunner::attempt(const AskQuestion& s) {
+    m_lesson.beginPage();
+    // Resolve the task's node selectors now, because the student may crash the leader before answering the question.
+    if (const auto* task = remaining().size() > 1 ? std::get_if<AssignTask>(&remaining()[1].action) : nullptr)
+        m_lesson.resolveTask(*task, m_evaluator.bindings(), m_simulator);
+    m_transcript.addLine(m_simulator.now(), "question: " + s.question.text);
+    m_transcript.addLine(m_simulator.now(),
+                         "answer: " + std::ranges::find_if(s.choices, &LessonChoice::isCorrect)->label.text);
+    return m_lesson.waitForStudentAt(LessonPosition::Stage::Question) ? Progress::Waiting : Progress::Done;
+}
+
+ScenarioRunner::Progress ScenarioRunner::attempt(const AssignTask& s) {
+    m_transcript.addLine(m_simulator.now(), "task: " + s.text.text);
+    if (const auto error = m_lesson.resolveTask(s, m_evaluator.bindings(), m_simulator)) return fail(error->message());
+    if (m_lesson.hasStudent()) return m_lesson.waitForTask(m_simulator) ? Progress::Waiting : Progress::Done;
+    const bool done = std::ranges::all_of(s.commands, [this](const std::string& text) { return execute(text); });
+    if (done && !m_lesson.remainingCommands(m_simulator).empty())
+        return fail("running the task's commands did not complete the task");
+    return Progress::Done;
+}
+
+ScenarioRunner::Progress ScenarioRunner::attempt(const ShowExplanation& s) {
+    m_transcript.addLine(m_simulator.now(), "explanation: " + s.text.text);
+    return m_lesson.waitForStudentAt(LessonPosition::Stage::Explanation) ? Progress::Waiting : Progress::Done;
+}
+
+void ScenarioRunner::startLesson(std::size_t page) {
+    m_lesson.setFirstPage(page);
+    skipToQuestion();
+}
+
+/// Runs to the next question or to the end. The trace size is limited because the caller cannot drain the trace in the
+/// meantime.
+void ScenarioRunner::skipToQuestion() {
+    constexpr std::uint64_t MaxRecords = 200'000;
+    TraceLimit outer = m_traceLimit;
+    setTraceLimit(MaxRecords, "for the steps before a question");
+    run();
+    m_traceLimit = std::move(outer);
+}
+
+void ScenarioRunner::continueLesson() {
+    const LessonPosition::Stage before = lessonPosition().stage;
+    if (before != LessonPosition::Stage::Question && before != LessonPosition::Stage::Explanation) return;
+    finishStep();
+    if (before == LessonPosition::Stage::Question) return;
+    if (m_lesson.leavePage(remaining())) return skipToQuestion();
+    fail("a fault injected after the explanation left the ensemble in the wrong state for the next page");
+}
+
+void ScenarioRunner::completeTaskForStudent() {
+    if (lessonPosition().stage != LessonPosition::Stage::Task) return;
+    const std::vector<std::string> commands = lessonPosition().taskCommands;
+    if (std::ranges::all_of(commands, [this](const std::string& text) { return execute(text); })) finishStep();
+}
+
+void ScenarioRunner::onUserCommand(const command::Command& command) {
+    const std::size_t missingBefore = m_lesson.hasStudent() ? m_lesson.remainingCommands(m_simulator).size() : 0;
+    onCommandExecuted(command);
+    if (!m_lesson.hasStudent() || finished()) return;
+    const auto* request = std::get_if<command::ClientRequest>(&command);
+    if (request && m_lesson.remainingCommands(m_simulator).size() == missingBefore)
+        m_evaluator.ignoreLastRequest(request->client);
+    if (!m_lesson.allowsCommand(command, remaining())) {
+        fail(command::format(command) + ": this command is not part of the current task");
+    } else if (lessonPosition().stage == LessonPosition::Stage::Task && !m_lesson.waitForTask(m_simulator)) {
+        finishStep();
+    }
+}
+
+ScenarioOutcome run(const Scenario& scenario) {
+    ScenarioRunner runner(scenario);
+    runner.run();
+    ScenarioOutcome out;
+    out.exitCode = runner.report().exitCode();
+    out.transcript = runner.transcript();
+    trace::StreamWriter(out.trace, runner.simulator().ensembleSettings()).write(runner.takeBatch());
+    out.failure = runner.failure();
+    out.checkerStatuses = runner.report().checkerStatuses;
+    out.endTime = runner.simulator().now();
+    return out;
+}
+
+}  // namespace qs::scenario

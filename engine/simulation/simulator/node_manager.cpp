@@ -1,0 +1,313 @@
+#include "engine/simulation/simulator/node_manager.h"
+
+#include <stdexcept>
+
+#include "engine/base/mutant.h"
+#include "engine/base/overload.h"
+#include "engine/base/phrases.h"
+#include "engine/simulation/simulator/client_network.h"
+#include "engine/simulation/simulator/peer_connections.h"
+
+namespace qs::sim {
+
+NodeManager::NodeManager(const SimulatorConfig& config)
+    : m_config(config),
+      m_membership(config.membership()),
+      m_chosenValueDetector(config),
+      m_rng(config.seed ^ 0x5eedULL),
+      m_diskRng(config.seed ^ 0xd15cULL) {
+    m_nodes.reserve(static_cast<std::size_t>(m_membership.allMembers().size()));
+    for (const NodeId id : m_membership.allMembers().nodes())
+        m_nodes.emplace_back(id, SimNode(config.protocol));
+}
+
+void NodeManager::attach(Journal& journal, Scheduler& scheduler, Network& network, PeerConnections& peers,
+                         ClientNetwork& clientNetwork) {
+    std::tie(m_journal, m_scheduler, m_network, m_peers, m_clientNetwork) =
+        std::tuple(&journal, &scheduler, &network, &peers, &clientNetwork);
+}
+
+const SimNode& NodeManager::operator[](NodeId id) const {
+    for (const auto& [each, node] : m_nodes)
+        if (each == id) return node;
+    throw std::out_of_range("no such node");
+}
+
+NodeId NodeManager::leader() const {
+    NodeId best;
+    Epoch epoch;
+    for (const auto& [id, node] : m_nodes) {
+        const ProcessStatus status = node.process ? node.process->status() : ProcessStatus{};
+        // A deposed leader may still be serving, but its epoch is lower.
+        if (!status.serving || status.role != trace::Role::Leading || (best && status.epoch <= epoch)) continue;
+        best = id;
+        epoch = status.epoch;
+    }
+    return best;
+}
+
+command::NodeRoles NodeManager::nodeRoles() const {
+    command::NodeRoles out{m_membership, leader(), {}, {}};
+    if (m_config.protocol == Protocol::Paxos) out.paxos = m_config.paxosSettings.rules;
+    for (const auto& [id, node] : m_nodes)
+        if (node.process && node.process->status().role == trace::Role::Following) out.followers.insert(id);
+    if (m_config.protocol != Protocol::Eventual || out.followers.empty()) return out;
+    // This protocol has no leader, so "leader" selects the live node with the highest ID.
+    out.leader = out.followers.nodes().back();
+    out.followers.erase(out.leader);
+    return out;
+}
+
+// --- Processes -----------------------------------------------------------------------------------------------------
+
+void NodeManager::start(NodeId id) {
+    SimNode& node = mutableNode(id);
+    QS_CHECK(!node.process);
+    ++node.incarnation;
+    node.poweredOff = false;
+    node.busyUntil = {};
+    m_journal->setCause(m_journal->write(id, trace::NodeStarted{node.incarnation}));
+    const std::size_t before = m_journal->pendingRecords().size();
+    const auto durable = node.disk.start(id, tree::Tree(m_config.initialSequenceNumber), *m_journal);
+    m_chosenValueDetector.observe(before, *m_journal);
+    if (!durable) return onDiskFailure(id);
+    node.process.emplace(m_config, id, node.wallClockOffset, *durable, node.monotonicTime(m_journal->now()));
+    EffectList effects;
+    node.process->start(effects);
+    apply(id, node, effects);
+}
+
+void NodeManager::kill(NodeId id, bool powerFailure) {
+    SimNode& node = mutableNode(id);
+    m_journal->setCause(m_journal->write(id, trace::NodeKilled{node.incarnation, powerFailure}));
+    node.process.reset();
+    node.isFrozen = false;
+    node.poweredOff = powerFailure;
+    node.timers.clear();
+    node.outbox = {};
+    node.hasHeldSync = false;
+    node.disk.crash();
+    m_peers->onNodeDown(id, powerFailure);
+    m_clientNetwork->onNodeDown(id, powerFailure, std::exchange(node.backlog, {}));
+    if (powerFailure) node.disk.losePower(m_diskRng);
+}
+
+void NodeManager::freeze(NodeId id) {
+    mutableNode(id).isFrozen = true;
+    m_journal->setCause(m_journal->write(id, trace::NodeFrozen{}));
+}
+
+void NodeManager::thaw(NodeId id) {
+    SimNode& node = mutableNode(id);
+    node.isFrozen = false;
+    const std::uint64_t thawed = m_journal->write(id, trace::NodeThawed{});
+    if (node.processingTimePerEvent.us > 0) return scheduleReady(id);
+    while (!node.backlog.empty() && node.isRunning()) {
+        const ScheduledEvent event = std::move(node.backlog.front());
+        node.backlog.pop_front();
+        m_journal->setCause(thawed);
+        m_scheduler->dispatch(event);
+    }
+}
+
+void NodeManager::setProcessingTime(NodeId id, VirtualTime cost) {
+    SimNode& node = mutableNode(id);
+    node.processingTimePerEvent = cost;
+    node.busyUntil = std::min(node.busyUntil, m_journal->now() + cost);
+    m_journal->write(id, trace::NodeSlowed{cost});
+    if (!node.isFrozen && !node.backlog.empty()) scheduleReady(id);
+}
+
+void NodeManager::receive(NodeId id, const ScheduledEvent& event) {
+    SimNode& node = mutableNode(id);
+    if (node.mustQueueEvents(m_journal->now())) {
+        if (const auto* flight = std::get_if<MessageArrival>(&event)) m_network->queueAtReceiver(*flight);
+        node.backlog.push_back(event);
+        if (!node.isFrozen) scheduleReady(id);
+        return;
+    }
+    m_scheduler->dispatch(event);
+    if (node.processingTimePerEvent.us > 0) chargeEvent(id);
+}
+
+/// Keeps the node busy for the cost of one event, and schedules the next event in its backlog.
+void NodeManager::chargeEvent(NodeId id) {
+    SimNode& node = mutableNode(id);
+    node.busyUntil = m_journal->now() + node.processingTimePerEvent;
+    if (!node.backlog.empty()) scheduleReady(id);
+}
+
+void NodeManager::scheduleReady(NodeId id) {
+    SimNode& node = mutableNode(id);
+    if (std::exchange(node.isReadyEventScheduled, true)) return;
+    m_scheduler->scheduleAt(std::max(m_journal->now(), node.busyUntil), NodeReady{id});
+}
+
+void NodeManager::handle(const NodeReady& ready) {
+    SimNode& node = mutableNode(ready.node);
+    node.isReadyEventScheduled = false;
+    if (node.isFrozen || node.backlog.empty()) return;
+    const ScheduledEvent event = std::move(node.backlog.front());
+    node.backlog.pop_front();
+    m_scheduler->dispatch(event);
+    chargeEvent(ready.node);
+}
+
+void NodeManager::apply(NodeId id, SimNode& node, EffectList& effects) {
+    effects.forEach(overload{
+        [&](Send& e) { node.outbox.send(std::move(e), [&](Send& send) { m_peers->send(id, send); }); },
+        [&]<class Op>(machine::Persist<Op>& e) { node.disk.enqueue(id, e, *m_journal); },
+        [&](machine::SetTimer& e) { armTimer(id, e); },
+        [&](machine::CancelTimer& e) { node.timers.erase(e.timer); },
+        [&](machine::Dial& e) { m_peers->dial(id, e.peer); },
+        [&](machine::CloseConnection& e) { m_peers->close(id, e); },
+        [&](machine::Emit& e) {
+            m_clientNetwork->trackSessions(e.event);
+            m_journal->write(id, e.event, node.disk.lastQueuedTxn());
+        },
+        [&](machine::ClientSend& e) { m_clientNetwork->sendToClient(e.connection, ToClientEventKind::Bytes, e.bytes); },
+        [&](machine::ClientClose& e) { m_clientNetwork->closeAtNode(e.connection); },
+        [&](EnvironmentRequest& e) {
+            const std::string text = node.process->describe(e, node.disk.sizeBytes());
+            if (!text.empty()) m_clientNetwork->sendToClient(e.connection, ToClientEventKind::Bytes, text);
+        },
+    });
+    advanceDisk(id, node);
+}
+
+// --- Clocks and timers ---------------------------------------------------------------------------------------------
+
+void NodeManager::setClock(NodeId id, VirtualTime wallClockOffset, std::int64_t perMille) {
+    SimNode& node = mutableNode(id);
+    node.clockReadingAtRebase = node.monotonicTime(m_journal->now());
+    node.clockRebasedAt = m_journal->now();
+    node.clockRatePerMille = perMille;
+    node.wallClockOffset = wallClockOffset;
+    if (node.process) node.process->setClock(m_config, wallClockOffset);
+    m_journal->write(id, trace::ClockChanged{wallClockOffset, static_cast<std::uint32_t>(perMille)});
+}
+
+void NodeManager::armTimer(NodeId id, const machine::SetTimer& timer) {
+    SimNode& node = mutableNode(id);
+    // Round up, so that the timer does not expire early according to the node's clock.
+    const VirtualTime due =
+        m_journal->now() + VirtualTime{(timer.delay.us * 1000 + node.clockRatePerMille - 1) / node.clockRatePerMille};
+    const auto [it, isNew] = node.timers.try_emplace(timer.timer);
+    it->second.generation = ++m_timerGeneration;
+    it->second.overdue = false;
+    if (isNew) it->second.timerSetSeq = m_journal->write(id, trace::TimerSet{timer.timer, due});
+    m_scheduler->scheduleAt(due, TimerDue{id, timer.timer, it->second.generation});
+}
+
+void NodeManager::handle(const TimerDue& due) {
+    SimNode& node = mutableNode(due.node);
+    const auto it = node.timers.find(due.timer);
+    if (!node.process || it == node.timers.end() || it->second.generation != due.generation) return;
+    it->second.overdue = node.timersHeld;
+    if (node.timersHeld) return;
+    m_journal->setCause(it->second.timerSetSeq);
+    m_network->setRetransmitting(isRetransmitTimer(due.timer));
+    fireTimer(due.node, due.timer);
+    m_network->setRetransmitting(false);
+}
+
+void NodeManager::fireTimer(NodeId id, trace::TimerKind timer) {
+    QS_CHECK(mutableNode(id).timers.erase(timer) == 1);
+    m_journal->setCause(m_journal->write(id, trace::TimerFired{timer}));
+    feed(id, machine::TimerFired{timer});
+}
+
+void NodeManager::setTimersHeld(NodeId id, bool on) {
+    SimNode& node = mutableNode(id);
+    node.timersHeld = on;
+    m_journal->write(id, trace::TimersHeld{on});
+    if (on) return;
+    for (const auto& [kind, timer] : node.timers)
+        if (timer.overdue) m_scheduler->scheduleAt(m_journal->now(), TimerDue{id, kind, timer.generation});
+}
+
+// --- Disks ---------------------------------------------------------------------------------------------------------
+
+void NodeManager::advanceDisk(NodeId id, SimNode& node) {
+    if (!node.process) return;
+    const SimulatedDisk::WorkStatus work = node.disk.advance(*m_journal);
+    if (work == SimulatedDisk::WorkStatus::None) return;
+    if (work == SimulatedDisk::WorkStatus::Failed) return onDiskFailure(id);
+    node.hasHeldSync = node.disk.areFsyncsHeld();
+    if (node.hasHeldSync) return;
+    const std::int64_t percent = m_rng.uniformBetween(80, 120) * node.disk.slowdownFactor();
+    // Computes fsyncTime * percent / 100 in two parts to avoid overflow.
+    const std::int64_t duration = m_config.fsyncTime.us / 100 * percent + m_config.fsyncTime.us % 100 * percent / 100;
+    m_scheduler->scheduleAt(m_journal->now() + VirtualTime{duration}, DiskSyncCompleted{id, node.incarnation});
+}
+
+void NodeManager::handle(const DiskSyncCompleted& done) {
+    SimNode& node = mutableNode(done.node);
+    if (!node.process || node.incarnation != done.incarnation) return;
+    m_journal->setCause(node.disk.currentWorkCauseSeq());
+    std::uint64_t durable = 0;
+    const std::size_t before = m_journal->pendingRecords().size();
+    if (!node.disk.finishFsync(done.node, *m_journal, durable)) return onDiskFailure(done.node);
+    m_chosenValueDetector.observe(before, *m_journal);
+    if (durable != 0) onPersisted(done.node, durable);
+    if (node.process) node.disk.snapshotIfDue(done.node, *node.process, m_config.snapCount, *m_journal);
+    advanceDisk(done.node, node);
+}
+
+/// Sends the messages that were waiting for the writes up to `persist`, and then notifies the process.
+void NodeManager::onPersisted(NodeId id, std::uint64_t persist) {
+    mutableNode(id).outbox.onPersisted(persist, [&](Send& send) { m_peers->send(id, send); });
+    feed(id, machine::Persisted{persist});
+}
+
+/// Kills the process, because a replica must not continue after a disk failure. Two deliberately faulty variants
+/// (mutants) keep running: LivesOnWithoutLog stops logging, and RejoinsFromMemory treats the lost writes as durable.
+void NodeManager::onDiskFailure(NodeId id) {
+    SimNode& node = mutableNode(id);
+    const SimulatedDisk::Failure failure = node.disk.failure();
+    const bool forgets = QS_MUTANT(RejoinsFromMemory);
+    if (node.process && failure.isDiskError && (forgets || QS_MUTANT(LivesOnWithoutLog))) {
+        const std::uint64_t lost = node.disk.dropQueuedPersists(forgets);
+        if (forgets && lost > node.outbox.lastDurableId()) onPersisted(id, lost);
+        return;
+    }
+    const trace::DiskFailed failed{m_journal->internText(failure.text), failure.isUnreadable};
+    m_journal->setCause(m_journal->write(id, failed));
+    kill(id, failure.isPowerFailure);
+}
+
+void NodeManager::changeDisk(NodeId id, trace::DiskChanged what) {
+    mutableNode(id).disk.applyFault(what);
+    m_journal->write(id, what);
+    if (mutableNode(id).hasHeldSync && !mutableNode(id).disk.areFsyncsHeld()) finishSync(id);
+}
+
+void NodeManager::finishSync(NodeId id) {
+    SimNode& node = mutableNode(id);
+    QS_CHECK(node.hasHeldSync);
+    node.hasHeldSync = false;
+    m_scheduler->scheduleAt(m_journal->now(), DiskSyncCompleted{id, node.incarnation});
+}
+
+void NodeManager::crashAfterDiskOperations(NodeId id, std::uint32_t operations, bool powerFailure) {
+    const Text note =
+        powerFailure ? makeText<Phrase::WillLosePowerAfter>(operations) : makeText<Phrase::WillCrashAfter>(operations);
+    m_journal->write(id, trace::Notice{m_journal->internText(note)});
+    mutableNode(id).disk.crashAfter(operations, powerFailure);
+}
+
+void NodeManager::damageDisk(NodeId id, const command::DiskFault& damage) {
+    recordDamage(id, mutableNode(id).disk.applyDamage(damage, m_diskRng));
+}
+
+void NodeManager::swapDisks(NodeId a, NodeId b) {
+    mutableNode(a).disk.swapWith(mutableNode(b).disk);
+    recordDamage(a, makeText<Phrase::DiskSwappedWith>(b));
+    recordDamage(b, makeText<Phrase::DiskSwappedWith>(a));
+}
+
+void NodeManager::recordDamage(NodeId id, const Text& what) {
+    m_journal->write(id, trace::DiskDamaged{m_journal->internText(what), mutableNode(id).disk.startupError().empty()});
+}
+
+}  // namespace qs::sim
