@@ -34,13 +34,13 @@ qs_module(base LINKS fmt::fmt)
 qs_module(base/io USES base)
 
 qs_module(zookeeper/tree USES base LINKS PkgConfig::libdeflate PkgConfig::nettle)
-qs_module(zookeeper/codec USES base zookeeper/tree)
+qs_module(zookeeper/codec USES base zookeeper/tree LINKS PkgConfig::libdeflate PkgConfig::nettle)
 qs_module(zookeeper/config USES base)
 
 qs_module(trace/command USES base zookeeper/tree)
 set(precompiled trace)
 qs_module(trace/record USES base zookeeper/tree)
-qs_module(trace/stream USES base zookeeper/codec trace/record)
+qs_module(trace/stream USES base zookeeper/codec trace/record LINKS PkgConfig::libdeflate)
 qs_module(trace/text USES base zookeeper/tree trace/record)
 
 qs_module(invariants USES base zookeeper/tree trace/record)

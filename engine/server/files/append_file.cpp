@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <cstddef>
 #include <cstring>
 #include <limits>
 #include <new>
@@ -21,6 +22,20 @@ constexpr std::size_t BufferBytes = 256 << 10;  ///< size of the buffer for writ
 std::uint64_t roundedUp(std::uint64_t bytes, std::size_t to) {
     return (bytes + to - 1) / to * to;
 }
+
+// Linux 6.1 added the direct I/O alignments to statx(). They are read at their offsets in the kernel's ABI, so that a
+// program built with older headers still uses direct I/O on a newer kernel.
+constexpr unsigned DirectAlignmentMask = 0x2000;
+constexpr std::size_t DirectAlignmentOffset = 0x98;
+#ifdef STATX_DIOALIGN
+static_assert(STATX_DIOALIGN == DirectAlignmentMask &&
+              offsetof(struct statx, stx_dio_mem_align) == DirectAlignmentOffset);
+#endif
+
+struct DirectAlignment {
+    std::uint32_t memory;  ///< stx_dio_mem_align
+    std::uint32_t offset;  ///< stx_dio_offset_align
+};
 
 /// Writes all bytes at offset `at`. Returns false and sets errno on failure.
 bool writeAll(int fd, std::string_view bytes, std::uint64_t at) {
@@ -38,8 +53,10 @@ bool writeAll(int fd, std::string_view bytes, std::uint64_t at) {
 /// not support direct I/O for this file or the alignment does not divide PageBytes.
 std::size_t sectorOf(const struct statx& info) {
     const auto divides = [](std::uint32_t align) { return align > 0 && PageBytes % align == 0; };
-    const bool can = (info.stx_mask & STATX_DIOALIGN) != 0 && divides(info.stx_dio_offset_align);
-    return can && divides(info.stx_dio_mem_align) ? info.stx_dio_offset_align : 0;
+    if ((info.stx_mask & DirectAlignmentMask) == 0) return 0;
+    DirectAlignment alignment{};
+    std::memcpy(&alignment, reinterpret_cast<const char*>(&info) + DirectAlignmentOffset, sizeof alignment);
+    return divides(alignment.memory) && divides(alignment.offset) ? alignment.offset : 0;
 }
 
 }  // namespace
@@ -53,7 +70,7 @@ bool AppendFile::open(const std::string& name, const std::filesystem::path& path
     if ((flags & O_TRUNC) != 0) flags |= O_NOFOLLOW;  // Never truncate the target of a symbolic link.
     m_file = FileDescriptor(::open(path.c_str(), flags | O_RDWR | O_CLOEXEC, 0644));
     struct statx info {};
-    if (!m_file.isValid() || ::statx(m_file.get(), "", AT_EMPTY_PATH, STATX_SIZE | STATX_DIOALIGN, &info) != 0)
+    if (!m_file.isValid() || ::statx(m_file.get(), "", AT_EMPTY_PATH, STATX_SIZE | DirectAlignmentMask, &info) != 0)
         return false;
     m_size = m_allocatedEnd = info.stx_size;
     m_sector = mode == IoMode::Direct ? sectorOf(info) : 0;

@@ -10,6 +10,11 @@
 #include <mimalloc.h>
 #endif
 
+// Added in Linux 5.14. Older kernel headers lack the constant, and older kernels reject it.
+#ifndef MADV_POPULATE_WRITE
+#define MADV_POPULATE_WRITE 23
+#endif
+
 namespace qs::host {
 
 #ifdef QS_MIMALLOC

@@ -1,7 +1,9 @@
 #include <nettle/hmac.h>
+#include <nettle/sha2.h>
 
 #include "engine/zookeeper/codec/client_protocol.h"
 #include "engine/zookeeper/codec/jute.h"
+#include "engine/zookeeper/tree/nettle_digest.h"
 
 namespace qs::codec {
 
@@ -16,7 +18,7 @@ std::string keyedPassword(SessionId session, std::string_view secret) {
     hmac_sha256_ctx hmac{};
     hmac_sha256_set_key(&hmac, secret.size(), reinterpret_cast<const std::uint8_t*>(secret.data()));
     hmac_sha256_update(&hmac, id.bytes().size(), reinterpret_cast<const std::uint8_t*>(id.bytes().data()));
-    hmac_sha256_digest(&hmac, out.size(), reinterpret_cast<std::uint8_t*>(out.data()));
+    tree::finishDigest(hmac_sha256_digest, hmac, out.size(), reinterpret_cast<std::uint8_t*>(out.data()));
     return out.substr(0, PasswordSize);
 }
 

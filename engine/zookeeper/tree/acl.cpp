@@ -14,6 +14,7 @@
 
 #include "engine/base/parse_integer.h"
 #include "engine/base/rng.h"
+#include "engine/zookeeper/tree/nettle_digest.h"
 
 namespace qs::tree {
 
@@ -286,7 +287,7 @@ std::string digestIdentity(std::string_view userAndPassword, PasswordHashAlgorit
     kind.init(&state);
     kind.update(&state, userAndPassword.size(), reinterpret_cast<const unsigned char*>(userAndPassword.data()));
     std::array<unsigned char, SHA512_DIGEST_SIZE> bytes{};
-    kind.digest(&state, kind.digest_size, bytes.data());
+    finishDigest(kind.digest, state, kind.digest_size, bytes.data());
     std::array<char, BASE64_ENCODE_RAW_LENGTH(SHA512_DIGEST_SIZE)> text{};
     base64_encode_raw(text.data(), kind.digest_size, bytes.data());
     return std::string(user) + ":" + std::string(text.data(), BASE64_ENCODE_RAW_LENGTH(kind.digest_size));
