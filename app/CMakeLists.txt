@@ -93,6 +93,10 @@ qs_use_precompiled(quorumscope qt_widgets)
 qt_add_resources(quorumscope resources PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
                  FILES ${CMAKE_SOURCE_DIR}/resources/quorumscope.svg)
 
+file(GLOB scenarios CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/scenarios/*.scenario
+     ${CMAKE_SOURCE_DIR}/resources/scenarios/*.txt)
+qt_add_resources(app_common scenarios PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${scenarios})
+
 target_link_libraries(app_ui PRIVATE Qt6::Svg)
 file(GLOB icons CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/icons/*.svg)
 qt_add_resources(app_ui icons PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${icons})

@@ -1,20 +1,12 @@
 #include "app/common/built_in_scenarios.h"
 
-#include <QCoreApplication>
 #include <QDir>
 #include <QFile>
 
 namespace qs::app {
 
 QString builtInScenarioDirectory() {
-    QDir at(QCoreApplication::applicationDirPath());
-    QString installed = QDir::cleanPath(at.filePath(QStringLiteral("../share/quorumscope/scenarios")));
-    if (QDir(installed).exists()) return installed;
-    const QString inSources = QStringLiteral("resources/scenarios");
-    while (!at.exists(inSources)) {
-        if (!at.cdUp()) return {};
-    }
-    return at.filePath(inSources);
+    return QStringLiteral(":/scenarios");
 }
 
 QHash<QString, QString> searchKeywords() {

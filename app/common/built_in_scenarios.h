@@ -1,4 +1,4 @@
-// Locates the built-in scenarios.
+// The lessons and demos, which are embedded in the program as Qt resources.
 #pragma once
 
 #include <QHash>
@@ -6,8 +6,7 @@
 
 namespace qs::app {
 
-/// Returns the directory of the installed scenarios, or the one in the source tree if Quorumscope is not installed.
-/// Returns an empty string if neither exists.
+/// Returns the resource directory that contains the files of resources/scenarios.
 QString builtInScenarioDirectory();
 
 /// Returns extra search keywords for each built-in scenario, keyed by file path. They are read from search.txt in the

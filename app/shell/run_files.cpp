@@ -15,7 +15,6 @@
 #include "app/backend/daemon/daemon_socket.h"
 #include "app/backend/net/port_block.h"
 #include "app/backend/simulator/scenario_file.h"
-#include "app/common/built_in_scenarios.h"
 #include "app/common/plain_text.h"
 #include "app/shell/branch_dialog.h"
 #include "app/ui/widgets/file_dialog.h"
@@ -329,11 +328,6 @@ void RunFiles::startChallenge(const Challenge& challenge) {
 void RunFiles::promptForScenarioFile(bool replay) {
     FileDialog dialog(&m_window, replay ? tr("Continue saved run") : tr("Play from the start"),
                       tr("Scenarios (*.scenario);;All files (*)"));
-    const QString builtInFolder = builtInScenarioDirectory();
-    if (!builtInFolder.isEmpty()) {
-        dialog.setSidebarUrls(dialog.sidebarUrls() << QUrl::fromLocalFile(builtInFolder));
-        if (!replay && !hasLastUsedFolder()) dialog.setDirectory(builtInFolder);
-    }
     const QString file = dialog.getFileName();
     if (!file.isEmpty()) openScenarioFile(file, replay);
 }

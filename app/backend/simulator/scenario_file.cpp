@@ -11,6 +11,16 @@
 
 namespace qs::app {
 
+namespace {
+
+Result<std::string> readText(const QString& file, io::PipePolicy pipes) {
+    if (QFile resource(file); file.startsWith(builtInScenarioDirectory()) && resource.open(QIODevice::ReadOnly))
+        return resource.readAll().toStdString();
+    return io::readFile(file.toStdString(), scenario::MaxScenarioBytes, pipes);
+}
+
+}  // namespace
+
 std::vector<BuiltInScenario> listBuiltInScenarios() {
     const QDir directory(builtInScenarioDirectory());
     QFile order(directory.filePath(QStringLiteral("order.txt")));
@@ -32,7 +42,7 @@ bool isLesson(const scenario::Scenario& scenario) {
 Result<scenario::Scenario> readScenario(const QString& file, io::PipePolicy pipes,
                                         const std::function<bool(int percent)>& onProgress) {
     constexpr std::size_t ChunkBytes = std::size_t{1} << 18U;
-    const auto text = io::readFile(file.toStdString(), scenario::MaxScenarioBytes, pipes);
+    const auto text = readText(file, pipes);
     if (!text) return text.error();
     const std::string_view view = *text;
     scenario::IncrementalParser reading(view, file.toStdString());

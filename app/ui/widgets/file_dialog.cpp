@@ -17,21 +17,16 @@ const QString FolderKey = u"files/folder"_s;
 
 }  // namespace
 
-bool hasLastUsedFolder() {
-    const QString last = QSettings().value(FolderKey).toString();
-    return !last.isEmpty() && QFileInfo(last).isDir();
-}
-
 QString lastUsedFolder() {
-    if (hasLastUsedFolder()) return QSettings().value(FolderKey).toString();
+    const QString last = QSettings().value(FolderKey).toString();
+    if (!last.isEmpty() && QFileInfo(last).isDir()) return last;
     const QString documents = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation);
     return QFileInfo(documents).isDir() ? documents : QDir::homePath();
 }
 
 void rememberFolderOf(const QString& file) {
     const QString folder = QFileInfo(file).absolutePath();
-    const QString builtIn = builtInScenarioDirectory();
-    if (builtIn.isEmpty() || QDir(folder) != QDir(builtIn)) QSettings().setValue(FolderKey, folder);
+    if (folder != builtInScenarioDirectory()) QSettings().setValue(FolderKey, folder);
 }
 
 FileDialog::FileDialog(QWidget* parent, const QString& title, const QString& filter)

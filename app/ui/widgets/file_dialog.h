@@ -8,8 +8,6 @@ namespace qs::app {
 /// Returns the initial folder for file dialogs: the one last saved by rememberFolderOf(), or the user's documents
 /// folder.
 QString lastUsedFolder();
-/// Returns true if a folder has been remembered and still exists.
-bool hasLastUsedFolder();
 /// Remembers the file's folder for the next dialog. The folder of the built-in scenarios is ignored, because users do
 /// not save there.
 void rememberFolderOf(const QString& file);

@@ -44,10 +44,7 @@ LessonList::LessonList(const QList<Entry>& lessons, QWidget* parent)
     auto* title = new Label(tr("Learn"), this);
     title->setFont(uiFont(FontSize::Heading, true));
     auto* subtitle = new Label(
-        lessons.isEmpty()
-            ? tr("The lesson files are not installed.")
-            : tr("Select a question, predict the answer, then watch the simulation. Press F5 for presenter mode."),
-        this);
+        tr("Select a question, predict the answer, then watch the simulation. Press F5 for presenter mode."), this);
     subtitle->setFont(uiFont(FontSize::Body));
     subtitle->setForegroundRole(QPalette::PlaceholderText);
     m_return->setObjectName(u"lessonReturn"_s);

@@ -49,7 +49,7 @@ StartPage::StartPage(const StartPageContent& content, QWidget* parent)
       m_entries(new StartEntryModel(this)),
       m_search(new SearchField(tr("Search questions, examples and files"))),
       m_list(named(new EntryList, u"startQuestions"_s)),
-      m_emptyLabel(named(new Label, u"startNothing"_s)),
+      m_emptyLabel(named(new Label(tr("No results.")), u"startNothing"_s)),
       m_files(new QWidget),
       m_column(new QVBoxLayout),
       m_right(new QVBoxLayout) {
@@ -262,7 +262,6 @@ void StartPage::updateLearnCard() {
         kind->setVisible(!searching);
     }
     m_list->setVisible(count > 0);
-    m_emptyLabel->setText(searching ? tr("No results.") : tr("The lesson files are not installed."));
     m_emptyLabel->setVisible(count == 0);
     if (count > 0) m_list->moveSelection(0);
 }
