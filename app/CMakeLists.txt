@@ -26,10 +26,11 @@ qs_module(backend/api USES engine/base engine/trace/* engine/simulation/simulato
 qs_module(backend/net USES engine/base engine/trace/* engine/client/session LINKS Qt6::Gui Qt6::Network)
 qs_module(backend/simulator USES engine/base engine/base/io engine/zookeeper/tree engine/zookeeper/codec engine/trace/*
           engine/simulation/simulator engine/simulation/scenario common backend/api backend/net)
-qs_module(backend/local USES engine/base engine/base/io engine/zookeeper/config engine/trace/* engine/invariants
-          engine/client/session engine/client/recipes engine/server/control engine/simulation/executor common
-          backend/api backend/net)
-qs_module(backend/daemon USES engine/base engine/base/io engine/trace/stream common backend/api backend/local)
+qs_module(backend/local USES engine/base engine/base/io engine/base/platform engine/zookeeper/config engine/trace/*
+          engine/invariants engine/client/session engine/client/recipes engine/server/control engine/simulation/executor
+          common backend/api backend/net)
+qs_module(backend/daemon USES engine/base engine/base/io engine/base/platform engine/trace/stream common backend/api
+          backend/local)
 qs_module(backend/remote USES engine/base engine/base/io engine/client/session common backend/net)
 qs_module(backend USES engine/base backend/simulator backend/local backend/daemon)
 
@@ -64,14 +65,14 @@ qs_module(views/history/txn_log USES engine/base engine/trace/record common ui/*
 qs_module(views/invariants USES engine/trace/record ui/* model/*)
 
 set(precompiled qt_gui)
-qs_module(cli USES engine/base engine/base/io engine/trace/* engine/client/session engine/simulation/simulator
-          engine/simulation/scenario common backend/api backend/net backend/simulator backend/local backend/daemon backend
-          model/*)
+qs_module(cli USES engine/base engine/base/io engine/base/platform engine/trace/* engine/client/session
+          engine/simulation/simulator engine/simulation/scenario common backend/api backend/net backend/simulator
+          backend/local backend/daemon backend model/*)
 target_link_libraries(app_cli PRIVATE CLI11::CLI11)
 
 set(precompiled qt_widgets)
-qs_module(workspaces/start USES engine/base engine/simulation/simulator engine/simulation/scenario common ui/*
-          backend/net backend/local backend/daemon model/store)
+qs_module(workspaces/start USES engine/base engine/base/platform engine/simulation/simulator engine/simulation/scenario
+          common ui/* backend/net backend/local backend/daemon model/store)
 qs_module(workspaces/learn USES engine/trace/* common ui/* model/* views/topology views/playback)
 qs_module(workspaces/explore USES engine/trace/record engine/simulation/model_check common ui/* model/* views/topology
           views/faults views/playback)
@@ -84,8 +85,8 @@ qs_module(workspaces/remote USES engine/base engine/zookeeper/tree engine/trace/
           ui/* backend/net backend/remote model/* views/znodes/editor views/znodes/actions views/znodes/browser
           views/history/charts)
 
-qs_module(shell USES engine/base engine/base/io engine/trace/command common ui/* backend backend/* model/* views/* cli
-          workspaces/*)
+qs_module(shell USES engine/base engine/base/io engine/base/platform engine/trace/command common ui/* backend backend/*
+          model/* views/* cli workspaces/*)
 
 qt_add_executable(quorumscope shell/main.cpp)
 target_link_libraries(quorumscope PRIVATE app_shell)

@@ -6,9 +6,11 @@ find_package(PkgConfig REQUIRED)
 pkg_check_modules(libdeflate REQUIRED IMPORTED_TARGET libdeflate)
 pkg_check_modules(nettle REQUIRED IMPORTED_TARGET nettle)
 
-find_path(QS_ASIO asio.hpp REQUIRED)
 add_library(qs_asio INTERFACE)
-target_include_directories(qs_asio SYSTEM INTERFACE ${QS_ASIO})
+if(QS_LOCAL_CLUSTERS)
+  find_path(QS_ASIO asio.hpp REQUIRED)
+  target_include_directories(qs_asio SYSTEM INTERFACE ${QS_ASIO})
+endif()
 target_link_libraries(qs_asio INTERFACE Threads::Threads)
 # Without ASIO_DISABLE_STD_ALIGNED_ALLOC, the allocator that Asio uses depends on the order of includes in each file.
 target_compile_definitions(qs_asio INTERFACE ASIO_STANDALONE ASIO_NO_DEPRECATED ASIO_DISABLE_STD_ALIGNED_ALLOC)
@@ -20,7 +22,7 @@ endif()
 # A znode tree consists of many small allocations. mimalloc stores no header per allocation, which saves about 5 % of
 # the server's memory. Sanitizers use their own allocator.
 add_library(qs_allocator INTERFACE)
-if(NOT QS_SANITIZE)
+if(QS_LOCAL_CLUSTERS AND NOT QS_SANITIZE)
   find_package(mimalloc REQUIRED)
   target_link_libraries(qs_allocator INTERFACE mimalloc)
   target_compile_definitions(qs_allocator INTERFACE QS_MIMALLOC=1)
@@ -29,9 +31,12 @@ endif()
 qs_precompile(std HEADERS <fmt/format.h>)
 qs_precompile(trace HEADERS <fmt/format.h> "\"engine/trace/record/record.h\"")
 
+set(linux_only server/files server/net server/process simulation/operator_fuzz)
+
 set(precompiled std)
 qs_module(base LINKS fmt::fmt)
 qs_module(base/io USES base)
+qs_module(base/platform USES base)
 
 qs_module(zookeeper/tree USES base LINKS PkgConfig::libdeflate PkgConfig::nettle)
 qs_module(zookeeper/codec USES base zookeeper/tree LINKS PkgConfig::libdeflate PkgConfig::nettle)
@@ -78,8 +83,9 @@ qs_module(simulation/fuzz USES base zookeeper/tree zookeeper/codec trace/record 
           simulation/simulator simulation/scenario)
 qs_module(simulation/operator_fuzz USES base zookeeper/codec zookeeper/config protocols/common protocols/zab
           server/replica server/storage server/wire server/files server/net simulation/fuzz)
-qs_module(simulation/cli USES base base/io trace/record trace/stream trace/text invariants server/replay
-          simulation/scenario simulation/compare simulation/model_check simulation/fuzz simulation/operator_fuzz LINKS nlohmann_json::nlohmann_json)
+qs_module(simulation/cli USES base base/io base/platform trace/record trace/stream trace/text invariants server/replay
+          simulation/scenario simulation/compare simulation/model_check simulation/fuzz simulation/operator_fuzz
+          LINKS nlohmann_json::nlohmann_json)
 
 add_executable(quorumscope-sim simulation/cli/main.cpp)
 target_link_libraries(quorumscope-sim PRIVATE engine_simulation_cli CLI11::CLI11)
@@ -87,11 +93,15 @@ if(QS_MUTANTS)
   set_target_properties(quorumscope-sim PROPERTIES OUTPUT_NAME quorumscope-sim-mutants)
 endif()
 
-add_executable(quorumscope-replica server/process/main.cpp)
-target_link_libraries(quorumscope-replica PRIVATE engine_server_process CLI11::CLI11)
+set(programs quorumscope-sim)
+if(QS_LOCAL_CLUSTERS)
+  add_executable(quorumscope-replica server/process/main.cpp)
+  target_link_libraries(quorumscope-replica PRIVATE engine_server_process CLI11::CLI11)
+  list(APPEND programs quorumscope-replica)
+endif()
 
 # These targets mostly parse and format text and are not on a hot path. -O1 compiles much faster than -O2.
 foreach(target engine_zookeeper_config engine_trace_command engine_trace_text engine_server_replay
-               engine_simulation_scenario engine_simulation_cli quorumscope-sim quorumscope-replica)
+               engine_simulation_scenario engine_simulation_cli ${programs})
   target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
 endforeach()

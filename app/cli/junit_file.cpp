@@ -3,7 +3,6 @@
 #include <QFile>
 #include <QFileInfo>
 #include <cerrno>
-#include <cstdio>
 #include <cstring>
 
 #include "app/common/save_file.h"
@@ -22,10 +21,6 @@ bool isJunitReport(const QString& path) {
     return header.startsWith('<') && header.contains("<testsuite");
 }
 
-bool renameInDirectory(const io::DirectoryEntry& entry, const std::string& from, const std::string& to) {
-    return ::renameat(entry.directoryFd(), from.c_str(), entry.directoryFd(), to.c_str()) == 0;
-}
-
 }  // namespace
 
 QString JunitFile::renameEarlierReport() {
@@ -35,7 +30,7 @@ QString JunitFile::renameEarlierReport() {
     // Do not rename a file that is given as a descriptor link (/dev/fd/N). The parent process may have opened it for
     // appending.
     if (file->isFdLink()) return {};
-    if (!renameInDirectory(*file, file->name(), file->name() + EarlierReportSuffix))
+    if (!file->renameFile(file->name(), file->name() + EarlierReportSuffix))
         return m_path + QStringLiteral(": cannot replace the earlier report: ") +
                QString::fromLocal8Bit(std::strerror(errno));
     m_renamed = std::move(file).value();
@@ -44,7 +39,7 @@ QString JunitFile::renameEarlierReport() {
 
 QString JunitFile::save(const std::string& xml) {
     if (m_path.isEmpty()) return {};
-    if (m_renamed) renameInDirectory(*m_renamed, m_renamed->name() + EarlierReportSuffix, m_renamed->name());
+    if (m_renamed) m_renamed->renameFile(m_renamed->name() + EarlierReportSuffix, m_renamed->name());
     return saveFile(m_path, xml);
 }
 

@@ -9,6 +9,7 @@
 #include "app/backend/net/port_block.h"
 #include "app/backend/simulator/simulator_backend.h"
 #include "app/common/save_file.h"
+#include "engine/base/platform/platform.h"
 #include "engine/base/renamed_arguments.h"
 #include "engine/client/session/connect_string.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
@@ -252,6 +253,8 @@ void ArgumentParser::checkBackend() {
     if (m_backend == u"sim") {
         forbid({"--detach", "--configs", "--data-dir"}, u"the simulator; add --backend local"_s);
     } else {
+        requireThat(platform::HasLocalClusters,
+                    u"--backend local is unavailable: this build has no local clusters, which require Linux"_s);
         requireThat(!out.dataDir.isEmpty() || !out.configsDir.isEmpty(),
                     u"--backend local requires --data-dir DIR or --configs DIR"_s);
         forbid({"--seed", "--speed", "--paused"}, u"--backend local, which runs in real time"_s);

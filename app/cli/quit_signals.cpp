@@ -33,7 +33,9 @@ void install(void (*handler)(int)) {
 
 QuitSignals::QuitSignals(QObject* parent) : QObject(parent) {
     receivedSignal = 0;
-    QS_CHECK(::pipe2(pipeEnds, O_CLOEXEC | O_NONBLOCK) == 0);
+    QS_CHECK(::pipe(pipeEnds) == 0);
+    for (const int end : pipeEnds)
+        QS_CHECK(::fcntl(end, F_SETFD, FD_CLOEXEC) == 0 && ::fcntl(end, F_SETFL, O_NONBLOCK) == 0);
     m_notifier = new QSocketNotifier(pipeEnds[0], QSocketNotifier::Read, this);
     connect(m_notifier, &QSocketNotifier::activated, this, [this] {
         char buffer[16];

@@ -20,6 +20,7 @@
 #include "app/ui/widgets/file_dialog.h"
 #include "app/ui/widgets/second_click.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
+#include "engine/base/platform/platform.h"
 
 namespace qs::app {
 
@@ -46,6 +47,10 @@ void RunFiles::createNewActions() {
     auto* servers = new QAction(tr("New &local cluster..."), this);
     servers->setShortcut(QKeySequence(u"Ctrl+Alt+N"_s));
     servers->setToolTip(tr("Run server processes on this machine, with data in a folder that you choose"));
+    if (!platform::HasLocalClusters) {
+        servers->setEnabled(false);
+        servers->setToolTip(tr("This build has no local clusters, which require Linux."));
+    }
     connect(servers, &QAction::triggered, this, [this] { promptForLocalCluster(); });
     auto* window = new QAction(tr("New &window"), this);
     window->setToolTip(tr("Start another ensemble in a new window while this one keeps running"));
@@ -188,6 +193,8 @@ void RunFiles::openProfile(const QString& name) {
     QString problem;
     if (!ensemble) {
         problem = QString::fromStdString(ensemble.error().message());
+    } else if (!platform::HasLocalClusters && std::holds_alternative<LocalBackendOptions>(*ensemble)) {
+        problem = tr("This build has no local clusters, which require Linux.");
     } else if (const auto* local = std::get_if<LocalBackendOptions>(&*ensemble);
                local && !isDaemonRunning(directoryOf(*local))) {
         problem = LocalClusterDialog::checkPorts(*local, closingRun().ports);

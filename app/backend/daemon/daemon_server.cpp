@@ -1,15 +1,12 @@
 #include "app/backend/daemon/daemon_server.h"
 
-#include <sys/socket.h>
-#include <unistd.h>
-
 #include <QDeadlineTimer>
 #include <QFileInfo>
 #include <QPointer>
 
-#include "engine/base/phrases.h"
-
 #include "app/backend/daemon/daemon_socket.h"
+#include "engine/base/phrases.h"
+#include "engine/base/platform/platform.h"
 
 namespace qs::app {
 
@@ -23,10 +20,7 @@ constexpr int FlushTimeoutMs = 1'000;  ///< maximum time that the destructor spe
 
 /// Returns true if the peer process belongs to the current user. This supplements the socket file's permissions.
 bool isSameUser(const QLocalSocket& socket) {
-    ucred peer{};
-    socklen_t size = sizeof peer;
-    const auto fd = static_cast<int>(socket.socketDescriptor());
-    return ::getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0 && peer.uid == ::getuid();
+    return platform::isPeerSameUser(static_cast<int>(socket.socketDescriptor()));
 }
 
 }  // namespace

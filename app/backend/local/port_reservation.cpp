@@ -4,13 +4,15 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "engine/base/platform/platform.h"
+
 namespace qs::app {
 
 namespace {
 
 /// Binds a socket to the port. Returns its descriptor, or -1 if the port is in use.
 int bindTo(quint16 port) {
-    const int fd = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    const int fd = ::socket(AF_INET, SOCK_STREAM | platform::closeOnExecSocketFlag(), 0);
     if (fd < 0) return -1;
     const auto setReuse = [fd](int on) { ::setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on); };
     sockaddr_in address{};

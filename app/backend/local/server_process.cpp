@@ -2,7 +2,6 @@
 
 #include <fcntl.h>
 #include <signal.h>
-#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -13,6 +12,7 @@
 #include <cstring>
 
 #include "engine/base/phrases.h"
+#include "engine/base/platform/platform.h"
 
 namespace qs::app {
 
@@ -30,7 +30,7 @@ constexpr qint64 MaxServerLogBytes = qint64{4} << 20;
 /// The control channel, which is a socket pair. Once the child has started, only the child holds childFd().
 class ServerProcess::Channel {
 public:
-    Channel() { m_ok = ::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, m_fds) == 0; }
+    Channel() { m_ok = ::socketpair(AF_UNIX, SOCK_STREAM | platform::closeOnExecSocketFlag(), 0, m_fds) == 0; }
     ~Channel() {
         closeChildFd();
         if (m_ok) ::close(m_fds[0]);
@@ -79,8 +79,7 @@ QString ServerProcess::start(const std::vector<control::ControlCommand>& command
     m_process.setProcessEnvironment(environment);
     // Runs in the child between fork and exec, so it must not allocate.
     m_process.setChildProcessModifier([childFd = m_channel->childFd(), parent = ::getpid()] {
-        ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-        if (::getppid() != parent) ::_exit(1);  // the parent died before prctl()
+        platform::exitWithParent(parent);
         ::fcntl(childFd, F_SETFD, 0);
     });
     m_process.start();

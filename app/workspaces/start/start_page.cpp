@@ -14,6 +14,7 @@
 #include "app/workspaces/start/search_field.h"
 #include "app/workspaces/start/start_entry_model.h"
 #include "app/workspaces/start/start_page_card.h"
+#include "engine/base/platform/platform.h"
 
 namespace qs::app {
 
@@ -191,6 +192,11 @@ StartPageCard* StartPage::createServersCard() {
     card->bodyLayout().addSpacing(scaled(16));
     card->bodyLayout().addLayout(row);
     three->setToolTip(tr("Any ZooKeeper client can connect to these servers."));
+    if (!platform::HasLocalClusters) {
+        card->setDescription(tr("This build has no local clusters, which require Linux."));
+        three->setEnabled(false);
+        other->setEnabled(false);
+    }
     return card;
 }
 

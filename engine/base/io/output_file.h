@@ -50,6 +50,10 @@ private:
     static Result<OutputFile> replace(const std::filesystem::path& path, DirectoryEntry target,
                                       const std::string& temporary, std::optional<mode_t> mode);
 
+    /// Returns the error for the current value of errno.
+    static Error systemError(const std::filesystem::path& path);
+    static std::string randomTemporaryName();
+
     int m_fd;
     std::filesystem::path m_path;            ///< For error messages.
     std::optional<DirectoryEntry> m_target;  ///< Set if m_temporary is not empty.
@@ -60,7 +64,7 @@ private:
 [[nodiscard]] std::optional<Error> saveFile(const std::filesystem::path& path, std::string_view bytes,
                                             FileAccess access = FileAccess::Default);
 
-/// Makes a file or directory durable. Returns false and sets errno on failure.
+/// Makes a file or directory durable. Returns false and sets errno on failure. Linux only.
 bool syncPath(const std::filesystem::path& path);
 
 }  // namespace qs::io

@@ -13,12 +13,14 @@
 namespace qs::io {
 
 void prepareStandardStreams() {
+#ifndef _WIN32
     for (const int fd : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) {
         if (::fcntl(fd, F_GETFD) >= 0) continue;
         // open() returns the lowest free descriptor, which is `fd`. The access mode is the opposite of the stream's.
         if (::open("/dev/null", fd == STDIN_FILENO ? O_WRONLY : O_RDONLY) != fd) ::_exit(OutputFailedExitCode);
     }
     std::signal(SIGXFSZ, SIG_IGN);
+#endif
 }
 
 int finishStandardOutput(std::string_view program, int exitCode) {

@@ -1,8 +1,7 @@
 // Checks that no other user can redirect a path or change what it contains. The rules follow OpenSSH's StrictModes.
 #pragma once
 
-#include <sys/types.h>
-
+#include <cstdint>
 #include <filesystem>
 #include <optional>
 
@@ -13,8 +12,8 @@ namespace qs::io {
 /// The maximum number of symbolic links that Linux follows when resolving a path.
 constexpr int MaxSymbolicLinks = 40;
 
-/// Returns true if `uid` is this user or root.
-bool isTrustedOwner(uid_t uid);
+/// Returns true if `uid` is this user or root. Linux only.
+bool isTrustedOwner(std::uint32_t uid);
 
 /// Checks `path`, its ancestors and every symbolic link that it traverses. Each must belong to this user or to root,
 /// and must not be writable by other users. An ancestor may be shared if it has the sticky bit, like /tmp. Components
@@ -22,7 +21,7 @@ bool isTrustedOwner(uid_t uid);
 std::optional<Error> checkTrustedPath(const std::filesystem::path& path);
 
 /// Checks only that every symbolic link in `path` belongs to this user or to root. Returns an error that names the
-/// first untrusted link, or nullopt.
+/// first untrusted link, or nullopt. Linux only.
 std::optional<Error> checkLinkOwners(const std::filesystem::path& path);
 
 /// Checks that `path` and everything below it belongs to this user, and that none of it is a symbolic link. A path that

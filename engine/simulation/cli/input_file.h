@@ -2,10 +2,10 @@
 // size limit. Devices are rejected.
 #pragma once
 
-#include <memory>
 #include <string>
 #include <string_view>
 
+#include "engine/base/platform/platform.h"
 #include "engine/base/result.h"
 
 namespace qs::campaign {
@@ -16,11 +16,12 @@ public:
     /// data. `kind` names the expected file type in error messages.
     static Result<InputFile> open(const std::string& file, const std::string& kind, std::size_t maxPipeBytes);
     /// The returned view is valid as long as this object or a copy of it exists.
-    std::string_view bytes() const { return {m_bytes.get(), m_size}; }
+    std::string_view bytes() const { return {m_file.data.get(), m_file.size}; }
 
 private:
-    std::shared_ptr<const char> m_bytes;
-    std::size_t m_size = 0;
+    explicit InputFile(platform::MappedFile file) : m_file(std::move(file)) {}
+
+    platform::MappedFile m_file;
 };
 
 }  // namespace qs::campaign

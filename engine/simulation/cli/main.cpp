@@ -15,6 +15,7 @@
 #include "engine/base/io/output_file.h"
 #include "engine/base/io/standard_streams.h"
 #include "engine/base/mutant.h"
+#include "engine/base/platform/platform.h"
 #include "engine/base/printable.h"
 #include "engine/base/renamed_arguments.h"
 #include "engine/server/replay/replay.h"
@@ -25,7 +26,6 @@
 #include "engine/simulation/cli/trace_json.h"
 #include "engine/simulation/fuzz/fuzz_campaign.h"
 #include "engine/simulation/model_check/model_checker.h"
-#include "engine/simulation/operator_fuzz/operator_fuzz.h"
 #include "engine/simulation/scenario/line_reader.h"
 #include "engine/simulation/scenario/scenario_runner.h"
 #include "engine/trace/stream/stream_writer.h"
@@ -272,6 +272,8 @@ int fuzz(FuzzArguments args, const std::string& mutant) {
 
 // --- fuzz-ops ------------------------------------------------------------------------------------------------------
 
+// This fuzzer uses the server's data directories, which require Linux.
+#if QS_LOCAL_CLUSTERS
 struct FuzzOpsArguments {
     campaign::OperatorFuzzOptions options;
     std::string seeds = "1..100";
@@ -288,6 +290,7 @@ int fuzzOps(FuzzOpsArguments args, const std::string& mutant) {
     std::cout << (args.json ? campaign::toJson(result, replay, cpu) + "\n" : campaign::describe(result, replay));
     return result.failures.empty() ? 0 : Violation;
 }
+#endif
 
 // --- model-check ---------------------------------------------------------------------------------------------------
 
@@ -356,7 +359,7 @@ std::string findScenarioDirectory() {
     const fs::path wanted = "resources/scenarios";
     std::error_code error;
     if (fs::is_directory(wanted, error)) return wanted.string();
-    const fs::path program = fs::read_symlink("/proc/self/exe", error);
+    const fs::path program = platform::executablePath();
     const fs::path installed = program.parent_path().parent_path() / "share/quorumscope/scenarios";
     if (fs::is_directory(installed, error)) return installed.string();
     for (fs::path at = program.parent_path(); at.has_relative_path(); at = at.parent_path())
@@ -393,8 +396,10 @@ int list(const std::string& what, const std::string& folder) {
         checks.insert(checks.end(), meta.statuses().begin(), meta.statuses().end());
         for (const auto& c : checks)
             std::cout << c.id << "  " << c.name << ": " << c.description << "\n";
+#if QS_LOCAL_CLUSTERS
         for (const auto& invariant : campaign::OperatorInvariants)
             std::cout << invariant.id << "  " << invariant.description << "\n";
+#endif
         return 0;
     }
     for (const auto& m : mutants()) {
@@ -455,12 +460,14 @@ int dispatch(int argc, char** argv) {
     fuzzCommand->add_flag("--hash", fuzzArguments.options.hashAllTraces, "Print a hash of each seed's trace");
     fuzzCommand->add_flag("--json", fuzzArguments.json, "Print JSON instead of text");
 
+#if QS_LOCAL_CLUSTERS
     FuzzOpsArguments fuzzOpsArguments;
     auto* fuzzOpsCommand =
         app.add_subcommand("fuzz-ops", "Fuzz operator actions, such as swapping disks or running a server standalone");
     fuzzOpsCommand->add_option("--seeds", fuzzOpsArguments.seeds, "Range of seeds (A..B)")->capture_default_str();
     fuzzOpsCommand->add_flag("--log", fuzzOpsArguments.options.keepLog, "Print a timestamped event log");
     fuzzOpsCommand->add_flag("--json", fuzzOpsArguments.json, "Print JSON instead of text");
+#endif
 
     ModelCheckArguments modelCheckArguments;
     auto* modelCheckCommand =
@@ -520,7 +527,9 @@ int dispatch(int argc, char** argv) {
     if (*checkCommand) return checkTrace(recorded);
     if (*replayCommand) return replayInputs(inputs);
     if (*fuzzCommand) return fuzz(fuzzArguments, mutant);
+#if QS_LOCAL_CLUSTERS
     if (*fuzzOpsCommand) return fuzzOps(fuzzOpsArguments, mutant);
+#endif
     if (*modelCheckCommand) return modelCheck(modelCheckArguments);
     if (*compareCommand) return compareSystems(compareArguments);
     return list(what, folder);

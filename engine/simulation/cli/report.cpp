@@ -180,6 +180,7 @@ std::string toJson(const FuzzResult& r, const std::string& replay, double cpuSec
     return toPrintableJson(out);
 }
 
+#if QS_LOCAL_CLUSTERS
 std::string describe(const OperatorFuzzResult& r, const std::string& replay) {
     std::string out;
     for (const std::string& line : r.log)
@@ -228,6 +229,7 @@ std::string toJson(const OperatorFuzzResult& r, const std::string& replay, doubl
                                 {"failures", failures}};
     return toPrintableJson(out);
 }
+#endif
 
 std::string describe(const explorer::ModelCheckResult& e, const std::string& file) {
     const explorer::SearchStats& s = e.searchStats;

@@ -5,7 +5,9 @@
 
 #include "engine/simulation/fuzz/fuzz_campaign.h"
 #include "engine/simulation/model_check/model_checker.h"
+#if QS_LOCAL_CLUSTERS
 #include "engine/simulation/operator_fuzz/operator_fuzz.h"
+#endif
 
 namespace qs::campaign {
 
@@ -18,8 +20,10 @@ std::string describe(const FuzzResult& result, const std::string& replay);
 /// were saved.
 std::string toJson(const FuzzResult& result, const std::string& replay, double cpuSeconds, const std::string& folder);
 
+#if QS_LOCAL_CLUSTERS
 std::string describe(const OperatorFuzzResult& result, const std::string& replay);
 std::string toJson(const OperatorFuzzResult& result, const std::string& replay, double cpuSeconds);
+#endif
 
 /// Formats the model checker's result as text. `file` is the path of the saved counterexample, or empty if none was
 /// saved.

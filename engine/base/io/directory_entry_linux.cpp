@@ -9,6 +9,7 @@
 #include <array>
 #include <cerrno>
 #include <climits>
+#include <cstdio>
 #include <cstring>
 #include <deque>
 #include <utility>
@@ -72,6 +73,14 @@ bool DirectoryEntry::isInDirectory(const fs::path& path) const {
     struct stat other {};
     return ::fstatat(m_directory, ".", &own, 0) == 0 && ::stat(path.c_str(), &other) == 0 &&
            own.st_dev == other.st_dev && own.st_ino == other.st_ino;
+}
+
+bool DirectoryEntry::renameFile(const std::string& from, const std::string& to) const {
+    return ::renameat(m_directory, from.c_str(), m_directory, to.c_str()) == 0;
+}
+
+void DirectoryEntry::removeFile(const std::string& name) const {
+    ::unlinkat(m_directory, name.c_str(), 0);
 }
 
 DirectoryEntry::DirectoryEntry(DirectoryEntry&& other) noexcept

@@ -88,7 +88,7 @@ std::optional<Error> checkComponents(const fs::path& path, Rule rule) {
 }  // namespace
 
 /// In a user namespace, root's files appear to belong to another user. The owner of / identifies that user.
-bool isTrustedOwner(uid_t uid) {
+bool isTrustedOwner(std::uint32_t uid) {
     struct stat root {};
     return uid == ::geteuid() || uid == 0 || (::stat("/", &root) == 0 && uid == root.st_uid);
 }

@@ -1,0 +1,14 @@
+// Standard C++ cannot read the owner of a file, so no path is trusted. Only local clusters need these checks.
+#include "engine/base/io/trusted_path.h"
+
+namespace qs::io {
+
+std::optional<Error> checkTrustedPath(const std::filesystem::path& path) {
+    return Error{path.string(), "a build without local clusters cannot check who owns this path"};
+}
+
+std::optional<Error> checkDirectoryTreeOwnership(const std::filesystem::path& path) {
+    return checkTrustedPath(path);
+}
+
+}  // namespace qs::io

@@ -1,0 +1,41 @@
+// Operating system calls that exist only on Linux. platform_linux.cpp implements them. A build without local clusters
+// uses platform_portable.cpp instead, which needs only standard C++. The files in engine/base/io are split in the same
+// way.
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <memory>
+#include <string>
+
+#include "engine/base/result.h"
+
+namespace qs::platform {
+
+/// Whether this build includes quorumscope-replica and can run local clusters.
+/// Set by the CMake option QS_LOCAL_CLUSTERS.
+inline constexpr bool HasLocalClusters = QS_LOCAL_CLUSTERS;
+
+/// Returns the path of the running program, or an empty path if it is unknown.
+std::filesystem::path executablePath();
+
+/// The read-only contents of a file.
+struct MappedFile {
+    std::shared_ptr<const char> data;
+    std::size_t size = 0;
+};
+
+/// Maps a regular file into memory. The portable implementation reads the whole file instead. Errors name the path.
+Result<MappedFile> mapFile(const std::string& path);
+
+/// Makes the kernel kill the calling process when its parent dies. Exits immediately if the parent is no longer
+/// `parentPid`. Safe to call between fork() and exec(). Requires: HasLocalClusters.
+void exitWithParent(std::int64_t parentPid);
+
+/// Returns the flag for socket() and socketpair() that closes the socket on exec(), or 0 if there is no such flag.
+int closeOnExecSocketFlag();
+
+/// Returns true if the peer of a Unix domain socket is known to belong to the current user.
+bool isPeerSameUser(int socket);
+
+}  // namespace qs::platform
