@@ -280,7 +280,7 @@
     </message>
     <message>
         <source>Disk syncs on node %1 are held until released</source>
-        <translation>节点 %1 的刷盘已被拦截，需手动放行</translation>
+        <translation>节点 %1 的刷盘已被暂扣，需手动放行</translation>
     </message>
     <message>
         <source>Node %1 is out of file descriptors and will crash on open()</source>
@@ -300,7 +300,7 @@
     </message>
     <message>
         <source>%1 from %2 to %3 is held</source>
-        <translation>从 %2 发往 %3 的 %1 已被拦截</translation>
+        <translation>从 %2 发往 %3 的 %1 已被暂扣</translation>
     </message>
     <message>
         <source>Messages from %1 to %2 are delayed by %3</source>
@@ -392,7 +392,7 @@
     </message>
     <message>
         <source>Manual delivery: all messages and timers are held</source>
-        <translation>手动投递：所有消息和定时器均已被拦截</translation>
+        <translation>手动投递：所有消息和定时器均已被暂扣</translation>
     </message>
 </context>
 <context>
@@ -932,7 +932,7 @@
     </message>
     <message>
         <source>Messages are held</source>
-        <translation>消息被拦截</translation>
+        <translation>消息被暂扣</translation>
     </message>
     <message>
         <source>Messages on %1 are held until released.</source>
@@ -940,11 +940,11 @@
     </message>
     <message>
         <source>Hold released</source>
-        <translation>已解除拦截</translation>
+        <translation>已解除暂扣</translation>
     </message>
     <message>
         <source>Messages on %1 are no longer held.</source>
-        <translation>%1 上的消息不再被拦截。</translation>
+        <translation>%1 上的消息不再被暂扣。</translation>
     </message>
     <message>
         <source>Node %1 crashed on a disk error</source>
@@ -2337,7 +2337,7 @@
     </message>
     <message>
         <source>link %1→%2 held</source>
-        <translation>链路 %1→%2 消息被拦截</translation>
+        <translation>链路 %1→%2 消息被暂扣</translation>
     </message>
     <message>
         <source>link %1→%2 delayed</source>
@@ -5038,7 +5038,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>W&amp;ithhold the best candidate&apos;s votes</source>
-        <translation>拦截最佳候选节点的选票(&amp;I)</translation>
+        <translation>暂扣最佳候选节点的选票(&amp;I)</translation>
     </message>
     <message>
         <source>F&amp;reeze leader</source>
@@ -5102,7 +5102,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Hold the best candidate&apos;s votes until another node wins</source>
-        <translation>拦截最佳候选节点的选票，直到其他节点当选</translation>
+        <translation>暂扣最佳候选节点的选票，直到其他节点当选</translation>
     </message>
     <message>
         <source>Disarm the fault trigger</source>
@@ -5290,7 +5290,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>A hierarchical quorum needs more than half of the weight in a majority of the groups. Scenario option: groups=</source>
-        <translation>分层多数派要求在超过半数的分组中，各获得超过一半的权重。场景选项：groups=</translation>
+        <translation>分层 Quorum 要求在超过半数的分组中，各获得超过一半的权重。场景选项：groups=</translation>
     </message>
     <message>
         <source>ZAB</source>
@@ -5493,7 +5493,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>hold</source>
-        <translation>拦截</translation>
+        <translation>暂扣</translation>
     </message>
     <message>
         <source>delay</source>
@@ -5605,11 +5605,11 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>hold syncs</source>
-        <translation>拦截刷盘</translation>
+        <translation>暂扣刷盘</translation>
     </message>
     <message>
         <source>complete the held sync</source>
-        <translation>放行被拦截的刷盘操作</translation>
+        <translation>放行被暂扣的刷盘操作</translation>
     </message>
     <message>
         <source>short writes</source>
@@ -5788,15 +5788,15 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>Leader %1 is disconnected. Votes from the best candidate, node %2, are held until another node wins.</source>
-        <translation>Leader（节点 %1）的连接已断开。最佳候选节点 %2 发出的选票将被拦截，直到其他节点当选。</translation>
+        <translation>Leader（节点 %1）的连接已断开。最佳候选节点 %2 发出的选票将被暂扣，直到其他节点当选。</translation>
     </message>
     <message>
         <source>Votes from the best candidate, node %1, are held until another node wins.</source>
-        <translation>最佳候选节点 %1 的选票将被拦截，直到其他节点当选。</translation>
+        <translation>最佳候选节点 %1 的选票将被暂扣，直到其他节点当选。</translation>
     </message>
     <message>
         <source>Votes from node %1 are held until another node wins.</source>
-        <translation>拦截节点 %1 的选票，直到其他节点当选。</translation>
+        <translation>暂扣节点 %1 的选票，直到其他节点当选。</translation>
     </message>
 </context>
 <context>
@@ -6241,7 +6241,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>The message has already arrived and cannot be held.</source>
-        <translation>消息已到达，无法拦截。</translation>
+        <translation>消息已到达，无法暂扣。</translation>
     </message>
     <message>
         <source>The message is already blocked.</source>
@@ -6249,11 +6249,11 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>This message is not held. It is queued behind another message.</source>
-        <translation>该消息未被拦截，只是排在另一条消息之后。</translation>
+        <translation>该消息未被暂扣，只是排在另一条消息之后。</translation>
     </message>
     <message>
         <source>This item is not held.</source>
-        <translation>该项未被拦截。</translation>
+        <translation>该项未被暂扣。</translation>
     </message>
     <message>
         <source>The message has already arrived and cannot be dropped.</source>
@@ -6320,7 +6320,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>held, next</source>
-        <translation>已拦截，位于队首</translation>
+        <translation>已暂扣，位于队首</translation>
     </message>
     <message>
         <source>queued</source>
@@ -6340,7 +6340,7 @@ Select one of the last two items in the Partition menu.</source>
     </message>
     <message>
         <source>held</source>
-        <translation>已拦截</translation>
+        <translation>已暂扣</translation>
     </message>
 </context>
 <context>
@@ -6393,7 +6393,7 @@ Select one of the last two items in the Partition menu.</source>
     <name>InboxPanel</name>
     <message>
         <source>&amp;Manual delivery: hold every message</source>
-        <translation>手动投递：拦截每条消息(&amp;M)</translation>
+        <translation>手动投递：暂扣每条消息(&amp;M)</translation>
     </message>
 </context>
 <context>
@@ -7150,7 +7150,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>It reconnected with a new session at %1.</source>
-        <translation>该客户端于 %1以新会话重新连接。</translation>
+        <translation>该客户端已使用新会话重连（%1）。</translation>
     </message>
     <message>
         <source>data &quot;%1&quot;</source>
@@ -7488,7 +7488,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Ho&amp;ld</source>
-        <translation>拦截(&amp;L)</translation>
+        <translation>暂扣(&amp;L)</translation>
     </message>
     <message>
         <source>&amp;Release</source>
@@ -7508,7 +7508,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Messages and timers are processed automatically. You can also deliver, fire or hold them.</source>
-        <translation>消息和定时器会自动处理。也可以手动投递、触发或拦截。</translation>
+        <translation>消息和定时器会自动处理。也可以手动投递、触发或暂扣。</translation>
     </message>
     <message>
         <source>&amp;Fire</source>
@@ -9419,7 +9419,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>holding</source>
-        <translation>正在拦截</translation>
+        <translation>正在暂扣</translation>
     </message>
     <message>
         <source>released</source>
@@ -9707,7 +9707,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>already held</source>
-        <translation>已处于拦截状态</translation>
+        <translation>已处于暂扣状态</translation>
     </message>
     <message>
         <source>only PROPOSAL, INFORM and WRITE messages carry a path</source>
@@ -9715,11 +9715,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>no matching hold rule exists</source>
-        <translation>没有匹配的拦截规则</translation>
+        <translation>没有匹配的暂扣规则</translation>
     </message>
     <message>
         <source>nothing is held</source>
-        <translation>没有被拦截的消息</translation>
+        <translation>没有被暂扣的消息</translation>
     </message>
     <message>
         <source>no matching message is at the head of its connection&apos;s queue</source>
@@ -10476,7 +10476,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Manual delivery: &amp;hold every message</source>
-        <translation>手动投递：拦截每条消息(&amp;H)</translation>
+        <translation>手动投递：暂扣每条消息(&amp;H)</translation>
     </message>
     <message>
         <source>Pau&amp;se at each caption</source>
@@ -13228,7 +13228,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>messages held</source>
-        <translation>消息被拦截</translation>
+        <translation>消息被暂扣</translation>
     </message>
     <message>
         <source>released</source>
@@ -13705,7 +13705,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Hold messages from %1 to %2</source>
-        <translation>拦截 %1 发往 %2 的消息</translation>
+        <translation>暂扣 %1 发往 %2 的消息</translation>
     </message>
     <message>
         <source>Release messages</source>
@@ -13713,7 +13713,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>Deliver next held message</source>
-        <translation>投递下一条被拦截的消息</translation>
+        <translation>投递下一条被暂扣的消息</translation>
     </message>
     <message>
         <source>Remove delay</source>
@@ -13820,7 +13820,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>syncs held</source>
-        <translation>刷盘被拦截</translation>
+        <translation>刷盘被暂扣</translation>
     </message>
     <message>
         <source>fd limit hit</source>
@@ -13848,7 +13848,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>%1→%2 held: %3</source>
-        <translation>%1→%2 已拦截：%3</translation>
+        <translation>%1→%2 已暂扣：%3</translation>
     </message>
     <message>
         <source>%1→%2 +%3 ms</source>
@@ -14004,7 +14004,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>This message is held or its link is cut. Delivery resumes when the fault is cleared.</source>
-        <translation>该消息已被拦截，或所在链路已切断。故障清除后将继续投递。</translation>
+        <translation>该消息已被暂扣，或所在链路已切断。故障清除后将继续投递。</translation>
     </message>
     <message>
         <source>Waiting for manual delivery.</source>
@@ -14288,11 +14288,11 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>holding %1 on link %2-&gt;%3</source>
-        <translation>开始拦截链路 %2-&gt;%3 上的 %1</translation>
+        <translation>开始暂扣链路 %2-&gt;%3 上的 %1</translation>
     </message>
     <message>
         <source>no longer holding %1 on link %2-&gt;%3</source>
-        <translation>停止拦截链路 %2-&gt;%3 上的 %1</translation>
+        <translation>停止暂扣链路 %2-&gt;%3 上的 %1</translation>
     </message>
     <message>
         <source>link %1-&gt;%2 no longer delayed</source>
@@ -14352,7 +14352,7 @@ token (czxid) %4</source>
     </message>
     <message>
         <source>message #%1 held</source>
-        <translation>消息 #%1 被拦截</translation>
+        <translation>消息 #%1 被暂扣</translation>
     </message>
     <message>
         <source>message #%1 released</source>

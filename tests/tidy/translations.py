@@ -23,8 +23,8 @@ PATTERN = re.compile(r'\btr(Plural)?\(\s*' + LITERAL + r'|(//:.*)|//.*')
 # lupdate options for each language. English needs only the plural forms.
 LANGUAGES = {"zh_CN": [], "en": ["-pluralonly"]}
 # Terms that translations must avoid, mapped to the preferred terms.
-PREFERRED_TERMS = {"计时器": "定时器", "模型之外": "超出模型", "投票者": "投票节点", "少用": "高级", "扣住": "拦截",
-            "扣留": "拦截"}
+PREFERRED_TERMS = {"计时器": "定时器", "模型之外": "超出模型", "投票者": "投票节点", "少用": "高级", "扣住": "暂扣",
+            "扣留": "暂扣"}
 
 
 def lupdate():

@@ -9,7 +9,7 @@
 
 namespace qs::app {
 
-/// The environment variable that holds zoo.cfg lines in addition to those of --set. Unlike a command line, the
+/// The environment variable with extra zoo.cfg lines, which supplement --set. Unlike a command line, the
 /// environment of a process is not visible to other users.
 inline constexpr const char* ConfigLinesVariable = "QUORUMSCOPE_SET";
 

@@ -84,8 +84,7 @@ void CaptionController::refreshLater() {
     if (m_index.isLive() && !m_timer.isActive()) m_timer.start(CaptionRefreshMs);
 }
 
-/// Counts the explanation only if it differs from the previous one, because consecutive events often share the same
-/// explanation.
+/// The reading time includes the explanation only if it has changed, because consecutive events often share one.
 int CaptionController::readingTimeMs(const CaptionParts& newText, const CaptionParts& before) {
     int out = MinEventMs;
     for (const QChar character : newText.title + newText.description +

@@ -51,8 +51,8 @@ public:
     const std::vector<PlacedCard>& cards() const { return m_cards; }
     /// Returns the number of messages whose cards did not fit. The Messages panel still lists them.
     int omittedMessageCount() const { return m_omittedMessageCount; }
-    /// Returns true if the card belongs to the highlighted message, or to a message that the caption describes while
-    /// viewing history.
+    /// Returns true if the card belongs to the highlighted message. When the user is viewing history, the messages that
+    /// the caption describes are also highlighted.
     bool isHighlighted(const PlacedCard& card) const;
     /// Returns the message whose card contains the point, or null.
     const InFlightMessage* messageAt(QPointF scene) const;

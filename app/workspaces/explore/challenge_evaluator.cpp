@@ -22,7 +22,8 @@ void ChallengeEvaluator::apply(const trace::Record& r) {
     if (issued && issued->source == trace::CommandSource::User) ++m_moveCount;
     if (!m_isValueChosen) m_hadTooManyDown = m_hadTooManyDown || m_down.size() > 1;
     const auto* dropped = trace::as<trace::MessageDropped>(r);
-    if (dropped && dropped->reason == trace::DropReason::DroppedByCommand && !m_isValueChosen) m_hasLostMessage = true;
+    if (dropped && dropped->reason == trace::DropReason::DroppedByCommand && !m_isValueChosen)
+        m_hasDroppedMessage = true;
     if (trace::as<trace::ValueChosen>(r)) m_isValueChosen = true;
     if (trace::as<trace::MessageReceived>(r) && !m_isValueChosen) ++m_deliveredCount;
 }
@@ -32,7 +33,7 @@ ChallengeEvaluator::Verdict ChallengeEvaluator::evaluate() {
     const bool isCorrectPaxos = m_index.settings().variant == ProtocolVariant::None;
     if (m_kind == Challenge::Kind::PreventProgress) {
         // Too many failed nodes or a dropped message could stall Paxos forever, which would make the challenge trivial.
-        if (m_hadTooManyDown || m_hasLostMessage) return Verdict::Invalid;
+        if (m_hadTooManyDown || m_hasDroppedMessage) return Verdict::Invalid;
         return m_isValueChosen ? Verdict::Lost : Verdict::InProgress;
     }
     if (isCorrectPaxos && paxos.hasLostAcceptorState()) return Verdict::Invalid;

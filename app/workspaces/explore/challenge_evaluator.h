@@ -33,7 +33,7 @@ public:
     /// Returns the number of messages delivered before a value was first chosen.
     int deliveredMessageCount() const { return m_deliveredCount; }
     /// Returns true if a message between two running nodes was dropped before a value was chosen.
-    bool hasDroppedMessage() const { return m_hasLostMessage; }
+    bool hasDroppedMessage() const { return m_hasDroppedMessage; }
     /// Returns the number of commands that the user has issued.
     int moveCount() const { return m_moveCount; }
     /// Returns a model of the run's current state, which is the starting point of the solver's search.
@@ -50,7 +50,7 @@ private:
     std::uint64_t m_processedRecords = 0;
     NodeSet m_down;  ///< Nodes that were running and are now crashed or frozen.
     bool m_hadTooManyDown = false;
-    bool m_hasLostMessage = false;
+    bool m_hasDroppedMessage = false;
     int m_deliveredCount = 0;
     int m_moveCount = 0;
     bool m_isValueChosen = false;

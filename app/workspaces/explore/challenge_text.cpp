@@ -61,11 +61,11 @@ QString ChallengeText::describeDelivery(const explorer::PaxosMove& move, NodeSet
     return (isReply ? tr("Deliver %1 from %2") : tr("Deliver %1 to %2")).arg(message, nodesPhrase(acceptors, tables));
 }
 
-QString ChallengeText::describeMove(const explorer::PaxosMove& describeMove, const trace::Tables& tables) {
-    const QString node = nodePhrase(describeMove.node, tables);
-    switch (describeMove.kind) {
+QString ChallengeText::describeMove(const explorer::PaxosMove& move, const trace::Tables& tables) {
+    const QString node = nodePhrase(move.node, tables);
+    switch (move.kind) {
         case explorer::PaxosMove::Kind::Propose:
-            return tr("Have %2 propose %1").arg(toQString(describeMove.value), node);
+            return tr("Have %2 propose %1").arg(toQString(move.value), node);
         case explorer::PaxosMove::Kind::Retransmit:
             return tr("Fire the retransmission timer on %1").arg(node);
         case explorer::PaxosMove::Kind::Crash:
@@ -75,7 +75,7 @@ QString ChallengeText::describeMove(const explorer::PaxosMove& describeMove, con
         case explorer::PaxosMove::Kind::Deliver:
             break;
     }
-    return describeMoves({describeMove}, tables).join(QString());
+    return describeMoves({move}, tables).join(QString());
 }
 
 QStringList ChallengeText::describeMoves(const std::vector<explorer::PaxosMove>& moves, const trace::Tables& tables) {

@@ -22,7 +22,7 @@ public:
     /// Explains why the previous attempt failed.
     static QString previousFailureExplanation(const Challenge::DefeatReason& failure, const trace::Tables& tables);
     /// Formats the move as an instruction to the player, without a final period.
-    static QString describeMove(const explorer::PaxosMove& describeMove, const trace::Tables& tables);
+    static QString describeMove(const explorer::PaxosMove& move, const trace::Tables& tables);
     /// Formats the moves one per line. Consecutive deliveries of the same message type and ballot share a line.
     static QStringList describeMoves(const std::vector<explorer::PaxosMove>& moves, const trace::Tables& tables);
 

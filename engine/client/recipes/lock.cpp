@@ -14,7 +14,7 @@ using client::Verb;
 namespace {
 
 /// The part of a znode name between the client name and the sequence number.
-constexpr std::string_view Marker = "__lock__";
+constexpr std::string_view KazooLockMarker = "__lock__";
 /// Appears in the name of every znode in the queue, including kazoo's readers.
 constexpr std::string_view CommonMarker = "lock__";
 
@@ -29,7 +29,7 @@ void Lock::begin(Actions& out) {
     m_ownZnode.clear();
     m_stage = Stage::Creating;
     sendRequest({.verb = Verb::Create,
-                 .path = childPath(clientName() + std::string(Marker)),
+                 .path = childPath(clientName() + std::string(KazooLockMarker)),
                  .data = clientName(),
                  .ephemeral = true,
                  .sequential = true},
@@ -101,7 +101,7 @@ void Lock::onChildren(const std::vector<std::string>& names, Actions& out) {
             queue.emplace_back(contender->sequenceNumber, name);
     }
     std::ranges::sort(queue);
-    const std::string own = clientName() + std::string(Marker);
+    const std::string own = clientName() + std::string(KazooLockMarker);
     const auto position = std::ranges::find_if(queue, [&](const auto& each) {
         return m_ownZnode.empty() ? each.second.starts_with(own) : each.second == m_ownZnode;
     });

@@ -81,7 +81,7 @@ void Leader::send(NodeId to, const QuorumPacket& packet, Effects& out) {
     if (it != m_learners.end() && it->second.stage == LearnerStage::Synced) sendTo(to, it->second, packet, out);
 }
 
-std::uint32_t Leader::connectionOf(NodeId learner) const {
+std::uint32_t Leader::connectionIdOf(NodeId learner) const {
     const auto it = m_learners.find(learner);
     return it == m_learners.end() ? 0 : it->second.connection;
 }

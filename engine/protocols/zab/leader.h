@@ -29,7 +29,7 @@ public:
     void stop(Effects& out);
 
     /// Returns the number of the learner's quorum connection, or 0 if there is none.
-    std::uint32_t connectionOf(NodeId learner) const;
+    std::uint32_t connectionIdOf(NodeId learner) const;
 
     const std::optional<Text>& failureReason() const { return m_failure; }
     /// Returns a vote for the learner that must lead next because its history is ahead of this leader's, or nullopt if

@@ -196,9 +196,9 @@ void Learner::onTrunc(Core& core, const Trunc& m, Effects& out) {
     if (m_stage != Stage::Promised) return rejectPacket(makeText<Phrase::PacketOutOfOrder>("TRUNC"));
     if (!checkEnsembleId(core, m.ensembleId, out)) return;
     if (!QS_MUTANT(SyncKeepsTail)) {
-        // The base snapshot of the history is normally committed, so a leader that truncates below it has lost data and
-        // must not be followed. The exception is a base snapshot received from a leader that was not yet serving. If
-        // recovery loaded only part of the log, the replica must first reload the whole log.
+        // A leader that truncates below the base snapshot has lost committed data, so the learner refuses to follow it.
+        // Truncation is allowed if that snapshot came from a leader that was not yet serving, because it may be
+        // uncommitted. If recovery loaded only part of the log, the replica must first reload the whole log.
         if (core.canTruncateAfterReload(m.zxid))
             out.push_back(RestartReplica{RestartReplica::HistorySource::FullHistory});
         if (m.zxid < core.history().baseSnapshot().zxid()) {

@@ -19,7 +19,7 @@ inline constexpr std::size_t DigestBytes = 12;    ///< length of a TxnDigest
 
 /// Transaction types and their record layouts.
 enum class TxnType : std::int32_t {
-    CloseSession = -11,   ///< vector ustring paths; omitted before ZooKeeper 3.6 or if closeSessionTxn.enabled=false
+    CloseSession = -11,   ///< The deleted paths; omitted before ZooKeeper 3.6 or if closeSessionTxn.enabled=false
     CreateSession = -10,  ///< i32 timeout in ms
     Error = -1,           ///< i32 code; never followed by a digest
     Create = 1,     ///< ustring path, buffer data, vector ACL, bool ephemeral, i32 parentCversion (absent in logs of
