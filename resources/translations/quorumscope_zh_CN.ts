@@ -1934,10 +1934,6 @@
         <translation>被拒绝：节点只读</translation>
     </message>
     <message>
-        <source>committed</source>
-        <translation>已提交</translation>
-    </message>
-    <message>
         <source>done</source>
         <translation>完成</translation>
     </message>
@@ -1970,10 +1966,6 @@
         <translation>写入已确认，但随后丢失</translation>
     </message>
     <message>
-        <source>committed; session lost</source>
-        <translation>已提交；会话已失效</translation>
-    </message>
-    <message>
         <source>session lost</source>
         <translation>会话已失效</translation>
     </message>
@@ -1983,8 +1975,16 @@
         <translation>已冻结</translation>
     </message>
     <message>
-        <source>committed before cut</source>
-        <translation>链路切断前已提交</translation>
+        <source>written</source>
+        <translation>已写入</translation>
+    </message>
+    <message>
+        <source>written; session lost</source>
+        <translation>已写入；会话已失效</translation>
+    </message>
+    <message>
+        <source>written before cut</source>
+        <translation>链路切断前已写入</translation>
     </message>
 </context>
 <context>
@@ -3477,7 +3477,7 @@ NODES：节点 ID、以逗号分隔的多个 ID、leader 或 all
         <translation>%1：最近丢失的写入</translation>
     </message>
     <message>
-        <source>Each point represents one node at one distance setting.</source>
+        <source>Each point represents one node at one network latency.</source>
         <translation>每个数据点对应一个节点在某种距离设置下的测量结果。</translation>
     </message>
     <message>
@@ -4535,10 +4535,6 @@ is running</source>
         <translation>临时顺序</translation>
     </message>
     <message>
-        <source>Container: deleted with its last child</source>
-        <translation>容器：最后一个子节点删除后自动删除</translation>
-    </message>
-    <message>
         <source>TTL: expires if unmodified and childless</source>
         <translation>TTL：无子节点且一段时间未修改时自动删除</translation>
     </message>
@@ -4585,6 +4581,10 @@ is running</source>
     <message>
         <source>Creates %1.</source>
         <translation>将创建 %1。</translation>
+    </message>
+    <message>
+        <source>Container: deleted after its last child</source>
+        <translation>容器：最后一个子节点删除后自动删除</translation>
     </message>
 </context>
 <context>
@@ -6492,10 +6492,6 @@ Select one of the last two items in the Partition menu.</source>
         <translation>返回课程</translation>
     </message>
     <message>
-        <source>The lesson files are not installed.</source>
-        <translation>未安装课程文件。</translation>
-    </message>
-    <message>
         <source>Select a question, predict the answer, then watch the simulation. Press F5 for presenter mode.</source>
         <translation>选择一个问题，先预测答案，再通过模拟验证。按 F5 可进入演示模式。</translation>
     </message>
@@ -6782,7 +6778,7 @@ Select one of the last two items in the Partition menu.</source>
         <translation>客户端正在连接。</translation>
     </message>
     <message>
-        <source>There are no candidates yet. Leader elections run by any program appear here automatically.</source>
+        <source>There are no candidates yet. Elections started by any client appear here automatically.</source>
         <translation>尚无候选者。任何程序发起的 Leader 选举都会自动显示在这里。</translation>
     </message>
     <message>
@@ -8766,14 +8762,6 @@ token (czxid) %4</source>
         <translation>epoch 低于 acceptedEpoch</translation>
     </message>
     <message>
-        <source>the vote is not from a voter</source>
-        <translation>选票并非来自投票节点</translation>
-    </message>
-    <message>
-        <source>no election is in progress</source>
-        <translation>当前没有进行选举</translation>
-    </message>
-    <message>
         <source>node %1 acknowledged NEWLEADER for epoch %2, but has epoch %3 on disk</source>
         <translation>节点 %1 确认了 epoch %2 的 NEWLEADER，但磁盘上记录的是 epoch %3</translation>
     </message>
@@ -8992,10 +8980,6 @@ token (czxid) %4</source>
     <message>
         <source>nodes %1 have been fault-free since %2, but node %3 has not responded to a request received at %4</source>
         <translation>节点 %1 自 %2 起无故障，但节点 %3 仍未响应 %4 时收到的请求</translation>
-    </message>
-    <message>
-        <source>node %1 served version %2 of %3 after serving the newer version %4</source>
-        <translation>节点 %1 上 %3 的版本从较新的 %4 回退到了 %2</translation>
     </message>
     <message>
         <source>node %1 acknowledged version %2 of %3 without having that version or a newer one on disk</source>
@@ -10376,6 +10360,18 @@ token (czxid) %4</source>
     <message>
         <source>replaced with the disk of node %1</source>
         <translation>已换为节点 %1 的磁盘</translation>
+    </message>
+    <message>
+        <source>the sender or the candidate is not a voter</source>
+        <translation>发送方或候选节点不是投票节点</translation>
+    </message>
+    <message>
+        <source>neither node is LOOKING</source>
+        <translation>双方均不处于 LOOKING 状态</translation>
+    </message>
+    <message>
+        <source>node %1 stored version %2 of %3, replacing the newer version %4</source>
+        <translation>节点 %1 存储了 %3 的版本 %2，覆盖了更新的版本 %4</translation>
     </message>
 </context>
 <context>
@@ -11897,6 +11893,10 @@ token (czxid) %4</source>
         <source>Saved: %1</source>
         <translation>已保存：%1</translation>
     </message>
+    <message>
+        <source>This build has no local clusters, which require Linux.</source>
+        <translation>此构建不包含本地集群功能，该功能仅支持 Linux。</translation>
+    </message>
 </context>
 <context>
     <name>RunUntilDialog</name>
@@ -12936,8 +12936,8 @@ token (czxid) %4</source>
         <translation>没有匹配的结果。</translation>
     </message>
     <message>
-        <source>The lesson files are not installed.</source>
-        <translation>未安装课程文件。</translation>
+        <source>This build has no local clusters, which require Linux.</source>
+        <translation>此构建不包含本地集群功能，该功能仅支持 Linux。</translation>
     </message>
 </context>
 <context>
@@ -14659,16 +14659,6 @@ token (czxid) %4</source>
         </translation>
     </message>
     <message>
-        <source>cannot reach node %1; storing writes for it (hinted handoff)</source>
-        <translation>节点 %1 不可达，正在暂存发往该节点的写入（Hinted Handoff）</translation>
-    </message>
-    <message numerus="yes">
-        <source>can reach node %1 again; replaying %n write(s) (hinted handoff)</source>
-        <translation>
-            <numerusform>节点 %1 恢复可达，正在重放 %n 次写入（Hinted Handoff）</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>rejected a request: %1</source>
         <translation>拒绝请求：%1</translation>
     </message>
@@ -14900,6 +14890,16 @@ token (czxid) %4</source>
     <message>
         <source>%1  node %2  %3</source>
         <translation>%1  节点 %2  %3</translation>
+    </message>
+    <message>
+        <source>cannot reach node %1</source>
+        <translation>节点 %1 不可达</translation>
+    </message>
+    <message numerus="yes">
+        <source>can reach node %1 again; hinted handoff for %n znode(s)</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
     </message>
 </context>
 <context>

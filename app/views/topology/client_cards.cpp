@@ -92,7 +92,7 @@ QString responseText(const PlacedClient& client, bool isPaused) {
             break;
     }
     if (last.getResult) return readResultText(*last.getResult);
-    return isWrite(last.request.verb) ? CardText::tr("committed") : CardText::tr("done");
+    return isWrite(last.request.verb) ? CardText::tr("written") : CardText::tr("done");
 }
 
 QString cardTitle(const PlacedClient& client) {
@@ -122,7 +122,7 @@ ClientCard cardOf(const PlacedClient& client, const ClientCardContext& context) 
         return out;
     }
     if (client.sessionLostAt) {
-        out.responseText = isWritten && !client.lastRequest->request.ephemeral ? CardText::tr("committed; session lost")
+        out.responseText = isWritten && !client.lastRequest->request.ephemeral ? CardText::tr("written; session lost")
                                                                                : CardText::tr("session lost");
         out.status = CardResponseStatus::Failure;
         return out;
@@ -135,7 +135,7 @@ ClientCard cardOf(const PlacedClient& client, const ClientCardContext& context) 
     // Label a write that completed before the last link cut. Otherwise the user might think that the write succeeded
     // during the partition.
     if (isWritten && client.lastRequest->respondedAt < context.lastLinkCutTime) {
-        out.responseText = CardText::tr("committed before cut");
+        out.responseText = CardText::tr("written before cut");
         out.status = CardResponseStatus::Outdated;
         return out;
     }

@@ -249,7 +249,7 @@ private:
                                                      renderImage(plots, PlotHeight));
         }
         return out.isEmpty() ? out
-                             : out + paragraph(tr("Each point represents one node at one distance setting."), "muted");
+                             : out + paragraph(tr("Each point represents one node at one network latency."), "muted");
     }
 
     QString reproductionSteps() const {

@@ -72,7 +72,7 @@ public:
             m_out.placeholderText =
                 m_isBuiltIn ? (isElection() ? tr("The candidates are connecting.") : tr("The clients are connecting."))
                 : isElection()
-                    ? tr("There are no candidates yet. Leader elections run by any program appear here automatically.")
+                    ? tr("There are no candidates yet. Elections started by any client appear here automatically.")
                     : tr("No client has requested a lock yet. Locks used by any program appear here automatically.");
             return m_out;
         }

@@ -327,8 +327,8 @@ public:
         return e.count == 0 ? tr("found no znodes on disk") : trPlural("loaded %n znode(s) from disk", e.count);
     }
     Description operator()(const HandoffChanged& e) const {
-        if (e.unreachable) return tr("cannot reach node %1; storing writes for it (hinted handoff)", e.peer);
-        return trPlural("can reach node %1 again; replaying %n write(s) (hinted handoff)", e.pending, e.peer);
+        if (e.unreachable) return tr("cannot reach node %1", e.peer);
+        return trPlural("can reach node %1 again; hinted handoff for %n znode(s)", e.pending, e.peer);
     }
     Description operator()(const RequestDeclined& e) const { return tr("rejected a request: %1", phrase(e.reason)); }
 

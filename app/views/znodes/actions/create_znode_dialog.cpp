@@ -77,7 +77,7 @@ void CreateZnodeDialog::fillModes() {
     add(tr("Persistent sequential: the leader appends a number"), CreateMode::PersistentSequential);
     add(tr("Ephemeral: deleted when your session ends"), CreateMode::Ephemeral);
     add(tr("Ephemeral sequential"), CreateMode::EphemeralSequential);
-    add(tr("Container: deleted with its last child"), CreateMode::Container);
+    add(tr("Container: deleted after its last child"), CreateMode::Container);
     add(tr("TTL: expires if unmodified and childless"), CreateMode::Ttl);
     add(tr("TTL sequential"), CreateMode::TtlSequential);
 }

@@ -64,7 +64,7 @@ private slots:
         const auto row = [](int what, const QString& text, CardResponseStatus sign) {
             QTest::addRow("%s", qPrintable(text)) << what << text << static_cast<int>(sign);
         };
-        row(0, u"committed"_s, CardResponseStatus::Success);
+        row(0, u"written"_s, CardResponseStatus::Success);
         row(1, u"pending"_s, CardResponseStatus::Pending);
         row(2, u"outcome unknown"_s, CardResponseStatus::Unknown);
         row(3, u"refused: no quorum"_s, CardResponseStatus::Failure);
@@ -98,9 +98,9 @@ private slots:
     void labelsWriteCommittedBeforeCut() {
         const VirtualTime cutAt = Now - VirtualTime::ofMs(500);
         std::vector before{client("ada", Now - VirtualTime::ofMs(1000))};
-        QCOMPARE(extractClientCards(before, {Now, false, {}, cutAt}, {}).at(0).responseText, u"committed before cut"_s);
+        QCOMPARE(extractClientCards(before, {Now, false, {}, cutAt}, {}).at(0).responseText, u"written before cut"_s);
         std::vector after{client("ada")};
-        QCOMPARE(extractClientCards(after, {Now, false, {}, cutAt}, {}).at(0).responseText, u"committed"_s);
+        QCOMPARE(extractClientCards(after, {Now, false, {}, cutAt}, {}).at(0).responseText, u"written"_s);
     }
 
     void showsRefusalUntilClientIsServedAgain() {
@@ -127,7 +127,7 @@ private slots:
         QVERIFY(cardsOf({ada}).empty());
         ada.sessionLostAt = VirtualTime::ofMs(8000);
         const ClientCard card = cardsOf({ada}).at(0);
-        QCOMPARE(card.responseText, u"committed; session lost"_s);
+        QCOMPARE(card.responseText, u"written; session lost"_s);
         QCOMPARE(static_cast<int>(card.status), static_cast<int>(CardResponseStatus::Failure));
         ada.connectedSince = VirtualTime::ofMs(11'000);
         QVERIFY(cardsOf({ada}).empty());

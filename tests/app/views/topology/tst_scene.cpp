@@ -108,7 +108,7 @@ private slots:
         responseAfter({}, 3000);
         QCOMPARE(
             responseAfter({u"client ada at leader"_s, u"hold PROPOSAL 3->2"_s, u"client ada: create /paid"_s}, 500),
-            u"committed"_s);
+            u"written"_s);
         QCOMPARE(responseAfter({u"kill all"_s, u"disk 1 wipe"_s, u"restart 1,2"_s}, 2000),
                  u"acknowledged, then lost"_s);
     }
