@@ -101,7 +101,10 @@ if(QS_LOCAL_CLUSTERS)
 endif()
 
 # These targets mostly parse and format text and are not on a hot path. -O1 compiles much faster than -O2.
+# GCC 13 and later imply -munroll-only-small-loops at -O2, and reject a precompiled header if that option differs.
+include(CheckCXXCompilerFlag)
+check_cxx_compiler_flag(-munroll-only-small-loops QS_HAS_UNROLL_OPTION)
 foreach(target engine_zookeeper_config engine_trace_command engine_trace_text engine_server_replay
                engine_simulation_scenario engine_simulation_cli ${programs})
-  target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
+  target_compile_options(${target} PRIVATE "$<$<CONFIG:Release>:-O1;$<$<BOOL:${QS_HAS_UNROLL_OPTION}>:-munroll-only-small-loops>>")
 endforeach()

@@ -122,7 +122,10 @@ Result<std::unique_ptr<QFile>> lockFile(const QString& path) {
     const int fd = ::open(QFile::encodeName(path).constData(), O_CREAT | O_RDWR | O_CLOEXEC | O_NOFOLLOW, 0600);
     if (fd < 0) return fileError(path, QString::fromLocal8Bit(std::strerror(errno)));
     auto file = std::make_unique<QFile>();
-    file->open(fd, QIODevice::ReadOnly, QFile::AutoCloseHandle);
+    if (!file->open(fd, QIODevice::ReadOnly, QFile::AutoCloseHandle)) {
+        ::close(fd);
+        return fileError(path, file->errorString());
+    }
     if (::flock(fd, LOCK_EX | LOCK_NB) == 0) return file;
     return fileError(path, errno == EWOULDBLOCK ? InUse : QString::fromLocal8Bit(std::strerror(errno)));
 }

@@ -1,5 +1,7 @@
 #include "engine/client/recipes/znode_watcher.h"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 
 #include "engine/base/format.h"

@@ -1,5 +1,7 @@
 #include "engine/server/net/stream.h"
 
+#include <fmt/ranges.h>
+
 #include <sys/ioctl.h>
 
 #include <algorithm>

@@ -1,5 +1,7 @@
 #include "engine/server/replica/admin_commands.h"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <array>
 #include <limits>

@@ -2,6 +2,8 @@
 // phase that follows, all members must serve again.
 #include <algorithm>
 
+#include <fmt/ranges.h>
+
 #include "engine/base/format.h"
 #include "engine/simulation/operator_fuzz/operator_actions.h"
 #include "engine/simulation/operator_fuzz/synthetic_data_dir.h"

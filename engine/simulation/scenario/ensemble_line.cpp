@@ -1,5 +1,7 @@
 #include "engine/simulation/scenario/ensemble_line.h"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 
 #include "engine/base/format.h"

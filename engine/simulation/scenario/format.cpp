@@ -5,6 +5,8 @@
 #include "engine/simulation/scenario/scenario.h"
 #include "engine/trace/command/tokens.h"
 
+#include <fmt/ranges.h>
+
 namespace qs::scenario {
 
 namespace {

@@ -1,5 +1,7 @@
 #include "engine/simulation/scenario/step_evaluator.h"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <concepts>
 

@@ -6,6 +6,8 @@
 #include "engine/trace/command/tokens.h"
 #include "engine/zookeeper/tree/acl.h"
 
+#include <fmt/ranges.h>
+
 namespace qs::command {
 
 namespace {

@@ -1,5 +1,7 @@
 #include "engine/zookeeper/config/server_list.h"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 
 #include "engine/base/format.h"
