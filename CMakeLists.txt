@@ -1,6 +1,10 @@
 cmake_minimum_required(VERSION 3.25)
 project(quorumscope VERSION 0.1.0 LANGUAGES CXX)
 
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 12)
+  message(FATAL_ERROR "Quorumscope requires GCC 12 or later.")
+endif()
+
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
@@ -57,7 +61,7 @@ endif()
 
 # qs_precompile(NAME [LINKS LIBRARY...] HEADERS HEADER...) precompiles headers, and qs_use_precompiled(TARGET NAME)
 # makes a target use them. Only unity builds use precompiled headers, so the "dev" preset still detects missing
-# includes.
+# includes. The targets in the `text_targets` variable use the headers NAME_O1 instead.
 function(qs_precompile name)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "LINKS;HEADERS")
   if(CMAKE_UNITY_BUILD)
@@ -71,6 +75,9 @@ function(qs_precompile name)
 endfunction()
 
 function(qs_use_precompiled target name)
+  if(target IN_LIST text_targets)
+    set(name ${name}_O1)
+  endif()
   if(CMAKE_UNITY_BUILD)
     target_precompile_headers(${target} REUSE_FROM precompiled_${name})
     # This generated file is empty, because the sources include the output of moc themselves.

@@ -11,7 +11,7 @@ if(QS_LOCAL_CLUSTERS)
   find_path(QS_ASIO asio.hpp REQUIRED)
   target_include_directories(qs_asio SYSTEM INTERFACE ${QS_ASIO})
 endif()
-target_link_libraries(qs_asio INTERFACE Threads::Threads)
+target_link_libraries(qs_asio INTERFACE $<LINK_ONLY:Threads::Threads>)
 # Without ASIO_DISABLE_STD_ALIGNED_ALLOC, the allocator that Asio uses depends on the order of includes in each file.
 target_compile_definitions(qs_asio INTERFACE ASIO_STANDALONE ASIO_NO_DEPRECATED ASIO_DISABLE_STD_ALIGNED_ALLOC)
 if(QS_SANITIZE STREQUAL "thread")
@@ -30,6 +30,13 @@ endif()
 
 qs_precompile(std HEADERS <fmt/format.h>)
 qs_precompile(trace HEADERS <fmt/format.h> "\"engine/trace/record/record.h\"")
+
+# These targets mostly parse and format text and are not on a hot path, so they use -O1, which compiles much faster than
+# -O2. GCC 13 and later require separate precompiled headers for each optimization level.
+set(text_targets engine_zookeeper_config engine_trace_command engine_trace_text engine_server_replay
+                 engine_simulation_scenario engine_simulation_cli)
+qs_precompile(std_O1 HEADERS <fmt/format.h>)
+qs_precompile(trace_O1 HEADERS <fmt/format.h> "\"engine/trace/record/record.h\"")
 
 set(linux_only server/files server/net server/process simulation/operator_fuzz)
 
@@ -100,11 +107,9 @@ if(QS_LOCAL_CLUSTERS)
   list(APPEND programs quorumscope-replica)
 endif()
 
-# These targets mostly parse and format text and are not on a hot path. -O1 compiles much faster than -O2.
-# GCC 13 and later imply -munroll-only-small-loops at -O2, and reject a precompiled header if that option differs.
-include(CheckCXXCompilerFlag)
-check_cxx_compiler_flag(-munroll-only-small-loops QS_HAS_UNROLL_OPTION)
-foreach(target engine_zookeeper_config engine_trace_command engine_trace_text engine_server_replay
-               engine_simulation_scenario engine_simulation_cli ${programs})
-  target_compile_options(${target} PRIVATE "$<$<CONFIG:Release>:-O1;$<$<BOOL:${QS_HAS_UNROLL_OPTION}>:-munroll-only-small-loops>>")
+if(CMAKE_UNITY_BUILD)
+  list(APPEND text_targets precompiled_std_O1 precompiled_trace_O1)
+endif()
+foreach(target ${text_targets} ${programs})
+  target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
 endforeach()

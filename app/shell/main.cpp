@@ -25,6 +25,7 @@
 #include "app/workspaces/compare/compare_report.h"
 #include "app/workspaces/learn/worksheet.h"
 #include "engine/base/io/standard_streams.h"
+#include "engine/base/platform/platform.h"
 
 namespace {
 
@@ -37,6 +38,15 @@ void setApplicationInfo() {
     QCoreApplication::setApplicationName(u"quorumscope"_s);
     QCoreApplication::setOrganizationName(u"Quorumscope"_s);
     QCoreApplication::setApplicationVersion(QStringLiteral(QS_VERSION));
+}
+
+/// Makes the fonts of the relocatable bundle available. Does nothing in other installations. Must be called before the
+/// QApplication is created.
+void useBundledFonts() {
+    const auto config = qs::platform::executablePath().parent_path() / "../share/quorumscope/fonts/fonts.conf";
+    std::error_code error;
+    if (config.is_absolute() && std::filesystem::exists(config, error) && !qEnvironmentVariableIsSet("FONTCONFIG_FILE"))
+        qputenv("FONTCONFIG_FILE", QByteArray::fromStdString(config.string()));
 }
 
 /// Overwrites the value of a secret zoo.cfg key in a command-line argument, because any user can read arguments with
@@ -193,6 +203,7 @@ int main(int argc, char** argv) {
     qs::io::prepareStandardStreams();
     escapeQtMessages();
     setApplicationInfo();
+    useBundledFonts();
     useJsonSettings();
     QStringList arguments;
     for (int i = 0; i < argc; ++i) {

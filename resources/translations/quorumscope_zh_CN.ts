@@ -14897,8 +14897,8 @@ token (czxid) %4</source>
     </message>
     <message numerus="yes">
         <source>can reach node %1 again; hinted handoff for %n znode(s)</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>节点 %1 恢复可达，需补发 %n 个 znode 的写入（Hinted Handoff）</numerusform>
         </translation>
     </message>
 </context>

@@ -14,7 +14,10 @@ bool AccessControl::authenticate(ClientConnection& c, const codec::AuthRequest& 
     if (!hashed && request.scheme != "digest") return true;
     const std::string_view proof = request.credentials ? std::string_view(*request.credentials) : std::string_view();
     std::size_t capacity = MaxBytes;
-    if (hashed && !tree::resolveAcl({{0, "digest", std::string(proof)}}, {}, capacity)) return false;
+    if (hashed) {
+        const std::vector<tree::Acl> acl{{0, "digest", std::string(proof)}};
+        if (!tree::resolveAcl(acl, {}, capacity)) return false;
+    }
     const tree::Identity newIdentity{
         "digest", hashed ? std::string(proof) : tree::digestIdentity(proof, ctx.config.passwordHashAlgorithm)};
     if (std::find(c.identities.begin(), c.identities.end(), newIdentity) != c.identities.end()) return true;

@@ -40,7 +40,7 @@ void LeaderProcessor::enqueue(NodeId from, LeaderRequestQueue::Packet packet, St
     if (!leader) return;
     const auto* request = std::get_if<zab::Request>(&packet);
     const bool isLong = request && LongWrite::exceedsChangeLimit(*request, ctx.budget.changesPerSlice());
-    m_queue.push({from, leader->connectionOf(from), std::move(packet), isLong});
+    m_queue.push({from, leader->connectionIdOf(from), std::move(packet), isLong});
 }
 
 void LeaderProcessor::process(NodeId from, zab::Request&& request, StepContext& ctx) {
@@ -48,7 +48,7 @@ void LeaderProcessor::process(NodeId from, zab::Request&& request, StepContext& 
     // This server is stepping down, which will close the client's connection.
     if (!leader || !leader->canPropose()) return;
     if (std::holds_alternative<zab::SyncRequest>(request.op)) {
-        const PendingSync sync{leader->lastProposedZxid(), from, leader->connectionOf(from)};
+        const PendingSync sync{leader->lastProposedZxid(), from, leader->connectionIdOf(from)};
         // While a commit is being delivered, earlier syncs can still be pending even though no proposal is outstanding.
         // A new sync must not overtake them.
         if (leader->outstandingCount() == 0 && m_pendingSyncs.empty()) return completeSync(sync, ctx);
@@ -139,7 +139,7 @@ void LeaderProcessor::completeSyncs(StepContext& ctx) {
 void LeaderProcessor::completeSync(const PendingSync& sync, StepContext& ctx) {
     if (sync.from == ctx.config.zab.self) return ctx.writePath.onSyncReply(ctx);
     const zab::Leader* leader = ctx.replication.peer().asLeader();
-    const bool linked = leader && leader->connectionOf(sync.from) == sync.link;
+    const bool linked = leader && leader->connectionIdOf(sync.from) == sync.link;
     if (linked || QS_MUTANT(SyncOutlivesLink)) ctx.replication.send(sync.from, zab::Sync{}, ctx);
 }
 
@@ -170,7 +170,7 @@ void LeaderProcessor::drainQueue(StepContext& ctx) {
         LeaderRequestQueue::Entry next = m_queue.pop();
         ctx.budget.charge(WorkBudget::ChangeCost);
         const zab::Leader* leader = ctx.replication.peer().asLeader();
-        if (!leader || leader->connectionOf(next.from) != next.connection) continue;
+        if (!leader || leader->connectionIdOf(next.from) != next.connection) continue;
         std::visit(overload{[&](zab::Request& m) { process(next.from, std::move(m), ctx); },
                             [&](const zab::Revalidate& m) { ctx.sessions.revalidate(next.from, m, ctx); }},
                    next.packet);

@@ -75,8 +75,8 @@ Command Parser::request(const Token& name) {
         if (!out.isPasswordHashed && scheme.text != "digest") fail(scheme, "digest");
         const Token credentials = next(out.isPasswordHashed ? "user:hash" : "user:password");
         std::size_t budget = credentials.text.size() + 100;
-        if (out.isPasswordHashed && !tree::resolveAcl({{0, "digest", credentials.text}}, {}, budget))
-            fail(credentials, "user:hash");
+        const std::vector<tree::Acl> acl{{0, "digest", credentials.text}};
+        if (out.isPasswordHashed && !tree::resolveAcl(acl, {}, budget)) fail(credentials, "user:hash");
         out.data = credentials.text;
     } else {
         flags(out);

@@ -59,7 +59,7 @@ public:
             unsigned id = 0;
             words >> from >> id;
             const NodeId node{static_cast<std::uint8_t>(id)};
-            if (m_leader->connectionOf(node) == 0) m_leader->onConnection(m_core, {node, id}, {}, m_out);
+            if (m_leader->connectionIdOf(node) == 0) m_leader->onConnection(m_core, {node, id}, {}, m_out);
             m_leader->onPacket(m_core, node, id, packet(word, zxid), {}, m_out);
         }
         std::string out;
