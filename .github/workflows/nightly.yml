@@ -19,7 +19,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [extended, clang-tidy, asan, tsan]
+        stage: [extended, portable, clang-tidy, asan, tsan]
     steps:
       - uses: actions/checkout@v4
       - run: installer/bootstrap test --full ${{ matrix.stage }}

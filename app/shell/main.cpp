@@ -45,8 +45,11 @@ void setApplicationInfo() {
 void useBundledFonts() {
     const auto config = qs::platform::executablePath().parent_path() / "../share/quorumscope/fonts/fonts.conf";
     std::error_code error;
-    if (config.is_absolute() && std::filesystem::exists(config, error) && !qEnvironmentVariableIsSet("FONTCONFIG_FILE"))
+    if (!config.is_absolute() || !std::filesystem::exists(config, error)) return;
+    if (!qEnvironmentVariableIsSet("FONTCONFIG_FILE"))
         qputenv("FONTCONFIG_FILE", QByteArray::fromStdString(config.string()));
+    // Qt would otherwise embolden the bold instance of the variable Chinese font a second time.
+    qputenv("QT_NO_SYNTHESIZED_BOLD", "1");
 }
 
 /// Overwrites the value of a secret zoo.cfg key in a command-line argument, because any user can read arguments with

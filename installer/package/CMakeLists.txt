@@ -15,9 +15,18 @@ set(maintainer "Quorumscope maintainers <maintainers@quorumscope.invalid>")
 string(TIMESTAMP today "%Y-%m-%d" UTC)
 string(TIMESTAMP now "%a, %d %b %Y %H:%M:%S +0000" UTC)
 
-# qt_standard_project_setup() adds a library search path next to the executable. The packaged executables use the system
-# libraries instead.
-set_target_properties(quorumscope PROPERTIES INSTALL_RPATH "")
+# The sonames of fmt and mimalloc change with every Debian release, so the programs come with private copies.
+set(private_libraries ${CMAKE_INSTALL_LIBDIR}/quorumscope)
+foreach(library fmt::fmt mimalloc)
+  if(TARGET ${library})
+    get_target_property(type ${library} TYPE)
+    if(type STREQUAL SHARED_LIBRARY)
+      install(IMPORTED_RUNTIME_ARTIFACTS ${library} LIBRARY DESTINATION ${private_libraries})
+    endif()
+  endif()
+endforeach()
+set_target_properties(quorumscope quorumscope-sim quorumscope-replica
+                      PROPERTIES INSTALL_RPATH $ORIGIN/../${private_libraries})
 install(TARGETS quorumscope quorumscope-sim quorumscope-replica RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 
 configure_file(quorumscope.desktop.in quorumscope.desktop @ONLY)
@@ -29,9 +38,9 @@ install(FILES quorumscope.mime.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/mime/pac
 install(FILES ${CMAKE_SOURCE_DIR}/resources/quorumscope.svg
         DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps)
 
-# The GUI and `quorumscope-sim list scenarios` read this directory.
+# `quorumscope-sim list scenarios` reads this directory. The GUI has its own embedded copy.
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/resources/scenarios DESTINATION ${CMAKE_INSTALL_DATADIR}/quorumscope
-        FILES_MATCHING PATTERN "*.scenario" PATTERN "order.txt" PATTERN "search.txt")
+        FILES_MATCHING PATTERN "*.scenario")
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/resources/comparisons DESTINATION ${CMAKE_INSTALL_DATADIR}/quorumscope)
 install(FILES ${CMAKE_SOURCE_DIR}/resources/scenarios/GRAMMAR.md copyright DESTINATION ${CMAKE_INSTALL_DOCDIR})
 
@@ -69,7 +78,7 @@ set(CPACK_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXE
 # Hei is listed first because it is small (1.6 MB, compared with 56 MB for Noto). apt installs it only if none of the
 # other fonts is installed.
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
-set(CPACK_DEBIAN_PACKAGE_DEPENDS "libqt6svg6, qt6-translations-l10n, fonts-dejavu-core, \
+set(CPACK_DEBIAN_PACKAGE_DEPENDS "qt6-svg-plugins | libqt6svg6 (<< 6.5), qt6-translations-l10n, fonts-dejavu-core, \
 fonts-wqy-microhei | fonts-noto-cjk | fonts-wqy-zenhei | fonts-droid-fallback")
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "qt6-wayland")
 include(CPack)

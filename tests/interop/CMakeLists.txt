@@ -14,7 +14,8 @@ qs_test_program(look_at_apache look_at_apache.cpp LIBRARIES app_workspaces Qt6::
 add_executable(press_in_debug press_in_debug.cpp)
 target_link_libraries(press_in_debug PRIVATE app_shell Qt6::Test)
 
-set(python /usr/bin/python3 -B -W ignore)
+set(QS_INTEROP_PYTHON /usr/bin/python3 CACHE FILEPATH "A Python interpreter that can import kazoo")
+set(python ${QS_INTEROP_PYTHON} -B -W ignore)
 set(port 23100)
 
 # qs_interop_tests(LABELS PROGRAM NAME...) adds a test for each script test_NAME.py and reserves 200 ports for it.
@@ -27,9 +28,11 @@ macro(qs_interop_tests labels program)
   endforeach()
 endmacro()
 
-qs_interop_tests(interop quorumscope harness headless files exit_codes kazoo lock recipes faults cli_mt c_client
-                 java_client oracle local kills detach)
-qs_interop_tests(interop quorumscope-replica replica control_commands migration settings four_letter_words long_transactions)
+qs_interop_tests(interop quorumscope harness headless files exit_codes kazoo lock recipes faults oracle kills detach)
+qs_interop_tests(interop quorumscope-replica control_commands)
+# The "zookeeper" label marks the fast tests that need Debian's packages of Apache ZooKeeper.
+qs_interop_tests("interop;zookeeper" quorumscope cli_mt c_client java_client local)
+qs_interop_tests("interop;zookeeper" quorumscope-replica replica migration settings four_letter_words long_transactions)
 qs_interop_tests("interop;full" quorumscope external_client_faults client_fault_injection ci code bad_bytes)
 qs_interop_tests("interop;full" quorumscope-replica clients lost_writes reconfig mixed disks replay time_slicing
                  expensive_requests kazoo_suite)
@@ -38,9 +41,17 @@ qs_interop_tests("interop;full" inspect_external attach)
 # Checks that hostile.py works and that sessions survive. The run is too short to measure performance.
 qs_add_test(hostile_clients "interop;full" ${python} ${CMAKE_CURRENT_SOURCE_DIR}/hostile.py
             $<TARGET_FILE:quorumscope-replica> nobody acl multi names children data --seconds 1)
-# Installs the Debian package in a minimal system. Requires root and debootstrap.
-qs_add_test(package_on_a_bare_system "interop;slow" ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_package.py
-            ${CMAKE_SOURCE_DIR})
 # These tests saturate the machine or compare response times.
-set_tests_properties(interop_time_slicing interop_expensive_requests hostile_clients package_on_a_bare_system
-                     PROPERTIES RUN_SERIAL ON)
+set_tests_properties(interop_time_slicing interop_expensive_requests hostile_clients PROPERTIES RUN_SERIAL ON)
+
+# qs_release_tests(NAME RELEASE...) runs test_NAME.py against a minimal system of each Debian release. Requires root.
+function(qs_release_tests name)
+  foreach(release ${ARGN})
+    qs_add_test(${name}_on_${release} "interop;release" ${CMAKE_SOURCE_DIR}/installer/bare-system with --release
+                ${release} ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py ${CMAKE_SOURCE_DIR} ${PROJECT_VERSION})
+    set_tests_properties(${name}_on_${release} PROPERTIES RUN_SERIAL ON TIMEOUT 2400)
+  endforeach()
+endfunction()
+
+qs_release_tests(package bookworm trixie)
+qs_release_tests(bundle bullseye trixie)

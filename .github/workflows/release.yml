@@ -1,0 +1,51 @@
+name: release
+
+on:
+  push:
+    tags: ['v*']
+
+permissions:
+  contents: read
+
+jobs:
+  bundle:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - uses: mamba-org/setup-micromamba@v2
+      - run: installer/bootstrap bundle
+      - uses: actions/upload-artifact@v4
+        with:
+          name: bundle
+          path: build/quorumscope-*.tar.gz
+          if-no-files-found: error
+
+  package:
+    runs-on: ubuntu-latest
+    container: debian:12
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - run: installer/bootstrap package
+      - uses: actions/upload-artifact@v4
+        with:
+          name: package
+          path: build/quorumscope_*.deb
+          if-no-files-found: error
+
+  # The release is a draft. Publish it after `installer/bootstrap test --release` has passed.
+  draft:
+    needs: [bundle, package]
+    runs-on: ubuntu-latest
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          merge-multiple: true
+      - run: |
+          sha256sum quorumscope* > SHA256SUMS
+          gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --draft --generate-notes quorumscope* SHA256SUMS
+        env:
+          GH_TOKEN: ${{ github.token }}

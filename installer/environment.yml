@@ -1,0 +1,28 @@
+# The conda-forge toolchain. `installer/bootstrap` uses it for the bundle, and wherever Debian's packages are not
+# available. sysroot_linux-64 sets the oldest glibc on which the programs run.
+name: quorumscope
+channels:
+  - conda-forge
+dependencies:
+  - asio=1.36.0
+  - binutils=2.46.1
+  - cli11=2.7.2
+  - cmake=4.4.4
+  - fmt=12.2.0
+  - font-ttf-dejavu=2.37
+  - font-ttf-noto-cjk=2.004
+  - freetype=2.14.3
+  - gxx=16.2.0
+  - kazoo=2.10.0
+  - libdeflate=1.25
+  - libgl-devel=1.7.0
+  - mimalloc=3.4.1
+  - nettle=3.10.1
+  - ninja=1.13.2
+  - nlohmann_json=3.12.0
+  - patchelf=0.17.2
+  - pkg-config=0.29.2
+  - python=3.13
+  - qt6-charts=6.11.1
+  - qt6-main=6.11.1
+  - sysroot_linux-64=2.28

@@ -1,0 +1,8 @@
+# Tests for a build without local clusters. `installer/bootstrap test --full portable` runs them.
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
+set(python ${Python3_EXECUTABLE} -B)
+
+add_test(NAME portable_programs COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/programs.py ${CMAKE_BINARY_DIR}/bin)
+add_test(NAME portable_same_bytes COMMAND ${python} ${CMAKE_SOURCE_DIR}/tests/sim/determinism.py ${CMAKE_SOURCE_DIR}
+         ${CMAKE_SOURCE_DIR}/build/release/bin/quorumscope-sim $<TARGET_FILE:quorumscope-sim>)
+add_test(NAME portable_mingw COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/mingw.py ${CMAKE_BINARY_DIR})
