@@ -168,7 +168,8 @@ class Bundle(unittest.TestCase):
 
     def test_installs_and_removes_the_desktop_entry(self):
         inside("--user", BUNDLE + "/install-desktop-entry")
-        self.assertIn('\nExec="%s" %%f\n' % GUI, inside("--user", "cat", ".local/share/applications/quorumscope.desktop"))
+        self.assertIn('\nExec=env "%s" %%f\n' % GUI,
+                      inside("--user", "cat", ".local/share/applications/quorumscope.desktop"))
         inside("--user", BUNDLE + "/install-desktop-entry", "--remove")
         self.assertEqual(inside("--user", "find", ".local/share", "-type", "f", "-name", "quorumscope.*"), "")
 
