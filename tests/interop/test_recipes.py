@@ -16,6 +16,8 @@ from kazoo.exceptions import ConnectionClosedError, NoNodeError
 
 SIMULATOR = os.path.join(os.path.dirname(PROGRAM), "quorumscope-sim")
 
+NO_HOLDER = "error no built-in client currently holds a lock"
+
 
 class Recipes(unittest.TestCase):
     def setUp(self):
@@ -61,14 +63,16 @@ class Recipes(unittest.TestCase):
     def test_frozen_lock_holder_is_fenced_off(self):
         local = self.ensemble()
         zk = client(local.servers)
-        self.assertEqual(local.execute("release lock"), "error no built-in client currently holds a lock")
+        self.assertEqual(local.execute("release lock"), NO_HOLDER)
         self.assertEqual(local.execute("recipe lock /lock clients=3"), "ok lock recipe at /lock (clients: 3)")
         self.assertEqual(local.execute("recipe lock /lock clients=3"), "error these settings are already in effect")
         require(lambda: len(self.queue(zk, "/lock")) == 3, "three clients are queued")
         first = self.queue(zk, "/lock")[0]
         threading.Thread(target=self.acquire, args=(zk.Lock("/lock", "me"),), daemon=True).start()
         require(lambda: self.queue(zk, "/lock")[3:] == ["me"], "kazoo is queued behind the recipe clients")
-        self.assertEqual(local.execute("freeze holder"), "ok froze client " + first)
+        # Kazoo can see the first client's znode before that client has learned that it holds the lock.
+        response = require(lambda: local.execute("freeze holder").removeprefix(NO_HOLDER), "a client holds the lock")
+        self.assertEqual(response, "ok froze client " + first)
         self.assertEqual(local.execute("client %s: get /lock" % first),
                          "error client %s is running a recipe and does not accept requests" % first)
         require(lambda: self.queue(zk, "/lock")[0] != first, "the frozen client's session expires")
