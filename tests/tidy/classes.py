@@ -1,7 +1,7 @@
 """Checks that no class of engine/ or app/ has more than 40 methods, or defines its methods in several source files.
 
 Overloads count once, so a class may handle each alternative of a variant in a separate overload. Constructors,
-destructors, operators and Qt signals do not count.
+destructors, operators and Qt signals do not count. The platform variants of a source file count as one file.
 
 usage: classes.py ROOT"""
 
@@ -56,7 +56,7 @@ def check(root, exceptions=EXCEPTIONS):
                 problems[module + "/" + match.group(1)].append("has %d methods, more than %d" % (count, MAX_METHODS))
         if path.endswith(".cpp"):
             for owner in DEFINITION.findall(text):
-                files[module + "/" + owner[:-2]].add(os.path.basename(path))
+                files[module + "/" + owner[:-2]].add(re.sub(r"_(linux|portable)\.", ".", os.path.basename(path)))
     for name, names in files.items():
         if len(names) > 1:
             problems[name].append("is defined in " + ", ".join(sorted(names)))

@@ -28,7 +28,7 @@ QString translated(const trace::Description& description) {
         arguments.push_back(translated(argument));
     if (!description.pattern) return std::accumulate(arguments.begin(), arguments.end(), translated(description.text));
     const int count = description.pluralCount ? static_cast<int>(*description.pluralCount) : -1;
-    QString pattern = QCoreApplication::translate("TraceChunk", description.pattern, nullptr, count);
+    QString pattern = QCoreApplication::translate("Trace", description.pattern, nullptr, count);
     // The English translation file has no entries for these patterns, so expand "(s)" here in the same way as
     // trace::trPlural().
     if (description.pluralCount) pattern.replace(QLatin1String("(s)"), QLatin1String(count == 1 ? "" : "s"));

@@ -861,7 +861,7 @@ private slots:
         m_window.reset();
         m_language.reset();
         const LanguageManager system{QString()};  // the locale of the tests is C, which has no translation
-        QCOMPARE(QCoreApplication::translate("qs::app::ZnodeTreePage", "%1 of %n child(ren)", nullptr, 1).arg(1),
+        QCOMPARE(QCoreApplication::translate("qs::app::TreePage", "%1 of %n child(ren)", nullptr, 1).arg(1),
                  u"1 of 1 child"_s);
     }
 

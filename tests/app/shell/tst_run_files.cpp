@@ -22,6 +22,7 @@
 #include <algorithm>
 
 #include "app/backend/net/port_block.h"
+#include "app/common/built_in_scenarios.h"
 #include "app/shell/run_files.h"
 #include "app/ui/widgets/page_button.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
@@ -177,10 +178,9 @@ private slots:
         QCOMPARE(opened.count(), 0);
     }
 
-    /// File dialogs start in the folder of the built-in scenarios until the user opens or saves a file elsewhere. That
-    /// folder is never remembered because users do not save there.
+    /// The folder of the built-in scenarios is never remembered, because it exists only inside the program.
     void fileDialogsOpenInLastUsedFolder() {
-        const QString builtIn = folderOf(u"Ctrl+O"_s);
+        const QString builtIn = builtInScenarioDirectory();
         QVERIFY(QFile::exists(builtIn + u"/zab_overview.scenario"_s));
         for (const bool repeat : {false, true}) {
             QVERIFY(QDir(m_folder->path()).mkpath(QString::number(repeat)));

@@ -51,7 +51,7 @@ private slots:
         b.pass(0);
         QCOMPARE(b.cards(true), QStringList{u"you, not connected: pending (paused)"_s});
         b.pass(1000);
-        QCOMPARE(b.cards(), QStringList{u"you, on node 1: committed"_s});
+        QCOMPARE(b.cards(), QStringList{u"you, on node 1: written"_s});
         b.pass(10'000);
         QCOMPARE(b.cards(), QStringList());
         b.writer.writeNextValue();
@@ -97,7 +97,7 @@ private slots:
         QVERIFY(!b.cards().first().contains(u"not connected"_s));
         b.writer.writeNextValue();
         b.pass(1000);
-        QVERIFY2(b.cards().first().endsWith(u": committed"_s), qPrintable(b.cards().first()));
+        QVERIFY2(b.cards().first().endsWith(u": written"_s), qPrintable(b.cards().first()));
     }
 
     /// A frozen node keeps its connections open while the client fails over to another node.
