@@ -23,7 +23,7 @@ endif()
 # the server's memory. Sanitizers use their own allocator.
 add_library(qs_allocator INTERFACE)
 if(QS_LOCAL_CLUSTERS AND NOT QS_SANITIZE)
-  find_package(mimalloc REQUIRED)
+  find_package(mimalloc REQUIRED GLOBAL)  # installer/package installs the library.
   target_link_libraries(qs_allocator INTERFACE mimalloc)
   target_compile_definitions(qs_allocator INTERFACE QS_MIMALLOC=1)
 endif()
