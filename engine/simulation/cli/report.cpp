@@ -15,9 +15,11 @@ std::string replayCommand(const SeedResult& f, const std::string& replay) {
     return fmt::format("{0} --seeds {1}..{1}", replay, f.seed);
 }
 
+#if QS_LOCAL_CLUSTERS
 std::string replayCommand(const OperatorSeedResult& f, const std::string& replay) {
     return fmt::format("{0} --seeds {1}..{1} --log", replay, f.seed);
 }
+#endif
 
 template <class Failure>
 std::string failuresText(const std::vector<Failure>& failures, const std::string& replay) {
