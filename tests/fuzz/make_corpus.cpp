@@ -149,10 +149,10 @@ void make(const std::filesystem::path& folder, const std::filesystem::path& root
     Corpus peerConnections(folder, "fuzz_peer_bytes");
     Corpus inputs(folder, "fuzz_inputs");
     for (scenario::Scenario& s : scenarios(root, scenarioCorpus)) {
-        for (const scenario::Step& step : s.steps) {
+        for (const scenario::ScenarioStep& step : s.steps) {
             if (const auto* command = std::get_if<scenario::RunCommand>(&step.action)) commands.add(command->text);
         }
-        if (s.config.voters > 3) continue;
+        if (s.config.voterCount > 3) continue;
         if (s.steps.size() > 25) s.steps.detach().resize(25);
         scenario::ScenarioRunner runner(s);
         runner.run();
@@ -161,7 +161,7 @@ void make(const std::filesystem::path& folder, const std::filesystem::path& root
         trace::StreamWriter(stream, runner.simulator().ensembleSettings()).write(batch);
         if (stream.size() < 60'000) traces.add(stream);
         if (batch.txns.size() < 20) addDisk(disk, batch.txns);
-        if (!batch.txns.empty() && batch.txns.size() < 6) addPeers(peers, batch.txns);
+        if (!batch.txns.empty() && batch.txns.size() < 6) addPeers(peerConnections, batch.txns);
         if (!batch.txns.empty() && batch.txns.size() < 6) addInputs(inputs, batch.txns);
     }
     Corpus configs(folder, "fuzz_zoo_config");
