@@ -46,7 +46,7 @@ std::string sealedRecord(std::string_view entry) {
 
 /// Adds a piece to the directory. The low 4 bits of `kind` select the file type, and the higher bits select the zxid in
 /// the file name.
-void addPiece(storage::Files& files, unsigned kind, std::string_view bytes) {
+void addPiece(storage::FileContentMap& files, unsigned kind, std::string_view bytes) {
     const Zxid zxid = Zxid::of(Epoch{1 + ((kind >> 4) & 1U)}, 1 + (kind >> 5));
     const auto named = [&](std::string_view prefix) -> std::string& {
         return files[storage::makeFileName(prefix, zxid)];
@@ -83,8 +83,8 @@ void addPiece(storage::Files& files, unsigned kind, std::string_view bytes) {
     }
 }
 
-storage::Files directoryOf(std::string_view bytes) {
-    storage::Files files;
+storage::FileContentMap directoryOf(std::string_view bytes) {
+    storage::FileContentMap files;
     while (bytes.size() >= 3) {
         const auto kind = static_cast<unsigned char>(bytes[0]);
         const std::size_t length = static_cast<unsigned char>(bytes[1]) * 256U + static_cast<unsigned char>(bytes[2]);
@@ -95,7 +95,7 @@ storage::Files directoryOf(std::string_view bytes) {
     return files;
 }
 
-void recover(const storage::Files& files) {
+void recover(const storage::FileContentMap& files) {
     const auto found = storage::recover(files);
     if (!found) {
         QS_CHECK(!found.error().message().empty());
@@ -106,9 +106,9 @@ void recover(const storage::Files& files) {
         disk.execute(storage::Create{name});
         disk.execute(storage::Append{name, content});
     }
-    for (const storage::Step& step : found->repairSteps)
+    for (const storage::FileStep& step : found->repairSteps)
         disk.execute(step.op);
-    const auto again = storage::recover(disk.read());
+    const auto again = storage::recover(disk.readAllFiles());
     QS_CHECK(again.ok() && !again->hadTornTail && !again->hadUnfinishedOperation);
     QS_CHECK(again->state.history.lastZxid() == found->state.history.lastZxid());
     QS_CHECK(again->state.acceptedEpoch == found->state.acceptedEpoch);

@@ -11,12 +11,12 @@ constexpr std::size_t ShortText = 400;
 constexpr std::size_t FewSteps = 12;
 
 void runAWhile(const scenario::Scenario& s) {
-    for (const scenario::Step& step : s.steps) {
+    for (const scenario::ScenarioStep& step : s.steps) {
         const auto* command = std::get_if<scenario::RunCommand>(&step.action);
         if (command && command->repeatCount > 10) return;  // many repetitions are slow, which is not a bug
     }
-    if (s.steps.size() > FewSteps || s.config.voters + s.config.observers > 5) return;
-    if (s.config.latency < VirtualTime::ofMs(1) || s.config.tick < VirtualTime::ofMs(50)) return;
+    if (s.steps.size() > FewSteps || s.config.voterCount + s.config.observerCount > 5) return;
+    if (s.config.latency < VirtualTime::ofMs(1) || s.config.tickTime < VirtualTime::ofMs(50)) return;
     scenario::ScenarioRunner(s).runUntil(VirtualTime::ofMs(2000));
 }
 
