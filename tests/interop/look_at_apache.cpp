@@ -78,7 +78,8 @@ private slots:
 
     void authenticatedUserCanReadAndChangeAcl() {
         m_tree->setCurrentIndex(rowOf("/secret"));
-        QTRY_VERIFY_WITH_TIMEOUT(part<QLabel>("attachUnread")->text().startsWith(u"/secret"_s), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(part<QLabel>("attachUnread")->text().startsWith(u"Cannot read /secret"_s),
+                                 WaitTimeoutMs);
         signIn(u"bob"_s, u"secret"_s);
         QTRY_COMPARE_WITH_TIMEOUT(text()->toPlainText(), u"hidden"_s, WaitTimeoutMs);
         QTRY_VERIFY_WITH_TIMEOUT(part<QLabel>("attachAcl")->text().startsWith(u"digest:bob:"_s), WaitTimeoutMs);

@@ -20,7 +20,7 @@ RARE = {"SnapInMemoryOnly": 1000, "StaleServerAccepts": 1000, "AnyReportWins": 5
 # SyncOutlivesLink needs a sync, a reset and another sync. VoteFileNotSynced needs a crash between two file operations,
 # followed by a power failure.
 SCENARIO_ONLY = {"RotIsEndOfFile", "StaleAckAfterTrunc", "SyncOutlivesLink", "VoteFileNotSynced"}
-EQUIVALENT = re.compile(r"\(equivalent at (\d) voters: .*\)$")  # the mutant has no effect with this many voters
+EQUIVALENT = re.compile(r"\(equivalent with (\d) voters, .*\)$")  # the mutant has no effect with this many voters
 SIZES = (3, 5)  # some mutants, such as ServesOnFirstAck, only change behavior in larger ensembles
 LARGER_FIRST = {"HistoryNotAdopted"}  # mutants that survive minutes of fuzzing with 3 voters
 FUZZ_OPS_PREFIX = "O-"  # ID prefix of the fuzz-ops checkers; fuzz-ops picks its ensemble sizes at random
