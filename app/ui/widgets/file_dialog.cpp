@@ -18,7 +18,7 @@ const QString FolderKey = u"files/folder"_s;
 }  // namespace
 
 QString lastUsedFolder() {
-    const QString last = QSettings().value(FolderKey).toString();
+    QString last = QSettings().value(FolderKey).toString();
     if (!last.isEmpty() && QFileInfo(last).isDir()) return last;
     const QString documents = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation);
     return QFileInfo(documents).isDir() ? documents : QDir::homePath();

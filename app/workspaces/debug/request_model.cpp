@@ -88,10 +88,10 @@ void RequestModel::continueFiltering() {
 
 /// Reapplies the filter to calls that have completed since they were first examined.
 void RequestModel::refilterCompleted() {
-    const auto completed =
-        std::ranges::stable_partition(m_pendingCalls, [this](std::uint32_t i) { return calls()[i].endSeq == 0; });
-    const std::vector<std::uint32_t> again(completed.begin(), completed.end());
-    m_pendingCalls.erase(completed.begin(), completed.end());
+    const auto completed = std::stable_partition(m_pendingCalls.begin(), m_pendingCalls.end(),
+                                                 [this](std::uint32_t i) { return calls()[i].endSeq == 0; });
+    const std::vector<std::uint32_t> again(completed, m_pendingCalls.end());
+    m_pendingCalls.erase(completed, m_pendingCalls.end());
     for (const std::uint32_t at : again)
         if (matchesFilter(calls()[at])) insertMatch(at);
 }

@@ -67,7 +67,7 @@ void StartEntryModel::search(const QString& text) {
         return matches(entry, !entry.isFile);
     };
     std::ranges::copy_if(m_all, std::back_inserter(m_shown), belongs);
-    std::ranges::stable_partition(m_shown, [this](const Entry& entry) { return matches(entry, false); });
+    std::stable_partition(m_shown.begin(), m_shown.end(), [this](const Entry& entry) { return matches(entry, false); });
     endResetModel();
 }
 
