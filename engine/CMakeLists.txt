@@ -11,6 +11,7 @@ if(QS_LOCAL_CLUSTERS)
   find_path(QS_ASIO asio.hpp REQUIRED)
   target_include_directories(qs_asio SYSTEM INTERFACE ${QS_ASIO})
 endif()
+# With glibc 2.28, compiling with -pthread would invalidate the precompiled headers.
 target_link_libraries(qs_asio INTERFACE $<LINK_ONLY:Threads::Threads>)
 # Without ASIO_DISABLE_STD_ALIGNED_ALLOC, the allocator that Asio uses depends on the order of includes in each file.
 target_compile_definitions(qs_asio INTERFACE ASIO_STANDALONE ASIO_NO_DEPRECATED ASIO_DISABLE_STD_ALIGNED_ALLOC)

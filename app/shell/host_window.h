@@ -22,8 +22,8 @@ public:
     void saveGeometryToSettings() const;
     const std::shared_ptr<SharedComparison>& sharedComparison() const { return m_comparison; }
     /// Returns whether the previous main window was in presenter mode, so that the next one can restore it.
-    bool wasInPresenterMode() const { return m_wasPresenting; }
-    void setWasInPresenterMode(bool was) { m_wasPresenting = was; }
+    bool restoresPresenterMode() const { return m_wasPresenting; }
+    void setRestoresPresenterMode(bool restores) { m_wasPresenting = restores; }
     /// Launches another instance of the application next to this window.
     void openNewWindow() const;
 

@@ -82,7 +82,7 @@ LiveSession::LiveSession(const AnyBackendOptions& backendOptions, HostWindow& ho
 /// Restores presenter mode if the previous main window was using it. The new window must be shown first, because
 /// unpolished widgets would not pick up the larger font.
 void LiveSession::restorePresenterMode() {
-    if (!m_hostWindow.wasInPresenterMode()) return;
+    if (!m_hostWindow.restoresPresenterMode()) return;
     QTimer::singleShot(0, m_window.get(), [this] { m_window->presenterMode().setPresenting(true); });
 }
 
@@ -92,7 +92,7 @@ void LiveSession::start() {
 }
 
 void LiveSession::saveLayout() {
-    m_hostWindow.setWasInPresenterMode(m_window->presenterMode().isPresenting());
+    m_hostWindow.setRestoresPresenterMode(m_window->presenterMode().isPresenting());
     m_window->saveLayout();
     m_hostWindow.saveGeometryToSettings();
 }

@@ -58,8 +58,8 @@ ActiveFault shapeFault(const DetectedNetworkShape& found) {
                         ? ActiveFaultList::tr("Ring: each node can reach only its two neighbors")
                         : ActiveFaultList::tr("Chain: each node can reach only adjacent nodes"),
                     ActiveFaultList::tr("Heal"), command::Heal{all, all, true}, networkShapeName(found.shape)};
-    if (found.extraCutCount == 0) return out;
-    out.label = ActiveFaultList::tr("%1 (%n more link(s) cut)", nullptr, found.extraCutCount).arg(out.label);
+    if (found.additionalCutLinkCount == 0) return out;
+    out.label = ActiveFaultList::tr("%1 (%n more link(s) cut)", nullptr, found.additionalCutLinkCount).arg(out.label);
     return out;
 }
 
@@ -142,7 +142,7 @@ void addCuts(const TraceIndex& index, QList<ActiveFault>& faults) {
         (index.isLinkCut(to, from) ? links : oneWayLinks).insert({from, to});
     const std::vector<CutSets> both = groupCuts(links, true);
     const auto shape = both.size() > 1 ? detectRingOrChain(index) : std::nullopt;
-    if (shape && shape->extraCutCount <= MaxExtraCuts) return faults.append(shapeFault(*shape));
+    if (shape && shape->additionalCutLinkCount <= MaxExtraCuts) return faults.append(shapeFault(*shape));
     for (const CutSets& sets : both)
         faults.append(cutFault(sets, true, index));
     for (const CutSets& sets : groupCuts(oneWayLinks, false))

@@ -132,7 +132,7 @@ std::optional<DetectedNetworkShape> detectRingOrChain(const TraceIndex& index) {
             for (std::size_t j = i + 1; j < n; ++j) {
                 const int cuts = index.isLinkCut(nodes[i], nodes[j]) + index.isLinkCut(nodes[j], nodes[i]);
                 if (areNeighbors(shape, i, j, n)) {
-                    out.extraCutCount += cuts > 0 ? 1 : 0;
+                    out.additionalCutLinkCount += cuts > 0 ? 1 : 0;
                 } else if (cuts < 2) {
                     return {};
                 }

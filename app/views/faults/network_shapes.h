@@ -30,7 +30,7 @@ struct NetworkShapePlan {
 NetworkShapePlan planNetworkShape(NetworkShape shape, const TraceIndex& index, const CommandSink& sink);
 struct DetectedNetworkShape {
     NetworkShape shape = NetworkShape::Ring;
-    int extraCutCount = 0;  ///< Number of additional links that are cut in one or both directions.
+    int additionalCutLinkCount = 0;  ///< Number of additional links that are cut in one or both directions.
 };
 /// Returns the ring or chain that the cut links form, or nullopt if they form neither.
 std::optional<DetectedNetworkShape> detectRingOrChain(const TraceIndex& index);

@@ -367,8 +367,8 @@ private:
 
 }  // namespace
 
-RecipeScene lockSceneOf(const LockState& lock, command::Recipe recipe, const TraceIndex& index, QSizeF size,
-                        qreal scale) {
+RecipeScene buildLockScene(const LockState& lock, command::Recipe recipe, const TraceIndex& index, QSizeF size,
+                           qreal scale) {
     return LockSceneBuilder(lock, recipe, index, size, scale).build();
 }
 

@@ -310,7 +310,8 @@ RecipeCanvas::SceneFactory RecipePage::sceneFactoryFor(const std::string& path) 
     }
     const LockState lock = lockStateOf(path, index, clients);
     m_herdPanel->showLock(lock, recipe);
-    return [lock, recipe, &index](QSizeF size, qreal scale) { return lockSceneOf(lock, recipe, index, size, scale); };
+    return
+        [lock, recipe, &index](QSizeF size, qreal scale) { return buildLockScene(lock, recipe, index, size, scale); };
 }
 
 /// Defers starting the recipe, because the page can be shown before the ensemble has started.

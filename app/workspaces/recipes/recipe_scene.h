@@ -101,8 +101,8 @@ struct RecipeScene {
 
 // In the following functions, `size` is the available space and `scale` is the font scale factor (fontScale()).
 /// Builds the scene for a lock or leader election. `recipe` must be Lock or Election.
-RecipeScene lockSceneOf(const LockState& lock, command::Recipe recipe, const TraceIndex& index, QSizeF size,
-                        qreal scale);
+RecipeScene buildLockScene(const LockState& lock, command::Recipe recipe, const TraceIndex& index, QSizeF size,
+                           qreal scale);
 RecipeScene registrySceneOf(const RegistryState& registry, QSizeF size, qreal scale);
 RecipeScene configSceneOf(const ConfigState& config, QSizeF size, qreal scale);
 RecipeScene namingSceneOf(const NamingState& names, QSizeF size, qreal scale);

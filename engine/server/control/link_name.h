@@ -30,7 +30,7 @@ struct WireMessageId {
 
 /// Returns the ID of a client connection, made from the client's port and the low 16 bits of the server's connection
 /// number.
-inline ConnectionId makeClientId(std::uint16_t port, std::uint32_t number) {
+inline ConnectionId makeClientConnectionId(std::uint16_t port, std::uint32_t number) {
     return {number << 16U | std::uint32_t{port}};
 }
 inline std::uint16_t portOf(ConnectionId client) {

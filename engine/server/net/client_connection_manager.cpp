@@ -93,7 +93,7 @@ void ClientConnectionManager::onAccepted(const StreamPtr& stream) {
     ++countByAddress;
     ConnectionId id;
     do
-        id = control::makeClientId(stream->peerPort(), ++m_last);
+        id = control::makeClientConnectionId(stream->peerPort(), ++m_last);
     while (m_links.contains(id));
     m_links.emplace(id, Link{stream, std::chrono::steady_clock::now()});
     m_onInput(node::ClientOpened{id, true, stream->peerAddress(), stream->peerPort()});

@@ -606,7 +606,7 @@ private slots:
         Process process(One);
         process.starts(1);
         for (std::uint16_t port = 4000; port <= 4002; ++port)
-            process.emits(2, Event{trace::ClientConnected{makeClientId(port, 7), true}});
+            process.emits(2, Event{trace::ClientConnected{makeClientConnectionId(port, 7), true}});
         submit(collector, One, process);
         collector.registerClient("ada", Two, 4000);
         collector.registerClient("bob", One, 4002);
@@ -626,18 +626,18 @@ private slots:
         process.starts(1);
         collector.registerClient("bob", One, 4000);
         for (std::uint16_t port = 4000; port <= 4001; ++port)
-            process.emits(2, Event{trace::ClientConnected{makeClientId(port, 7), true}});
+            process.emits(2, Event{trace::ClientConnected{makeClientConnectionId(port, 7), true}});
         const auto issueCommand = [&](std::int64_t ms) {
             collector.expectClientRequest(
                 "bob", collector.addEvent(at(ms), {}, {Event{trace::CommandIssued{}}, nullptr, "client"}));
         };
         issueCommand(3);
         for (std::uint16_t port = 4000; port <= 4001; ++port)
-            process.emits(4, Event{trace::ClientCall{makeClientId(port, 7), SessionId{7}, 1, 5, {}}});
+            process.emits(4, Event{trace::ClientCall{makeClientConnectionId(port, 7), SessionId{7}, 1, 5, {}}});
         issueCommand(5);
         issueCommand(7);
-        process.emits(6, Event{trace::ClientCall{makeClientId(4000, 7), SessionId{7}, 2, 5, {}}});
-        process.emits(8, Event{trace::ClientCall{makeClientId(4000, 7), SessionId{7}, 3, 5, {}}});
+        process.emits(6, Event{trace::ClientCall{makeClientConnectionId(4000, 7), SessionId{7}, 2, 5, {}}});
+        process.emits(8, Event{trace::ClientCall{makeClientConnectionId(4000, 7), SessionId{7}, 3, 5, {}}});
         submit(collector, One, process);
         const trace::Batch batch = collector.takeRecords(at(50));
         const auto commands = all<trace::CommandIssued>(batch);
@@ -656,7 +656,7 @@ private slots:
         const std::uint64_t command = collector.addEvent(at(2), {}, {Event{trace::CommandIssued{}}, nullptr, "recipe"});
         collector.expectRecipeClientStep("ada", command);
         collector.registerClient("ada", One, 4000);
-        const ConnectionId ada = makeClientId(4000, 7);
+        const ConnectionId ada = makeClientConnectionId(4000, 7);
         process.emits(3, Event{trace::ClientConnected{ada, false}});
         process.emits(4, Event{trace::ClientCall{ada, SessionId{7}, 1, 5, {}}});
         process.emits(5, Event{trace::ClientReturn{ada, SessionId{7}, 1, 5, {}, {}}});
