@@ -32,7 +32,8 @@ double SimulatorClock::slowMotionSpeed() const {
         case sim::SimulatorActivity::Kind::Replicating:
             return within(m_latency, slow_motion::WriteMessageDurationUs);
         case sim::SimulatorActivity::Kind::Electing:
-            return within(m_latency, slow_motion::ElectionMessageDurationUs);
+            return within(m_latency,
+                          slow_motion::ElectionMessageDurationUs / (m_isFirstElection ? FirstElectionSpeedup : 1));
     }
     return 1;
 }
@@ -40,6 +41,7 @@ double SimulatorClock::slowMotionSpeed() const {
 void SimulatorClock::updateSpeed(const sim::SimulatorActivity& activity, VirtualTime now) {
     if (activity.changeCount != m_activity.changeCount || activity.kind != m_activity.kind) m_changedAt = now;
     m_activity = activity;
+    if (m_hasHadLeader && !activity.isActive()) m_isFirstElection = false;
     if (m_speed.paused) {
         m_factor = 0;
     } else if (!m_speed.autoSlowMotion) {
@@ -53,6 +55,11 @@ void SimulatorClock::updateSpeed(const sim::SimulatorActivity& activity, Virtual
 }
 
 void SimulatorClock::observe(std::span<const trace::Record> records) {
+    for (const trace::Record& r : records) {
+        if (trace::as<trace::NodeStarted>(r) && r.at == VirtualTime{}) m_isFirstElection = m_voters > 0;
+        if (trace::as<trace::EpochEstablished>(r)) m_hasHadLeader = true;
+        if (trace::as<trace::NodeKilled>(r) || trace::as<trace::LinkChanged>(r)) m_isFirstElection = false;
+    }
     if (m_speed.paused || !m_speed.autoSlowMotion || m_cooldownUs > 0) return;
     // The clock pauses only at the commit of a client write, not at the commit that opens a session.
     const bool isWriting = m_activity.kind == sim::SimulatorActivity::Kind::Replicating;

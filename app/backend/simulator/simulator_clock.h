@@ -26,6 +26,8 @@ public:
     /// message is in flight between replicas. See slow_motion.h for the message durations.
     static constexpr double ClientMessageDurationUs = 500'000;
     static constexpr double FsyncDurationUs = 250'000;
+    /// The first election runs this much faster than later ones, because the user is waiting to start.
+    static constexpr double FirstElectionSpeedup = 5;
     /// Minimum real time between two automatic pauses, so that a busy ensemble does not pause at every commit.
     static constexpr qint64 MinAutoPauseIntervalUs = 4'000'000;
     /// Maximum real time that can accumulate in the budget. Any excess is discarded, so that the simulator never
@@ -91,6 +93,8 @@ private:
     qint64 m_idleUs = IdleDelayUs;  ///< real time since the last activity, capped at IdleDelayUs
     double m_lastActiveSpeed = 1;
     bool m_waitingForReader = false;
+    bool m_isFirstElection = false;
+    bool m_hasHadLeader = false;
 };
 
 }  // namespace qs::app

@@ -88,6 +88,16 @@ private slots:
         }
     }
 
+    void firstElectionTakesAtMostFiveSeconds_data() { writeTakesFiveSeconds_data(); }
+    void firstElectionTakesAtMostFiveSeconds() {
+        QFETCH(int, voters);
+        sim::SimulatorConfig config;
+        config.voterCount = voters;
+        sim::Simulator simulator(config);
+        const double seconds = secondsUntil(simulator, [&] { return bool(simulator.leader()); });
+        QVERIFY2(seconds >= 2 && seconds <= 5, qPrintable(QString::number(seconds)));
+    }
+
     void electionTakesFifteenSeconds_data() { writeTakesFiveSeconds_data(); }
     void electionTakesFifteenSeconds() {
         QFETCH(int, voters);
