@@ -5,7 +5,6 @@
 #include <QKeyEvent>
 #include <algorithm>
 
-#include "app/common/slow_motion.h"
 #include "app/model/clients/client_info.h"
 #include "app/model/history/caption_causes.h"
 #include "app/model/store/command_sink.h"
@@ -21,16 +20,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Minimum interval between caption updates while the ensemble runs. Faster updates would be unreadable.
-constexpr int CaptionRefreshMs = 400;
+/// Minimum interval between caption updates while the ensemble runs. In slow motion, events are further apart than
+/// this.
+constexpr int CaptionRefreshMs = 100;
 /// Base display time of a status message. An additional time per character is added.
 constexpr int MinNoticeMs = 4000;
 constexpr int NoticeMsPerChar = 100;
-/// Base display time of an event caption. An additional time per character is added, which is longer for Chinese.
-constexpr int MinEventMs = 800;
-constexpr int EventMsPerChar = 30;
-constexpr int EventMsPerCjkChar = 90;
-constexpr int MaxEventMs = 8000;
 constexpr int SameActionMs = 500;  ///< Responses to commands that were submitted together arrive within this time.
 
 }  // namespace
@@ -58,12 +53,14 @@ CaptionController::CaptionController(const ViewContext& context, QObject* parent
     m_timer.setSingleShot(true);
     m_noticeTimer.setSingleShot(true);
     m_noticeTimer.setTimerType(Qt::PreciseTimer);  // the notice's age is derived from the remaining time
-    connect(&m_timer, &QTimer::timeout, this, &CaptionController::refreshWhenRead);
+    connect(&m_timer, &QTimer::timeout, this, [this] {
+        if (m_isStale) refreshThrottled();
+    });
     connect(&m_noticeTimer, &QTimer::timeout, this, &CaptionController::refreshNow);
-    connect(&m_index, &TraceIndex::updated, this, &CaptionController::refreshLater);
+    connect(&m_index, &TraceIndex::updated, this, &CaptionController::refreshThrottled);
     connect(&m_index, &TraceIndex::cursorChanged, this, &CaptionController::refreshNow);
     connect(&context.live, &LiveStatus::noticePosted, this, &CaptionController::showNotice);
-    connect(&context.live, &LiveStatus::commandFinished, this, &CaptionController::onCommandFinished);
+    connect(&context.live, &LiveStatus::commandFinished, this, &CaptionController::dismissStaleNotice);
     connect(&context.live, &LiveStatus::playbackChanged, this, &CaptionController::dismissOnPauseChange);
     connect(&context.live, &LiveStatus::playbackChanged, this, &CaptionController::refreshForward);
     connect(&context.live, &LiveStatus::ensembleFailed, this, &CaptionController::refreshNow);
@@ -80,34 +77,16 @@ QAction* CaptionController::makeAction(const QString& text, const QString& short
     return action;
 }
 
-void CaptionController::refreshLater() {
-    if (m_index.isLive() && !m_timer.isActive()) m_timer.start(CaptionRefreshMs);
-}
-
-/// The reading time includes the explanation only if it has changed, because consecutive events often share one.
-int CaptionController::readingTimeMs(const CaptionParts& newText, const CaptionParts& before) {
-    int out = MinEventMs;
-    for (const QChar character : newText.title + newText.description +
-                                     (newText.explanation == before.explanation ? QString() : newText.explanation))
-        out += character.unicode() > 0x2E80 ? EventMsPerCjkChar : EventMsPerChar;
-    return std::min(out, MaxEventMs);
-}
-
-/// Keeps the current caption on screen long enough to be read, then skips to the newest event. Three kinds of caption
-/// are shown immediately: scenario narration, the result of a user command, and a proposer adopting a value (at which
-/// playback pauses).
-void CaptionController::refreshWhenRead() {
-    const quint64 seq = m_index.shownState().seq();
-    const Caption* caption = m_index.captions().captionAt(seq);
-    const bool isUrgent =
-        m_index.captions().narrationAt(seq) || (caption && slow_motion::isValueAdopted(caption->record));
-    const qint64 left =
-        m_textAge.isValid() && !isUrgent && !m_live.speedSetting().paused ? m_readingTimeMs - m_textAge.elapsed() : 0;
-    if (left > 0) return m_timer.start(static_cast<int>(std::min<qint64>(left, CaptionRefreshMs)));
+/// The caption must describe the state that is drawn, so it never waits for the user to finish reading.
+void CaptionController::refreshThrottled() {
+    m_isStale = m_index.isLive();
+    if (!m_isStale || (m_timer.isActive() && !m_live.speedSetting().paused)) return;
     refreshNow();
+    m_timer.start(CaptionRefreshMs);
 }
 
 void CaptionController::refreshNow() {
+    m_isStale = false;
     const CaptionLog& log = m_index.captions();
     const quint64 seq = m_index.shownState().seq();
     const Caption* caption = log.captionAt(seq);
@@ -122,13 +101,7 @@ void CaptionController::refreshNow() {
                                    : tr("No earlier event caused this one."));
     const CaptionParts newText = currentText();
     if (newText == m_captionText) return;
-    m_readingTimeMs = readingTimeMs(newText, m_captionText);
     m_captionText = newText;
-    if (caption || displayedCommand()) {
-        m_textAge.start();
-    } else {
-        m_textAge.invalidate();  // the placeholder text needs no reading time
-    }
     emit changed();
 }
 
@@ -229,13 +202,6 @@ void CaptionController::dismissNotice() {
     m_notice.clear();
     QCoreApplication::instance()->removeEventFilter(this);
     emit noticeChanged();
-}
-
-/// Dismisses an old status message when a command finishes. A message that has only just appeared is kept, because it
-/// may report that another command in the same batch was rejected.
-void CaptionController::onCommandFinished() {
-    m_textAge.invalidate();
-    dismissStaleNotice();
 }
 
 void CaptionController::dismissStaleNotice() {

@@ -6,7 +6,6 @@
 // action, by Esc, or by the next event once a minimum reading time has passed.
 #pragma once
 
-#include <QElapsedTimer>
 #include <QObject>
 #include <QTimer>
 
@@ -28,9 +27,6 @@ public:
     };
 
     explicit CaptionController(const ViewContext& context, QObject* parent = nullptr);
-
-    /// Returns how long, in milliseconds, `newText` must stay on screen to be read when it replaces `before`.
-    static int readingTimeMs(const CaptionParts& newText, const CaptionParts& before);
 
     const CaptionParts& captionText() const { return m_captionText; }
     /// Returns the current notice (a status message that is not tied to an event), or an empty string if there is none.
@@ -55,8 +51,7 @@ protected:
 private:
     QAction* makeAction(const QString& text, const QString& shortText, const QKeySequence& keys,
                         void (CaptionController::*handler)());
-    void refreshLater();
-    void refreshWhenRead();
+    void refreshThrottled();
     void refreshForward();
     CaptionParts currentText() const;
     CaptionParts eventText(quint64 seq) const;
@@ -68,7 +63,7 @@ private:
     /// Returns the seq of the record that caused the displayed event, or 0 if there is none.
     quint64 displayedCause() const;
     void showNotice(const QString& notice);
-    void onCommandFinished();
+
     void dismissOnPauseChange();
     void goTo(const Cursor& cursor);
     void goBack();
@@ -85,15 +80,14 @@ private:
     QAction* m_whyAction;
     QAction* m_goToLiveAction;
     CaptionParts m_captionText;
-    int m_readingTimeMs = 0;  ///< Time needed to read the current text.
-    QElapsedTimer m_textAge;  ///< Time since the text changed. Invalid if the text may be replaced immediately.
     QString m_notice;
     /// The sequence number of the caption that was displayed when the current notice appeared.
     quint64 m_noticeCaptionSeq = 0;
     /// Measures the notice's minimum display time, during which only the user can dismiss the notice.
     QTimer m_noticeTimer;
     bool m_wasPaused;
-    QTimer m_timer;
+    QTimer m_timer;          ///< Runs after each refresh until the next one is allowed.
+    bool m_isStale = false;  ///< Records have arrived since the last refresh.
 };
 
 }  // namespace qs::app

@@ -278,30 +278,15 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(b.captionText().contains(u"frozen"_s), TimeoutMs);
     }
 
-    /// The next caption appears once the current one has been shown long enough, or as soon as the user pauses.
-    void captionStaysLongEnoughToRead() {
+    void captionNeverLagsBehindTheView() {
         Fixture b;
         b.b.add(VirtualTime::ofMs(30'000), 2, trace::NodeFrozen{});
         b.run.append(b.b.take());
         QTRY_VERIFY_WITH_TIMEOUT(b.captionText().contains(u"frozen"_s), TimeoutMs);
+        waitForRefresh();
         b.b.add(VirtualTime::ofMs(31'000), 3, trace::NodeKilled{1});
         b.run.append(b.b.take());
-        waitForRefresh();
-        QVERIFY(b.captionText().contains(u"frozen"_s));
-        b.live.setSpeedSetting(app::SpeedSettings{true, false, 1});
-        waitForRefresh();
         QVERIFY2(b.captionText().contains(u"crashed"_s), qPrintable(b.captionText()));
-    }
-
-    /// These three sentences take more than three seconds to read. The explanation counts only if it has changed.
-    void longerCaptionGetsMoreReadingTime() {
-        const CaptionController::CaptionParts forced{
-            u"P2 must propose tea."_s, u"A2 accepted it in ballot 1.1 and reported it in its promise."_s,
-            u"P2 cannot rule out that it is already chosen, so it drops its own value, coffee."_s};
-        const int whole = CaptionController::readingTimeMs(forced, {});
-        QVERIFY2(whole > 5000 && whole < 8000, qPrintable(QString::number(whole)));
-        QVERIFY(CaptionController::readingTimeMs(forced, forced) < whole - 2000);
-        QVERIFY(CaptionController::readingTimeMs({u"Chosen."_s, {}, {}}, forced) < 1500);
     }
 
     /// Adopting a reported value is the key step in Paxos, so no earlier caption may delay it.
@@ -329,10 +314,6 @@ private slots:
             found = std::ranges::any_of(batch.records, isAdoption);
             run.append(batch);
         }
-        waitForRefresh();
-        QCOMPARE(narrator.captionText().title, u"P2 must propose tea."_s);
-        simulator.runUntil(simulator.now() + VirtualTime::ofMs(3000));
-        run.append(simulator.takeBatch());
         waitForRefresh();
         QCOMPARE(narrator.captionText().title, u"P2 must propose tea."_s);
     }
