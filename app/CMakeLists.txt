@@ -60,7 +60,8 @@ qs_module(views/faults USES engine/base engine/trace/* ui/* model/* views/messag
 qs_module(views/playback USES engine/base engine/trace/command common ui/* model/* views/common)
 qs_module(views/history/charts USES engine/base common ui/* model/* LINKS Qt6::Charts)
 qs_module(views/history/events USES engine/base engine/trace/command ui/* model/*)
-qs_module(views/history/timeline USES engine/base engine/trace/command ui/* model/* views/common)
+qs_module(views/history/sequence USES engine/trace/record common ui/* model/* views/common)
+qs_module(views/history/timeline USES engine/base engine/trace/command ui/* model/*)
 qs_module(views/history/txn_log USES engine/base engine/trace/record common ui/* model/* views/common)
 qs_module(views/invariants USES engine/trace/record ui/* model/*)
 
@@ -74,8 +75,7 @@ set(precompiled qt_widgets)
 qs_module(workspaces/start USES engine/base engine/base/platform engine/simulation/simulator engine/simulation/scenario
           common ui/* backend/net backend/local backend/daemon model/store)
 qs_module(workspaces/learn USES engine/trace/* common ui/* model/* views/topology views/playback)
-qs_module(workspaces/explore USES engine/trace/record engine/simulation/model_check common ui/* model/* views/topology
-          views/faults views/playback)
+qs_module(workspaces/explore USES engine/trace/record engine/simulation/model_check common ui/* model/* views/topology views/faults views/playback views/history/sequence views/history/txn_log)
 qs_module(workspaces/compare USES engine/base engine/base/io engine/simulation/scenario engine/simulation/compare common
           ui/* model/* views/topology views/faults views/history/charts)
 qs_module(workspaces/recipes USES engine/trace/command ui/* model/*)

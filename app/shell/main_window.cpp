@@ -1,7 +1,6 @@
 #include "app/shell/main_window.h"
 
 #include <QCloseEvent>
-#include <QHBoxLayout>
 #include <QScopedValueRollback>
 #include <QSettings>
 
@@ -9,7 +8,6 @@
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
 #include "app/shell/backend_button.h"
-#include "app/shell/bind_theme.h"
 #include "app/shell/ensemble_actions.h"
 #include "app/shell/presenter_mode.h"
 #include "app/shell/run_files.h"
@@ -19,11 +17,11 @@
 #include "app/shell/window_panels.h"
 #include "app/ui/frame/panel_column.h"
 #include "app/ui/frame/window_frame.h"
+#include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/enter_key_filter.h"
 #include "app/ui/widgets/window_placement.h"
 #include "app/views/faults/fault_history.h"
 #include "app/views/history/timeline/time_band.h"
-#include "app/views/history/timeline/timeline_panel.h"
 #include "app/views/playback/caption_controller.h"
 #include "app/views/playback/playback_controller.h"
 #include "app/views/playback/proposal_controller.h"
@@ -46,20 +44,6 @@ namespace {
 
 constexpr QSize DefaultSize{1440, 900};
 constexpr QSize MinSize{1024, 640};
-constexpr int RowMargin = 16;
-
-/// Creates a row for the bottom of the window, with `buttons` to the left of `view`.
-QWidget* makeTimeRow(QWidget* buttons, Qt::Alignment alignment, QWidget* view, const QMargins& margins) {
-    auto* row = new QWidget;
-    row->setBackgroundRole(QPalette::Base);
-    row->setAutoFillBackground(true);
-    auto* layout = new QHBoxLayout(row);
-    layout->setContentsMargins(margins);
-    layout->setSpacing(24);
-    layout->addWidget(buttons, 0, alignment);
-    layout->addWidget(view, 1);
-    return row;
-}
 
 /// Returns a stop condition that is met when a recipe client first acquires the lock, becomes the leader or reads a
 /// result.
@@ -88,7 +72,7 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
       m_proposing(new ProposalController(m_context, this)),
       m_narrator(new CaptionController(m_context, this)),
       m_files(new RunFiles(m_run, m_preferences, *this)),
-      m_timeline(bindTheme(new TimelinePanel(m_run.index, m_run.viewState), m_live)),
+
       m_frame(makeFrame()),
       m_presenter(new PresenterMode(*this, *m_frame)) {
     setObjectName(u"mainWindow"_s);
@@ -96,7 +80,7 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
     setWindowTitle(title.isEmpty() ? tr("Quorumscope") : tr("%1 - Quorumscope").arg(abbreviated(title)));
     setMinimumSize(MinSize.boundedTo(maxSizeOnScreen(*this)));
     resize(DefaultSize.boundedTo(maxSizeOnScreen(*this)));
-    m_timeline->setClients(m_run.clients);
+
     m_live.setCapabilities(info.capabilities);
     m_files->setSavingDisabled(!info.capabilities.canSaveRuns);
     if (info.lesson) m_files->markAsLesson();
@@ -123,7 +107,7 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
     setCentralWidget(m_frame);
     m_panels = new WindowPanels(m_info, m_context, *m_frame);
     addWorkspaces();
-    const WindowMenus::Targets targets{*m_frame,     *m_panels, *m_actions,    *m_files, *m_narrator, *m_timeline,
+    const WindowMenus::Targets targets{*m_frame,     *m_panels, *m_actions,    *m_files, *m_narrator, m_run.viewState,
                                        *m_presenter, m_live,    m_preferences, m_theme,  m_language};
     const bool hasZnodes = m_run.index.settings().protocol != Protocol::Paxos;
     const auto* menus = new WindowMenus(*this, targets, m_info.lesson.get(), hasZnodes);
@@ -154,11 +138,12 @@ WindowFrame* MainWindow::makeFrame() {
     auto* band = new TimeBand(m_run.index, m_run.viewState);
     band->setClients(m_run.clients);
     auto* controls = new TimeControls(m_run.index, m_live, *m_playback);
-    QWidget* time = makeTimeRow(controls, Qt::AlignVCenter, band, {RowMargin, 0, 0, 0});
-    QWidget* lanes = makeTimeRow(m_timeline->toolBar(), Qt::AlignTop, m_timeline, {RowMargin, 8, RowMargin, 8});
-    auto* frame = new WindowFrame(bar, lanes, time, this);
-    time->setFocusProxy(band);
-    connect(band, &TimeBand::diagramRequested, frame, &WindowFrame::toggleDiagram);
+    auto* timeBar = new QWidget;
+    timeBar->setBackgroundRole(QPalette::Base);
+    timeBar->setAutoFillBackground(true);
+    timeBar->setFocusProxy(band);
+    hbox(timeBar, {16, 0, 0, 0}, {band});
+    auto* frame = new WindowFrame(bar, controls, timeBar, this);
     connect(m_narrator, &CaptionController::noticeChanged, frame,
             [this, frame] { frame->setNotice(m_narrator->notice()); });
     connect(frame, &WindowFrame::noticeCloseRequested, m_narrator, &CaptionController::dismissNotice);
@@ -260,7 +245,7 @@ void MainWindow::seekToCursor() {
 void MainWindow::restoreLayout() {
     const QSettings settings;
     m_frame->body().setPanelWidth(settings.value(u"window/panelWidth"_s, FrameBody::DefaultPanelWidth).toInt());
-    m_frame->setDiagramHeight(settings.value(u"window/lanesHeight"_s).toInt());
+    m_run.viewState.setLogCollapsed(settings.value(u"window/logCollapsed"_s).toBool());
     QStringList open = settings.value(u"window/panels"_s).toStringList();
     open.removeIf([this](const QString& name) { return !m_frame->panelColumn().isAvailable(name); });
     if (!open.isEmpty()) m_frame->panelColumn().setOpenPanels(open);
@@ -270,7 +255,7 @@ void MainWindow::saveLayout() {
     m_presenter->setPresenting(false);
     QSettings settings;
     settings.setValue(u"window/panelWidth"_s, m_frame->body().panelWidth());
-    settings.setValue(u"window/lanesHeight"_s, m_frame->diagramHeight());
+    settings.setValue(u"window/logCollapsed"_s, m_run.viewState.isLogCollapsed());
     settings.setValue(u"window/panels"_s, m_frame->body().saveOpenPanels());
 }
 

@@ -22,7 +22,7 @@ class CaptionController;
 class PresenterMode;
 class ProposalController;
 class RunFiles;
-class TimelinePanel;
+
 class PlaybackController;
 class WindowFrame;
 class WindowPanels;
@@ -88,7 +88,7 @@ private:
     ProposalController* m_proposing;
     CaptionController* m_narrator;
     RunFiles* m_files;
-    TimelinePanel* m_timeline;
+
     WindowFrame* m_frame;
     PresenterMode* m_presenter;
     WindowPanels* m_panels = nullptr;

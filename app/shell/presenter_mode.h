@@ -54,7 +54,6 @@ private:
     /// The window state, focus widget and timeline height to restore on exit.
     Qt::WindowStates m_savedState;
     QPointer<QWidget> m_focus;
-    int m_lanesHeight = 0;
 };
 
 }  // namespace qs::app

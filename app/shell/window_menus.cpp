@@ -20,7 +20,8 @@
 #include "app/views/history/events/command_console.h"
 #include "app/views/history/events/event_list.h"
 #include "app/views/history/events/events_panel.h"
-#include "app/views/history/timeline/timeline_panel.h"
+#include "app/views/history/sequence/sequence_diagram.h"
+#include "app/views/history/timeline/time_band.h"
 #include "app/views/playback/caption_controller.h"
 #include "app/views/topology/topology_canvas.h"
 #include "app/views/znodes/browser/znode_panel.h"
@@ -53,7 +54,10 @@ WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const Less
     addViewMenu();
     addHelpMenu();
     connect(&targets.frame, &WindowFrame::workspaceOpened, this, &WindowMenus::updateFor);
-    updateFor(targets.frame.workspaces().at(targets.frame.currentIndex()));
+    const auto refresh = [this] { updateFor(m_targets.frame.workspaces().at(m_targets.frame.currentIndex())); };
+    // The connection is queued so that the main view has switched by the time the menu is updated.
+    connect(&targets.viewState, &ViewState::mainViewChanged, this, refresh, Qt::QueuedConnection);
+    refresh();
     // The shortcuts must also work in presenter mode, which hides the menu bar, and in detached panels.
     window.addActions(bar->actions());
     connect(&targets.frame.panelColumn(), &PanelColumn::windowOpened, this,
@@ -118,11 +122,16 @@ void WindowMenus::addViewMenu() {
     }
     QMenu* panels = menu.addMenu(tr("P&anels"));
     addPanelsTo(*panels);
-    QAction* lanes = menu.addAction(tr("Se&quence diagram"), QKeySequence(u"Ctrl+T"_s), &m_targets.frame,
-                                    &WindowFrame::toggleDiagram);
-    lanes->setCheckable(true);
-    lanes->setChecked(m_targets.frame.diagramHeight() > 0);
-    connect(&m_targets.frame, &WindowFrame::diagramToggled, lanes, &QAction::setChecked);
+    QAction* sequence =
+        menu.addAction(tr("Se&quence diagram"), QKeySequence(u"Ctrl+T"_s), this, &WindowMenus::toggleSequenceDiagram);
+    sequence->setCheckable(true);
+    sequence->setChecked(m_targets.viewState.isSequenceDiagramShown());
+    connect(&m_targets.viewState, &ViewState::mainViewChanged, sequence,
+            [this, sequence] { sequence->setChecked(m_targets.viewState.isSequenceDiagramShown()); });
+    connect(sequence, &QAction::triggered, this,
+            [this, sequence] { sequence->setChecked(m_targets.viewState.isSequenceDiagramShown()); });
+    connect(m_targets.frame.findChild<TimeBand*>(), &TimeBand::diagramRequested, this,
+            &WindowMenus::toggleSequenceDiagram);
     QAction* line = menu.addAction(tr("&Console"), QKeySequence(Qt::Key_F6), this, [this] {
         m_targets.frame.panelColumn().open(u"events"_s);
         m_targets.panels.eventsPanel().console().focusInput();
@@ -131,7 +140,7 @@ void WindowMenus::addViewMenu() {
     const QList<QAction*> navigation{m_targets.narrator.backAction(), m_targets.narrator.forwardAction(),
                                      m_targets.narrator.goToCauseAction(), m_targets.narrator.goToLiveAction()};
     menu.addActions(navigation);
-    for (QAction* each : navigation + QList{lanes})
+    for (QAction* each : navigation + QList{sequence})
         m_runActions.addAction(each);
     for (QAction* each : {panels->menuAction(), line})
         m_panelActions.addAction(each);
@@ -191,11 +200,7 @@ void WindowMenus::addPresenterKeys() {
     connect(&m_targets.frame, &WindowFrame::workspaceOpened, this, updateComparison);
     m_targets.ensembleActions.addShortcutsTo(m_targets.presenter);
     const std::initializer_list<PresenterMode::Shortcut> keys{
-        {Qt::Key_E, tr("Show the sequence diagram, or switch its axis between time and events"),
-         [this] {
-             m_targets.frame.diagramHeight() > 0 ? m_targets.timeline.toggleAxisMode()
-                                                 : m_targets.frame.toggleDiagram();
-         }},
+        {Qt::Key_E, tr("Switch between the topology and the sequence diagram"), [this] { toggleSequenceDiagram(); }},
         {Qt::Key_S, tr("Toggle the spotlight on the selection"),
          [this] {
              if (canvas()) canvas()->setSpotlightEnabled(!canvas()->isSpotlightEnabled());
@@ -256,6 +261,14 @@ void WindowMenus::showAbout() {
                           "whole is licensed under the "
                           "GNU General Public License 3.0.")
                            .arg(QStringLiteral(QS_VERSION)));
+}
+
+/// On a tab that has no sequence diagram, opens the diagram on the Explore tab.
+void WindowMenus::toggleSequenceDiagram() {
+    const auto* diagram = m_targets.frame.currentView()->findChild<SequenceDiagram*>();
+    const bool isAvailable = diagram && diagram->parentWidget()->isVisibleTo(&m_window);
+    m_targets.viewState.setSequenceDiagramShown(!isAvailable || diagram->isHidden());
+    if (!isAvailable) m_targets.frame.open(u"explore"_s);
 }
 
 TopologyCanvas* WindowMenus::canvas() const {

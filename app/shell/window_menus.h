@@ -17,8 +17,9 @@ class Preferences;
 class PresenterMode;
 class RunFiles;
 class ThemeManager;
-class TimelinePanel;
+
 class TopologyCanvas;
+class ViewState;
 class WindowFrame;
 class WindowPanels;
 struct Workspace;
@@ -33,7 +34,7 @@ public:
         EnsembleActions& ensembleActions;
         RunFiles& files;
         CaptionController& narrator;
-        TimelinePanel& timeline;
+        ViewState& viewState;
         PresenterMode& presenter;
         LiveStatus& live;
         Preferences& preferences;
@@ -62,6 +63,7 @@ private:
     void togglePresenterMode();
     void showShortcuts();
     void showAbout();
+    void toggleSequenceDiagram();
     /// Returns the topology view of the current workspace, or null if it has none.
     TopologyCanvas* canvas() const;
 

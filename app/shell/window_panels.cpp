@@ -15,7 +15,6 @@
 #include "app/views/history/events/events_panel.h"
 #include "app/views/history/events/server_log_panel.h"
 #include "app/views/history/txn_log/ballot_grid.h"
-#include "app/views/history/txn_log/log_grid.h"
 #include "app/views/invariants/invariants_panel.h"
 #include "app/views/messages/node_inbox_panel.h"
 #include "app/views/messages/paxos_inbox_panel.h"
@@ -36,7 +35,7 @@ WindowPanels::WindowPanels(const WindowInfo& info, const ViewContext& context, W
       m_frame(frame),
       m_column(frame.panelColumn()) {
     m_frame.setPanels(describePanels());
-    connect(&m_state, &ViewState::panelRequested, this, &WindowPanels::reveal);
+
     // Return the timeline to the live view when the user leaves the panel in which a record was selected.
     connect(&m_column, &PanelColumn::focusReleased, this, [this] {
         if (m_state.cursor()) return;
@@ -139,23 +138,20 @@ QList<Panel> WindowPanels::describePanels() {
         return static_cast<int>(
             std::ranges::count_if(checks, [](const auto& each) { return each.violationCount > 0; }));
     };
-    QList<Panel> panels{
-        {u"znodes"_s, tr("Znodes"), Icon::Znodes, tr("Browse and edit the ensemble's data"),
-         [this] { return makeZnodes(); }},
-        {u"clients"_s, tr("Clients"), Icon::Client, tr("Connected clients, and how to connect your own"),
-         [this] { return makeClients(); }},
-        {u"faults"_s, tr("Faults"), Icon::Fault, tr("Inject faults and see which are active"),
-         [this] { return new FaultsPanel(m_context); }, faults},
-        {u"inbox"_s, tr("Messages"), Icon::Messages, tr("Pending messages and timers"),
-         [this] { return makeMessages(); }},
-        {u"logs"_s, tr("Transaction log"), Icon::TransactionLog, tr("The transactions in each node's log"),
-         [this] { return bindTheme(new LogGrid(m_index, m_state), m_live); }},
-        {u"events"_s, tr("Events"), Icon::Events, tr("The event log and the console"),
-         [this] { return new EventsPanel(m_context); }},
-        {u"charts"_s, tr("Charts"), Icon::Charts, tr("Throughput, latency and other metrics"),
-         [this] { return makeCharts(); }},
-        {u"promises"_s, tr("Invariants"), Icon::Invariants, tr("Invariant checks and any violations"),
-         [this] { return makeInvariants(); }, violated}};
+    QList<Panel> panels{{u"znodes"_s, tr("Znodes"), Icon::Znodes, tr("Browse and edit the ensemble's data"),
+                         [this] { return makeZnodes(); }},
+                        {u"clients"_s, tr("Clients"), Icon::Client,
+                         tr("Connected clients, and how to connect your own"), [this] { return makeClients(); }},
+                        {u"faults"_s, tr("Faults"), Icon::Fault, tr("Inject faults and see which are active"),
+                         [this] { return new FaultsPanel(m_context); }, faults},
+                        {u"inbox"_s, tr("Messages"), Icon::Messages, tr("Pending messages and timers"),
+                         [this] { return makeMessages(); }},
+                        {u"events"_s, tr("Events"), Icon::Events, tr("The event log and the console"),
+                         [this] { return new EventsPanel(m_context); }},
+                        {u"charts"_s, tr("Charts"), Icon::Charts, tr("Throughput, latency and other metrics"),
+                         [this] { return makeCharts(); }},
+                        {u"promises"_s, tr("Invariants"), Icon::Invariants, tr("Invariant checks and any violations"),
+                         [this] { return makeInvariants(); }, violated}};
     if (isPaxos()) {
         const std::map<QString, QString> reasons{
             {u"znodes"_s, tr("Paxos chooses a single value and has no znodes.")},
@@ -163,17 +159,17 @@ QList<Panel> WindowPanels::describePanels() {
         for (Panel& panel : panels) {
             if (const auto found = reasons.find(panel.name); found != reasons.end())
                 panel.disabledReason = found->second;
-            if (panel.name == u"logs"_s) {
-                panel.title = tr("Ballots");
-                panel.toolTip = tr("What each acceptor has promised and accepted");
-                panel.createWidget = [this] { return bindTheme(new BallotGrid(m_index, m_state), m_live); };
-            }
         }
+        const auto events = std::ranges::find(panels, u"events"_s, &Panel::name);
+        panels.insert(events, {u"ballots"_s, tr("Ballots"), Icon::TransactionLog,
+                               tr("What each acceptor has promised and accepted"),
+                               [this] { return bindTheme(new BallotGrid(m_index, m_state), m_live); }});
     }
     if (m_index.liveState().isLeaderless()) {
         for (Panel& panel : panels)
-            if (panel.name == u"znodes"_s || panel.name == u"logs"_s)
-                panel.disabledReason = tr("In an AP store, each node has its own data. Use a client to read the data.");
+            if (panel.name == u"znodes"_s)
+                panel.disabledReason =
+                    tr("In an AP store, each node has its own data. The node cards show the values.");
     }
     if (m_info.capabilities.hasServerLogs) {
         panels.append({u"serverLogs"_s, tr("Server logs"), Icon::ServerLogs,

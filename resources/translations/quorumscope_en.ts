@@ -707,6 +707,23 @@
     </message>
 </context>
 <context>
+    <name>SequenceText</name>
+    <message numerus="yes">
+        <source>%n ping(s)</source>
+        <translation>
+            <numerusform>%n ping</numerusform>
+            <numerusform>%n pings</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n repeated vote(s)</source>
+        <translation>
+            <numerusform>%n repeated vote</numerusform>
+            <numerusform>%n repeated votes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>SessionModel</name>
     <message numerus="yes">
         <source>%1 and %n more</source>
@@ -835,6 +852,13 @@
         <translation>
             <numerusform>%1 has %n byte</numerusform>
             <numerusform>%1 has %n bytes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n byte(s)</source>
+        <translation>
+            <numerusform>%n byte</numerusform>
+            <numerusform>%n bytes</numerusform>
         </translation>
     </message>
 </context>

@@ -1482,18 +1482,6 @@
         <translation>旧 Leader 无法再提交任何写入。</translation>
     </message>
     <message>
-        <source>Node %1 is up to date</source>
-        <translation>节点 %1 的数据已是最新</translation>
-    </message>
-    <message>
-        <source>Nodes %1 are up to date</source>
-        <translation>节点 %1 的数据已是最新</translation>
-    </message>
-    <message>
-        <source>Node %1 has no missing writes to send.</source>
-        <translation>节点 %1 无需补发任何写入。</translation>
-    </message>
-    <message>
         <source>Node %1 catches up</source>
         <translation>节点 %1 进行增量同步</translation>
     </message>
@@ -1876,6 +1864,18 @@
         <source>The event carries no data. The client must read again and may miss some changes.</source>
         <translation>通知不包含数据，客户端须重新读取，且可能错过中间的变更。</translation>
     </message>
+    <message>
+        <source>Node %1 synchronizes</source>
+        <translation>节点 %1 开始同步</translation>
+    </message>
+    <message>
+        <source>Nodes %1 synchronize</source>
+        <translation>节点 %1 开始同步</translation>
+    </message>
+    <message>
+        <source>No writes are missing, so the leader, node %1, sends an empty DIFF.</source>
+        <translation>没有缺失的写入，因此 Leader（节点 %1）发送空的 DIFF。</translation>
+    </message>
 </context>
 <context>
     <name>CardText</name>
@@ -1985,6 +1985,14 @@
     <message>
         <source>written before cut</source>
         <translation>链路切断前已写入</translation>
+    </message>
+    <message>
+        <source>watching %1 and more</source>
+        <translation>正在监听 %1 等</translation>
+    </message>
+    <message>
+        <source>watching %1</source>
+        <translation>正在监听 %1</translation>
     </message>
 </context>
 <context>
@@ -4141,12 +4149,12 @@ is running</source>
     </message>
     <message>
         <source>AP store, siblings</source>
-        <translation>AP 存储（多版本）</translation>
+        <translation>AP 存储（并发版本）</translation>
     </message>
     <message>
         <source>the store with siblings</source>
         <comment>within a sentence</comment>
-        <translation>多版本存储</translation>
+        <translation>并发版本存储</translation>
     </message>
     <message>
         <source>keeps siblings (AP)</source>
@@ -5419,6 +5427,37 @@ Select one of the last two items in the Partition menu.</source>
     </message>
 </context>
 <context>
+    <name>ExploreView</name>
+    <message>
+        <source>Topology</source>
+        <translation>拓扑</translation>
+    </message>
+    <message>
+        <source>Show the nodes and the messages in flight (Ctrl+T)</source>
+        <translation>显示节点和传输中的消息（Ctrl+T）</translation>
+    </message>
+    <message>
+        <source>Sequence diagram</source>
+        <translation>时序图</translation>
+    </message>
+    <message>
+        <source>Show all messages in order (Ctrl+T)</source>
+        <translation>按顺序显示所有消息（Ctrl+T）</translation>
+    </message>
+    <message>
+        <source>Show pings</source>
+        <translation>显示心跳</translation>
+    </message>
+    <message>
+        <source>Select the znode whose value each node shows</source>
+        <translation>选择在各节点上显示哪个 znode 的值</translation>
+    </message>
+    <message>
+        <source>Last written znode</source>
+        <translation>最近写入的 znode</translation>
+    </message>
+</context>
+<context>
     <name>ExternalClientPanel</name>
     <message>
         <source>no session yet</source>
@@ -5900,16 +5939,12 @@ Select one of the last two items in the Partition menu.</source>
 <context>
     <name>GridPainter</name>
     <message>
-        <source>epoch %1</source>
+        <source>Epoch %1</source>
         <translation>epoch %1</translation>
     </message>
     <message>
-        <source>epoch</source>
-        <translation>epoch</translation>
-    </message>
-    <message>
-        <source>write</source>
-        <translation>写入</translation>
+        <source>Epoch %1, led by node %2</source>
+        <translation>epoch %1，Leader 为节点 %2</translation>
     </message>
 </context>
 <context>
@@ -7026,30 +7061,6 @@ token (czxid) %4</source>
 <context>
     <name>LogGridText</name>
     <message>
-        <source>logged</source>
-        <translation>已写入日志</translation>
-    </message>
-    <message>
-        <source>durable</source>
-        <translation>已落盘</translation>
-    </message>
-    <message>
-        <source>acked</source>
-        <translation>已确认</translation>
-    </message>
-    <message>
-        <source>committed</source>
-        <translation>已提交</translation>
-    </message>
-    <message>
-        <source>applied</source>
-        <translation>已应用</translation>
-    </message>
-    <message>
-        <source>removed</source>
-        <translation>已移除</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
@@ -7116,6 +7127,64 @@ token (czxid) %4</source>
     <message>
         <source>Node %1 does not have this transaction.</source>
         <translation>节点 %1 上没有该事务。</translation>
+    </message>
+</context>
+<context>
+    <name>LogPane</name>
+    <message>
+        <source>Transaction log</source>
+        <translation>事务日志</translation>
+    </message>
+    <message>
+        <source>Show or hide each node&apos;s transaction log</source>
+        <translation>显示或隐藏各节点的事务日志</translation>
+    </message>
+    <message>
+        <source>Commit point</source>
+        <translation>提交点</translation>
+    </message>
+</context>
+<context>
+    <name>LogSnapshot</name>
+    <message>
+        <source>In flight</source>
+        <translation>传输中</translation>
+    </message>
+    <message>
+        <source>Awaiting fsync</source>
+        <translation>等待落盘</translation>
+    </message>
+    <message>
+        <source>Logged</source>
+        <translation>已写入日志</translation>
+    </message>
+    <message>
+        <source>Committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>Truncated</source>
+        <translation>已截断</translation>
+    </message>
+    <message>
+        <source>%1 is blocked</source>
+        <translation>%1 受阻</translation>
+    </message>
+    <message>
+        <source>%1 in flight</source>
+        <translation>%1 传输中</translation>
+    </message>
+    <message>
+        <source>Syncing %1 to disk</source>
+        <translation>%1 正在落盘</translation>
+    </message>
+    <message>
+        <source>Waiting for a quorum of ACKs</source>
+        <translation>等待多数派的 ACK</translation>
+    </message>
+    <message>
+        <source>%1 is not committed</source>
+        <translation>%1 未提交</translation>
     </message>
 </context>
 <context>
@@ -7461,6 +7530,36 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>NodeCardPainter</name>
+    <message>
+        <source>not found</source>
+        <translation>不存在</translation>
+    </message>
+</context>
+<context>
+    <name>NodeCardText</name>
+    <message>
+        <source>last zxid</source>
+        <translation>最新 zxid</translation>
+    </message>
+    <message>
+        <source>committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>timestamp</source>
+        <translation>时间戳</translation>
+    </message>
+    <message>
+        <source>node %1</source>
+        <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>written via</source>
+        <translation>写入节点</translation>
+    </message>
+</context>
+<context>
     <name>NodeInboxPanel</name>
     <message>
         <source>Allow dr&amp;ops and duplicates</source>
@@ -7532,13 +7631,6 @@ token (czxid) %4</source>
     <message>
         <source>Dismiss notice</source>
         <translation>关闭提示</translation>
-    </message>
-</context>
-<context>
-    <name>OverviewStrip</name>
-    <message>
-        <source>Overview of the whole run. Click or drag to scroll the diagram.</source>
-        <translation>整个运行过程的概览。单击或拖动可滚动时序图。</translation>
     </message>
 </context>
 <context>
@@ -12056,6 +12148,147 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
+    <name>SequenceDiagram</name>
+    <message>
+        <source>Sequence diagram</source>
+        <translation>时序图</translation>
+    </message>
+    <message>
+        <source>Press Up or Down to go to the previous or next message, and End to go live.</source>
+        <translation>按上、下方向键跳到上一条或下一条消息，按 End 回到实时状态。</translation>
+    </message>
+</context>
+<context>
+    <name>SequencePainter</name>
+    <message>
+        <source>Time (s)</source>
+        <translation>时间（秒）</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Node %1</source>
+        <translation>节点 %1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>SequenceText</name>
+    <message>
+        <source>%1 to %2, lost</source>
+        <translation>%1 发往 %2，已丢失</translation>
+    </message>
+    <message>
+        <source>%1 to %2, blocked</source>
+        <translation>%1 发往 %2，受阻</translation>
+    </message>
+    <message>
+        <source>for node %1, zxid %2</source>
+        <translation>投给节点 %1，zxid %2</translation>
+    </message>
+    <message>
+        <source>accepted epoch %1</source>
+        <translation>已接受的 epoch 为 %1</translation>
+    </message>
+    <message>
+        <source>new epoch %1</source>
+        <translation>新 epoch 为 %1</translation>
+    </message>
+    <message>
+        <source>last zxid %1</source>
+        <translation>最新 zxid 为 %1</translation>
+    </message>
+    <message>
+        <source>(connection closed)</source>
+        <translation>（连接已关闭）</translation>
+    </message>
+    <message>
+        <source>%1 from %2</source>
+        <translation>%1 来自%2</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 发往%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n ping(s)</source>
+        <translation>
+            <numerusform>%n 次心跳</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n repeated vote(s)</source>
+        <translation>
+            <numerusform>%n 张重复选票</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 和 %2</translation>
+    </message>
+    <message>
+        <source>Election</source>
+        <translation>选举</translation>
+    </message>
+    <message>
+        <source>Discovery</source>
+        <translation>发现</translation>
+    </message>
+    <message>
+        <source>Synchronization</source>
+        <translation>同步</translation>
+    </message>
+    <message>
+        <source>Broadcast</source>
+        <translation>广播</translation>
+    </message>
+    <message>
+        <source>Phase 1: prepare</source>
+        <translation>第一阶段：Prepare</translation>
+    </message>
+    <message>
+        <source>Phase 2: accept</source>
+        <translation>第二阶段：Accept</translation>
+    </message>
+    <message>
+        <source>Learning</source>
+        <translation>学习</translation>
+    </message>
+    <message>
+        <source>Nodes vote for the most up-to-date log</source>
+        <translation>各节点投票给日志最新的节点</translation>
+    </message>
+    <message>
+        <source>Followers accept the leader&apos;s epoch</source>
+        <translation>Follower 接受 Leader 的 epoch</translation>
+    </message>
+    <message>
+        <source>Followers catch up with the leader</source>
+        <translation>Follower 追平 Leader 的日志</translation>
+    </message>
+    <message>
+        <source>The leader orders all writes</source>
+        <translation>Leader 为所有写入排序</translation>
+    </message>
+    <message>
+        <source>The proposer collects promises</source>
+        <translation>Proposer 收集承诺</translation>
+    </message>
+    <message>
+        <source>Acceptors vote on a value</source>
+        <translation>Acceptor 对提案值表决</translation>
+    </message>
+    <message>
+        <source>Nodes learn the chosen value</source>
+        <translation>各节点获知选定的值</translation>
+    </message>
+</context>
+<context>
     <name>ServerCharts</name>
     <message>
         <source>Each server is polled every five seconds.</source>
@@ -13370,164 +13603,6 @@ token (czxid) %4</source>
     </message>
 </context>
 <context>
-    <name>TimelinePanel</name>
-    <message>
-        <source>Time</source>
-        <translation>时间</translation>
-    </message>
-    <message>
-        <source>Space events by virtual time</source>
-        <translation>按虚拟时间排列事件</translation>
-    </message>
-    <message>
-        <source>Events</source>
-        <translation>事件</translation>
-    </message>
-    <message>
-        <source>Space events evenly, regardless of time</source>
-        <translation>等间距排列事件，不考虑耗时</translation>
-    </message>
-    <message>
-        <source>−</source>
-        <translation>−</translation>
-    </message>
-    <message>
-        <source>Zoom out (- or Ctrl+wheel)</source>
-        <translation>缩小（- 或 Ctrl+滚轮）</translation>
-    </message>
-    <message>
-        <source>Zoom out</source>
-        <translation>缩小</translation>
-    </message>
-    <message>
-        <source>+</source>
-        <translation>+</translation>
-    </message>
-    <message>
-        <source>Zoom in (+ or Ctrl+wheel)</source>
-        <translation>放大（+ 或 Ctrl+滚轮）</translation>
-    </message>
-    <message>
-        <source>Zoom in</source>
-        <translation>放大</translation>
-    </message>
-    <message>
-        <source>All</source>
-        <translation>全部</translation>
-    </message>
-    <message>
-        <source>Fit whole run</source>
-        <translation>显示全程</translation>
-    </message>
-    <message>
-        <source>Follow</source>
-        <translation>跟随</translation>
-    </message>
-    <message>
-        <source>Keep the latest events in view (End)</source>
-        <translation>始终显示最新事件（End）</translation>
-    </message>
-    <message>
-        <source>Messages</source>
-        <translation>消息</translation>
-    </message>
-    <message>
-        <source>Choose which message types to show</source>
-        <translation>选择要显示的消息类型</translation>
-    </message>
-    <message>
-        <source>Go to the cause of the selected event (Ctrl+Left)</source>
-        <translation>跳转到所选事件的起因（Ctrl+Left）</translation>
-    </message>
-    <message>
-        <source>Go to the effect of the selected event (Ctrl+Right)</source>
-        <translation>跳转到由所选事件触发的后续事件（Ctrl+Right）</translation>
-    </message>
-    <message>
-        <source>Click an event to see what caused it.</source>
-        <translation>单击事件可查看其起因。</translation>
-    </message>
-</context>
-<context>
-    <name>TimelineView</name>
-    <message>
-        <source>#%1 at %2</source>
-        <translation>#%1，%2</translation>
-    </message>
-    <message>
-        <source>Commands</source>
-        <translation>命令</translation>
-    </message>
-    <message>
-        <source>node %1</source>
-        <translation>节点 %1</translation>
-    </message>
-    <message>
-        <source>others</source>
-        <translation>其他</translation>
-    </message>
-    <message>
-        <source>client %1</source>
-        <translation>客户端 %1</translation>
-    </message>
-    <message>
-        <source>frozen</source>
-        <translation>已冻结</translation>
-    </message>
-    <message>
-        <source>%1 · epoch %2</source>
-        <translation>%1 · epoch %2</translation>
-    </message>
-    <message>
-        <source>%1 after %2</source>
-        <translation>%2 后%1</translation>
-    </message>
-    <message>
-        <source>dropped</source>
-        <translation>被丢弃</translation>
-    </message>
-    <message>
-        <source>received</source>
-        <translation>送达</translation>
-    </message>
-    <message>
-        <source>%1 relative to the selected event</source>
-        <translation>与所选事件的时间差：%1</translation>
-    </message>
-    <message>
-        <source>session 0x%1</source>
-        <translation>会话 0x%1</translation>
-    </message>
-    <message>
-        <source>Go to this event</source>
-        <translation>跳转到此事件</translation>
-    </message>
-    <message>
-        <source>Hide %1 messages</source>
-        <translation>隐藏 %1 消息</translation>
-    </message>
-    <message>
-        <source>Zoom in</source>
-        <translation>放大</translation>
-    </message>
-    <message>
-        <source>Zoom out</source>
-        <translation>缩小</translation>
-    </message>
-    <message>
-        <source>Fit whole run</source>
-        <translation>显示全程</translation>
-    </message>
-    <message>
-        <source>Sequence diagram</source>
-        <translation>时序图</translation>
-    </message>
-    <message>
-        <source>One lane per node and client. Use the arrow keys to move between events.</source>
-        <translation>每个节点和客户端对应一条泳道。使用方向键在事件之间移动。</translation>
-    </message>
-</context>
-<context>
     <name>TlsReader</name>
     <message>
         <source>no PEM certificate found</source>
@@ -14039,10 +14114,6 @@ token (czxid) %4</source>
         <translation>已获得多数派确认，正在等待之前的提案提交。</translation>
     </message>
     <message>
-        <source>No quorum yet. The proposal can still be lost.</source>
-        <translation>尚未获得多数派确认，该提案仍可能丢失。</translation>
-    </message>
-    <message>
         <source>%1, on node %2</source>
         <translation>%1，连接到节点 %2</translation>
     </message>
@@ -14109,6 +14180,14 @@ token (czxid) %4</source>
     <message>
         <source>At %1:</source>
         <translation>时刻 %1：</translation>
+    </message>
+    <message>
+        <source>%1 of %2 ACKs, %3 required</source>
+        <translation>ACK：%1/%2，需要 %3 个</translation>
+    </message>
+    <message>
+        <source>No quorum yet. The proposal can still be discarded.</source>
+        <translation>尚未达到多数派，该提案仍可能被丢弃。</translation>
     </message>
 </context>
 <context>
@@ -14994,6 +15073,20 @@ token (czxid) %4</source>
             <numerusform>%1 的数据长度为 %n 字节</numerusform>
         </translation>
     </message>
+    <message>
+        <source>new session</source>
+        <translation>新会话</translation>
+    </message>
+    <message>
+        <source>close session</source>
+        <translation>关闭会话</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n byte(s)</source>
+        <translation>
+            <numerusform>%n 字节</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>UnsavedPathsLabel</name>
@@ -15045,10 +15138,6 @@ token (czxid) %4</source>
 </context>
 <context>
     <name>WindowFrame</name>
-    <message>
-        <source>Drag or double-click to open the sequence diagram</source>
-        <translation>拖动或双击以展开时序图</translation>
-    </message>
     <message>
         <source>%1 (Ctrl+%2)</source>
         <translation>%1（Ctrl+%2）</translation>
@@ -15177,10 +15266,6 @@ token (czxid) %4</source>
         <translation>关于 Quorumscope(&amp;A)</translation>
     </message>
     <message>
-        <source>Show the sequence diagram, or switch its axis between time and events</source>
-        <translation>显示时序图，或在时间轴与事件轴之间切换</translation>
-    </message>
-    <message>
         <source>Toggle the spotlight on the selection</source>
         <translation>开启或关闭对所选对象的突出显示</translation>
     </message>
@@ -15211,6 +15296,10 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
 用于学习、可视化和测试共识协议的桌面应用程序。
 
 源代码采用 Apache License 2.0 许可。本程序链接了 Qt Charts，因此整体采用 GNU General Public License 3.0 许可。</translation>
+    </message>
+    <message>
+        <source>Switch between the topology and the sequence diagram</source>
+        <translation>在拓扑图和时序图之间切换</translation>
     </message>
 </context>
 <context>
@@ -15246,14 +15335,6 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
     <message>
         <source>Pending messages and timers</source>
         <translation>待处理的消息和定时器</translation>
-    </message>
-    <message>
-        <source>Transaction log</source>
-        <translation>事务日志</translation>
-    </message>
-    <message>
-        <source>The transactions in each node&apos;s log</source>
-        <translation>各节点日志中的事务</translation>
     </message>
     <message>
         <source>Events</source>
@@ -15296,16 +15377,16 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>各接受者已承诺和已接受的提案</translation>
     </message>
     <message>
-        <source>In an AP store, each node has its own data. Use a client to read the data.</source>
-        <translation>AP 存储中各节点分别保存自己的数据，请通过客户端读取。</translation>
-    </message>
-    <message>
         <source>Server logs</source>
         <translation>服务器日志</translation>
     </message>
     <message>
         <source>The log output of each server process</source>
         <translation>各服务器进程的日志输出</translation>
+    </message>
+    <message>
+        <source>In an AP store, each node has its own data. The node cards show the values.</source>
+        <translation>AP 存储中各节点的数据相互独立，取值显示在节点卡片上。</translation>
     </message>
 </context>
 <context>

@@ -203,9 +203,7 @@ private slots:
         QVERIFY2(full < 250, "one million records must use less than 250 MB");
     }
 
-    void savingLargeValue_data() {
-        addLayoutRows({"clients", "faults", "inbox", "logs", "events", "charts", "promises"});
-    }
+    void savingLargeValue_data() { addLayoutRows({"clients", "faults", "inbox", "events", "charts", "promises"}); }
     /// A written value appears in many views besides the editor. None of them may process the whole value on every
     /// frame.
     void savingLargeValue() {

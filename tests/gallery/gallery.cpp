@@ -65,6 +65,11 @@ Arrange panel(const QString& name, const std::function<void(SnapshotWindow&)>& b
     };
 }
 
+QWidget* sequenceDiagram(SnapshotWindow& scene) {
+    scene.run().viewState.setSequenceDiagramShown(true);
+    return &scene.window();
+}
+
 QWidget* presenterMode(SnapshotWindow& scene) {
     const QSize size = scene.window().size();
     scene.window().presenterMode().setPresenting(true);
@@ -122,7 +127,7 @@ Arrange recipe(const QString& name) {
 
 /// Shows two stacked panels.
 QWidget* twoPanels(SnapshotWindow& scene) {
-    scene.window().frame().panelColumn().setOpenPanels({u"inbox"_s, u"logs"_s});
+    scene.window().frame().panelColumn().setOpenPanels({u"inbox"_s, u"faults"_s});
     return &scene.window();
 }
 
@@ -225,7 +230,7 @@ QList<PanelShot> panelShots() {
             {u"clients"_s, u"sessions_and_ephemerals"_s, 900, connectClient, u"connect"_s},
             {u"faults"_s, partition, 3000},
             {u"inbox"_s, partition, 2600},
-            {u"logs"_s, partition, 6000},
+
             {u"events"_s, overview, 6000, selectLast},
             {u"charts"_s, overview, 9000},
             {u"promises"_s, u"wiped_disk_loses_a_write"_s, 4000},
@@ -322,6 +327,12 @@ QList<TopologyCase> topologyCases() {
           u"client an-order-service-with-a-long-name: create /orders/of/a/long/path/2026-12-23 \"a long value\""_s,
           u"client cleo-2: get /hello"_s},
          13000},
+        {u"watch"_s, u"replicas=3"_s, {u"client ben at 2"_s, u"at 14s client ben: get -w /hello"_s, write}, 15400},
+        {u"watching"_s, u"replicas=3"_s, {u"client ben at 2"_s, u"at 14s client ben: get -w /hello"_s, write}, 15027},
+        {u"truncated"_s,
+         u"replicas=3"_s,
+         {u"client eve at 3"_s, u"at 5s cut 1,2<->3"_s, u"client eve: set /hello x"_s, write, u"at 16s heal all"_s},
+         20500},
         {u"link-faults"_s, five, {u"at 3s delay 1->5 200ms"_s, u"disk 2 slow 20"_s, u"slow 3 20ms"_s, write}, 15027}};
 }
 
@@ -334,7 +345,7 @@ QList<Shot> shotsOfTopology() {
         const QString scenario = (lines + each.steps + QStringList{u"wait 5s"_s, {}}).join(u'\n');
         const QString name = u"topology-"_s + each.name;
         out.append({name, scenario, each.millis, wholeWindow});
-        out.append({name + u"-dark"_s, scenario, each.millis, panel(u"logs"_s), u"dark"_s});
+        out.append({name + u"-dark"_s, scenario, each.millis, sequenceDiagram, u"dark"_s});
         out.append({name + u"-low"_s, scenario, each.millis, wholeWindow, u"light"_s, u"zh_CN"_s, {1280, 720}});
         out.append({name + u"-large"_s, scenario, each.millis, wholeWindow, u"dark"_s, u"en"_s, {1280, 720}, 2});
     }
@@ -443,7 +454,8 @@ QList<Shot> shots() {
     return shotsOfPanels() + shotsOfTopology() + shotsOfPaxos() + shotsOfLessons() + shotsOfRecipes() + shotsOfDebug() +
            QList<Shot>{
                {u"window-light"_s, overview, 172, wholeWindow},
-               {u"window-dark"_s, partition, 6000, panel(u"logs"_s), u"dark"_s},
+               {u"window-dark"_s, partition, 6000, wholeWindow, u"dark"_s},
+               {u"sequence-diagram"_s, overview, 6000, sequenceDiagram},
                {u"window-chinese"_s, overview, 172, wholeWindow, u"light"_s, u"zh_CN"_s},
                {u"stage-light"_s, overview, 172, presenterMode, u"light"_s, u"en"_s, {1280, 800}},
                {u"stage-small-dark"_s, partition, 3000, presenterMode, u"dark"_s, u"zh_CN"_s, {1024, 768}},

@@ -15,7 +15,6 @@ import sources
 MAX_METHODS = 40
 # Classes that are exempt from the rules, and why.
 EXCEPTIONS = {
-    "app/views/history/timeline/TimelineView": "A sequence diagram is about to replace it.",
     "engine/protocols/zab/Core": "It holds the state that all roles share. Almost half of its methods are accessors.",
     "engine/server/control/TraceCollector": "It is one merge algorithm, and only slightly over the limit.",
     "engine/trace/command/Parser": "A recursive-descent parser has one method per production of the grammar.",

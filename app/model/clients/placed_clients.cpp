@@ -87,6 +87,32 @@ std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTrac
     return out;
 }
 
+void findWatches(std::vector<PlacedClient>& clients, const ClusterState& state, const ClientIndex& index,
+                 const trace::Tables& tables) {
+    constexpr std::ptrdiff_t MaxWatches = 64;
+    constexpr std::ptrdiff_t MaxEvents = 256;
+    const std::vector<WatchEvent>& events = index.watchEvents();
+    const auto eventsEnd = std::ranges::upper_bound(events, state.seq(), {}, &WatchEvent::seq);
+    std::map<SessionId, const WatchEvent*> lastEvents;
+    for (auto event = eventsEnd - std::min(MaxEvents, eventsEnd - events.begin()); event != eventsEnd; ++event)
+        lastEvents[event->session] = &*event;
+
+    for (PlacedClient& client : clients) {
+        const ConnectionSpan* connection = index.connection(client.connection);
+        if (!connection) continue;
+        if (const auto event = lastEvents.find(connection->session); event != lastEvents.end()) {
+            client.watches.lastEvent = *event->second;
+            client.watches.lastEventPath = tables.text(event->second->path);
+        }
+        const auto end = std::ranges::upper_bound(connection->watches, state.seq(), {}, &WatchSpan::setSeq);
+        for (auto watch = end - std::min(MaxWatches, end - connection->watches.begin()); watch != end; ++watch) {
+            if (!watch->watchTablesAt(state.now())) continue;
+            client.watches.hasOthers = !client.watches.newestPath.empty();
+            client.watches.newestPath = tables.text(watch->path);
+        }
+    }
+}
+
 NodeId servingNodeOf(const std::string& client, const ClusterState& state, const RequestTracker& requests) {
     const ClientConnectionState* newest = nullptr;
     for (const auto& [connection, view] : state.clients()) {

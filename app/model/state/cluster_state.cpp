@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/model/store/history_walk.h"
 #include "engine/base/overload.h"
 #include "engine/base/phrases.h"
 
@@ -59,6 +60,8 @@ void ClusterState::endProcess(NodeState& node) {
     dead.clockRatePerMille = node.clockRatePerMille;
     dead.hasManualTimers = node.hasManualTimers;
     dead.lastLoggedTxn = node.lastLoggedTxn;
+    dead.lastCommittedTxn = node.lastCommittedTxn;
+    dead.versions = node.versions;
     std::erase_if(m_clients, [&](const auto& c) { return c.second.node == dead.id; });
     node = std::move(dead);
 }
@@ -66,7 +69,30 @@ void ClusterState::endProcess(NodeState& node) {
 void ClusterState::loseDisk(NodeState& node) {
     m_paxos.onDiskLost(node.id);
     m_zab.onDiskLost(node.id);
-    node.lastLoggedTxn = {};
+    node.lastLoggedTxn = node.lastCommittedTxn = {};
+    node.versions = {};
+}
+
+/// Removes the version `removed` of the znode that `txn` writes. Adds `txn` as a version if `isStored` is true.
+void ClusterState::replaceVersion(NodeState& node, trace::TxnRef txn, Zxid removed, bool isStored) {
+    const std::string path(tree::pathOf(m_tables->txn(txn)->body));
+    const std::vector<StoredVersion>* before = node.versions.find(path);
+    std::vector<StoredVersion> versions = before ? *before : std::vector<StoredVersion>();
+    std::erase_if(versions,
+                  [&](const StoredVersion& each) { return each.txn == txn || m_tables->zxid(each.txn) == removed; });
+    if (isStored) versions.push_back({txn, m_now});
+    if (versions.empty()) {
+        node.versions.erase(path);
+    } else {
+        node.versions.insertOrAssign(path, std::move(versions));
+    }
+}
+
+void ClusterState::noteWrite(trace::TxnRef txn) {
+    forEachChangeBackward(*m_tables->txn(txn), [this](const tree::TxnBody& change) {
+        if (const std::string_view path = tree::pathOf(change); !path.empty()) m_lastWrittenPath = path;
+        return false;
+    });
 }
 
 void ClusterState::onMessageReceived(NodeState& node, const trace::MessageReceived& e) {
@@ -178,6 +204,15 @@ void ClusterState::apply(const trace::Record& r) {
             [&](const trace::SessionExpired& e) { m_recipes.markExpired(e.session); },
             [&](const trace::InFamily<trace::PaxosEvents> auto&) { m_paxos.apply(r); },
             [&](const trace::InFamily<trace::RecipeEvents> auto&) { m_recipes.apply(r, tables); },
+            [&](const trace::Proposed& e) {
+                noteWrite(e.txn);
+                m_zab.apply(r, node, tables, *m_histories);
+            },
+            [&](const trace::VersionStored& e) {
+                noteWrite(e.txn);
+                replaceVersion(node, e.txn, e.replaced, true);
+            },
+            [&](const trace::TombstonePurged& e) { replaceVersion(node, e.txn, {}, false); },
             [](const trace::InFamily<trace::StoreEvents> auto&) {},
             [&](const trace::ClientLinkChanged& e) {
                 m_clientFaults.erase(tables.text(e.client));
@@ -186,6 +221,7 @@ void ClusterState::apply(const trace::Record& r) {
             [&](const trace::DiskRead& e) {
                 while (node.lastLoggedTxn && tables.zxid(node.lastLoggedTxn) > e.last)
                     node.lastLoggedTxn = tables.previous(node.lastLoggedTxn);
+                if (tables.zxid(node.lastCommittedTxn) > e.last) node.lastCommittedTxn = node.lastLoggedTxn;
             },
             [&](const trace::DiskLost&) { loseDisk(node); },
             [&](const trace::DiskChanged& e) { node.diskFaults.apply(e); },

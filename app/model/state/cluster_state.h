@@ -12,6 +12,7 @@
 #include "app/model/state/zab_state.h"
 #include "app/model/store/data_tree_cache.h"
 #include "app/model/store/projection.h"
+#include "engine/base/persistent_map.h"
 #include "engine/trace/record/disk_faults.h"
 #include "engine/trace/record/ensemble_settings.h"
 #include "engine/zookeeper/tree/tree.h"
@@ -23,6 +24,12 @@ namespace qs::app {
 struct TimerState {
     VirtualTime setAt;
     VirtualTime dueAt;
+};
+
+/// A version of a znode on the disk of an AP store server.
+struct StoredVersion {
+    trace::TxnRef txn;
+    VirtualTime storedAt;
 };
 
 struct NodeState {
@@ -42,6 +49,12 @@ struct NodeState {
     trace::TxnRef lastLoggedTxn;             ///< The last logged transaction. It is retained while the process is down.
     Zxid lastAppliedZxid;
     trace::TxnRef lastAppliedTxn;  ///< The last transaction applied to `tree`.
+    VirtualTime lastAppliedAt;
+    /// The newest transaction that the node has seen committed. It is retained while the process is down. It can be
+    /// older than `lastAppliedTxn`, because a restarted node applies its whole log.
+    trace::TxnRef lastCommittedTxn;
+    /// The data of an AP store server by path, in order of arrival. Several versions of one znode are siblings.
+    PersistentMap<std::string, std::vector<StoredVersion>> versions;
     std::map<trace::TimerKind, TimerState> timers;
     tree::Tree tree;
 };
@@ -107,6 +120,10 @@ public:
     const std::map<std::string, trace::ClientLinkChanged>& clientFaults() const { return m_clientFaults; }
     const std::map<std::uint64_t, InFlightMessage>& inFlightMessages() const { return m_inFlightMessages; }
     const std::map<ConnectionId, ClientConnectionState>& clients() const { return m_clients; }
+    /// Returns the path of the znode that the most recent write changes, or an empty string. The write may be
+    /// uncommitted.
+    const std::string& lastWrittenPath() const { return m_lastWrittenPath; }
+
     /// Returns whether this is an AP store, which has no leader and accepts writes on every running node.
     bool isLeaderless() const { return m_isLeaderless; }
     /// Returns the AP store's configuration, such as how many nodes take part in a request.
@@ -125,6 +142,8 @@ public:
 private:
     void endProcess(NodeState& node);
     void loseDisk(NodeState& node);
+    void replaceVersion(NodeState& node, trace::TxnRef txn, Zxid removed, bool isStored);
+    void noteWrite(trace::TxnRef txn);
     void onMessageReceived(NodeState& node, const trace::MessageReceived& e);
     void hold(std::uint64_t sent, VirtualTime at);
     void release(const trace::MessageReleased& e, VirtualTime at);
@@ -145,6 +164,7 @@ private:
     std::map<std::string, trace::ClientLinkChanged> m_clientFaults;
     std::map<std::uint64_t, InFlightMessage> m_inFlightMessages;
     std::map<ConnectionId, ClientConnectionState> m_clients;
+    std::string m_lastWrittenPath;
     PaxosState m_paxos;
     ZabState m_zab;
     RecipeTracker m_recipes;

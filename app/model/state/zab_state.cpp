@@ -122,8 +122,12 @@ void ZabState::onPersisted(NodeState& node, const trace::Persisted& e, const tra
             break;
         case trace::PersistedKind::Truncation:
         case trace::PersistedKind::Snapshot:
-            node.lastLoggedZxid = e.zxid;
-            node.lastLoggedTxn = e.txn;
+            // Transactions that were logged after the tree was reset follow this operation on disk.
+            if (node.lastLoggedZxid <= e.zxid) {
+                node.lastLoggedZxid = e.zxid;
+                node.lastLoggedTxn = e.txn;
+            }
+            if (tables.zxid(node.lastCommittedTxn) > e.zxid) node.lastCommittedTxn = e.txn;
             for (ProposalState& p : m_proposals)
                 if (p.zxid <= e.zxid) p.persistedBy.insert(node.id);
             break;
@@ -154,17 +158,31 @@ void ZabState::apply(const trace::Record& r, NodeState& node, const trace::Table
                    [&](const trace::Persisted& e) { onPersisted(node, e, tables); },
                    [](const trace::SnapshotStarted&) {},
                    [&](const trace::Proposed& e) { onProposed(e, r, tables); },
-                   [&](const trace::Committed& e) { onCommitted(e, r.at); },
-                   [&](const trace::Applied& e) { applyTxn(node, e.txn, tables, histories); },
-                   [&](const trace::TreeReset& e) { resetTree(node, e.txn, tables, histories); },
-                   [&](const trace::ServingStarted&) { node.isServing = true; },
+                   [&](const trace::Committed& e) {
+                       node.lastCommittedTxn = e.txn;
+                       onCommitted(e, r.at);
+                   },
+                   [&](const trace::Applied& e) {
+                       applyTxn(node, e.txn, tables, histories);
+                       node.lastAppliedAt = r.at;
+                       // During synchronization, a follower also applies transactions that are not committed yet.
+                       if (node.isServing) node.lastCommittedTxn = e.txn;
+                   },
+                   [&](const trace::TreeReset& e) {
+                       resetTree(node, e.txn, tables, histories);
+                       node.lastLoggedZxid = e.zxid;
+                   },
+                   [&](const trace::ServingStarted& e) {
+                       node.isServing = true;
+                       node.lastCommittedTxn = e.txn;
+                   },
                    [&](const trace::ServingStopped&) { node.isServing = false; },
                    [&](const trace::RoleChanged& e) { changeRole(node, e); },
                    [&](const trace::VoteChanged& e) {
                        node.zab.vote = {e.voteFor, e.zxid, e.peerEpoch, e.round};
                    },
                    [](const trace::EpochProposed&) {},
-                   [](const trace::EpochEstablished&) {},
+                   [&](const trace::EpochEstablished& e) { node.lastCommittedTxn = e.txn; },
                    [](const trace::SyncChosen&) {},
                    [&](const trace::ProposalAcked& e) {
                        if (ProposalState* p = proposal(e.zxid, r.node)) p->ackedBy.insert(e.by);

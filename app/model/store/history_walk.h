@@ -7,20 +7,25 @@
 
 namespace qs::app {
 
+/// Calls f(change) for the transaction, or for each operation of a successful multi in reverse order. Stops and returns
+/// false as soon as f returns false.
+template <class F>
+bool forEachChangeBackward(const tree::Txn& txn, F&& f) {
+    const auto* multi = std::get_if<tree::MultiTxn>(&txn.body);
+    if (!multi) return f(txn.body);
+    if (multi->hasFailed()) return true;
+    for (auto part = multi->parts.rbegin(); part != multi->parts.rend(); ++part)
+        if (!std::holds_alternative<tree::CheckTxn>(*part) && !f(tree::bodyOf(*part))) return false;
+    return true;
+}
+
 /// Calls f(txn, change) for each change in the history up to and including `last`, newest first, until f returns false.
 /// At most 2000 transactions are visited. The operations of a multi are passed individually.
 template <class F>
 void walkHistoryBackward(trace::TxnRef last, const trace::Tables& tables, F&& f) {
-    int remaining = 2000;
-    for (; last && remaining > 0; last = tables.previous(last), --remaining) {
+    for (int remaining = 2000; last && remaining > 0; last = tables.previous(last), --remaining) {
         const tree::Txn& txn = *tables.txn(last);
-        const auto* multi = std::get_if<tree::MultiTxn>(&txn.body);
-        if (!multi) {
-            if (!f(txn, txn.body)) return;
-        } else if (!multi->hasFailed()) {
-            for (auto part = multi->parts.rbegin(); part != multi->parts.rend(); ++part)
-                if (!std::holds_alternative<tree::CheckTxn>(*part) && !f(txn, tree::bodyOf(*part))) return;
-        }
+        if (!forEachChangeBackward(txn, [&](const tree::TxnBody& change) { return f(txn, change); })) return;
     }
 }
 

@@ -55,6 +55,20 @@ QString TxnText::describeValue(const QString& path, const tree::Data& data) {
     return tr("%1 has %n byte(s)", nullptr, static_cast<int>(data.size())).arg(path);
 }
 
+QString TxnText::summarize(const tree::TxnBody& body) {
+    if (std::holds_alternative<tree::CreateSessionTxn>(body)) return tr("new session");
+    if (std::holds_alternative<tree::CloseSessionTxn>(body)) return tr("close session");
+    const auto change = changeOf(body);
+    if (!change) return describeBriefly(body);
+    const auto text = textOf(change->data);
+    return text ? elidedPath(change->path) + u'=' + *text : elidedPath(change->path);
+}
+
+QString TxnText::describeData(const tree::Data& data) {
+    const auto text = data.size() == 0 ? QString() : textOf(data);
+    return text ? u'"' + *text + u'"' : tr("%n byte(s)", nullptr, static_cast<int>(data.size()));
+}
+
 QString TxnText::elidedPath(const std::string& path) {
     constexpr qsizetype MaxLength = 32;
     const QString whole = toQString(path);

@@ -26,6 +26,11 @@ public:
     static QString describeValue(const QString& path, const tree::Data& data);
     static QString elidedPath(const std::string& path);
 
+    /// Describes the change in a few characters, such as `/a=x`, `delete /a` or `session`.
+    static QString summarize(const tree::TxnBody& body);
+    /// Returns short, printable data in quotes, and the size of any other data.
+    static QString describeData(const tree::Data& data);
+
 private:
     struct Change {
         const std::string& path;

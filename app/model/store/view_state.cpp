@@ -1,12 +1,17 @@
 #include "app/model/store/view_state.h"
 
+#include <utility>
 #include "engine/trace/record/record.h"
 
 namespace qs::app {
 
-ViewState::ViewState(QObject* parent) : QObject(parent) {
-    for (std::size_t kind = 0; kind < m_hidden.size(); ++kind)
-        m_hidden.set(kind, trace::isHeartbeat(static_cast<MessageKind>(kind)));
+bool ViewState::isMessageKindShown(MessageKind kind) const {
+    return m_arePingsShown || !trace::isHeartbeat(kind);
+}
+
+void ViewState::selectZnode(const QString& path) {
+    if (path != m_path) m_displayedZnode = path == u'/' ? QString() : path;
+    select(m_path, path);
 }
 
 void ViewState::setCursor(const std::optional<Cursor>& cursor) {
@@ -17,10 +22,16 @@ void ViewState::setCursor(const std::optional<Cursor>& cursor) {
     emit cursorChanged();
 }
 
-void ViewState::setMessageKindShown(MessageKind kind, bool shown) {
-    if (isMessageKindShown(kind) == shown) return;
-    m_hidden.set(static_cast<std::size_t>(kind), !shown);
-    emit messageFilterChanged();
+void ViewState::setPingsShown(bool shown) {
+    if (std::exchange(m_arePingsShown, shown) != shown) emit messageFilterChanged();
+}
+
+void ViewState::setSequenceDiagramShown(bool shown) {
+    if (std::exchange(m_isSequenceDiagramShown, shown) != shown) emit mainViewChanged();
+}
+
+void ViewState::setLogCollapsed(bool collapsed) {
+    if (std::exchange(m_isLogCollapsed, collapsed) != collapsed) emit mainViewChanged();
 }
 
 }  // namespace qs::app

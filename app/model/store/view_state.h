@@ -1,10 +1,9 @@
-// The state shared by all views in a window: the selections, the cursor and the message filter. Views communicate only
-// through this state.
+// The state shared by all views in a window: the selections, the cursor and the options of the main view. Views
+// communicate only through this state.
 #pragma once
 
 #include <QObject>
 #include <QString>
-#include <bitset>
 #include <optional>
 #include <string>
 
@@ -25,7 +24,7 @@ struct Cursor {
 class ViewState : public QObject {
     Q_OBJECT
 public:
-    explicit ViewState(QObject* parent = nullptr);
+    using QObject::QObject;
 
     /// Returns the selected node, or a null ID.
     NodeId selectedNode() const { return m_node; }
@@ -38,25 +37,35 @@ public:
     const std::string& selectedLock() const { return m_lock; }
     /// Returns the position in history, or nullopt if the view is live.
     const std::optional<Cursor>& cursor() const { return m_cursor; }
+    /// Returns the path of the znode whose value the node cards show. If it is empty, they show the znode written last.
+    const QString& displayedZnode() const { return m_displayedZnode; }
+    bool arePingsShown() const { return m_arePingsShown; }
     /// Returns whether messages of this kind are drawn and listed individually.
-    bool isMessageKindShown(MessageKind kind) const { return !m_hidden.test(static_cast<std::size_t>(kind)); }
+    bool isMessageKindShown(MessageKind kind) const;
+    /// Returns true if the main view shows the sequence diagram instead of the topology.
+    bool isSequenceDiagramShown() const { return m_isSequenceDiagramShown; }
+    bool isLogCollapsed() const { return m_isLogCollapsed; }
 
     void selectLock(const std::string& path) { select(m_lock, path); }
     void selectNode(NodeId node) { select(m_node, node); }
     void selectRecord(quint64 seq) { select(m_record, seq); }
-    void selectZnode(const QString& path) { select(m_path, path); }
+    /// Selects the znode and displays it on the node cards. Selecting the root displays the znode written last.
+    void selectZnode(const QString& path);
+    void displayZnode(const QString& path) { select(m_displayedZnode, path); }
     void selectClient(const std::string& name) { select(m_client, name); }
     /// Sets the cursor and emits cursorChanged() if it changed. Passing nullopt returns to the live view, clears the
     /// selected record, and always emits the signal.
     void setCursor(const std::optional<Cursor>& cursor);
-    void setMessageKindShown(MessageKind kind, bool shown);
+    void setPingsShown(bool shown);
+    void setSequenceDiagramShown(bool shown);
+    void setLogCollapsed(bool collapsed);
 
 signals:
     void selectionChanged();  ///< Emitted when a selection changes.
     void cursorChanged();
     void messageFilterChanged();
-    /// Emitted to open the panel with the given name.
-    void panelRequested(const QString& panel);
+    /// Emitted when isSequenceDiagramShown() or isLogCollapsed() changes.
+    void mainViewChanged();
 
 private:
     template <class T>
@@ -72,7 +81,10 @@ private:
     std::string m_client;
     std::string m_lock;
     std::optional<Cursor> m_cursor;
-    std::bitset<64> m_hidden;  ///< Hidden message kinds, indexed by MessageKind.
+    QString m_displayedZnode;
+    bool m_arePingsShown = false;
+    bool m_isSequenceDiagramShown = false;
+    bool m_isLogCollapsed = false;
 };
 
 }  // namespace qs::app

@@ -196,8 +196,9 @@ private:
         switch (e.mode) {
             case trace::SyncMode::Diff:
                 if (missing == 0)
-                    return {(single() ? tr("Node %1 is up to date") : tr("Nodes %1 are up to date")).arg(nodes()),
-                            tr("Node %1 has no missing writes to send.").arg(node()), status()};
+                    return {(single() ? tr("Node %1 synchronizes") : tr("Nodes %1 synchronize")).arg(nodes()),
+                            tr("No writes are missing, so the leader, node %1, sends an empty DIFF.").arg(node()),
+                            status()};
                 return {tr("Node %1 catches up").arg(nodes()),
                         tr("The leader, node %1, sends it %n write(s) (DIFF).", nullptr, missing).arg(node()),
                         tr("Nothing is removed from its log.")};

@@ -2,8 +2,8 @@
 
 #include <QEvent>
 #include <QHBoxLayout>
-#include <QPainter>
 
+#include "app/ui/frame/control_bar.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/elided_label.h"
 #include "app/ui/widgets/large_button.h"
@@ -12,8 +12,8 @@ namespace qs::app {
 
 ButtonRow::ButtonRow(QWidget* parent)
     : QWidget(parent), m_row(new QHBoxLayout(this)), m_statusLabel(new ElidedLabel(this)) {
-    m_row->setContentsMargins(16, 0, 16, 0);
-    m_row->setSpacing(12);
+    m_row->setContentsMargins(0, 0, 12, 0);
+    m_row->setSpacing(6);
     m_statusLabel->setObjectName(QStringLiteral("rowWords"));
     m_statusLabel->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     m_statusLabel->setForegroundRole(QPalette::PlaceholderText);
@@ -24,8 +24,14 @@ ButtonRow::ButtonRow(QWidget* parent)
 LargeButton* ButtonRow::addLargeButton(Icon icon, const QString& name, const QString& text) {
     auto* button = new LargeButton(icon, text, this);
     button->setObjectName(name);
-    m_row->insertWidget(m_row->count() - 1, button);
+    m_row->addWidget(button);
     return button;
+}
+
+int ButtonRow::availableWidth() const {
+    for (const QWidget* ancestor = this; ancestor; ancestor = ancestor->parentWidget())
+        if (dynamic_cast<const ControlBar*>(ancestor)) return ancestor->width();
+    return width();
 }
 
 void ButtonRow::setButtonState(LargeButton& button, const QString& disabledReason, const QString& tip) {
@@ -35,10 +41,6 @@ void ButtonRow::setButtonState(LargeButton& button, const QString& disabledReaso
 
 void ButtonRow::setStatusText(const QString& text) {
     if (m_statusLabel->text() != text) m_statusLabel->setText(text);
-}
-
-void ButtonRow::paintEvent(QPaintEvent*) {
-    QPainter(this).fillRect(0, 0, width(), 1, palette().color(QPalette::Mid));
 }
 
 void ButtonRow::changeEvent(QEvent* event) {

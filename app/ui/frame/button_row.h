@@ -1,4 +1,4 @@
-// A row of up to four large buttons, followed by a short status text.
+// A short status text, followed by up to four large buttons.
 #pragma once
 
 #include <QWidget>
@@ -15,8 +15,7 @@ class LargeButton;
 class ButtonRow : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int Height = 64;         ///< Unscaled pixels.
-    static constexpr int CompactHeight = 52;  ///< Height in a short window.
+    static constexpr int Height = 42;  ///< Unscaled pixels.
 
     explicit ButtonRow(QWidget* parent = nullptr);
 
@@ -25,11 +24,12 @@ public:
     void setStatusText(const QString& text);
 
 protected:
+    /// Returns the greatest width that the row can get. In a ControlBar, the row can move to its own line.
+    int availableWidth() const;
     /// If `disabledReason` is empty, enables the button and uses `tip` as its tooltip. Otherwise, disables the button
     /// and uses the reason as its tooltip.
     static void setButtonState(LargeButton& button, const QString& disabledReason, const QString& tip);
 
-    void paintEvent(QPaintEvent* event) override;
     void changeEvent(QEvent* event) override;
 
 private:

@@ -156,8 +156,9 @@ void CaptionBar::paintEvent(QPaintEvent*) {
     const QRect box = textRect();
     const QFont bold = uiFont(FontSize::Caption, true);
     const QFont plain = uiFont(FontSize::Caption);
-    const QFont small = uiFont(FontSize::Body);
-    const QFont headline = uiFont(FontSize::Body, true);
+    // Three lines fit only in smaller fonts.
+    const QFont small = uiFont(m_topic.isEmpty() ? FontSize::Body : FontSize::Small);
+    const QFont headline = uiFont(FontSize::Small, true);
     const QString title = QFontMetrics(bold).elidedText(m_caption.title, Qt::ElideRight, box.width());
     const int indent = title.isEmpty() ? 0 : QFontMetrics(bold).horizontalAdvance(title) + scaled(TitleGap);
     const QString what = firstLineOf(m_caption.description, box.width() - indent, QFontMetrics(plain));
@@ -169,7 +170,7 @@ void CaptionBar::paintEvent(QPaintEvent*) {
 
     const int gap = scaled(m_topic.isEmpty() ? 4 : 1);
     const int first = QFontMetrics(plain).height();
-    const QFont& below = isLong ? plain : small;
+    const QFont& below = isLong && m_topic.isEmpty() ? plain : small;
     const int second = why.isEmpty() ? 0 : gap + QFontMetrics(below).height();
     const int above = m_topic.isEmpty() ? 0 : QFontMetrics(headline).height() + gap;
     QRect line(box.x(), (height() - above - first - second) / 2, box.width(), 0);

@@ -28,8 +28,7 @@ QString firstLineOf(const QString& text, int width, const QFontMetrics& metrics)
 class CaptionBar : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int Height = 76;         ///< Unscaled pixels.
-    static constexpr int CompactHeight = 68;  ///< Height in a short window.
+    static constexpr int Height = 58;  ///< Unscaled pixels.
 
     /// Each non-null action gets a button. The button for `goLive` is visible only while the action is enabled.
     struct Actions {

@@ -16,10 +16,7 @@ constexpr int MinWidthForSideBySide = 1100;  ///< In a narrower window, the pane
 }  // namespace
 
 FrameBody::FrameBody(QWidget* parent)
-    : QWidget(parent),
-      m_rail(new NavigationRail(this)),
-      m_column(new PanelColumn(this)),
-      m_grip(new ResizeGrip(Qt::Vertical, this)) {
+    : QWidget(parent), m_rail(new NavigationRail(this)), m_column(new PanelColumn(this)), m_grip(new ResizeGrip(this)) {
     m_grip->hide();
     connect(m_rail, &NavigationRail::panelClicked, m_column, &PanelColumn::toggle);
     connect(m_column, &PanelColumn::openPanelsChanged, this, [this] {

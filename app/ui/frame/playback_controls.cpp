@@ -1,7 +1,7 @@
 #include "app/ui/frame/playback_controls.h"
 
 #include <QEvent>
-#include <QGridLayout>
+#include <QHBoxLayout>
 #include <QPushButton>
 #include <utility>
 
@@ -25,26 +25,25 @@ void PauseAction::setPaused(bool paused, const QString& toolTip) {
 
 PlaybackControls::PlaybackControls(const QString& name, QAction* pause, QWidget* parent)
     : QWidget(parent),
-      m_grid(new QGridLayout(this)),
+      m_row(new QHBoxLayout(this)),
       m_pause(addButton(name + u"Pause"_s, pause, 0)),
       m_clock(new Label(this)) {
     m_clock->setObjectName(name + u"Shown"_s);
     m_clock->setAlignment(Qt::AlignCenter);
     m_clock->setAccessibleName(tr("Virtual time"));
-    m_grid->setContentsMargins(0, 0, 0, 0);
-    m_grid->setHorizontalSpacing(8);
-    m_grid->setVerticalSpacing(4);
-    m_grid->addWidget(m_clock, 1, 0);
+    m_row->setContentsMargins(12, 0, 0, 0);
+    m_row->setSpacing(6);
+    m_row->addWidget(m_clock);
     PlaybackControls::updateSizes();
 }
 
-void PlaybackControls::showTime(std::int64_t timeUs, int decimals) {
-    m_clock->setText(tr("%1 s").arg(static_cast<double>(timeUs) / 1e6, 0, 'f', decimals));
+void PlaybackControls::showTime(std::int64_t timeUs) {
+    m_clock->setText(tr("%1 s").arg(static_cast<double>(timeUs) / 1e6, 0, 'f', 3));
 }
 
 QPushButton* PlaybackControls::addButton(const QString& name, QAction* action, int column) {
     auto* button = new QPushButton(this);
-    m_grid->addWidget(button, 0, column);
+    m_row->insertWidget(column, button);
     button->setObjectName(name);
     button->setFocusPolicy(Qt::TabFocus);
     const auto refresh = [button, action] {
@@ -60,10 +59,9 @@ QPushButton* PlaybackControls::addButton(const QString& name, QAction* action, i
 }
 
 void PlaybackControls::updateSizes() {
-    const int width = scaled(112);
-    m_pause->setFixedWidth(width);
+    m_pause->setFixedWidth(scaled(106));
     m_clock->setFont(uiFont(FontSize::Table, true));
-    m_clock->setFixedWidth(width);
+    m_clock->setFixedWidth(scaled(80));
 }
 
 void PlaybackControls::changeEvent(QEvent* event) {

@@ -1,11 +1,11 @@
-// The playback controls that every workspace shows to the left of its time strip: a pause button above a clock.
+// The playback controls that every workspace shows above its time strip: a pause button and a clock.
 #pragma once
 
 #include <QAction>
 #include <QWidget>
 #include <optional>
 
-class QGridLayout;
+class QHBoxLayout;
 class QLabel;
 class QPushButton;
 
@@ -31,16 +31,17 @@ public:
     PlaybackControls(const QString& name, QAction* pause, QWidget* parent = nullptr);
 
     QLabel& clockLabel() { return *m_clock; }
-    void showTime(std::int64_t timeUs, int decimals);
+    /// Shows the time in seconds, with milliseconds.
+    void showTime(std::int64_t timeUs);
 
 protected:
-    /// Adds a button for `action` to the top row. The button mirrors the action's text, icon and state.
+    /// Adds a button for `action` at position `column`. The button mirrors the action's text, icon and state.
     QPushButton* addButton(const QString& name, QAction* action, int column);
     /// Sets the fixed widths, which depend on the font size.
     virtual void updateSizes();
     void changeEvent(QEvent* event) override;
 
-    QGridLayout* const m_grid;
+    QHBoxLayout* const m_row;
 
 private:
     QPushButton* m_pause;

@@ -1,4 +1,4 @@
-// A draggable divider between two areas: a thin line with a wider hit area. Double-clicking restores the default sizes.
+// A draggable vertical divider: a thin line with a wider hit area. Double-clicking restores the default sizes.
 #pragma once
 
 #include <QWidget>
@@ -10,11 +10,10 @@ class ResizeGrip : public QWidget {
 public:
     static constexpr int Thickness = 5;
 
-    /// `orientation` specifies whether the divider is a horizontal or a vertical line.
-    ResizeGrip(Qt::Orientation orientation, QWidget* parent);
+    explicit ResizeGrip(QWidget* parent);
 
 signals:
-    /// `pixels` is the distance moved since the last signal. Positive values mean right or down.
+    /// `pixels` is the distance moved since the last signal. Positive values mean right.
     void dragged(int pixels);
     void resetRequested();
 
@@ -25,9 +24,6 @@ protected:
     void mouseDoubleClickEvent(QMouseEvent* event) override;
 
 private:
-    int positionOf(const QMouseEvent& event) const;
-
-    const Qt::Orientation m_orientation;
     int m_lastPosition = 0;
 };
 

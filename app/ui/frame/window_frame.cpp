@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/ui/frame/button_row.h"
+#include "app/ui/frame/control_bar.h"
 #include "app/ui/frame/notice_bar.h"
 #include "app/ui/frame/tab_strip.h"
 #include "app/ui/style/fonts.h"
@@ -29,15 +29,15 @@ QList<QWidget*> inTabOrder(QWidget& area) {
 
 }  // namespace
 
-WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* diagram, QWidget* timeBar, QWidget* parent)
+WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* playbackControls, QWidget* timeBar, QWidget* parent)
     : QWidget(parent),
       m_column(new QVBoxLayout(this)),
       m_tabs(new TabStrip(this)),
       m_body(new FrameBody(this)),
       m_captionBar(captionBar),
       m_buttonArea(new QWidget(this)),
-      m_diagramGrip(new ResizeGrip(Qt::Horizontal, this)),
-      m_diagram(diagram),
+      m_playbackControls(playbackControls),
+      m_controlBar(new ControlBar(playbackControls, m_buttonArea, this)),
       m_timeBar(timeBar) {
     auto* rows = new QVBoxLayout(m_buttonArea);
     rows->setContentsMargins(0, 0, 0, 0);
@@ -45,23 +45,12 @@ WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* diagram, QWidget* time
     m_column->setSpacing(0);
     m_column->addWidget(m_tabs);
     m_column->addWidget(m_body, 1);
-    for (QWidget* bar : {static_cast<QWidget*>(m_captionBar), m_buttonArea, static_cast<QWidget*>(m_diagramGrip),
-                         m_diagram, m_timeBar})
-        m_column->addWidget(bar);
-    m_diagram->setParent(this);
-    m_diagram->hide();
+    m_column->addWidget(m_captionBar);
+    m_column->addWidget(m_controlBar);
+    m_column->addWidget(m_timeBar);
     connect(m_tabs, &TabStrip::currentChanged, this, [this](int tab) { open(tab); });
     connect(m_tabs, &TabStrip::exitPresenterModeRequested, this, &WindowFrame::exitPresenterModeRequested);
     connect(&m_tabs->noticeBar(), &NoticeBar::closeRequested, this, &WindowFrame::noticeCloseRequested);
-    m_diagramGrip->setBackgroundRole(QPalette::Base);  // Match the time bar below.
-    m_diagramGrip->setAutoFillBackground(true);
-    m_diagramGrip->setToolTip(tr("Drag or double-click to open the sequence diagram"));
-    connect(m_diagramGrip, &ResizeGrip::dragged, this, [this](int pixels) {
-        const int wanted = m_dragHeight - pixels;
-        setDiagramHeight(wanted);
-        m_dragHeight = wanted;
-    });
-    connect(m_diagramGrip, &ResizeGrip::resetRequested, this, &WindowFrame::toggleDiagram);
     setBarHeights();
 }
 
@@ -92,8 +81,8 @@ void WindowFrame::open(int workspace) {
 void WindowFrame::updateTabOrder() {
     QWidget* last = nullptr;
     for (QWidget* area :
-         {m_views.at(m_current), m_rows.at(m_current), static_cast<QWidget*>(m_captionBar), m_diagram, m_timeBar,
-          static_cast<QWidget*>(&m_body->rail()), static_cast<QWidget*>(&m_body->panelColumn())}) {
+         {m_views.at(m_current), m_rows.at(m_current), static_cast<QWidget*>(m_captionBar), m_playbackControls,
+          m_timeBar, static_cast<QWidget*>(&m_body->rail()), static_cast<QWidget*>(&m_body->panelColumn())}) {
         if (!area) continue;
         for (QWidget* each : inTabOrder(*area)) {
             if (last) setTabOrder(last, each);
@@ -133,13 +122,12 @@ void WindowFrame::updateBarVisibility() {
         if (m_rows.at(i)) m_rows.at(i)->setVisible(i == m_current);
     m_buttonArea->setVisible(m_rows.at(m_current) != nullptr);
     m_captionBar->setVisible(shown.hasTimeBar);
-    // Hide the time bar when a lesson is presented in a short window. The lesson needs the space and has its own
+    // Hide the lower bars when a lesson is presented in a short window. The lesson needs the space and has its own
     // navigation buttons.
     constexpr int ShortWindowHeight = 640;
     const bool isTight = m_presenterMode && !shown.showsEnsemble && window()->height() < scaled(ShortWindowHeight);
-    for (QWidget* bar : {static_cast<QWidget*>(m_diagramGrip), m_timeBar})
-        bar->setVisible(shown.hasTimeBar && !isTight);
-    m_diagram->setVisible(shown.hasTimeBar && !isTight && m_diagramHeight > 0);
+    m_controlBar->setVisible(shown.hasTimeBar && !isTight);
+    m_timeBar->setVisible(shown.hasTimeBar && !isTight);
 }
 
 void WindowFrame::setPresenterMode(bool on) {
@@ -154,32 +142,10 @@ void WindowFrame::setNotice(const QString& message) {
     m_tabs->noticeBar().setNotice(message);
 }
 
-int WindowFrame::defaultDiagramHeight() {
-    return scaled(DefaultDiagramHeight);
-}
-
-void WindowFrame::setDiagramHeight(int pixels) {
-    // The child widgets have no valid heights until the window is shown.
-    const int spare = isVisible() ? m_body->height() - scaled(FrameBody::MinHeight) + m_diagramHeight : pixels;
-    const int minHeight = scaled(MinDiagramHeight);
-    const bool open = pixels >= minHeight / 2;
-    const bool wasOpen = m_diagramHeight > 0;
-    if (!open && m_diagram->isAncestorOf(QApplication::focusWidget())) m_timeBar->setFocus();
-    m_diagramHeight = open ? std::max(minHeight, std::min(pixels, spare)) : 0;
-    m_dragHeight = m_diagramHeight;
-    setBarHeights();
-    updateBarVisibility();
-    if (open != wasOpen) emit diagramToggled(open);
-}
-
-/// Sets the heights of the bars below the main view. The heights depend only on the window height, never on the bars'
-/// content.
+/// Sets the heights of the bars below the main view. The heights depend only on the font size.
 void WindowFrame::setBarHeights() {
-    const bool compact = window()->height() < scaled(CompactHeightThreshold);
-    m_captionBar->setFixedHeight(scaled(compact ? CaptionBar::CompactHeight : CaptionBar::Height));
-    m_buttonArea->setFixedHeight(scaled(compact ? ButtonRow::CompactHeight : ButtonRow::Height));
-    m_diagram->setFixedHeight(m_diagramHeight);
-    m_timeBar->setFixedHeight(scaled(compact ? CompactTimeBarHeight : TimeBarHeight) - ResizeGrip::Thickness);
+    m_captionBar->setFixedHeight(scaled(CaptionBar::Height));
+    m_timeBar->setFixedHeight(scaled(TimeBarHeight));
 }
 
 /// Reapplies the bar heights on every layout request, because the widgets in a bar react to a font change one at a
@@ -191,7 +157,6 @@ bool WindowFrame::event(QEvent* event) {
 
 void WindowFrame::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    setBarHeights();
     if (m_presenterMode) updateBarVisibility();
 }
 

@@ -1,6 +1,6 @@
-// Lays out the main window. The tabs, the main view, the sidebar and the panels are at the top. The caption, the large
-// buttons and the time bar have fixed positions below them. The frame only arranges widgets and does not depend on the
-// ensemble or the trace.
+// Lays out the main window. The tabs, the main view, the sidebar and the panels are at the top. The caption, the
+// control bar and the time bar have fixed positions below them. The frame only arranges widgets and does not depend on
+// the ensemble or the trace.
 #pragma once
 
 #include <QList>
@@ -19,14 +19,10 @@ class TabStrip;
 class WindowFrame : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int TimeBarHeight = 88;  ///< Height of the time bar in unscaled pixels.
-    static constexpr int CompactTimeBarHeight = 72;
-    static constexpr int CompactHeightThreshold = 800;  ///< Shorter windows use compact bars.
-    static constexpr int MinDiagramHeight = 160;        ///< Minimum height of the sequence diagram.
-    static constexpr int DefaultDiagramHeight = 240;
+    static constexpr int TimeBarHeight = 56;  ///< Height of the time bar in unscaled pixels.
 
-    /// Takes ownership of the caption bar, the time bar, and the sequence diagram, which opens above the time bar.
-    WindowFrame(CaptionBar* captionBar, QWidget* diagram, QWidget* timeBar, QWidget* parent = nullptr);
+    /// Takes ownership of the three widgets.
+    WindowFrame(CaptionBar* captionBar, QWidget* playbackControls, QWidget* timeBar, QWidget* parent = nullptr);
 
     void setPanels(const QList<Panel>& panels) { m_body->setPanels(panels); }
     void addWorkspace(const Workspace& workspace);
@@ -46,13 +42,6 @@ public:
     FrameBody& body() { return *m_body; }
     NavigationRail& rail() { return m_body->rail(); }
 
-    /// Returns the height of the sequence diagram in pixels, or 0 if it is closed. The user resizes it by dragging its
-    /// top edge.
-    int diagramHeight() const { return m_diagramHeight; }
-    /// Sets the diagram height, limited so that the main view keeps its minimum size. A value below half of
-    /// MinDiagramHeight closes the diagram.
-    void setDiagramHeight(int pixels);
-    void toggleDiagram() { setDiagramHeight(m_diagramHeight > 0 ? 0 : defaultDiagramHeight()); }
     /// Turns presenter mode on or off. Presenter mode hides the sidebar and the panels, and replaces the tabs with an
     /// exit button. Notices remain visible.
     void setPresenterMode(bool on);
@@ -60,7 +49,7 @@ public:
     void setNotice(const QString& message);
 
 signals:
-    void diagramToggled(bool open);
+
     void workspaceOpened(const qs::app::Workspace& workspace);
     void exitPresenterModeRequested();
     void noticeCloseRequested();
@@ -73,19 +62,18 @@ protected:
 private:
     int indexOf(const QString& name) const;
     void ensureView(int workspace);
-    /// Sets the tab order: main view, large buttons, caption, time bar, sidebar, open panels.
+    /// Sets the tab order: main view, large buttons, caption, playback controls, time bar, sidebar, open panels.
     void updateTabOrder();
     void setBarHeights();
     void updateBarVisibility();
-    static int defaultDiagramHeight();
 
     QVBoxLayout* m_column;
     TabStrip* m_tabs;
     FrameBody* m_body;
     CaptionBar* m_captionBar;
     QWidget* m_buttonArea;  ///< Holds the button rows. Only one row is visible at a time.
-    ResizeGrip* m_diagramGrip;
-    QWidget* m_diagram;
+    QWidget* m_playbackControls;
+    QWidget* m_controlBar;
     QWidget* m_timeBar;
     QList<Workspace> m_workspaces;
     QList<QWidget*> m_views;
@@ -93,8 +81,6 @@ private:
     /// yet.
     QList<QWidget*> m_rows;
     int m_current = -1;
-    int m_diagramHeight = 0;
-    int m_dragHeight = 0;  ///< Unclamped diagram height during a drag.
     bool m_presenterMode = false;
 };
 

@@ -30,7 +30,6 @@ enum class Icon {
     Back,
     Forward,
     Cause,
-    Effect,
     DropDown,  ///< A small downward arrow that indicates a menu.
     Close,
     Checkmark,
@@ -52,6 +51,8 @@ enum class Icon {
     Settings,
     Warning,
     Key,
+    Topology,
+    SequenceDiagram,
     Add,
 };
 

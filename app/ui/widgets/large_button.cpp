@@ -13,10 +13,10 @@ namespace qs::app {
 
 namespace {
 
-constexpr int Margin = 20;
-constexpr int IconSize = 18;
-constexpr int IconGap = 8;
-constexpr int MenuWidth = 40;
+constexpr int Margin = 11;
+constexpr int IconSize = 16;
+constexpr int IconGap = 6;
+constexpr int MenuWidth = 28;
 constexpr int MenuArrowSize = 14;
 
 }  // namespace
@@ -50,7 +50,7 @@ int LargeButton::menuWidth() const {
 
 /// Reserves space for bold text, so that the width is the same in every state.
 QSize LargeButton::sizeHint() const {
-    const QFontMetrics metrics(uiFont(FontSize::Button, true));
+    const QFontMetrics metrics(uiFont(FontSize::Body, true));
     const int textWidth = std::max(metrics.size(Qt::TextShowMnemonic, text()).width(),
                                    metrics.size(Qt::TextShowMnemonic, m_alternativeText).width());
     return {2 * scaled(Margin) + scaled(IconSize + IconGap) + textWidth + menuWidth(), scaled(Height)};
@@ -75,7 +75,7 @@ void LargeButton::paintEvent(QPaintEvent*) {
                         2);
     }
     const int side = scaled(IconSize);
-    const QFont font = uiFont(FontSize::Button, filled);
+    const QFont font = uiFont(FontSize::Body, filled);
     const int textWidth = QFontMetrics(font).size(Qt::TextShowMnemonic, text()).width();
     const int available = width() - menuWidth();
     const int left = (available - side - scaled(IconGap) - textWidth) / 2;

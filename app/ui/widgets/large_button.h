@@ -13,7 +13,7 @@ namespace qs::app {
 class LargeButton : public QAbstractButton {
     Q_OBJECT
 public:
-    static constexpr int Height = 44;  ///< Unscaled pixels.
+    static constexpr int Height = 32;  ///< Unscaled pixels.
 
     LargeButton(Icon icon, const QString& text, QWidget* parent = nullptr);
 

@@ -1,5 +1,11 @@
 #include "app/views/common/message_style.h"
 
+#include <QPainter>
+#include <cmath>
+
+#include "app/model/store/text.h"
+#include "app/ui/style/fonts.h"
+
 namespace qs::app {
 
 MessageCategory messageCategoryOf(MessageKind kind) {
@@ -81,6 +87,42 @@ QColor colorOf(trace::Role role, const Theme& t) {
             return t.observerNode;
     }
     return t.mutedText;
+}
+
+QString messageName(MessageKind kind) {
+    return kind == MessageKind::Notification ? QStringLiteral("VOTE") : fromLatin1(toString(kind));
+}
+
+QString messageLabel(const trace::MessageSent& message) {
+    const QString name = messageName(message.kind);
+    if (const trace::SentBallot* ballot = message.ballot())
+        return ballot->ballot ? name + u' ' + toQString(ballot->ballot) : name;
+    if (const trace::SentVote* vote = message.vote())
+        return vote->voteFor ? QStringLiteral("%1 (%2, %3)").arg(name, toQString(vote->voteFor), toQString(vote->zxid))
+                             : name;
+    // The zxid field of these packets holds an epoch.
+    const bool holdsEpoch = message.kind == MessageKind::FollowerInfo || message.kind == MessageKind::ObserverInfo ||
+                            message.kind == MessageKind::LeaderInfo;
+    return holdsEpoch || trace::isHeartbeat(message.kind) || message.zxid() == Zxid{}
+               ? name
+               : name + u' ' + toQString(message.zxid());
+}
+
+void paintArrowhead(QPainter& p, QPointF middle, qreal angle, qreal length, const QColor& color) {
+    const QPointF ahead = QPointF(std::cos(angle), std::sin(angle)) * length / 2;
+    const QPointF aside = QPointF(-ahead.y(), ahead.x()) * 1.2;
+    p.setPen(Qt::NoPen);
+    p.setBrush(color);
+    p.drawPolygon(QPolygonF{middle + ahead, middle - ahead + aside, middle - ahead - aside});
+}
+
+void paintNodeBadge(QPainter& p, const QRectF& box, const QString& name, const QColor& color, const Theme& theme) {
+    p.setPen(Qt::NoPen);
+    p.setBrush(color);
+    p.drawEllipse(box);
+    p.setFont(uiFont(FontSize::Small, true));
+    p.setPen(theme.surface);
+    p.drawText(box, Qt::AlignCenter | Qt::TextDontClip, name);
 }
 
 }  // namespace qs::app

@@ -1,17 +1,32 @@
-// Colors and shapes of roles and messages, shared by all views. Messages in the same category have the same shape and
-// color.
+// The colors, labels and symbols of roles and messages, shared by all views.
 #pragma once
 
+#include <QRectF>
+#include <QString>
 #include "app/ui/style/theme.h"
 #include "engine/trace/record/record.h"
+
+class QPainter;
 
 namespace qs::app {
 
 /// Message categories. All messages in a category are drawn the same way.
 enum class MessageCategory { Vote, Sync, Proposal, Ack, Commit, Request, Heartbeat };
-inline constexpr std::size_t MessageCategoryCount = 7;
+
 MessageCategory messageCategoryOf(MessageKind kind);
 QColor colorOf(MessageCategory shape, const Theme& theme);
 QColor colorOf(trace::Role role, const Theme& theme);
+
+/// Returns the wire name of a message kind, except that an election NOTIFICATION is called VOTE.
+QString messageName(MessageKind kind);
+/// Returns a short label, such as "PROPOSAL 1:5" or "PREPARE 1.2". A vote shows its candidate and that candidate's last
+/// zxid: "VOTE (3, 1:5)".
+QString messageLabel(const trace::MessageSent& message);
+
+/// Paints a small arrowhead. `angle` is in radians, clockwise from the right. `length` is the distance from its base to
+/// its tip.
+void paintArrowhead(QPainter& p, QPointF middle, qreal angle, qreal length, const QColor& color);
+/// Paints a filled circle with a node's name.
+void paintNodeBadge(QPainter& p, const QRectF& box, const QString& name, const QColor& color, const Theme& theme);
 
 }  // namespace qs::app

@@ -18,6 +18,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+constexpr int ClockIntervalMs = 1000;
+constexpr int SlowMotionClockIntervalMs = 100;
 constexpr int StepWidth = 88;
 constexpr int SpeedWidth = 116;  ///< Fits the widest speed label and the menu arrow.
 
@@ -36,12 +38,12 @@ TimeControls::TimeControls(const TraceIndex& index, const LiveStatus& live, cons
     m_speedButton->setPopupMode(QToolButton::InstantPopup);
     m_speedButton->setMenu(playback.speedMenu());
     m_speedButton->setFocusPolicy(Qt::TabFocus);
-    m_grid->addWidget(m_speedButton, 1, 1);
+    m_row->addWidget(m_speedButton);
     TimeControls::updateSizes();
     connect(&m_live, &LiveStatus::playbackChanged, this, &TimeControls::refreshSpeed);
     connect(m_speedButton, &QToolButton::clicked, playback.realTimeAction(), &QAction::trigger);
     m_throttleTimer.setSingleShot(true);
-    m_throttleTimer.setInterval(1000);
+
     connect(&m_throttleTimer, &QTimer::timeout, this, [this] {
         if (m_isClockStale) refreshTimeSoon();
     });
@@ -60,8 +62,12 @@ void TimeControls::updateSizes() {
 void TimeControls::refreshSpeed() {
     const SpeedStatus& speed = m_live.speed();
     const bool waits = m_live.isExternalClientWaiting();
+    // Automatic slow motion varies the speed, so show the factor that currently applies.
+    const bool isVarying =
+        m_live.speedSetting().autoSlowMotion && !m_live.speedSetting().manualDelivery && speed.currentSpeed > 0;
     m_speedButton->setText(!m_live.capabilities().hasTimeControl ? tr("real time")
                            : waits                               ? tr("use real time")
+                           : isVarying                           ? speedText(speed.currentSpeed)
                                                                  : speedLabel(m_live.speedSetting()));
     offerRealTime(waits);
     m_speedButton->setEnabled(m_live.capabilities().hasTimeControl);
@@ -91,14 +97,13 @@ void TimeControls::refreshTimeSoon() {
     if (m_live.speedSetting().paused) return refreshTime();
     if (m_throttleTimer.isActive()) return;
     refreshTime();
-    m_throttleTimer.start();
+    const double speed = m_live.speed().currentSpeed;
+    m_throttleTimer.start(speed > 0 && speed < 1 ? SlowMotionClockIntervalMs : ClockIntervalMs);
 }
 
-/// Shows tenths of a second while running, since more digits would be unreadable, and milliseconds while paused.
 void TimeControls::refreshTime() {
-    const bool isPaused = m_live.speedSetting().paused || !m_index.isLive();
     m_isClockStale = false;
-    showTime(m_index.now().us, isPaused ? 3 : 1);
+    showTime(m_index.now().us);
     clockLabel().setToolTip(m_live.capabilities().hasTimeControl ? tr("Virtual time of the ensemble")
                                                                  : tr("Time since the servers started"));
 }

@@ -1,6 +1,6 @@
 // The Pause, Step and speed buttons, and the virtual clock. All widths are fixed. While the run is playing, the clock
-// updates once per second. If an external client is kept waiting because playback is slow, clicking the speed button
-// switches to real time.
+// updates once per second, or more often in slow motion. If an external client is kept waiting because playback is
+// slow, clicking the speed button switches to real time.
 #pragma once
 
 #include <QTimer>
@@ -33,7 +33,7 @@ private:
     QPushButton* m_step;
     QToolButton* m_speedButton;
     QMenu* const m_speedMenu;
-    QTimer m_throttleTimer;       ///< Runs for one second after each clock update.
+    QTimer m_throttleTimer;       ///< Runs after each clock update until the next one is due.
     bool m_isClockStale = false;  ///< The time has changed since the last clock update.
 };
 

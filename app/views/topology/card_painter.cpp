@@ -6,18 +6,20 @@
 
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
+#include "app/views/topology/card_layout.h"
 #include "app/views/topology/client_cards.h"
 #include "app/views/topology/geometry.h"
+#include "app/views/topology/scene_painter.h"
 
 namespace qs::app {
 
 namespace {
 
 // The following lengths are in pixels at a font scale of 1.
-constexpr qreal CardHeight = 78;
+
 constexpr qreal MaxCardWidth = 290;  ///< Width limit for a card that is widened to fit a long request.
 /// Candidate card widths, in order of preference.
-constexpr std::array<qreal, 4> CardWidths{230, 200, 170, 150};
+constexpr std::array<qreal, 4> CardWidths{210, 190, 170, 150};
 /// A narrower card is preferred if its distance to the node is less than this fraction of the wider card's distance.
 constexpr qreal NarrowerCardDistanceRatio = 0.6;
 /// Minimum distance from a card to nodes, labels, other cards and the frame of its partition side.
@@ -25,36 +27,36 @@ constexpr qreal CardGap = 10;
 constexpr qreal CardStep = 12;  ///< Distance between candidate positions.
 /// Penalty for a card position that covers a link, in pixels of extra distance from the node.
 constexpr qreal LinkCost = 2000;
-constexpr qreal LabelCost = 120;        ///< Penalty for a card position whose line to the node crosses a label.
+constexpr qreal LabelCost = 120;  ///< Penalty for a card position whose line to the node crosses a label.
+/// Penalty for a card position inside the ring, or without space for a watch notification between card and node.
+constexpr qreal CrowdingCost = 150;
+constexpr QSizeF NotificationSpace(150, 34);
 constexpr qreal MessageHalfWidth = 18;  ///< Half the width of a message, including its arrow.
-constexpr qreal CardPadding = 10;
-constexpr qreal PlugSize = 20;
-constexpr qreal StatusIconSize = 14;
+constexpr qreal CardPadding = 8;
+constexpr qreal PlugSize = 17;
+constexpr qreal StatusIconSize = 13;
 
 /// Returns the width needed to show the whole request.
 qreal preferredWidth(const ClientCard& card, qreal scale) {
-    const qreal textWidth = QFontMetricsF(uiFont(FontSize::Table)).horizontalAdvance(card.requestText) + 2;
+    const qreal textWidth = QFontMetricsF(uiFont(FontSize::Small)).horizontalAdvance(card.requestText) + 2;
     return std::clamp(textWidth + 2 * CardPadding * scale, CardWidths.front() * scale, MaxCardWidth * scale);
 }
 
 /// Returns the minimum width at which the response is not elided.
 qreal minWidthOf(const ClientCard& card, qreal scale) {
-    const qreal textWidth = QFontMetricsF(uiFont(FontSize::Table, true)).horizontalAdvance(card.responseText) + 2;
+    const qreal textWidth = QFontMetricsF(uiFont(FontSize::Small, true)).horizontalAdvance(card.responseText) + 2;
     return textWidth + (StatusIconSize + 5 + 2 * CardPadding) * scale;
-}
-
-/// Returns the part of the scene in which the node's card may be placed.
-QRectF boundsFor(NodeId node, const TopologyLayout& layout, const QRectF& area) {
-    const QRectF& box = layout.sideOf(node).box;
-    return box.isNull() ? area.adjusted(CardGap, CardGap, -CardGap, -CardGap)
-                        : box.adjusted(CardGap, PartitionTitleHeight * layout.scale, -CardGap, -CardGap);
 }
 
 /// Searches for the best free position for one node's card.
 class PositionSearch {
 public:
     PositionSearch(NodeId node, const TopologyLayout& layout, const std::vector<QRectF>& occupied)
-        : m_center(layout.nodeCenters.at(node)), m_layout(layout), m_occupied(occupied) {
+        : m_center(layout.nodeCenters.at(node)),
+          m_nodeRect(nodeRect(layout, node)),
+          m_ringCenter(layout.sideOf(node).center),
+          m_layout(layout),
+          m_occupied(occupied) {
         const std::vector<NodeId> members = layout.sideOf(node).nodes.nodes();
         for (const NodeId a : members)
             for (const NodeId b : members)
@@ -87,13 +89,22 @@ private:
         // belong to the wrong node.
         const QLineF connector(m_center, rect.center());
         for (const auto& [id, center] : m_layout.nodeCenters)
-            if (center != m_center && distanceToSegment(center, connector) < m_layout.nodeRadius + gap / 2) return;
+            if (center != m_center &&
+                (m_layout.hasCards() ? lineIntersectsBox(connector, nodeRect(m_layout, id))
+                                     : distanceToSegment(center, connector) < m_layout.nodeRadius + gap / 2))
+                return;
+        const QSizeF space = NotificationSpace * m_layout.scale;
+        if (rect.adjusted(-space.width(), -space.height(), space.width(), space.height()).intersects(m_nodeRect))
+            cost += CrowdingCost * m_layout.scale;
         // Penalize positions that cover a link, because the card would hide messages. Also penalize positions whose
         // line to the node crosses a label.
         const qreal half = MessageHalfWidth * m_layout.scale;
         const QRectF near = rect.adjusted(-half, -half, half, half);
         const bool isOnLink =
             std::ranges::any_of(m_links, [&](const QLineF& link) { return lineIntersectsBox(link, near); });
+        // Prefer the outside of the ring, which leaves the inside to messages.
+        if (QLineF(m_ringCenter, rect.center()).length() < QLineF(m_ringCenter, m_center).length())
+            cost += CrowdingCost * m_layout.scale;
         if (isOnLink) cost += LinkCost * m_layout.scale;
         for (const QRectF& box : m_occupied)
             if (!box.contains(m_center) && lineIntersectsBox(connector, box)) cost += LabelCost * m_layout.scale;
@@ -103,6 +114,8 @@ private:
     }
 
     QPointF m_center;
+    QRectF m_nodeRect;
+    QPointF m_ringCenter;
     const TopologyLayout& m_layout;
     const std::vector<QRectF>& m_occupied;
     std::vector<QLineF> m_links;
@@ -153,18 +166,20 @@ void paintCard(QPainter& p, const ClientCard& card, const QRectF& rect, qreal sc
     p.setPen(QPen(theme.request, 1.2));
     p.setBrush(theme.clientTint);
     p.drawRoundedRect(box, 4, 4);
-    paintIcon(p, Icon::Client, box.adjusted(3, 3, -3, -3), theme.request);
+    paintIcon(p, card.symbol.isWatching ? Icon::Watch : Icon::Client, box.adjusted(2, 2, -2, -2), theme.request);
     const QString more = card.otherClientCount == 0 ? QString() : QStringLiteral("+%1").arg(card.otherClientCount);
     const QFont small = uiFont(FontSize::Small);
     const qreal moreWidth = more.isEmpty() ? 0 : QFontMetricsF(small).horizontalAdvance(more) + 6;
     drawCardLine(p, line(0, plug + 7 * scale).adjusted(0, 0, -moreWidth, 0), card.title, small, theme.mutedText);
     drawCardLine(p, line(0, inside.width() - moreWidth + 6), more, small, theme.mutedText);
-    drawCardLine(p, line(1, 0), card.requestText, uiFont(FontSize::Table), theme.text);
+    drawCardLine(p, line(1, 0), card.requestText, uiFont(FontSize::Small), theme.text);
     if (card.responseText.isEmpty()) return;
-    const QColor color = statusColor(card.status, theme);
+    const QColor color = card.showsWatch ? theme.request : statusColor(card.status, theme);
+    // The eye disappears when a one-time watch fires.
+    const Icon icon = !card.showsWatch ? iconOf(card.status) : card.symbol.isWatching ? Icon::Watch : Icon::Messages;
     const qreal sign = StatusIconSize * scale;
-    paintIcon(p, iconOf(card.status), {inside.left(), line(2, 0).center().y() - sign / 2, sign, sign}, color);
-    drawCardLine(p, line(2, sign + 5 * scale), card.responseText, uiFont(FontSize::Table, true), color);
+    paintIcon(p, icon, {inside.left(), line(2, 0).center().y() - sign / 2, sign, sign}, color);
+    drawCardLine(p, line(2, sign + 5 * scale), card.responseText, uiFont(FontSize::Small, true), color);
 }
 
 /// Returns the widest card rectangle that covers no link, unless a narrower one is much closer to the node. The card is
@@ -178,8 +193,11 @@ std::optional<QRectF> findPosition(const ClientCard& card, const TopologyLayout&
     for (const qreal width : CardWidths)
         widths.push_back(std::max(minWidth, width * layout.scale));
     std::optional<PositionSearch::Candidate> best;
-    for (const qreal width : widths) {
-        const QSizeF size(std::min(width, bounds.width()), CardHeight * layout.scale);
+    widths.push_back(0);  // as a last resort, elide the response
+    for (const qreal candidate : widths) {
+        if (candidate == 0 && best && !best->isOnLink) break;
+        const qreal width = candidate == 0 ? CardWidths.back() * layout.scale : candidate;
+        const QSizeF size(std::min(width, bounds.width()), ClientCardHeight * layout.scale);
         const auto found = PositionSearch(card.node, layout, occupied).search(bounds, size);
         if (!found || (best && found->isOnLink && !best->isOnLink)) continue;
         const bool avoidsLink = best && best->isOnLink && !found->isOnLink;
@@ -192,7 +210,7 @@ std::optional<QRectF> findPosition(const ClientCard& card, const TopologyLayout&
 }  // namespace
 
 void placeCards(ClientCardPositions& positions, const std::vector<ClientCard>& cards, const TopologyLayout& layout,
-                const QRectF& area, const std::vector<QRectF>& occupied) {
+                QSizeF canvas, const std::vector<QRectF>& occupied) {
     std::erase_if(positions, [&](const auto& rect) {
         return std::none_of(cards.begin(), cards.end(), [&](const auto& card) { return card.node == rect.first; });
     });
@@ -201,7 +219,8 @@ void placeCards(ClientCardPositions& positions, const std::vector<ClientCard>& c
         boxes.push_back(rect);
     for (const ClientCard& card : cards) {
         if (positions.contains(card.node)) continue;
-        const std::optional<QRectF> found = findPosition(card, layout, boundsFor(card.node, layout, area), boxes);
+        const std::optional<QRectF> found =
+            findPosition(card, layout, usableArea(layout.sideOf(card.node), canvas, layout.scale), boxes);
         if (!found) continue;
         positions[card.node] = *found;
         boxes.push_back(*found);
@@ -220,6 +239,24 @@ void paintCardConnectors(QPainter& p, const std::vector<ClientCard>& cards, cons
         if (rect == positions.end()) continue;
         p.setPen(QPen(theme.request, 1.8, card.symbol.connection ? Qt::SolidLine : Qt::DotLine));
         p.drawLine(layout.nodeCenters.at(card.node), rect->second.center());
+    }
+}
+
+void paintWatchNotifications(QPainter& p, const std::vector<ClientCard>& cards, const ClientCardPositions& positions,
+                             const TopologyLayout& layout, VirtualTime now, const Theme& theme) {
+    for (const ClientCard& card : cards) {
+        const auto rect = positions.find(card.node);
+        if (!card.notification || rect == positions.end()) continue;
+        const WatchNotification& notification = *card.notification;
+        const QRectF node = nodeRect(layout, card.node);
+        QRectF pill({}, pillSize(notification.type));
+        const qreal progress = static_cast<qreal>((now - notification.sentAt).us) /
+                               static_cast<qreal>((notification.arrivesAt() - notification.sentAt).us);
+        pill.moveCenter(
+            pathBetween(node, rect->second, pill.size() + QSizeF(6, 6)).pointAt(std::clamp(progress, 0.0, 1.0)));
+        if (progress >= 1 && (pill.intersects(node) || pill.intersects(rect->second))) continue;
+        const QPointF direction = rect->second.center() - node.center();
+        paintPill(p, pill, notification.type, std::atan2(direction.y(), direction.x()), theme.request, false, theme);
     }
 }
 

@@ -10,10 +10,9 @@ class ClientCardLayer {
 public:
     /// Discards all positions.
     void reset();
-    /// Positions the new cards of `scene` within `area`. If a card does not fit, the client is shown as a symbol beside
-    /// its node instead. `painted` is the scene currently on screen.
-    void placeAll(TopologyScene& scene, const TopologyScene& painted, const TopologyLayout& layout, const QRectF& area,
-                  bool isLeaderless);
+    /// Positions the new cards of `scene` on a canvas of the given size. If a card does not fit, the client is shown as
+    /// a symbol beside its node instead. `painted` is the scene currently on screen.
+    void placeAll(TopologyScene& scene, const TopologyScene& painted, const TopologyLayout& layout, QSizeF canvas);
     const ClientCardPositions& positions() const { return m_positions; }
 
     /// Returns the boxes to repaint so that the screen shows `cards`.
@@ -21,12 +20,11 @@ public:
     void setPaintedCards(const std::vector<ClientCard>& cards);
     /// Returns the painted card at the point, or null.
     const ClientCard* cardAt(QPointF point) const;
-    /// Returns whether a painted card overlaps the box.
-    bool intersects(const QRectF& box) const;
 
 private:
     ClientCardPositions m_positions;
-    NodeSet m_attempted;  ///< The nodes that had cards when positions were last computed.
+    NodeSet m_attempted;               ///< The nodes that had cards when positions were last computed.
+    std::vector<QRectF> m_tallyAreas;  ///< The quorum tallies when positions were last computed.
     std::vector<ClientCard> m_paintedCards;
     ClientCardPositions m_paintedPositions;
 };

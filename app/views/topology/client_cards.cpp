@@ -5,6 +5,7 @@
 
 #include "app/model/clients/gui_client.h"
 #include "app/model/store/text.h"
+#include "app/model/store/txn_text.h"
 #include "app/model/store/znode_text.h"
 
 namespace qs::app {
@@ -14,15 +15,27 @@ namespace {
 /// How long a card stays visible after the response. The card then collapses into the client's symbol.
 constexpr VirtualTime RecentDuration = VirtualTime::ofMs(8000);
 
+/// How long a watch notification stays on the line to the card.
+constexpr VirtualTime NotificationDuration = VirtualTime::ofMs(3000);
+
 struct CardText {
     Q_DECLARE_TR_FUNCTIONS(CardText)
 };
 
-VirtualTime lastActivityAt(const PlacedClient& client) {
+VirtualTime lastResponseAt(const PlacedClient& client) {
     if (client.sessionLostAt) return *client.sessionLostAt;
     if (!client.lastRequest) return VirtualTime{};
     return client.lastRequest->respondedAt.isNever() ? client.lastRequest->requestedAt
                                                      : client.lastRequest->respondedAt;
+}
+
+/// Returns true if a watch has fired since the client's last request.
+bool wasNotified(const PlacedClient& client) {
+    return client.watches.lastEvent && client.watches.lastEvent->at >= lastResponseAt(client);
+}
+
+VirtualTime lastActivityAt(const PlacedClient& client) {
+    return wasNotified(client) ? client.watches.lastEvent->at : lastResponseAt(client);
 }
 
 /// Returns the request's command without the client name, such as `set /hello "c"`.
@@ -50,10 +63,14 @@ QString refusalText(trace::AbandonReason reason, bool hasRecovered) {
     return CardText::tr("outcome unknown");
 }
 
-/// Returns the result of a read as one line. Multi-line data, such as concurrent versions of a value, is joined.
-QString readResultText(const ReadResult& read) {
+/// Returns the data of a read as one line. Multi-line data, such as concurrent versions of a value, is joined.
+QString readDataText(const ReadResult& read) {
     const QString text = QString::fromStdString(read.data.value_or("")).replace(u'\n', QStringLiteral(" | ")).left(40);
-    const QString data = read.data ? QStringLiteral("\"%1\"").arg(text) : CardText::tr("a value");
+    return read.data ? QStringLiteral("\"%1\"").arg(text) : CardText::tr("a value");
+}
+
+QString readResultText(const ReadResult& read) {
+    const QString data = readDataText(read);
     if (read.unappliedWriteCount == 0) return CardText::tr("read %1").arg(data);
     return CardText::tr("read %1: %n write(s) behind", nullptr, read.unappliedWriteCount).arg(data);
 }
@@ -136,7 +153,7 @@ ClientCard cardOf(const PlacedClient& client, const ClientCardContext& context) 
     // during the partition.
     if (isWritten && client.lastRequest->respondedAt < context.lastLinkCutTime) {
         out.responseText = CardText::tr("written before cut");
-        out.status = CardResponseStatus::Outdated;
+        out.status = CardResponseStatus::Success;
         return out;
     }
     out.responseText = responseText(client, context.isPaused);
@@ -144,12 +161,35 @@ ClientCard cardOf(const PlacedClient& client, const ClientCardContext& context) 
     return out;
 }
 
+/// Shows the client's watch, or its last notification, in place of a response that needs no attention.
+void showWatches(ClientCard& card, const PlacedClient& client, VirtualTime now) {
+    const ClientWatches& watches = client.watches;
+    const QString type = watches.lastEvent ? fromLatin1(toString(watches.lastEvent->type)) : QString();
+    if (watches.lastEvent && now - watches.lastEvent->at < NotificationDuration)
+        card.notification = {type, watches.lastEvent->at};
+    if (client.sessionLostAt || client.isFrozen) return;
+    const std::optional<RequestOutcome>& last = client.lastRequest;
+    // An exists request on a missing znode sets a watch, although it returns an error.
+    const bool hasSucceeded =
+        !last || card.status == CardResponseStatus::Success || last->error == tree::ErrorCode::NoNode;
+    const bool isRecentWrite = last && isWrite(last->request.verb) && now - last->respondedAt < RecentDuration;
+    if (!hasSucceeded || (!wasNotified(client) && (watches.newestPath.empty() || isRecentWrite))) return;
+    if (last && last->getResult && last->getResult->data)
+        card.requestText += QStringLiteral(" → ") + readDataText(*last->getResult);
+    card.showsWatch = true;
+    const QString path = TxnText::elidedPath(watches.newestPath);
+    card.responseText = wasNotified(client) ? type + u' ' + TxnText::elidedPath(watches.lastEventPath)
+                        : watches.hasOthers ? CardText::tr("watching %1 and more").arg(path)
+                                            : CardText::tr("watching %1").arg(path);
+}
+
 /// Returns true if the client was active recently enough to get a card. An error does not keep an external client's
 /// card open, because external clients handle errors themselves.
 bool hasRecentActivity(const PlacedClient& client, VirtualTime now) {
     if (client.sessionLostAt)
         return client.connectedSince <= *client.sessionLostAt || now - client.connectedSince < RecentDuration;
-    if (client.isFrozen || client.linkState != ClientLinkState::Good) return true;
+    if (client.isFrozen || client.linkState != ClientLinkState::Good || !client.watches.newestPath.empty()) return true;
+    if (wasNotified(client) && now - lastActivityAt(client) < RecentDuration) return true;
     if (!client.lastRequest) return false;
     const VirtualTime answered = client.lastRequest->respondedAt;
     const CardResponseStatus status = statusOf(*client.lastRequest);
@@ -163,7 +203,7 @@ bool hasRecentActivity(const PlacedClient& client, VirtualTime now) {
 }  // namespace
 
 ClientSymbol clientSymbolOf(const PlacedClient& client) {
-    return {client.connection, client.isExternal, isGuiClient(client.name)};
+    return {client.connection, client.isExternal, isGuiClient(client.name), !client.watches.newestPath.empty()};
 }
 
 std::vector<ClientCard> extractClientCards(std::vector<PlacedClient>& clients, const ClientCardContext& context,
@@ -180,6 +220,7 @@ std::vector<ClientCard> extractClientCards(std::vector<PlacedClient>& clients, c
     std::vector<ClientCard> out;
     for (const auto& [node, i] : chosen) {
         out.push_back(cardOf(clients[i], context));
+        showWatches(out.back(), clients[i], context.now);
         out.back().otherClientCount = count[node] - 1;
         clients[i].name.clear();
         clients[i].node = {};

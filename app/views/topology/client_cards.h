@@ -1,5 +1,5 @@
-// Client cards appear beside nodes and show a client's last request and its response. A card does not overlap nodes,
-// labels or other cards, and keeps its position.
+// Client cards appear beside nodes and show a client's last request, its response and its watches. A card does not
+// overlap nodes, labels or other cards, and keeps its position.
 #pragma once
 
 #include <QPainter>
@@ -15,7 +15,7 @@
 namespace qs::app {
 
 /// The status of the response shown on a client card. A response is Outdated if the request was refused but the client
-/// has since recovered, or if the write completed before a link was cut.
+/// has since recovered.
 enum class CardResponseStatus { Pending, Success, Failure, Unknown, Outdated };
 
 /// The symbol that represents a client next to its node.
@@ -23,9 +23,19 @@ struct ClientSymbol {
     ConnectionId connection;  ///< Null if the client is not connected.
     bool isExternal = false;
     bool isGuiClient = false;  ///< True for the GUI's own client, which is named `you`.
+    bool isWatching = false;
     bool operator==(const ClientSymbol&) const = default;
 };
 ClientSymbol clientSymbolOf(const PlacedClient& client);
+
+/// A watch notification that a node has just sent to a client.
+struct WatchNotification {
+    QString type;  ///< For example, "NodeDataChanged".
+    VirtualTime sentAt;
+    /// The trace does not record the arrival. This assumes the latency of a built-in client.
+    VirtualTime arrivesAt() const { return sentAt + VirtualTime::ofMs(1); }
+    bool operator==(const WatchNotification&) const = default;
+};
 
 struct ClientCard {
     NodeId node;
@@ -36,6 +46,9 @@ struct ClientCard {
     QString responseText;    ///< For example, "refused: no quorum".
     CardResponseStatus status = CardResponseStatus::Pending;
     int otherClientCount = 0;  ///< Number of other recently active clients on the node. These clients have no card.
+                               /// True if `responseText` describes a watch or its notification instead of a response.
+    bool showsWatch = false;
+    std::optional<WatchNotification> notification;
     bool operator==(const ClientCard&) const = default;
 };
 
@@ -52,23 +65,28 @@ struct ClientCardContext {
 /// inactive client gets a card only if its node is `selected`.
 ///
 /// A card normally disappears a few seconds after the response. A refusal stays visible until shortly after the client
-/// is served again. A write with an unknown outcome stays visible until the client's next request.
+/// is served again. A write with an unknown outcome stays visible until the client's next request. A client that
+/// has a watch keeps its card.
 std::vector<ClientCard> extractClientCards(std::vector<PlacedClient>& clients, const ClientCardContext& context,
                                            NodeId selected);
 
 /// The rectangle of each node's card, in scene coordinates.
 using ClientCardPositions = std::map<NodeId, QRectF>;
 /// Positions each card that is not in `positions` yet, and removes the positions of cards that no longer exist. A card
-/// that does not fit on its partition side gets no position. `area` bounds the cards when there is no partition.
-/// `occupied` holds the boxes of nodes, labels and proposals.
+/// that does not fit on its partition side gets no position. `canvas` is the size of the scene. `occupied` holds the
+/// boxes of nodes, labels and tallies.
 void placeCards(ClientCardPositions& positions, const std::vector<ClientCard>& cards, const TopologyLayout& layout,
-                const QRectF& area, const std::vector<QRectF>& occupied);
+                QSizeF canvas, const std::vector<QRectF>& occupied);
 
 void paintClientCards(QPainter& p, const std::vector<ClientCard>& cards, const ClientCardPositions& positions,
                       const TopologyLayout& layout, const Theme& theme);
 /// Paints the lines that connect cards to their nodes. The line of a disconnected client is dotted.
 void paintCardConnectors(QPainter& p, const std::vector<ClientCard>& cards, const ClientCardPositions& positions,
                          const TopologyLayout& layout, const Theme& theme);
+/// Paints each watch notification on the line from its node to its client's card. A notification that has arrived stays
+/// beside the card if there is space.
+void paintWatchNotifications(QPainter& p, const std::vector<ClientCard>& cards, const ClientCardPositions& positions,
+                             const TopologyLayout& layout, VirtualTime now, const Theme& theme);
 /// Returns the bounding box of the card at `rect` and its connector.
 QRectF cardBoundingBox(const QRectF& rect, QPointF node);
 

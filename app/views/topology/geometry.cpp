@@ -7,7 +7,7 @@ namespace qs::app {
 
 namespace {
 
-/// Sideways offset of each direction's messages from the line between the two node centers.
+/// Sideways offset of each direction of a link from the line between the two node centers.
 constexpr qreal LaneOffset = 6;
 constexpr qreal RimGap = 5;  ///< Gap between the edge of a node and the ends of its links.
 
@@ -15,11 +15,10 @@ qreal length(QPointF v) {
     return std::hypot(v.x(), v.y());
 }
 
-/// Returns the node's box, or nullopt if the node is drawn as a disc.
+/// Returns the node's box or card, or nullopt if the node is drawn as a disc.
 std::optional<QRectF> boxOf(const TopologyLayout& layout, NodeId node) {
-    const auto size = layout.nodeBoxSizes.find(node);
-    if (size == layout.nodeBoxSizes.end()) return {};
-    return QRectF(layout.nodeCenters.at(node) - QPointF(size->second.width(), size->second.height()) / 2, size->second);
+    return layout.hasCards() || layout.nodeBoxSizes.contains(node) ? std::optional(nodeRect(layout, node))
+                                                                   : std::nullopt;
 }
 
 /// Returns the endpoint at `node` of its link to `other`: the center of a disc, or the midpoint of the box edge that
@@ -48,7 +47,30 @@ qreal distanceToSegment(QPointF p, const QLineF& line) {
     return length(p - (line.p1() + t * d));
 }
 
+QRectF nodeRect(const TopologyLayout& layout, NodeId node) {
+    const auto box = layout.nodeBoxSizes.find(node);
+    const QSizeF size = layout.hasCards()                  ? layout.cardSize
+                        : box != layout.nodeBoxSizes.end() ? box->second
+                                                           : QSizeF(2, 2) * layout.nodeRadius;
+    return {layout.nodeCenters.at(node) - QPointF(size.width(), size.height()) / 2, size};
+}
+
+QLineF pathBetween(const QRectF& from, const QRectF& to, QSizeF size) {
+    const QLineF line(from.center(), to.center());
+    // The fraction of the line after which the moving box has left `rect`.
+    const auto exitOf = [&](const QRectF& rect) {
+        const QSizeF reach = (rect.size() + size) / 2;
+        return std::min(reach.width() / std::max(std::abs(line.dx()), 0.01),
+                        reach.height() / std::max(std::abs(line.dy()), 0.01));
+    };
+    const qreal begin = exitOf(from);
+    const qreal end = 1 - exitOf(to);
+    const qreal middle = (begin + end) / 2;
+    return {line.pointAt(std::min(begin, middle)), line.pointAt(std::max(end, middle))};
+}
+
 QLineF lineBetweenNodes(const TopologyLayout& layout, NodeId a, NodeId b) {
+    if (layout.hasCards()) return pathBetween(nodeRect(layout, a), nodeRect(layout, b), {0, 0});
     const QLineF whole(endOf(layout, a, b), endOf(layout, b, a));
     const qreal rim = std::min(layout.nodeRadius / std::max(1.0, whole.length()), 0.5);
     return {whole.pointAt(layout.nodeBoxSizes.contains(a) ? 0 : rim),
@@ -63,6 +85,7 @@ QLineF linkLine(const TopologyLayout& layout, DirectedLink link) {
     const qreal l = std::max(1.0, length(d));
     const QPointF along = d / l;
     const QPointF offset(-along.y() * LaneOffset, along.x() * LaneOffset);
+    if (layout.hasCards()) return lineBetweenNodes(layout, link.first, link.second).translated(offset);
     const qreal trim = std::min(layout.nodeRadius + RimGap, l / 2);
     return {a + along * trim + offset, b - along * trim + offset};
 }
@@ -81,6 +104,7 @@ bool lineIntersectsBox(const QLineF& line, const QRectF& box) {
 bool overlapsAnyNode(const TopologyLayout& layout, const QRectF& box) {
     const qreal r = layout.nodeRadius;
     return std::any_of(layout.nodeCenters.begin(), layout.nodeCenters.end(), [&](const auto& node) {
+        if (layout.hasCards()) return nodeRect(layout, node.first).intersects(box);
         const QPointF c = node.second;
         const QPointF nearest(std::clamp(c.x(), box.left(), box.right()), std::clamp(c.y(), box.top(), box.bottom()));
         const QPointF away = c - nearest;

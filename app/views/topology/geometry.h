@@ -34,17 +34,22 @@ struct Camera {
 /// Returns the distance from the point to the line segment.
 qreal distanceToSegment(QPointF p, const QLineF& line);
 
+/// Returns the node's card or box, or the bounding square of its circle.
+QRectF nodeRect(const TopologyLayout& layout, NodeId node);
+/// Returns the path of the center of a box of the given size that moves straight from `from` to `to` and overlaps
+/// neither. If there is no space for the box, the path is a single point between the two.
+QLineF pathBetween(const QRectF& from, const QRectF& to, QSizeF size);
 /// Returns the line between two nodes, from edge to edge.
 QLineF lineBetweenNodes(const TopologyLayout& layout, NodeId a, NodeId b);
 
-/// Returns the line along which messages travel from link.first to link.second. The line ends near the edges of the
-/// nodes and is offset sideways, so that messages in opposite directions do not overlap. Nodes drawn as boxes get no
-/// offset, because their message cards avoid each other (message_card_layer.h).
+/// Returns the line of the directed link from link.first to link.second. The line ends near the edges of the
+/// nodes and is offset sideways, so that each direction can be selected. The links of a Paxos ensemble
+/// get no offset.
 QLineF linkLine(const TopologyLayout& layout, DirectedLink link);
 
 /// Returns true if the segment crosses the box or ends inside it.
 bool lineIntersectsBox(const QLineF& line, const QRectF& box);
-/// Returns true if the box overlaps the disc of any node.
+/// Returns true if the box overlaps the circle or card of any node.
 bool overlapsAnyNode(const TopologyLayout& layout, const QRectF& box);
 /// Returns the node whose disc or border contains the point, if any.
 std::optional<NodeId> nodeAt(const TopologyLayout& layout, QPointF point);

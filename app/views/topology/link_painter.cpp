@@ -1,10 +1,11 @@
-// Paints the links of the topology canvas and their faults.
+// Paints the links of the topology canvas, their faults, and the labels of their messages.
 #include <QFontMetricsF>
 #include <algorithm>
 #include <cmath>
 
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
+#include "app/views/common/message_style.h"
 #include "app/views/topology/scene_painter.h"
 
 namespace qs::app {
@@ -12,6 +13,7 @@ namespace qs::app {
 namespace {
 
 constexpr qreal ScissorsRadius = 13;
+constexpr qreal PillPadding = 8;
 
 void paintArrow(QPainter& p, const QLineF& line, const QColor& color) {
     const qreal angle = std::atan2(line.dy(), line.dx());
@@ -22,12 +24,12 @@ void paintArrow(QPainter& p, const QLineF& line, const QColor& color) {
     p.drawPolygon(QPolygonF{tip, wing(0.42), wing(-0.42)});
 }
 
-/// Returns the areas that link markers must avoid: the space for proposals, and the node boxes, because a Paxos link
+/// Returns the areas that link markers must avoid: the quorum tallies, and the node boxes, because a Paxos link
 /// may pass behind an acceptor.
 std::vector<QRectF> reservedAreas(const TopologyScene& scene, const TopologyLayout& layout) {
-    std::vector<QRectF> out = proposalAreas(scene, layout);
+    std::vector<QRectF> out = quorumTallyAreas(scene, layout);
     for (const auto& [node, size] : layout.nodeBoxSizes)
-        out.emplace_back(layout.nodeCenters.at(node) - QPointF(size.width(), size.height()) / 2, size);
+        out.push_back(nodeRect(layout, node));
     return out;
 }
 
@@ -84,19 +86,7 @@ void paintFaultIcon(QPainter& p, LinkFaultKind kind, QPointF c, const QColor& co
     }
 }
 
-/// Returns the unit vector that points the link's labels away from the proposals. `labels` is the bounding box of the
-/// unshifted labels. Returns a null vector if the labels cover no proposal, or if the link itself crosses the proposal
-/// area.
-QPointF labelShiftDirection(const LinkItem& link, const TopologyLayout& layout, const QRectF& labels,
-                            const std::vector<QRectF>& occupied) {
-    if (std::ranges::none_of(occupied, [&labels](const QRectF& each) { return each.intersects(labels); })) return {};
-    const QPointF away = labels.center() - layout.sideOf(link.from).proposalAnchor;
-    const qreal length = std::hypot(away.x(), away.y());
-    return length < layout.nodeRadius ? QPointF() : away / length;
-}
-
-/// Returns the boxes of the link's fault labels, stacked at the midpoint of the line or below its scissors icon. Labels
-/// that would cover `occupied` are shifted away, but the first icon stays on the line.
+/// Returns the boxes of the link's fault labels, stacked at the midpoint of the line or below its scissors icon.
 std::vector<QRectF> faultBoxes(const LinkItem& link, const TopologyLayout& layout,
                                const std::vector<QRectF>& occupied) {
     if (link.faults.empty()) return {};
@@ -105,22 +95,16 @@ std::vector<QRectF> faultBoxes(const LinkItem& link, const TopologyLayout& layou
     const QFontMetricsF metrics(uiFont(FontSize::Small));
     const qreal height = metrics.height() + 4;
     const QLineF line = lineBetweenNodes(layout, link.from, link.to);
-    const QPointF middle = layout.nodeBoxSizes.empty() ? line.center() : scissorsPosition(line, occupied);
+    const QPointF middle = scissorsPosition(line, occupied);
     const qreal all = static_cast<qreal>(link.faults.size()) * (height + Gap) - Gap;
     const auto widthOf = [&metrics](const LinkFault& fault) {
         return fault.text.isEmpty() ? IconWidth : metrics.horizontalAdvance(fault.text) + IconWidth + 4;
     };
-    qreal widest = 0;
-    for (const LinkFault& fault : link.faults)
-        widest = std::max(widest, widthOf(fault));
-    const QPointF shift =
-        labelShiftDirection(link, layout, {middle - QPointF(widest, all) / 2, QSizeF(widest, all)}, occupied);
-    qreal top =
-        link.isCut() ? middle.y() + ScissorsRadius + Gap : middle.y() - all / 2 + shift.y() * (all - height) / 2;
+    qreal top = link.isCut() ? middle.y() + ScissorsRadius + Gap : middle.y() - all / 2;
     std::vector<QRectF> out;
     for (const LinkFault& fault : link.faults) {
         const qreal width = widthOf(fault);
-        out.emplace_back(middle.x() - width / 2 + shift.x() * (width - IconWidth) / 2, top, width, height);
+        out.emplace_back(middle.x() - width / 2, top, width, height);
         top += height + Gap;
     }
     return out;
@@ -179,6 +163,29 @@ std::vector<QRectF> linkFaultBoxes(const TopologyScene& scene, const TopologyLay
         out.insert(out.end(), boxes.begin(), boxes.end());
     }
     return out;
+}
+
+QSizeF pillSize(const QString& text) {
+    const QFontMetricsF metrics(uiFont(FontSize::Small, true));
+    const qreal height = metrics.height() + 5;
+    return {metrics.horizontalAdvance(text) + PillPadding + height + 1, height};
+}
+
+void paintPill(QPainter& p, const QRectF& box, const QString& text, qreal angle, const QColor& color, bool isBlocked,
+               const Theme& theme) {
+    const qreal radius = box.height() / 2;
+    const QColor ink = isBlocked ? color : theme.surface;
+    p.setPen(isBlocked ? QPen(color, 1.3, Qt::DashLine) : QPen(theme.surface, 1));
+    p.setBrush(isBlocked ? theme.surface : color);
+    p.drawRoundedRect(box, radius, radius);
+    p.setFont(uiFont(FontSize::Small, true));
+    p.setPen(ink);
+    p.drawText(box.adjusted(PillPadding, 0, 0, 0), Qt::AlignVCenter | Qt::TextDontClip, text);
+    const QPointF center(box.right() - radius, box.center().y());
+    const QPointF reach = QPointF(std::cos(angle), std::sin(angle)) * radius * 0.55;
+    p.setPen(QPen(ink, 1.6));
+    p.drawLine(center - reach, center);
+    paintArrowhead(p, center + reach / 2, angle, radius * 0.62, ink);
 }
 
 }  // namespace qs::app

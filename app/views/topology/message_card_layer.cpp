@@ -9,7 +9,8 @@
 #include "app/model/text/paxos_text.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/value_mark.h"
-#include "app/views/topology/message_glyphs.h"
+#include "app/views/common/message_style.h"
+#include "app/views/topology/scene_painter.h"
 
 namespace qs::app {
 
@@ -18,6 +19,7 @@ namespace {
 constexpr std::size_t MaxCards = 60;  ///< More cards per frame would be unreadable.
 constexpr qreal FlightCardGap = 3;
 constexpr qreal FlightCardPadding = 9;
+constexpr qreal MessageDotSize = 9;
 constexpr qreal MarkWidth = 18;
 constexpr qreal ArrowLength = 7;
 /// Offset of a card's text from the center, which leaves space for the direction arrow.
@@ -34,14 +36,15 @@ QSizeF sizeOf(const QString& text, const InFlightMessage& flight) {
     return {metrics.horizontalAdvance(text) + 2 * FlightCardPadding + mark, metrics.height() + 8};
 }
 
-/// Returns true if the messages are duplicates at nearly the same position, so that their cards would overlap.
+/// Returns true if two messages on one link are duplicates at nearly the same position, so that their cards would
+/// overlap.
 bool isDuplicate(const InFlightMessage& a, const InFlightMessage& b, VirtualTime time) {
     constexpr qreal Tolerance = 0.02;
     const trace::SentBallot* one = a.message.ballot();
     const trace::SentBallot* other = b.message.ballot();
-    return a.from == b.from && a.message.to == b.message.to && a.message.kind == b.message.kind && one && other &&
-           one->ballot == other->ballot && one->other == other->other && one->value == other->value &&
-           a.isBlocked == b.isBlocked && std::abs(a.progressAt(time) - b.progressAt(time)) < Tolerance;
+    return a.message.kind == b.message.kind && one && other && one->ballot == other->ballot &&
+           one->other == other->other && one->value == other->value && a.isBlocked == b.isBlocked &&
+           std::abs(a.progressAt(time) - b.progressAt(time)) < Tolerance;
 }
 
 /// Returns the card's center when the message has traveled the fraction `progress` of the link. The card covers neither
@@ -58,6 +61,15 @@ QPointF cardCenter(const QLineF& line, QSizeF size, qreal progress) {
 
 QRectF boxAt(const QLineF& line, QSizeF size, qreal progress) {
     return {cardCenter(line, size, progress) - QPointF(size.width(), size.height()) / 2, size};
+}
+
+/// Returns the box of a pill that has traveled the fraction `progress` of its link.
+QRectF pillAt(const TopologyLayout& layout, const InFlightMessage& flight, QSizeF size, qreal progress) {
+    const QSizeF padded = size + QSizeF(2, 2) * FlightCardGap;
+    QRectF box({}, size);
+    box.moveCenter(
+        pathBetween(nodeRect(layout, flight.from), nodeRect(layout, flight.message.to), padded).pointAt(progress));
+    return box;
 }
 
 /// Returns true if another link passes so close to the card's center that the card could appear to belong to it.
@@ -157,11 +169,33 @@ bool MessageCardLayer::positionCard(PlacedCard& card, const InFlightMessage& fli
     return wider.has_value();
 }
 
+/// Positions a pill as close to `progress` as possible. The pill may step aside to pass another one.
+void MessageCardLayer::positionPill(PlacedCard& card, const InFlightMessage& flight, const TopologyLayout& layout,
+                                    qreal progress) const {
+    const QLineF line = linkLine(layout, {flight.from, flight.message.to});
+    card.directionAngle = std::atan2(line.dy(), line.dx());
+    const QSizeF size = card.preferredBox.size();
+    for (int step = 0; step <= 10 && m_cards.size() < MaxCards; ++step) {
+        for (const qreal part : {progress + 0.1 * step, progress - 0.1 * step}) {
+            if (part < 0 || part > 1) continue;
+            const QRectF onLink = pillAt(layout, flight, size, part);
+            for (const qreal aside : {0.0, 0.6, -0.6, 1.2, -1.2}) {
+                card.box = onLink.translated(0, aside * size.height() * (line.dx() < 0 ? -1 : 1));
+                if (isFree(card.box) && !overlapsAnyNode(layout, card.box)) return;
+            }
+        }
+    }
+    card.text.clear();
+    card.box = {line.pointAt(progress) - QPointF(MessageDotSize, MessageDotSize) / 2,
+                QSizeF(MessageDotSize, MessageDotSize)};
+}
+
 /// Keeps the card's position from `before` if its message has not moved and the position is still free, so that
 /// delivering one message does not move the other cards. Returns true if the position was kept.
 bool MessageCardLayer::keepPosition(PlacedCard& card, const std::vector<PlacedCard>& before) const {
     const auto was = std::ranges::find(before, card.sentSeq, &PlacedCard::sentSeq);
-    if (was == before.end() || was->preferredBox.size() != card.preferredBox.size()) return false;
+    if (was == before.end() || was->text.isEmpty() || was->messageCount != card.messageCount) return false;
+    if (was->preferredBox.size() != card.preferredBox.size()) return false;
     if (QLineF(was->preferredBox.center(), card.preferredBox.center()).length() > 1 || !isFree(was->box)) return false;
     card = *was;
     return true;
@@ -172,7 +206,8 @@ bool MessageCardLayer::keepPosition(PlacedCard& card, const std::vector<PlacedCa
 void MessageCardLayer::updateCaptionMessages() {
     m_captionMessages.clear();
     m_arrived.clear();
-    const Caption* caption = m_index.isLive() ? nullptr : m_index.captions().captionAt(m_index.shownState().seq());
+    const Caption* caption =
+        m_index.isLive() || !isPaxos() ? nullptr : m_index.captions().captionAt(m_index.shownState().seq());
     if (!caption) return;
     // If the cursor is on a command, the command has not caused any messages yet, so there is nothing to highlight.
     if (trace::as<trace::CommandIssued>(m_index.records().at(m_index.shownState().seq()))) return;
@@ -198,35 +233,38 @@ const InFlightMessage* MessageCardLayer::findMessage(std::uint64_t sent) const {
     return nullptr;
 }
 
+std::vector<MessageCardLayer::Stack> MessageCardLayer::stackMessages(const TopologyScene& scene,
+                                                                     VirtualTime time) const {
+    std::vector<Stack> stacks;
+    for (const auto* all : {&m_index.inFlightMessages(), &m_arrived}) {
+        for (const auto& each : *all) {
+            const InFlightMessage& flight = each.second;
+            if (!scene.visibleLinks.isMessageVisible(flight, m_state)) continue;
+            const auto same = std::ranges::find_if(stacks, [&](const Stack& stack) {
+                const InFlightMessage& first = *stack.first;
+                if (first.from != flight.from || first.message.to != flight.message.to) return false;
+                return isPaxos() ? isDuplicate(first, flight, time) : first.isBlocked == flight.isBlocked;
+            });
+            if (same != stacks.end()) {
+                ++same->count;
+                if (flight.sentSeq == m_highlighted) same->first = &flight;
+            } else if (!isPaxos() || stacks.size() < MaxCards) {
+                stacks.push_back({&flight, 1});
+            }
+        }
+    }
+    // The highlighted message always gets a card.
+    std::stable_partition(stacks.begin(), stacks.end(),
+                          [this](const Stack& stack) { return stack.first->sentSeq == m_highlighted; });
+    return stacks;
+}
+
 void MessageCardLayer::placeMessageCards(const TopologyScene& scene, const TopologyLayout& layout, VirtualTime time,
                                          MotionMode motion, quint64 highlighted, const std::vector<QRectF>& occupied) {
     m_highlighted = highlighted;
     m_occupied = occupied;
-    struct Stack {
-        const InFlightMessage* first;
-        int count;
-    };
-    std::vector<Stack> stacks;
     updateCaptionMessages();
-    std::vector<const InFlightMessage*> flights;
-    for (const auto* all : {&m_index.inFlightMessages(), &std::as_const(m_arrived)})
-        for (const auto& each : *all)
-            flights.push_back(&each.second);
-    for (const InFlightMessage* each : flights) {
-        const InFlightMessage& flight = *each;
-        if (!scene.visibleLinks.isMessageVisible(flight, m_state)) continue;
-        const auto isSame = [&](const Stack& stack) { return isDuplicate(*stack.first, flight, time); };
-        const auto same = std::ranges::find_if(stacks, isSame);
-        if (same != stacks.end()) {
-            ++same->count;
-            if (flight.sentSeq == highlighted) same->first = &flight;
-        } else if (stacks.size() < MaxCards) {
-            stacks.push_back({&flight, 1});
-        }
-    }
-    // The highlighted message always gets a card.
-    const auto isMarked = [highlighted](const Stack& stack) { return stack.first->sentSeq == highlighted; };
-    std::ranges::stable_partition(stacks, isMarked);
+    const std::vector<Stack> stacks = stackMessages(scene, time);
     const std::vector<PlacedCard> before = std::exchange(m_cards, {});
     m_omittedMessageCount = 0;
     m_corner = layout.tallyArea.topRight() - QPointF(12, 12) * layout.scale;
@@ -238,13 +276,12 @@ void MessageCardLayer::placeMessageCards(const TopologyScene& scene, const Topol
     };
     std::vector<std::pair<const InFlightMessage*, PlacedCard>> others;
     for (const auto& [flight, count] : stacks) {
-        const QString label = messageLabel(*flight);
-        PlacedCard card{
-            flight->sentSeq, {},
-            count,           count == 1 ? label : QStringLiteral("%1 ×%2").arg(label, QString::number(count)),
-            false,           0};
-        card.preferredBox = boxAt(linkLine(layout, {flight->from, flight->message.to}), sizeOf(card.text, *flight),
-                                  progressOf(*flight));
+        QString text = messageLabel(flight->message);
+        if (count > 1) text += isPaxos() ? QStringLiteral(" ×%1").arg(count) : QStringLiteral(" +%1").arg(count - 1);
+        PlacedCard card{flight->sentSeq, {}, count, text, false, 0};
+        card.preferredBox = isPaxos() ? boxAt(linkLine(layout, {flight->from, flight->message.to}),
+                                              sizeOf(text, *flight), progressOf(*flight))
+                                      : pillAt(layout, *flight, pillSize(text), progressOf(*flight));
         if (!moves(*flight) && keepPosition(card, before)) {
             m_cards.push_back(std::move(card));
         } else {
@@ -252,7 +289,8 @@ void MessageCardLayer::placeMessageCards(const TopologyScene& scene, const Topol
         }
     }
     for (auto& [flight, card] : others) {
-        if (positionCard(card, *flight, scene, layout, progressOf(*flight), moves(*flight))) {
+        if (!isPaxos()) positionPill(card, *flight, layout, progressOf(*flight));
+        if (!isPaxos() || positionCard(card, *flight, scene, layout, progressOf(*flight), moves(*flight))) {
             m_cards.push_back(std::move(card));
         } else if (card.sentSeq == highlighted && !m_cards.empty()) {
             // The highlighted message did not fit among the cards that kept their positions, so place all cards again.
@@ -264,7 +302,29 @@ void MessageCardLayer::placeMessageCards(const TopologyScene& scene, const Topol
     }
 }
 
+void MessageCardLayer::paintPillOrDot(QPainter& p, const PlacedCard& card, const InFlightMessage& flight,
+                                      const Theme& theme) const {
+    const QColor color = colorOf(messageCategoryOf(flight.message.kind), theme);
+    if (isHighlighted(card)) {
+        const qreal radius = card.box.height() / 2 + 2;
+        p.setPen(QPen(theme.accent, 2));
+        p.setBrush(Qt::NoBrush);
+        p.drawRoundedRect(card.box.adjusted(-2, -2, 2, 2), radius, radius);
+    }
+    if (!card.text.isEmpty())
+        return paintPill(p, card.box, card.text, card.directionAngle, color, flight.isBlocked, theme);
+    p.setPen(QPen(theme.surface, 1));
+    p.setBrush(color);
+    p.drawEllipse(card.box);
+}
+
 void MessageCardLayer::paint(QPainter& p, const Theme& theme) const {
+    if (!isPaxos()) {
+        // Cards are in order of placement. Paint the dots, which come last, below the pills.
+        for (auto card = m_cards.rbegin(); card != m_cards.rend(); ++card)
+            if (const InFlightMessage* flight = findMessage(card->sentSeq)) paintPillOrDot(p, *card, *flight, theme);
+        return;
+    }
     const QFont font = uiFont(FontSize::Small);
     if (m_omittedMessageCount > 0) {
         PaxosValueLabel line(theme);
@@ -304,6 +364,19 @@ const InFlightMessage* MessageCardLayer::messageAt(QPointF scene) const {
     const auto card = std::find_if(m_cards.rbegin(), m_cards.rend(),
                                    [scene](const PlacedCard& each) { return each.box.contains(scene); });
     return card == m_cards.rend() ? nullptr : findMessage(card->sentSeq);
+}
+
+MessageCardLayer::TrafficSummary MessageCardLayer::trafficSummary(const TopologyScene& scene) const {
+    TrafficSummary out;
+    for (const auto& [sent, flight] : m_index.inFlightMessages()) {
+        if (!scene.visibleLinks.isMessageVisible(flight, m_state)) continue;
+        // FNV-1a-style hash that mixes in one record number at a time.
+        out.messageHash = (out.messageHash ^ (2 * sent + flight.isBlocked)) * 0x100000001b3U;
+        if (!flight.isBlocked) out.lastArrivalTime = std::max(out.lastArrivalTime, flight.endAt);
+    }
+    for (const ClientCard& card : scene.cards)
+        if (card.notification) out.lastArrivalTime = std::max(out.lastArrivalTime, card.notification->arrivesAt());
+    return out;
 }
 
 }  // namespace qs::app

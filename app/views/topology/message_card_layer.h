@@ -1,8 +1,11 @@
-// Paints the in-flight messages of a Paxos ensemble as cards on their links. A card shows the message kind, ballot,
-// value marker and a direction arrow. Cards avoid each other and the text below nodes. A card also shows the sender and
-// receiver if its position does not identify the link. Duplicate messages share one card with a count.
+// Paints the messages in flight as labels that move along their links and avoid each other, the nodes and other text.
 //
-// When viewing history, the messages that the caption describes keep their cards after they arrive.
+// For ZAB and the AP store, each direction of a link has one colored pill. It shows the next message to arrive and the
+// number of messages behind it. A pill that does not fit becomes a dot.
+//
+// For Paxos, each message has a card with its ballot and value marker. A card also shows the sender and receiver if its
+// position does not identify the link. Duplicate messages share one card with a count. When viewing history, the
+// messages that the caption describes keep their cards after they arrive.
 #pragma once
 
 #include <QCoreApplication>
@@ -26,12 +29,11 @@ public:
         std::uint64_t sentSeq;  ///< The sequence number of the MessageSent record of the first message on the card.
         QRectF box;             ///< In scene coordinates.
         int messageCount;       ///< Number of messages on the card.
-        QString text;
+        QString text;           ///< Empty for a dot.
         /// True if the text starts with the sender and receiver, as in "P2→A1 PREPARE 1.2". The direction arrow is then
         /// omitted.
         bool showsRoute;
-        qreal
-            directionAngle;  ///< Direction of the link in radians, clockwise from the right, rounded to a right angle.
+        qreal directionAngle;      ///< Direction of the link in radians, clockwise from the right.
         QRectF preferredBox = {};  ///< Where the card would be if there were no other cards.
     };
     enum class MotionMode {
@@ -57,7 +59,27 @@ public:
     /// Returns the message whose card contains the point, or null.
     const InFlightMessage* messageAt(QPointF scene) const;
 
+    /// A summary of the visible messages, which determines whether a frame must be repainted.
+    struct TrafficSummary {
+        std::uint64_t messageHash = 0;  ///< Hash of the visible messages and whether each one is held.
+        /// Arrival time of the last visible message, after which no animation is needed.
+        VirtualTime lastArrivalTime;
+        bool operator==(const TrafficSummary&) const = default;
+    };
+    TrafficSummary trafficSummary(const TopologyScene& scene) const;
+
 private:
+    /// The messages that share a card.
+    struct Stack {
+        const InFlightMessage* first;
+        int count;
+    };
+
+    bool isPaxos() const { return m_index.settings().protocol == Protocol::Paxos; }
+    std::vector<Stack> stackMessages(const TopologyScene& scene, VirtualTime time) const;
+    void positionPill(PlacedCard& card, const InFlightMessage& flight, const TopologyLayout& layout,
+                      qreal progress) const;
+    void paintPillOrDot(QPainter& p, const PlacedCard& card, const InFlightMessage& flight, const Theme& theme) const;
     void updateCaptionMessages();
     /// Returns the message if it is in flight or still has a card after arriving. Otherwise returns null.
     const InFlightMessage* findMessage(std::uint64_t sent) const;

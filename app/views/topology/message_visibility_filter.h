@@ -9,7 +9,7 @@
 namespace qs::app {
 
 /// Decides which messages the topology view shows. The following messages are hidden:
-/// - messages of a kind that the user has filtered out
+/// - heartbeats, unless the user shows them
 /// - messages to stopped nodes or across a partition
 /// - messages that open a session, if heartbeats are hidden and the message is not held
 ///
@@ -23,8 +23,7 @@ public:
     bool isMessageVisible(const InFlightMessage& flight, const ViewState& state) const {
         const MessageKind kind = flight.message.kind;
         const auto& links = kind == MessageKind::Notification ? m_open : m_visible;
-        if (flight.message.opensSession && !flight.isBlocked && !state.isMessageKindShown(MessageKind::Ping))
-            return false;
+        if (flight.message.opensSession && !flight.isBlocked && !state.arePingsShown()) return false;
         return state.isMessageKindShown(kind) && (links[flight.from.value] >> flight.message.to.value & 1U) != 0;
     }
     bool operator==(const MessageVisibilityFilter&) const = default;

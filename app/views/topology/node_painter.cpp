@@ -36,23 +36,6 @@ QRectF crownBox(QPointF center, qreal nodeRadius) {
     return {center.x() - width / 2, center.y() - nodeRadius - 6 - height, width, height};
 }
 
-void paintCrown(QPainter& p, const QRectF& box, const QColor& color) {
-    const QPointF base(box.center().x(), box.bottom());
-    const qreal w = box.width() / 2;
-    const qreal h = box.height();
-    p.setPen(Qt::NoPen);
-    p.setBrush(color);
-    p.drawPolygon(QPolygonF{base + QPointF(-w, 0), base + QPointF(-w, -h * 0.8), base + QPointF(-w * 0.45, -h * 0.42),
-                            base + QPointF(0, -h), base + QPointF(w * 0.45, -h * 0.42), base + QPointF(w, -h * 0.8),
-                            base + QPointF(w, 0)});
-}
-
-QColor fillOf(const NodeItem& node, const Theme& theme) {
-    if (!node.alive) return theme.raisedSurface;
-    if (node.role == trace::Role::Leading) return theme.leaderTint;
-    return node.role == trace::Role::Looking ? theme.lookingTint : theme.followerTint;
-}
-
 void paintShape(QPainter& p, const NodeItem& node, QPointF c, qreal r) {
     if (node.isVoter) {
         p.drawEllipse(c, r, r);
@@ -144,7 +127,7 @@ private:
 };
 
 /// Paints a node's clients, each connected to the node by a line. External clients are filled squares and built-in
-/// clients are hollow. The client `you` has a pencil icon.
+/// clients are hollow. A client with a watch has an eye icon, and the client `you` has a pencil icon.
 void paintClients(QPainter& p, const NodeItem& node, const TopologyLayout& layout, const Theme& theme) {
     const QPointF c = layout.nodeCenters.at(node.id);
     const std::size_t shown = std::min(node.clients.size(), MaxClientSymbols);
@@ -152,22 +135,43 @@ void paintClients(QPainter& p, const NodeItem& node, const TopologyLayout& layou
         const QPointF at = clientSymbolCenter(layout, node, i);
         const QLineF connector(c, at);
         p.setPen(QPen(theme.request, 1));
-        p.drawLine(connector.pointAt((layout.nodeRadius + 2) / connector.length()), at);
+        if (!layout.hasCards()) p.drawLine(connector.pointAt((layout.nodeRadius + 2) / connector.length()), at);
         p.setPen(QPen(theme.request, 1.5));
-        p.setBrush(node.clients[i].isExternal ? theme.request : theme.surface);
-        const qreal half = node.clients[i].isGuiClient ? 8 : 5;
+        const ClientSymbol& client = node.clients[i];
+        p.setBrush(client.isExternal ? theme.request : theme.surface);
+        const bool hasIcon = client.isGuiClient || client.isWatching;
+        const qreal half = hasIcon ? 7.5 : 5;
         const QRectF box(at.x() - half, at.y() - half, 2 * half, 2 * half);
         p.drawRoundedRect(box, half * 0.4, half * 0.4);
-        if (node.clients[i].isGuiClient) paintIcon(p, Icon::Write, box.adjusted(2, 2, -2, -2), theme.request);
+        if (hasIcon)
+            paintIcon(p, client.isWatching ? Icon::Watch : Icon::Write, box.adjusted(1.5, 1.5, -1.5, -1.5),
+                      client.isExternal ? theme.surface : theme.request);
     }
     if (node.clients.size() == shown) return;
     p.setFont(uiFont(FontSize::Small));
     p.setPen(theme.mutedText);
-    p.drawText(clientSymbolCenter(layout, node, 0) + QPointF(8, 4),
+    p.drawText(clientSymbolCenter(layout, node, 0) + QPointF(10, layout.hasCards() ? 12 : 4),
                QStringLiteral("+%1").arg(node.clients.size() - shown));
 }
 
 }  // namespace
+
+void paintCrown(QPainter& p, const QRectF& box, const QColor& color) {
+    const QPointF base(box.center().x(), box.bottom());
+    const qreal w = box.width() / 2;
+    const qreal h = box.height();
+    p.setPen(Qt::NoPen);
+    p.setBrush(color);
+    p.drawPolygon(QPolygonF{base + QPointF(-w, 0), base + QPointF(-w, -h * 0.8), base + QPointF(-w * 0.45, -h * 0.42),
+                            base + QPointF(0, -h), base + QPointF(w * 0.45, -h * 0.42), base + QPointF(w, -h * 0.8),
+                            base + QPointF(w, 0)});
+}
+
+QColor roleTint(const NodeItem& node, const Theme& theme) {
+    if (!node.alive) return theme.raisedSurface;
+    if (node.role == trace::Role::Leading) return theme.leaderTint;
+    return node.role == trace::Role::Looking ? theme.lookingTint : theme.followerTint;
+}
 
 QColor roleColor(const NodeItem& node, const Theme& theme) {
     if (!node.alive) return theme.downNode;
@@ -209,7 +213,7 @@ void paintNodeCircle(QPainter& p, const NodeItem& node, const TopologyLayout& la
         paintShape(p, node, c, r + FocusGap);
     }
     p.setPen(nodeOutlinePen(node, r, theme));
-    p.setBrush(fillOf(node, theme));
+    p.setBrush(roleTint(node, theme));
     paintShape(p, node, c, r);
     paintStatusBadge(p, node, c, r, background, theme);
     const qreal part = node.name.size() > 1 && node.name.front().isLetter() ? NameHeightRatio : NumberHeightRatio;
@@ -222,12 +226,15 @@ void paintNodeCircle(QPainter& p, const NodeItem& node, const TopologyLayout& la
 }
 
 /// Client symbols are drawn below their node. If the node's label is there, they are drawn on the node's outer side
-/// instead.
+/// instead. On a card, they lie along the bottom edge, from right to left.
 QPointF clientSymbolCenter(const TopologyLayout& layout, const NodeItem& node, std::size_t i) {
+    if (layout.hasCards())
+        return nodeRect(layout, node.id).bottomRight() +
+               QPointF(-(ClientSymbolStep + 2) * static_cast<qreal>(i + 1), 2);
     const QPointF c = layout.nodeCenters.at(node.id);
     const qreal r = layout.nodeRadius + ClientSymbolGap;
     const bool aside = layout.labelSides.at(node.id) == LabelSide::Below;
-    const bool left = c.x() < layout.sideOf(node.id).proposalAnchor.x();
+    const bool left = c.x() < layout.sideOf(node.id).center.x();
     const qreal towards = !aside ? M_PI / 2 : left ? M_PI : 0;
     const auto count = static_cast<qreal>(std::min(node.clients.size(), MaxClientSymbols));
     const qreal angle = towards + (static_cast<qreal>(i) - (count - 1) / 2) * ClientSymbolStep / r;
@@ -238,18 +245,21 @@ QRectF nodeBox(const NodeItem& node, const TopologyLayout& layout) {
     // The client symbols extend farther from the node than the selection ring and the crown.
     const qreal reach = layout.nodeRadius + ClientSymbolGap + ClientSymbolStep;
     const QPointF c = layout.nodeCenters.at(node.id);
-    QRectF box = QRectF(c.x() - reach, c.y() - reach, 2 * reach, 2 * reach) | NodeLabel(node, layout).box();
+    QRectF box = layout.hasCards()
+                     ? nodeRect(layout, node.id).adjusted(-12, -12, 12, 12)
+                     : QRectF(c.x() - reach, c.y() - reach, 2 * reach, 2 * reach) | NodeLabel(node, layout).box();
     if (node.clients.size() > MaxClientSymbols) {
         const qreal height = QFontMetricsF(uiFont(FontSize::Small)).height();
         const QPointF more = clientSymbolCenter(layout, node, 0);
-        box |= QRectF(more.x(), more.y() - height, 8 + OverflowWidth * height, 2 * height);
+        box |= QRectF(more.x(), more.y() - height, 10 + OverflowWidth * height, 3 * height);
     }
     return box;
 }
 
 std::vector<QRectF> labelBoxes(const TopologyScene& scene, const TopologyLayout& layout) {
-    std::vector<QRectF> out = proposalPieBoxes(layout, scene.proposals);
+    std::vector<QRectF> out;
     for (const NodeItem& node : scene.nodes) {
+        if (layout.hasCards()) continue;
         out.push_back(NodeLabel(node, layout).box());
         if (isCrowned(node)) out.push_back(crownBox(layout.nodeCenters.at(node.id), layout.nodeRadius));
     }
@@ -261,7 +271,7 @@ std::vector<QRectF> occupiedBoxes(const TopologyScene& scene, const TopologyLayo
     std::vector<QRectF> out = labelBoxes(scene, layout);
     const auto add = [&out](const std::vector<QRectF>& boxes) { out.insert(out.end(), boxes.begin(), boxes.end()); };
     add(linkFaultBoxes(scene, layout));
-    add(proposalAreas(scene, layout));
+    add(quorumTallyAreas(scene, layout));
     for (const NodeItem& node : scene.nodes) {
         for (std::size_t i = 0; i < std::min(node.clients.size(), MaxClientSymbols); ++i) {
             const QPointF at = clientSymbolCenter(layout, node, i);
@@ -276,6 +286,14 @@ void paintNodes(QPainter& p, const TopologyScene& scene, const TopologyLayout& l
     p.setRenderHint(QPainter::Antialiasing);
     for (const NodeItem& node : scene.nodes) {
         if (!within.intersects(nodeBox(node, layout).toAlignedRect())) continue;
+        if (layout.hasCards()) {
+            // A node that has the keyboard focus looks selected.
+            NodeItem card = node;
+            card.isSelected = node.isSelected || node.id == scene.focusedNode;
+            paintNodeCard(p, card, layout, theme);
+            paintClients(p, node, layout, theme);
+            continue;
+        }
         paintClients(p, node, layout, theme);
         const QColor background = nodeBackgroundColor(scene, node.id, theme);
         paintNodeCircle(p, node, layout, theme, background);

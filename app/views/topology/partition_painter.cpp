@@ -9,9 +9,10 @@ namespace qs::app {
 
 namespace {
 
-constexpr int TitlePixels = 18;
-constexpr qreal IconRadius = 13;
-constexpr qreal IconOffset = 32;  ///< Distance from the left and top edges of the side to the center of its icon.
+constexpr int TitlePixels = 16;
+constexpr qreal IconRadius = 11;
+constexpr qreal IconOffset =
+    PartitionTitleHeight / 2 + 1;  ///< Distance from the left and top edges of the side to the center of its icon.
 
 struct SideStyle {
     QColor color;
@@ -55,7 +56,7 @@ struct ConnectivityTextLayout {
         title.setPixelSize(scaled(TitlePixels));
         titleHeight = QFontMetricsF(title).height();
         detailsHeight = QFontMetricsF(details).height();
-        corner = QPointF(24, 14) * scale;
+        corner = QPointF(16, 6) * scale;
         indent = 32 * scale;
     }
     QFont title;
@@ -129,7 +130,7 @@ void paintPartitionSides(QPainter& p, const TopologyScene& scene, const Topology
         if (scene.sides[i].status != SideStatus::HasQuorum) frame.setDashPattern({6, 4});
         p.setPen(frame);
         p.setBrush(style.background);
-        p.drawRoundedRect(box, 24, 24);
+        p.drawRoundedRect(box, 14, 14);
         const qreal middle = IconOffset * scale;
         paintStatusIcon(p, style.icon, box.topLeft() + QPointF(middle, middle), scale, style);
         const qreal left = (IconOffset + IconRadius + 9) * scale;

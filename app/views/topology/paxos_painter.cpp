@@ -267,17 +267,31 @@ private:
             paintTally(shown[i], {static_cast<qreal>(i) * width, area.top(), width, area.height()});
     }
 
+    /// Paints one slice per acceptor. A slice is filled with `color` if the acceptor has answered the ballot's current
+    /// phase, and with `pale` if it has only promised.
+    void paintAcceptorSlices(const BallotTallyItem& tally, const QRectF& box, const QColor& color, const QColor& pale) {
+        const auto count = static_cast<int>(tally.acceptorStates.size());
+        const auto stateOf = [&](int i) { return tally.acceptorStates[static_cast<std::size_t>(i % count)]; };
+        const auto isFilled = [&](int i) { return stateOf(i) >= (tally.value ? 2 : 1); };
+        m_p.setPen(Qt::NoPen);
+        for (int i = 0; i < count; ++i) {
+            m_p.setBrush(isFilled(i) ? color : stateOf(i) >= 1 ? pale : m_theme.surface);
+            m_p.drawPie(box, (90 * count - 360 * i) * 16 / count, -360 * 16 / count);
+        }
+        for (int i = 1; count > 1 && i <= count; ++i) {
+            const qreal angle = 2 * M_PI * i / count;
+            m_p.setPen(QPen(isFilled(i - 1) && isFilled(i) ? m_theme.surface : color, 1.5));
+            m_p.drawLine(box.center(), box.center() + QPointF(std::sin(angle), -std::cos(angle)) * box.width() / 2);
+        }
+    }
+
     void paintTally(const BallotTallyItem& tally, const QRectF& area) {
         const qreal radius = std::min(28 * m_scale, area.height() * 0.28);
         const qreal edge = std::min(26 * m_scale, area.width() * 0.05);
         const QPointF c(area.left() + edge + radius, area.center().y());
         const QColor color = tally.value ? valueColor(tally.value.index, m_theme) : m_theme.followerNode;
         const QColor pale = tally.value ? valueFill(tally.value.index, m_theme) : m_theme.followerTint;
-        std::vector<VoterPieSlice> slices;
-        for (const int part : tally.acceptorStates)
-            slices.push_back({1, part >= 1, part >= (tally.value ? 2 : 1)});
-        paintVoterSlices(m_p, slices, QRectF(c.x() - radius, c.y() - radius, 2 * radius, 2 * radius), color, pale,
-                         m_theme.surface);
+        paintAcceptorSlices(tally, QRectF(c.x() - radius, c.y() - radius, 2 * radius, 2 * radius), color, pale);
         QPen rim(color, tally.isChosen ? 2.6 : 1.6);
         if (!tally.hasQuorum && !tally.isChosen) rim.setDashPattern({3, 2});
         m_p.setPen(rim);

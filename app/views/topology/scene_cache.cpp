@@ -40,16 +40,13 @@ const QPixmap& SceneCache::render(const TopologyScene& scene, const ClientCardLa
             paintLinkFaults(p, scene, layout, theme);
         } else {
             paintCardConnectors(p, scene.cards, cards.positions(), layout, theme);
+            paintQuorumTallies(p, scene, layout, theme);
             paintNodes(p, scene, layout, theme, changed);
-            paintProposalPieCharts(p, scene, layout, theme);
             paintLinkFaults(p, scene, layout, theme);
             paintClientCards(p, scene.cards, cards.positions(), layout, theme);
             m_occupied = occupiedBoxes(scene, layout);
-            m_connectors.clear();
-            for (const auto& [node, place] : cards.positions()) {
+            for (const auto& [node, place] : cards.positions())
                 m_occupied.push_back(place);
-                m_connectors.emplace_back(layout.nodeCenters.at(node), place.center());
-            }
         }
     }
     m_scene = scene;
@@ -75,9 +72,10 @@ QRegion SceneCache::dirtyRegion(const TopologyScene& scene, const ClientCardLaye
     for (const QRectF& box : cards.dirtyRects(scene.cards, layout))
         add(box);
     if (scene.proposals != m_scene.proposals) {
-        for (const std::vector<ProposalItem>* pies : {&m_scene.proposals, &scene.proposals})
-            for (const QRectF& box : proposalPieBoxes(layout, *pies))
-                add(box);
+        for (const TopologyScene* each : {&m_scene, &scene})
+            for (const ProposalItem& tally : each->proposals)
+                if (const QRectF box = quorumTallyBox(layout, tally.leader); !box.isNull())
+                    add(cardBoundingBox(box, layout.nodeCenters.at(tally.leader)));
     }
     return out;
 }

@@ -21,8 +21,6 @@ public:
     const TopologyScene& scene() const { return m_scene; }
     /// Returns the boxes that message labels must not cover, in scene coordinates.
     const std::vector<QRectF>& occupiedAreas() const { return m_occupied; }
-    /// Returns the lines between nodes and client cards, in scene coordinates.
-    const std::vector<QLineF>& connectors() const { return m_connectors; }
 
 private:
     QRegion dirtyRegion(const TopologyScene& scene, const ClientCardLayer& cards, const TopologyLayout& layout) const;
@@ -31,7 +29,6 @@ private:
     QPixmap m_links;   ///< The background, the partition areas and the links. Null if the cache is invalid.
     QPixmap m_pixmap;  ///< m_links, overlaid with nodes, proposals, link faults and cards.
     std::vector<QRectF> m_occupied;
-    std::vector<QLineF> m_connectors;
 };
 
 }  // namespace qs::app

@@ -1,5 +1,5 @@
 // Paints a Scene in scene coordinates: partition sides, links and their faults, nodes with their labels and clients,
-// and the proposal pie charts.
+// and the quorum tallies.
 #pragma once
 
 #include <QPainter>
@@ -30,6 +30,13 @@ void paintLinkFaults(QPainter& p, const TopologyScene& scene, const TopologyLayo
 /// Returns the boxes of the link fault labels. Labels of the same link never overlap.
 std::vector<QRectF> linkFaultBoxes(const TopologyScene& scene, const TopologyLayout& layout);
 
+/// Returns the size of the pill that labels a message with `text`.
+QSizeF pillSize(const QString& text);
+/// Paints a message label with an arrow that points in the direction `angle` (radians, clockwise from the right). The
+/// pill of a blocked message is hollow and dashed.
+void paintPill(QPainter& p, const QRectF& box, const QString& text, qreal angle, const QColor& color, bool isBlocked,
+               const Theme& theme);
+
 // --- node_painter.cpp ----------------------------------------------------------------------------------------------
 
 /// Maximum number of client symbols per node. Additional clients are shown as a count.
@@ -43,6 +50,9 @@ QRectF nodeBox(const NodeItem& node, const TopologyLayout& layout);
 /// Returns the center of the symbol for the node's client `i`. Requires i < MaxClientSymbols.
 QPointF clientSymbolCenter(const TopologyLayout& layout, const NodeItem& node, std::size_t i);
 QColor roleColor(const NodeItem& node, const Theme& theme);
+QColor roleTint(const NodeItem& node, const Theme& theme);
+/// Paints the leader's crown.
+void paintCrown(QPainter& p, const QRectF& box, const QColor& color);
 /// Returns the outline pen: thick for a leader, dashed for a LOOKING node, and dotted for a crashed node.
 QPen nodeOutlinePen(const NodeItem& node, qreal radius, const Theme& theme);
 /// Paints a badge at the top right of a crashed or frozen node.
@@ -52,31 +62,24 @@ void paintStatusBadge(QPainter& p, const NodeItem& node, QPointF center, qreal r
 void paintNodeCircle(QPainter& p, const NodeItem& node, const TopologyLayout& layout, const Theme& theme,
                      const QColor& background);
 
-/// Returns the boxes of node labels, proposals and their labels, crowns, and the text that describes cuts.
+/// Returns the boxes of node labels, crowns, and the text that describes cuts.
 std::vector<QRectF> labelBoxes(const TopologyScene& scene, const TopologyLayout& layout);
 /// Returns the boxes that message labels must not cover: labelBoxes(), client symbols, link fault labels and the
-/// proposal areas.
+/// quorum tallies.
 std::vector<QRectF> occupiedBoxes(const TopologyScene& scene, const TopologyLayout& layout);
 
-// --- pie_painter.cpp -----------------------------------------------------------------------------------------------
+// --- node_card_painter.cpp -----------------------------------------------------------------------------------------
 
-/// Paints one slice per voter. A slice is filled with `color` once the voter's ACK has been counted, and with `pale` if
-/// the voter has only logged the proposal. `begin` is the start angle in radians, clockwise from the top.
-void paintVoterSlices(QPainter& p, const std::vector<VoterPieSlice>& slices, const QRectF& box, const QColor& color,
-                      const QColor& pale, const QColor& background, qreal begin = 0);
-/// Sorts the slices by the direction of their voters from `center`, and returns the start angle that best aligns each
-/// slice with its voter. Every slice must have a voter that is in the layout.
-qreal alignSlicesToVoters(std::vector<VoterPieSlice>& slices, QPointF center, const TopologyLayout& layout);
-void paintProposalPieCharts(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, const Theme& theme);
-/// Returns the center of the pie chart of proposal `i`. Proposals form a row on their leader's side.
-QPointF proposalPieCenter(const TopologyLayout& layout, const std::vector<ProposalItem>& pies, std::size_t i);
-qreal proposalPieRadius(const TopologyLayout& layout);
-/// Returns the text below a proposal, elided to `width` pixels. `alone` is true if no other proposal is beside it.
-QString proposalPieTitle(const ProposalItem& pie, bool alone, qreal width);
-/// Returns the bounding boxes of the pie charts, including their labels.
-std::vector<QRectF> proposalPieBoxes(const TopologyLayout& layout, const std::vector<ProposalItem>& pies);
-/// Returns the area reserved for each leader's proposals, even if no proposal is shown. Scissors icons and labels avoid
-/// these areas.
-std::vector<QRectF> proposalAreas(const TopologyScene& scene, const TopologyLayout& layout);
+/// Paints a node as a card, without its clients.
+void paintNodeCard(QPainter& p, const NodeItem& node, const TopologyLayout& layout, const Theme& theme);
+
+// --- tally_painter.cpp ---------------------------------------------------------------------------------------------
+
+/// Paints the quorum tallies, and a dotted line from each to its leader. Call this before painting the nodes.
+void paintQuorumTallies(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, const Theme& theme);
+/// Returns the box of the leader's tally, or a null box if there is no space for it.
+QRectF quorumTallyBox(const TopologyLayout& layout, NodeId leader);
+/// Returns the boxes of the tallies, including those of leaders that have no proposal yet.
+std::vector<QRectF> quorumTallyAreas(const TopologyScene& scene, const TopologyLayout& layout);
 
 }  // namespace qs::app

@@ -54,17 +54,24 @@ std::vector<TimerArc> timerArcs(const NodeState& node, VirtualTime now) {
     return arcs;
 }
 
-void paintTimerArcs(QPainter& p, const std::vector<TimerArc>& arcs, QPointF center, qreal nodeRadius,
+void paintTimerArcs(QPainter& p, const std::vector<TimerArc>& arcs, const TopologyLayout& layout, NodeId node,
                     const Theme& theme) {
     constexpr int FullCircle = 360 * 16;
-    qreal r = nodeRadius - 5;
+    const QRectF box = nodeRect(layout, node);
+    qreal inset = layout.hasCards() ? 3 : 5;
     p.setBrush(Qt::NoBrush);
     for (const TimerArc& arc : arcs) {
-        p.setPen(QPen(colorOf(arc.kind, theme), 2.2, Qt::SolidLine, Qt::FlatCap));
-        // Draw the timer's remaining fraction as an arc, clockwise from the top.
-        p.drawArc(QRectF(center.x() - r, center.y() - r, 2 * r, 2 * r), FullCircle / 4,
-                  -static_cast<int>(arc.remainingFraction * FullCircle));
-        r -= 3.6;
+        p.setPen(QPen(colorOf(arc.kind, theme), layout.hasCards() ? 1.6 : 2.2, Qt::SolidLine, Qt::FlatCap));
+        if (layout.hasCards()) {
+            const QPointF start = box.bottomLeft() + QPointF(8, -inset);
+            p.drawLine(start, start + QPointF((box.width() - 16) * arc.remainingFraction, 0));
+            inset += 2;
+        } else {
+            // Draw the timer's remaining fraction as an arc, clockwise from the top.
+            p.drawArc(box.adjusted(inset, inset, -inset, -inset), FullCircle / 4,
+                      -static_cast<int>(arc.remainingFraction * FullCircle));
+            inset += 3.6;
+        }
     }
 }
 

@@ -1,4 +1,5 @@
-// Draws a node's running timers as arcs inside its outline. An arc shrinks until its timer fires.
+// Draws a node's running timers as arcs inside its outline. An arc shrinks until its timer fires. On a card, the arcs
+// are bars along the bottom edge.
 #pragma once
 
 #include <QPainter>
@@ -22,7 +23,7 @@ inline constexpr std::size_t MaxTimerArcs = 3;
 std::vector<TimerArc> timerArcs(const NodeState& node, VirtualTime now);
 
 /// Paints the arcs from the outline inward, with the first arc outermost.
-void paintTimerArcs(QPainter& p, const std::vector<TimerArc>& arcs, QPointF center, qreal nodeRadius,
+void paintTimerArcs(QPainter& p, const std::vector<TimerArc>& arcs, const TopologyLayout& layout, NodeId node,
                     const Theme& theme);
 
 }  // namespace qs::app

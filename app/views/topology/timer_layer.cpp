@@ -29,7 +29,7 @@ void TimerLayer::paint(QPainter& p, const TopologyScene& scene, const TopologyLa
     for (const auto& [id, node] : m_index.nodes()) {
         const std::vector<TimerArc> arcs = visibleArcs(scene, node, now);
         if (!arcs.empty()) m_paintedTimers.insert(id);
-        paintTimerArcs(p, arcs, layout.nodeCenters.at(id), layout.nodeRadius, theme);
+        paintTimerArcs(p, arcs, layout, id, theme);
     }
 }
 
@@ -39,10 +39,10 @@ std::vector<QRectF> TimerLayer::dirtyRects(const TopologyScene& scene, const Top
     if (partitionAgeText(scene, now) != m_paintedAge)
         for (const QRectF& gap : partitionGaps(layout))
             boxes.push_back(partitionAgeBox(gap, layout.scale));
-    const qreal r = layout.nodeRadius;
+
     for (const auto& [id, node] : m_index.nodes())
         if (withTimers && (m_paintedTimers.contains(id) || !visibleArcs(scene, node, now).empty()))
-            boxes.emplace_back(layout.nodeCenters.at(id) - QPointF(r, r), QSizeF(2 * r, 2 * r));
+            boxes.push_back(nodeRect(layout, id));
     return boxes;
 }
 

@@ -13,6 +13,7 @@
 #include "app/model/run/manual_delivery.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/widgets/file_dialog.h"
+#include "app/views/topology/card_layout.h"
 #include "app/views/topology/paxos_layout.h"
 #include "app/views/topology/scene_painter.h"
 #include "app/views/topology/topology_text.h"
@@ -26,7 +27,9 @@ namespace {
 constexpr qreal ZoomStep = 1.2;
 // If the canvas exceeds the base width and height, the whole scene is scaled up, by a factor of at most MaxFitScale.
 constexpr qreal BaseWidth = 1004;
-constexpr qreal BaseHeight = 600;
+constexpr qreal BaseHeight = 480;
+constexpr qreal PaxosBaseHeight = 600;
+constexpr qreal MinSceneWidth = 760;
 constexpr qreal MaxFitScale = 1.5;
 constexpr qreal NodeSpotlightRatio = 2.2;  ///< Spotlight radius as a multiple of the node radius.
 constexpr int AnimationMs = 300;
@@ -54,14 +57,13 @@ const ClientConnectionState* clientAt(const TopologyScene& scene, const Topology
     return nullptr;
 }
 
-/// Returns the proposal whose pie chart is at a point of the scene, or null.
+/// Returns the proposal whose quorum tally is at a point of the scene, or null.
 const ProposalState* proposalAt(const TopologyScene& scene, const TopologyLayout& layout, const TraceIndex& index,
                                 QPointF point) {
-    for (std::size_t i = 0; i < scene.proposals.size(); ++i) {
-        const QPointF d = proposalPieCenter(layout, scene.proposals, i) - point;
-        if (std::hypot(d.x(), d.y()) > proposalPieRadius(layout) + 2) continue;
+    for (const ProposalItem& tally : scene.proposals) {
+        if (!quorumTallyBox(layout, tally.leader).contains(point)) continue;
         for (const ProposalState& p : index.proposals())
-            if (p.txn == scene.proposals[i].txn) return &p;
+            if (p.txn == tally.txn) return &p;
     }
     return nullptr;
 }
@@ -88,8 +90,7 @@ TopologyCanvas::TopologyCanvas(const TraceIndex& index, ViewState& state, Comman
     m_animation.setEasingCurve(QEasingCurve::InOutCubic);
     connect(&m_animation, &QVariantAnimation::valueChanged, this, [this](const QVariant& done) {
         m_layout = interpolateLayouts(m_from, m_to, done.toReal());
-        m_cache.invalidate();
-        update();
+        repaintAll();
     });
     addViewActions();
     connect(&index, &TraceIndex::updated, this, [this] {
@@ -102,7 +103,7 @@ TopologyCanvas::TopologyCanvas(const TraceIndex& index, ViewState& state, Comman
         invalidateScene();
     });
     connect(&m_input, &TopologyInputHandler::changed, this, &TopologyCanvas::invalidateScene);
-    connect(&state, &ViewState::messageFilterChanged, this, qOverload<>(&QWidget::update));
+    connect(&state, &ViewState::messageFilterChanged, this, &TopologyCanvas::invalidateScene);
     relayout();
 }
 
@@ -144,7 +145,7 @@ void TopologyCanvas::addViewActions() {
 
 void TopologyCanvas::setTheme(const Theme& theme) {
     m_theme = theme;
-    resetCaches();
+    repaintAll();
 }
 
 void TopologyCanvas::setTime(VirtualTime time) {
@@ -177,6 +178,11 @@ void TopologyCanvas::setOverlayRect(const QRectF& box) {
     if (std::exchange(m_overlayRect, box) != box) update();
 }
 
+bool TopologyCanvas::overlapsText(const QRectF& box) const {
+    const QRectF area = m_camera.toScene(box);
+    return std::ranges::any_of(m_cache.occupiedAreas(), [&area](const QRectF& each) { return each.intersects(area); });
+}
+
 void TopologyCanvas::setSpotlightEnabled(bool on) {
     m_spotlight = on;
     update();
@@ -184,10 +190,20 @@ void TopologyCanvas::setSpotlightEnabled(bool on) {
 
 // --- Layout and view -----------------------------------------------------------------------------------------------
 
+int TopologyCanvas::minimumSceneHeight() const {
+    if (m_index.settings().protocol == Protocol::Paxos) return 400;
+    return m_index.nodes().size() <= 3 ? 250 : m_index.nodes().size() <= 6 ? 300 : 270;
+}
+
 void TopologyCanvas::relayout() {
     constexpr qreal Steps = 20;  // quantize the scale so that a small resize does not rescale the scene
-    const qreal ratio = std::min(width() / BaseWidth, height() / BaseHeight) / fontScale();
-    const qreal fit = std::clamp(std::floor(ratio * Steps) / Steps, 1.0, MaxFitScale);
+    const qreal baseHeight = m_index.settings().protocol == Protocol::Paxos ? PaxosBaseHeight : BaseHeight;
+    const qreal ratio = std::min(width() / BaseWidth, height() / baseHeight) / fontScale();
+    // A scene that does not fit with large fonts, as in presenter mode, shrinks to at most the default font size.
+    const qreal space =
+        std::min(width() / MinSceneWidth, static_cast<qreal>(height()) / minimumSceneHeight()) / fontScale();
+    const qreal fit = space < 1 ? std::max(std::floor(space * Steps) / Steps, std::min(1.0, 1 / fontScale()))
+                                : std::clamp(std::floor(ratio * Steps) / Steps, 1.0, MaxFitScale);
     m_camera = {m_camera.scale * fit / m_fitScale, m_camera.offset};
     m_fitScale = fit;
     m_isSceneStale = true;  // client cards must be repositioned for the new layout
@@ -201,18 +217,17 @@ void TopologyCanvas::placeNodes(bool animate) {
     const QSizeF area = QSizeF(size()) / m_fitScale;
     const trace::EnsembleSettings& setting = m_index.settings();
     m_to = setting.protocol == Protocol::Paxos ? computePaxosLayout(setting.paxosRules, area, fontScale())
-                                               : computeLayout(setting.membership, m_sides, area, fontScale());
+                                               : computeCardLayout(setting.membership, m_sides, area, fontScale());
     m_from = animate ? m_layout : m_to;
     m_layout = animate ? interpolateLayouts(m_from, m_to, 0) : m_to;
     m_cards.reset();
-    resetCaches();
+    repaintAll();
     if (animate) m_animation.start();
 }
 
 void TopologyCanvas::setCamera(const Camera& camera) {
-    if (std::exchange(m_camera, camera).scale != camera.scale) resetCaches();
-    m_cache.invalidate();
-    update();
+    m_camera = camera;
+    repaintAll();
 }
 
 void TopologyCanvas::zoomBy(qreal steps, QPointF around) {
@@ -230,8 +245,7 @@ void TopologyCanvas::changeEvent(QEvent* event) {
 
 // --- Painting ------------------------------------------------------------------------------------------------------
 
-void TopologyCanvas::resetCaches() {
-    m_flights.reset(m_theme, font(), devicePixelRatioF(), m_camera.scale);
+void TopologyCanvas::repaintAll() {
     m_cache.invalidate();
     update();
 }
@@ -247,7 +261,7 @@ void TopologyCanvas::refreshScene(bool animate) {
     const SceneInteractionState focus{m_input.focusedItem(), m_input.isFocusVisible() && hasFocus(),
                                       m_input.hoveredItem(), m_pausedByUser && m_index.isLive()};
     m_scene = m_requests ? buildScene(m_index, m_state, focus, *m_requests) : buildScene(m_index, m_state, focus);
-    m_traffic = m_flights.trafficSummary(m_scene.visibleLinks);
+    m_traffic = m_flights.trafficSummary(m_scene);
     std::vector<NodeSet> sides;
     for (const PartitionSideItem& side : m_scene.sides)
         sides.push_back(side.nodes);
@@ -255,8 +269,8 @@ void TopologyCanvas::refreshScene(bool animate) {
         m_sides = std::move(sides);
         placeNodes(animate && !m_reducedMotion && std::ranges::any_of(m_cache.scene().nodes, &NodeItem::alive));
     }
-    m_cards.placeAll(m_scene, m_cache.scene(), m_to, QRectF({}, QSizeF(size()) / m_fitScale),
-                     m_index.shownState().isLeaderless());
+    if (m_to.hasCards()) addNodeCardData(m_scene, m_index, m_state);
+    m_cards.placeAll(m_scene, m_cache.scene(), m_to, QSizeF(size()) / m_fitScale);
 }
 
 /// Schedules a repaint of whatever has changed since the last frame. A hidden canvas catches up when it is shown.
@@ -270,22 +284,16 @@ void TopologyCanvas::repaintChanges(bool animate) {
         update(m_camera.transform().mapRect(box).toAlignedRect());
 }
 
-MessageLayer::PaintContext TopologyCanvas::flightContext() const {
+void TopologyCanvas::placeMessages() {
     // During manual delivery in Paxos, the next message is highlighted instead of the selected one.
     quint64 marked = m_state.selectedRecord();
     if (m_manualDelivery && m_highlightNext && m_scene.paxos && m_index.isLive())
         if (const InFlightMessage* next = nextToDeliver(m_index.liveState(), marked)) marked = next->sentSeq;
-    const bool isStopped = m_paused || !m_index.isLive();
-    return {m_scene,
-            m_layout,
-            m_camera,
-            m_time,
-            m_cache.occupiedAreas(),
-            m_camera.toScene(m_overlayRect),
-            m_cache.connectors(),
-            marked,
-            isStopped,
-            m_reducedMotion};
+    using enum MessageCardLayer::MotionMode;
+    const auto motion = m_reducedMotion ? Static : m_paused || !m_index.isLive() ? Paused : Moving;
+    std::vector<QRectF> occupied = m_cache.occupiedAreas();
+    if (!m_scene.paxos && !m_overlayRect.isEmpty()) occupied.push_back(m_camera.toScene(m_overlayRect));
+    m_flights.placeMessageCards(m_scene, m_layout, m_time, motion, marked, occupied);
 }
 
 void TopologyCanvas::paintEvent(QPaintEvent*) {
@@ -296,8 +304,11 @@ void TopologyCanvas::paintEvent(QPaintEvent*) {
     p.save();
     p.setTransform(m_camera.transform(), true);
     m_clocks.paint(p, m_scene, m_layout, m_time, m_theme);
+    paintWatchNotifications(p, m_scene.cards, m_cards.positions(), m_layout,
+                            m_reducedMotion ? VirtualTime::never() : m_time, m_theme);
+    placeMessages();
+    m_flights.paint(p, m_theme);
     p.restore();
-    m_flights.paint(p, flightContext());
     m_paintedTime = m_time;
     m_paintedTraffic = m_traffic;
     if (m_spotlight) paintSpotlight(p, rect(), spot(), m_theme);
@@ -306,9 +317,11 @@ void TopologyCanvas::paintEvent(QPaintEvent*) {
 /// Returns the spotlight position: the selected message while it is in flight, otherwise the focused node or the
 /// midpoint of the focused link.
 SpotlightCircle TopologyCanvas::spot() const {
-    const qreal node = m_layout.nodeRadius * m_camera.scale * NodeSpotlightRatio;
-    if (const auto message = m_flights.messagePosition(m_state.selectedRecord(), flightContext()))
-        return {*message, node / 2};
+    const qreal node =
+        std::max(m_layout.nodeRadius * NodeSpotlightRatio, m_layout.cardSize.width() * 0.6) * m_camera.scale;
+    for (const MessageCardLayer::PlacedCard& card : m_flights.cards())
+        if (card.sentSeq == m_state.selectedRecord())
+            return {m_camera.toView(card.box.center()), std::max(node / 2, card.box.width() * 0.6 * m_camera.scale)};
     return {focusedItem().second ? pointOnLink(focusedItem(), 0.5) : nodePosition(focusedNode()), node};
 }
 
@@ -321,7 +334,7 @@ TopologyCanvas::HitTestResult TopologyCanvas::hitTest(QPointF point) const {
         hit.node = hit.card->node;  // A click on a card selects its node, which keeps the card open.
         return hit;
     }
-    if ((hit.message = m_flights.messageAt(scene, flightContext()))) return hit;
+    if ((hit.message = m_flights.messageAt(scene))) return hit;
     if ((hit.client = clientAt(m_cache.scene(), m_layout, m_index, scene))) return hit;
     if ((hit.proposal = proposalAt(m_cache.scene(), m_layout, m_index, scene))) return hit;
     if ((hit.node = nodeAt(m_layout, scene))) return hit;

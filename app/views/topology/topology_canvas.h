@@ -1,5 +1,5 @@
 // The topology canvas shows nodes, links and every message in flight, as the trace records them. It owns the layout and
-// the camera, and composes each frame from SceneCache, ClientCardLayer, TimerLayer and MessageLayer.
+// the camera, and composes each frame from SceneCache, ClientCardLayer, TimerLayer and MessageCardLayer.
 // TopologyInputHandler handles the mouse and the keyboard.
 #pragma once
 
@@ -11,7 +11,7 @@
 #include "app/model/store/command_sink.h"
 #include "app/model/store/view_state.h"
 #include "app/ui/style/theme.h"
-#include "app/views/topology/message_layer.h"
+#include "app/views/topology/message_card_layer.h"
 #include "app/views/topology/scene_cache.h"
 #include "app/views/topology/spotlight.h"
 #include "app/views/topology/timer_layer.h"
@@ -27,14 +27,13 @@ public:
     void setTheme(const Theme& theme);
     /// Sets the virtual time to show, which determines the positions of the messages.
     void setTime(VirtualTime time);
-    /// Sets whether the run is paused. While paused, every message shows a direction arrow. If `byUser` is true, the
-    /// cards of waiting clients also indicate the pause. Pass false for an automatic pause at a caption.
+    /// Sets whether the run is paused. If `byUser` is true, the cards of waiting clients indicate the pause.
+    /// Pass false for an automatic pause at a caption.
     void setPaused(bool paused, bool byUser = true);
     /// Sets whether manual delivery is on, which changes the message tooltips. If `highlightNext` is true, the next
     /// Paxos message is highlighted instead of the selected message.
     void setManualDelivery(bool on, bool highlightNext = true);
-    /// With reduced motion, messages are drawn as badges with counts at the ends of their links, and layout changes are
-    /// not animated.
+    /// With reduced motion, messages stay in the middle of their links, and layout changes are not animated.
     void setReducedMotion(bool reduced);
     /// Sets an extra tooltip line for each node, such as the CPU usage of its process. The lines describe the live
     /// state and are omitted when viewing history.
@@ -66,12 +65,14 @@ public:
     DirectedLink focusedItem() const { return m_input.focusedItem(); }
     /// Returns the center of the node in widget coordinates.
     QPointF nodePosition(NodeId node) const { return m_camera.toView(m_layout.nodeCenters.at(node)); }
+    /// Returns the card of the node, or the bounding square of its circle, in widget coordinates.
+    QRectF nodeBounds(NodeId node) const { return m_camera.transform().mapRect(nodeRect(m_layout, node)); }
     /// Returns the point at fraction `t` (0 to 1) along the link, in widget coordinates.
     QPointF pointOnLink(DirectedLink link, qreal t) const {
         return m_camera.toView(linkLine(m_layout, link).pointAt(t));
     }
-    /// Returns true if a client card overlaps `box`, which is in widget coordinates.
-    bool overlapsClientCard(const QRectF& box) const { return m_cards.intersects(m_camera.toScene(box)); }
+    /// Returns true if a client card, a quorum tally or a label overlaps `box`, which is in widget coordinates.
+    bool overlapsText(const QRectF& box) const;
     /// Keeps message labels out of `box`, an area in widget coordinates that another widget covers. An empty box clears
     /// the area.
     void setOverlayRect(const QRectF& box);
@@ -95,6 +96,8 @@ public:
     /// Returns the client whose card or symbol was hit, or nullopt if there is none or the client has no name.
     std::optional<SelectedClient> clientOf(const HitTestResult& hit) const;
 
+    /// Returns the height in pixels that the scene needs at the default font size.
+    int minimumSceneHeight() const;
     QSize sizeHint() const override { return {900, 620}; }
     QSize minimumSizeHint() const override { return {320, 200}; }
 
@@ -110,8 +113,8 @@ private:
     void repaintChanges(bool animate);
     void relayout();
     void placeNodes(bool animate);
-    void resetCaches();
-    MessageLayer::PaintContext flightContext() const;
+    void repaintAll();
+    void placeMessages();
     SpotlightCircle spot() const;
     QString backgroundToolTip(QPointF scene) const;
 
@@ -142,13 +145,13 @@ private:
     VirtualTime m_paintedTime;
     TopologyScene m_scene;  ///< The scene at m_time, unless m_isSceneStale is set.
     bool m_isSceneStale = true;
-    MessageLayer::TrafficSummary m_traffic;
-    MessageLayer::TrafficSummary m_paintedTraffic;
+    MessageCardLayer::TrafficSummary m_traffic;
+    MessageCardLayer::TrafficSummary m_paintedTraffic;
 
     SceneCache m_cache;
     ClientCardLayer m_cards;
     TimerLayer m_clocks;
-    MessageLayer m_flights;
+    MessageCardLayer m_flights;
     TopologyCommands m_commands;
     TopologyInputHandler m_input;
     QList<QAction*> m_viewActions;

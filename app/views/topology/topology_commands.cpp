@@ -7,6 +7,7 @@
 #include "app/model/run/manual_delivery.h"
 #include "app/model/text/paxos_text.h"
 #include "app/ui/style/icons.h"
+#include "app/views/common/message_style.h"
 #include "app/views/topology/fault_actions.h"
 
 namespace qs::app {
@@ -88,10 +89,10 @@ void TopologyCommands::fillItemMenu(QMenu& menu, DirectedLink item) const {
     for (const FaultMenuItem& fault : faultMenuItems(node, m_index.shownState()))
         addCommand(menu, fault.text, fault.command, fault.isEnabled)->setIcon(lineIcon(fault.icon));
     menu.addSeparator();
-    if (m_index.settings().protocol != Protocol::Paxos) {
+    if (m_index.settings().protocol == Protocol::Zab && m_state.isLogCollapsed()) {
         menu.addAction(lineIcon(Icon::TransactionLog), tr("Show transaction log"), &menu, [this, id = node.id] {
             m_state.selectNode(id);
-            emit m_state.panelRequested(QStringLiteral("logs"));
+            m_state.setLogCollapsed(false);
         });
     }
     fillMoreFaults(*menu.addMenu(tr("More faults")), node);
@@ -100,7 +101,7 @@ void TopologyCommands::fillItemMenu(QMenu& menu, DirectedLink item) const {
 void TopologyCommands::fillMessageMenu(QMenu& menu, const InFlightMessage& message) const {
     menu.setToolTipsVisible(true);
     addMenuTitle(menu, QStringLiteral("%1, %2 → %3")
-                           .arg(messageLabel(message), nodeDisplayName(message.from, m_index.tables()),
+                           .arg(messageLabel(message.message), nodeDisplayName(message.from, m_index.tables()),
                                 nodeDisplayName(message.message.to, m_index.tables())));
     const command::Deliver arrival = deliverCommand(message.from, message.message, message.sentSeq);
     addCommand(menu, tr("Deliver"), arrival, true);

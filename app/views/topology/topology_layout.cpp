@@ -19,18 +19,11 @@ constexpr qreal RadiusToHeightRatio = 0.08;       ///< Node radius as a fraction
 constexpr qreal MaxRadiusToDistanceRatio = 0.38;  ///< Maximum radius as a fraction of the distance between two nodes.
 /// Nodes are drawn smaller if one side of a partition has more nodes than this.
 constexpr int MaxFullSizeNodes = 6;
-constexpr qreal LabelWidth = 110;  ///< Space for a label beside a node, including the gap.
-constexpr qreal LabelHeight = 48;  ///< Space for a label above or below a node.
 constexpr qreal ObserverWidth = 120;
 constexpr qreal SideGap = 52;  ///< Space between two sides of a partition, where the cut is drawn.
 /// The part of a partition side's width that is independent of its node count.
 constexpr qreal SideBaseWidth = 104;
 constexpr qreal Margin = 12;
-constexpr qreal ProposalsHalfWidth = 112;  ///< Half the width of three adjacent proposals, plus a margin.
-/// Minimum width that a partition side needs to show the proposals next to a client card.
-constexpr qreal MinWidthForCard = 340;
-/// Minimum width that a partition side needs to keep the proposals centered next to a client card.
-constexpr qreal MinWidthForCenteredCard = 640;
 
 struct NodeSlot {
     QPointF center;
@@ -72,7 +65,7 @@ public:
                 const std::vector<NodeSlot> nodeSlots = observersAt(count, area, fraction, 1 + 0.25 * spread);
                 const bool isInside = std::ranges::all_of(nodeSlots, [&](const NodeSlot& slot) {
                     return slot.center.y() - m_nodeRadius >= area.top() &&
-                           slot.center.y() + m_nodeRadius + LabelHeight * m_scale <= area.bottom();
+                           slot.center.y() + m_nodeRadius + NodeLabelHeight * m_scale <= area.bottom();
                 });
                 const std::pair cost{crossings(voters, nodeSlots), std::abs(fraction - preferred) + 0.025 * spread};
                 if (!isInside || cost >= minimum) continue;
@@ -84,7 +77,7 @@ public:
     }
 
 private:
-    qreal observerStep() const { return 2 * m_nodeRadius + LabelHeight * m_scale + Margin; }
+    qreal observerStep() const { return 2 * m_nodeRadius + NodeLabelHeight * m_scale + Margin; }
     std::size_t columnsOf(std::size_t count, const QRectF& area) const {
         const auto fit =
             static_cast<std::size_t>(std::clamp(area.height() / observerStep(), 1.0, static_cast<qreal>(count)));
@@ -97,7 +90,7 @@ private:
         const std::size_t columns = columnsOf(count, area);
         const std::size_t rows = (count + columns - 1) / columns;
         const qreal width = observersWidth(count, area) / static_cast<qreal>(columns);
-        const qreal middle = area.top() + area.height() * fraction - LabelHeight * m_scale / 2;
+        const qreal middle = area.top() + area.height() * fraction - NodeLabelHeight * m_scale / 2;
         std::vector<NodeSlot> out;
         for (std::size_t i = 0; i < count; ++i) {
             const std::size_t columnIndex = i / rows;
@@ -127,28 +120,22 @@ private:
     qreal crownHeight() const { return m_nodeRadius * 0.62 + 5; }
     /// Returns the maximum distance from the area's center that leaves space for a label beside the node.
     qreal maxHorizontalOffset(const QRectF& area) const {
-        return std::max(m_nodeRadius, area.width() / 2 - m_nodeRadius - LabelWidth * m_scale - Margin);
+        return std::max(m_nodeRadius, area.width() / 2 - m_nodeRadius - NodeLabelWidth * m_scale - Margin);
     }
 
     Group row(std::size_t count, const QRectF& area) const {
         const qreal y =
-            area.top() + std::max(area.height() * 0.42, m_nodeRadius + crownHeight() + LabelHeight * m_scale);
+            area.top() + std::max(area.height() * 0.42, m_nodeRadius + crownHeight() + NodeLabelHeight * m_scale);
         const qreal offset = count == 1 ? 0 : std::clamp(area.width() * 0.225, m_nodeRadius * 1.3, m_nodeRadius * 3.4);
         Group out;
         for (std::size_t i = 0; i < count; ++i)
             out.nodeSlots.push_back({{area.center().x() + (i == 0 ? -offset : offset), y}, LabelSide::Above});
-        out.middle = {area.center().x(),
-                      // A lone node needs a larger offset to clear its client symbols.
-                      y + m_nodeRadius * (count == 1 ? 3.1 : 2.4)};
-        // If the leader is alone on a narrow partition side, shift its proposals to make space for a client card.
-        const bool isSmall =
-            area.width() > MinWidthForCard * m_scale && area.width() < MinWidthForCenteredCard * m_scale;
-        if (count == 1 && isSmall) out.middle.setX(area.left() + ProposalsHalfWidth * m_scale);
+        out.middle = {area.center().x(), y};
         return out;
     }
 
     Group triangle(const QRectF& area) const {
-        const qreal free = area.height() - 2 * m_nodeRadius - crownHeight() - LabelHeight * m_scale;
+        const qreal free = area.height() - 2 * m_nodeRadius - crownHeight() - NodeLabelHeight * m_scale;
         const qreal high = std::clamp(free, m_nodeRadius, m_nodeRadius * 6);
         const qreal top = area.top() + m_nodeRadius + crownHeight() + (free - high) / 2;
         const qreal offset = std::min(area.width() * 0.286, std::max(high * 0.95, m_nodeRadius * 4.5));
@@ -160,11 +147,11 @@ private:
     }
 
     Group diamond(const QRectF& area) const {
-        const qreal free = area.height() - 2 * m_nodeRadius - crownHeight() - LabelHeight * m_scale;
+        const qreal free = area.height() - 2 * m_nodeRadius - crownHeight() - NodeLabelHeight * m_scale;
         const qreal half = std::clamp(free, m_nodeRadius * 2, m_nodeRadius * 7) / 2;
         const QPointF middle(area.center().x(), area.top() + m_nodeRadius + crownHeight() + free / 2);
-        const qreal offset = std::min(std::max(half * 1.45, m_nodeRadius * 5),
-                                      area.width() / 2 - m_nodeRadius - LabelWidth * m_scale / 2);
+        const qreal offset = std::min(std::max({half * 1.45, m_nodeRadius * 5, 1.8 * NodeLabelWidth * m_scale}),
+                                      area.width() / 2 - m_nodeRadius - NodeLabelWidth * m_scale / 2);
         // If the area is short, keep the space above the bottom node free for the leader's crown icon.
         const bool isLow = 2 * half < 2 * m_nodeRadius + crownHeight();
         const QPointF lean(isLow ? offset * 0.35 : 0, half);
@@ -181,7 +168,9 @@ private:
         const qreal whole = 1 + (count % 2 == 0 ? 1 : std::cos(M_PI / nodes));
         const qreal free = area.height() - 2 * m_nodeRadius - crownHeight() - Margin;
         const qreal radius = std::clamp(free / whole, m_nodeRadius, m_nodeRadius * std::max(5.4, nodes * 0.8));
-        const qreal wide = std::min(radius * (count > 6 ? 1.6 : 1.2), maxHorizontalOffset(area));
+        // A large ring in a short area becomes wide enough for its labels.
+        const qreal preferredWidth = count > 6 ? std::max(radius * 1.6, 38 * nodes * m_scale) : radius * 1.2;
+        const qreal wide = std::min(preferredWidth, maxHorizontalOffset(area));
         const QPointF middle(area.center().x(),
                              area.top() + m_nodeRadius + crownHeight() + (free - radius * whole) / 2 + radius);
         Group out{{}, middle};
@@ -299,7 +288,7 @@ TopologyLayout computeLayout(const Membership& membership, const std::vector<Nod
     out.scale = scale;
     out.nodeRadius = radiusFor(membership, sides, extent, scale);
     for (const QRectF& box : boxes)
-        out.nodeRadius = std::clamp((inside(box).height() - LabelHeight * scale) / 2.8, 1.0, out.nodeRadius);
+        out.nodeRadius = std::clamp((inside(box).height() - NodeLabelHeight * scale) / 2.8, 1.0, out.nodeRadius);
     if (sides.empty())
         out.sides.push_back({membership.allMembers(), {}, placeNodes(out, membership.allMembers(), membership, area)});
     for (std::size_t i = 0; i < sides.size(); ++i)

@@ -17,8 +17,8 @@ enum class LabelSide { Right, Left, Below, Above };
 /// The region of a group of nodes that can reach each other.
 struct PartitionSideRegion {
     NodeSet nodes;
-    QRectF box;              ///< The frame drawn around this side of the partition. Null if there is no partition.
-    QPointF proposalAnchor;  ///< The point between the nodes where the leader's proposals are drawn.
+    QRectF box;      ///< The frame drawn around this side of the partition. Null if there is no partition.
+    QPointF center;  ///< The point between the voters.
 };
 
 struct TopologyLayout {
@@ -27,11 +27,15 @@ struct TopologyLayout {
     /// The partition sides from left to right, or a single region if there is no partition.
     std::vector<PartitionSideRegion> sides;
     std::map<NodeId, QSizeF> nodeBoxSizes;  ///< Sizes of the nodes that are drawn as boxes. All other nodes are discs.
-    QRectF headlineArea;                    ///< Area for the Paxos status headline. Null if the view has no headline.
-    QRectF tallyArea;                       ///< Area for the ballot tallies. Null if there are none.
+    QSizeF cardSize;                        ///< The size of every node if nodes are drawn as cards. Otherwise empty.
+    /// Where each voter's quorum tally is drawn while it leads. A voter is missing if there is no space.
+    std::map<NodeId, QRectF> quorumTallyBoxes;
+    QRectF headlineArea;  ///< Area for the Paxos status headline. Null if the view has no headline.
+    QRectF tallyArea;     ///< Area for the ballot tallies. Null if there are none.
     qreal nodeRadius = 0;
     qreal scale = 1;  ///< Font scale relative to the default size.
 
+    bool hasCards() const { return !cardSize.isEmpty(); }
     const PartitionSideRegion& sideOf(NodeId node) const;
 };
 
@@ -39,11 +43,15 @@ struct TopologyLayout {
 std::vector<QRectF> partitionGaps(const TopologyLayout& layout);
 
 /// Height of the title above each side of a partition, in pixels at a font scale of 1.
-constexpr qreal PartitionTitleHeight = 56;
+constexpr qreal PartitionTitleHeight = 42;
 
-/// Computes the layout. Three voters form a triangle, four a diamond, and five or more a ring. Observers form columns
-/// on the right. Each partition side in `sides` gets its own region, which is laid out by the same rules. `sides` is
-/// empty if there is no partition.
+/// Space for the label of a node that is drawn as a circle, including the gap, in pixels at a font scale of 1.
+constexpr qreal NodeLabelWidth = 110;
+constexpr qreal NodeLabelHeight = 48;
+
+/// Computes a layout of circles. Three voters form a triangle, four a diamond, and five or more a ring. Observers form
+/// columns on the right. Each partition side in `sides` gets its own region, which is laid out by the same rules.
+/// `sides` is empty if there is no partition.
 TopologyLayout computeLayout(const Membership& membership, const std::vector<NodeSet>& sides, QSizeF size,
                              qreal scale = 1);
 

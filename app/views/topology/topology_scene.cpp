@@ -1,7 +1,10 @@
 #include "app/views/topology/topology_scene.h"
 
+#include <QTime>
 #include <algorithm>
 
+#include "app/model/store/text.h"
+#include "app/model/store/txn_text.h"
 #include "app/model/text/paxos_text.h"
 #include "app/model/text/role_text.h"
 #include "app/views/topology/topology_text.h"
@@ -10,7 +13,13 @@ namespace qs::app {
 
 namespace {
 
-constexpr std::ptrdiff_t MaxPies = 3;
+constexpr VirtualTime NewValueDuration = VirtualTime::ofMs(1500);
+
+constexpr std::int64_t MsPerDay = 86'400'000;
+
+struct NodeCardText {
+    Q_DECLARE_TR_FUNCTIONS(NodeCardText)
+};
 
 NodeItem nodeItem(const NodeState& n, const TraceIndex& index) {
     NodeItem item;
@@ -109,19 +118,69 @@ void addLinks(TopologyScene& s, const TraceIndex& index, const ViewState& state,
     }
 }
 
-ProposalItem pieItem(const ProposalState& p, const Membership& membership) {
-    ProposalItem item{p.txn,
-                      p.leader,
-                      QString::fromStdString(toString(p.zxid)),
-                      TopologyText::proposalTitle(p),
-                      TopologyText::ackCountLabel(p, membership),
-                      {},
-                      membership.isQuorum(p.ackedBy),
-                      p.isCommitted};
-    for (const NodeId voter : membership.voters.nodes())
-        if (const std::uint64_t weight = membership.weightOf(voter))
-            item.slices.push_back({weight, p.loggedBy.contains(voter), p.durablyAckedBy().contains(voter), voter});
+ProposalItem tallyOf(const ProposalState& p, const TraceIndex& index) {
+    ProposalItem item{
+        p.txn, p.leader,     TopologyText::proposalTitle(p), TopologyText::ackCountLabel(p, index.membership()),
+        {},    p.isCommitted};
+    for (const NodeId voter : index.membership().voters.nodes()) {
+        const bool isCut = index.isLinkCut(p.leader, voter) || index.isLinkCut(voter, p.leader);
+        item.voters.push_back({voter, p.loggedBy.contains(voter), p.durablyAckedBy().contains(voter),
+                               isCut || !index.node(voter).isAlive});
+    }
     return item;
+}
+
+/// Adds the tally for the partition side that consists of `nodes`.
+void addTally(TopologyScene& s, NodeSet nodes, bool canCommit, const TraceIndex& index) {
+    const ProposalState* shown = nullptr;
+    for (const ProposalState& p : index.proposals())
+        if (nodes.contains(p.leader) && (!shown || shown->isCommitted || p.zxid.epoch() > shown->zxid.epoch()))
+            shown = &p;
+    // On a side that can no longer commit, the user could mistake an earlier commit for a new one.
+    if (shown && (canCommit || !shown->isCommitted)) s.proposals.push_back(tallyOf(*shown, index));
+}
+
+NodeCardData zabCardData(const NodeState& node, const std::string& path, const TraceIndex& index) {
+    const trace::Tables& tables = index.tables();
+    NodeCardData out;
+    // A snapshot from the leader is in the data tree before it is on disk.
+    out.fields[0] = {NodeCardText::tr("last zxid"),
+                     toQString(std::max(tables.zxid(node.lastLoggedTxn), node.lastAppliedZxid))};
+    out.fields[1] = {NodeCardText::tr("committed"), toQString(tables.zxid(node.lastCommittedTxn)), true};
+    if (!node.isAlive || path.empty()) return out;
+    out.path = TxnText::elidedPath(path);
+    const tree::Znode* znode = node.tree.find(path);
+    if (!znode) return out;
+    out.value = TxnText::describeData(znode->data);
+    out.isValueNew = node.lastAppliedTxn && znode->mzxid == node.lastAppliedZxid &&
+                     index.now() - node.lastAppliedAt < NewValueDuration;
+    return out;
+}
+
+/// Shows the timestamp of the newest version, because timestamps decide conflicts under last-writer-wins.
+NodeCardData storeCardData(const NodeState& node, const std::string& path, const TraceIndex& index) {
+    const QString none(QChar(0x2013));
+    NodeCardData out;
+    out.fields[0] = {NodeCardText::tr("written via"), none};
+    out.fields[1] = {NodeCardText::tr("timestamp"), none};
+    out.path = TxnText::elidedPath(path);
+    const std::vector<StoredVersion>* versions = node.versions.find(path);
+    if (!versions) return out;
+    const tree::Txn* newest = nullptr;
+    QStringList values;
+    for (const StoredVersion& version : *versions) {
+        const tree::Txn& txn = *index.tables().txn(version.txn);
+        if (!newest || txn.timeMs >= newest->timeMs) newest = &txn;
+        if (!std::holds_alternative<tree::DeleteTxn>(txn.body)) values << TxnText::describeData(tree::dataOf(txn.body));
+    }
+    // The epoch field of a version's zxid holds the server that accepted the write.
+    out.fields[0].value = NodeCardText::tr("node %1").arg(newest->zxid.epoch().value);
+    out.fields[1].value =
+        QTime::fromMSecsSinceStartOfDay(static_cast<int>((newest->timeMs % MsPerDay + MsPerDay) % MsPerDay))
+            .toString(u"mm:ss.zzz");
+    out.value = values.join(u" | ");
+    out.isValueNew = index.now() - versions->back().storedAt < NewValueDuration;
+    return out;
 }
 
 /// Returns true if the current leader is from a later epoch and its history lacks the transaction. An acknowledged
@@ -173,6 +232,7 @@ TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const 
     }
     addLinks(s, index, state, focus);
     std::vector<PlacedClient> clients = clientsAt(index.shownState(), requests);
+    findWatches(clients, index.shownState(), index.clientIndex(), index.tables());
     const auto isLost = [&index](Zxid zxid) { return isTransactionLost(zxid, index); };
     s.cards = extractClientCards(clients, {index.now(), focus.isPaused, isLost, index.shownState().lastCutTime()},
                                  state.selectedNode());
@@ -180,17 +240,22 @@ TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const 
         const auto it = std::ranges::find(s.nodes, client.node, &NodeItem::id);
         if (it != s.nodes.end()) it->clients.push_back(clientSymbolOf(client));
     }
-    // Hide committed proposals on a partition side that can no longer commit, because the user could mistake them for
-    // new commits.
-    const auto isMisleading = [&sides](const ProposalState& p) {
-        return p.isCommitted && std::ranges::any_of(sides, [&p](const PartitionSide& side) {
-                   return side.nodes.contains(p.leader) && side.status != SideStatus::HasQuorum;
-               });
-    };
-    const auto& proposals = index.proposals();
-    for (auto p = proposals.rbegin(); p != proposals.rend() && std::ssize(s.proposals) < MaxPies; ++p)
-        if (!isMisleading(*p)) s.proposals.insert(s.proposals.begin(), pieItem(*p, index.membership()));
+    if (sides.empty()) addTally(s, index.membership().allMembers(), true, index);
+    for (const PartitionSide& side : sides)
+        addTally(s, side.nodes, side.status == SideStatus::HasQuorum, index);
     return s;
+}
+
+std::string displayedZnodePath(const TraceIndex& index, const ViewState& state) {
+    return state.displayedZnode().isEmpty() ? index.shownState().lastWrittenPath()
+                                            : state.displayedZnode().toStdString();
+}
+
+void addNodeCardData(TopologyScene& scene, const TraceIndex& index, const ViewState& state) {
+    const std::string path = displayedZnodePath(index, state);
+    const auto dataOf = index.shownState().isLeaderless() ? storeCardData : zabCardData;
+    for (NodeItem& node : scene.nodes)
+        node.data = dataOf(index.node(node.id), path, index);
 }
 
 }  // namespace qs::app

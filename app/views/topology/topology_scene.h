@@ -4,6 +4,7 @@
 
 #include <QString>
 #include <algorithm>
+#include <array>
 #include <optional>
 #include <vector>
 
@@ -16,6 +17,22 @@
 #include "app/views/topology/paxos_scene.h"
 
 namespace qs::app {
+
+/// The data that a node's card shows.
+struct NodeCardData {
+    struct Field {
+        QString label;
+        QString value;
+        bool isCommitPoint = false;
+        bool operator==(const Field&) const = default;
+    };
+
+    std::array<Field, 2> fields;  ///< The last and the committed zxid or, in an AP store, the origin of the value.
+    QString path;                 ///< The displayed znode. Empty if there is none, or if the node's data is not loaded.
+    QString value;                ///< The node's value of that znode. Empty if the znode does not exist there.
+    bool isValueNew = false;      ///< Whether the value has just changed.
+    bool operator==(const NodeCardData&) const = default;
+};
 
 struct NodeItem {
     NodeId id;
@@ -30,6 +47,7 @@ struct NodeItem {
     QString detailText;             ///< Second line of the label, such as "epoch 2". May be empty.
     QStringList faultDescriptions;  ///< Descriptions of the node's disk, slowdown and clock faults.
     std::vector<ClientSymbol> clients;
+    NodeCardData data;  ///< Set by addNodeCardData().
     bool operator==(const NodeItem&) const = default;
 };
 
@@ -59,22 +77,22 @@ struct LinkItem {
     bool operator==(const LinkItem&) const = default;
 };
 
-/// One voter's slice in the pie chart of a proposal.
-struct VoterPieSlice {
-    std::uint64_t weight = 1;
+/// One voter in the quorum tally of a proposal.
+struct TallyVoter {
+    NodeId id;
     bool isLogged = false;
     bool isAcknowledged = false;  ///< The leader knows that the voter has the proposal on disk.
-    NodeId voter = {};            ///< Null if the slice is not aligned with a node.
-    bool operator==(const VoterPieSlice&) const = default;
+    bool isUnreachable = false;   ///< The voter is down, or a link between the voter and the leader is cut.
+    bool operator==(const TallyVoter&) const = default;
 };
+
+/// The quorum tally of a proposal.
 struct ProposalItem {
     trace::TxnRef txn;
     NodeId leader;
-    QString zxid;
     QString title;         ///< The zxid and state, such as "2:1 committed".
-    QString ackCountText;  ///< The ACKs that the leader has received, such as "3 of 5 ACKs".
-    std::vector<VoterPieSlice> slices;
-    bool hasQuorum = false;
+    QString ackCountText;  ///< The ACKs that the leader has received, such as "2 of 5 ACKs, 3 required".
+    std::vector<TallyVoter> voters;
     bool isCommitted = false;
     bool operator==(const ProposalItem&) const = default;
 };
@@ -93,6 +111,7 @@ struct TopologyScene {
     std::optional<ConnectivitySummary> connectivity;
     std::vector<LinkItem> links;
     std::vector<NodeItem> nodes;
+    /// At most one per partition side: the oldest uncommitted proposal of the newest leader, or else its last proposal.
     std::vector<ProposalItem> proposals;
     std::vector<ClientCard> cards;
     std::optional<PaxosScene> paxos;  ///< Set only for Paxos.
@@ -118,5 +137,10 @@ struct SceneInteractionState {
 /// Builds the scene at the displayed time. `requests` provides the contents of the client cards.
 TopologyScene buildScene(const TraceIndex& index, const ViewState& state, const SceneInteractionState& focus,
                          const RequestTracker& requests = {});
+
+/// Returns the path of the znode whose value the node cards show, or an empty string if nothing has been written.
+std::string displayedZnodePath(const TraceIndex& index, const ViewState& state);
+/// Sets the data of every node's card. Views that draw circles do not need the data.
+void addNodeCardData(TopologyScene& scene, const TraceIndex& index, const ViewState& state);
 
 }  // namespace qs::app

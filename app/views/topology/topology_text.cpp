@@ -41,9 +41,11 @@ QString TopologyText::proposalTitle(const ProposalState& p) {
 }
 
 QString TopologyText::ackCountLabel(const ProposalState& p, const Membership& membership) {
-    return tr("%1 of %2 ACKs")
-        .arg(p.durablyAckedBy().intersect(membership.voters).size())
-        .arg(membership.voters.size());
+    const int acks = p.durablyAckedBy().intersect(membership.voters).size();
+    const int voters = membership.voters.size();
+    // With weights or groups, a quorum has no fixed size.
+    if (!membership.weights.empty() || !membership.groups.empty()) return tr("%1 of %2 ACKs").arg(acks).arg(voters);
+    return tr("%1 of %2 ACKs, %3 required").arg(acks).arg(voters).arg(voters / 2 + 1);
 }
 
 QString TopologyText::diskFaultLabel(trace::DiskState diskFaultLabel) {
@@ -263,7 +265,7 @@ QString TopologyText::toolTip(const ProposalState& p, const TraceIndex& index) {
     } else if (index.membership().isQuorum(acked)) {
         lines << tr("Acknowledged by a quorum. Waiting for earlier proposals to commit.");
     } else {
-        lines << tr("No quorum yet. The proposal can still be lost.");
+        lines << tr("No quorum yet. The proposal can still be discarded.");
     }
     return lines.join(QLatin1Char('\n'));
 }

@@ -22,8 +22,8 @@ public:
     /// Returns a title such as "2:1 committed" or "2:1 proposed", or "close session" for a transaction that closes a
     /// session.
     static QString proposalTitle(const ProposalState& proposal);
-    /// Returns the number of ACKs that the leader has counted, such as "3 of 5 ACKs". More voters may have the proposal
-    /// on disk, but only ACKs count toward the commit.
+    /// Returns the number of ACKs that the leader has counted, such as "2 of 5 ACKs, 3 required". More voters may have
+    /// the proposal on disk, but only ACKs count toward the commit.
     static QString ackCountLabel(const ProposalState& proposal, const Membership& membership);
     /// Describes each of the node's disk, slowdown and clock faults.
     static QStringList nodeFaultLabels(const NodeState& node);

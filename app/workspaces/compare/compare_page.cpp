@@ -8,8 +8,8 @@
 #include <span>
 
 #include "app/model/store/command_sink.h"
+#include "app/ui/frame/control_bar.h"
 #include "app/ui/frame/playback_controls.h"
-#include "app/ui/frame/window_frame.h"
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
 #include "app/ui/widgets/builders.h"
@@ -31,10 +31,11 @@ namespace {
 constexpr int ComparePollMs = 50;
 constexpr std::size_t MaxListedLostWrites = 4;
 constexpr int ConclusionHeight = 28;
+constexpr int CompareTimelineHeight = 66;
 constexpr int MinHeightForDetails = 680;  ///< Minimum window height at which metric details are shown.
 constexpr int MinHeightForTimeBar = 640;  ///< Minimum window height at which presenter mode shows the time bar.
 constexpr int TimeMargin = 16;
-constexpr int TimelineGap = 24;  ///< Space between the playback controls and the timeline.
+constexpr int CompactHeightThreshold = 800;  ///< Shorter windows use compact panes.
 
 /// Returns the systems that a pane can show. Each system inherits the voters, seed, link delay and fsync time of
 /// `base`.
@@ -88,7 +89,8 @@ ComparePage::ComparePage(ComparisonSession& run, LiveStatus& live, QWidget* pare
     panes->setSpacing(1);  // leaves space for the separator line
     for (ComparePane* pane : m_panes)
         panes->addWidget(pane, 1);
-    vbox(this, NoMargins, {{panes, 1}, m_conclusion, m_caption, m_row, m_timeBar})->setSpacing(0);
+    vbox(this, NoMargins, {{panes, 1}, m_conclusion, m_caption, new ControlBar(m_playback, m_row), m_timeBar})
+        ->setSpacing(0);
     connect(m_row, &CompareButtonRow::startRequested, this, &ComparePage::start);
     connect(m_row, &CompareButtonRow::presetRequested, this, qOverload<FaultPreset>(&ComparePage::injectFault));
     connect(m_row, &CompareButtonRow::healRequested, this, &ComparePage::heal);
@@ -171,21 +173,20 @@ QWidget* ComparePage::createTimeBar() {
     out->setAutoFillBackground(true);
     addAction(m_pause);
     m_playback->clockLabel().setToolTip(tr("Virtual time, shared by both systems"));
-    auto* row = hbox(out, {TimeMargin, 3, 0, 3}, {m_playback, {m_timeline, 1}});
-    row->setSpacing(TimelineGap);
+    hbox(out, {TimeMargin, 0, 0, 0}, {{m_timeline, 1}});
     return out;
 }
 
 void ComparePage::updateHeights() {
-    const bool isCompact = window()->height() < scaled(WindowFrame::CompactHeightThreshold);
+    const bool isCompact = window()->height() < scaled(CompactHeightThreshold);
     for (ComparePane* pane : m_panes)
         pane->setLayoutMode(isCompact, m_isPresenting || window()->height() < scaled(MinHeightForDetails));
     m_conclusion->setFont(uiFont(FontSize::Body));
     m_conclusion->setFixedHeight(scaled(ConclusionHeight));
     m_timeBar->setVisible(!m_isPresenting || window()->height() >= scaled(MinHeightForTimeBar));
-    m_caption->setFixedHeight(scaled(isCompact ? CaptionBar::CompactHeight : CaptionBar::Height));
-    m_row->setFixedHeight(scaled(isCompact ? ButtonRow::CompactHeight : ButtonRow::Height));
-    m_timeBar->setFixedHeight(scaled(isCompact ? WindowFrame::CompactTimeBarHeight : WindowFrame::TimeBarHeight));
+    m_playback->setHidden(m_timeBar->isHidden());
+    m_caption->setFixedHeight(scaled(CaptionBar::Height));
+    m_timeBar->setFixedHeight(scaled(CompareTimelineHeight));
 }
 
 void ComparePage::setPresenterMode(bool on) {
@@ -355,7 +356,7 @@ void ComparePage::refresh() {
                                           {}});
     m_caption->setCaption(comparisonCaption(*m_displayedState, m_run.hasStarted,
                                             m_displayedState->now == m_eventAt ? m_event : QString()));
-    m_playback->showTime(m_displayedState->now.us, 1);
+    m_playback->showTime(m_displayedState->now.us);
 }
 
 void ComparePage::showEvent(QShowEvent* event) {

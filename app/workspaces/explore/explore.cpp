@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 
 #include "app/views/topology/topology_canvas.h"
+#include "app/workspaces/explore/explore_view.h"
 #include "app/workspaces/explore/paxos_button_row.h"
 #include "app/workspaces/explore/zab_button_row.h"
 
@@ -73,7 +74,9 @@ Workspace exploreWorkspace(const ViewContext& context, QuickWriteController& wri
         const auto fillMenu = [context, &proposing](QMenu& menu, NodeId node) {
             if (context.run.index.settings().paxosRules.proposers.contains(node)) proposing.fillMenu(menu, node);
         };
-        out.createView = [context, fillMenu] { return createTopologyView(context, fillMenu); };
+        out.createView = [context, fillMenu] {
+            return new ExploreView(context, createTopologyView(context, fillMenu));
+        };
         out.createButtonRow = [context, &proposing, challenge] {
             return new PaxosButtonRow(context, proposing, challenge);
         };
@@ -83,7 +86,7 @@ Workspace exploreWorkspace(const ViewContext& context, QuickWriteController& wri
             TopologyCanvas* view = createTopologyView(context, fillMenu);
             view->setClientMenuCallback(
                 [&writer](QMenu& menu, const SelectedClient& client) { writer.fillClientMenu(menu, client); });
-            return view;
+            return new ExploreView(context, view);
         };
         out.createButtonRow = [context, &writer] { return new ZabButtonRow(context, writer); };
     }

@@ -1,5 +1,5 @@
-// The Explore tab. Its topology view shows the ensemble's nodes, links, messages and clients. Its main buttons
-// (zab_button_row.h, paxos_button_row.h) write to the ensemble, inject faults and clear them.
+// The Explore tab. Its main view (explore_view.h) shows the ensemble's nodes, logs, messages and clients. Its main
+// buttons (zab_button_row.h, paxos_button_row.h) write to the ensemble, inject faults and clear them.
 #pragma once
 
 #include "app/model/run/view_context.h"

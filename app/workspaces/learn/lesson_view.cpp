@@ -20,13 +20,13 @@ LessonView::LessonView(const ViewContext& context, LessonState& lesson, const Le
     : m_context(context),
       m_lesson(lesson),
       m_hooks(hooks),
-      m_topologyView(static_cast<TopologyCanvas*>(hooks.createTopologyView())),
-      m_hint(new TaskHintOverlay(*m_topologyView)),
+      m_mainView(hooks.createMainView()),
+      m_hint(new TaskHintOverlay(*m_mainView->findChild<TopologyCanvas*>())),
       m_player(new QWidget) {
-    m_topologyView->setObjectName(QStringLiteral("lessonPicture"));
-    hbox(m_player, NoMargins, {{m_topologyView, 1}})->setSpacing(0);
+    m_mainView->findChild<TopologyCanvas*>()->setObjectName(QStringLiteral("lessonPicture"));
+    hbox(m_player, NoMargins, {{m_mainView, 1}})->setSpacing(0);
     addWidget(m_player);
-    setFocusProxy(m_topologyView);
+    setFocusProxy(m_mainView);
     connect(&m_lesson, &LessonState::changed, this, &LessonView::onLessonChanged);
     updatePanel();
     connect(&context.run.index, &TraceIndex::updated, this, &LessonView::showLock);
@@ -89,8 +89,8 @@ void LessonView::showLock() {
     QWidget* buttons = m_hooks.lockWorkspace.createButtonRow();
     buttons->setFixedHeight(scaled(ButtonRow::Height));
     vbox(m_lock, NoMargins, {{clients, 1}, buttons})->setSpacing(0);
-    delete m_player->layout()->replaceWidget(m_topologyView, m_lock);
-    m_topologyView->hide();
+    delete m_player->layout()->replaceWidget(m_mainView, m_lock);
+    m_mainView->hide();
     setFocusProxy(m_lock);
 }
 

@@ -10,7 +10,6 @@ namespace qs::app {
 
 class LessonPanel;
 class TaskHintOverlay;
-class TopologyCanvas;
 
 class LessonView : public QStackedWidget {
     Q_OBJECT
@@ -31,12 +30,12 @@ private:
     const ViewContext m_context;
     LessonState& m_lesson;
     const LearnHooks m_hooks;
-    TopologyCanvas* m_topologyView;
+    QWidget* m_mainView;
     TaskHintOverlay* m_hint;
     QWidget* m_player;
     LessonPanel* m_panel = nullptr;
     qreal m_fontScale = 0;  ///< The fontScale() for which the panel was created.
-    /// The lock view that replaces m_topologyView, or null if the clients share no lock.
+    /// The lock view that replaces m_mainView, or null if the clients share no lock.
     QWidget* m_lock = nullptr;
     QWidget* m_list = nullptr;
     /// The lesson's stage at the last call to onLessonChanged().

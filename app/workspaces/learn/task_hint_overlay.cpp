@@ -16,9 +16,9 @@ namespace qs::app {
 
 namespace {
 
-constexpr int RingRadius = 56;  ///< Radius of the highlight ring. Small enough not to overlap a node's labels.
-constexpr int HintHeight = 36;
-constexpr int LabelGap = 14;  ///< Space between the highlight ring and the hint label.
+constexpr int RingGap = 7;  ///< Space between a node and its highlight ring.
+constexpr int HintHeight = 30;
+constexpr int LabelGap = 8;  ///< Space between the highlight ring and the hint label.
 constexpr int HintPadding = 14;
 
 /// Returns the text of the node's context menu item that issues the command, or an empty string if there is none.
@@ -92,25 +92,27 @@ bool TaskHintOverlay::eventFilter(QObject* watched, QEvent* event) {
     return QWidget::eventFilter(watched, event);
 }
 
-qreal TaskHintOverlay::ringRadius() const {
-    return std::min<qreal>(scaled(RingRadius), 0.1 * height()) * m_topologyView.camera().scale;
+QRectF TaskHintOverlay::ringRect() const {
+    const qreal gap = scaled(RingGap);
+    return m_topologyView.nodeBounds(m_hint.node).adjusted(-gap, -gap, gap, gap);
 }
 
 /// Returns the rectangle of the hint label. The label goes above the highlight ring, because many nodes show their
-/// status below it. If the label would cover a client card there, it goes on another side.
+/// status below it. If the label would cover text there, it goes on another side.
 QRect TaskHintOverlay::labelRect() const {
     const QPointF center = m_topologyView.nodePosition(m_hint.node);
     const int wide =
         QFontMetrics(uiFont(FontSize::Body, true)).horizontalAdvance(m_hint.text) + 2 * scaled(HintPadding);
     const int high = scaled(HintHeight);
-    const qreal offset = ringRadius() + scaled(LabelGap);
+    const qreal offset = ringRect().height() / 2 + scaled(LabelGap);
+    const qreal aside = ringRect().width() / 2 + scaled(LabelGap);
     const qreal left = std::clamp(center.x() - wide / 2.0, 8.0, std::max(8.0, width() - wide - 8.0));
     const QPointF below(left, center.y() + offset);
-    for (const QPointF& corner : {QPointF(left, center.y() - offset - high), below,
-                                  QPointF(center.x() - offset - wide, center.y() - high / 2.0),
-                                  QPointF(center.x() + offset, center.y() - high / 2.0)}) {
+    for (const QPointF& corner :
+         {QPointF(left, center.y() - offset - high), below, QPointF(center.x() - aside - wide, center.y() - high / 2.0),
+          QPointF(center.x() + aside, center.y() - high / 2.0)}) {
         const QRect candidate(corner.toPoint(), QSize(wide, high));
-        if (rect().contains(candidate) && !m_topologyView.overlapsClientCard(candidate)) return candidate;
+        if (rect().contains(candidate) && !m_topologyView.overlapsText(candidate)) return candidate;
     }
     return {below.toPoint(), QSize(wide, high)};
 }
@@ -123,7 +125,10 @@ void TaskHintOverlay::paintEvent(QPaintEvent*) {
     m_paintedLabelRect = labelRect();
     m_topologyView.setOverlayRect(m_paintedLabelRect);
     p.setPen(QPen(theme.accent, 2.5));
-    p.drawEllipse(m_paintedCenter, ringRadius(), ringRadius());
+    const QRectF ring = ringRect();
+    const qreal radius =
+        ring.width() > ring.height() + 1 ? 2 * scaled(RingGap) : ring.height() / 2;  // a card or a circle
+    p.drawRoundedRect(ring, radius, radius);
     paintRoundedBox(p, m_paintedLabelRect, theme.accent, theme.accent);
     p.setFont(uiFont(FontSize::Body, true));
     p.setPen(theme.textOnAccent);

@@ -35,7 +35,7 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    qreal ringRadius() const;
+    QRectF ringRect() const;
     QRect labelRect() const;
 
     TopologyCanvas& m_topologyView;

@@ -17,7 +17,6 @@ using command::Recipe;
 
 namespace {
 
-constexpr int MaxPaddingReduction = 28;  ///< The maximum amount by which a button's padding can shrink, in pixels.
 constexpr int RowRefreshMs = 100;
 /// The client that deletes the naming service's znodes.
 constexpr const char* CleanupClientName = "mop";
@@ -58,11 +57,10 @@ void RecipeButtonRow::refresh() {
     const command::RunRecipe any = defaultRecipeCommand(m_shown->recipe);
     const QString reason =
         isExternal ? tr("These clients belong to another program.") : m_context.sink.disabledReason(any);
-    int remainingWidth = contentsRect().marginsRemoved(layout()->contentsMargins()).width() + layout()->spacing();
+    int remainingWidth = availableWidth() - 2 * layout()->contentsMargins().right();
     for (const RecipeAction& action : m_actions) {
         const bool isShown = action.recipe == m_shown->recipe;
-        if (isShown)
-            remainingWidth -= action.button->sizeHint().width() - scaled(MaxPaddingReduction) + layout()->spacing();
+        if (isShown) remainingWidth -= action.button->sizeHint().width() + layout()->spacing();
         // If the row is too narrow, hide the last buttons so that the first ones keep their labels. This happens next
         // to the lesson panel in presenter mode.
         action.button->setVisible(isShown && (remainingWidth >= 0 || !isVisible()));

@@ -33,8 +33,9 @@
 #include "app/ui/widgets/file_dialog.h"
 #include "app/ui/widgets/large_button.h"
 #include "app/views/faults/network_shapes.h"
+#include "app/views/history/sequence/sequence_diagram.h"
 #include "app/views/history/timeline/time_band.h"
-#include "app/views/history/timeline/timeline_view.h"
+#include "app/views/history/txn_log/log_grid.h"
 #include "app/views/playback/playback_controller.h"
 #include "engine/simulation/simulator/simulator.h"
 #include "tests/support/sliced_work.h"
@@ -401,19 +402,20 @@ private slots:
         m_window->resize(1280, 720);
         QTRY_COMPARE(m_window->size(), QSize(1280, 720));
         const auto* topology = m_window->findChild<QWidget*>(u"picture"_s);
-        const auto* timeline = m_window->findChild<TimelineView*>();
-        const auto* band = m_window->findChild<TimeBand*>();
-        QTRY_VERIFY2(topology->height() >= 450, qPrintable(QString::number(topology->height())));
-        QVERIFY(!timeline->isVisible());
-        const int bandHeight = band->height();
-        QTest::mouseDClick(m_window->findChild<TimeBand*>(), Qt::LeftButton, {}, {20, 20});
-        QTRY_VERIFY(timeline->isVisible());
-        QTRY_VERIFY(timeline->viewport()->height() >= LaneLayout::RulerHeight + 4 * LaneLayout::MinLaneSpacing);
-        QVERIFY(topology->height() >= 200);
-        QCOMPARE(band->height(), bandHeight);
+        const auto* sequence = m_window->findChild<SequenceDiagram*>();
+        const auto* log = m_window->findChild<LogGrid*>();
+        auto* band = m_window->findChild<TimeBand*>();
+        QTRY_VERIFY2(topology->height() >= 300, qPrintable(QString::number(topology->height())));
+        QVERIFY(log->isVisible() && !sequence->isVisible());
+        QCOMPARE(log->gridGeometry().maxScrollY(), 0);
+        QTRY_COMPARE(m_window->frame().height() - m_window->frame().body().geometry().bottom() - 1, 156);
+        QTest::mouseDClick(band, Qt::LeftButton, {}, {20, 20});
+        QTRY_VERIFY(sequence->isVisible() && !topology->isVisible());
+        QTRY_VERIFY(sequence->sequenceGeometry().rowsPerPage() >= 18);
         trigger(u"Ctrl+T"_s);
-        QTRY_VERIFY(!timeline->isVisible());
-        QTRY_VERIFY(topology->height() >= 450);
+        QTRY_VERIFY(!sequence->isVisible() && log->isVisible());
+        m_window->findChild<QAbstractButton*>(u"logTitle"_s)->click();
+        QTRY_VERIFY(!log->isVisible() && topology->height() >= 420);
     }
 
     void initialSizeFitsScreen() {
@@ -494,13 +496,13 @@ private slots:
         QApplication::processEvents();
         QVERIFY(panels.openPanels().isEmpty());
         const int topologyWidth = m_window->findChild<QWidget*>(u"picture"_s)->width();
-        click(u"logs"_s);
-        QCOMPARE(panels.openPanels(), QStringList{u"logs"_s});
+        click(u"faults"_s);
+        QCOMPARE(panels.openPanels(), QStringList{u"faults"_s});
         QVERIFY(m_window->findChild<QWidget*>(u"picture"_s)->width() < topologyWidth);
         click(u"inbox"_s);
         QCOMPARE(panels.openPanels(), QStringList{u"inbox"_s});
-        click(u"logs"_s, Qt::ShiftModifier);
-        QCOMPARE(panels.openPanels(), (QStringList{u"inbox"_s, u"logs"_s}));
+        click(u"faults"_s, Qt::ShiftModifier);
+        QCOMPARE(panels.openPanels(), (QStringList{u"inbox"_s, u"faults"_s}));
         click(u"inbox"_s);
         QCOMPARE(panels.openPanels(), QStringList{u"inbox"_s});
         panels.panel(u"inbox"_s)->findChild<QWidget*>(u"inbox"_s)->setFocus();
@@ -570,10 +572,10 @@ private slots:
     void twoPanelsShareTheHeightByNeed() {
         PanelColumn& panels = m_window->frame().panelColumn();
         m_window->resize(1280, 900);
-        panels.setOpenPanels({u"inbox"_s, u"logs"_s});
+        panels.setOpenPanels({u"inbox"_s, u"faults"_s});
         QApplication::processEvents();
-        const QWidget* logs = panels.panel(u"logs"_s);
-        QVERIFY(logs->parentWidget()->height() >= logs->minimumSizeHint().height());
+        const QWidget* faults = panels.panel(u"faults"_s);
+        QVERIFY(faults->parentWidget()->height() >= faults->minimumSizeHint().height());
     }
 
     /// The topology view zooms only while it is visible and no text field has focus.
@@ -637,11 +639,12 @@ private slots:
     /// A detached panel leaves the column. Clicking its rail button docks it again.
     void panelCanBeDetached() {
         PanelColumn& panels = m_window->frame().panelColumn();
-        openPanel(u"logs"_s);
-        QTest::mouseClick(m_window->findChild<QWidget*>(u"panel_logs"_s)->findChild<QAbstractButton*>(u"panelWindow"_s),
-                          Qt::LeftButton);
+        openPanel(u"faults"_s);
+        QTest::mouseClick(
+            m_window->findChild<QWidget*>(u"panel_faults"_s)->findChild<QAbstractButton*>(u"panelWindow"_s),
+            Qt::LeftButton);
         QVERIFY(panels.openPanels().isEmpty());
-        const QPointer<QWidget> detached = panels.panel(u"logs"_s)->window();
+        const QPointer<QWidget> detached = panels.panel(u"faults"_s)->window();
         QVERIFY(detached != m_window.get() && detached->isVisible());
         detached->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(detached));
@@ -649,12 +652,12 @@ private slots:
         QVERIFY(m_window->playbackController().speedSetting().paused);
         QVERIFY(detached->screen()->availableGeometry().contains(detached->frameGeometry()));
         QTest::keyClick(detached, Qt::Key_Escape);  // returns focus to the topology view
-        QVERIFY(panels.panel(u"logs"_s)->isVisible());
+        QVERIFY(panels.panel(u"faults"_s)->isVisible());
         detached->close();
-        QVERIFY(!panels.panel(u"logs"_s)->isVisible());
-        panels.toggle(u"logs"_s, false);
-        QCOMPARE(panels.panel(u"logs"_s)->window(), m_window.get());
-        QVERIFY(panels.panel(u"logs"_s)->isVisible());
+        QVERIFY(!panels.panel(u"faults"_s)->isVisible());
+        panels.toggle(u"faults"_s, false);
+        QCOMPARE(panels.panel(u"faults"_s)->window(), m_window.get());
+        QVERIFY(panels.panel(u"faults"_s)->isVisible());
     }
 
     void shortcutTogglesRecording() {
@@ -768,7 +771,7 @@ private slots:
     /// Presenter mode uses large fonts and keeps the controls below the topology view. Leaving it restores the geometry
     /// and font of every widget.
     void leavingPresenterModeRestoresLayout() {
-        openPanel(u"logs"_s);
+        openPanel(u"faults"_s);
         const auto state = [this] {
             for (int i = 0; i < 5; ++i)
                 QApplication::processEvents();

@@ -57,7 +57,7 @@ public:
     auto state() {
         const SpeedSettings& speed = m_live.speedSetting();
         return std::tuple(m_commands, speed.paused, speed.factor, speed.autoSlowMotion, m_live.isRecording(),
-                          m_run.index.isLive(), window.frame().diagramHeight(),
+                          m_run.index.isLive(), m_run.viewState.isSequenceDiagramShown(),
                           window.frame().panelColumn().openPanels());
     }
 

@@ -20,11 +20,9 @@ struct TimeBandGeometry {
     double toWidgetX(double position) const { return (position - scrollPosition) * fontScale(); }
     double toPosition(double x) const { return x / fontScale() + scrollPosition; }
     /// Returns the y coordinate of the center of the row of event marks.
-    double markCenterY() const { return size.height() * 0.24; }
+    double markCenterY() const { return scaled(14); }
     /// Returns the row of the leader bars.
-    QRectF barRowRect() const {
-        return {QPointF(0, std::round(size.height() * 0.52)), QSizeF(size.width(), scaled(20))};
-    }
+    QRectF barRowRect() const { return {QPointF(0, scaled(28)), QSizeF(size.width(), scaled(20))}; }
     /// Returns one of the two thin rows used for ballots and lock holders, whose bars may overlap. `lane` is 0 or 1.
     QRectF laneRect(int lane) const;
     /// Returns the right end of the bar.

@@ -5,8 +5,9 @@
 namespace qs::app {
 
 QRect GridGeometry::bodyRect() const {
-    return {metrics.rowHeaderWidth, metrics.headerHeight, std::max(0, viewport.width() - metrics.rowHeaderWidth),
-            std::max(0, viewport.height() - metrics.headerHeight - metrics.footerHeight)};
+    return {metrics.rowHeaderWidth, metrics.headerHeight,
+            std::max(0, viewport.width() - metrics.rowHeaderWidth - metrics.statusWidth),
+            std::max(0, viewport.height() - metrics.headerHeight)};
 }
 
 int GridGeometry::maxScrollX() const {

@@ -18,8 +18,8 @@ struct GridCell {
 /// Lengths that depend on the font, the zoom and the width of the view.
 struct GridMetrics {
     int rowHeaderWidth = 110;  ///< Width of the row headers, which show replica IDs and roles.
-    int headerHeight = 40;     ///< Height of the column headers, which show epochs and zxids.
-    int footerHeight = 24;     ///< Height of the legend.
+    int headerHeight = 40;     ///< Height of the column headers, which show epochs.
+    int statusWidth = 0;       ///< Width reserved on the right for the status of each row.
     int rowHeight = 26;
     int cellWidth = 84;
 };

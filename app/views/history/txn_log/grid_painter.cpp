@@ -1,48 +1,71 @@
 #include "app/views/history/txn_log/grid_painter.h"
 
+#include <QPainter>
+#include <QStaticText>
 #include <algorithm>
 
 #include "app/model/store/text.h"
+#include "app/model/store/txn_text.h"
 #include "app/model/text/role_text.h"
+#include "app/ui/style/fonts.h"
 #include "app/views/common/message_style.h"
-#include "app/views/history/txn_log/log_grid_text.h"
 
 namespace qs::app {
 
 namespace {
 
-constexpr int BandHeight = 3;  ///< Height of the band below the zxids that marks committed transactions.
-constexpr int EpochGap = 4;    ///< Padding on both sides of an epoch heading.
-/// Opacity of the transactions that create sessions. These transactions are dimmed because the user did not explicitly
-/// request them.
-constexpr qreal DimmedOpacity = 0.3;
+constexpr int CellPadding = 5;
+constexpr int MinLabeledCellWidth = 24;  ///< Narrower cells are plain bars.
+
+QStaticText plainStaticText(const QString& text, const QFont& font) {
+    QStaticText out(text);
+    out.setTextFormat(Qt::PlainText);
+    out.prepare({}, font);
+    return out;
+}
+
+/// In a narrow cell, the height of the bar tells the states apart.
+void paintCellBar(QPainter& p, CellState state, QRectF box, const Theme& theme) {
+    if (state == CellState::Truncated) box.adjust(0, box.height() * 0.4, 0, -box.height() * 0.4);
+    if (state < CellState::Committed) box.setTop(box.bottom() - box.height() * static_cast<int>(state) / 4);
+    p.fillRect(box, state == CellState::Committed   ? theme.commit
+                    : state == CellState::Truncated ? theme.statusError
+                                                    : theme.proposal);
+}
 
 }  // namespace
 
-void GridPainter::paintColumns(QPainter& p, CellGlyphs& glyphs) const {
-    p.fillRect(QRect({}, m_grid.viewport), m_theme.surface);
-    p.setClipRect(QRect(m_grid.bodyRect().x(), 0, m_grid.bodyRect().width(), m_grid.viewport.height()));
-    paintRows(p);
-    paintColumnHeaders(p);
-    p.setClipRect(m_grid.bodyRect());
-    paintCells(p, glyphs);
+QColor paintCellFrame(QPainter& p, CellState state, const QRectF& box, const Theme& theme) {
+    const bool isPending = state != CellState::Committed && state != CellState::Truncated;
+    const QColor color = isPending                       ? theme.proposal
+                         : state == CellState::Committed ? theme.statusOk
+                                                         : theme.statusError;
+    QPen outline(color, state == CellState::Truncated ? 1 : 1.3);
+    if (state == CellState::InFlight || state == CellState::Unsynced) outline.setDashPattern({3, 2});
+    p.setPen(state == CellState::Committed ? QPen(Qt::NoPen) : outline);
+    QColor fill = color;
+    fill.setAlpha(state == CellState::Committed ? 58 : state == CellState::Unsynced ? 44 : 0);
+    p.setBrush(fill.alpha() == 0 ? QBrush() : QBrush(fill));
+    p.drawRoundedRect(box, 3, 3);
+    if (state == CellState::Truncated) p.drawLine(QLineF(box.left(), box.center().y(), box.right(), box.center().y()));
+    return state == CellState::Committed ? theme.text : color;
 }
 
-/// Shades alternate epochs and draws the row separators.
-void GridPainter::paintRows(QPainter& p) const {
-    const QRect body = m_grid.bodyRect();
-    const auto [first, last] = m_grid.visibleColumns();
-    for (std::size_t column = first; column < last; ++column) {
-        if (m_index.tables().zxid(txnAt(column)).epoch().value % 2 != 0) continue;
-        const QRect cell = m_grid.cellRect({0, column});
-        p.fillRect(QRect(cell.x(), 0, cell.width(), body.y() + body.height()), m_theme.raisedSurface);
-    }
-    p.setPen(m_theme.gridLine);
-    for (std::size_t row = 0; row <= m_grid.rowCount; ++row) {
-        const int y = m_grid.cellRect({row, 0}).y();
-        if (y >= body.y()) p.drawLine(body.x(), y, m_grid.viewport.width(), y);
-    }
+void paintCommitMark(QPainter& p, const QRectF& cell, const Theme& theme) {
+    const QPointF top(cell.right(), cell.top() + 1);
+    p.fillRect(QRectF(top.x() - 1, top.y(), 2, cell.height() - 2), theme.text);
+    paintArrowhead(p, top + QPointF(0, 2.5), M_PI_2, 5, theme.text);
 }
+
+GridPainter::GridPainter(const TraceIndex& index, const TxnLogIndex& logIndex, const GridGeometry& grid,
+                         const Theme& theme)
+    : m_index(index),
+      m_logIndex(logIndex),
+      m_snapshot(index, logIndex),
+      m_grid(grid),
+      m_theme(theme),
+      m_font(uiFont(FontSize::Small)),
+      m_boldFont(uiFont(FontSize::Small, true)) {}
 
 std::vector<EpochHeader> GridPainter::epochHeaders() const {
     const QFontMetrics metrics(m_font);
@@ -52,148 +75,111 @@ std::vector<EpochHeader> GridPainter::epochHeaders() const {
     for (std::size_t begin = first, end = first; begin < last; begin = end) {
         while (end < last && epochAt(end) == epochAt(begin))
             ++end;
-        EpochHeader head{epochAt(begin),
-                         m_grid.headerRect(begin, end),
-                         {},
-                         m_logIndex.isKnownAt(txnAt(begin), m_index.shownState().seq())};
-        for (const QString& label : {tr("epoch %1").arg(head.epoch.value), QString::number(head.epoch.value)}) {
-            const int available =
-                end == m_logIndex.columns().size() ? m_grid.viewport.width() - head.rect.x() : head.rect.width();
-            if (metrics.horizontalAdvance(label) + 2 * EpochGap > available) continue;
-            head.label = label;
-            break;
-        }
+        if (!m_logIndex.isKnownAt(txnAt(begin), m_index.shownState().seq())) continue;
+        EpochHeader head{epochAt(begin), m_grid.headerRect(begin, end), {}};
+        QStringList labels{tr("Epoch %1").arg(head.epoch.value), QString::number(head.epoch.value)};
+        if (const std::uint64_t proposed = m_index.records().proposalSeqOf(txnAt(begin)))
+            labels.prepend(
+                tr("Epoch %1, led by node %2").arg(head.epoch.value).arg(m_index.records().at(proposed).node.value));
+        const int available =
+            end == m_logIndex.columns().size() ? m_grid.viewport.width() - head.rect.x() : head.rect.width();
+        const auto label = std::ranges::find_if(labels, [&](const QString& each) {
+            return metrics.horizontalAdvance(each) + 2 * CellPadding <= available;
+        });
+        if (label != labels.end()) head.label = *label;
         out.push_back(head);
     }
     return out;
 }
 
-/// Draws a separator at the start of each epoch, so that it is clear which columns a heading belongs to.
-void GridPainter::paintEpochs(QPainter& p) const {
-    const QFontMetrics metrics(m_font);
+void GridPainter::paintColumns(QPainter& p) const {
+    p.fillRect(QRect({}, m_grid.viewport), m_theme.surface);
+    p.setFont(m_font);
+    p.setPen(m_theme.mutedText);
     for (const EpochHeader& head : epochHeaders()) {
-        p.setPen(m_theme.border);
-        if (head.rect.x() > m_grid.bodyRect().x())
-            p.drawLine(head.rect.x(), 0, head.rect.x(), m_grid.bodyRect().y() + m_grid.bodyRect().height());
-        p.setPen(head.existsAtCursor ? m_theme.text : m_theme.downNode);
-        p.drawText(head.rect.x() + EpochGap, metrics.ascent() + 3, head.label);
+        p.drawText(head.rect.adjusted(3, 0, 0, -1), Qt::AlignVCenter | Qt::TextDontClip, head.label);
+        p.fillRect(QRect(head.rect.x() + 3, head.rect.bottom() - 1, std::max(0, head.rect.width() - 6), 1),
+                   m_theme.controlBorder);
     }
+    p.setClipRect(m_grid.bodyRect().adjusted(0, 0, CellPadding, 0));
+    p.setRenderHint(QPainter::Antialiasing);
+    const auto [first, last] = m_grid.visibleColumns();
+    for (std::size_t column = first; column < last; ++column)
+        paintColumn(p, column);
+    for (std::size_t row = 0; row < m_grid.rowCount; ++row)
+        if (const auto column = m_logIndex.columnOf(m_snapshot.node(row).lastCommittedTxn))
+            paintCommitMark(p, m_grid.cellRect({row, *column}), m_theme);
 }
 
-/// Paints the header: a row of epochs, a row with as many zxid counters as fit, and a band that marks committed
-/// transactions.
-void GridPainter::paintColumnHeaders(QPainter& p) const {
-    paintEpochs(p);
-    const QFontMetrics metrics(m_font);
-    const std::uint64_t seq = m_index.shownState().seq();
-    const int lineHeight = metrics.height() + 2;
-    const auto [first, last] = m_grid.visibleColumns();
-    int counterFree = m_grid.bodyRect().x();
-    for (std::size_t column = first; column < last; ++column) {
-        const trace::TxnRef txn = txnAt(column);
-        const Zxid zxid = m_index.tables().zxid(txn);
-        const QRect cell = m_grid.cellRect({0, column});
-        const bool known = m_logIndex.isKnownAt(txn, seq);
-        // Text is measured only where it may fit, because measuring is slow.
-        if (cell.center().x() >= counterFree) {
-            const QString counter = QString::number(zxid.counter());
-            const int width = metrics.horizontalAdvance(counter);
-            const int left = std::max(cell.center().x() - width / 2, m_grid.bodyRect().x());
-            if (left >= counterFree) {
-                p.setPen(!known ? m_theme.downNode : isDimmed(txn) ? m_theme.mutedText : m_theme.text);
-                p.drawText(left, lineHeight + metrics.ascent() + 2, counter);
-                counterFree = left + width + 8;
-            }
-        }
-        if (!known) continue;
-        const QRect band(cell.x() + (cell.width() > 8 ? 1 : 0), m_grid.metrics.headerHeight - BandHeight - 1,
-                         cell.width() - (cell.width() > 8 ? 2 : 0), BandHeight);
-        const bool committed = m_logIndex.commitRecordSeqOf(txn, seq) != 0;
-        p.fillRect(band, committed ? QBrush(m_theme.commit) : QBrush(m_theme.proposal, Qt::Dense5Pattern));
+/// All cells of a column have the same text, so the text is laid out once.
+void GridPainter::paintColumn(QPainter& p, std::size_t column) const {
+    const trace::TxnRef txn = txnAt(column);
+    const bool isLabeled = m_grid.metrics.cellWidth >= MinLabeledCellWidth;
+    QStaticText zxid;
+    QStaticText content;
+    int contentX = 0;
+    if (isLabeled) {
+        const int width = m_grid.metrics.cellWidth - 2 * CellPadding - 5;
+        const QFontMetrics bold(m_boldFont);
+        zxid =
+            plainStaticText(bold.elidedText(toQString(m_index.tables().zxid(txn)), Qt::ElideLeft, width), m_boldFont);
+        contentX = bold.horizontalAdvance(zxid.text()) + CellPadding;
+        if (width - contentX > MinLabeledCellWidth)
+            content =
+                plainStaticText(QFontMetrics(m_font).elidedText(TxnText::summarize(m_index.tables().txn(txn)->body),
+                                                                Qt::ElideMiddle, width - contentX),
+                                m_font);
     }
-}
-
-void GridPainter::paintCells(QPainter& p, CellGlyphs& glyphs) const {
-    const TxnLogIndex::CursorState cursorState = m_logIndex.stateAt(m_index.shownState().seq());
-    const auto [first, last] = m_grid.visibleColumns();
     for (std::size_t row = 0; row < m_grid.rowCount; ++row) {
-        for (std::size_t column = first; column < last; ++column) {
-            const EntryStatus mark = m_logIndex.entryStatus(cursorState, row, txnAt(column));
-            if (mark.stage == EntryStage::Absent) continue;
-            p.setOpacity(isDimmed(txnAt(column)) ? DimmedOpacity : 1);
-            p.drawPixmap(m_grid.cellRect({row, column}).topLeft(), glyphs.glyph(mark));
+        const CellState state = m_snapshot.cellState(row, txn);
+        if (state == CellState::Absent) continue;
+        const QRectF cell = m_grid.cellRect({row, column});
+        if (!isLabeled) {
+            paintCellBar(p, state, cell.adjusted(0, 2, -1, -2), m_theme);
+            continue;
         }
+        const QRectF box = cell.adjusted(3.5, 1.5, -3.5, -1.5);
+        p.setPen(paintCellFrame(p, state, box, m_theme));
+        p.setFont(m_boldFont);
+        const QPointF start(box.left() + CellPadding, box.center().y());
+        p.drawStaticText(start - QPointF(0, zxid.size().height() / 2), zxid);
+        p.setFont(m_font);
+        p.drawStaticText(start + QPointF(contentX, -content.size().height() / 2), content);
     }
-    p.setOpacity(1);
 }
 
 void GridPainter::paintCurrentCell(QPainter& p, GridCell current, bool hasFocus) const {
-    QColor shade = m_theme.accent;
-    shade.setAlpha(26);
-    const QRect cell = m_grid.cellRect(current);
-    p.fillRect(QRect(cell.x(), m_grid.bodyRect().y(), cell.width(), m_grid.contentHeight()), shade);
-    p.setRenderHint(QPainter::Antialiasing);
     p.setPen(QPen(m_theme.accent, hasFocus ? 2 : 1));
     p.setBrush(Qt::NoBrush);
-    p.drawRoundedRect(QRectF(cell).adjusted(1, 1.5, -1, -1.5), 4, 4);
-    p.setRenderHint(QPainter::Antialiasing, false);
+    p.drawRoundedRect(QRectF(m_grid.cellRect(current)).adjusted(1.5, 0.5, -1.5, -0.5), 4, 4);
 }
 
-void GridPainter::paintRowHeaders(QPainter& p, NodeId selected) const {
+void GridPainter::paintRowLabels(QPainter& p, NodeId selected) const {
     const QRect body = m_grid.bodyRect();
-    p.setClipRect(QRect(0, body.y(), body.x(), body.height()));
-    QFont bold = m_font;
-    bold.setBold(true);
+    p.setClipRect(QRect(0, body.y(), m_grid.viewport.width(), body.height()));
+    const int statusX = body.x() + std::min(body.width(), m_grid.contentWidth() - m_grid.scrollX) + 3 * CellPadding;
     for (std::size_t row = 0; row < m_grid.rowCount; ++row) {
-        const NodeState& node = m_index.node(m_logIndex.replicas()[row]);
+        const NodeState& node = m_snapshot.node(row);
         const QRect cell = m_grid.cellRect({row, 0});
         const QRect box(0, cell.y(), body.x(), cell.height());
         if (node.id == selected) p.fillRect(box, m_theme.selectionBackground);
-        p.setFont(bold);
-        p.setPen(m_theme.text);
-        p.drawText(box.adjusted(10, 0, 0, 0), Qt::AlignVCenter, QString::number(node.id.value));
+        const QColor color =
+            node.isFrozen ? m_theme.frozenNode : colorOf(node.isAlive ? node.zab.role : trace::Role::Down, m_theme);
+        const QRect badge(scaled(16), box.y() + 1, box.height() - 2, box.height() - 2);
+        paintNodeBadge(p, badge, QString::number(node.id.value), color, m_theme);
+        p.setFont(m_boldFont);
+        p.setPen(color);
+        p.drawText(box.adjusted(badge.right() + CellPadding + 2, 0, 0, 0), Qt::AlignVCenter | Qt::TextDontClip,
+                   roleText(node));
+        const QRect status(statusX, cell.y(), m_grid.viewport.width() - statusX, cell.height());
+        const QString text = m_snapshot.statusText(row);
         p.setFont(m_font);
-        const trace::Role role = node.isAlive ? node.zab.role : trace::Role::Down;
-        p.setPen(node.isFrozen ? m_theme.frozenNode : colorOf(role, m_theme));
-        p.drawText(box.adjusted(10 + p.fontMetrics().horizontalAdvance(QStringLiteral("63 ")), 0, 0, 0),
-                   Qt::AlignVCenter | Qt::TextDontClip, roleText(node));
+        p.setPen(m_theme.mutedText);
+        if (status.width() > scaled(100))
+            p.drawText(status, Qt::AlignVCenter | Qt::TextDontClip,
+                       p.fontMetrics().elidedText(text, Qt::ElideRight, status.width()));
     }
     p.setClipping(false);
-    paintCorner(p);
-    p.setPen(m_theme.border);
-    p.drawLine(body.x() - 1, 0, body.x() - 1, body.y() + body.height());
-}
-
-/// Labels the two header rows. The epoch row needs a label only if a heading has been shortened to a number.
-void GridPainter::paintCorner(QPainter& p) const {
-    const QFontMetrics metrics = p.fontMetrics();
-    const auto draw = [&](const QString& label, int baseline) {
-        p.drawText(m_grid.bodyRect().x() - 2 * EpochGap - metrics.horizontalAdvance(label), baseline, label);
-    };
-    const std::vector<EpochHeader> heads = epochHeaders();
-    const bool isBare = std::ranges::any_of(
-        heads, [](const EpochHeader& head) { return head.label == QString::number(head.epoch.value); });
-    p.setPen(m_theme.mutedText);
-    if (isBare) draw(tr("epoch"), metrics.ascent() + 3);
-    if (!heads.empty()) draw(tr("write"), metrics.height() + metrics.ascent() + 4);
-}
-
-void GridPainter::paintLegend(QPainter& p, const std::vector<QRect>& items) const {
-    const QRect foot(0, m_grid.viewport.height() - m_grid.metrics.footerHeight, m_grid.viewport.width(),
-                     m_grid.metrics.footerHeight);
-    p.fillRect(foot, m_theme.surface);
-    p.setPen(m_theme.gridLine);
-    p.drawLine(foot.topLeft(), foot.topRight());
-    p.setRenderHint(QPainter::Antialiasing);
-    for (std::size_t i = 0; i < items.size(); ++i) {
-        const auto step = static_cast<EntryStage>(i + static_cast<std::size_t>(EntryStage::Logged));
-        const QRect item = items[i].translated(foot.topLeft());
-        const EntryStatus mark{step, step != EntryStage::Logged && step != EntryStage::Removed};
-        CellGlyphs::paintShape(p, mark, QRectF(item.x(), item.center().y() - 6, 13, 13), m_theme);
-        p.setPen(m_theme.mutedText);
-        p.drawText(item.adjusted(LegendShapeWidth, 0, 0, 0), Qt::AlignVCenter | Qt::TextDontClip,
-                   LogGridText::stageName(step));
-    }
 }
 
 }  // namespace qs::app

@@ -1,12 +1,13 @@
 // Paints one frame of the log grid.
 #pragma once
 
-#include <QCoreApplication>
-#include <QPainter>
+#include <QFont>
 
-#include "app/model/history/trace_index.h"
-#include "app/views/history/txn_log/cell_glyphs.h"
+#include "app/ui/style/theme.h"
 #include "app/views/history/txn_log/grid_geometry.h"
+#include "app/views/history/txn_log/log_snapshot.h"
+
+class QPainter;
 
 namespace qs::app {
 
@@ -14,47 +15,40 @@ namespace qs::app {
 struct EpochHeader {
     Epoch epoch;
     QRect rect;
-    /// The heading text, such as "epoch 2". Shortened to "2" or left empty if space is tight. The last heading may
-    /// extend past its columns.
+    /// The heading text, such as "Epoch 2, led by node 3". Shortened or left empty if space is tight. The last heading
+    /// may extend past its columns.
     QString label;
-    bool existsAtCursor = false;  ///< Whether the epoch's first visible transaction existed at the displayed time.
 };
+
+/// Paints the fill and the outline that identify a cell's state, and returns the color for its text.
+QColor paintCellFrame(QPainter& p, CellState state, const QRectF& box, const Theme& theme);
+/// Paints the mark of a commit point along the right edge of `cell`.
+void paintCommitMark(QPainter& p, const QRectF& cell, const Theme& theme);
 
 class GridPainter {
     Q_DECLARE_TR_FUNCTIONS(GridPainter)
 public:
-    static constexpr int LegendShapeWidth = 18;
+    GridPainter(const TraceIndex& index, const TxnLogIndex& logIndex, const GridGeometry& grid, const Theme& theme);
 
-    GridPainter(const TraceIndex& index, const TxnLogIndex& logIndex, const GridGeometry& grid, const Theme& theme,
-                const QFont& font)
-        : m_index(index), m_logIndex(logIndex), m_grid(grid), m_theme(theme), m_font(font) {}
-
+    /// Returns the headings of the visible epochs that existed at the displayed time.
     std::vector<EpochHeader> epochHeaders() const;
-    /// Paints the background, the column headers and the cells, and leaves the painter clipped to the cells.
-    void paintColumns(QPainter& p, CellGlyphs& glyphs) const;
-    /// Frames the current cell and shades its column.
+    /// Paints the background, the epoch headings and the cells, and leaves the painter clipped to the cells.
+    void paintColumns(QPainter& p) const;
     void paintCurrentCell(QPainter& p, GridCell current, bool hasFocus) const;
-    /// Paints the ID and role of each replica to the left of its row.
-    void paintRowHeaders(QPainter& p, NodeId selected) const;
-    /// Paints the legend of transaction stages. `items` holds the rectangle of each stage, starting with
-    /// EntryStage::Logged, relative to the footer.
-    void paintLegend(QPainter& p, const std::vector<QRect>& items) const;
+    /// Paints the ID and role of each replica to the left of its row, and its status to the right.
+    void paintRowLabels(QPainter& p, NodeId selected) const;
 
 private:
-    /// Returns true for session creation, which is painted fainter than a write.
-    bool isDimmed(trace::TxnRef txn) const { return opensSession(txn, m_index.tables()); }
     trace::TxnRef txnAt(std::size_t column) const { return m_logIndex.columns()[column]; }
-    void paintRows(QPainter& p) const;
-    void paintEpochs(QPainter& p) const;
-    void paintColumnHeaders(QPainter& p) const;
-    void paintCells(QPainter& p, CellGlyphs& glyphs) const;
-    void paintCorner(QPainter& p) const;
+    void paintColumn(QPainter& p, std::size_t column) const;
 
     const TraceIndex& m_index;
     const TxnLogIndex& m_logIndex;
+    const LogSnapshot m_snapshot;
     const GridGeometry m_grid;
     const Theme& m_theme;
     const QFont m_font;
+    const QFont m_boldFont;
 };
 
 }  // namespace qs::app

@@ -5,7 +5,6 @@
 namespace qs::app {
 
 void HistoryBranches::extend(const trace::Tables& tables) {
-    m_positions.reserve(tables.txnCount());
     for (std::size_t i = m_positions.size(); i < tables.txnCount(); ++i) {
         const trace::TxnRef previous = tables.previous({static_cast<std::uint32_t>(i)});
         QS_CHECK(previous.index < i);

@@ -14,21 +14,17 @@
 
 #include "app/common/plain_text.h"
 #include "app/model/text/role_text.h"
+#include "app/ui/style/fonts.h"
 #include "app/views/history/txn_log/log_grid_text.h"
 
 namespace qs::app {
 
 namespace {
 
-/// Cell width in pixels for each zoom level. 0 means wide enough for the labels.
-constexpr std::array<int, 4> CellWidths{4, 10, 26, 0};
-
-constexpr int LegendMargin = 10;
-constexpr int LegendGap = 16;
-
-int roundedWidth(const QFontMetrics& metrics, const QString& text) {
-    return metrics.horizontalAdvance(text) + 24;
-}
+/// Cell width for each zoom level, in unscaled pixels: a bar, the zxid, and the zxid with short or long content.
+constexpr std::array<int, 4> CellWidths{6, 64, 150, 280};
+constexpr int RowStatusWidth = 210;
+constexpr int MinWidthForRowStatus = 800;
 
 }  // namespace
 
@@ -55,7 +51,6 @@ LogGrid::LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
         if (!m_state.cursor()) m_txn = {};
     });
     updateMetrics();
-    onUpdated();
 }
 
 void LogGrid::setTheme(const Theme& theme) {
@@ -66,11 +61,10 @@ void LogGrid::setTheme(const Theme& theme) {
 void LogGrid::paintEvent(QPaintEvent*) {
     const GridPainter painter = gridPainter();
     QPainter p(viewport());
-    painter.paintColumns(p, m_glyphs);
+    painter.paintColumns(p);
     if (const auto current = currentCell()) painter.paintCurrentCell(p, *current, hasFocus());
-    painter.paintRowHeaders(p, m_state.selectedNode());
-    painter.paintLegend(p, m_legend);
-    if (!m_logIndex.columns().empty()) return;
+    painter.paintRowLabels(p, m_state.selectedNode());
+    if (m_logIndex.columnCountAt(shownSeq()) > 0) return;
     p.setPen(m_theme.mutedText);
     constexpr int TextInset = 8;
     p.drawText(gridGeometry().bodyRect().adjusted(TextInset, 0, -TextInset, 0), Qt::AlignCenter | Qt::TextWordWrap,
@@ -89,48 +83,22 @@ GridGeometry LogGrid::gridGeometry() const {
 }
 
 void LogGrid::updateMetrics() {
-    const QFontMetrics metrics(font());
-    const int width = CellWidths[static_cast<std::size_t>(m_zoom)];
-    m_metrics.cellWidth = width != 0 ? width : CellGlyphs::labeledCellWidth(font());
-    m_metrics.rowHeight = metrics.height() + 10;
-    m_metrics.headerHeight = 2 * metrics.height() + 10;
+    const QFontMetrics metrics(uiFont(FontSize::Small, true));
+    m_metrics.cellWidth = scaled(CellWidths[static_cast<std::size_t>(m_zoom)]);
+    m_metrics.rowHeight = scaled(m_logIndex.replicas().size() > 6 ? 16 : 20);
+    m_metrics.headerHeight = scaled(19);
+    m_metrics.statusWidth = width() < scaled(MinWidthForRowStatus) ? 0 : scaled(RowStatusWidth);
     m_metrics.rowHeaderWidth = 0;
     for (const QString& role : allRoleLabels())
-        m_metrics.rowHeaderWidth =
-            std::max(m_metrics.rowHeaderWidth, roundedWidth(metrics, QStringLiteral("63  ") + role));
-    m_glyphs.reset(m_theme, font(), devicePixelRatioF(), {m_metrics.cellWidth, m_metrics.rowHeight});
-    updateLegendLayout();
+        m_metrics.rowHeaderWidth = std::max(m_metrics.rowHeaderWidth, metrics.horizontalAdvance(role) + scaled(46));
     updateScrollBars();
     updateGeometry();
     viewport()->update();
 }
 
-/// The minimum size fits three replica rows and a few cells.
-QSize LogGrid::minimumSizeHint() const {
-    const int rows = 3 * m_metrics.rowHeight;
-    const int height =
-        m_metrics.headerHeight + rows + m_metrics.footerHeight + horizontalScrollBar()->sizeHint().height();
-    return {m_metrics.rowHeaderWidth + rows, height};
-}
-
-/// Arranges the legend in equal-width columns, using as few rows as the view width allows.
-void LogGrid::updateLegendLayout() {
-    constexpr int Steps = static_cast<int>(EntryStage::Removed) - static_cast<int>(EntryStage::Logged) + 1;
-    const QFontMetrics metrics(font());
-    const int line = metrics.height() + 6;
-    int widest = 0;
-    for (int i = 0; i < Steps; ++i) {
-        const auto step = static_cast<EntryStage>(i + static_cast<int>(EntryStage::Logged));
-        widest = std::max(widest, metrics.horizontalAdvance(LogGridText::stageName(step)));
-    }
-    const int pitch = GridPainter::LegendShapeWidth + widest + LegendGap;
-    const int inLine = std::clamp((viewport()->width() - 2 * LegendMargin + LegendGap) / pitch, 1, Steps);
-    const int lines = (Steps + inLine - 1) / inLine;
-    const int columns = (Steps + lines - 1) / lines;
-    m_legend.clear();
-    for (int i = 0; i < Steps; ++i)
-        m_legend.emplace_back(LegendMargin + i % columns * pitch, 2 + i / columns * line, pitch - LegendGap, line);
-    m_metrics.footerHeight = 2 + lines * line + 2;
+int LogGrid::heightFor(std::size_t rows) const {
+    return m_metrics.headerHeight + static_cast<int>(rows) * m_metrics.rowHeight +
+           horizontalScrollBar()->sizeHint().height();
 }
 
 void LogGrid::updateScrollBars() {
@@ -173,8 +141,12 @@ void LogGrid::scrollContentsBy(int, int) {
 
 void LogGrid::resizeEvent(QResizeEvent* event) {
     QAbstractScrollArea::resizeEvent(event);
-    updateLegendLayout();
-    updateScrollBars();
+    updateMetrics();
+}
+
+void LogGrid::showEvent(QShowEvent* event) {
+    QAbstractScrollArea::showEvent(event);
+    onUpdated();
 }
 
 void LogGrid::changeEvent(QEvent* event) {
@@ -184,8 +156,12 @@ void LogGrid::changeEvent(QEvent* event) {
 
 // --- Cursor ---
 
+/// A hidden grid catches up when it is shown.
 void LogGrid::onUpdated() {
+    if (!isVisible()) return;
+    const std::uint64_t before = m_logIndex.lastActivitySeq();
     if (!m_logIndex.readNewRecords()) m_catchUpTimer.start();
+    if (m_logIndex.lastActivitySeq() == before) return;
     updateScrollBars();
     viewport()->update();
 }

@@ -1,5 +1,5 @@
 // Shows the transaction logs of all replicas at the cursor, with one row per replica and one column per transaction.
-// Only visible cells are painted, using cached glyphs, so painting does not slow down as the logs grow.
+// Only visible cells are painted, so painting does not slow down as the logs grow.
 #pragma once
 
 #include <QAbstractScrollArea>
@@ -8,7 +8,6 @@
 #include "app/model/history/trace_index.h"
 #include "app/model/store/view_state.h"
 #include "app/ui/style/theme.h"
-#include "app/views/history/txn_log/cell_glyphs.h"
 #include "app/views/history/txn_log/grid_painter.h"
 #include "app/views/history/txn_log/txn_log_index.h"
 
@@ -33,12 +32,14 @@ public:
     /// Returns the cell with keyboard focus, or nullopt if none has been selected.
     std::optional<GridCell> currentCell() const;
 
-    QSize sizeHint() const override { return {700, 200}; }
-    QSize minimumSizeHint() const override;
+    /// The preferred height fits all rows, and the minimum height fits one.
+    QSize sizeHint() const override { return {700, heightFor(m_logIndex.replicas().size())}; }
+    QSize minimumSizeHint() const override { return {m_metrics.rowHeaderWidth, heightFor(1)}; }
 
 protected:
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
+    void showEvent(QShowEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
     void mouseDoubleClickEvent(QMouseEvent* event) override;
     void wheelEvent(QWheelEvent* event) override;
@@ -55,7 +56,7 @@ private:
     void onCursorMoved();
     void syncSelection();
     void updateMetrics();
-    void updateLegendLayout();
+    int heightFor(std::size_t rows) const;
     void updateScrollBars();
     void followLatest();
     void setCurrent(GridCell cell);
@@ -69,17 +70,15 @@ private:
     std::uint64_t recordSeqOf(GridCell cell) const;
     trace::TxnRef txnAt(std::size_t column) const { return m_logIndex.columns()[column]; }
     std::uint64_t shownSeq() const { return m_index.shownState().seq(); }
-    GridPainter gridPainter() const { return {m_index, m_logIndex, gridGeometry(), m_theme, font()}; }
+    GridPainter gridPainter() const { return {m_index, m_logIndex, gridGeometry(), m_theme}; }
 
     const TraceIndex& m_index;
     ViewState& m_state;
     TxnLogIndex m_logIndex;
     QTimer m_catchUpTimer;  ///< Calls onUpdated() again while there are records left to index.
     Theme m_theme = lightTheme();
-    CellGlyphs m_glyphs;
+
     GridMetrics m_metrics;
-    /// The legend rectangle of each stage, starting with Logged, relative to the footer.
-    std::vector<QRect> m_legend;
     int m_zoom = 2;
     bool m_follow = true;
     std::size_t m_row = 0;

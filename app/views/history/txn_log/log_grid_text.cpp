@@ -8,26 +8,6 @@
 
 namespace qs::app {
 
-QString LogGridText::stageName(EntryStage stageName) {
-    switch (stageName) {
-        case EntryStage::Absent:
-            break;
-        case EntryStage::Logged:
-            return tr("logged");
-        case EntryStage::Durable:
-            return tr("durable");
-        case EntryStage::Acked:
-            return tr("acked");
-        case EntryStage::Committed:
-            return tr("committed");
-        case EntryStage::Applied:
-            return tr("applied");
-        case EntryStage::Removed:
-            return tr("removed");
-    }
-    return {};
-}
-
 QString LogGridText::title(trace::TxnRef txn) const {
     const tree::Txn& content = *m_records.tables().txn(txn);
     return tr("%1: %2").arg(toQString(content.zxid), TxnText::describe(content.body));

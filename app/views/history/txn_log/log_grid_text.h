@@ -1,4 +1,4 @@
-// Text for the log grid: the name of each stage, and the history of one transaction on one replica.
+// Text for the log grid: the history of one transaction on one replica.
 #pragma once
 
 #include <QCoreApplication>
@@ -12,9 +12,6 @@ namespace qs::app {
 class LogGridText {
     Q_DECLARE_TR_FUNCTIONS(LogGridText)
 public:
-    /// Returns the name of a stage, such as "logged" or "acked", or an empty string for Absent.
-    static QString stageName(EntryStage stageName);
-
     /// One event in a transaction's history, and the sequence number of its record.
     struct HistoryLine {
         QString text;

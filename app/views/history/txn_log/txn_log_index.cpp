@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/common/slow_motion.h"
 #include "app/model/store/time_slice.h"
 #include "engine/base/overload.h"
 
@@ -129,6 +130,8 @@ TxnRef TxnLogIndex::transactionOf(const trace::Record& r) const {
 // --- Applying records ---
 
 void TxnLogIndex::apply(const trace::Record& r) {
+    if (slow_motion::isHeartbeatOrTimerRecord(r)) return;
+    m_lastActivity = r.seq;
     const auto seq = static_cast<std::uint32_t>(r.seq);
     if (const auto* e = trace::as<trace::Proposed>(r)) {
         addColumn(e->txn, seq);

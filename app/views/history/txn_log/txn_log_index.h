@@ -52,6 +52,8 @@ public:
 
     /// Reads new records for at most a few milliseconds. Returns true if it has caught up.
     bool readNewRecords();
+    /// Returns the sequence number of the last record read, ignoring heartbeats and timers.
+    std::uint64_t lastActivitySeq() const { return m_lastActivity; }
 
     /// Returns the replicas in row order: voters first, then observers.
     const std::vector<NodeId>& replicas() const { return m_replicas; }
@@ -139,6 +141,7 @@ private:
     /// The sequence number of the record that committed each transaction, or 0. Indexed by TxnRef::index.
     std::vector<std::uint32_t> m_committed;
     std::uint64_t m_read = 0;
+    std::uint64_t m_lastActivity = 0;
 };
 
 }  // namespace qs::app

@@ -315,9 +315,9 @@ private slots:
         while (!inFlight())
             b.simulator.step(), b.observe();
         QVERIFY(!b.select(isPing));
-        b.view.setMessageKindShown(MessageKind::Ping, true);
+        b.view.setPingsShown(true);
         QVERIFY(b.select(isPing));
-        b.view.setMessageKindShown(MessageKind::Ping, false);
+        b.view.setPingsShown(false);
         b.executeCommand("hold PING all->all");
         QVERIFY(b.select(isPing));
     }

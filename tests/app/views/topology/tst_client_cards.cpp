@@ -99,6 +99,8 @@ private slots:
         const VirtualTime cutAt = Now - VirtualTime::ofMs(500);
         std::vector before{client("ada", Now - VirtualTime::ofMs(1000))};
         QCOMPARE(extractClientCards(before, {Now, false, {}, cutAt}, {}).at(0).responseText, u"written before cut"_s);
+        before = {client("ada", Now - VirtualTime::ofMs(1000))};
+        QVERIFY(extractClientCards(before, {Now, false, {}, cutAt}, {}).at(0).status == CardResponseStatus::Success);
         std::vector after{client("ada")};
         QCOMPARE(extractClientCards(after, {Now, false, {}, cutAt}, {}).at(0).responseText, u"written"_s);
     }
@@ -172,7 +174,7 @@ private slots:
         }
         const std::vector<QRectF> taken = boxesOf(layout);
         ClientCardPositions places;
-        placeCards(places, cards, layout, QRectF({}, size), taken);
+        placeCards(places, cards, layout, size, taken);
         QCOMPARE(places.size(), cards.size());
         for (const auto& [node, place] : places) {
             for (const QRectF& box : taken)
@@ -183,7 +185,7 @@ private slots:
         QVERIFY(!places.at(NodeId{1}).intersects(places.at(NodeId{2})));
         const ClientCardPositions before = places;
         cards.erase(cards.begin());
-        placeCards(places, cards, layout, QRectF({}, size), taken);
+        placeCards(places, cards, layout, size, taken);
         QCOMPARE(places.size(), std::size_t{1});
         QCOMPARE(places.at(NodeId{2}), before.at(NodeId{2}));
     }
@@ -202,7 +204,7 @@ private slots:
         ClientCard card;
         card.node = NodeId{1};
         ClientCardPositions places;
-        placeCards(places, {card}, layout, QRectF({}, size), taken);
+        placeCards(places, {card}, layout, size, taken);
         QVERIFY(gap.contains(places.at(NodeId{1})));
     }
 };

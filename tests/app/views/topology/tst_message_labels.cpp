@@ -1,12 +1,8 @@
-// Tests that message labels in the topology view overlap nothing and do not move while their message is in flight.
-#include <QImage>
-#include <QPainter>
+// Tests that the nodes, quorum tallies and message labels of the topology view do not overlap.
 #include <QTest>
-#include <algorithm>
-#include <map>
 
-#include "app/ui/style/fonts.h"
-#include "app/views/topology/message_layer.h"
+#include "app/views/topology/card_layout.h"
+#include "app/views/topology/message_card_layer.h"
 #include "app/views/topology/scene_painter.h"
 #include "tests/support/simulator_fixture.h"
 
@@ -14,93 +10,108 @@ namespace tst_message_labels {
 
 using namespace qs;
 using namespace qs::app;
-using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A simulator and its message layer, painted into an image of a given size.
-struct Fixture {
-    SimulatorFixture simulator;
-    TopologyLayout layout;
-    MessageLayer flights{simulator.index, simulator.view};
-    QImage image;
-    TopologyScene scene;
-    std::vector<QRectF> taken;
-
-    Fixture(int voters, QSize size)
-        : simulator(voters),
-          layout(computeLayout(simulator.index.membership(), {}, size)),
-          image(size, QImage::Format_ARGB32_Premultiplied) {
-        flights.reset(lightTheme(), uiFont(FontSize::Table), 1, 1);
-    }
-    const std::vector<LabelPlacer::PlacedLabel>& labels() {
-        scene = buildScene(simulator.index, simulator.view, {});
-        taken = occupiedBoxes(scene, layout);
-        QPainter p(&image);
-        flights.paint(p, {scene, layout, {}, simulator.index.now(), taken, {}, {}});
-        return flights.labels();
-    }
-    /// Returns the number of links with a labeled message in flight.
-    std::size_t labeledLinkCount() const {
-        std::set<DirectedLink> out;
-        for (const auto& [sent, flight] : simulator.index.inFlightMessages()) {
-            const bool hasLabel =
-                messageCategoryOf(flight.message.kind) != MessageCategory::Vote && !messageLabel(flight).isEmpty();
-            if (hasLabel && scene.visibleLinks.isMessageVisible(flight, simulator.view))
-                out.insert({flight.from, flight.message.to});
-        }
-        return out.size();
-    }
-};
+/// The size of the topology view above the transaction log, in windows of 1280x720, 1440x900 and 1920x1080 pixels.
+constexpr QSize CanvasSizes[] = {{1204, 310}, {1300, 470}, {1260, 480}};
 
 }  // namespace
 
 class TestMessageLabels : public QObject {
     Q_OBJECT
 private slots:
-    void labelsDoNotOverlapOrMove_data() {
+    void nodesAndTalliesStayOnTheirSide() {
+        for (const QSize size : {CanvasSizes[0], CanvasSizes[1], QSize(760, 310), QSize(1844, 900)}) {
+            for (int voters = 1; voters <= 9; ++voters) {
+                for (int observers = 0; observers <= 2; observers += 2) {
+                    for (int minority = 0; 2 * minority <= voters; ++minority) {
+                        const Membership membership = Membership::ofSize(voters, observers);
+                        std::vector<NodeSet> sides(minority == 0 ? 0 : 2);
+                        for (const NodeId node : membership.allMembers().nodes())
+                            if (minority > 0) sides[node.value <= minority ? 1 : 0].insert(node);
+                        const TopologyLayout layout = computeCardLayout(membership, sides, size);
+                        const QByteArray name = QStringLiteral("%1+%2 nodes, %3 cut off, %4 wide")
+                                                    .arg(voters)
+                                                    .arg(observers)
+                                                    .arg(minority)
+                                                    .arg(size.width())
+                                                    .toUtf8();
+                        for (const auto& [node, center] : layout.nodeCenters) {
+                            const QRectF area = usableArea(layout.sideOf(node), size, 1).adjusted(-1, -1, 1, 1);
+                            const QRectF tally = quorumTallyBox(layout, node);
+                            QVERIFY2(tally.isNull() || (area.contains(tally) && !overlapsAnyNode(layout, tally)), name);
+                            if (!layout.hasCards()) continue;
+                            QVERIFY2(area.contains(nodeRect(layout, node)), name);
+                            for (const auto& other : layout.nodeCenters)
+                                QVERIFY2(other.first == node ||
+                                             !nodeRect(layout, other.first).intersects(nodeRect(layout, node)),
+                                         name);
+                        }
+                    }
+                }
+            }
+        }
+    }
+
+    void commonEnsemblesGetCards() {
+        for (const QSize size : CanvasSizes) {
+            for (int voters = 1; voters <= 5; ++voters)
+                QVERIFY2(computeCardLayout(Membership::ofSize(voters, 0), {}, size).hasCards(),
+                         QByteArray::number(voters));
+            QVERIFY(computeCardLayout(Membership::ofSize(3, 0), {NodeSet(0b110), NodeSet(0b1000)}, size).hasCards());
+            QVERIFY(computeCardLayout(Membership::ofSize(5, 0), {NodeSet(0b1110), NodeSet(0b110000)}, size).hasCards());
+            QVERIFY(!computeCardLayout(Membership::ofSize(9, 0), {}, size).hasCards());
+        }
+    }
+
+    void labelsDoNotOverlap_data() {
         QTest::addColumn<int>("voters");
         QTest::addColumn<QSize>("size");
         for (const int voters : {3, 5, 9})
-            for (const QSize size : {QSize(1204, 456), QSize(1364, 600), QSize(1844, 780)})
+            for (const QSize size : CanvasSizes)
                 QTest::addRow("%d nodes, %d wide", voters, size.width()) << voters << size;
     }
-    void labelsDoNotOverlapOrMove() {
+    void labelsDoNotOverlap() {
         QFETCH(int, voters);
         QFETCH(QSize, size);
-        Fixture bench(voters, size);
-        bench.simulator.executeCommand("client ada at 1");
-        bench.simulator.pass(500);
-        std::map<DirectedLink, QRectF> before;
-        int shown = 0;
-        int missing = 0;
-        int moved = 0;
+        SimulatorFixture bench(voters);
+        const TopologyLayout layout = computeCardLayout(bench.index.membership(), {}, size);
+        MessageCardLayer messages(bench.index, bench.view);
+        bench.executeCommand("client ada at 1");
+        bench.pass(500);
+        int pills = 0;
+        int dotsDuringWrites = 0;
         for (const char* commandText : {"client ada: create /hello a", "client ada: set /hello b", "kill leader"}) {
-            bench.simulator.executeCommand(commandText);
-            const bool isWrite = commandText[0] == 'c';
+            bench.executeCommand(commandText);
             for (int ms = 0; ms < 400; ++ms) {
-                bench.simulator.pass(1);
-                const std::vector<LabelPlacer::PlacedLabel>& labels = bench.labels();
-                std::map<DirectedLink, QRectF> now;
-                for (const LabelPlacer::PlacedLabel& label : labels) {
-                    QVERIFY(!overlapsAnyNode(bench.layout, label.box));
-                    const auto covers = [&](const QRectF& box) { return box.intersects(label.box); };
-                    QVERIFY(std::ranges::none_of(bench.taken, covers));
-                    QVERIFY(std::ranges::count_if(labels, covers, &LabelPlacer::PlacedLabel::box) == 1);
-                    const auto last = before.find(label.link);
-                    moved += isWrite && last != before.end() && last->second.size() == label.box.size() &&
-                             last->second != label.box;
-                    now[label.link] = label.box;
+                bench.pass(1);
+                const TopologyScene scene = buildScene(bench.index, bench.view, {});
+                std::vector<QRectF> taken = occupiedBoxes(scene, layout);
+                messages.placeMessageCards(scene, layout, bench.index.now(), MessageCardLayer::MotionMode::Moving, 0,
+                                           taken);
+                std::ptrdiff_t represented = 0;
+                for (const MessageCardLayer::PlacedCard& card : messages.cards()) {
+                    represented += card.messageCount;
+                    if (card.text.isEmpty()) {
+                        dotsDuringWrites += commandText[0] == 'c';
+                        continue;
+                    }
+                    QVERIFY(!overlapsAnyNode(layout, card.box));
+                    QVERIFY(
+                        std::ranges::none_of(taken, [&card](const QRectF& box) { return box.intersects(card.box); }));
+                    taken.push_back(card.box);
+                    ++pills;
                 }
-                before = std::move(now);
-                shown += static_cast<int>(labels.size());
-                if (isWrite) missing += static_cast<int>(bench.labeledLinkCount() - labels.size());
+                QCOMPARE(represented, std::ranges::count_if(bench.index.inFlightMessages(), [&](const auto& each) {
+                             return scene.visibleLinks.isMessageVisible(each.second, bench.view);
+                         }));
             }
         }
-        QVERIFY(shown > 100);
-        if (voters == 9) return;  // not all labels fit
-        QCOMPARE(missing, 0);
-        QVERIFY(moved <= 1);
+        QVERIFY(pills > 100);
+        // With five nodes in the smallest window, the shortest link has space for only one pill.
+        const bool isCrowded = voters == 9 || (voters == 5 && size == CanvasSizes[0]);
+        if (!isCrowded) QCOMPARE(dotsDuringWrites, 0);
     }
 };
 

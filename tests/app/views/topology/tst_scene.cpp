@@ -1,13 +1,13 @@
 // Tests the scene of the topology view. A link is written as its two node IDs, joined by "x" if it is cut in both
 // directions, and by ">" or "<" if it is cut in one.
-#include <QFontMetricsF>
 #include <QTest>
 
 #include "app/model/run/run.h"
 #include "app/model/store/text.h"
-#include "app/ui/style/fonts.h"
+#include "app/views/topology/card_layout.h"
 #include "app/views/topology/scene_painter.h"
 #include "app/views/topology/topology_canvas.h"
+#include "tests/support/run_fixture.h"
 #include "tests/support/simulator_fixture.h"
 
 namespace tst_scene {
@@ -68,15 +68,15 @@ private slots:
         SimulatorFixture bench(3);
         const auto watch = [&bench](int millis) {
             std::set<MessageKind> seen;
-            std::size_t pies = 0;
+            std::size_t tallies = 0;
             for (int i = 0; i < millis; ++i) {
                 bench.pass(1);
                 const TopologyScene scene = buildScene(bench.index, bench.view, {});
-                pies = std::max(pies, scene.proposals.size());
+                tallies = std::max(tallies, scene.proposals.size());
                 for (const auto& [sent, flight] : bench.index.inFlightMessages())
                     if (scene.visibleLinks.isMessageVisible(flight, bench.view)) seen.insert(flight.message.kind);
             }
-            return std::pair(seen, pies);
+            return std::pair(seen, tallies);
         };
         bench.executeCommand("client ada at 1");
         const auto opening = watch(300);
@@ -155,64 +155,10 @@ private slots:
         const TopologyScene scene = buildScene(bench.index, bench.view, {});
         QCOMPARE(scene.proposals.size(), std::size_t{1});
         for (const QSizeF size : {QSizeF(1204, 456), QSizeF(1364, 600)}) {
-            const TopologyLayout layout = computeLayout(bench.index.membership(), {}, size);
+            const TopologyLayout layout = computeCardLayout(bench.index.membership(), {}, size);
             for (const QRectF& label : linkFaultBoxes(scene, layout))
-                QVERIFY(!label.intersects(proposalPieBoxes(layout, scene.proposals).front()));
+                QVERIFY(!label.intersects(layout.quorumTallyBoxes.at(NodeId{3})));
         }
-    }
-
-    /// Students read the pie chart as a map of the ensemble.
-    void slicesPointAtTheirVoters() {
-        for (const int voters : {3, 5}) {
-            const TopologyLayout layout = computeLayout(Membership::ofSize(voters, 0), {}, QSizeF(1204, 456));
-            for (int leader = 1; leader <= voters; ++leader) {
-                ProposalItem pie;
-                pie.leader = NodeId{static_cast<std::uint16_t>(leader)};
-                for (const auto& [node, center] : layout.nodeCenters)
-                    pie.slices.push_back({1, false, false, node});
-                const QPointF middle = proposalPieCenter(layout, {pie}, 0);
-                qreal angle = alignSlicesToVoters(pie.slices, middle, layout);
-                const qreal width = 2 * M_PI / voters;
-                for (const VoterPieSlice& slice : pie.slices) {
-                    const QPointF direction = layout.nodeCenters.at(slice.voter) - middle;
-                    const qreal off =
-                        std::remainder(std::atan2(direction.x(), -direction.y()) - angle - width / 2, 2 * M_PI);
-                    QVERIFY2(std::abs(off) < (voters == 3 ? width / 2 : width),
-                             qPrintable(
-                                 u"%1 of %2, leader %3: %4"_s.arg(slice.voter.value).arg(voters).arg(leader).arg(off)));
-                    angle += width;
-                }
-            }
-        }
-    }
-
-    /// An elided zxid keeps its last digits, which distinguish it from its neighbors.
-    void proposalTitleFitsBelowPie() {
-        const auto fits = [](const QString& text, qreal width) {
-            return QFontMetricsF(uiFont(FontSize::Table, true)).horizontalAdvance(text) <= width;
-        };
-        const TopologyLayout layout = computeLayout(Membership::ofSize(3, 0), {}, QSizeF(1204, 456));
-        std::vector<ProposalItem> pies;
-        QStringList titles;
-        for (const char* zxid : {"1:4294967291", "1:4294967292", "1:4294967293"}) {
-            ProposalItem pie;
-            pie.leader = NodeId{3};
-            pie.zxid = fromLatin1(zxid);
-            pie.title = pie.zxid + u" committed"_s;
-            pies.push_back(pie);
-        }
-        for (std::size_t i = 0; i < pies.size(); ++i) {
-            const qreal width = proposalPieBoxes(layout, pies)[i].width();
-            titles << proposalPieTitle(pies[i], false, width);
-            QVERIFY2(fits(titles.last(), width), qPrintable(titles.last()));
-            QVERIFY(titles.last().startsWith(u"1:"_s) && titles.last().endsWith(pies[i].zxid.last(2)));
-        }
-        QCOMPARE(titles.removeDuplicates(), 0);
-        const qreal alone = proposalPieBoxes(layout, {pies.front()}).front().width();
-        const QString title = proposalPieTitle(pies.front(), true, alone);
-        QVERIFY2(fits(title, alone) && title.endsWith(u"91 committed"_s), qPrintable(title));
-        pies.front().zxid = u"2:17"_s;
-        QCOMPARE(proposalPieTitle(pies.front(), false, alone), u"2:17"_s);
     }
 
     /// Closing a session is not a user's write. After a rejected write, it could be mistaken for that write.
@@ -299,35 +245,73 @@ private slots:
         }
     }
 
-    /// Each node already shows its vote, so votes in flight are labeled only while paused.
-    void movingVotesHaveNoLabels() {
-        SimulatorFixture bench(5);
-        TopologyCanvas canvas(bench.index, bench.view, bench);
-        canvas.resize(1300, 700);
-        bench.executeCommand("kill leader");
-        const auto votes = [&bench] {
-            return std::ranges::count_if(bench.index.inFlightMessages(), [](const auto& flight) {
-                return flight.second.message.kind == MessageKind::Notification;
-            });
+    /// A one-time watch is shown from the moment it is set until its notification is sent.
+    void clientCardShowsWatchAndNotification() {
+        RunFixture bench;
+        const auto cardAfter = [&bench](const std::string& command, int millis) {
+            bench.executeCommand(command);
+            bench.pass(millis);
+            const auto cards = buildScene(bench.run.index, bench.run.viewState, {}, bench.run.clients.requests).cards;
+            const auto card = std::ranges::find(cards, "ada", &ClientCard::clientName);
+            return card == cards.end() ? ClientCard() : *card;
         };
-        for (int i = 0; i < 100 && votes() < 8; ++i)
-            bench.pass(1);
-        QVERIFY(votes() >= 8);
-        const auto textPixels = [&canvas] {
-            const QImage image = canvas.grab().toImage();
-            int out = 0;
-            for (int y = 0; y < image.height(); ++y)
-                for (int x = 0; x < image.width(); ++x)
-                    out += image.pixelColor(x, y) == lightTheme().text;
-            return out;
+        bench.executeCommand("client ada at 1");
+        bench.executeCommand("client ben at 2");
+        QVERIFY(!cardAfter("client ben: create /config v1", 500).symbol.isWatching);
+        const ClientCard watching = cardAfter("client ada: get -w /config", 20'000);
+        QVERIFY(watching.symbol.isWatching && !watching.notification);
+        QCOMPARE(watching.responseText, u"watching /config"_s);
+        QVERIFY2(watching.requestText.endsWith(u"→ \"v1\""_s), qPrintable(watching.requestText));
+        const VirtualTime before = bench.run.index.now();
+        const ClientCard notified = cardAfter("client ben: set /config v2", 200);
+        QVERIFY(!notified.symbol.isWatching && notified.notification);
+        QCOMPARE(notified.responseText, u"NodeDataChanged /config"_s);
+        bench.run.index.seekToTime(before - VirtualTime::ofMs(1));
+        QCOMPARE(cardAfter("client ben: get /config", 0), watching);
+    }
+
+    void nodeCardsShowTheDisplayedZnode() {
+        SimulatorFixture bench(3);
+        const auto cards = [&bench] {
+            TopologyScene scene = buildScene(bench.index, bench.view, {});
+            addNodeCardData(scene, bench.index, bench.view);
+            QStringList out;
+            for (const NodeItem& node : scene.nodes)
+                out << u"%1 %2 %3=%4%5"_s.arg(node.data.fields[0].value, node.data.fields[1].value, node.data.path,
+                                              node.data.value, node.data.isValueNew ? u"!"_s : QString());
+            return out.join(u", "_s);
         };
-        const int moving = textPixels();
-        canvas.setPaused(true);
-        const int paused = textPixels();
-        bench.view.setMessageKindShown(MessageKind::Notification, false);
-        const int without = textPixels();
-        QCOMPARE(moving, without);
-        QVERIFY(paused > without);
+        bench.executeCommand("client ada at 3");
+        bench.executeCommand("client ada: create /a x");
+        bench.pass(300);
+        bench.executeCommand("hold COMMIT 3->1");
+        bench.executeCommand("client ada: create /b y");
+        bench.pass(300);
+        QCOMPARE(cards(), u"1:3 1:2 /b=, 1:3 1:3 /b=\"y\"!, 1:3 1:3 /b=\"y\"!"_s);
+        bench.view.selectZnode(u"/a"_s);
+        bench.executeCommand("kill 2");
+        QCOMPARE(cards(), u"1:3 1:2 /a=\"x\"!, 1:3 1:3 =, 1:3 1:3 /a=\"x\""_s);
+    }
+
+    void storeCardsShowDivergingValues() {
+        sim::SimulatorConfig config;
+        config.protocol = Protocol::Eventual;
+        SimulatorFixture bench(config);
+        const auto valuesAfter = [&bench](std::initializer_list<const char*> commands) {
+            for (const char* command : commands) {
+                bench.executeCommand(command);
+                bench.pass(3000);
+            }
+            TopologyScene scene = buildScene(bench.index, bench.view, {});
+            addNodeCardData(scene, bench.index, bench.view);
+            QString out;
+            for (const NodeItem& node : scene.nodes)
+                out += node.data.value;
+            return out.remove(u'"');
+        };
+        QCOMPARE(valuesAfter({"client ada at 1", "client ben at 3", "client ada: create /k a"}), u"aaa"_s);
+        QCOMPARE(valuesAfter({"cut 1,2<->3", "client ada: set /k b", "client ben: set /k c"}), u"bbc"_s);
+        QCOMPARE(valuesAfter({"heal all", "client ada: get /k"}), u"ccc"_s);
     }
 
     /// Votes that a LOOKING node sends over a cut link never arrive.

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "app/views/topology/card_layout.h"
 #include "app/views/topology/scene_painter.h"
 #include "app/views/topology/topology_canvas.h"
 #include "tests/support/batches.h"
@@ -69,7 +70,7 @@ struct Fixture {
         canvas.activateWindow();
         canvas.setFocus();
         if (!QTest::qWaitForWindowActive(&canvas)) qFatal("the window never became active");
-        layout = computeLayout(index.membership(), {}, canvas.size());
+        layout = computeCardLayout(index.membership(), {}, canvas.size());
     }
     std::uint64_t send(int from, int to, trace::MessageKind kind, int at, int arrives) {
         const auto zxid = Zxid::of(Epoch{1}, 5);
@@ -186,7 +187,7 @@ private slots:
                                              trace::LinkState::Cut});
         f.canvas.setReducedMotion(true);
         f.flush();
-        f.layout = computeLayout(f.index.membership(), {NodeSet(0b1100), NodeSet(0b10)}, f.canvas.size());
+        f.layout = computeCardLayout(f.index.membership(), {NodeSet(0b1100), NodeSet(0b10)}, f.canvas.size());
         menu = openMenu();
         QVERIFY(!find(menu, u"kill 1"_s));
         QVERIFY(find(menu, u"restart 1"_s));
@@ -194,16 +195,15 @@ private slots:
         menu->close();
     }
 
-    void menuOpensTransactionLog() {
+    void menuExpandsTransactionLog() {
         Fixture f;
-        QSignalSpy asked(&f.state, &ViewState::panelRequested);
+        f.state.setLogCollapsed(true);
         QContextMenuEvent event(QContextMenuEvent::Mouse, f.center(2), f.canvas.mapToGlobal(f.center(2)));
         QCoreApplication::sendEvent(&f.canvas, &event);
         auto* menu = f.canvas.findChild<QMenu*>();
         for (QAction* action : menu->actions())
             if (action->text() == u"Show transaction log"_s) action->trigger();
-        QCOMPARE(asked.size(), 1);
-        QCOMPARE(asked.first().first().toString(), u"logs"_s);
+        QVERIFY(!f.state.isLogCollapsed());
         QCOMPARE(f.state.selectedNode().value, 2);
         menu->close();
     }
@@ -263,7 +263,7 @@ private slots:
     void messagesDoNotCoverTheProposals() {
         Fixture f;
         f.canvas.resize(560, 380);  // small enough that the moving message's label could cover the proposal
-        f.layout = computeLayout(f.index.membership(), {}, f.canvas.size());
+        f.layout = computeCardLayout(f.index.membership(), {}, f.canvas.size());
         const auto zxid = Zxid::of(Epoch{1}, 5);
         f.batches.add({}, 3,
                       trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, NodeId{3}, Epoch{1}, {}});
@@ -271,13 +271,14 @@ private slots:
         f.flush();
         const TopologyScene scene = buildScene(f.index, f.state, {});
         QCOMPARE(scene.proposals.size(), 1U);
-        const QRect pies = proposalPieBoxes(f.layout, scene.proposals).front().toAlignedRect();
+        const QRect tally = quorumTallyBox(f.layout, NodeId{3}).toAlignedRect();
+        QVERIFY(!tally.isEmpty());
         f.send(3, 1, trace::MessageKind::Proposal, 10, 30);
         f.canvas.setTime(VirtualTime::ofMs(10));
-        const QImage bare = f.canvas.grab(pies).toImage();
+        const QImage bare = f.canvas.grab(tally).toImage();
         for (int ms = 11; ms < 30; ++ms) {
             f.canvas.setTime(VirtualTime::ofMs(ms));
-            QVERIFY2(f.canvas.grab(pies).toImage() == bare, qPrintable(QString::number(ms)));
+            QVERIFY2(f.canvas.grab(tally).toImage() == bare, qPrintable(QString::number(ms)));
         }
     }
 
@@ -285,6 +286,7 @@ private slots:
         Fixture f;
         const auto sent = f.send(1, 2, trace::MessageKind::Proposal, 10, 20);
         f.canvas.setTime(VirtualTime::ofMs(15));
+        f.canvas.grab();
         const QPoint at = f.canvas.pointOnLink({NodeId{1}, NodeId{2}}, 0.5).toPoint();
         QVERIFY(f.canvas.toolTipFor(at).contains(QStringLiteral("PROPOSAL 1:5")));
         QVERIFY(f.canvas.toolTipFor(at).contains(QStringLiteral("Arrives in 5 ms")));
@@ -301,7 +303,7 @@ private slots:
         const QPoint at = f.canvas.pointOnLink({NodeId{1}, NodeId{2}}, 0.5).toPoint();
         QCOMPARE(f.canvas.grab().toImage(), nothing);
         QVERIFY(!f.canvas.toolTipFor(at).contains(u"PING"_s));
-        f.state.setMessageKindShown(MessageKind::Ping, true);
+        f.state.setPingsShown(true);
         QVERIFY(f.canvas.grab().toImage() != nothing);
         QVERIFY(f.canvas.toolTipFor(at).contains(u"PING"_s));
     }
@@ -386,7 +388,7 @@ private slots:
         QCOMPARE(paintsIn(300), 0);
         bench.executeCommand("cut 5<->all");
         const TopologyLayout split =
-            computeLayout(bench.index.membership(), {NodeSet(0b1011110), NodeSet(0b100000)}, canvas.size());
+            computeCardLayout(bench.index.membership(), {NodeSet(0b1011110), NodeSet(0b100000)}, canvas.size());
         QTRY_COMPARE(canvas.nodePosition(NodeId{5}), split.nodeCenters.at(NodeId{5}));
         bench.pass(20'000);
         count.take();
@@ -406,7 +408,7 @@ private slots:
         canvas.grab();
         const QPointF whole = canvas.nodePosition(NodeId{5});
         const TopologyLayout split =
-            computeLayout(bench.index.membership(), {NodeSet(0b1110), NodeSet(0b110000)}, canvas.size());
+            computeCardLayout(bench.index.membership(), {NodeSet(0b1110), NodeSet(0b110000)}, canvas.size());
         const QPointF there = split.nodeCenters.at(NodeId{5});
         bench.executeCommand("cut 1,2,3<->4,5");
         QCOMPARE(canvas.nodePosition(NodeId{5}), whole);
@@ -416,18 +418,7 @@ private slots:
         QCOMPARE(canvas.nodePosition(NodeId{5}), whole);
     }
 
-    void showsArrowsOnlyWhilePaused() {
-        Fixture f;
-        f.send(1, 2, trace::MessageKind::Proposal, 10, 20);
-        f.canvas.setTime(VirtualTime::ofMs(15));
-        const QImage running = f.canvas.grab().toImage();
-        f.canvas.setPaused(true);
-        QVERIFY(f.canvas.grab().toImage() != running);
-        f.canvas.setPaused(false);
-        QCOMPARE(f.canvas.grab().toImage(), running);
-    }
-
-    void copiesViewAsTextAndImage() {
+    void cotallyViewAsTextAndImage() {
         Fixture f;
         f.send(1, 2, trace::MessageKind::Proposal, 10, 20);
         f.send(1, 3, trace::MessageKind::Ping, 10, 20);
@@ -447,7 +438,7 @@ private slots:
         trigger(u"copyPicture"_s);
         const QImage image = QApplication::clipboard()->image();
         QCOMPARE(image.size(), f.canvas.size());
-        QVERIFY(image.pixelColor(f.center(1)) != image.pixelColor(3, 3));
+        QVERIFY(image.pixelColor(f.center(1) - QPoint(0, 38)) != image.pixelColor(3, 3));  // the header of the card
     }
 
     /// The spotlight leaves the selected node or message as bright as it was, and darkens everything else.

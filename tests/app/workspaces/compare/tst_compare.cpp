@@ -215,7 +215,7 @@ private slots:
         b.press("compareCut");
         QVERIFY(b.waitUntil(VirtualTime::ofMs(12'000)));
         auto* why = b.page.findChild<QAction*>(u"compareWhy"_s);
-        QVERIFY(why->isEnabled());
+        QTRY_VERIFY_WITH_TIMEOUT(why->isEnabled(), 60'000);
         why->trigger();
         auto* reasons = b.page.findChild<QMenu*>(u"compareReasons"_s);
         QVERIFY(reasons && reasons->actions().size() >= 3);

@@ -129,12 +129,13 @@ private slots:
             if (!scene.proposals.empty())
                 since.emplace(scene.proposals.back().title + u", "_s + scene.proposals.back().ackCountText,
                               play.wallUs);
-            return since.contains(u"1:2 committed, 3 of 3 ACKs"_s);
+            return since.contains(u"1:2 committed, 3 of 3 ACKs, 2 required"_s);
         };
         play.secondsUntil(observe, [&b](const trace::Batch& batch) { b.run.append(batch); });
-        QVERIFY(since.contains(u"1:2 proposed, 1 of 3 ACKs"_s));
-        QVERIFY(since.contains(u"1:2 committed, 2 of 3 ACKs"_s));
-        const qint64 seen = since[u"1:2 committed, 3 of 3 ACKs"_s] - since[u"1:2 committed, 2 of 3 ACKs"_s];
+        QVERIFY(since.contains(u"1:2 proposed, 1 of 3 ACKs, 2 required"_s));
+        QVERIFY(since.contains(u"1:2 committed, 2 of 3 ACKs, 2 required"_s));
+        const qint64 seen =
+            since[u"1:2 committed, 3 of 3 ACKs, 2 required"_s] - since[u"1:2 committed, 2 of 3 ACKs, 2 required"_s];
         QVERIFY2(seen >= 1'000'000, qPrintable(QString::number(seen)));
     }
 
@@ -147,13 +148,13 @@ private slots:
             b.pass(1);
             const TopologyScene scene = b.scene();
             if (scene.proposals.empty()) continue;
-            const ProposalItem& pie = scene.proposals.back();
-            const auto acks = std::ranges::count_if(pie.slices, &VoterPieSlice::isAcknowledged);
-            QCOMPARE(pie.ackCountText, u"%1 of 5 ACKs"_s.arg(acks));
-            if (counters.isEmpty() || counters.last() != pie.ackCountText) counters << pie.ackCountText;
+            const ProposalItem& tally = scene.proposals.back();
+            const auto acks = std::ranges::count_if(tally.voters, &TallyVoter::isAcknowledged);
+            QCOMPARE(tally.ackCountText, u"%1 of 5 ACKs, 3 required"_s.arg(acks));
+            if (counters.isEmpty() || counters.last() != tally.ackCountText) counters << tally.ackCountText;
         }
         QVERIFY(counters.size() > 3 && std::ranges::is_sorted(counters));
-        QCOMPARE(counters.last(), u"5 of 5 ACKs"_s);
+        QCOMPARE(counters.last(), u"5 of 5 ACKs, 3 required"_s);
     }
 
     void statusDescribesActiveFaults() {

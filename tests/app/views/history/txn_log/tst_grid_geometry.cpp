@@ -10,7 +10,7 @@ namespace {
 
 GridGeometry grid(int scrollX = 0) {
     GridGeometry g;
-    g.metrics = {100, 40, 20, 25, 30};
+    g.metrics = {100, 40, 0, 25, 30};
     g.viewport = {700, 200};
     g.rowCount = 3;
     g.columnCount = 1'000'000;

@@ -97,33 +97,6 @@ private slots:
         QVERIFY(!f.state.cursor());
     }
 
-    /// Session creation is not a user's write. Next to a rejected write, it could be mistaken for that write.
-    void sessionCreationIsFainterThanWrite() {
-        Fixture f;
-        f.write();
-        trace::Batch batch;
-        tree::Txn opening;
-        opening.zxid = Zxid::of(f.epoch, 2);
-        opening.body = tree::CreateSessionTxn{4000};
-        batch.txns.push_back({std::make_shared<const tree::Txn>(opening), {1}});
-        f.index.append(batch);
-        const TxnRef txn{2};
-        f.batches.add(VirtualTime::ofMs(20), 1, trace::Proposed{txn, opening.zxid});
-        f.batches.add(VirtualTime::ofMs(20), 1, trace::TxnLogged{txn, opening.zxid});
-        f.batches.add(VirtualTime::ofMs(20), 1, trace::Persisted{trace::PersistedKind::Txn, {}, txn, opening.zxid});
-        f.flush();
-        const QImage image = f.grid.viewport()->grab().toImage();
-        const auto darkest = [&](std::size_t column) {
-            const QRect cell = f.grid.gridGeometry().cellRect({0, column});
-            int out = 255;
-            for (int x = cell.left() + 2; x < cell.right() - 2; ++x)
-                for (int y = cell.top() + 2; y < cell.bottom() - 2; ++y)
-                    out = std::min(out, qGray(image.pixel(x, y)));
-            return out;
-        };
-        QVERIFY2(darkest(1) > darkest(0) + 60, qPrintable(QString::number(darkest(1))));
-    }
-
     void followsLatestUnlessScrolledAway() {
         Fixture f;
         for (int i = 0; i < 80; ++i)
@@ -177,23 +150,13 @@ private slots:
         QCOMPARE(heads.size(), std::size_t{2});
         QCOMPARE(heads[0].rect.width(), 3);
         QVERIFY(heads[0].label.isEmpty());
-        QCOMPARE(heads[1].label, QStringLiteral("epoch 2"));
+        QCOMPARE(heads[1].label, QStringLiteral("Epoch 2, led by node 1"));
         QCOMPARE(heads[1].rect.x(), f.grid.gridGeometry().bodyRect().x() + 3);
         // After scrolling back so that more of epoch 1 is visible, each epoch has its own heading.
         const int half = f.grid.gridGeometry().bodyRect().width() / 2;
         f.grid.horizontalScrollBar()->setValue(40 * metrics.cellWidth - half);
-        QCOMPARE(f.grid.epochHeaders()[0].label, QStringLiteral("epoch 1"));
-        QCOMPARE(f.grid.epochHeaders()[1].label, QStringLiteral("epoch 2"));
-    }
-
-    void epochWithOneWriteHasFullHeading() {
-        Fixture f;
-        for (int i = 0; i < 3; ++i)
-            f.write();
-        f.epoch = Epoch{2};
-        f.counter = 0;
-        f.write();
-        QCOMPARE(f.grid.epochHeaders().back().label, QStringLiteral("epoch 2"));
+        QCOMPARE(f.grid.epochHeaders()[0].label, QStringLiteral("Epoch 1, led by node 1"));
+        QCOMPARE(f.grid.epochHeaders()[1].label, QStringLiteral("Epoch 2, led by node 1"));
     }
 
     void showsHistoricalState() {

@@ -1,0 +1,47 @@
+// The sequence diagram of a run. The row of the cursor is highlighted, and clicking a row moves the cursor there. While
+// the view is live and scrolled to the end, it follows new rows.
+#pragma once
+
+#include <QAbstractScrollArea>
+#include <QTimer>
+#include <optional>
+
+#include "app/model/store/view_state.h"
+#include "app/views/history/sequence/sequence_painter.h"
+
+namespace qs::app {
+
+class SequenceDiagram : public QAbstractScrollArea {
+    Q_OBJECT
+public:
+    SequenceDiagram(const TraceIndex& index, const ClientInfo& clients, ViewState& state, QWidget* parent = nullptr);
+
+    void setTheme(const Theme& theme);
+    const SequenceIndex& sequenceIndex() const { return *m_sequence; }
+    SequenceGeometry sequenceGeometry() const;
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+    void showEvent(QShowEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+    bool viewportEvent(QEvent* event) override;
+
+private:
+    void rebuild();
+    void readNewRecords();
+    void updateScrollBar();
+    void revealCursor();
+    void goToRow(std::size_t row);
+    std::optional<std::size_t> rowAt(QPointF point) const;
+
+    const TraceIndex& m_index;
+    const ClientInfo& m_clients;
+    ViewState& m_state;
+    std::optional<SequenceIndex> m_sequence;  ///< Always set. It is replaced when pings are shown or hidden.
+    QTimer m_catchUpTimer;                    ///< Calls readNewRecords() again while there are records left to index.
+    Theme m_theme = lightTheme();
+};
+
+}  // namespace qs::app

@@ -1,0 +1,185 @@
+#include "app/views/history/sequence/sequence_index.h"
+
+#include <algorithm>
+
+#include "app/model/store/time_slice.h"
+
+namespace qs::app {
+
+namespace {
+
+/// Rows that are at most this far apart belong to one burst.
+constexpr VirtualTime BurstGap = VirtualTime::ofMs(50);
+
+/// The events that always get a note, and that change neither a role nor the phase.
+using NotedEvents = trace::EventFamily<trace::NodeFrozen, trace::NodeThawed, trace::Committed, trace::SessionExpired,
+                                       trace::RequestAbandoned, trace::ValueProposed, trace::ValueChosen,
+                                       trace::ValueLearned, trace::VersionStored>;
+using ClientArrowEvents = trace::EventFamily<trace::ClientCall, trace::ClientReturn, trace::WatchFired>;
+
+template <class Family>
+bool isInEventFamily(const trace::Record& record) {
+    return std::visit([]<class E>(const E&) { return trace::InFamily<E, Family>; }, record.event);
+}
+
+}  // namespace
+
+SequenceIndex::SequenceIndex(const RecordStore& records, const trace::EnsembleSettings& settings, bool foldsPings)
+    : m_records(records), m_protocol(settings.protocol), m_foldsPings(foldsPings) {}
+
+bool SequenceIndex::readNewRecords() {
+    const TimeSlice slice;
+    while (m_read < m_records.size() && !slice.hasExpired())
+        apply(m_records.at(++m_read));
+    return m_read == m_records.size();
+}
+
+std::size_t SequenceIndex::rowCountAt(std::uint64_t seq) const {
+    return static_cast<std::size_t>(std::ranges::upper_bound(m_rows, seq, {}, &SequenceRow::seq) - m_rows.begin());
+}
+
+trace::Role SequenceIndex::roleOf(const SequenceRow& row, NodeId node) const {
+    const auto& roles = m_roles[row.rolesIndex];
+    const auto found = roles.find(node);
+    return found == roles.end() ? trace::Role::Down : found->second;
+}
+
+void SequenceIndex::apply(const trace::Record& r) {
+    using enum SequenceRow::Kind;
+    const bool isZab = m_protocol == Protocol::Zab;
+    if (const auto* sent = trace::as<trace::MessageSent>(r)) {
+        addMessage(r, *sent);
+    } else if (const auto* received = trace::as<trace::MessageReceived>(r)) {
+        endMessage(received->sent, r.seq);
+    } else if (const auto* dropped = trace::as<trace::MessageDropped>(r)) {
+        endMessage(dropped->sent, r.seq);
+    } else if (trace::as<trace::MessageHeld>(r) || trace::as<trace::MessageReleased>(r)) {
+        ++m_revision;
+    } else if (trace::as<trace::NodeStarted>(r)) {
+        setRole(r.node, isZab ? trace::Role::Looking : trace::Role::Following);
+        addRow(r.seq, Note, SequencePhase::None);
+    } else if (trace::as<trace::NodeKilled>(r)) {
+        setRole(r.node, trace::Role::Down);
+        addRow(r.seq, Note, SequencePhase::None);
+    } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
+        if (setRole(r.node, role->role)) addRow(r.seq, Note, SequencePhase::Election);
+    } else if (const auto* persisted = trace::as<trace::Persisted>(r)) {
+        const bool isEpoch = persisted->what == trace::PersistedKind::AcceptedEpoch ||
+                             persisted->what == trace::PersistedKind::CurrentEpoch;
+        if (!isEpoch) addRow(r.seq, Note, lastPhase());
+    } else if (trace::as<trace::LinkChanged>(r)) {
+        // One command changes many links.
+        const bool isSameCommand =
+            !m_rows.empty() && m_rows.back().kind == Network && m_records.at(m_rows.back().seq).cause == r.cause;
+        if (!isSameCommand) addRow(r.seq, Network, SequencePhase::None);
+    } else if (isInEventFamily<ClientArrowEvents>(r)) {
+        addRow(r.seq, Client, isZab ? SequencePhase::Broadcast : SequencePhase::None);
+    } else if (isInEventFamily<NotedEvents>(r)) {
+        addRow(r.seq, Note, lastPhase());
+    }
+}
+
+void SequenceIndex::addMessage(const trace::Record& r, const trace::MessageSent& message) {
+    const bool isPing = m_foldsPings && trace::isHeartbeat(message.kind);
+    if (isPing || (message.vote() && isRepeatedVote({r.node, message.to}, *message.vote()))) {
+        // During a burst of other messages, add to the previous fold instead of interrupting the burst.
+        const bool isLast = m_lastFold && *m_lastFold + 1 == m_rows.size();
+        if (!isLast && (!m_lastFold || r.at - m_records.at(m_rows.back().seq).at > BurstGap)) {
+            m_lastFold = m_rows.size();
+            addRow(r.seq, SequenceRow::Kind::Fold, lastPhase());
+        }
+        if (!isLast) ++m_revision;
+        SequenceRow& fold = m_rows[*m_lastFold];
+        ++(isPing ? fold.foldedPings : fold.foldedVotes);
+        return;
+    }
+    m_rowsInFlight[r.seq] = m_rows.size();
+    addRow(r.seq, SequenceRow::Kind::Message, phaseOf(message));
+}
+
+void SequenceIndex::endMessage(std::uint64_t sent, std::uint64_t seq) {
+    const auto row = m_rowsInFlight.find(sent);
+    if (row == m_rowsInFlight.end()) return;
+    m_rows[row->second].endSeq = seq;
+    m_rowsInFlight.erase(row);
+    ++m_revision;
+}
+
+SequenceRow& SequenceIndex::addRow(std::uint64_t seq, SequenceRow::Kind kind, SequencePhase phase) {
+    ++m_revision;
+    m_rows.push_back({seq, 0, 0, 0, static_cast<std::uint32_t>(m_roles.size() - 1), kind, phase});
+    return m_rows.back();
+}
+
+bool SequenceIndex::setRole(NodeId node, trace::Role role) {
+    std::map<NodeId, trace::Role> roles = m_roles.back();
+    if (std::exchange(roles[node], role) == role) return false;
+    m_roles.push_back(std::move(roles));
+    // A node that starts over needs the votes again, so they do not count as repetitions.
+    if (role == trace::Role::Looking)
+        std::erase_if(m_lastVotes,
+                      [node](const auto& each) { return each.first.first == node || each.first.second == node; });
+    return true;
+}
+
+bool SequenceIndex::isRepeatedVote(Link link, const trace::SentVote& vote) {
+    const auto [last, isFirst] = m_lastVotes.try_emplace(link, vote);
+    const trace::SentVote before = std::exchange(last->second, vote);
+    return !isFirst && before.voteFor == vote.voteFor && before.zxid == vote.zxid && before.round == vote.round &&
+           before.senderRole == vote.senderRole;
+}
+
+SequencePhase SequenceIndex::phaseOf(const trace::MessageSent& message) {
+    using enum MessageKind;
+    switch (message.kind) {
+        case Notification:
+            return SequencePhase::Election;
+        case FollowerInfo:
+        case ObserverInfo:
+        case LeaderInfo:
+        case AckEpoch:
+            return SequencePhase::Discovery;
+        case Diff:
+        case Trunc:
+        case Snap:
+            m_synchronizing.insert(message.to);
+            return SequencePhase::Synchronization;
+        case NewLeader:
+            m_synchronizing.erase(message.to);
+            return SequencePhase::Synchronization;
+        case SnapData:
+        case UpToDate:
+            return SequencePhase::Synchronization;
+        case Ack:  // The ACK of NEWLEADER has counter 0.
+            return message.zxid().counter() == 0 ? SequencePhase::Synchronization : SequencePhase::Broadcast;
+        case Proposal:
+        case Commit:
+        case Inform:
+            return m_synchronizing.contains(message.to) ? SequencePhase::Synchronization : SequencePhase::Broadcast;
+        case Request:
+        case Sync:
+        case Revalidate:
+            return SequencePhase::Broadcast;
+        case Prepare:
+        case Promise:
+            return SequencePhase::Prepare;
+        case Accept:
+        case Accepted:
+            return SequencePhase::Accept;
+        case Chosen:
+        case Ask:
+            return SequencePhase::Learn;
+        case Ping:
+        case Reject:
+        case End:
+        case Write:
+        case Kept:
+        case Read:
+        case Digest:
+        case List:
+            break;
+    }
+    return lastPhase();
+}
+
+}  // namespace qs::app

@@ -1,0 +1,88 @@
+// The rows of the sequence diagram, in trace order. Time is logical: every message and every notable event has one row.
+// Heartbeats and repeated votes are folded into rows that only count them.
+#pragma once
+
+#include <deque>
+#include <map>
+#include <optional>
+#include <unordered_map>
+#include <vector>
+
+#include "app/model/store/projection.h"
+#include "app/model/store/record_store.h"
+#include "engine/trace/record/ensemble_settings.h"
+
+namespace qs::app {
+
+/// The phases of ZAB, followed by those of Paxos.
+enum class SequencePhase : std::uint8_t {
+    None,
+    Election,
+    Discovery,
+    Synchronization,
+    Broadcast,
+    Prepare,
+    Accept,
+    Learn
+};
+
+struct SequenceRow {
+    enum class Kind : std::uint8_t {
+        Message,  ///< A message between two nodes.
+        Client,   ///< A request, a response or a watch notification.
+        Note,     ///< An event on one node, or a client that abandons a request.
+        Network,  ///< A command that cuts or heals links.
+        Fold,     ///< The heartbeats and repeated votes up to the next fold.
+    };
+
+    std::uint64_t seq = 0;     ///< The row's record. For a fold, the first message.
+    std::uint64_t endSeq = 0;  ///< The record in which the message was received or dropped, or 0.
+    std::uint32_t foldedPings = 0;
+    std::uint32_t foldedVotes = 0;
+    std::uint32_t rolesIndex = 0;  ///< See SequenceIndex::roleOf().
+    Kind kind = Kind::Message;
+    SequencePhase phase = SequencePhase::None;
+};
+
+class SequenceIndex final : private Projection {
+public:
+    /// If `foldsPings` is false, every heartbeat gets its own row.
+    SequenceIndex(const RecordStore& records, const trace::EnsembleSettings& settings, bool foldsPings);
+
+    /// Reads new records for at most a few milliseconds. Returns true if it has caught up.
+    bool readNewRecords();
+    const std::deque<SequenceRow>& rows() const { return m_rows; }
+    /// Returns the number of rows whose record is at or before `seq`.
+    std::size_t rowCountAt(std::uint64_t seq) const;
+    /// Returns the node's role after the row's record. A running node of a protocol without roles counts as a follower.
+    trace::Role roleOf(const SequenceRow& row, NodeId node) const;
+    /// Returns a number that changes whenever anything changes other than the counts of the last fold.
+    std::uint64_t revision() const { return m_revision; }
+
+private:
+    using Link = std::pair<NodeId, NodeId>;
+
+    void apply(const trace::Record& record) override;
+    void addMessage(const trace::Record& record, const trace::MessageSent& message);
+    void endMessage(std::uint64_t sent, std::uint64_t seq);
+    SequenceRow& addRow(std::uint64_t seq, SequenceRow::Kind kind, SequencePhase phase);
+    /// Returns true if the role has changed.
+    bool setRole(NodeId node, trace::Role role);
+    bool isRepeatedVote(Link link, const trace::SentVote& vote);
+    SequencePhase phaseOf(const trace::MessageSent& message);
+    SequencePhase lastPhase() const { return m_rows.empty() ? SequencePhase::None : m_rows.back().phase; }
+
+    const RecordStore& m_records;
+    const Protocol m_protocol;
+    const bool m_foldsPings;
+    std::deque<SequenceRow> m_rows;
+    std::vector<std::map<NodeId, trace::Role>> m_roles{1};          ///< The roles of all nodes after each change.
+    std::unordered_map<std::uint64_t, std::size_t> m_rowsInFlight;  ///< The row of each undelivered message, by seq.
+    std::optional<std::size_t> m_lastFold;                          ///< The row of the newest fold.
+    std::map<Link, trace::SentVote> m_lastVotes;
+    NodeSet m_synchronizing;  ///< The nodes to which a leader has sent DIFF, TRUNC or SNAP, but no NEWLEADER yet.
+    std::uint64_t m_read = 0;
+    std::uint64_t m_revision = 0;
+};
+
+}  // namespace qs::app

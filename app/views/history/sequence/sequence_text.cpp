@@ -1,0 +1,147 @@
+#include "app/views/history/sequence/sequence_text.h"
+
+#include <climits>
+
+#include "app/common/plain_text.h"
+#include "app/model/store/text.h"
+#include "app/model/store/txn_text.h"
+#include "app/model/text/paxos_text.h"
+#include "app/model/text/record_text.h"
+
+namespace qs::app {
+
+SequenceRowContent SequenceText::contentOf(const SequenceRow& row) const {
+    const RecordStore& records = m_index.records();
+    const trace::Record& record = records.at(row.seq);
+    switch (row.kind) {
+        case SequenceRow::Kind::Message:
+            return messageContent(row);
+        case SequenceRow::Kind::Client:
+            return clientContent(record);
+        case SequenceRow::Kind::Fold:
+            return {{}, {}, {}, foldText(row)};
+        case SequenceRow::Kind::Network:
+            if (const auto* command =
+                    record.cause ? trace::as<trace::CommandIssued>(records.at(record.cause)) : nullptr)
+                return {{}, {}, {}, toQString(m_index.tables().text(command->text))};
+            break;
+        case SequenceRow::Kind::Note:
+            break;
+    }
+    return {record.node, {}, {}, RecordText::describe(record, m_index.tables(), &m_clients)};
+}
+
+SequenceRowContent SequenceText::messageContent(const SequenceRow& row) const {
+    using enum SequenceRowContent::Delivery;
+    const trace::Record& record = m_index.records().at(row.seq);
+    const auto& message = std::get<trace::MessageSent>(record.event);
+    SequenceRowContent out{record.node, message.to, messageName(message.kind), messageDetail(message),
+                           messageCategoryOf(message.kind)};
+    const ClusterState& state = row.seq <= m_index.shownState().seq() ? m_index.shownState() : m_index.liveState();
+    if (const auto flight = state.inFlightMessages().find(row.seq); flight != state.inFlightMessages().end()) {
+        out.delivery = flight->second.isBlocked ? Blocked : InFlight;
+    } else if (row.endSeq != 0 && trace::as<trace::MessageDropped>(m_index.records().at(row.endSeq))) {
+        out.delivery = Lost;
+    }
+    if (out.delivery == Delivered || out.delivery == InFlight) return out;
+    // A stub does not reach its receiver, so the label names the receiver.
+    const QString pattern = out.delivery == Lost ? tr("%1 to %2, lost") : tr("%1 to %2, blocked");
+    out.detail = pattern.arg(out.detail, nodeDisplayName(message.to, m_index.tables())).trimmed();
+    return out;
+}
+
+QString SequenceText::messageDetail(const trace::MessageSent& message) const {
+    const trace::Tables& tables = m_index.tables();
+    const QString brief = messageLabel(message).mid(messageName(message.kind).size()).trimmed();
+    if (const trace::SentVote* vote = message.vote(); vote && vote->voteFor)
+        return tr("for node %1, zxid %2").arg(toQString(vote->voteFor), toQString(vote->zxid));
+    if (const trace::SentBallot* ballot = message.ballot(); ballot && ballot->value.index != 0)
+        return QStringLiteral("%1 \"%2\"").arg(brief, abbreviated(toQString(tables.text(ballot->value))));
+    if (message.txn()) return brief + u' ' + TxnText::summarize(tables.txn(message.txn())->body);
+    const trace::SentPacket* packet = message.packet();
+    if (!packet) return brief;
+    if (message.kind == MessageKind::FollowerInfo || message.kind == MessageKind::ObserverInfo)
+        return tr("accepted epoch %1").arg(packet->zxid.epoch().value);
+    if (message.kind == MessageKind::LeaderInfo) return tr("new epoch %1").arg(packet->zxid.epoch().value);
+    if (message.kind == MessageKind::AckEpoch) return tr("last zxid %1").arg(toQString(packet->zxid));
+    return message.kind == MessageKind::End ? tr("(connection closed)") : brief;
+}
+
+SequenceRowContent SequenceText::clientContent(const trace::Record& record) const {
+    const auto pathOf = [this](trace::TextRef path) { return TxnText::elidedPath(m_index.tables().text(path)); };
+    const auto nameOf = [this](SessionId session) { return shortSessionName(session, m_clients.requests); };
+    if (const auto* call = trace::as<trace::ClientCall>(record))
+        return {{},
+                record.node,
+                toQString(trace::opcodeName(call->opcode)),
+                tr("%1 from %2").arg(pathOf(call->path), nameOf(call->session)).trimmed()};
+    if (const auto* fired = trace::as<trace::WatchFired>(record))
+        return {record.node,
+                {},
+                fromLatin1(toString(fired->type)),
+                tr("%1 to %2").arg(pathOf(fired->path), nameOf(fired->session))};
+    const auto& response = std::get<trace::ClientReturn>(record.event);
+    const QString result = response.error == tree::ErrorCode::Ok ? QStringLiteral("OK") : toQString(response.error);
+    return {record.node, {}, result, tr("%1 to %2").arg(toQString(response.zxid), nameOf(response.session))};
+}
+
+QString SequenceText::foldText(const SequenceRow& row) {
+    const auto countOf = [](std::uint32_t count) { return static_cast<int>(std::min<std::uint32_t>(count, INT_MAX)); };
+    const QString pings = tr("%n ping(s)", nullptr, countOf(row.foldedPings));
+    const QString votes = tr("%n repeated vote(s)", nullptr, countOf(row.foldedVotes));
+    return row.foldedVotes == 0 ? pings : row.foldedPings == 0 ? votes : tr("%1 and %2").arg(pings, votes);
+}
+
+QString SequenceText::toolTip(const SequenceRow& row) const {
+    if (row.kind == SequenceRow::Kind::Fold) return foldText(row);
+    QStringList lines;
+    for (const std::uint64_t seq : {row.seq, row.endSeq})
+        if (seq != 0) lines << RecordText::describeLine(m_index.records().at(seq), m_index.tables(), &m_clients);
+    return lines.join(u'\n');
+}
+
+QString SequenceText::phaseName(SequencePhase phase) {
+    switch (phase) {
+        case SequencePhase::None:
+            break;
+        case SequencePhase::Election:
+            return tr("Election");
+        case SequencePhase::Discovery:
+            return tr("Discovery");
+        case SequencePhase::Synchronization:
+            return tr("Synchronization");
+        case SequencePhase::Broadcast:
+            return tr("Broadcast");
+        case SequencePhase::Prepare:
+            return tr("Phase 1: prepare");
+        case SequencePhase::Accept:
+            return tr("Phase 2: accept");
+        case SequencePhase::Learn:
+            return tr("Learning");
+    }
+    return {};
+}
+
+QString SequenceText::phaseSummary(SequencePhase phase) {
+    switch (phase) {
+        case SequencePhase::None:
+            break;
+        case SequencePhase::Election:
+            return tr("Nodes vote for the most up-to-date log");
+        case SequencePhase::Discovery:
+            return tr("Followers accept the leader's epoch");
+        case SequencePhase::Synchronization:
+            return tr("Followers catch up with the leader");
+        case SequencePhase::Broadcast:
+            return tr("The leader orders all writes");
+        case SequencePhase::Prepare:
+            return tr("The proposer collects promises");
+        case SequencePhase::Accept:
+            return tr("Acceptors vote on a value");
+        case SequencePhase::Learn:
+            return tr("Nodes learn the chosen value");
+    }
+    return {};
+}
+
+}  // namespace qs::app

@@ -1,0 +1,47 @@
+// The content of a row of the sequence diagram at the displayed time.
+#pragma once
+
+#include <QCoreApplication>
+
+#include "app/model/clients/client_info.h"
+#include "app/model/history/trace_index.h"
+#include "app/views/common/message_style.h"
+#include "app/views/history/sequence/sequence_index.h"
+
+namespace qs::app {
+
+struct SequenceRowContent {
+    enum class Delivery { Delivered, InFlight, Blocked, Lost };
+
+    NodeId from;     ///< The sender, or the node of a note. Null for the lifeline of the clients.
+    NodeId to;       ///< The receiver. Null for the lifeline of the clients.
+    QString name;    ///< The message type or operation, such as "PROPOSAL". Empty unless the row is an arrow.
+    QString detail;  ///< The rest of the label, such as "1:4 /config=v2".
+    MessageCategory category = MessageCategory::Request;
+    Delivery delivery = Delivery::Delivered;
+};
+
+class SequenceText {
+    Q_DECLARE_TR_FUNCTIONS(SequenceText)
+public:
+    SequenceText(const TraceIndex& index, const ClientInfo& clients) : m_index(index), m_clients(clients) {}
+
+    /// A row after the cursor is described as it is at the end of the trace.
+    SequenceRowContent contentOf(const SequenceRow& row) const;
+    QString toolTip(const SequenceRow& row) const;
+    /// Returns the name of a phase, or an empty string for None.
+    static QString phaseName(SequencePhase phase);
+    /// Explains a phase in a few words.
+    static QString phaseSummary(SequencePhase phase);
+
+private:
+    SequenceRowContent messageContent(const SequenceRow& row) const;
+    SequenceRowContent clientContent(const trace::Record& record) const;
+    QString messageDetail(const trace::MessageSent& message) const;
+    static QString foldText(const SequenceRow& row);
+
+    const TraceIndex& m_index;
+    const ClientInfo& m_clients;
+};
+
+}  // namespace qs::app

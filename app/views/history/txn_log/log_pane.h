@@ -1,0 +1,29 @@
+// The transaction log below the topology: a title that collapses the log, a legend, and the grid.
+#pragma once
+
+#include <QWidget>
+
+#include "app/views/history/txn_log/log_grid.h"
+
+class QToolButton;
+
+namespace qs::app {
+
+class LogPane : public QWidget {
+    Q_OBJECT
+public:
+    LogPane(const TraceIndex& index, ViewState& state, QWidget* parent = nullptr);
+    void setTheme(const Theme& theme);
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    void paintLegend(QPainter& p, QRect area) const;
+
+    Theme m_theme = lightTheme();
+    QToolButton* m_title;
+    LogGrid* m_grid;
+};
+
+}  // namespace qs::app

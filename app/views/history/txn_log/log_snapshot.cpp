@@ -1,0 +1,74 @@
+#include "app/views/history/txn_log/log_snapshot.h"
+
+#include "app/model/store/text.h"
+#include "app/views/common/message_style.h"
+
+namespace qs::app {
+
+LogSnapshot::LogSnapshot(const TraceIndex& index, const TxnLogIndex& logIndex)
+    : m_index(index), m_logIndex(logIndex), m_cursor(logIndex.stateAt(index.shownState().seq())) {
+    using enum MessageKind;
+    for (const auto& [sent, flight] : index.inFlightMessages()) {
+        const trace::MessageSent& message = flight.message;
+        const MessageKind kind = message.kind;
+        const NodeId follower = kind == Ack ? flight.from : message.to;
+        if (!index.node(follower).isAlive) continue;
+        if (kind == Proposal || kind == Inform) m_inFlight.emplace(follower, message.txn());
+        Traffic& traffic = m_traffic[follower];
+        if (!traffic.synchronization && (kind == Diff || kind == Trunc || kind == Snap))
+            traffic.synchronization = &flight;
+        if (!traffic.broadcast && (kind == Proposal || kind == Inform || kind == Ack || kind == Commit))
+            traffic.broadcast = &flight;
+    }
+}
+
+QString LogSnapshot::stateName(CellState state) {
+    switch (state) {
+        case CellState::Absent:
+            break;
+        case CellState::InFlight:
+            return tr("In flight");
+        case CellState::Unsynced:
+            return tr("Awaiting fsync");
+        case CellState::Logged:
+            return tr("Logged");
+        case CellState::Committed:
+            return tr("Committed");
+        case CellState::Truncated:
+            return tr("Truncated");
+    }
+    return {};
+}
+
+CellState LogSnapshot::cellState(std::size_t row, trace::TxnRef txn) const {
+    // The index reads records in time slices, so it may not know the newest transactions yet.
+    if (!m_logIndex.columnOf(txn)) return CellState::Absent;
+    const NodeState& replica = node(row);
+    const EntryStatus status = m_logIndex.entryStatus(m_cursor, row, txn);
+    if (status.stage == EntryStage::Absent || status.stage == EntryStage::Removed) {
+        if (m_inFlight.contains({replica.id, txn})) return CellState::InFlight;
+        return status.stage == EntryStage::Removed ? CellState::Truncated : CellState::Absent;
+    }
+    if (m_index.tables().zxid(txn) <= m_index.tables().zxid(replica.lastCommittedTxn)) return CellState::Committed;
+    return status.isDurable ? CellState::Logged : CellState::Unsynced;
+}
+
+QString LogSnapshot::statusText(std::size_t row) const {
+    const NodeState& replica = node(row);
+    const auto describe = [](const InFlightMessage& flight) {
+        return (flight.isBlocked ? tr("%1 is blocked") : tr("%1 in flight")).arg(messageLabel(flight.message));
+    };
+    const auto found = m_traffic.find(replica.id);
+    const Traffic traffic = found == m_traffic.end() ? Traffic() : found->second;
+    if (traffic.synchronization) return describe(*traffic.synchronization);
+    const QString last = toQString(m_index.tables().zxid(replica.lastLoggedTxn));
+    const CellState tail = cellState(row, replica.lastLoggedTxn);
+    if (replica.isAlive && tail == CellState::Unsynced) return tr("Syncing %1 to disk").arg(last);
+    if (traffic.broadcast) return describe(*traffic.broadcast);
+    if (m_index.shownState().zab().uncommittedProposalCount(replica.id) > 0) return tr("Waiting for a quorum of ACKs");
+    const bool isUncommitted =
+        tail == CellState::Logged && m_logIndex.commitRecordSeqOf(replica.lastLoggedTxn, m_cursor.seq) == 0;
+    return isUncommitted ? tr("%1 is not committed").arg(last) : QString();
+}
+
+}  // namespace qs::app

@@ -1,0 +1,50 @@
+// What the transaction log shows at the cursor: the state of each cell, and a status line for each node. The commit
+// point comes from the same NodeState as the node cards, and the messages in flight are those that the topology draws.
+#pragma once
+
+#include <QCoreApplication>
+#include <set>
+
+#include "app/model/history/trace_index.h"
+#include "app/views/history/txn_log/txn_log_index.h"
+
+namespace qs::app {
+
+enum class CellState : std::uint8_t {
+    Absent,
+    InFlight,   ///< A PROPOSAL or INFORM is carrying the transaction to the node.
+    Unsynced,   ///< Appended to the log, but not on disk yet.
+    Logged,     ///< On disk. The node has not seen the transaction committed.
+    Committed,  ///< At or before the node's commit point.
+    Truncated,  ///< Removed by a truncation, a snapshot, a crash or a disk failure.
+};
+
+class LogSnapshot {
+    Q_DECLARE_TR_FUNCTIONS(LogSnapshot)
+public:
+    /// The snapshot is valid until the next batch or seek.
+    LogSnapshot(const TraceIndex& index, const TxnLogIndex& logIndex);
+
+    /// Returns the name of a state in the legend, or an empty string for Absent.
+    static QString stateName(CellState state);
+
+    const NodeState& node(std::size_t row) const { return m_index.node(m_logIndex.replicas()[row]); }
+    CellState cellState(std::size_t row, trace::TxnRef txn) const;
+    /// Describes what the node's log is waiting for, such as "PROPOSAL 1:3 in flight". May be empty.
+    QString statusText(std::size_t row) const;
+
+private:
+    /// The oldest messages in flight that concern one node's log. Each may be null.
+    struct Traffic {
+        const InFlightMessage* synchronization = nullptr;
+        const InFlightMessage* broadcast = nullptr;
+    };
+
+    const TraceIndex& m_index;
+    const TxnLogIndex& m_logIndex;
+    const TxnLogIndex::CursorState m_cursor;
+    std::set<std::pair<NodeId, trace::TxnRef>> m_inFlight;
+    std::map<NodeId, Traffic> m_traffic;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,22 @@
+// The layout of the main topology view for ZAB and the AP store. Nodes are cards if there is enough space, and circles
+// otherwise. As in topology_layout.h, positions depend only on node IDs.
+#pragma once
+
+#include "app/views/topology/topology_layout.h"
+
+namespace qs::app {
+
+// The following lengths are in pixels at a font scale of 1.
+constexpr qreal NodeCardHeight = 84;
+constexpr qreal ClientCardHeight = 66;
+
+/// Arranges the nodes of each partition side as cards on a ring, and reserves space for the quorum tallies. Falls back
+/// to computeLayout() unless every link has space for a message label, no link passes behind a card, and every side has
+/// space for a client card.
+TopologyLayout computeCardLayout(const Membership& membership, const std::vector<NodeSet>& sides, QSizeF size,
+                                 qreal scale = 1);
+
+/// Returns the part of a canvas of the given size in which client cards and tallies of the side may be placed.
+QRectF usableArea(const PartitionSideRegion& side, QSizeF canvas, qreal scale);
+
+}  // namespace qs::app

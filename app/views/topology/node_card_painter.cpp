@@ -1,0 +1,154 @@
+// Paints a node as a card: a header with its number, role and epoch, its zxids, and the value of the displayed znode.
+#include <QCoreApplication>
+#include <QPainter>
+#include <algorithm>
+
+#include "app/ui/style/fonts.h"
+#include "app/ui/style/icons.h"
+#include "app/views/common/message_style.h"
+#include "app/views/topology/scene_painter.h"
+
+namespace qs::app {
+
+namespace {
+
+class NodeCardPainter {
+    Q_DECLARE_TR_FUNCTIONS(NodeCardPainter)
+public:
+    NodeCardPainter(QPainter& p, const NodeItem& node, const TopologyLayout& layout, const Theme& theme)
+        : m_p(p), m_node(node), m_box(nodeRect(layout, node.id)), m_scale(layout.scale), m_theme(theme) {}
+
+    void paint() {
+        paintFrame();
+        paintHeader();
+        if (m_node.faultDescriptions.isEmpty()) {
+            paintField(m_node.data.fields[0], row(0));
+            paintField(m_node.data.fields[1], row(1));
+        } else {
+            paintFaults(row(0));
+            paintField(m_node.data.fields[0], row(1));
+        }
+        paintValue(row(2));
+    }
+
+private:
+    // The following lengths are in pixels at a font scale of 1.
+    static constexpr qreal HeaderHeight = 25;
+    static constexpr qreal RowHeight = 17;
+    static constexpr qreal Padding = 10;
+    static constexpr qreal FieldLabelWidth = 76;
+    static constexpr qreal CornerRadius = 7;
+
+    QRectF row(int number) const {
+        return {m_box.left() + Padding * m_scale, m_box.top() + (HeaderHeight + 2 + RowHeight * number) * m_scale,
+                m_box.width() - 2 * Padding * m_scale, RowHeight * m_scale};
+    }
+
+    static qreal widthOf(const QString& text, const QFont& font) { return QFontMetricsF(font).horizontalAdvance(text); }
+
+    /// Draws the text at the left edge of `line`, and removes the used space from `line`.
+    void write(QRectF& line, const QString& text, const QFont& font, const QColor& color,
+               Qt::TextElideMode elision = Qt::ElideRight) {
+        const QString shown = QFontMetricsF(font).elidedText(text, elision, line.width() + 1);
+        m_p.setFont(font);
+        m_p.setPen(color);
+        m_p.drawText(line, Qt::AlignVCenter | Qt::TextDontClip | Qt::TextSingleLine, shown);
+        line.setLeft(line.left() + widthOf(shown, font));
+    }
+
+    void paintFrame() {
+        if (m_node.isSelected) {
+            m_p.setPen(QPen(m_theme.accent, 2));
+            m_p.setBrush(m_theme.selectionBackground);
+            m_p.drawRoundedRect(m_box.adjusted(-5, -5, 5, 5), CornerRadius + 4, CornerRadius + 4);
+        }
+        m_p.setPen(Qt::NoPen);
+        m_p.setBrush(roleTint(m_node, m_theme));
+        m_p.drawRoundedRect(m_box, CornerRadius, CornerRadius);
+        if (m_node.alive) {
+            const QRectF body = m_box.adjusted(0, HeaderHeight * m_scale, 0, 0);
+            m_p.setBrush(m_theme.surface);
+            m_p.drawRoundedRect(body, CornerRadius, CornerRadius);
+            m_p.fillRect(body.adjusted(0, 0, 0, -CornerRadius), m_theme.surface);
+        }
+        m_p.setPen(nodeOutlinePen(m_node, 26 * m_scale, m_theme));
+        m_p.setBrush(Qt::NoBrush);
+        m_p.drawRoundedRect(m_box, CornerRadius, CornerRadius);
+    }
+
+    void paintHeader() {
+        const QColor color = roleColor(m_node, m_theme);
+        QRectF line(m_box.left() + 6 * m_scale, m_box.top() + m_scale, m_box.width() - 14 * m_scale,
+                    HeaderHeight * m_scale - m_scale);
+        const auto takeSquare = [&](qreal side) {
+            const QRectF out(line.left(), line.center().y() - side * m_scale / 2, side * m_scale, side * m_scale);
+            line.setLeft(out.right() + 5 * m_scale);
+            return out;
+        };
+        paintNodeBadge(m_p, takeSquare(19), m_node.name, color, m_theme);
+        write(line, m_node.roleText, uiFont(FontSize::Small, true), color);
+        line.setLeft(line.left() + 5 * m_scale);
+        if (m_node.frozen) {
+            paintIcon(m_p, Icon::Freeze, takeSquare(14), color);
+        } else if (!m_node.alive && m_node.hasStarted) {
+            paintIcon(m_p, Icon::Close, takeSquare(14), m_theme.statusError);
+        } else if (m_node.role == trace::Role::Leading && line.width() >= 14 * m_scale) {
+            paintCrown(m_p, takeSquare(14).adjusted(0, 2 * m_scale, 0, -2 * m_scale), color);
+        }
+        const QFont font = uiFont(FontSize::Small);
+        const qreal width = widthOf(m_node.detailText, font);
+        if (width > line.width() + 5 * m_scale) return;
+        line.setLeft(line.right() - width);
+        write(line, m_node.detailText, font, m_theme.mutedText);
+    }
+
+    void paintField(const NodeCardData::Field& field, QRectF line) {
+        QRectF label = line;
+        write(label, field.label, uiFont(FontSize::Small), m_theme.mutedText);
+        line.setLeft(line.left() + FieldLabelWidth * m_scale);
+        const QColor color = !m_node.alive ? m_theme.mutedText : field.isCommitPoint ? m_theme.statusOk : m_theme.text;
+        write(line, field.value, uiFont(FontSize::Small, true), color, Qt::ElideMiddle);
+    }
+
+    void paintFaults(QRectF line) {
+        const qreal side = 13 * m_scale;
+        paintIcon(m_p, Icon::Warning, {line.left(), line.center().y() - side / 2, side, side}, m_theme.statusError);
+        line.setLeft(line.left() + side + 4 * m_scale);
+        write(line, m_node.faultDescriptions.join(u", "), uiFont(FontSize::Small), m_theme.statusError);
+    }
+
+    /// The value takes priority over the path if both do not fit.
+    void paintValue(QRectF line) {
+        const NodeCardData& data = m_node.data;
+        if (data.path.isEmpty()) return;
+        if (data.isValueNew) {
+            m_p.setPen(Qt::NoPen);
+            m_p.setBrush(m_theme.okTint);
+            m_p.drawRoundedRect(line.adjusted(-4, 0, 4, 1), 3, 3);
+        }
+        const bool exists = !data.value.isEmpty();
+        const QFont plain = uiFont(FontSize::Small);
+        const QFont valueFont = uiFont(FontSize::Small, exists);
+        const QString value = exists ? QStringLiteral(" = ") + data.value : u' ' + tr("not found");
+        const QColor color = exists && m_node.alive ? m_theme.text : m_theme.mutedText;
+        QRectF path = line;
+        path.setWidth(std::max(line.width() * 0.3, line.width() - widthOf(value, valueFont) - 1));
+        write(path, data.path, plain, color, Qt::ElideLeft);
+        line.setLeft(path.left());
+        write(line, value, valueFont, color);
+    }
+
+    QPainter& m_p;
+    const NodeItem& m_node;
+    const QRectF m_box;
+    const qreal m_scale;
+    const Theme& m_theme;
+};
+
+}  // namespace
+
+void paintNodeCard(QPainter& p, const NodeItem& node, const TopologyLayout& layout, const Theme& theme) {
+    NodeCardPainter(p, node, layout, theme).paint();
+}
+
+}  // namespace qs::app

@@ -1,0 +1,86 @@
+// Paints the quorum tally of a proposal: its zxid, one mark per voter, and the number of ACKs.
+#include <QPainter>
+#include <algorithm>
+
+#include "app/ui/style/fonts.h"
+#include "app/views/common/message_style.h"
+#include "app/views/topology/scene_painter.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr qreal VoterMarkSize = 19;
+constexpr qreal MinNumberedMarkSize = 14;
+
+/// The mark is filled once the voter's ACK has been counted, solid if the voter has logged the proposal, and dashed
+/// otherwise. An unreachable voter that has sent no ACK is struck through.
+void paintTallyVoter(QPainter& p, const TallyVoter& voter, const QRectF& box, const QColor& color, const Theme& theme) {
+    const QString name = box.width() < MinNumberedMarkSize ? QString() : QString::number(voter.id.value);
+    if (voter.isAcknowledged) return paintNodeBadge(p, box, name, color, theme);
+    QPen outline(voter.isLogged ? color : theme.mutedText, 1.3);
+    if (!voter.isLogged) outline.setDashPattern({2.5, 2});
+    p.setPen(outline);
+    p.setBrush(Qt::NoBrush);
+    p.drawEllipse(box.adjusted(0.5, 0.5, -0.5, -0.5));
+    p.setFont(uiFont(FontSize::Small));
+    p.setPen(voter.isUnreachable ? theme.mutedText : theme.text);
+    p.drawText(box, Qt::AlignCenter | Qt::TextDontClip, name);
+    if (voter.isUnreachable) p.drawLine(box.bottomLeft(), box.topRight());
+}
+
+void paintQuorumTally(QPainter& p, const ProposalItem& tally, const QRectF& box, qreal scale, const Theme& theme) {
+    const QColor color = tally.isCommitted ? theme.statusOk : theme.proposal;
+    p.setPen(QPen(tally.isCommitted ? color : theme.controlBorder, 1));
+    p.setBrush(theme.surface);
+    p.drawRoundedRect(box, 6, 6);
+    const QRectF inside = box.adjusted(4 * scale, 3 * scale, -4 * scale, -3 * scale);
+    const auto drawLine = [&](const QString& text, const QFont& font, const QColor& ink, Qt::Alignment edge) {
+        p.setFont(font);
+        p.setPen(ink);
+        p.drawText(inside, static_cast<int>(Qt::AlignHCenter | edge),
+                   QFontMetricsF(font).elidedText(text, Qt::ElideMiddle, inside.width()));
+    };
+    drawLine(tally.title, uiFont(FontSize::Table, true), color, Qt::AlignTop);
+    drawLine(tally.ackCountText, uiFont(FontSize::Small), theme.text, Qt::AlignBottom);
+
+    const auto count = static_cast<qreal>(tally.voters.size());
+    const qreal pitch = std::min((VoterMarkSize + 5) * scale, inside.width() / count);
+    QRectF mark({}, QSizeF(1, 1) * std::min(VoterMarkSize * scale, pitch - 1));
+    mark.moveCenter(inside.center() + QPointF(-pitch * (count - 1) / 2, scale));
+    for (const TallyVoter& voter : tally.voters) {
+        paintTallyVoter(p, voter, mark, color, theme);
+        mark.translate(pitch, 0);
+    }
+}
+
+}  // namespace
+
+QRectF quorumTallyBox(const TopologyLayout& layout, NodeId leader) {
+    const auto box = layout.quorumTallyBoxes.find(leader);
+    return box == layout.quorumTallyBoxes.end() ? QRectF() : box->second;
+}
+
+std::vector<QRectF> quorumTallyAreas(const TopologyScene& scene, const TopologyLayout& layout) {
+    std::vector<QRectF> out;
+    for (const NodeItem& node : scene.nodes) {
+        const bool leads = node.alive && node.role == trace::Role::Leading;
+        const bool hasTally = std::ranges::count(scene.proposals, node.id, &ProposalItem::leader) > 0;
+        if (const QRectF box = quorumTallyBox(layout, node.id); (leads || hasTally) && !box.isNull())
+            out.push_back(box);
+    }
+    return out;
+}
+
+void paintQuorumTallies(QPainter& p, const TopologyScene& scene, const TopologyLayout& layout, const Theme& theme) {
+    p.setRenderHint(QPainter::Antialiasing);
+    for (const ProposalItem& tally : scene.proposals) {
+        const QRectF box = quorumTallyBox(layout, tally.leader);
+        if (box.isNull()) continue;
+        p.setPen(QPen(theme.leaderNode, 1.4, Qt::DotLine));
+        p.drawLine(layout.nodeCenters.at(tally.leader), box.center());
+        paintQuorumTally(p, tally, box, layout.scale, theme);
+    }
+}
+
+}  // namespace qs::app
