@@ -322,7 +322,7 @@ SpotlightCircle TopologyCanvas::spot() const {
     for (const MessageCardLayer::PlacedCard& card : m_flights.cards())
         if (card.sentSeq == m_state.selectedRecord())
             return {m_camera.toView(card.box.center()), std::max(node / 2, card.box.width() * 0.6 * m_camera.scale)};
-    return {focusedItem().second ? pointOnLink(focusedItem(), 0.5) : nodePosition(focusedNode()), node};
+    return {focusedItem().second ? pointOnLink(focusedItem(), 0.5) : nodePosition(focusedItem().first), node};
 }
 
 // --- Items at a point ----------------------------------------------------------------------------------------------

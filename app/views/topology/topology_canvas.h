@@ -59,8 +59,6 @@ public:
     /// Returns the menu actions for zooming and for exporting the view as text or as an image.
     QList<QAction*> viewActions() const { return m_viewActions; }
 
-    /// Returns the focused node, or the source node of the focused link.
-    NodeId focusedNode() const { return m_input.focusedItem().first; }
     /// Returns the target of keyboard commands. The result is a link, or a single node if the second node ID is null.
     DirectedLink focusedItem() const { return m_input.focusedItem(); }
     /// Returns the center of the node in widget coordinates.

@@ -128,7 +128,7 @@ private slots:
         Fixture f;
         f.canvas.setFocus();
         QTest::keyClick(&f.canvas, Qt::Key_Right);
-        QCOMPARE(f.canvas.focusedNode().value, 2);
+        QCOMPARE(f.canvas.focusedItem().first.value, 2);
         QTest::keyClick(&f.canvas, Qt::Key_Down);
         QCOMPARE(f.canvas.focusedItem().second.value, 1);
         QTest::keyClick(&f.canvas, Qt::Key_X, Qt::ControlModifier);
@@ -484,7 +484,7 @@ private slots:
         QVERIFY(f.canvas.camera().scale > 1);
         QVERIFY((f.canvas.nodePosition(NodeId{2}) - at).manhattanLength() < 2);
         QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, f.canvas.nodePosition(NodeId{3}).toPoint());
-        QCOMPARE(f.canvas.focusedNode().value, 3);
+        QCOMPARE(f.canvas.focusedItem().first.value, 3);
         QTest::keyClick(&f.canvas, Qt::Key_0);
         QCOMPARE(f.canvas.camera(), Camera{});
         QTest::keyClick(&f.canvas, Qt::Key_Minus);
