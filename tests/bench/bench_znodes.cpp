@@ -520,7 +520,9 @@ private slots:
         };
         typist.press("expanding the znode", b.view, {Key_Right});
         choose("comparing with a lagging node", u"znodeOther"_s, 2);
-        QCOMPARE(source->comparison().diff().kindOf("/folder/新-7919"), DifferenceKind::OnlyLeft);
+        // The writes continue while the comparison runs, and leave between 10 and 20 new znodes at any time.
+        const auto differences = source->comparison().diff().differenceCountBelow("/folder");
+        QVERIFY2(differences >= 10 && differences <= 20, QByteArray::number(static_cast<qint64>(differences)));
         typist.press("stepping through differences", b.view, {Key_F8, Key_F8, Key_End, Key_F8});
         choose("comparing with an empty node", u"znodeOther"_s, 3);
         QVERIFY(source->comparison().diff().differenceCountBelow("/folder") >= 300'000);
