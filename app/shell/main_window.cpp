@@ -72,7 +72,6 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
       m_proposing(new ProposalController(m_context, this)),
       m_narrator(new CaptionController(m_context, this)),
       m_files(new RunFiles(m_run, m_preferences, *this)),
-
       m_frame(makeFrame()),
       m_presenter(new PresenterMode(*this, *m_frame)) {
     setObjectName(u"mainWindow"_s);
@@ -80,7 +79,6 @@ MainWindow::MainWindow(const WindowInfo& info, const ViewContext& context, Theme
     setWindowTitle(title.isEmpty() ? tr("Quorumscope") : tr("%1 - Quorumscope").arg(abbreviated(title)));
     setMinimumSize(MinSize.boundedTo(maxSizeOnScreen(*this)));
     resize(DefaultSize.boundedTo(maxSizeOnScreen(*this)));
-
     m_live.setCapabilities(info.capabilities);
     m_files->setSavingDisabled(!info.capabilities.canSaveRuns);
     if (info.lesson) m_files->markAsLesson();

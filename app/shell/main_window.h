@@ -22,7 +22,6 @@ class CaptionController;
 class PresenterMode;
 class ProposalController;
 class RunFiles;
-
 class PlaybackController;
 class WindowFrame;
 class WindowPanels;
@@ -88,7 +87,6 @@ private:
     ProposalController* m_proposing;
     CaptionController* m_narrator;
     RunFiles* m_files;
-
     WindowFrame* m_frame;
     PresenterMode* m_presenter;
     WindowPanels* m_panels = nullptr;

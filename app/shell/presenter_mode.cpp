@@ -44,7 +44,6 @@ bool PresenterMode::isShortcutActive(const Shortcut& key) const {
 void PresenterMode::enter() {
     m_savedState = m_window.window()->windowState();
     m_focus = m_window.focusWidget();
-
     m_largeFont =
         std::make_unique<ScopedFontScale>(std::max(MinScale, m_window.screen()->size().height() / ReferenceHeight));
     m_window.menuBar()->hide();
@@ -59,7 +58,6 @@ void PresenterMode::leave() {
     m_window.window()->setWindowState(m_savedState);
     m_largeFont.reset();
     m_frame.setPresenterMode(false);
-
     if (m_focus) m_focus->setFocus(Qt::OtherFocusReason);
 }
 

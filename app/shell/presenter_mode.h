@@ -51,7 +51,7 @@ private:
     QList<Shortcut> m_keys;
     bool m_on = false;
     std::unique_ptr<ScopedFontScale> m_largeFont;
-    /// The window state, focus widget and timeline height to restore on exit.
+    /// The window state and focus widget to restore on exit.
     Qt::WindowStates m_savedState;
     QPointer<QWidget> m_focus;
 };

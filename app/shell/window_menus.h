@@ -17,7 +17,6 @@ class Preferences;
 class PresenterMode;
 class RunFiles;
 class ThemeManager;
-
 class TopologyCanvas;
 class ViewState;
 class WindowFrame;

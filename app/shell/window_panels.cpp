@@ -35,7 +35,6 @@ WindowPanels::WindowPanels(const WindowInfo& info, const ViewContext& context, W
       m_frame(frame),
       m_column(frame.panelColumn()) {
     m_frame.setPanels(describePanels());
-
     // Return the timeline to the live view when the user leaves the panel in which a record was selected.
     connect(&m_column, &PanelColumn::focusReleased, this, [this] {
         if (m_state.cursor()) return;
@@ -168,8 +167,7 @@ QList<Panel> WindowPanels::describePanels() {
     if (m_index.liveState().isLeaderless()) {
         for (Panel& panel : panels)
             if (panel.name == u"znodes"_s)
-                panel.disabledReason =
-                    tr("In an AP store, each node has its own data. The node cards show the values.");
+                panel.disabledReason = tr("In an AP store, each node has its own data. Use a client to read the data.");
     }
     if (m_info.capabilities.hasServerLogs) {
         panels.append({u"serverLogs"_s, tr("Server logs"), Icon::ServerLogs,

@@ -1996,6 +1996,13 @@
     </message>
 </context>
 <context>
+    <name>CatchingUp</name>
+    <message>
+        <source>Catching up...</source>
+        <translation>正在追赶最新状态...</translation>
+    </message>
+</context>
+<context>
     <name>ChallengePanel</name>
     <message>
         <source>Attempt %1</source>
@@ -12180,14 +12187,6 @@ token (czxid) %4</source>
 <context>
     <name>SequenceText</name>
     <message>
-        <source>%1 to %2, lost</source>
-        <translation>%1 发往 %2，已丢失</translation>
-    </message>
-    <message>
-        <source>%1 to %2, blocked</source>
-        <translation>%1 发往 %2，受阻</translation>
-    </message>
-    <message>
         <source>for node %1, zxid %2</source>
         <translation>投给节点 %1，zxid %2</translation>
     </message>
@@ -12286,6 +12285,18 @@ token (czxid) %4</source>
     <message>
         <source>Nodes learn the chosen value</source>
         <translation>各节点获知选定的值</translation>
+    </message>
+    <message>
+        <source>%1 (to %2, lost)</source>
+        <translation>%1（发往 %2，已丢失）</translation>
+    </message>
+    <message>
+        <source>%1 (to %2, blocked)</source>
+        <translation>%1（发往 %2，受阻）</translation>
+    </message>
+    <message>
+        <source>%1 (to %2, superseded)</source>
+        <translation>%1（发往 %2，已被新选票取代）</translation>
     </message>
 </context>
 <context>
@@ -15087,6 +15098,10 @@ token (czxid) %4</source>
             <numerusform>%n 字节</numerusform>
         </translation>
     </message>
+    <message>
+        <source>snapshot</source>
+        <translation>快照</translation>
+    </message>
 </context>
 <context>
     <name>UnsavedPathsLabel</name>
@@ -15385,8 +15400,8 @@ The source code is licensed under the Apache License 2.0. This program links Qt 
         <translation>各服务器进程的日志输出</translation>
     </message>
     <message>
-        <source>In an AP store, each node has its own data. The node cards show the values.</source>
-        <translation>AP 存储中各节点的数据相互独立，取值显示在节点卡片上。</translation>
+        <source>In an AP store, each node has its own data. Use a client to read the data.</source>
+        <translation>在 AP 存储中，各节点的数据相互独立。请通过客户端读取数据。</translation>
     </message>
 </context>
 <context>

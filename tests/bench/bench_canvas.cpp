@@ -90,7 +90,7 @@ private slots:
             const auto allocated = test::allocated;
             const double begin = cpuMs();
             canvas.render(&frame);
-            if (i < 50) continue;  // the first frames draw and cache the message symbols
+            if (i < 50) continue;  // the first frames draw and cache the message labels
             times.push_back(cpuMs() - begin);
             allocations.push_back((test::allocated - allocated).blocks);
         }

@@ -230,7 +230,6 @@ QList<PanelShot> panelShots() {
             {u"clients"_s, u"sessions_and_ephemerals"_s, 900, connectClient, u"connect"_s},
             {u"faults"_s, partition, 3000},
             {u"inbox"_s, partition, 2600},
-
             {u"events"_s, overview, 6000, selectLast},
             {u"charts"_s, overview, 9000},
             {u"promises"_s, u"wiped_disk_loses_a_write"_s, 4000},

@@ -105,10 +105,11 @@ void findWatches(std::vector<PlacedClient>& clients, const ClusterState& state, 
             client.watches.lastEventPath = tables.text(event->second->path);
         }
         const auto end = std::ranges::upper_bound(connection->watches, state.seq(), {}, &WatchSpan::setSeq);
-        for (auto watch = end - std::min(MaxWatches, end - connection->watches.begin()); watch != end; ++watch) {
-            if (!watch->watchTablesAt(state.now())) continue;
+        const auto begin = end - std::min(MaxWatches, end - connection->watches.begin());
+        for (auto watch = end; watch != begin && !client.watches.hasOthers;) {
+            if (!(--watch)->watchTablesAt(state.now())) continue;
             client.watches.hasOthers = !client.watches.newestPath.empty();
-            client.watches.newestPath = tables.text(watch->path);
+            if (!client.watches.hasOthers) client.watches.newestPath = tables.text(watch->path);
         }
     }
 }

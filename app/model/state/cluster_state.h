@@ -51,7 +51,7 @@ struct NodeState {
     trace::TxnRef lastAppliedTxn;  ///< The last transaction applied to `tree`.
     VirtualTime lastAppliedAt;
     /// The newest transaction that the node has seen committed. It is retained while the process is down. It can be
-    /// older than `lastAppliedTxn`, because a restarted node applies its whole log.
+    /// older than `lastAppliedTxn`, because a prospective leader applies its whole log.
     trace::TxnRef lastCommittedTxn;
     /// The data of an AP store server by path, in order of arrival. Several versions of one znode are siblings.
     PersistentMap<std::string, std::vector<StoredVersion>> versions;

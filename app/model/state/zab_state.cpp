@@ -165,7 +165,7 @@ void ZabState::apply(const trace::Record& r, NodeState& node, const trace::Table
                    [&](const trace::Applied& e) {
                        applyTxn(node, e.txn, tables, histories);
                        node.lastAppliedAt = r.at;
-                       // During synchronization, a follower also applies transactions that are not committed yet.
+                       // A prospective leader also applies transactions that are not committed yet.
                        if (node.isServing) node.lastCommittedTxn = e.txn;
                    },
                    [&](const trace::TreeReset& e) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/common/plain_text.h"
 #include "app/model/store/text.h"
 #include "engine/trace/text/describe.h"
 
@@ -59,7 +60,10 @@ QString TxnText::summarize(const tree::TxnBody& body) {
     if (std::holds_alternative<tree::CreateSessionTxn>(body)) return tr("new session");
     if (std::holds_alternative<tree::CloseSessionTxn>(body)) return tr("close session");
     const auto change = changeOf(body);
-    if (!change) return describeBriefly(body);
+    // A trace that starts from existing data has a placeholder for the last transaction of a snapshot.
+    if (const auto* error = std::get_if<tree::ErrorTxn>(&body); error && error->code == tree::ErrorCode::Ok)
+        return tr("snapshot");
+    if (!change) return abbreviated(describeBriefly(body));
     const auto text = textOf(change->data);
     return text ? elidedPath(change->path) + u'=' + *text : elidedPath(change->path);
 }

@@ -26,7 +26,7 @@ public:
     static QString describeValue(const QString& path, const tree::Data& data);
     static QString elidedPath(const std::string& path);
 
-    /// Describes the change in a few characters, such as `/a=x`, `delete /a` or `session`.
+    /// Describes the change in a few characters, such as `/a=x`, `delete /a` or `new session`.
     static QString summarize(const tree::TxnBody& body);
     /// Returns short, printable data in quotes, and the size of any other data.
     static QString describeData(const tree::Data& data);

@@ -49,7 +49,6 @@ public:
     void setNotice(const QString& message);
 
 signals:
-
     void workspaceOpened(const qs::app::Workspace& workspace);
     void exitPresenterModeRequested();
     void noticeCloseRequested();

@@ -12,7 +12,6 @@ namespace qs::app {
 
 /// Message categories. All messages in a category are drawn the same way.
 enum class MessageCategory { Vote, Sync, Proposal, Ack, Commit, Request, Heartbeat };
-
 MessageCategory messageCategoryOf(MessageKind kind);
 QColor colorOf(MessageCategory shape, const Theme& theme);
 QColor colorOf(trace::Role role, const Theme& theme);

@@ -63,7 +63,6 @@ private:
     /// Returns the seq of the record that caused the displayed event, or 0 if there is none.
     quint64 displayedCause() const;
     void showNotice(const QString& notice);
-
     void dismissOnPauseChange();
     void goTo(const Cursor& cursor);
     void goBack();

@@ -43,7 +43,6 @@ TimeControls::TimeControls(const TraceIndex& index, const LiveStatus& live, cons
     connect(&m_live, &LiveStatus::playbackChanged, this, &TimeControls::refreshSpeed);
     connect(m_speedButton, &QToolButton::clicked, playback.realTimeAction(), &QAction::trigger);
     m_throttleTimer.setSingleShot(true);
-
     connect(&m_throttleTimer, &QTimer::timeout, this, [this] {
         if (m_isClockStale) refreshTimeSoon();
     });

@@ -16,7 +16,6 @@ namespace qs::app {
 namespace {
 
 // The following lengths are in pixels at a font scale of 1.
-
 constexpr qreal MaxCardWidth = 290;  ///< Width limit for a card that is widened to fit a long request.
 /// Candidate card widths, in order of preference.
 constexpr std::array<qreal, 4> CardWidths{210, 190, 170, 150};

@@ -170,8 +170,10 @@ void showWatches(ClientCard& card, const PlacedClient& client, VirtualTime now) 
     if (client.sessionLostAt || client.isFrozen) return;
     const std::optional<RequestOutcome>& last = client.lastRequest;
     // An exists request on a missing znode sets a watch, although it returns an error.
-    const bool hasSucceeded =
-        !last || card.status == CardResponseStatus::Success || last->error == tree::ErrorCode::NoNode;
+    const bool isMissing =
+        last && last->request.verb == command::ClientVerb::Exists && last->error == tree::ErrorCode::NoNode;
+    const bool isStale = last && last->getResult && last->getResult->unappliedWriteCount > 0 && !wasNotified(client);
+    const bool hasSucceeded = !last || (card.status == CardResponseStatus::Success && !isStale) || isMissing;
     const bool isRecentWrite = last && isWrite(last->request.verb) && now - last->respondedAt < RecentDuration;
     if (!hasSucceeded || (!wasNotified(client) && (watches.newestPath.empty() || isRecentWrite))) return;
     if (last && last->getResult && last->getResult->data)

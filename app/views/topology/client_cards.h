@@ -46,7 +46,8 @@ struct ClientCard {
     QString responseText;    ///< For example, "refused: no quorum".
     CardResponseStatus status = CardResponseStatus::Pending;
     int otherClientCount = 0;  ///< Number of other recently active clients on the node. These clients have no card.
-                               /// True if `responseText` describes a watch or its notification instead of a response.
+
+    /// True if `responseText` describes a watch or its notification instead of a response.
     bool showsWatch = false;
     std::optional<WatchNotification> notification;
     bool operator==(const ClientCard&) const = default;

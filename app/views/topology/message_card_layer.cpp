@@ -19,6 +19,7 @@ namespace {
 constexpr std::size_t MaxCards = 60;  ///< More cards per frame would be unreadable.
 constexpr qreal FlightCardGap = 3;
 constexpr qreal FlightCardPadding = 9;
+constexpr int MaxFailedSearches = 6;
 constexpr qreal MessageDotSize = 9;
 constexpr qreal MarkWidth = 18;
 constexpr qreal ArrowLength = 7;
@@ -175,7 +176,9 @@ void MessageCardLayer::positionPill(PlacedCard& card, const InFlightMessage& fli
     const QLineF line = linkLine(layout, {flight.from, flight.message.to});
     card.directionAngle = std::atan2(line.dy(), line.dx());
     const QSizeF size = card.preferredBox.size();
-    for (int step = 0; step <= 10 && m_cards.size() < MaxCards; ++step) {
+    // A failed search is slow. After a few failures, the view is too crowded for more pills.
+    const bool isCrowded = std::ranges::count(m_cards, true, &PlacedCard::isDot) >= MaxFailedSearches;
+    for (int step = 0; step <= 10 && !isCrowded; ++step) {
         for (const qreal part : {progress + 0.1 * step, progress - 0.1 * step}) {
             if (part < 0 || part > 1) continue;
             const QRectF onLink = pillAt(layout, flight, size, part);
@@ -185,7 +188,7 @@ void MessageCardLayer::positionPill(PlacedCard& card, const InFlightMessage& fli
             }
         }
     }
-    card.text.clear();
+    card.isDot = true;
     card.box = {line.pointAt(progress) - QPointF(MessageDotSize, MessageDotSize) / 2,
                 QSizeF(MessageDotSize, MessageDotSize)};
 }
@@ -194,7 +197,7 @@ void MessageCardLayer::positionPill(PlacedCard& card, const InFlightMessage& fli
 /// delivering one message does not move the other cards. Returns true if the position was kept.
 bool MessageCardLayer::keepPosition(PlacedCard& card, const std::vector<PlacedCard>& before) const {
     const auto was = std::ranges::find(before, card.sentSeq, &PlacedCard::sentSeq);
-    if (was == before.end() || was->text.isEmpty() || was->messageCount != card.messageCount) return false;
+    if (was == before.end() || was->isDot || was->messageCount != card.messageCount) return false;
     if (was->preferredBox.size() != card.preferredBox.size()) return false;
     if (QLineF(was->preferredBox.center(), card.preferredBox.center()).length() > 1 || !isFree(was->box)) return false;
     card = *was;
@@ -276,18 +279,25 @@ void MessageCardLayer::placeMessageCards(const TopologyScene& scene, const Topol
     };
     std::vector<std::pair<const InFlightMessage*, PlacedCard>> others;
     for (const auto& [flight, count] : stacks) {
-        QString text = messageLabel(flight->message);
-        if (count > 1) text += isPaxos() ? QStringLiteral(" ×%1").arg(count) : QStringLiteral(" +%1").arg(count - 1);
-        PlacedCard card{flight->sentSeq, {}, count, text, false, 0};
-        card.preferredBox = isPaxos() ? boxAt(linkLine(layout, {flight->from, flight->message.to}),
-                                              sizeOf(text, *flight), progressOf(*flight))
-                                      : pillAt(layout, *flight, pillSize(text), progressOf(*flight));
+        // Formatting and measuring are slow, so reuse the pill of the previous frame.
+        const auto was = std::ranges::find(before, flight->sentSeq, &PlacedCard::sentSeq);
+        const bool isKnown = !isPaxos() && was != before.end() && was->messageCount == count;
+        PlacedCard card{flight->sentSeq, {}, count, isKnown ? was->text : messageLabel(flight->message), false, 0};
+        if (!isKnown && count > 1)
+            card.text += isPaxos() ? QStringLiteral(" ×%1").arg(count) : QStringLiteral(" +%1").arg(count - 1);
+        const QSizeF size = isPaxos()                               ? sizeOf(card.text, *flight)
+                            : isKnown && m_pillScale == fontScale() ? was->preferredBox.size()
+                                                                    : pillSize(card.text);
+        card.preferredBox = isPaxos()
+                                ? boxAt(linkLine(layout, {flight->from, flight->message.to}), size, progressOf(*flight))
+                                : pillAt(layout, *flight, size, progressOf(*flight));
         if (!moves(*flight) && keepPosition(card, before)) {
             m_cards.push_back(std::move(card));
         } else {
             others.emplace_back(flight, std::move(card));
         }
     }
+    m_pillScale = fontScale();
     for (auto& [flight, card] : others) {
         if (!isPaxos()) positionPill(card, *flight, layout, progressOf(*flight));
         if (!isPaxos() || positionCard(card, *flight, scene, layout, progressOf(*flight), moves(*flight))) {
@@ -311,9 +321,8 @@ void MessageCardLayer::paintPillOrDot(QPainter& p, const PlacedCard& card, const
         p.setBrush(Qt::NoBrush);
         p.drawRoundedRect(card.box.adjusted(-2, -2, 2, 2), radius, radius);
     }
-    if (!card.text.isEmpty())
-        return paintPill(p, card.box, card.text, card.directionAngle, color, flight.isBlocked, theme);
-    p.setPen(QPen(theme.surface, 1));
+    if (!card.isDot) return paintPill(p, card.box, card.text, card.directionAngle, color, flight.isBlocked, theme);
+    p.setPen(Qt::NoPen);
     p.setBrush(color);
     p.drawEllipse(card.box);
 }

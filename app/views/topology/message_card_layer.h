@@ -29,12 +29,13 @@ public:
         std::uint64_t sentSeq;  ///< The sequence number of the MessageSent record of the first message on the card.
         QRectF box;             ///< In scene coordinates.
         int messageCount;       ///< Number of messages on the card.
-        QString text;           ///< Empty for a dot.
+        QString text;
         /// True if the text starts with the sender and receiver, as in "P2→A1 PREPARE 1.2". The direction arrow is then
         /// omitted.
         bool showsRoute;
         qreal directionAngle;      ///< Direction of the link in radians, clockwise from the right.
         QRectF preferredBox = {};  ///< Where the card would be if there were no other cards.
+        bool isDot = false;        ///< True if the pill did not fit.
     };
     enum class MotionMode {
         Moving,  ///< Cards move along their links.
@@ -103,6 +104,7 @@ private:
     std::map<std::uint64_t, InFlightMessage> m_arrived;
     std::vector<QRectF> m_occupied;  ///< Boxes that cards avoid where possible.
     quint64 m_highlighted = 0;
+    qreal m_pillScale = 0;  ///< The fontScale() at which the placed pills were measured.
     int m_omittedMessageCount = 0;
     QPointF m_corner;  ///< Right end of the text that reports how many messages have no card.
 };

@@ -39,7 +39,6 @@ std::vector<QRectF> TimerLayer::dirtyRects(const TopologyScene& scene, const Top
     if (partitionAgeText(scene, now) != m_paintedAge)
         for (const QRectF& gap : partitionGaps(layout))
             boxes.push_back(partitionAgeBox(gap, layout.scale));
-
     for (const auto& [id, node] : m_index.nodes())
         if (withTimers && (m_paintedTimers.contains(id) || !visibleArcs(scene, node, now).empty()))
             boxes.push_back(nodeRect(layout, id));

@@ -136,8 +136,9 @@ void addTally(TopologyScene& s, NodeSet nodes, bool canCommit, const TraceIndex&
     for (const ProposalState& p : index.proposals())
         if (nodes.contains(p.leader) && (!shown || shown->isCommitted || p.zxid.epoch() > shown->zxid.epoch()))
             shown = &p;
-    // On a side that can no longer commit, the user could mistake an earlier commit for a new one.
-    if (shown && (canCommit || !shown->isCommitted)) s.proposals.push_back(tallyOf(*shown, index));
+    // Once a leader can no longer commit, the user could mistake its earlier commit for a new one.
+    if (shown && ((canCommit && !shown->isEpochOver) || !shown->isCommitted))
+        s.proposals.push_back(tallyOf(*shown, index));
 }
 
 NodeCardData zabCardData(const NodeState& node, const std::string& path, const TraceIndex& index) {
@@ -146,8 +147,11 @@ NodeCardData zabCardData(const NodeState& node, const std::string& path, const T
     // A snapshot from the leader is in the data tree before it is on disk.
     out.fields[0] = {NodeCardText::tr("last zxid"),
                      toQString(std::max(tables.zxid(node.lastLoggedTxn), node.lastAppliedZxid))};
-    out.fields[1] = {NodeCardText::tr("committed"), toQString(tables.zxid(node.lastCommittedTxn)), true};
-    if (!node.isAlive || path.empty()) return out;
+    out.fields[1] = {NodeCardText::tr("committed"),
+                     node.lastCommittedTxn ? toQString(tables.zxid(node.lastCommittedTxn)) : QString(QChar(0x2013)),
+                     true};
+    // A restarted node applies its log only after it has joined a leader.
+    if (!node.isAlive || path.empty() || node.lastAppliedZxid < tables.zxid(node.lastCommittedTxn)) return out;
     out.path = TxnText::elidedPath(path);
     const tree::Znode* znode = node.tree.find(path);
     if (!znode) return out;

@@ -1,4 +1,5 @@
 #include "app/views/history/sequence/sequence_diagram.h"
+#include "app/views/common/catching_up.h"
 
 #include <QHelpEvent>
 #include <QKeyEvent>
@@ -49,8 +50,9 @@ void SequenceDiagram::readNewRecords() {
     const auto lastFoldSize = [&rows] { return rows.empty() ? 0 : rows.back().foldedPings + rows.back().foldedVotes; };
     const std::uint32_t foldSize = lastFoldSize();
     const bool wasBeforeCursor = rows.empty() || rows.back().seq < m_index.shownState().seq();
+    const bool wasBehind = m_sequence->lastReadSeq() + MaxRecordsBehind < m_index.shownState().seq();
     if (!m_sequence->readNewRecords()) m_catchUpTimer.start();
-    if (m_sequence->revision() != revision) {
+    if (wasBehind || m_sequence->revision() != revision) {
         updateScrollBar();
         if (!m_index.isLive() && wasBeforeCursor) revealCursor();
         viewport()->update();
@@ -94,6 +96,8 @@ std::optional<std::size_t> SequenceDiagram::rowAt(QPointF point) const {
 
 void SequenceDiagram::paintEvent(QPaintEvent* event) {
     QPainter p(viewport());
+    if (m_sequence->lastReadSeq() + MaxRecordsBehind < m_index.shownState().seq())
+        return paintCatchingUp(p, viewport()->rect(), m_theme);
     SequencePainter(p, m_index, m_clients, *m_sequence, sequenceGeometry(), m_theme).paint(event->rect());
 }
 

@@ -50,8 +50,18 @@ void SequenceIndex::apply(const trace::Record& r) {
     if (const auto* sent = trace::as<trace::MessageSent>(r)) {
         addMessage(r, *sent);
     } else if (const auto* received = trace::as<trace::MessageReceived>(r)) {
+        // If the vote that was drawn got lost, draw the repetition that arrives instead.
+        const bool replacesLostVote =
+            received->kind == MessageKind::Notification && m_linksWithLostVote.erase({received->from, r.node}) > 0;
+        if (replacesLostVote && m_records.contains(received->sent) && !m_rowsInFlight.contains(received->sent))
+            addRow(r.seq, Message, SequencePhase::Election);
         endMessage(received->sent, r.seq);
     } else if (const auto* dropped = trace::as<trace::MessageDropped>(r)) {
+        if (m_rowsInFlight.contains(dropped->sent)) {
+            const trace::Record& origin = m_records.at(dropped->sent);
+            const auto& message = std::get<trace::MessageSent>(origin.event);
+            if (message.vote()) m_linksWithLostVote.emplace(origin.node, message.to);
+        }
         endMessage(dropped->sent, r.seq);
     } else if (trace::as<trace::MessageHeld>(r) || trace::as<trace::MessageReleased>(r)) {
         ++m_revision;

@@ -5,6 +5,7 @@
 #include <deque>
 #include <map>
 #include <optional>
+#include <set>
 #include <unordered_map>
 #include <vector>
 
@@ -28,7 +29,8 @@ enum class SequencePhase : std::uint8_t {
 
 struct SequenceRow {
     enum class Kind : std::uint8_t {
-        Message,  ///< A message between two nodes.
+        Message,  ///< A message between two nodes. Its record is the MessageSent or, for a folded vote, the
+                  ///< MessageReceived.
         Client,   ///< A request, a response or a watch notification.
         Note,     ///< An event on one node, or a client that abandons a request.
         Network,  ///< A command that cuts or heals links.
@@ -51,6 +53,7 @@ public:
 
     /// Reads new records for at most a few milliseconds. Returns true if it has caught up.
     bool readNewRecords();
+    std::uint64_t lastReadSeq() const { return m_read; }
     const std::deque<SequenceRow>& rows() const { return m_rows; }
     /// Returns the number of rows whose record is at or before `seq`.
     std::size_t rowCountAt(std::uint64_t seq) const;
@@ -80,6 +83,7 @@ private:
     std::unordered_map<std::uint64_t, std::size_t> m_rowsInFlight;  ///< The row of each undelivered message, by seq.
     std::optional<std::size_t> m_lastFold;                          ///< The row of the newest fold.
     std::map<Link, trace::SentVote> m_lastVotes;
+    std::set<Link> m_linksWithLostVote;  ///< The links whose last unfolded vote was dropped.
     NodeSet m_synchronizing;  ///< The nodes to which a leader has sent DIFF, TRUNC or SNAP, but no NEWLEADER yet.
     std::uint64_t m_read = 0;
     std::uint64_t m_revision = 0;

@@ -190,7 +190,8 @@ void SequencePainter::paintBox(const QString& text, QRectF box, const QColor& co
                  QFontMetricsF(m_font).elidedText(text, Qt::ElideRight, box.width() - 8));
 }
 
-/// A message in flight is dashed. A lost or blocked message is a stub that ends in a cross or a pause sign.
+/// A message in flight is dashed. One that does not arrive is a stub, which ends in a cross if it is lost and in a
+/// pause sign if it is blocked.
 void SequencePainter::paintArrow(const SequenceRowContent& content, const QRectF& rect) {
     using enum SequenceRowContent::Delivery;
     const auto from = m_geometry.lifelines.find(content.from);
@@ -198,7 +199,7 @@ void SequencePainter::paintArrow(const SequenceRowContent& content, const QRectF
     if (from == m_geometry.lifelines.end() || to == m_geometry.lifelines.end()) return;
     const QColor color = colorOf(content.category, m_theme);
     const qreal direction = to->second > from->second ? 1 : -1;
-    const bool isStub = content.delivery == Lost || content.delivery == Blocked;
+    const bool isStub = content.delivery != Delivered && content.delivery != InFlight;
     const qreal y = rect.bottom() - 4.5;
     const qreal start = from->second + direction * (LifelineHalfWidth + 1);
     const qreal end = isStub ? start + direction * std::min<qreal>(scaled(44), m_geometry.lifelineSpacing / 2)
@@ -231,13 +232,14 @@ void SequencePainter::paintArrow(const SequenceRowContent& content, const QRectF
     m_p.setPen(QPen(color, 1.2, content.delivery == InFlight ? Qt::DashLine : Qt::SolidLine));
     m_p.drawLine(QPointF(start, lineY), QPointF(end - direction * 4, lineY));
     if (!isStub) return paintArrowhead(m_p, {end - direction * 3.5, y}, direction > 0 ? 0 : M_PI, 7, color);
+    if (content.delivery == Superseded) return;
     const qreal side = scaled(13);
     paintIcon(m_p, content.delivery == Lost ? Icon::Close : Icon::Pause,
               {end + direction * 2 - side / 2, lineY - side / 2, side, side},
               content.delivery == Lost ? m_theme.statusError : color);
 }
 
-/// Each heading shows the node's name and, if there is space, its role at the cursor.
+/// Each heading shows the node's name and, if there is space and the cursor is in view, its role at the cursor.
 void SequencePainter::paintHeader() {
     const QRectF header(0, 0, m_geometry.size.width(), m_geometry.headerHeight);
     m_p.fillRect(header, m_theme.surface);
@@ -245,6 +247,9 @@ void SequencePainter::paintHeader() {
     m_p.setPen(m_theme.mutedText);
     m_p.drawText(QRectF(0, 0, m_geometry.left - scaled(8), header.height()), OneLineText | Qt::AlignRight,
                  tr("Time (s)"));
+    const std::size_t reached = m_sequence.rowCountAt(m_index.shownState().seq());
+    const bool showsRoles =
+        reached > m_geometry.firstRow && reached <= m_geometry.firstRow + m_geometry.rowsPerPage() + 1;
     const bool isZab = m_index.settings().protocol == Protocol::Zab;
     for (const auto& [id, x] : m_geometry.lifelines) {
         QStringList titles{tr("Clients")};
@@ -253,12 +258,13 @@ void SequencePainter::paintHeader() {
             const NodeState& node = m_index.node(id);
             const QString name = nodeDisplayName(id, m_index.tables());
             titles = {name.front().isDigit() ? tr("Node %1").arg(name) : name, name};
-            if (isZab || !node.isAlive || node.isFrozen)
+            if (showsRoles && (isZab || !node.isAlive || node.isFrozen))
                 titles.prepend(tr("%1: %2").arg(titles.first(), roleText(node)));
-            color = colorOf(!node.isAlive ? trace::Role::Down
-                            : isZab       ? node.zab.role
-                                          : trace::Role::Following,
-                            m_theme);
+            color = !showsRoles ? m_theme.text
+                                : colorOf(!node.isAlive ? trace::Role::Down
+                                          : isZab       ? node.zab.role
+                                                        : trace::Role::Following,
+                                          m_theme);
         }
         while (titles.size() > 1 && widthOf(titles.first(), true) + scaled(24) > m_geometry.lifelineSpacing)
             titles.removeFirst();

@@ -11,6 +11,7 @@
 namespace qs::app {
 
 SequenceRowContent SequenceText::contentOf(const SequenceRow& row) const {
+    constexpr qsizetype MaxNoteLength = 160;
     const RecordStore& records = m_index.records();
     const trace::Record& record = records.at(row.seq);
     switch (row.kind) {
@@ -23,29 +24,34 @@ SequenceRowContent SequenceText::contentOf(const SequenceRow& row) const {
         case SequenceRow::Kind::Network:
             if (const auto* command =
                     record.cause ? trace::as<trace::CommandIssued>(records.at(record.cause)) : nullptr)
-                return {{}, {}, {}, toQString(m_index.tables().text(command->text))};
+                return {{}, {}, {}, abbreviated(toQString(m_index.tables().text(command->text)), MaxNoteLength)};
             break;
         case SequenceRow::Kind::Note:
             break;
     }
-    return {record.node, {}, {}, RecordText::describe(record, m_index.tables(), &m_clients)};
+    return {
+        record.node, {}, {}, abbreviated(RecordText::describe(record, m_index.tables(), &m_clients), MaxNoteLength)};
 }
 
 SequenceRowContent SequenceText::messageContent(const SequenceRow& row) const {
     using enum SequenceRowContent::Delivery;
-    const trace::Record& record = m_index.records().at(row.seq);
+    const auto* received = trace::as<trace::MessageReceived>(m_index.records().at(row.seq));
+    const trace::Record& record = m_index.records().at(received ? received->sent : row.seq);
     const auto& message = std::get<trace::MessageSent>(record.event);
     SequenceRowContent out{record.node, message.to, messageName(message.kind), messageDetail(message),
                            messageCategoryOf(message.kind)};
     const ClusterState& state = row.seq <= m_index.shownState().seq() ? m_index.shownState() : m_index.liveState();
     if (const auto flight = state.inFlightMessages().find(row.seq); flight != state.inFlightMessages().end()) {
         out.delivery = flight->second.isBlocked ? Blocked : InFlight;
-    } else if (row.endSeq != 0 && trace::as<trace::MessageDropped>(m_index.records().at(row.endSeq))) {
-        out.delivery = Lost;
+    } else if (const auto* dropped =
+                   row.endSeq ? trace::as<trace::MessageDropped>(m_index.records().at(row.endSeq)) : nullptr) {
+        out.delivery = dropped->reason == trace::DropReason::Superseded ? Superseded : Lost;
     }
     if (out.delivery == Delivered || out.delivery == InFlight) return out;
     // A stub does not reach its receiver, so the label names the receiver.
-    const QString pattern = out.delivery == Lost ? tr("%1 to %2, lost") : tr("%1 to %2, blocked");
+    const QString pattern = out.delivery == Lost      ? tr("%1 (to %2, lost)")
+                            : out.delivery == Blocked ? tr("%1 (to %2, blocked)")
+                                                      : tr("%1 (to %2, superseded)");
     out.detail = pattern.arg(out.detail, nodeDisplayName(message.to, m_index.tables())).trimmed();
     return out;
 }
@@ -82,7 +88,8 @@ SequenceRowContent SequenceText::clientContent(const trace::Record& record) cons
                 tr("%1 to %2").arg(pathOf(fired->path), nameOf(fired->session))};
     const auto& response = std::get<trace::ClientReturn>(record.event);
     const QString result = response.error == tree::ErrorCode::Ok ? QStringLiteral("OK") : toQString(response.error);
-    return {record.node, {}, result, tr("%1 to %2").arg(toQString(response.zxid), nameOf(response.session))};
+    const QString zxid = response.zxid == Zxid{} ? QString() : toQString(response.zxid);  // an AP store sends none
+    return {record.node, {}, result, tr("%1 to %2").arg(zxid, nameOf(response.session)).trimmed()};
 }
 
 QString SequenceText::foldText(const SequenceRow& row) {

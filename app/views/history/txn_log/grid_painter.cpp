@@ -157,6 +157,7 @@ void GridPainter::paintCurrentCell(QPainter& p, GridCell current, bool hasFocus)
 void GridPainter::paintRowLabels(QPainter& p, NodeId selected) const {
     const QRect body = m_grid.bodyRect();
     p.setClipRect(QRect(0, body.y(), m_grid.viewport.width(), body.height()));
+    const bool hasColumns = m_logIndex.columnCountAt(m_index.shownState().seq()) > 0;
     const int statusX = body.x() + std::min(body.width(), m_grid.contentWidth() - m_grid.scrollX) + 3 * CellPadding;
     for (std::size_t row = 0; row < m_grid.rowCount; ++row) {
         const NodeState& node = m_snapshot.node(row);
@@ -172,7 +173,7 @@ void GridPainter::paintRowLabels(QPainter& p, NodeId selected) const {
         p.drawText(box.adjusted(badge.right() + CellPadding + 2, 0, 0, 0), Qt::AlignVCenter | Qt::TextDontClip,
                    roleText(node));
         const QRect status(statusX, cell.y(), m_grid.viewport.width() - statusX, cell.height());
-        const QString text = m_snapshot.statusText(row);
+        const QString text = hasColumns ? m_snapshot.statusText(row) : QString();
         p.setFont(m_font);
         p.setPen(m_theme.mutedText);
         if (status.width() > scaled(100))

@@ -15,6 +15,7 @@
 #include "app/common/plain_text.h"
 #include "app/model/text/role_text.h"
 #include "app/ui/style/fonts.h"
+#include "app/views/common/catching_up.h"
 #include "app/views/history/txn_log/log_grid_text.h"
 
 namespace qs::app {
@@ -59,8 +60,10 @@ void LogGrid::setTheme(const Theme& theme) {
 }
 
 void LogGrid::paintEvent(QPaintEvent*) {
-    const GridPainter painter = gridPainter();
     QPainter p(viewport());
+    m_showsPlaceholder = m_catchUpTimer.isActive() && m_logIndex.lastActivitySeq() + MaxRecordsBehind < shownSeq();
+    if (m_showsPlaceholder) return paintCatchingUp(p, viewport()->rect(), m_theme);
+    const GridPainter painter = gridPainter();
     painter.paintColumns(p);
     if (const auto current = currentCell()) painter.paintCurrentCell(p, *current, hasFocus());
     painter.paintRowLabels(p, m_state.selectedNode());
@@ -87,7 +90,7 @@ void LogGrid::updateMetrics() {
     m_metrics.cellWidth = scaled(CellWidths[static_cast<std::size_t>(m_zoom)]);
     m_metrics.rowHeight = scaled(m_logIndex.replicas().size() > 6 ? 16 : 20);
     m_metrics.headerHeight = scaled(19);
-    m_metrics.statusWidth = width() < scaled(MinWidthForRowStatus) ? 0 : scaled(RowStatusWidth);
+    m_metrics.statusWidth = width() < scaled(MinWidthForRowStatus) ? scaled(8) : scaled(RowStatusWidth);
     m_metrics.rowHeaderWidth = 0;
     for (const QString& role : allRoleLabels())
         m_metrics.rowHeaderWidth = std::max(m_metrics.rowHeaderWidth, metrics.horizontalAdvance(role) + scaled(46));
@@ -161,7 +164,7 @@ void LogGrid::onUpdated() {
     if (!isVisible()) return;
     const std::uint64_t before = m_logIndex.lastActivitySeq();
     if (!m_logIndex.readNewRecords()) m_catchUpTimer.start();
-    if (m_logIndex.lastActivitySeq() == before) return;
+    if (m_logIndex.lastActivitySeq() == before && !std::exchange(m_showsPlaceholder, false)) return;
     updateScrollBars();
     viewport()->update();
 }

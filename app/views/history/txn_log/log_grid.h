@@ -77,10 +77,10 @@ private:
     TxnLogIndex m_logIndex;
     QTimer m_catchUpTimer;  ///< Calls onUpdated() again while there are records left to index.
     Theme m_theme = lightTheme();
-
     GridMetrics m_metrics;
     int m_zoom = 2;
     bool m_follow = true;
+    bool m_showsPlaceholder = false;  ///< Whether the last frame said "Catching up".
     std::size_t m_row = 0;
     trace::TxnRef m_txn;  ///< The current cell's transaction. m_row is its row.
 };

@@ -3,6 +3,7 @@
 #include <QBoxLayout>
 #include <QPainter>
 #include <QToolButton>
+#include <algorithm>
 
 #include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
@@ -51,7 +52,7 @@ void LogPane::paintEvent(QPaintEvent*) {
     if (!m_grid->isHidden()) paintLegend(p, legend);
 }
 
-/// Paints the legend at the right end of `area`. Omits the last entries if the area is too narrow.
+/// Paints the legend at the right end of `area`. Omits the less important entries if the area is too narrow.
 void LogPane::paintLegend(QPainter& p, QRect area) const {
     using enum CellState;
     p.setRenderHint(QPainter::Antialiasing);
@@ -66,11 +67,12 @@ void LogPane::paintLegend(QPainter& p, QRect area) const {
     };
     std::vector<CellState> entries;
     int x = area.right();
-    for (const CellState state : {InFlight, Unsynced, Logged, Committed, Truncated, Absent}) {
+    for (const CellState state : {Committed, Logged, InFlight, Truncated, Absent, Unsynced}) {
         if (x - widthOf(state) < area.left()) break;
         x -= widthOf(state);
         entries.push_back(state);
     }
+    std::ranges::sort(entries, {}, [](CellState state) { return std::pair(state == Absent, state); });
     for (const CellState state : entries) {
         const QRectF symbol(x + 0.5, area.center().y() - scaled(5) + 0.5, scaled(20), scaled(11));
         if (state == Absent) {

@@ -13,7 +13,7 @@ LogSnapshot::LogSnapshot(const TraceIndex& index, const TxnLogIndex& logIndex)
         const MessageKind kind = message.kind;
         const NodeId follower = kind == Ack ? flight.from : message.to;
         if (!index.node(follower).isAlive) continue;
-        if (kind == Proposal || kind == Inform) m_inFlight.emplace(follower, message.txn());
+        if ((kind == Proposal || kind == Inform) && !flight.isBlocked) m_inFlight.emplace(follower, message.txn());
         Traffic& traffic = m_traffic[follower];
         if (!traffic.synchronization && (kind == Diff || kind == Trunc || kind == Snap))
             traffic.synchronization = &flight;
@@ -47,7 +47,11 @@ CellState LogSnapshot::cellState(std::size_t row, trace::TxnRef txn) const {
     const EntryStatus status = m_logIndex.entryStatus(m_cursor, row, txn);
     if (status.stage == EntryStage::Absent || status.stage == EntryStage::Removed) {
         if (m_inFlight.contains({replica.id, txn})) return CellState::InFlight;
-        return status.stage == EntryStage::Removed ? CellState::Truncated : CellState::Absent;
+        // An entry that a crash or a disk failure destroyed is simply absent.
+        const std::uint64_t removal =
+            status.stage == EntryStage::Removed ? m_logIndex.entryHistory(m_cursor.seq, row, txn).removedSeq : 0;
+        return removal != 0 && trace::as<trace::Persisted>(m_index.records().at(removal)) ? CellState::Truncated
+                                                                                          : CellState::Absent;
     }
     if (m_index.tables().zxid(txn) <= m_index.tables().zxid(replica.lastCommittedTxn)) return CellState::Committed;
     return status.isDurable ? CellState::Logged : CellState::Unsynced;
@@ -66,8 +70,10 @@ QString LogSnapshot::statusText(std::size_t row) const {
     if (replica.isAlive && tail == CellState::Unsynced) return tr("Syncing %1 to disk").arg(last);
     if (traffic.broadcast) return describe(*traffic.broadcast);
     if (m_index.shownState().zab().uncommittedProposalCount(replica.id) > 0) return tr("Waiting for a quorum of ACKs");
-    const bool isUncommitted =
-        tail == CellState::Logged && m_logIndex.commitRecordSeqOf(replica.lastLoggedTxn, m_cursor.seq) == 0;
+    // If the transaction was proposed before the trace began, it is unknown whether it was committed.
+    const bool isUncommitted = tail == CellState::Logged &&
+                               m_index.records().proposalSeqOf(replica.lastLoggedTxn) != 0 &&
+                               m_logIndex.commitRecordSeqOf(replica.lastLoggedTxn, m_cursor.seq) == 0;
     return isUncommitted ? tr("%1 is not committed").arg(last) : QString();
 }
 

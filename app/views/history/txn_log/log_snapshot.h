@@ -1,5 +1,5 @@
 // What the transaction log shows at the cursor: the state of each cell, and a status line for each node. The commit
-// point comes from the same NodeState as the node cards, and the messages in flight are those that the topology draws.
+// point comes from the same NodeState as the node cards.
 #pragma once
 
 #include <QCoreApplication>
@@ -16,7 +16,7 @@ enum class CellState : std::uint8_t {
     Unsynced,   ///< Appended to the log, but not on disk yet.
     Logged,     ///< On disk. The node has not seen the transaction committed.
     Committed,  ///< At or before the node's commit point.
-    Truncated,  ///< Removed by a truncation, a snapshot, a crash or a disk failure.
+    Truncated,  ///< Removed during synchronization, by TRUNC or SNAP.
 };
 
 class LogSnapshot {

@@ -93,7 +93,7 @@ private slots:
                 std::ptrdiff_t represented = 0;
                 for (const MessageCardLayer::PlacedCard& card : messages.cards()) {
                     represented += card.messageCount;
-                    if (card.text.isEmpty()) {
+                    if (card.isDot) {
                         dotsDuringWrites += commandText[0] == 'c';
                         continue;
                     }

@@ -82,11 +82,11 @@ private slots:
         f.arrowsOf("client ada at 3", 500);
         f.executeCommand("hold PROPOSAL 3->1");
         const std::size_t first = f.rows().size();
-        QVERIFY(f.arrowsOf("client ada: create /a x", 100).contains(u"3>1 PROPOSAL 1:2 /a=x to 1, blocked"_s));
+        QVERIFY(f.arrowsOf("client ada: create /a x", 100).contains(u"3>1 PROPOSAL 1:2 /a=x (to 1, blocked)"_s));
         f.arrowsOf("reset 3<->1", 100);
         f.arrowsOf("release all", 1000);
         const auto isLost = [&f](const SequenceRow& row) {
-            return SequenceText(f.run.index, f.run.clients).contentOf(row).detail == u"1:2 /a=x to 1, lost"_s;
+            return SequenceText(f.run.index, f.run.clients).contentOf(row).detail == u"1:2 /a=x (to 1, lost)"_s;
         };
         QVERIFY(std::any_of(f.rows().begin() + static_cast<std::ptrdiff_t>(first), f.rows().end(), isLost));
     }
