@@ -157,7 +157,7 @@ class Session(Frames):
 
     def __init__(self, port, timeout_ms=10000):
         self.link = socket.create_connection(("127.0.0.1", port), timeout=20)
-        self.link.settimeout(20)
+        self.link.settimeout(max(20, timeout_ms / 1000))  # Apache needs many seconds for some expensive requests
         self.frame(struct.pack(">iqiq", 0, 0, timeout_ms, 0) + text(b"\0" * 16) + b"\0")
         response = Reader(self.read(), self)
         _, _, self.id = response.take(">iiq")
