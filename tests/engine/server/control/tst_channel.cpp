@@ -6,6 +6,7 @@
 
 namespace tst_channel {
 
+using namespace Qt::StringLiterals;
 using namespace qs;
 using namespace qs::control;
 
@@ -61,14 +62,14 @@ private slots:
     void rejectsInvalidInput_data() {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("problem");
-        QTest::newRow("word") << QByteArray("hello\n") << u"expected a role, found \"hello\""_qs;
-        QTest::newRow("length") << QByteArray("TRACE many\n") << u"expected a trace frame length, found \"many\""_qs;
-        QTest::newRow("sign") << QByteArray("TRACE -1\n") << u"expected a trace frame length, found \"-1\""_qs;
+        QTest::newRow("word") << QByteArray("hello\n") << u"expected a role, found \"hello\""_s;
+        QTest::newRow("length") << QByteArray("TRACE many\n") << u"expected a trace frame length, found \"many\""_s;
+        QTest::newRow("sign") << QByteArray("TRACE -1\n") << u"expected a trace frame length, found \"-1\""_s;
         QTest::newRow("too long") << QByteArray("TRACE 4294967296\n")
-                                  << u"expected a trace frame length, found \"4294967296\""_qs;
+                                  << u"expected a trace frame length, found \"4294967296\""_s;
         QTest::newRow("count") << QByteArray("DONE 18446744073709551616\n")
-                               << u"expected a command count, found \"18446744073709551616\""_qs;
-        QTest::newRow("endless") << QByteArray(2000, 'x') << u"line too long"_qs;
+                               << u"expected a command count, found \"18446744073709551616\""_s;
+        QTest::newRow("endless") << QByteArray(2000, 'x') << u"line too long"_s;
     }
     void rejectsInvalidInput() {
         QFETCH(QByteArray, bytes);

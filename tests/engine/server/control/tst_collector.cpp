@@ -9,6 +9,7 @@
 
 namespace tst_collector {
 
+using namespace Qt::StringLiterals;
 using namespace qs;
 using namespace qs::control;
 using namespace qs::test;
@@ -131,8 +132,8 @@ private slots:
         submit(collector, One, one);
         const trace::Batch batch = collector.takeRecords(at(100));
         QCOMPARE(names(batch),
-                 (QStringList{u"0 CommandIssued"_qs, u"1 NodeStarted"_qs, u"2 NodeStarted"_qs, u"1 ConnectionOpened"_qs,
-                              u"1 MessageSent"_qs, u"2 ConnectionOpened"_qs, u"2 MessageReceived"_qs}));
+                 (QStringList{u"0 CommandIssued"_s, u"1 NodeStarted"_s, u"2 NodeStarted"_s, u"1 ConnectionOpened"_s,
+                              u"1 MessageSent"_s, u"2 ConnectionOpened"_s, u"2 MessageReceived"_s}));
         const auto& records = batch.records;
         QCOMPARE(records[1].cause, records[0].seq);
         QCOMPARE(records[1].at.ms(), std::int64_t{10});
@@ -156,14 +157,14 @@ private slots:
         two.emits(7, Event{trace::ServingStopped{}});
         submit(collector, Two, two);
         trace::Batch batch = collector.takeRecords(at(50));
-        QCOMPARE(names(batch).last(), u"2 ConnectionOpened"_qs);
+        QCOMPARE(names(batch).last(), u"2 ConnectionOpened"_s);
         QCOMPARE(batch.endTime.ms(), std::int64_t{6});
         one.opens(3, Two, Link);
         one.sends(4, Two, Link, trace::MessageKind::FollowerInfo);
         submit(collector, One, one);
         batch = collector.takeRecords(at(60));
-        QCOMPARE(names(batch), (QStringList{u"1 ConnectionOpened"_qs, u"1 MessageSent"_qs, u"2 MessageReceived"_qs,
-                                            u"2 ServingStopped"_qs}));
+        QCOMPARE(names(batch), (QStringList{u"1 ConnectionOpened"_s, u"1 MessageSent"_s, u"2 MessageReceived"_s,
+                                            u"2 ServingStopped"_s}));
         for (std::size_t i = 1; i < batch.records.size(); ++i)
             QVERIFY(batch.records[i - 1].at <= batch.records[i].at);
     }
@@ -178,7 +179,7 @@ private slots:
         collector.onProcessExited(at(3), One, 0);
         const trace::Batch batch = collector.takeRecords(at(50));
         QCOMPARE(names(batch),
-                 (QStringList{u"1 NodeStarted"_qs, u"1 MessageSent"_qs, u"1 NodeKilled"_qs, u"1 MessageDropped"_qs}));
+                 (QStringList{u"1 NodeStarted"_s, u"1 MessageSent"_s, u"1 NodeKilled"_s, u"1 MessageDropped"_s}));
         QCOMPARE(trace::as<trace::MessageDropped>(batch.records[3])->sent, batch.records[1].seq);
     }
 
@@ -196,8 +197,8 @@ private slots:
         submit(collector, Two, two);
         collector.onProcessExited(at(4), One, 0);
         QCOMPARE(names(collector.takeRecords(at(50))),
-                 (QStringList{u"1 NodeStarted"_qs, u"2 NodeStarted"_qs, u"1 ServingStopped"_qs, u"1 NodeKilled"_qs,
-                              u"2 ServingStopped"_qs}));
+                 (QStringList{u"1 NodeStarted"_s, u"2 NodeStarted"_s, u"1 ServingStopped"_s, u"1 NodeKilled"_s,
+                              u"2 ServingStopped"_s}));
     }
 
     /// Messages in flight on a cut link are held and arrive after the link heals.
@@ -249,7 +250,7 @@ private slots:
         submit(collector, Two, two);
         collector.onProcessExited(at(10), One, 0);
         const trace::Batch batch = collector.takeRecords(at(50));
-        QCOMPARE(names(batch), (QStringList{u"2 ServingStopped"_qs, u"1 NodeKilled"_qs}));
+        QCOMPARE(names(batch), (QStringList{u"2 ServingStopped"_s, u"1 NodeKilled"_s}));
     }
 
     /// The collector gives up on a silent sender after many calls to takeRecords(). It counts only the calls in which a
@@ -271,7 +272,7 @@ private slots:
         QVERIFY(collector.takeRecords(at(100)).records.empty());
         one.sends(61, Two, Link, trace::MessageKind::Ping);
         submit(collector, One, one);
-        QCOMPARE(names(collector.takeRecords(at(100))), (QStringList{u"1 MessageSent"_qs, u"2 MessageReceived"_qs}));
+        QCOMPARE(names(collector.takeRecords(at(100))), (QStringList{u"1 MessageSent"_s, u"2 MessageReceived"_s}));
     }
 
     /// A process has started but has not reported yet. The collector holds back later records from other processes,
@@ -288,14 +289,14 @@ private slots:
         one.opens(14, Two, votes, Channel::Election);
         one.votes(14, Two, false);
         submit(collector, One, one);
-        QCOMPARE(names(collector.takeRecords(at(50))), QStringList{u"1 ServingStopped"_qs});
+        QCOMPARE(names(collector.takeRecords(at(50))), QStringList{u"1 ServingStopped"_s});
         Process two(Two);
         two.starts(12);
         two.opens(14, One, votes, Channel::Election);
         two.receives(15, One, votes, 1, trace::MessageKind::Notification, Channel::Election);
         submit(collector, Two, two);
         QCOMPARE(names(collector.takeRecords(at(50))),
-                 (QStringList{u"2 NodeStarted"_qs, u"1 MessageSent"_qs, u"2 MessageReceived"_qs}));
+                 (QStringList{u"2 NodeStarted"_s, u"1 MessageSent"_s, u"2 MessageReceived"_s}));
     }
     void givesUpOnStartingProcess() {
         TraceCollector collector(Origin);
@@ -321,7 +322,7 @@ private slots:
         one.emits(20, Event{trace::ServingStopped{}});
         submit(collector, One, one);
         collector.onProcessExited(at(30), Two, 0);
-        QCOMPARE(names(collector.takeRecords(at(50))), QStringList{u"1 ServingStopped"_qs});
+        QCOMPARE(names(collector.takeRecords(at(50))), QStringList{u"1 ServingStopped"_s});
     }
 
     /// The sender switches to a new election connection first. Votes on the old one may arrive until the receiver also
@@ -403,7 +404,7 @@ private slots:
         submit(collector, Two, two);
         const trace::Batch batch = collector.takeRecords(at(50));
         QCOMPARE(names(batch),
-                 (QStringList{u"1 NodeStarted"_qs, u"2 NodeStarted"_qs, u"1 MessageSent"_qs, u"2 MessageDropped"_qs}));
+                 (QStringList{u"1 NodeStarted"_s, u"2 NodeStarted"_s, u"1 MessageSent"_s, u"2 MessageDropped"_s}));
     }
 
     void dropsInFlightMessagesOfDeadProcess() {
@@ -426,8 +427,8 @@ private slots:
         two.emits(9, Event{trace::ConnectionClosed{One, Channel::Quorum, Link.packedValue}});
         submit(collector, Two, two);
         const trace::Batch batch = collector.takeRecords(at(50));
-        QCOMPARE(names(batch), (QStringList{u"0 CommandIssued"_qs, u"1 NodeKilled"_qs, u"1 ConnectionClosed"_qs,
-                                            u"1 MessageDropped"_qs, u"2 ConnectionClosed"_qs, u"2 MessageDropped"_qs}));
+        QCOMPARE(names(batch), (QStringList{u"0 CommandIssued"_s, u"1 NodeKilled"_s, u"1 ConnectionClosed"_s,
+                                            u"1 MessageDropped"_s, u"2 ConnectionClosed"_s, u"2 MessageDropped"_s}));
         const auto& r = batch.records;
         QCOMPARE(r[1].cause, r[0].seq);
         QCOMPARE(trace::as<trace::NodeKilled>(r[1])->incarnation, std::uint32_t{1});
@@ -578,7 +579,7 @@ private slots:
         one.starts(1);
         submit(collector, One, one);
         QVERIFY(collector.takeRecords(at(50)).records.empty());
-        QCOMPARE(names(collector.takeRecords(VirtualTime::never())), QStringList{u"1 NodeStarted"_qs});
+        QCOMPARE(names(collector.takeRecords(VirtualTime::never())), QStringList{u"1 NodeStarted"_s});
     }
 
     void distinguishesClientsOfDifferentServers() {
@@ -716,7 +717,7 @@ private slots:
         two.emits(2, Event{trace::MessageDropped{78, trace::DropReason::Superseded}});
         two.receives(3, Two, Link, 9, trace::MessageKind::Ack);
         submit(collector, Two, two);
-        QCOMPARE(names(collector.takeRecords(at(50))), QStringList{u"2 NodeStarted"_qs});
+        QCOMPARE(names(collector.takeRecords(at(50))), QStringList{u"2 NodeStarted"_s});
     }
 };
 

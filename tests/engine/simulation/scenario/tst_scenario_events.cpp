@@ -7,6 +7,7 @@
 
 namespace tst_scenario_events {
 
+using namespace Qt::StringLiterals;
 using namespace qs;
 using namespace qs::scenario;
 
@@ -88,7 +89,7 @@ private slots:
         QVERIFY(parsed.ok());
         const ScenarioOutcome o = run(*parsed);
         QVERIFY(o.failure);
-        QCOMPARE(QString::fromStdString(o.failure->message()), u"f:12: a run cannot be longer than 864000000s"_qs);
+        QCOMPARE(QString::fromStdString(o.failure->message()), u"f:12: a run cannot be longer than 864000000s"_s);
     }
 
     /// Sessions work with both the longest and the shortest tick that a scenario allows.

@@ -8,6 +8,7 @@
 
 namespace tst_scenario_runner {
 
+using namespace Qt::StringLiterals;
 using namespace qs;
 using namespace qs::scenario;
 
@@ -118,7 +119,7 @@ private slots:
             texts << QString::fromStdString(pausing.unreadNarration()->text);
             pausing.markNarrationRead();
         }
-        QCOMPARE(texts, (QStringList{u"first"_qs, u"second"_qs, u"third"_qs}));
+        QCOMPARE(texts, (QStringList{u"first"_s, u"second"_s, u"third"_s}));
         QCOMPARE(pausing.transcript(), whole.transcript());
         QCOMPARE(bytesOf(pausing), bytesOf(whole));
     }
