@@ -21,6 +21,9 @@ function(qs_test_program name)
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
   if(arg_LIBRARIES MATCHES "app_")
     target_link_libraries(${name} PRIVATE Qt6::Widgets Qt6::Network)
+    if(Qt6_VERSION VERSION_GREATER_EQUAL 6.8)
+      target_compile_options(${name} PRIVATE -Wno-conversion)  # Qt's QTRY macros narrow a duration to int.
+    endif()
   endif()
 endfunction()
 
