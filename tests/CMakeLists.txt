@@ -10,6 +10,12 @@ qs_precompile(engine_test LINKS Qt6::Test HEADERS ${headers})
 qs_precompile(app_test LINKS Qt6::Test Qt6::Widgets Qt6::Network HEADERS ${headers} <QAbstractItemView> <QAction>
               <QBoxLayout> <QComboBox> <QDialog> <QLabel> <QLineEdit> <QMenu> <QPainter> <QPushButton> <QToolButton>)
 
+# Since Qt 6.8, the QTRY macros narrow a duration to int. This is a library so that its option follows -Wconversion.
+add_library(qs_qtry_options INTERFACE)
+if(Qt6_VERSION VERSION_GREATER_EQUAL 6.8)
+  target_compile_options(qs_qtry_options INTERFACE -Wno-conversion)
+endif()
+
 # qs_test_program(NAME SOURCE... LIBRARIES LIBRARY...) adds a program that uses Qt Test.
 function(qs_test_program name)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "LIBRARIES")
@@ -20,10 +26,7 @@ function(qs_test_program name)
   target_compile_definitions(${name} PRIVATE QS_SOURCE_DIR="${CMAKE_SOURCE_DIR}" QS_BIN_DIR="${CMAKE_BINARY_DIR}/bin")
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
   if(arg_LIBRARIES MATCHES "app_")
-    target_link_libraries(${name} PRIVATE Qt6::Widgets Qt6::Network)
-    if(Qt6_VERSION VERSION_GREATER_EQUAL 6.8)
-      target_compile_options(${name} PRIVATE -Wno-conversion)  # Qt's QTRY macros narrow a duration to int.
-    endif()
+    target_link_libraries(${name} PRIVATE Qt6::Widgets Qt6::Network qs_qtry_options)
   endif()
 endfunction()
 
