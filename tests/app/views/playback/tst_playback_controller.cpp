@@ -135,7 +135,8 @@ private slots:
 
     void selectsSpeedFromMenu() {
         Fixture b;
-        QCOMPARE(b.speed->text(), u"slow motion"_s);
+        b.live.setSpeed({0.05, makeText<Phrase::SlowForMessages>(), 0, 0.05});
+        QCOMPARE(b.speed->text(), u"1/20x"_s);  // automatic slow motion shows the current factor
         b.selectSpeed(u"&Fast (10x)"_s);
         QCOMPARE(b.speed->text(), u"10x"_s);
         QCOMPARE(b.speeds.last().first().value<app::SpeedSettings>(), (app::SpeedSettings{false, false, 10.0}));
@@ -366,7 +367,7 @@ private slots:
             QTest::qWait(10);
         }
         QVERIFY2(texts.size() <= 2 + time.elapsed() / 1000, qPrintable(QStringList(texts.values()).join(u' ')));
-        QTRY_COMPARE(b.shown->text(), u"13.7 s"_s);
+        QTRY_COMPARE(b.shown->text(), u"13.700 s"_s);
     }
 
     void oneClickSwitchesToRealTimeForWaitingClient() {
@@ -459,7 +460,7 @@ private slots:
         trace::Batch batch;
         batch.endTime = VirtualTime::ofMs(12345);
         b.index.append(batch);
-        QCOMPARE(b.shown->text(), u"12.3 s"_s);
+        QCOMPARE(b.shown->text(), u"12.345 s"_s);
         b.live.setSpeed({0.05, makeText<Phrase::SlowForMessages>(), 12345.4, 0.05});
         QCOMPARE(b.speed->toolTip(), u"1/20x, slow motion: messages in flight\n12,345 events/s"_s);
         b.playback.setPaused(true);
