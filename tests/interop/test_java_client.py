@@ -41,7 +41,8 @@ class JavaClient(unittest.TestCase):
         # zkCli prints some responses in several pieces, and a watch event may appear between them. Therefore,
         # also search the output with the events removed.
         answers = re.sub(r"\n(WATCHER::|WatchedEvent .*)\n", "", done.stdout)
-        output = done.stdout.splitlines() + answers.splitlines()
+        # Since ZooKeeper 3.9, zkCli also prints the zxid of an event.
+        output = re.sub(r" zxid: -?\d+$", "", done.stdout, flags=re.MULTILINE).splitlines() + answers.splitlines()
         for line in [*EXPECTED_LINES, "[box, brief, zookeeper]"]:
             self.assertIn(line, output, done.stdout + done.stderr[-2000:])
         run_with_leader_crash(self, [*JAVA, "-Dorg.slf4j.simpleLogger.defaultLogLevel=error", "-cp",
