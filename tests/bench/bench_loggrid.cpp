@@ -81,6 +81,10 @@ class BenchLogGrid : public QObject {
     Q_OBJECT
 private slots:
     void initTestCase() {
+        m_grid.resize(1200, 300);
+        m_grid.setTheme(darkTheme());
+        m_grid.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&m_grid));
         const trace::Batch run = LongRun().take();
         const double begin = cpuMs();
         m_index.append(run);
@@ -88,10 +92,6 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(m_grid.logIndex().commitRecordSeqOf({Transactions}, m_index.records().size()) != 0,
                                   true, 60'000);
         qInfo("loading the run into the index and the grid: %.0f ms", cpuMs() - begin);
-        m_grid.resize(1200, 300);
-        m_grid.setTheme(darkTheme());
-        m_grid.show();
-        QVERIFY(QTest::qWaitForWindowExposed(&m_grid));
     }
 
     void redraw_data() {

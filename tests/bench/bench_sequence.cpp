@@ -4,6 +4,7 @@
 #include <QTest>
 #include <algorithm>
 
+#include "app/model/run/run.h"
 #include "app/views/history/sequence/sequence_diagram.h"
 #include "tests/support/allocations.h"
 #include "tests/support/batches.h"
@@ -90,5 +91,4 @@ private slots:
 };
 
 QTEST_MAIN(BenchSequence)
-#include "app/model/run/run.h"
 #include "bench_sequence.moc"
