@@ -147,6 +147,7 @@ std::vector<PartitionImpact> costsOf(const compare::ComparedSystem& system, Virt
     if (cuts.empty()) return {};
     const std::vector<VirtualTime> ages = compare::readStaleness(system.history());
     std::vector<PartitionImpact> out;
+    out.reserve(cuts.size());
     for (const compare::PartitionPeriod& cut : cuts)
         out.push_back(costOf(cut, system.history(), ages, deadline, system.simulator().now()));
     for (const compare::LostWrite& lost : compare::lostWrites(system.history(), system.lineage(), cuts)) {

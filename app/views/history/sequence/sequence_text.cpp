@@ -58,7 +58,7 @@ SequenceRowContent SequenceText::messageContent(const SequenceRow& row) const {
 
 QString SequenceText::messageDetail(const trace::MessageSent& message) const {
     const trace::Tables& tables = m_index.tables();
-    const QString brief = messageLabel(message).mid(messageName(message.kind).size()).trimmed();
+    QString brief = messageLabel(message).mid(messageName(message.kind).size()).trimmed();
     if (const trace::SentVote* vote = message.vote(); vote && vote->voteFor)
         return tr("for node %1, zxid %2").arg(toQString(vote->voteFor), toQString(vote->zxid));
     if (const trace::SentBallot* ballot = message.ballot(); ballot && ballot->value.index != 0)
