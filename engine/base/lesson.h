@@ -23,6 +23,22 @@ struct LessonPage {
     std::vector<LessonChoice> choices;  ///< The answer options. Exactly one is correct.
     BilingualText task;                 ///< The action that the student must perform, or empty if the page has no task.
     BilingualText explanation;
+    bool showsQuorums = false;  ///< The explanation includes a diagram of the run's latest quorums.
+};
+
+/// A standard term that a lesson teaches.
+struct LessonTerm {
+    BilingualText name;
+    BilingualText definition;
+    bool operator==(const LessonTerm&) const = default;
+};
+
+/// What the student reads after the last page. Every part may be empty.
+struct LessonRecap {
+    BilingualText summary;
+    std::vector<LessonTerm> terms;  ///< The first term is the topic of the lesson.
+    BilingualText source;           ///< The paper or documentation to read next.
+    bool operator==(const LessonRecap&) const = default;
 };
 
 struct LessonPosition {

@@ -81,7 +81,9 @@ std::string text(const StepAction& action, const std::string& indent) {
             [](const ShowCaption& s) { return "say " + formatQuotedText(s.text); },
             [&](const AskQuestion& s) { return lines(s, indent); },
             [&](const AssignTask& s) { return lines(s, indent); },
-            [](const ShowExplanation& s) { return "explain " + formatQuotedText(s.text); },
+            [](const ShowExplanation& s) {
+                return "explain " + formatQuotedText(s.text) + (s.showsQuorums ? " with quorums" : "");
+            },
             [](const WaitForEvent& s) { return text(s); },
             [](const ExpectLeader& s) { return text(s); },
             [](const ExpectCommitted& s) { return "expect committed" + path(s.path) + within(s.timeout); },
@@ -154,6 +156,10 @@ std::string format(const Scenario& s) {
         out += fmt::format("{}{}\n", indent, text(step.action, indent + "  "));
     }
     beginBranches(s.branchNames.size());
+    if (!s.recap.summary.text.empty()) out += "recap " + formatQuotedText(s.recap.summary) + "\n";
+    for (const LessonTerm& term : s.recap.terms)
+        out += "term " + formatQuotedText(term.name) + " means " + formatQuotedText(term.definition) + "\n";
+    if (!s.recap.source.text.empty()) out += "source " + formatQuotedText(s.recap.source) + "\n";
     return out;
 }
 

@@ -77,6 +77,7 @@ std::vector<LessonPage> lessonPages(const Scenario& scenario) {
             pages.back().task = task->text;
         } else if (const auto* explain = std::get_if<ShowExplanation>(&step.action)) {
             pages.back().explanation = explain->text;
+            pages.back().showsQuorums = explain->showsQuorums;
         }
     }
     return pages;

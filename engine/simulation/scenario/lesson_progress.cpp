@@ -52,17 +52,29 @@ void LessonProgress::onCommand(const command::Command& command) {
     if (m_position.pageNumber > 0 || std::holds_alternative<command::StartClient>(command)) m_taskTracker.add(command);
 }
 
+bool LessonProgress::isTaskUnknown(RemainingSteps steps) const {
+    return m_task.empty() && firstOf<AssignTask>(steps) < firstOf<ShowExplanation>(steps);
+}
+
+bool LessonProgress::isOffTask(const command::Command& command, RemainingSteps steps,
+                               const sim::Simulator& simulator) const {
+    if (!hasStudent() || m_position.stage == Stage::Explanation || !changesData(command)) return false;
+    if (isTaskUnknown(steps) || firstOf<ShowExplanation>(steps) == steps.end()) return false;
+    TaskTracker after = m_taskTracker;
+    after.add(command);
+    return after.remainingCommands(m_task, simulator) == remainingCommands(simulator);
+}
+
 bool LessonProgress::allowsCommand(const command::Command& command, RemainingSteps steps) {
     if (m_position.stage == Stage::Explanation) {
-        m_hasUnexpectedFault = m_hasUnexpectedFault || isFault(command);
+        m_hasDiverged = m_hasDiverged || isFault(command) || changesData(command);
         return true;
     }
-    const bool isTaskUnknown = m_task.empty() && firstOf<AssignTask>(steps) < firstOf<ShowExplanation>(steps);
-    return isTaskUnknown || !isUnrelatedFault(command, m_task);
+    return isTaskUnknown(steps) || !isUnrelatedFault(command, m_task);
 }
 
 bool LessonProgress::leavePage(RemainingSteps steps) {
-    if (!m_hasUnexpectedFault || firstOf<ShowExplanation>(steps) == steps.end()) return true;
+    if (!m_hasDiverged || firstOf<ShowExplanation>(steps) == steps.end()) return true;
     ++m_position.pageNumber;  // Advance anyway, so that the student can replay the lesson up to the new page.
     return false;
 }

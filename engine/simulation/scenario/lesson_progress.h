@@ -10,6 +10,9 @@
 
 namespace qs::scenario {
 
+/// The error message for a command that LessonProgress::isOffTask().
+inline constexpr const char* OffTaskError = "this command is not part of the lesson's current step";
+
 class LessonProgress {
 public:
     using Stage = LessonPosition::Stage;
@@ -36,20 +39,26 @@ public:
     bool waitForTask(const sim::Simulator& simulator);
     void resume() { m_position = {m_position.pageNumber}; }
 
+    /// Returns true if a student's command must be refused, because it changes data without advancing the task. The
+    /// command's selectors must be resolved.
+    bool isOffTask(const command::Command& command, RemainingSteps steps, const sim::Simulator& simulator) const;
     /// Call this for every executed command, with its selectors resolved before execution.
     void onCommand(const command::Command& command);
     /// Returns false if the student's command is a fault that would invalidate the explanation of this page.
     bool allowsCommand(const command::Command& command, RemainingSteps steps);
-    /// Leaves the current page. Returns false if the student injected a fault after the explanation and thereby
-    /// invalidated the next page. In that case, the position advances to the invalidated page.
+    /// Leaves the current page. Returns false if the student injected a fault or changed data after the explanation and
+    /// thereby invalidated the next page. In that case, the position advances to the invalidated page.
     bool leavePage(RemainingSteps steps);
     void onFailure(RemainingSteps steps);
 
 private:
+    /// Returns true if the page has a task whose commands are not resolved yet.
+    bool isTaskUnknown(RemainingSteps steps) const;
+
     std::size_t m_firstPage = 0;  ///< The first page that waits for the student, or 0 in an unattended run.
     LessonPosition m_position;
     std::vector<command::Command> m_task;  ///< Empty until resolveTask() has succeeded on this page.
-    bool m_hasUnexpectedFault = false;     ///< The student injected a fault after an explanation.
+    bool m_hasDiverged = false;            ///< The student injected a fault or changed data after an explanation.
     TaskTracker m_taskTracker;
 };
 

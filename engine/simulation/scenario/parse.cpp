@@ -20,6 +20,7 @@ constexpr std::uint64_t MaxEvents = 1'000'000'000;
 constexpr std::uint64_t MaxRepeats = 10000;
 constexpr std::size_t MaxParameters = 100;
 constexpr std::size_t MaxBranches = 100;
+constexpr std::size_t MaxTerms = 8;
 constexpr std::string_view ByteOrderMark = "\xef\xbb\xbf";
 
 }  // namespace
@@ -100,7 +101,10 @@ private:
         if (verb.text == "wait") return add(in, DelayStep{false, in.readDuration()});
         if (verb.text == "say") return add(in, ShowCaption{nonEmptyText(in, "quoted text")});
         if (verb.text == "ask" || verb.text == "task") return beginLessonBlock(in, verb.text == "ask");
-        if (verb.text == "explain") return add(in, ShowExplanation{nonEmptyText(in, "quoted text")});
+        if (verb.text == "explain") return explanation(in);
+        if (verb.text == "recap") return recapText(in, verb, m_out.recap.summary);
+        if (verb.text == "source") return recapText(in, verb, m_out.recap.source);
+        if (verb.text == "term") return term(in, verb);
         if (verb.text == "step") {
             return add(in, HandleEvents{in.atEnd() ? 1 : in.readNumber("a number of events", 1, MaxEvents)});
         }
@@ -156,6 +160,26 @@ private:
         const BilingualText text = nonEmptyText(in, isQuestion ? "a question in quotes" : "a task in quotes");
         add(in, isQuestion ? StepAction(AskQuestion{text, {}}) : StepAction(AssignTask{text, {}}));
         m_blocks.push_back(m_indent);
+    }
+
+    void explanation(LineReader& in) {
+        ShowExplanation out{nonEmptyText(in, "quoted text")};
+        out.showsQuorums = in.consume("with");
+        if (out.showsQuorums && !in.consume("quorums")) in.failAtNextToken("expected quorums");
+        add(in, std::move(out));
+    }
+
+    static void recapText(LineReader& in, const Token& verb, BilingualText& out) {
+        if (!out.text.empty()) return in.fail(verb, "a lesson can have only one `" + verb.text + "`");
+        out = nonEmptyText(in, "quoted text");
+    }
+
+    void term(LineReader& in, const Token& verb) {
+        if (m_out.recap.terms.size() == MaxTerms)
+            return in.fail(verb, fmt::format("a lesson can have at most {} terms", MaxTerms));
+        const BilingualText name = nonEmptyText(in, "a term in quotes");
+        if (!in.consume("means")) in.failAtNextToken("expected `means` and a definition");
+        m_out.recap.terms.push_back({name, nonEmptyText(in, "a definition in quotes")});
     }
 
     /// Reads a string and its optional zh_CN translation.

@@ -63,6 +63,7 @@ struct AssignTask {
 /// text.
 struct ShowExplanation {
     BilingualText text;
+    bool showsQuorums = false;  ///< Set by `with quorums`. See LessonPage.
     bool operator==(const ShowExplanation&) const = default;
 };
 /// Returns true if messages of this kind carry a transaction or its zxid, so that an `on NODES sent` step can match
@@ -276,6 +277,7 @@ struct Scenario {
     sim::SimulatorConfig config;
     std::vector<BilingualText> branchNames;  ///< The English names must be unique.
     StepList steps;
+    LessonRecap recap = {};
 };
 
 /// The maximum size of a scenario file, for both reading and writing. Saved runs can be large, because they contain

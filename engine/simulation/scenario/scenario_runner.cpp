@@ -20,6 +20,16 @@ client::ResponseWithClientName withoutPayload(client::ResponseWithClientName res
     return response;
 }
 
+/// Returns the time by which a step that began at `start` must be done.
+VirtualTime deadlineOf(const StepAction& action, VirtualTime start) {
+    return std::visit(overload{
+                          [&](const DelayStep& s) { return s.isAbsolute ? s.time : start + s.time; },
+                          [](const HandleEvents&) { return VirtualTime::never(); },
+                          [&](const auto&) { return start + timeoutOf(action); },
+                      },
+                      action);
+}
+
 }  // namespace
 
 ExecutedCommand makeExecutedCommand(const sim::Simulator& simulator, const command::Command& command,
@@ -109,7 +119,7 @@ void ScenarioRunner::stepSimulator() {
 
 void ScenarioRunner::runUntil(VirtualTime until) {
     for (runSteps(); !finished() && !isPaused(); runSteps())
-        if (!waitForEvent(deadlineOf(m_scenario.steps[m_next].action), until)) break;
+        if (!waitForEvent(deadlineOf(m_scenario.steps[m_next].action, m_stepStart), until)) break;
     if (m_failure || isPaused() || until.isNever() || m_simulator.now() >= until) return;
     while (m_simulator.nextEventAt() && *m_simulator.nextEventAt() <= until) {
         if (exceededLimit()) return;
@@ -165,7 +175,7 @@ bool ScenarioRunner::step() {
         return true;
     }
     if (!finished()) {
-        const bool moved = waitForEvent(deadlineOf(m_scenario.steps[m_next].action), VirtualTime::never());
+        const bool moved = waitForEvent(deadlineOf(m_scenario.steps[m_next].action, m_stepStart), VirtualTime::never());
         runSteps();
         return moved;
     }
@@ -179,7 +189,7 @@ std::optional<VirtualTime> ScenarioRunner::nextStepTime() const {
     const auto next = m_simulator.nextEventAt();
     if (finished()) return next;
     if (!m_started) return m_simulator.now();
-    const VirtualTime deadline = deadlineOf(m_scenario.steps[m_next].action);
+    const VirtualTime deadline = deadlineOf(m_scenario.steps[m_next].action, m_stepStart);
     return next && *next <= deadline ? *next : deadline;
 }
 
@@ -201,15 +211,6 @@ bool ScenarioRunner::waitForEvent(VirtualTime deadline, VirtualTime until) {
 }
 
 /// Returns the time at which the step times out, or at which a delay ends.
-VirtualTime ScenarioRunner::deadlineOf(const StepAction& action) const {
-    return std::visit(overload{
-                          [this](const DelayStep& s) { return s.isAbsolute ? s.time : m_stepStart + s.time; },
-                          [](const HandleEvents&) { return VirtualTime::never(); },
-                          [&](const auto&) { return m_stepStart + timeoutOf(action); },
-                      },
-                      action);
-}
-
 ScenarioRunner::Progress ScenarioRunner::fail(std::string text) {
     const ScenarioStep& step = m_scenario.steps[m_next];
     const std::string location = m_scenario.file.empty() ? "step " + std::to_string(m_next + 1)
@@ -370,7 +371,7 @@ void ScenarioRunner::continueLesson() {
     finishStep();
     if (before == LessonPosition::Stage::Question) return;
     if (m_lesson.leavePage(remaining())) return skipToQuestion();
-    fail("a fault injected after the explanation left the ensemble in the wrong state for the next page");
+    fail("a command issued after the explanation left the ensemble in the wrong state for the next page");
 }
 
 void ScenarioRunner::completeTaskForStudent() {

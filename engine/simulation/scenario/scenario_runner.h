@@ -77,6 +77,10 @@ public:
     void continueLesson();
     /// Completes the task for the student. The lesson fails if a command is rejected.
     void completeTaskForStudent();
+    /// Returns true if the student's command must not be executed. See LessonProgress::isOffTask().
+    bool isOffTask(const command::Command& command) const {
+        return !finished() && m_lesson.isOffTask(command, remaining(), m_simulator);
+    }
     /// Reports a command that the user executed directly on the simulator. The command's node selectors must have been
     /// resolved before execution. The command may complete the lesson's task. A fault that is not part of the task ends
     /// the lesson, because the explanation might no longer be true.
@@ -126,7 +130,6 @@ private:
     /// Ends the run with a failure of the current step. Always returns Progress::Done.
     Progress fail(std::string text);
     void narrate(const BilingualText& text);
-    VirtualTime deadlineOf(const StepAction& action) const;
     bool execute(const std::string& text);
     void onCommandExecuted(const command::Command& done);
     void finishStep();

@@ -114,6 +114,10 @@ command::Command resolveSelectors(command::Command command, const sim::Simulator
                 c.from = resolve(c.from, simulator);
                 c.to = resolve(c.to, simulator);
             }
+            if constexpr (requires { c.messages; }) {
+                c.messages.from = resolve(c.messages.from, simulator);
+                c.messages.to = resolve(c.messages.to, simulator);
+            }
         },
         command);
     auto* act = std::get_if<command::ClientAction>(&command);
@@ -124,6 +128,13 @@ command::Command resolveSelectors(command::Command command, const sim::Simulator
 
 bool isFault(const command::Command& command) {
     return !changesOf(command).empty();
+}
+
+bool changesData(const command::Command& command) {
+    if (const auto* request = std::get_if<command::ClientRequest>(&command))
+        return isWrite(request->verb) || request->verb == command::ClientVerb::Delete;
+    return std::holds_alternative<command::Propose>(command) || std::holds_alternative<command::Deliver>(command) ||
+           std::holds_alternative<command::Drop>(command);
 }
 
 bool isUnrelatedFault(const command::Command& executed, const std::vector<command::Command>& task) {
@@ -170,7 +181,12 @@ bool TaskTracker::wasExecuted(const command::Command& wanted, const ServersByCli
         if (const auto* start = std::get_if<command::StartClient>(&wanted))
             return std::get<command::StartClient>(executed).nodes == start->nodes;
         if (const auto* propose = std::get_if<command::Propose>(&wanted))
-            return std::get<command::Propose>(executed).nodes == propose->nodes;
+            return std::get<command::Propose>(executed) == *propose;
+        if (const auto* deliver = std::get_if<command::Deliver>(&wanted)) {
+            command::Deliver other = std::get<command::Deliver>(executed);
+            other.messages.sentSeq = deliver->messages.sentSeq;  // The GUI identifies a message by its record.
+            return other == *deliver;
+        }
         const auto* request = std::get_if<command::ClientRequest>(&wanted);
         if (!request) return executed == wanted;
         const auto& other = std::get<command::ClientRequest>(executed);

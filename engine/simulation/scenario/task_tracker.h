@@ -16,6 +16,10 @@ namespace qs::scenario {
 command::Command resolveSelectors(command::Command command, const sim::Simulator& simulator);
 /// Returns true if the command crashes, freezes or isolates nodes, or undoes such a fault.
 bool isFault(const command::Command& command);
+
+/// Returns true if the command can change the value that the nodes agree on: a write, a proposal, or the delivery or
+/// loss of a message.
+bool changesData(const command::Command& command);
 /// Returns true if the command is a fault (see isFault()) that is not part of the task. All commands must already be
 /// resolved.
 bool isUnrelatedFault(const command::Command& executed, const std::vector<command::Command>& task);

@@ -74,6 +74,9 @@ private slots:
         add("task without a command", Question + "task \"T\"\n" + end,
             "f:4:1: expected the task's commands, indented below it");
         add("invalid command", Question + "task \"T\"\n  kil 1\n" + end, "f:5:3: ");
+        add("term without a definition", "term \"Quorum\"\n", "f:1:14: expected `means` and a definition");
+        add("two recaps", "recap \"A\"\nrecap \"B\"\n", "f:2:1: a lesson can have only one `recap`");
+        add("unknown diagram", Question + "expect leader\nexplain \"E\" with logs\n", "f:5:18: expected quorums");
         add("branches", Question + end + "branch \"B\"\n  kill 1\n", "f:1:1: a lesson cannot have branches");
     }
     void reportsSyntaxErrors() {
@@ -89,6 +92,28 @@ private slots:
         QVERIFY2(o.exitCode == 0, o.transcript.c_str());
         for (const char* line : {"question: Q", "answer: R", "task: T", "explanation: E"})
             QVERIFY2(o.transcript.find(line) != std::string::npos, line);
+    }
+
+    void recapSurvivesFormatting() {
+        const auto parsed = parse(Question + "expect leader\nexplain \"E\" with quorums\n" +
+                                      "recap \"S\"\nterm \"Quorum\" means \"A majority.\"\nsource \"A paper\"\n",
+                                  "f");
+        const auto again = parse(format(parsed.value()), "f");
+        QVERIFY(again->recap == (LessonRecap{{"S"}, {{{"Quorum"}, {"A majority."}}}, {"A paper"}}));
+        QVERIFY(lessonPages(*again).front().showsQuorums);
+    }
+
+    /// A write at the wrong node would make the task's own write fail.
+    void writeThatIsNotPartOfTheTaskIsOffTask() {
+        ScenarioRunner r = startLesson(taskOf("  client amy at 1\n  client amy: create /hello \"a\"\n"));
+        r.continueLesson();
+        r.step();
+        execute(r, "client eve at 2");
+        execute(r, "client ben at 1");
+        const auto isOffTask = [&r](const char* text) { return r.isOffTask(command::parse(text).value()); };
+        QVERIFY(isOffTask("client eve: create /hello \"z\""));
+        QVERIFY(!isOffTask("client eve: get /hello"));
+        QVERIFY(!isOffTask("client ben: create /hello \"z\""));
     }
 
     void waitsForStudent() {
