@@ -171,7 +171,7 @@ private slots:
         const QString directory = Source + "/resources/scenarios";
         QStringList listed;
         for (const QByteArray& line : readAll(directory + "/order.txt").split('\n'))
-            if (!line.isEmpty() && !line.startsWith('#')) listed << line + ".scenario";
+            if (!line.isEmpty() && !line.startsWith('#') && !line.startsWith('[')) listed << line + ".scenario";
         listed.sort();
         QCOMPARE(listed, QDir(directory).entryList({"*.scenario"}, QDir::Files, QDir::Name));
     }
@@ -198,6 +198,12 @@ private slots:
                 if (!each.isCorrect()) texts.push_back(each.feedback);
             }
             textCount += 2;  // question and explanation
+        }
+        if (!scenario::lessonPages(s).empty()) {
+            QVERIFY2(!s.recap.terms.empty() && !s.recap.source.text.empty(), "no terms or no source");
+            texts.push_back(s.recap.summary);
+            for (const LessonTerm& term : s.recap.terms)
+                texts.push_back(term.definition);
         }
         QVERIFY2(textCount >= 3, "fewer than three texts");
         for (const BilingualText& each : texts) {
